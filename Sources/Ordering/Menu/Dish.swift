@@ -15,6 +15,8 @@ extension Menu {
     public var image: String?
     /// More precise than `type`.
     public var diet: Diet?
+    /// Nobody has said whether the dish is vegetarian. Its type is `non-veg`, and pages show no sign.
+    public var isUnmarked: Bool
     public var isSpicy: Bool
     public var sizes: [Size]
     public var groups: [OptionGroup]
@@ -22,7 +24,7 @@ extension Menu {
     public init(
       id: String, name: String, type: DishType, price: Money, options: [Option] = [], isAvailable: Bool = true,
       section: String? = nil, description: String? = nil, image: String? = nil, diet: Diet? = nil,
-      isSpicy: Bool = false, sizes: [Size] = [], groups: [OptionGroup] = []
+      isUnmarked: Bool = false, isSpicy: Bool = false, sizes: [Size] = [], groups: [OptionGroup] = []
     ) {
       self.id = id
       self.name = name
@@ -34,6 +36,7 @@ extension Menu {
       self.description = description
       self.image = image
       self.diet = diet
+      self.isUnmarked = isUnmarked
       self.isSpicy = isSpicy
       self.sizes = sizes
       self.groups = groups

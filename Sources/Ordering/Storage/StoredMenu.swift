@@ -14,6 +14,7 @@ extension Menu.Dish: StorableObject {
     writer.field("description", description)
     writer.field("image", image)
     writer.field("diet", diet?.rawValue)
+    if isUnmarked { writer.field("isUnmarked", true) }
     if isSpicy { writer.field("isSpicy", true) }
     if !sizes.isEmpty { writer.field("sizes", sizes) }
     if !groups.isEmpty { writer.field("groups", groups) }
@@ -25,8 +26,8 @@ extension Menu.Dish: StorableObject {
       price: object.required("price"), options: object.optional("options") ?? [],
       isAvailable: object.optional("isAvailable") ?? true, section: object.optional("section"),
       description: object.optional("description"), image: object.optional("image"), diet: object.optional("diet"),
-      isSpicy: object.optional("isSpicy") ?? false, sizes: object.optional("sizes") ?? [],
-      groups: object.optional("groups") ?? [])
+      isUnmarked: object.optional("isUnmarked") ?? false, isSpicy: object.optional("isSpicy") ?? false,
+      sizes: object.optional("sizes") ?? [], groups: object.optional("groups") ?? [])
   }
 }
 
