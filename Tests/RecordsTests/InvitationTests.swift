@@ -84,4 +84,25 @@ struct InvitationTests {
     #expect(try await directory.inviteToTable("t", "12").invitation.code != table.code)
     await harness.store.close()
   }
+
+  @Test("a table's replaced code admits nobody, and the new one starts a new order", arguments: Engine.allCases)
+  func replacing(engine: Engine) async throws {
+    let harness = try await DirectoryHarness(engine)
+    let directory = harness.directory
+    let old = try await directory.inviteToTable("t", "12").invitation
+    let elsewhere = try await directory.inviteToTable("u", "12").invitation
+    _ = try await directory.seat(old, after: nil)
+    let manager = try await directory.addStaff("t", name: "Meera", role: .manager).member
+    let new = try await directory.replaceCode(ofTable: "12", "t", by: manager)
+    #expect(
+      try await DirectoryHarness.refusal { _ = try await directory.invitation(withCode: old.code) } == .invitationEnded)
+    #expect(try await directory.invitation(withCode: new.code).room == nil)
+    #expect(try await directory.tableInvitations(of: "t") == [new])
+    #expect(try await directory.tableInvitations(of: "u") == [elsewhere])
+    #expect(try await directory.staffActions(of: "t").entries.map(\.action.kind) == [.tableCodeReplaced])
+    #expect(
+      try await DirectoryHarness.refusal { _ = try await directory.replaceCode(ofTable: "13", "t") }
+        == .invitationNotFound)
+    await harness.store.close()
+  }
 }

@@ -107,10 +107,9 @@ struct GuestRoutes: Sendable {
         call.tenant, to: order.room, try InvitationRequest(try await call.body()).terms)
       return answer(invitation, call.request, status: .created)
     }
-    router.answer(.delete, "\(base)/invitations/{invitation}") { call in
-      let tenant = call.tenant
-      return answer(
-        try await services.directory.withdraw(call.parameter("invitation")) { $0.tenant == tenant }, call.request)
+    router.answer(.delete, "\(base)/invitations/{invitation}", staff: .manager) { call in
+      let (id, tenant) = (call.parameter("invitation"), call.tenant)
+      return answer(try await services.directory.withdraw(id, by: call.member) { $0.tenant == tenant }, call.request)
     }
     router.answer(.get, "\(base)/tables", staff: .till) { call in
       list(try await services.directory.tableInvitations(of: call.tenant), call.request)
@@ -118,6 +117,10 @@ struct GuestRoutes: Sendable {
     router.answer(.put, "\(base)/tables/{table}", staff: .manager) { call in
       let (invitation, isNew) = try await services.directory.inviteToTable(call.tenant, call.parameter("table"))
       return answer(invitation, call.request, status: isNew ? .created : .ok)
+    }
+    router.answer(.post, "\(base)/tables/{table}/replace", staff: .manager) { call in
+      let new = try await services.directory.replaceCode(ofTable: call.parameter("table"), call.tenant, by: call.member)
+      return answer(new, call.request, status: .created)
     }
     router.answer(.post, "\(base)/tables/{table}/clear", staff: .till) { call in
       let table = call.parameter("table")

@@ -37,14 +37,26 @@ extension Directory {
     }
     let new = try make(tenant, .table(table), .none)
     return try await store.writeRecords { records in
-      if let known = try records.invitations("tenant = $1 AND table_name = $2 AND withdrawn_at IS NULL", tenant, table)
-        .first
-      {
-        return (known.invitation, false)
-      }
+      if let known = try records.invitation(atTable: table, tenant) { return (known, false) }
       try records.insert(new, room: nil)
       return (new, true)
     }
+  }
+
+  /// Withdraws a table's code and gives it another one. That starts a new order, because strangers may be in the
+  /// present one, which continues without the table.
+  ///
+  /// - Throws: `invitation_not_found` if the table has no code.
+  package func replaceCode(
+    ofTable table: String, _ tenant: String, by author: StaffMember? = nil
+  ) async throws -> Invitation {
+    let new = try make(tenant, .table(table), .none)
+    try await store.writeRecords { records in
+      try records.withdrawInvitation(try records.requireInvitation(atTable: table, tenant).id, at: new.createdAt)
+      try records.insert(new, room: nil)
+      try records.log(StaffAction(.tableCodeReplaced, table, table), by: author, at: new.createdAt)
+    }
+    return new
   }
 
   /// Makes the next guests at a table start a new order. The present one continues without it.
@@ -52,10 +64,7 @@ extension Directory {
   /// - Throws: `invitation_not_found` if the table has no code.
   package func clearTable(_ tenant: String, _ table: String) async throws {
     try await store.writeRecords { records in
-      let known = try records.invitations("tenant = $1 AND table_name = $2 AND withdrawn_at IS NULL", tenant, table)
-      guard let id = known.first?.invitation.id else {
-        throw RecordRejection(.invitationNotFound, "this table has no code")
-      }
+      let id = try records.requireInvitation(atTable: table, tenant).id
       try records.run("UPDATE invitations SET session_id = NULL WHERE id = $1", [.text(id)])
     }
   }
@@ -87,7 +96,7 @@ extension Directory {
   ///
   /// - Throws: `invitation_not_found`.
   package func withdraw(
-    _ id: String, if isIt: @escaping @Sendable (Invitation) -> Bool
+    _ id: String, by author: StaffMember? = nil, if isIt: @escaping @Sendable (Invitation) -> Bool
   ) async throws -> Invitation {
     let now = now()
     return try await store.writeRecords { records in
@@ -96,7 +105,8 @@ extension Directory {
       }
       guard invitation.withdrawnAt == nil else { return invitation }
       invitation.withdrawnAt = now
-      try records.run("UPDATE invitations SET withdrawn_at = $1 WHERE id = $2", .integer(now.millis), .text(id))
+      try records.withdrawInvitation(id, at: now)
+      try records.log(StaffAction(.invitationWithdrawn, id), by: author, at: now)
       return invitation
     }
   }
@@ -233,6 +243,21 @@ extension RecordTransaction {
         guests: Int(try row.integer(9)), withdrawnAt: row[8].time)
       return (invitation, room)
     }
+  }
+
+  fileprivate func invitation(atTable table: String, _ tenant: String) throws -> Invitation? {
+    try invitations("tenant = $1 AND table_name = $2 AND withdrawn_at IS NULL", tenant, table).first?.invitation
+  }
+
+  fileprivate func requireInvitation(atTable table: String, _ tenant: String) throws -> Invitation {
+    guard let invitation = try invitation(atTable: table, tenant) else {
+      throw RecordRejection(.invitationNotFound, "this table has no code")
+    }
+    return invitation
+  }
+
+  fileprivate func withdrawInvitation(_ id: String, at now: Timestamp) throws {
+    try run("UPDATE invitations SET withdrawn_at = $1 WHERE id = $2", .integer(now.millis), .text(id))
   }
 
   fileprivate func insert(_ invitation: Invitation, room: RoomID?) throws {
