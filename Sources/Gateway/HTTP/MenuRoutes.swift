@@ -8,6 +8,7 @@ import Records
 /// A tenant's menu over HTTP, under `/v1/tenants/{tenant}/menu`.
 struct MenuRoutes: Sendable {
   let services: RecordServices
+  let queue = FileQueue()
 
   private var directory: Directory { services.directory }
   private var tenant: TenantContext { services.tenant }
@@ -58,10 +59,15 @@ struct MenuRoutes: Sendable {
   private func files(_ router: Router<GatewayContext>, _ base: String) {
     router.answer(.post, "\(base)/import", staff: .manager) { call in
       let present = try await directory.storedMenu(call.tenant)
-      let file = try MenuFile(
-        try await call.file(), present: present, currency: present?.currency ?? tenant.currency,
-        unmarked: try call.query("unmarked").map { text throws(RecordRejection) in try DishType(text, of: "unmarked") },
-        sheet: call.query("sheet"))
+      let currency = present?.currency ?? tenant.currency
+      let unmarked = try call.query("unmarked").map { text throws(RecordRejection) in try DishType(text, of: "unmarked")
+      }
+      let sheet = call.query("sheet")
+      let place = try queue.place(for: call.tenant)
+      let bytes = try await call.file()
+      let file = try await place.run {
+        try MenuFile(bytes, present: present, currency: currency, unmarked: unmarked, sheet: sheet)
+      }
       guard try call.flag("apply") else {
         return .object { $0.menuFile(file, version: present?.version, isApplied: false) }
       }
@@ -78,13 +84,14 @@ struct MenuRoutes: Sendable {
     router.answer(.get, "\(base)/export", staff: .manager) { call in
       let format = try MenuExport.Format(call.query("format") ?? MenuExport.Format.csv.rawValue, of: "format")
       let menu = try await directory.menu(call.tenant)
+      let file = try await queue.place(for: call.tenant).run { try MenuExport(menu).file(format) }
       return Response(
         status: .ok,
         headers: [
           .contentType: format.contentType, .cacheControl: "no-store", .eTag: EntityTag.text(of: menu.version),
           .contentDisposition: "attachment; filename=\"\(call.tenant)-menu.\(format.rawValue)\"",
         ],
-        body: ResponseBody(byteBuffer: ByteBuffer(bytes: try MenuExport(menu).file(format))))
+        body: ResponseBody(byteBuffer: ByteBuffer(bytes: file)))
     }
   }
 

@@ -3,23 +3,49 @@ import JSONText
 
 /// The rows of a table in a text file: CSV, or with another separator.
 struct TableText {
+  /// Rows end with their last text.
   private(set) var rows: [[String]] = []
-  /// The row with a quotation mark that is never closed, from 0.
-  private(set) var unclosedRow: Int?
+  /// Why `rows` are not the whole table: a limit, or a quotation mark that is never closed.
+  private(set) var fault: RecordRejection?
 
   static let separators: [Unicode.Scalar] = [",", ";", "\t", "|"]
 
   private enum Place { case start, plain, quoted, closed }
 
-  /// - Parameter limit: the number of rows after which the rest of the text is ignored.
-  init(_ text: Substring, separator: Unicode.Scalar, atMost limit: Int = .max) {
+  /// Reads until the text ends or is above a limit.
+  ///
+  /// - Parameter limit: the most rows. Those with more than a sheet may have more cells in proportion.
+  init(_ text: Substring, separator: Unicode.Scalar, atMost limit: Int = Sheet.maxRows) {
+    do throws(RecordRejection) {
+      try read(text, separator: separator, atMost: limit)
+    } catch {
+      fault = error
+    }
+  }
+
+  private mutating func read(_ text: Substring, separator: Unicode.Scalar, atMost limit: Int) throws(RecordRejection) {
+    let maxCells = max(Sheet.maxCells, min(limit, Int(Int32.max)) * (Sheet.maxCells / Sheet.maxRows))
     var (row, cell): ([String], String.UnicodeScalarView) = ([], .init())
+    var (column, cellCount, quotedRow) = (0, 0, 0)
     var place = Place.start
     var last: Unicode.Scalar?
-    func endCell() {
+    func tooMany(_ what: String) -> RecordRejection { RecordRejection(.invalidField, "the file has more than \(what)") }
+    func endCell() throws(RecordRejection) {
+      column += 1
+      place = .start
+      guard !cell.isEmpty else { return }
+      cellCount += column - row.count
+      guard column <= Sheet.maxColumns else { throw tooMany("\(Sheet.maxColumns) columns") }
+      guard cellCount <= maxCells else { throw tooMany("\(maxCells) cells") }
+      row.append(contentsOf: repeatElement("", count: column - 1 - row.count))
       row.append(String(cell))
       cell = .init()
-      place = .start
+    }
+    func endRow() throws(RecordRejection) {
+      try endCell()
+      guard rows.count < limit else { throw tooMany("\(limit) rows") }
+      rows.append(row)
+      (row, column) = ([], 0)
     }
     for scalar in text.unicodeScalars {
       switch (place, scalar) {
@@ -28,16 +54,12 @@ struct TableText {
       case (.closed, "\""):
         cell.append(scalar)
         place = .quoted
-      case (_, separator): endCell()
+      case (_, separator): try endCell()
       case (_, "\n") where last == "\r": break
-      case (_, "\n"), (_, "\r"):
-        endCell()
-        rows.append(row)
-        row = []
-        guard rows.count < limit else { return }
+      case (_, "\n"), (_, "\r"): try endRow()
       case (.start, "\""):
         place = .quoted
-        unclosedRow = rows.count
+        quotedRow = rows.count
       case (.start, " "): break
       default:
         cell.append(scalar)
@@ -45,9 +67,11 @@ struct TableText {
       }
       last = scalar
     }
-    if place != .quoted { unclosedRow = nil }
-    endCell()
-    if row != [""] { rows.append(row) }
+    let isClosed = place != .quoted
+    if !row.isEmpty || !cell.isEmpty { try endRow() }
+    guard isClosed else {
+      throw RecordRejection(.invalidField, "row \(quotedRow + 1) has a quotation mark that is not closed")
+    }
   }
 }
 
@@ -69,13 +93,8 @@ extension TableText {
     if let match = text.prefixMatch(of: #/sep=.\R/#.ignoresCase()) { text = text[match.range.upperBound...] }
     for separator in separators {
       guard hasHeadings(TableText(text, separator: separator, atMost: mostRowsAbove).rows) else { continue }
-      let table = TableText(text, separator: separator)
-      if let unclosed = table.unclosedRow {
-        throw RecordRejection(.invalidField, "row \(unclosed + 1) has a quotation mark that is not closed")
-      }
-      guard table.rows.count <= limit else {
-        throw RecordRejection(.invalidField, "the file has more than \(limit) rows")
-      }
+      let table = TableText(text, separator: separator, atMost: limit)
+      if let fault = table.fault { throw fault }
       return table.rows
     }
     return nil
@@ -99,6 +118,21 @@ extension String {
       throw RecordRejection(
         .invalidField, "the file is neither an Excel workbook (.xlsx) nor a text: save it as one of them")
     }
-    self = text.unicodeScalars.first == "\u{FEFF}" ? String(text.unicodeScalars.dropFirst()) : text
+    self = (text.unicodeScalars.first == "\u{FEFF}" ? String(text.unicodeScalars.dropFirst()) : text).withFewMarks
+  }
+
+  /// With at most 30 marks, such as accents, on one letter: more than any language has (UAX #15, section 13). The time
+  /// for comparing texts grows with the square of that number.
+  var withFewMarks: String {
+    guard utf8.contains(where: { $0 >= 0xCC }) else { return self }
+    var (kept, marks) = (String.UnicodeScalarView(), 0)
+    for scalar in unicodeScalars {
+      let isMark =
+        scalar.value >= 0x300
+        && (scalar.properties.isGraphemeExtend || scalar.properties.canonicalCombiningClass != .notReordered)
+      marks = isMark ? marks + 1 : 0
+      if marks <= 30 { kept.append(scalar) }
+    }
+    return String(kept)
   }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import Ordering
 
 /// Turns a cell's stored value into the text that people see, as far as menus need it.
 struct CellReader {
@@ -9,26 +10,36 @@ struct CellReader {
     var formula: [UInt8] = []
   }
 
-  /// The last column is XFD.
-  static let maxColumns = 16_384
+  struct Content {
+    /// Empty if nothing is to be seen.
+    let text: String
+    /// What the sheet shows of a number, if that is another number.
+    var rounded: String?
+    var currencySign: String?
+  }
 
   let strings: [String]
-  /// The styles that show numbers as dates.
-  let dates: Set<Int>
+  /// The format of each style.
+  let formats: [NumberFormat]
   let hasDatesFrom1904: Bool
 
-  func text(of cell: Cell) -> String {
-    let value = String(decoding: cell.value, as: UTF8.self)
-    // Some programs save formulas without their results. As a price it is then unclear rather than missing.
-    if value.isEmpty, !cell.formula.isEmpty { return "=" + String(decoding: cell.formula, as: UTF8.self) }
+  func content(of cell: Cell) -> Content {
+    // Some programs save formulas without their results. As a price it is then unclear rather than missing. With the
+    // type `str` there is a result: an empty text.
+    if cell.value.isEmpty {
+      return Content(text: cell.formula.isEmpty || cell.type == "str" ? "" : "=" + String(cellText: cell.formula))
+    }
+    let value = String(cellText: cell.value)
     switch cell.type {
-    case "s": return Int(value).flatMap { strings.indices.contains($0) ? strings[$0] : nil } ?? ""
-    case "b": return value == "1" ? "yes" : "no"
-    case "inlineStr", "str": return value.withoutCodeUnitEscapes
-    case "e", "d": return value
+    case "s": return Content(text: Int(value).flatMap { strings.indices.contains($0) ? strings[$0] : nil } ?? "")
+    case "b": return Content(text: value == "1" ? "yes" : "no")
+    case "inlineStr", "str", "e", "d": return Content(text: value)
     default:
-      guard let number = Double(value), number.isFinite else { return value }
-      return dates.contains(cell.style) ? date(number) : Self.text(of: number)
+      guard let number = Double(value), number.isFinite else { return Content(text: value) }
+      let format = formats.indices.contains(cell.style) ? formats[cell.style] : .general
+      if format.isDate { return Content(text: date(number)) }
+      if format.isPercent { return Content(text: Self.text(of: number * 100) + "%") }
+      return Content(text: Self.text(of: number), rounded: format.rounding(number), currencySign: format.currencySign)
     }
   }
 
@@ -56,7 +67,7 @@ struct CellReader {
   static func column(_ reference: String) -> Int? {
     var number = 0
     for byte in reference.utf8 {
-      guard case let letter = byte & 0xDF, 0x41...0x5A ~= letter, number <= maxColumns else { break }
+      guard case let letter = byte & 0xDF, 0x41...0x5A ~= letter, number <= Sheet.maxColumns else { break }
       number = number * 26 + Int(letter) - 0x40
     }
     return number > 0 ? number - 1 : nil
@@ -64,11 +75,29 @@ struct CellReader {
 }
 
 extension String {
-  /// Workbooks have control characters as `_x000D_`, and `_x005F_` for an underscore that would begin such an escape.
-  var withoutCodeUnitEscapes: String {
-    guard contains("_x") else { return self }
-    return replacing(#/_x([0-9A-Fa-f]{4})_/#) { match in
-      UInt32(match.1, radix: 16).flatMap(Unicode.Scalar.init).map { String($0) } ?? String(match.0)
+  /// A text of a workbook; empty if nothing of it is to be seen.
+  ///
+  /// Workbooks may have any UTF-16 code unit as an escape: `_x000D_`, `_xD83C__xDF75_`, and `_x005F_` for an underscore
+  /// that would begin one.
+  init(cellText bytes: [UInt8]) {
+    var text = String(decoding: bytes, as: UTF8.self)
+    if bytes.contains(UInt8(ascii: "_")) { text = Self.unescaped(Array(text.utf16)) }
+    self = text.isBlank ? "" : text.withFewMarks
+  }
+
+  private static func unescaped(_ units: [UInt16]) -> String {
+    var (plain, rest): ([UInt16], ArraySlice<UInt16>) = ([], units[...])
+    while let first = rest.popFirst() {
+      if first == 0x5F, rest.first == 0x78, rest.dropFirst(5).first == 0x5F,
+        case let digits = rest.dropFirst().prefix(4), digits.allSatisfy({ 0x30..<0x80 ~= $0 }),
+        let unit = UInt16(String(decoding: digits, as: UTF16.self), radix: 16)
+      {
+        plain.append(unit)
+        rest = rest.dropFirst(6)
+      } else {
+        plain.append(first)
+      }
     }
+    return String(decoding: plain, as: UTF16.self)
   }
 }

@@ -1,99 +1,91 @@
-import Foundation
-import Ordering
-
 /// The texts of a sheet's cells.
 struct Sheet {
+  /// A cell's row and column, from 0.
+  struct Place: Hashable {
+    let row: Int
+    let column: Int
+  }
+
+  /// Cells that the sheet shows as one.
+  struct MergedRange: Equatable {
+    let rows: ClosedRange<Int>
+    let columns: ClosedRange<Int>
+  }
+
   let name: String
   /// From the first row; rows end with their last text.
+  ///
+  /// The text of a merged range is in its first column, in its first row and in each other row that has a text of its
+  /// own.
   var rows: [[String]] = []
   var hiddenRows: Set<Int> = []
   var hiddenColumns: Set<Int> = []
+  /// Cut to the rows and columns that have texts.
+  var merged: [MergedRange] = []
+  /// The cells that have their text from the first row of a merged range.
+  var copies: Set<Place> = []
+  /// What the sheet shows of numbers whose format has too few decimals: `100` for 99.5.
+  var rounded: [Place: String] = [:]
+  /// The currencies that formats show beside numbers: `$`, `₹`, `Rs.`, `EUR`.
+  var currencySigns: [Place: String] = [:]
 
-  /// More rows than any menu has, and more cells, empty ones on the left included.
+  /// More rows than any menu has.
   static let maxRows = 20_000
+  /// Of all sheets together, with empty rows and with the empty cells on the left of a text.
   static let maxCells = 500_000
+  /// The last column is XFD.
+  static let maxColumns = 16_384
 }
 
-/// Reads a worksheet. Cells with a format but no text, of which there can be millions, are skipped.
-final class SheetReader: XMLElementReader {
-  private(set) var sheet: Sheet
-  private(set) var fault: RecordRejection?
-
-  private let cells: CellReader
-  private var cellCount = 0
-  private var textBytes = 0
-  private var lastHidden: Int32 = 0
-  private var row = -1
-  private var column = -1
-  private var cell = CellReader.Cell()
-  /// What the present text belongs to.
-  private enum Part { case none, value, formula, inline, phonetic }
-  private var part = Part.none
-
-  /// Many cells can have the same long text from the workbook's list.
-  private static let maxTextBytes = 8 << 20
-
-  init(_ name: String, _ cells: CellReader) {
-    sheet = Sheet(name: name)
-    self.cells = cells
+extension Sheet {
+  mutating func put(_ content: CellReader.Content, at place: Place) {
+    if rows.count <= place.row { rows.append(contentsOf: repeatElement([], count: place.row + 1 - rows.count)) }
+    let missing = place.column + 1 - rows[place.row].count
+    if missing > 0 { rows[place.row].append(contentsOf: repeatElement("", count: missing)) }
+    rows[place.row][place.column] = content.text
+    rounded[place] = content.rounded
+    currencySigns[place] = content.currencySign
   }
 
-  func begin(_ name: String, _ attributes: XMLAttributes) {
-    switch name {
-    case "col" where attributes.isTrue("hidden"):
-      guard let first = attributes["min"].flatMap({ Int32($0) }), let last = attributes["max"].flatMap({ Int32($0) }),
-        // In order, so that they cannot be repeated without end.
-        lastHidden < first, first <= last, last <= CellReader.maxColumns
-      else { return }
-      lastHidden = last
-      sheet.hiddenColumns.formUnion(Int(first) - 1..<Int(last))
-    case "row":
-      row = attributes["r"].flatMap { Int32($0) }.map { Int($0) - 1 } ?? row + 1
-      column = -1
-      if row < Sheet.maxRows, attributes.isTrue("hidden") { sheet.hiddenRows.insert(row) }
-    case "c":
-      column = attributes["r"].flatMap(CellReader.column) ?? column + 1
-      cell = CellReader.Cell(type: attributes["t"], style: attributes["s"].flatMap { Int($0) } ?? 0)
-    case "v": part = .value
-    case "f": part = .formula
-    case "t" where part != .phonetic: part = .inline
-    case "rPh": part = .phonetic
-    default: break
+  /// Makes the cells of ranges what the sheet shows. Some programs keep the texts that a range covers.
+  ///
+  /// - Parameter firsts: the contents of the ranges' first cells.
+  mutating func merge(_ ranges: [MergedRange], firsts: [Place: CellReader.Content]) {
+    merged = ranges
+    for range in ranges {
+      for row in range.rows {
+        for column in range.columns where column < rows[row].count {
+          let place = Place(row: row, column: column)
+          if place != range.first, !rows[row][column].isEmpty { put(CellReader.Content(text: ""), at: place) }
+        }
+      }
+    }
+    for row in rows.indices {
+      while rows[row].last?.isEmpty == true { rows[row].removeLast() }
+    }
+    for range in ranges {
+      guard let content = firsts[range.first] else { continue }
+      // A row without a text of its own would only repeat the first.
+      for row in range.rows.dropFirst() where !rows[row].isEmpty {
+        let place = Place(row: row, column: range.first.column)
+        put(content, at: place)
+        copies.insert(place)
+      }
     }
   }
+}
 
-  func text(_ text: UnsafeRawBufferPointer) {
-    switch part {
-    case .value, .inline: cell.value.append(contentsOf: text)
-    case .formula: cell.formula.append(contentsOf: text)
-    case .none, .phonetic: break
-    }
-  }
+extension Sheet.MergedRange {
+  var first: Sheet.Place { Sheet.Place(row: rows.lowerBound, column: columns.lowerBound) }
 
-  func end(_ name: String) {
-    switch name {
-    case "c": keep(cells.text(of: cell))
-    case "v", "f", "rPh": part = .none
-    case "t" where part != .phonetic: part = .none
-    default: break
+  /// Reads a reference such as `A2:B7`.
+  init?(_ reference: String) {
+    let corners = reference.split(separator: ":").map(String.init)
+    let columns = corners.compactMap(CellReader.column)
+    let rows = corners.compactMap { Int32($0.drop(while: \.isLetter)) }.map { Int($0) - 1 }
+    guard columns.count == 2, rows.count == 2, columns[0] <= columns[1], 0 <= rows[0], rows[0] <= rows[1] else {
+      return nil
     }
-  }
-
-  private func keep(_ text: String) {
-    guard fault == nil, !text.isBlank else { return }
-    guard 0..<Sheet.maxRows ~= row, 0..<CellReader.maxColumns ~= column else {
-      fault = RecordRejection(.invalidField, "it has more than \(Sheet.maxRows) rows")
-      return
-    }
-    while sheet.rows.count <= row { sheet.rows.append([]) }
-    let missing = column + 1 - sheet.rows[row].count
-    cellCount += max(missing, 0)
-    textBytes += text.utf8.count
-    guard cellCount <= Sheet.maxCells, textBytes <= Self.maxTextBytes else {
-      fault = RecordRejection(.invalidField, "it is too large")
-      return
-    }
-    if missing > 0 { sheet.rows[row].append(contentsOf: repeatElement("", count: missing)) }
-    sheet.rows[row][column] = text
+    self.init(rows: rows[0]...rows[1], columns: columns[0]...columns[1])
   }
 }

@@ -7,16 +7,12 @@ struct Workbook {
     let reason: String
   }
 
-  private static let mostSheets = 200
-
   private(set) var sheets: [Sheet] = []
   private(set) var unread: [Unread] = []
 
   /// - Parameter file: a ZIP archive.
   init(_ file: [UInt8]) throws(RecordRejection) {
-    guard let archive = ZipArchive(file) else {
-      throw RecordRejection(.invalidField, "the file is not complete: save or send it again")
-    }
+    let archive = try ZipArchive(file)
     guard archive.has("[Content_Types].xml"), let book = try archive.relations(of: "").target("officeDocument"),
       !archive.has("word/document.xml"), !archive.has("ppt/presentation.xml")
     else { throw RecordRejection(.invalidField, Self.otherFormat(archive)) }
@@ -25,14 +21,12 @@ struct Workbook {
     }
     let list = SheetList()
     try archive.read(book, with: list)
-    guard list.sheets.count <= Self.mostSheets else {
-      throw RecordRejection(.invalidField, "the workbook has more than \(Self.mostSheets) sheets: save only the menu's")
-    }
     let relations = try archive.relations(of: book)
-    let (strings, formats) = (SharedStrings(), NumberFormats())
+    let (strings, styles) = (SharedStrings(), Styles())
     if let name = relations.target("sharedStrings"), archive.has(name) { try archive.read(name, with: strings) }
-    if let name = relations.target("styles"), archive.has(name) { try archive.read(name, with: formats) }
-    let cells = CellReader(strings: strings.all, dates: formats.dates, hasDatesFrom1904: list.hasDatesFrom1904)
+    if let name = relations.target("styles"), archive.has(name) { try archive.read(name, with: styles) }
+    let cells = CellReader(strings: strings.all, formats: styles.formats, hasDatesFrom1904: list.hasDatesFrom1904)
+    var allowance = SheetAllowance()
     for entry in list.sheets {
       guard entry.isVisible else {
         unread.append(Unread(sheet: entry.name, reason: "it is hidden"))
@@ -40,10 +34,11 @@ struct Workbook {
       }
       // Charts are sheets of another kind.
       guard let name = relations.sheets[entry.relation] else { continue }
-      let reader = SheetReader(entry.name, cells)
+      let reader = SheetReader(entry.name, cells, within: allowance)
       do throws(RecordRejection) {
         try archive.read(name, with: reader)
-        sheets.append(reader.sheet)
+        sheets.append(try reader.sheet())
+        allowance = reader.allowance
       } catch {
         unread.append(Unread(sheet: entry.name, reason: error.message))
       }
@@ -66,6 +61,10 @@ private final class SheetList: XMLElementReader {
   private(set) var sheets: [(name: String, relation: String, isVisible: Bool)] = []
   private(set) var hasDatesFrom1904 = false
 
+  private static let most = 200
+
+  var fault: RecordRejection? { sheets.count > Self.most ? .workbook(hasMoreThan: "\(Self.most) sheets") : nil }
+
   func begin(_ name: String, _ attributes: XMLAttributes) {
     switch name {
     case "workbookPr": hasDatesFrom1904 = attributes.isTrue("date1904")
@@ -83,6 +82,11 @@ private final class Relations: XMLElementReader {
   /// The names of sheets by their relation.
   private(set) var sheets: [String: String] = [:]
   private let folder: String
+  private var count = 0
+
+  private static let most = 2000
+
+  var fault: RecordRejection? { count > Self.most ? .workbook(hasMoreThan: "\(Self.most) parts") : nil }
 
   init(folder: String) { self.folder = folder }
 
@@ -90,8 +94,10 @@ private final class Relations: XMLElementReader {
   func target(_ type: String) -> String? { targets[type] }
 
   func begin(_ name: String, _ attributes: XMLAttributes) {
-    guard name == "Relationship", let type = attributes["Type"]?.split(separator: "/").last,
-      let target = attributes["Target"], attributes["TargetMode"] != "External"
+    guard name == "Relationship" else { return }
+    count += 1
+    guard let type = attributes["Type"]?.split(separator: "/").last, let target = attributes["Target"],
+      attributes["TargetMode"] != "External"
     else { return }
     let path = target.hasPrefix("/") ? String(target.dropFirst()) : folder + target
     targets[String(type)] = path

@@ -1,5 +1,3 @@
-import Foundation
-
 /// The texts that a workbook's cells share.
 final class SharedStrings: XMLElementReader {
   private(set) var all: [String] = []
@@ -7,6 +5,8 @@ final class SharedStrings: XMLElementReader {
   private var isText = false
   /// Japanese names have their reading beside them.
   private var isPhonetic = false
+
+  var fault: RecordRejection? { all.count > Sheet.maxCells ? .workbook(hasMoreThan: "\(Sheet.maxCells) texts") : nil }
 
   func begin(_ name: String, _ attributes: XMLAttributes) {
     switch name {
@@ -21,7 +21,9 @@ final class SharedStrings: XMLElementReader {
 
   func end(_ name: String) {
     switch name {
-    case "si": all.append(String(decoding: text, as: UTF8.self).withoutCodeUnitEscapes)
+    case "si":
+      all.append(String(cellText: text))
+      text = []
     case "t": isText = false
     case "rPh": isPhonetic = false
     default: break
@@ -29,31 +31,42 @@ final class SharedStrings: XMLElementReader {
   }
 }
 
-/// Finds the styles that show numbers as dates. Excel turns `1/2` into a date, which would be a price of 46024.
-final class NumberFormats: XMLElementReader {
-  private(set) var dates: Set<Int> = []
-  /// The built-in formats of dates and times, those of East Asian languages included.
-  private var formats: Set = Set([14...22, 27...36, 45...47, 50...58].joined())
+/// The number formats of a workbook's styles.
+final class Styles: XMLElementReader {
+  private(set) var formats: [NumberFormat] = []
+  /// Only read when a style uses them.
+  private var codes: [Int: String] = [:]
+  private var known: [Int: NumberFormat] = [:]
   private var isCellFormat = false
-  private var style = 0
+
+  /// More than Excel allows.
+  private static let mostStyles = 70_000
+  private static let mostCodes = 5000
+
+  var fault: RecordRejection? {
+    if formats.count > Self.mostStyles { return .workbook(hasMoreThan: "\(Self.mostStyles) styles") }
+    return codes.count > Self.mostCodes ? .workbook(hasMoreThan: "\(Self.mostCodes) number formats") : nil
+  }
 
   func begin(_ name: String, _ attributes: XMLAttributes) {
     switch name {
-    case "numFmt":
-      guard let id = attributes["numFmtId"].flatMap({ Int($0) }), let code = attributes["formatCode"] else { return }
-      if Self.isDate(code) { formats.insert(id) }
+    case "numFmt": if let id = attributes["numFmtId"].flatMap({ Int($0) }) { codes[id] = attributes["formatCode"] }
     case "cellXfs": isCellFormat = true
     case "xf" where isCellFormat:
-      if let id = attributes["numFmtId"].flatMap({ Int($0) }), formats.contains(id) { dates.insert(style) }
-      style += 1
+      let id = attributes["numFmtId"].flatMap { Int($0) } ?? 0
+      let format = known[id] ?? codes[id].map { NumberFormat(code: $0) } ?? NumberFormat(builtIn: id)
+      known[id] = format
+      formats.append(format)
     default: break
     }
   }
 
   func end(_ name: String) { if name == "cellXfs" { isCellFormat = false } }
+}
 
-  /// Whether a format such as `dd/mm/yy` has a part of a date outside of its literal texts.
-  private static func isDate(_ code: String) -> Bool {
-    code.replacing(#/"[^"]*"|\[[^\]]*\]|[\\_*]./#, with: "").lowercased().contains { "dmyhs".contains($0) }
+extension RecordRejection {
+  static func workbook(hasMoreThan most: String) -> RecordRejection {
+    RecordRejection(
+      .invalidField, "the workbook has more than \(most): save the sheet with the table in a file of its own")
   }
 }

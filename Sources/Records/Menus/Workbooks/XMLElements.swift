@@ -21,11 +21,16 @@ struct XMLAttributes {
   /// Names and values in turn, and a null pointer at the end.
   fileprivate let list: UnsafeMutablePointer<UnsafePointer<CChar>?>?
 
+  /// Longer than the names, paths and formats in workbooks.
+  private static let maxBytes = 512
+
+  /// The value, or the beginning of a very long one.
+  ///
   /// - Parameter name: without its namespace's prefix.
   subscript(name: StaticString) -> String? {
     guard var next = list else { return nil }
     while let found = next[0], let value = next[1] {
-      if strcmp(localName(found), name.utf8Start) == 0 { return String(cString: value) }
+      if strcmp(localName(found), name.utf8Start) == 0 { return String(value, atMost: Self.maxBytes) }
       next += 2
     }
     return nil
@@ -52,7 +57,8 @@ extension ZipArchive {
       let status = XML_Parse(
         parser, piece.baseAddress?.assumingMemoryBound(to: CChar.self), Int32(piece.count), isLast ? 1 : 0)
       if let fault = reader.fault { throw fault }
-      guard status == XML_STATUS_OK else {
+      target.pendingBytes += piece.count
+      guard status == XML_STATUS_OK, target.pendingBytes <= Target.maxPendingBytes else {
         throw RecordRejection(
           .invalidField,
           "the workbook is damaged (\(name), line \(XML_GetCurrentLineNumber(parser))): open it in a spreadsheet and save it again"
@@ -69,6 +75,16 @@ extension ZipArchive {
 private final class Target {
   private let reader: any XMLElementReader
   private let parser: XML_Parser
+  private var depth = 0
+  private var names: Set<String> = []
+  /// About how much was read since the last element or text. Expat reads an unfinished tag again with each piece.
+  var pendingBytes = 0
+
+  static let maxPendingBytes = 512 << 10
+  /// Expat keeps each open element, and each name that it has seen. Workbooks are far below these limits.
+  private static let maxDepth = 64
+  private static let mostNames = 2000
+  private static let maxNameBytes = 64
 
   init(_ reader: any XMLElementReader, _ parser: XML_Parser) {
     self.reader = reader
@@ -81,17 +97,23 @@ private final class Target {
 
   func begin(_ name: UnsafePointer<CChar>?, _ attributes: UnsafeMutablePointer<UnsafePointer<CChar>?>?) {
     guard let name else { return }
-    reader.begin(String(cString: localName(name)), XMLAttributes(list: attributes))
+    pendingBytes = 0
+    depth += 1
+    names.insert(String(name, atMost: Self.maxNameBytes))
+    guard depth <= Self.maxDepth, names.count <= Self.mostNames else { return stop() }
+    reader.begin(String(localName(name), atMost: Self.maxNameBytes), XMLAttributes(list: attributes))
     if reader.fault != nil { stop() }
   }
 
   func text(_ start: UnsafePointer<CChar>?, _ count: Int32) {
+    pendingBytes = 0
     reader.text(UnsafeRawBufferPointer(start: start, count: Int(count)))
   }
 
   func end(_ name: UnsafePointer<CChar>?) {
     guard let name else { return }
-    reader.end(String(cString: localName(name)))
+    depth -= 1
+    reader.end(String(localName(name), atMost: Self.maxNameBytes))
     if reader.fault != nil { stop() }
   }
 
@@ -100,4 +122,10 @@ private final class Target {
 
 private func localName(_ name: UnsafePointer<CChar>) -> UnsafePointer<CChar> {
   strrchr(name, 0x3A).map { UnsafePointer($0 + 1) } ?? name
+}
+
+extension String {
+  fileprivate init(_ text: UnsafePointer<CChar>, atMost bytes: Int) {
+    self.init(decoding: UnsafeRawBufferPointer(start: text, count: strnlen(text, bytes)), as: UTF8.self)
+  }
 }

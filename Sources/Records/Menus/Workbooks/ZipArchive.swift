@@ -6,18 +6,39 @@ final class ZipArchive {
   /// The most that is unpacked of one archive, however small it is: one of 1 MB can have a gigabyte.
   private static let maxUnpackedBytes = 16 << 20
   private static let pieceBytes = 1 << 16
+  /// Each picture of a workbook is one.
+  private static let mostFiles = 5000
+  /// An archive has one, and one for each archive in it.
+  private static let mostDirectories = 20
 
   private let archive: OpaquePointer
   private var unpackedBytes = 0
 
-  /// - Returns: nil if the file is not a complete archive.
-  init?(_ file: [UInt8]) {
-    guard let source = Self.source(file) else { return nil }
+  /// - Throws: if the file is not a complete archive, or has too many files.
+  init(_ file: [UInt8]) throws(RecordRejection) {
+    // Before libzip, which reads all entries once for each directory.
+    guard Self.count([0x50, 0x4B, 1, 2], in: file) <= Self.mostFiles,
+      Self.count([0x50, 0x4B, 5, 6], in: file) <= Self.mostDirectories
+    else { throw .workbook(hasMoreThan: "\(Self.mostFiles) parts") }
+    guard let source = Self.source(file) else { preconditionFailure("libzip has no memory") }
     guard let archive = zip_open_from_source(source, ZIP_RDONLY, nil) else {
       zip_source_free(source)
-      return nil
+      throw RecordRejection(.invalidField, "the file is not complete: save or send it again")
     }
     self.archive = archive
+  }
+
+  private static func count(_ signature: [UInt8], in file: [UInt8]) -> Int {
+    file.withUnsafeBytes { bytes in
+      guard let start = bytes.baseAddress else { return 0 }
+      var (count, offset) = (0, 0)
+      while let found = memchr(start + offset, Int32(signature[0]), bytes.count - offset) {
+        offset = UnsafeRawPointer(found) - start
+        if bytes.count - offset >= signature.count, memcmp(found, signature, signature.count) == 0 { count += 1 }
+        offset += 1
+      }
+      return count
+    }
   }
 
   deinit { zip_discard(archive) }
@@ -30,6 +51,11 @@ final class ZipArchive {
   ) throws(RecordRejection) {
     let index = zip_name_locate(archive, name, zip_flags_t(ZIP_FL_NOCASE))
     guard index >= 0 else { throw Self.damaged("\(name) is missing") }
+    // Workbooks use no other methods, and some would let the file say how much memory they take.
+    var status = zip_stat_t()
+    guard zip_stat_index(archive, UInt64(index), 0, &status) == 0,
+      [ZIP_CM_STORE, ZIP_CM_DEFLATE].contains(Int32(status.comp_method))
+    else { throw Self.damaged("\(name) is packed in an unusual way") }
     guard let file = zip_fopen_index(archive, UInt64(index), 0) else {
       throw Self.damaged(String(cString: zip_strerror(archive)))
     }
@@ -42,10 +68,7 @@ final class ZipArchive {
       guard count > 0 else { return }
       unpackedBytes += count
       guard unpackedBytes <= Self.maxUnpackedBytes else {
-        throw RecordRejection(
-          .invalidField,
-          "the workbook has more than \(Self.maxUnpackedBytes >> 20) MB: save the sheet with the menu in a file of its own"
-        )
+        throw .workbook(hasMoreThan: "\(Self.maxUnpackedBytes >> 20) MB")
       }
       try body(UnsafeRawBufferPointer(rebasing: piece[..<count]))
     }
