@@ -72,6 +72,9 @@ export default {
   delivery: "Delivery",
   tip: "Tip",
   discount: "Discount",
+  rounding: "Rounding",
+  ofOthers: "Share of others' dishes",
+  byOthers: "Paid by others",
   items: "Your dishes",
   part: "Your part of the dishes",
   amount: "As agreed",
@@ -148,6 +151,8 @@ export default {
   // Connection
   comingBack: "Coming back …",
   offline: "You are offline",
+  notReached: "You are offline, or the server cannot be reached.",
+  noReply: "The server has not answered, so this may not have arrived. Check it, and try again.",
   tryAgain: "Try again",
   refused: "You cannot get in here",
   askForLink: "To come in, ask for the invitation link",
@@ -251,6 +256,11 @@ export default {
   otherPhone: "Pay with another phone",
   /** @param {string} name @param {string} address */
   payTo: (name, address) => `To ${name}, ${address}`,
+  /** @param {string} amount @param {string} name */
+  sendTo: (amount, name) => `Send ${amount} to ${name}:`,
+  copyAddress: "Copy the UPI ID",
+  pasteAddress: "In your UPI app, choose to pay a UPI ID. Paste it there, and enter the amount.",
+  ifAppRefuses: "If your app refuses, pay to this UPI ID instead.",
   reference: "Paid? Then enter the bank's reference",
   referenceHint: "12 digits. Your app shows them with the payment, as UTR, UPI reference or UPI transaction ID.",
   havePaid: "I have paid",
@@ -352,8 +362,33 @@ export default {
   gone: (dishes) => `Not available right now: ${dishes}`,
 
   // Refusals
-  /** By the server's code. Its own messages are in English. @type {Record<string, string>} */
-  problems: {},
+  /** By the server's code, where its own message is for programmers. @type {Record<string, string>} */
+  problems: {
+    unauthorized: "Your access has ended. Open your link again.",
+    forbidden: "You are not allowed to do this.",
+    rate_limited: "That was too much at once. Wait a moment, and try again.",
+    overloaded: "It is very busy right now. Try again in a moment.",
+    store_unavailable: "The server cannot do this right now. Try again in a moment.",
+    starting: "The server is starting. Try again in a moment.",
+    internal_error: "The server has a fault. Try again later.",
+    too_large: "This is too large for the server.",
+    version_mismatch: "Somebody else has just changed this. Look at it once more.",
+    invitation_not_found: "This link does not work any more. Ask for a new one.",
+    order_ended: "This order has ended.",
+    menu_not_found: "This restaurant has no menu yet.",
+    nothing_owed: "There is nothing left to pay.",
+  },
+  /** What people call the fields of requests. @type {Record<string, string>} */
+  fieldNames: { name: "The name", phone: "The phone number", email: "The email", reference: "The reference" },
+  /** What to do about a field that was refused. @type {Record<string, string>} */
+  fieldRules: {
+    "upi.address": "This is no UPI address. It looks like name@bank; or paste the text of your QR code.",
+    timeZone: "Choose a time zone from the list.",
+    logo: "This picture cannot be used. Choose another one.",
+    openingHours: "Opening hours need at least one day, and both times.",
+  },
+  /** @param {string} field @param {string} rule The server's, in English: `must have 10 digits`. */
+  wrongField: (field, rule) => `${field} ${rule}`,
   refusedDish: "That did not work",
   refusals: {
     invalid_price: "This dish has a new price. Add it again.",

@@ -29,6 +29,7 @@ export default {
   /** @param {string} time */
   away: (time) => `No connection since ${time}. This is what was known then.`,
   nothingChanged: "No connection. Nothing has changed.",
+  tapLost: "Your tap has not arrived. Tap again.",
   soundOff: "Sound is off",
   soundOn: "Sound is on",
 
@@ -174,6 +175,12 @@ export default {
   /** @param {string} way */
   showEarlier: (way) => `Show earlier: ${way}`,
   upiAddress: "Your UPI address",
+  upiHint:
+    "Better: scan your shop’s UPI QR code with a camera app, and paste its text here. It begins with upi://, and tells the guests’ apps that you are a shop.",
+  upiOfMerchant:
+    "This is a merchant’s address, so guests open their UPI app with one tap. That works only if your bank has verified you: pay a small order yourself before guests do.",
+  upiOfPerson:
+    "Guests copy this address into their UPI app, or scan a QR code. Apps open with one tap only for a verified merchant’s address. Pay a small order yourself before guests do.",
   upiName: "Name in the guest’s app",
   providers: {
     stripe: {
@@ -434,6 +441,8 @@ export default {
   addHours: "Add hours",
   removeHours: "Remove these hours",
   timeZone: "Time zone",
+  /** @param {string} name */
+  unknownZone: (name) => `${name} is not known: please choose a place`,
   /** @param {string} place */
   zoneOfDevice: (place) => `As on this device (${place})`,
   guests: "Who may start an order",
