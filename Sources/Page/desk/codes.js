@@ -12,7 +12,7 @@ import { words } from "./words.js";
  * @import { Member } from "./api.js"
  */
 
-/** @typedef {Invitation & { table: string }} Code */
+/** @typedef {Invitation & { id: string, table: string }} Code */
 
 /** How many codes fit on a page. */
 const perPage = 6;
@@ -34,7 +34,20 @@ export async function showCodes(member) {
     codes.sort((a, b) => order.compare(a.table, b.table));
     nothing.hidden = codes.length > 0;
     print.hidden = codes.length === 0;
-    list(rows, codes, ({ table }) => table, row, () => {});
+    list(rows, codes, ({ id }) => id, (code) => row(code, may(member, "manager") ? replace : undefined), () => {});
+  };
+  /** Gives a table another code, and shows it for printing. @param {string} table */
+  const replace = async (table) => {
+    if (!await sure(`${words.atTable(table)}: ${words.replaceCode}`, [words.sureToReplaceCode], words.replaceCode)) {
+      return;
+    }
+    try {
+      const made = await ask(`/tables/${encodeURIComponent(table)}/replace`, { method: "POST" });
+      showCode(made);
+      await read();
+    } catch (error) {
+      say(reason(error));
+    }
   };
   try {
     await read();
@@ -70,8 +83,8 @@ export async function showCodes(member) {
   ]);
 }
 
-/** @param {Code} code */
-const row = (code) => {
+/** @param {Code} code @param {(table: string) => void} [replace] */
+const row = (code, replace) => {
   const { table } = code;
   const of = () => make("span.unseen", null, words.atTable(table));
   return make(
@@ -80,6 +93,7 @@ const row = (code) => {
     make("b", null, words.atTable(table)),
     make("button", { type: "button", onclick: () => clear(table) }, words.newGuestsShort, of()),
     make("button", { type: "button", onclick: () => showCode(code) }, words.showCode, of()),
+    replace && make("button", { type: "button", onclick: () => replace(table) }, words.replaceCode, of()),
   );
 };
 

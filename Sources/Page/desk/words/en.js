@@ -62,6 +62,7 @@ export default {
     minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${String(minutes % 60).padStart(2, "0")}`,
   more: "More",
   cancelOrder: "Cancel this order",
+  tillCancels: "This order has a bill. Only the till or a manager can cancel it.",
   sureToCancel: "The guests will see that the restaurant cannot take it.",
   phone: "Phone",
   address: "Address",
@@ -266,6 +267,9 @@ export default {
   noCodes: "No table has a code yet.",
   tableName: "Table",
   makeCode: "Make a code",
+  replaceCode: "Replace code",
+  sureToReplaceCode:
+    "The printed code stops working at once, so print the new one. It starts a new order. Guests who are ordering now can go on.",
   showCode: "Show code",
   /** @param {string} table */
   codeOf: (table) => `Code of table ${table}`,
@@ -378,6 +382,10 @@ export default {
   saved: "Saved",
   cannotRemove: "An email or an address can be replaced, but not removed. Nothing has changed.",
   personalLink: "Link to their orders",
+  revokeLinks: "End their links",
+  sureToRevoke:
+    "All links that were sent to this customer stop working, and so do their notifications. You can send a new link afterwards.",
+  linksRevoked: "Their links no longer work",
   personalLinkHint:
     "It shows their orders and groups for 30 days, to everybody who has it. Send it only to the customer.",
   /** @param {string} restaurant */
@@ -393,7 +401,8 @@ export default {
   exportData: "Save their data as a file",
   erase: "Erase this customer",
   eraseGoes: "Name, number, email, addresses, notes on dishes and their place in groups are erased.",
-  eraseStays: "The orders stay for your accounts, without a name.",
+  eraseStays:
+    "The orders stay for your accounts, without a name. The carts of group orders keep the name until they are deleted, normally after 30 days.",
   cannotBeUndone: "This cannot be undone.",
   leaveIt: "Leave it as it is",
   eraseNow: "Erase",
@@ -521,11 +530,15 @@ export default {
     "cart.changed": "changed a group’s cart",
     "customer.changed": "changed a customer’s details",
     "customer.linked": "created a link to a customer’s orders",
+    "customer.links_revoked": "ended a customer’s links",
     "customer.exported": "saved a copy of a customer’s data",
     "customer.erased": "erased a customer’s data",
     "customer.merged": "moved a customer to another number",
     "circle.changed": "changed a customer’s family or friends",
     "table.cleared": "let new guests order at a table",
+    /** @param {string} table */
+    "table.code_replaced": (table) => `replaced the code of table ${table}`,
+    "invitation.withdrawn": "withdrew an invitation",
     "menu.changed": "changed the menu",
     /** @param {string} method @param {string} order */
     "payment.taken": (method, order) => `took money for ${order}: ${method}`,
