@@ -112,7 +112,6 @@ struct StaffRouteTests {
       #expect(try await later.next().data.contains(#""hasGap":false"#))
       #expect(try await later.next() == second)
       try await server.directory.endSession("t", session.id)
-      try #require(server.gateway.routes.records).services.feed.pause()
       try await stream.end()
     }
   }

@@ -150,14 +150,19 @@ final class Authority: Sendable {
 
   /// The present rights of a caller who was admitted some time ago, for responses that take long.
   ///
-  /// - Returns: nil if they have none any more.
-  func renew(_ caller: Caller, of request: Request) async -> Caller? {
-    guard let text = request.bearer.flatMap({ CredentialText($0) }), caller != .anybody else { return caller }
-    do throws(Problem) {
+  /// - Throws: 401 if they have none any more, 503 if that cannot be checked.
+  func renew(_ caller: Caller, of request: Request) async throws(Problem) -> Caller {
+    let bearer = request.bearer ?? ""
+    switch caller {
+    case .anybody: return caller
+    case .operator:
+      guard settings.adminToken?.matches(bearer, at: time.now()) == true else { throw .noKey }
+      return caller
+    case .key, .staff:
+      guard let text = CredentialText(bearer) else { throw .noKey }
+      let finding = keys.withLock { $0.look(for: text, now: Self.now, trust: KnownKeys.streamTrust) }
+      if case .fresh(let holder) = finding { return try await accept(holder) }
       return try await accept(try await ask(text))
-    } catch {
-      // Nobody is cut off because the store does not answer.
-      return error.status == 503 ? caller : nil
     }
   }
 

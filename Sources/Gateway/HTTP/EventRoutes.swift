@@ -34,21 +34,26 @@ struct EventRoutes: Sendable {
     if let event = beginning.event { first.writeString("id: \(event)\n") }
     first.writeString("event: stream.opened\ndata: {\"hasGap\":\(beginning.hasGap)}\n\n")
     try await writer.write(first)
-    var (number, caller, checkedAt) = (beginning.number, call.caller, NIODeadline.now())
+    guard var caller = call.caller else { return }
+    var (number, writtenAt) = (beginning.number, NIODeadline.now())
     while let batch = try await feed.next(of: call.tenant, after: number) {
       number = batch.end
-      if let present = caller, batch.events.isEmpty || checkedAt + Self.trust < .now() {
-        guard let renewed = await authority.renew(present, of: call.request) else { return }
-        (caller, checkedAt) = (renewed, .now())
+      do throws(Problem) {
+        caller = try await authority.renew(caller, of: call.request)
+      } catch {
+        // While the store does not answer, a stream stays open as long as it has nothing to tell.
+        guard error.status == 503, batch.events.isEmpty else { return }
       }
-      // An empty batch also shows whether the client is still there.
-      let buffer = try text(of: batch.events, for: caller?.member?.role)
+      let buffer = try text(of: batch.events, for: caller.member?.role)
+      guard buffer.readableBytes > 0 || writtenAt + Self.longestSilence <= .now() else { continue }
+      // A comment also shows whether the client is still there.
       try await writer.write(buffer.readableBytes > 0 ? buffer : ByteBuffer(string: ":\n\n"))
+      writtenAt = .now()
     }
   }
 
-  /// How long a caller's rights are not asked for again.
-  private static let trust = TimeAmount.seconds(15)
+  /// A proxy must not take a quiet stream for a dead one.
+  private static let longestSilence = TimeAmount.seconds(14)
 
   /// - Parameter role: of the member of staff who reads; nil for others.
   private func text(of events: [RecordEvent], for role: StaffRole?) throws -> ByteBuffer {

@@ -8,6 +8,8 @@ import Records
 struct KnownKeys {
   /// How long after a key was revoked on another node it may still be accepted here.
   static let trust = Duration.seconds(5)
+  /// The same for an open stream, which only asks at its pauses and must end within `trust`, too.
+  static let streamTrust = Duration.seconds(3)
   /// How often a key's use is recorded.
   static let noteEvery = Duration.seconds(60)
   static let most = 10_000
@@ -30,10 +32,10 @@ struct KnownKeys {
   private var known: [String: Entry] = [:]
   private var unknown: [String: UInt64] = [:]
 
-  func look(for text: CredentialText, now: UInt64) -> Finding {
+  func look(for text: CredentialText, now: UInt64, trust: Duration = KnownKeys.trust) -> Finding {
     if let entry = known[text.name] {
       guard entry.stored.matches(text) else { return .wrongSecret }
-      return Self.isFresh(entry.lookedAt, now) ? .fresh(entry.stored.holder) : .stale(entry.stored.holder)
+      return Self.isFresh(entry.lookedAt, now, trust) ? .fresh(entry.stored.holder) : .stale(entry.stored.holder)
     }
     if let lookedAt = unknown[text.name], Self.isFresh(lookedAt, now) { return .noSuchKey }
     return .unseen
@@ -71,7 +73,9 @@ struct KnownKeys {
 
   var count: Int { known.count + unknown.count }
 
-  private static func isFresh(_ lookedAt: UInt64, _ now: UInt64) -> Bool { now < lookedAt + nanoseconds(trust) }
+  private static func isFresh(_ lookedAt: UInt64, _ now: UInt64, _ trust: Duration = KnownKeys.trust) -> Bool {
+    now < lookedAt + nanoseconds(trust)
+  }
 
   private static func nanoseconds(_ duration: Duration) -> UInt64 {
     UInt64(duration.components.seconds) * 1_000_000_000

@@ -9,7 +9,7 @@ import Synchronization
 package final class EventFeed: Sendable {
   /// What a stream sends next.
   package struct Batch: Sendable {
-    /// Empty after a pause: the stream then shows that it is alive.
+    /// Empty after a pause.
     package let events: [RecordEvent]
     /// The number with which the next batch is requested.
     package let end: Int64
@@ -41,8 +41,9 @@ package final class EventFeed: Sendable {
   private let state = Mutex(State())
 
   private static let lookInterval = Duration.milliseconds(250)
-  /// A proxy must not take a quiet stream for a dead one.
-  private static let looksPerPause = 60
+  private static let looksPerPause = 4
+  /// How long a stream without events waits for its next batch.
+  package static let pauseInterval = lookInterval * looksPerPause
   private static let mostRecent = 1000
   private static let mostAtOnce = 200
 
@@ -104,8 +105,8 @@ package final class EventFeed: Sendable {
     }
   }
 
-  /// Makes all streams show that they are alive, and check whether their clients still have access.
-  package func pause() { wakeAll(.pause) }
+  /// Makes all streams check whether their clients still have access.
+  private func pause() { wakeAll(.pause) }
 
   /// Ends all streams.
   package func finish() {
@@ -148,8 +149,7 @@ package final class EventFeed: Sendable {
         return wakeAll(.news) { state in (state.start, state.end) = (last, last) }
       }
       let found = try await directory.events(after: end, limit: Self.mostAtOnce)
-      if found.end > end { return add(found.events, until: found.end) }
-      guard found.end < end else { return }
+      guard found.end < end else { return add(found.events, until: found.end) }
       // The store has lost commits. Its next events get the same numbers again.
       wakeAll(.news) { state in
         state.recent = []
