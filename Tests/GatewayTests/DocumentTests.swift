@@ -412,6 +412,8 @@ struct DocumentTests {
     try await caller.call("putTable", 200, ["table": "12"])
     try await caller.call("clearTable", 204, ["table": "12"])
     try await caller.call("clearTable", 404, ["table": "13"])
+    try await caller.call("replaceTableCode", 201, ["table": "12"])
+    try await caller.call("replaceTableCode", 404, ["table": "13"])
     try await caller.call("listTables", 200)
     try await caller.call("withdrawInvitationOfTenant", 200, ["invitation": try #require(table["id"].string)])
     try await caller.call("withdrawInvitationOfTenant", 404, ["invitation": "nothing"])
