@@ -11,6 +11,8 @@ package struct PaymentSettings: Equatable, Sendable {
     package let address: String
     /// What the app shows.
     package let name: String
+    /// The kind of business that the bank has registered; nil for a person's address, or if it is not known.
+    package var merchantCode: String?
   }
 
   /// In the order in which guests see them; empty: no payments.
@@ -33,6 +35,7 @@ package struct PaymentSettings: Equatable, Sendable {
     if let upi {
       try UPILink.requireAddress(upi.address)
       try TextRule.name.require(upi.name, "upi.name")
+      if let code = upi.merchantCode { try UPILink.requireMerchantCode(code) }
     }
     if ways.contains(.upi), upi == nil {
       throw RecordRejection(.invalidField, "upi.address is missing, to which guests pay")
@@ -64,10 +67,12 @@ extension PaymentSettings.UPIAccount: StorableObject {
   package func writeFields(to writer: inout JSONWriter) {
     writer.field("address", address)
     writer.field("name", name)
+    writer.field("merchantCode", merchantCode)
   }
 
   package static func read(from object: inout StoredObject) throws(JSONError) -> PaymentSettings.UPIAccount {
-    try PaymentSettings.UPIAccount(address: object.required("address"), name: object.required("name"))
+    try PaymentSettings.UPIAccount(
+      address: object.required("address"), name: object.required("name"), merchantCode: object.optional("merchantCode"))
   }
 }
 

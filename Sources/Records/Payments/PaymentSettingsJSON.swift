@@ -20,7 +20,9 @@ package struct PaymentSettingsRequest: RecordRequest, Equatable {
     minutes = try body.optional("minutes")
     upi = try body.value("upi") { reader throws(WireError) in
       try reader.inputObject { upi throws(WireError) in
-        PaymentSettings.UPIAccount(address: try upi.required("address"), name: try upi.required("name"))
+        PaymentSettings.UPIAccount(
+          address: try upi.required("address"), name: try upi.required("name"),
+          merchantCode: try upi.optional("merchantCode"))
       }
     }
     var keys: [String: [String: String]] = [:]
@@ -37,7 +39,17 @@ package struct PaymentSettingsRequest: RecordRequest, Equatable {
     if let start { settings.terms.start = start }
     if let unpaid { settings.terms.unpaid = unpaid }
     if let minutes { settings.terms.minutes = Int(clamping: minutes) }
-    if let upi { settings.upi = upi }
+    if let upi { settings.upi = upi.replacing(settings.upi) }
+  }
+}
+
+extension PaymentSettings.UPIAccount {
+  /// The account that a request means. Its address may be the text of a QR code. A merchant's code belongs to its
+  /// address, so it stays while that does, unless it is sent empty.
+  fileprivate func replacing(_ present: Self?) -> Self {
+    if let code = UPICode(address) { return Self(address: code.address, name: name, merchantCode: code.merchantCode) }
+    let code = merchantCode ?? (present?.address == address ? present?.merchantCode : nil)
+    return Self(address: address, name: name, merchantCode: code == "" ? nil : code)
   }
 }
 
@@ -83,6 +95,7 @@ extension JSONWriter {
       beginObject()
       field("address", upi.address)
       field("name", upi.name)
+      field("merchantCode", upi.merchantCode)
       endObject()
     }
     for provider in PaymentProviders.all {

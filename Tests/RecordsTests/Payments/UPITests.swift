@@ -35,12 +35,58 @@ struct UPITests {
   @Test(
     "addresses",
     arguments: [
-      ("spicegarden@okbank", true), ("9876543210@upi", true), ("a.b-c_d@ybl", true), ("spicegarden", false),
+      ("spicegarden@okbank", true), ("9876543210@upi", true), ("a.b-c_d@ybl", true),
+      ("50100123456789@ABCD0001234.ifsc.npci", true), ("spicegarden", false),
       ("a@b@c", false), ("a b@upi", false), ("a@upi&am=1", false), ("a@upi.com", false), ("@upi", false), ("", false),
     ])
   func addresses(text: String, isGood: Bool) {
     let refusal = refusal { () throws(RecordRejection) in try UPILink.requireAddress(text) }
     #expect(refusal == (isGood ? nil : "upi.address must be like spicegarden@okbank"))
+  }
+
+  @Test("a link to a merchant has the merchant's code")
+  func merchantLink() throws {
+    let text = try UPILink.text(
+      address: "shop@okbank", name: "Shop", merchantCode: "5812", amount: Money(minorUnits: 100), in: .inr, note: "7",
+      reference: "a")
+    #expect(text == "upi://pay?pa=shop@okbank&pn=Shop&tr=a&tn=7&am=1.00&cu=INR&mc=5812")
+  }
+
+  /// The address and the merchant's code after changes with these fields of `upi`, or the refusal.
+  private func account(after changes: String...) throws -> String {
+    var settings = PaymentSettings()
+    for fields in changes {
+      try PaymentSettingsRequest(Array(#"{"upi":{"name":"Shop",\#(fields)}}"#.utf8)).apply(to: &settings)
+    }
+    let refusal = refusal { [settings] () throws(RecordRejection) in try settings.check() }
+    let stored: PaymentSettings = try StoredParts.value(StoredParts.text(settings))
+    return refusal ?? "\(stored.upi?.address ?? "") \(stored.upi?.merchantCode ?? "person")"
+  }
+
+  @Test(
+    "the text of a QR code gives the address and the merchant's code",
+    arguments: [
+      ("upi://pay?pa=q123@ybl&pn=Spice%20Garden&mc=5812&mode=02&purpose=00", "q123@ybl 5812"),
+      ("UPI://PAY?mc=7407&pn=Tea Stall&PA=stall%40okbank&sign=MEU=", "stall@okbank 7407"),
+      ("upi://pay?pa=meera@okbank&pn=Meera&mc=0000", "meera@okbank person"),
+      ("upi://pay?pa=meera@okbank&mc=", "meera@okbank person"),
+      ("00020101021126290010A0000005240111shop@okbank5204581453033565802IN5904Shop6304ABCD", "shop@okbank 5814"),
+      ("upi://pay?pn=Meera", "upi.address must be like spicegarden@okbank"),
+      ("upi://pay?pa=a@upi%26am=1", "upi.address must be like spicegarden@okbank"),
+      ("00020126-4", "upi.address must be like spicegarden@okbank"),
+      ("upi://pay?pa=a@upi&mc=food", "upi.merchantCode must be four digits, such as 5812"),
+      ("000201234@upi", "000201234@upi person"),
+    ])
+  func codes(text: String, expected: String) throws {
+    #expect(try account(after: #""address":"\#(text)""#) == expected)
+  }
+
+  @Test("a merchant's code stays with its address, and with no other")
+  func merchantCodeStays() throws {
+    let first = #""address":"shop@okbank","merchantCode":"5812""#
+    #expect(try account(after: first, #""address":"shop@okbank""#) == "shop@okbank 5812")
+    #expect(try account(after: first, #""address":"meera@okbank""#) == "meera@okbank person")
+    #expect(try account(after: first, #""address":"shop@okbank","merchantCode":"""#) == "shop@okbank person")
   }
 
   @Test(
