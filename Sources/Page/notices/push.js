@@ -54,8 +54,9 @@ export const wanted = (topic) =>
  * @returns {Promise<boolean>} False if the user does not allow it.
  */
 export async function subscribe(ask, topic, kinds) {
-  // Asked before anything else, because browsers only show the question right after a tap.
-  if (await Notification.requestPermission() !== "granted") return false;
+  // Asked before anything else, because browsers only show the question right after a tap. Without a tap Safari
+  // answers "denied", whatever was granted before.
+  if (Notification.permission !== "granted" && await Notification.requestPermission() !== "granted") return false;
   const { publicKey } = await ask("");
   const { pushManager } = await navigator.serviceWorker.ready;
   const options = { userVisibleOnly: true, applicationServerKey: publicKey };

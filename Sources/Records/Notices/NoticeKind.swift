@@ -26,7 +26,12 @@ package enum NoticeKind: String, Sendable, CaseIterable, FieldValue {
   }
 
   /// Whether it is worth waking a device that saves its battery (RFC 8030 section 5.3).
-  var isUrgent: Bool { self == .deadline || self == .ready }
+  var isUrgent: Bool {
+    switch self {
+    case .choose, .deadline, .due, .ready: true
+    case .invited, .placed: false
+    }
+  }
 }
 
 /// The languages of notices.

@@ -6,6 +6,8 @@ package protocol DeliveryQueue: Sendable {
 
   /// What is delivered, for metrics and the log.
   static var item: String { get }
+  /// Whether people can look up an attempt later. If not, one that fails is logged.
+  static var keepsAttempts: Bool { get }
 
   /// Claims due deliveries, longest due first. If one is not settled before its lease ends, another worker may claim
   /// it.
@@ -35,6 +37,8 @@ package protocol DeliveryQueue: Sendable {
 }
 
 extension DeliveryQueue {
+  package static var keepsAttempts: Bool { true }
+
   /// For queues that do it when they store the result.
   package func cancelWaiting(for receiver: String) async throws {}
 }

@@ -152,6 +152,7 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
       outcome = .noAnswer
     }
     let verdict = settings.schedule.verdict(after: claim.number, outcome, at: end, chance: chance())
+    if !Queue.keepsAttempts, verdict != .delivered { log(attempt, of: claim, verdict) }
     do {
       guard try await queue.settle(claim, attempt, as: verdict) else { return metrics.countLostLease() }
       metrics.count(verdict)
@@ -162,6 +163,20 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
         "the result of a delivery cannot be stored",
         metadata: ["event": "\(claim.event)", "receiver": "\(claim.receiver)", "reason": "\(error)"])
     }
+  }
+
+  /// Names the receiver by its host, because the rest of its URL is a secret.
+  private func log(_ attempt: DeliveryAttempt, of claim: Queue.Claim, _ verdict: DeliveryVerdict) {
+    // The receiver's text must not begin lines of its own in the log.
+    let reason = (attempt.error ?? attempt.response ?? "").unicodeScalars.prefix(200).map { scalar in
+      scalar.properties.generalCategory == .control ? " " : String(scalar)
+    }
+    logger.log(
+      level: verdict == .gone ? .info : .warning, "a \(Queue.item) was not delivered",
+      metadata: [
+        "receiver": "\(claim.receiver)", "status": "\(attempt.status.map { String($0) } ?? "none")",
+        "reason": "\(reason.joined())", "attempt": "\(claim.number)",
+      ])
   }
 
   /// Runs beside the sending.

@@ -68,7 +68,7 @@ struct NoticeTests {
       let requests = scene.service.requests(at: "/phone")
       #expect(Set(requests.compactMap { $0.headers["topic"] }) == [try #require(all[0]["tag"] as? String)])
       #expect(requests.compactMap { $0.headers["ttl"] } == ["1800", "7200", "7200"])
-      #expect(requests.compactMap { $0.headers["urgency"] } == ["normal", "normal", "high"])
+      #expect(requests.compactMap { $0.headers["urgency"] } == ["high", "normal", "high"])
       #expect(requests.allSatisfy { $0.headers["content-encoding"] == "aes128gcm" })
     }
   }

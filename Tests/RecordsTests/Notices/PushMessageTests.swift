@@ -68,6 +68,24 @@ struct PushMessageTests {
     #expect(publicKey.isValidSignature(signature, for: Array("\(parts.1).\(parts.2)".utf8)))
   }
 
+  @Test("a push service gets the same token for hours, with a contact that is https")
+  func keptToken() throws {
+    let key = try #require(VapidKey(VapidKey.draw()))
+    func token(_ url: String, hours: Int64) throws -> String {
+      try key.authorization(
+        for: try OutgoingURL(url), contact: "http://order.example.com", at: Timestamp(millis: hours * 3_600_000))
+    }
+    let first = try token("https://push.example.net/a", hours: 0)
+    #expect(try Self.object(first.split(separator: ".")[1])["sub"] as? String == "https://order.example.com")
+    #expect(try token("https://push.example.org/a", hours: 1) != first)
+    #expect(try token("https://push.example.net/b", hours: 5) == first)
+    let later = try token("https://push.example.net/a", hours: 11)
+    #expect(try Self.object(later.split(separator: ".")[1])["exp"] as? Int == 23 * 3600)
+  }
+
+  @Test("what guests must answer within minutes wakes their phones")
+  func urgency() { #expect(NoticeKind.allCases.filter(\.isUrgent) == [.choose, .deadline, .due, .ready]) }
+
   private static func object(_ part: Substring) throws -> NSDictionary {
     try #require(JSONSerialization.jsonObject(with: Data(try bytes(String(part)))) as? NSDictionary)
   }

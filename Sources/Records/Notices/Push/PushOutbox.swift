@@ -26,6 +26,7 @@ package struct PushClaim: DeliveryClaim {
 
 extension Notices: DeliveryQueue {
   package static let item = "push"
+  package static let keepsAttempts = false
 
   /// So that the size does not say which text it is.
   private static let paddingBytes = 512
