@@ -30,6 +30,38 @@ struct TenantTests {
     await harness.store.close()
   }
 
+  @Test("the first settings are saved at the version with which they were read, once", arguments: Engine.allCases)
+  func firstSettings(engine: Engine) async throws {
+    let harness = try await DirectoryHarness(engine)
+    let directory = harness.directory
+    func save(_ text: String, _ id: String, if condition: Precondition) async throws -> Tenant {
+      try await directory.changeSettings(of: id, try SettingsRequest(Array(text.utf8)), if: condition)
+    }
+    for (id, text) in [("t", #"{"name":"Inn"}"#), (Tenant.sample, #"{"phone":"080 1"}"#)] {
+      let read = Precondition.isAt(try await directory.tenantOrNew(id).version)
+      #expect(try await DirectoryHarness.refusal { _ = try await save(text, id, if: .isAt(7)) } == .versionMismatch)
+      #expect(try await save(text, id, if: read).name == (id == "t" ? "Inn" : "Stonepot Kitchen"))
+      #expect(try await DirectoryHarness.refusal { _ = try await save(text, id, if: read) } == .versionMismatch)
+    }
+    #expect(try await save(#"{"name":"Inn"}"#, "u", if: Precondition(noneMatch: .any)).name == "Inn")
+    await harness.store.close()
+  }
+
+  @Test(
+    "a time zone must be one that browsers know, unless it is stored already",
+    arguments: [
+      ("Asia/Kolkata", true), ("Asia/Calcutta", true), ("America/Argentina/Salta", true), ("UTC", true),
+      ("Etc/GMT-5", true), ("GMT+5:30", false), ("GMT+0530", false), ("UTC+5", false), ("Factory", false),
+      ("posix/Asia/Kolkata", false), ("localtime", false), ("Asia//Kolkata", false), ("Asia/../UTC", false),
+      ("Asia/Mumbai", false), ("Asia", false),
+    ])
+  func zones(name: String, isKnown: Bool) {
+    var settings = TenantSettings()
+    settings.timeZone = name
+    #expect(throws: Never.self) { try settings.check(replacing: settings) }
+    #expect(((try? settings.check(replacing: .none)) != nil) == isKnown)
+  }
+
   @Test("the store has nothing from which an API key can be recovered", arguments: Engine.allCases)
   func secrets(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)

@@ -34,7 +34,7 @@ package struct Tenant: Versioned, Equatable, Sendable {
     name: String, guests: GuestRule? = nil, settings: TenantSettings? = nil, at now: Timestamp
   ) throws(RecordRejection) -> Bool {
     try TextRule.name.require(name, "name")
-    try settings?.check()
+    try settings?.check(replacing: self.settings)
     guard (name, guests ?? self.guests, settings ?? self.settings) != (self.name, self.guests, self.settings) else {
       return false
     }

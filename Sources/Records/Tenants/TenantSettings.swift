@@ -1,4 +1,3 @@
-import FoundationEssentials
 package import JSONText
 import Ordering
 import RoomCore
@@ -41,7 +40,8 @@ package struct TenantSettings: Equatable, Sendable {
 
   static let maxLogoBytes = 128 * 1024
 
-  func check() throws(RecordRejection) {
+  /// - Parameter present: what is stored. Its time zone may stay, whatever it is.
+  func check(replacing present: TenantSettings) throws(RecordRejection) {
     if let address { try TextRule.note.require(address, "address") }
     if let phone { try TextRule.identifier.require(phone, "phone") }
     if let taxNumber { try TextRule.identifier.require(taxNumber, "taxNumber") }
@@ -53,7 +53,7 @@ package struct TenantSettings: Equatable, Sendable {
     if let colour, !Self.isColour(colour) {
       throw RecordRejection(.invalidField, "colour must be # and six hexadecimal digits, as #b3261e")
     }
-    if let timeZone, TimeZone(identifier: timeZone) == nil {
+    if let timeZone, timeZone != present.timeZone, !ZoneName.isKnownToBrowsers(timeZone) {
       throw RecordRejection(.invalidField, "timeZone must be a name as Asia/Kolkata")
     }
     for (index, hours) in openingHours.enumerated() {

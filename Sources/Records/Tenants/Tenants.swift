@@ -28,11 +28,13 @@ extension Directory {
   package func changeSettings(
     of id: String, _ request: SettingsRequest, by author: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Tenant {
-    let new = try Tenant.make(id: id, name: request.name ?? id, at: now())
+    let new = try unsavedTenant(id)
     return try await store.writeRecords { records in
       let known = try records.tenant(id)
-      try condition.check(known?.version)
       var tenant = known ?? new
+      // Settings can be read before they are stored, and the version that they have then is the one to send back.
+      try Precondition(match: condition.match).check(tenant.version)
+      try Precondition(noneMatch: condition.noneMatch).check(known?.version)
       var settings = tenant.settings
       request.apply(to: &settings)
       let hasChanged = try tenant.change(
@@ -52,8 +54,12 @@ extension Directory {
 
   /// The tenant, or what it has before anything is stored of it.
   package func tenantOrNew(_ id: String) async throws -> Tenant {
-    let new = try Tenant.make(id: id, name: id, at: now())
+    let new = try unsavedTenant(id)
     return try await store.readRecords { try $0.tenant(id) } ?? new
+  }
+
+  private func unsavedTenant(_ id: String) throws -> Tenant {
+    try Tenant.make(id: id, name: Tenant.nameWithoutRecord(id), at: now())
   }
 
   package func tenantIfAny(_ id: String) async throws -> Tenant? {
