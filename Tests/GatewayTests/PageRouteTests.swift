@@ -3,6 +3,7 @@ import Load
 import NIOCore
 import Ordering
 import RoomCore
+import StoreTesting
 import Testing
 
 @testable import Gateway
@@ -56,6 +57,88 @@ struct PageRouteTests {
         #expect(page["tenant"] == "cafe" && page["path"] == "/at/cafe/", "\(path)")
       }
       #expect(try await connection.get("/at/nobody/").status == 404)
+    }
+  }
+
+  private static let menu = #"{"dishes":[{"id":"a","name":"Dal","type":"veg","price":1}]}"#
+  private static let browser = ["Accept: text/html,application/xhtml+xml,*/*;q=0.8"]
+
+  @Test("the sample is no second restaurant, and an order stays at its address when a real second one comes")
+  func sample() async throws {
+    try await withServer { server async throws in
+      let connection = try await RawConnection.open(server.port)
+      for tenant in ["~sample", "inn"] {
+        #expect(try await connection.call("PUT /v1/tenants/\(tenant)/menu", Self.menu).status == 201)
+        for path in ["/", "/desk"] {
+          #expect(try restaurant(in: try await connection.get(path))["tenant"].string == tenant)
+        }
+      }
+      let guest = #"{"guest":"\#(String(repeating: "g", count: 30))","tenantId":"inn"}"#
+      let entry = try JSON(parsing: try await connection.call("POST /v1/guests", guest).body)
+      let room = try #require(entry["sessionId"].string)
+      #expect(try await connection.call("PUT /v1/tenants/cafe/menu", Self.menu).status == 201)
+      #expect(try restaurant(in: try await connection.get("/order/\(room)"))["path"] == "/at/inn/")
+    }
+  }
+
+  @Test("people get a page that says what is wrong, and programs that ask for JSON get it")
+  func problems() async throws {
+    try await withServer { server async throws in
+      let connection = try await RawConnection.open(server.port)
+      for tenant in ["inn", "cafe"] { _ = try await connection.call("PUT /v1/tenants/\(tenant)/menu", Self.menu) }
+      _ = try await connection.call("PUT /v1/tenants/new", #"{"name":"New"}"#)
+      for (path, text) in [
+        ("/", "several restaurants"), ("/me", "several restaurants"), ("/order/old", "several restaurants"),
+        ("/desk", "/at/…/desk"), ("/at/nobody/", "no such restaurant"), ("/at/new/", #"href="/at/new/desk#menu""#),
+        ("/at/inn/menu", #"href="/at/inn/""#), ("/at/%22%3E/desk", "no page at"), ("/at/inn//me", "no page at"),
+        ("/index.php", "no page at"), ("/?lang=hi", "कई रेस्टोरेंट"),
+      ] {
+        let page = try await connection.get(path, headers: Self.browser)
+        #expect(page.status == 404 && page.header("content-type") == ProblemPage.type, "\(path)")
+        #expect(page.body.contains(text) && !page.body.contains("%22"), "\(path): \(page.body)")
+        let json = try await connection.get(path, headers: ["Accept: application/json"])
+        #expect(try JSON(parsing: json.body)["code"] == "not_found", "\(path)")
+      }
+      #expect(try await connection.get("/", headers: ["Accept-Language: ta, hi-IN;q=0.9, en"]).body.contains("कई"))
+      for (path, headers) in [("/v1/nothing", Self.browser), ("/nothing", [])] {
+        #expect(try await connection.get(path, headers: headers).header("content-type") == "application/problem+json")
+      }
+      await server.store.close()
+      for path in ["/", "/desk", "/at/inn/", "/at/inn/desk"] {
+        let page = try await connection.get(path, headers: Self.browser)
+        #expect(page.status == 503 && page.body.contains("Try again"), "\(path)")
+      }
+    }
+  }
+
+  @Test("a browser that is turned away at a limit gets a page")
+  func limit() async throws {
+    try await withServer {
+      $0.gateway.connectionsPerAddress = 1
+    } _: { server async throws in
+      let first = try await RawConnection.open(server.port)
+      #expect(try await first.get("/").status == 200)
+      let page = try await RawConnection.open(server.port).get("/", headers: Self.browser)
+      #expect(page.status == 429 && page.header("content-type") == ProblemPage.type && page.body.contains("busy"))
+      await first.close()
+    }
+  }
+
+  @Test("an installed page has its restaurant's name, and opens that restaurant however many there are")
+  func manifests() async throws {
+    try await withServer { server async throws in
+      let connection = try await RawConnection.open(server.port)
+      for (tenant, path) in [("inn", "/"), ("cafe", "/at/cafe/order/dinner")] {
+        _ = try await connection.call("PUT /v1/tenants/\(tenant)", #"{"name":"The \#(tenant)"}"#)
+        _ = try await connection.call("PUT /v1/tenants/\(tenant)/menu", Self.menu)
+        let html = try await connection.get(path).body
+        let link = try #require(html.firstMatch(of: /rel="manifest" href="([^"]+)"/)).output.1
+        let manifest = try JSON(parsing: try await connection.get(String(link)).body)
+        #expect(manifest["name"].string == "The \(tenant)" && manifest["start_url"].string == "/at/\(tenant)/")
+        #expect(path.hasPrefix(try #require(manifest["scope"].string)))
+        let icon = try #require(html.firstMatch(of: /rel="apple-touch-icon" href="([^"]+)"/)).output.1
+        #expect(try await connection.get(String(icon)).header("content-type") == "image/png")
+      }
     }
   }
 

@@ -23,6 +23,7 @@ struct Routes: Sendable {
   func router() -> Router<GatewayContext> {
     let router = Router(context: GatewayContext.self, options: .autoGenerateHeadEndpoints)
     router.add(middleware: CrossOriginRule(allowedOrigins: hub.settings.allowedOrigins))
+    router.add(middleware: ProblemPageRule())
     if let records { router.add(middleware: TenantGate(authority: records.authority)) }
     router.get("healthz") { _, _ in Self.text("ok\n") }
     router.get("openapi.json") { _, _ in Self.document }

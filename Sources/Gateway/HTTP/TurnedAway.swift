@@ -10,7 +10,7 @@ final class TurnedAway: ChannelInboundHandler {
   typealias InboundIn = ByteBuffer
   typealias OutboundOut = ByteBuffer
 
-  private let answer: ByteBuffer
+  private let problem: Problem
   private let within: TimeAmount
   private var hasAnswered = false
   private var timeout: Scheduled<Void>?
@@ -20,12 +20,24 @@ final class TurnedAway: ChannelInboundHandler {
     string: "HTTP/1.1 200 OK\r\ncontent-type: text/plain\r\ncontent-length: 3\r\nconnection: close\r\n\r\nok\n")
 
   init(_ problem: Problem, within: TimeAmount) {
-    let body = problem.json
+    self.problem = problem
+    self.within = within
+  }
+
+  private func answer(to request: ByteBuffer) -> ByteBuffer {
+    if request.readableBytesView.starts(with: Self.probe.utf8) { return Self.alive }
+    var page: ProblemPage?
+    if let head = request.withUnsafeReadableBytes({ PlainRequest($0)?.head }), !head.isWebSocketUpgrade {
+      page = ProblemPage(
+        problem, target: head.uri, accept: head.headers.first(name: "accept"),
+        languages: head.headers.first(name: "accept-language"))
+    }
+    let body = page?.html ?? problem.json
     let status = HTTPResponseStatus(statusCode: Int(problem.status))
     var answer = ByteBuffer(
       string: """
         HTTP/1.1 \(status.code) \(status.reasonPhrase)\r
-        content-type: application/problem+json\r
+        content-type: \(page == nil ? "application/problem+json" : ProblemPage.type)\r
         content-length: \(body.count)\r
         access-control-allow-origin: *\r
         retry-after: 5\r
@@ -34,8 +46,7 @@ final class TurnedAway: ChannelInboundHandler {
 
         """)
     answer.writeBytes(body)
-    self.answer = answer
-    self.within = within
+    return answer
   }
 
   func handlerAdded(context: ChannelHandlerContext) {
@@ -48,8 +59,7 @@ final class TurnedAway: ChannelInboundHandler {
   func channelRead(context: ChannelHandlerContext, data: NIOAny) {
     guard !hasAnswered else { return }
     hasAnswered = true
-    let isProbe = unwrapInboundIn(data).readableBytesView.starts(with: Self.probe.utf8)
-    context.writeAndFlush(wrapOutboundOut(isProbe ? Self.alive : answer), promise: nil)
+    context.writeAndFlush(wrapOutboundOut(answer(to: unwrapInboundIn(data))), promise: nil)
     context.close(mode: .output, promise: nil)
   }
 

@@ -1,6 +1,7 @@
 import CServedFiles
 import Crypto
 package import Foundation
+import JSONText
 import NIOCore
 package import Ordering
 import Records
@@ -32,6 +33,8 @@ package struct OrderPage: Sendable {
   private static let styles = "page.css"
   /// Pages with a folder for all that only they use, such as `desk/`, and styles such as `desk.css`.
   private static let others = ["desk", "operator"]
+
+  static let manifest = "app.webmanifest"
 
   private let files: [String: File]
   private let document, desk: PageDocument
@@ -74,7 +77,38 @@ package struct OrderPage: Sendable {
 
   subscript(path: String) -> File? { files[path] }
 
-  func html(for front: Storefront) -> [UInt8] { document.html(for: front) }
+  func html(for front: Storefront) -> [UInt8] {
+    let html = document.html(for: front)
+    // A folder may bring a manifest for all restaurants.
+    guard files[Self.manifest] == nil else { return html }
+    return html.replacing(
+      Array("/page/\(version)/\(Self.manifest)".utf8), with: Array("\(front.restaurant.path)\(Self.manifest)".utf8),
+      maxReplacements: 1)
+  }
+
+  /// What a phone needs to put a restaurant's page on its home screen (W3C, Web Application Manifest).
+  func manifest(for restaurant: Restaurant) -> [UInt8] {
+    // `/` stops being a restaurant's when a second one comes, and an installed page keeps its address.
+    let start = restaurant.tenant == Tenant.sample ? restaurant.path : "/at/\(restaurant.tenant)/"
+    return JSONWriter.object { writer in
+      writer.field("id", start)
+      writer.field("name", restaurant.name)
+      writer.field("short_name", restaurant.name)
+      writer.field("start_url", start)
+      writer.field("scope", restaurant.path == "/" ? "/" : start)
+      writer.field("display", "standalone")
+      writer.field("background_color", "#faf6f1")
+      writer.field("theme_color", "#faf6f1")
+      writer.array("icons", [("icon.svg", "any"), ("icon.png", "512x512")]) { writer, icon in
+        writer.beginObject()
+        writer.field("src", "/page/\(version)/design/\(icon.0)")
+        writer.field("type", Self.type(of: icon.0))
+        writer.field("sizes", icon.1)
+        writer.field("purpose", "any maskable")
+        writer.endObject()
+      }
+    }
+  }
 
   func deskHTML(for restaurant: Restaurant) -> [UInt8] { desk.html(for: restaurant) }
 

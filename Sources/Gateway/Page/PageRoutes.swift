@@ -3,12 +3,13 @@ import Hummingbird
 import NIOCore
 import Ordering
 import Records
+import RoomCore
 
 /// The order page, the desk for the restaurant's staff, and the operators' page.
 ///
 /// - `/` is the page of the restaurant in the settings, and `/at/{tenant}/` that of any other.
 /// - Under both, `order/{room}` is an order's page and `me` a customer's own. All are the same document, which shows
-///   what its address names. `desk` is the desk's.
+///   what its address names. `desk` is the desk's, and `app.webmanifest` describes the page for installing it.
 struct PageRoutes: Sendable {
   let settings: GatewaySettings
   /// Nil if this process serves no records.
@@ -18,20 +19,39 @@ struct PageRoutes: Sendable {
   private var page: OrderPage { settings.page ?? .own }
 
   func add(to router: Router<GatewayContext>) {
+    func get(_ path: String, _ body: @escaping @Sendable (Request, GatewayContext) async throws -> Response) {
+      router.get(RouterPath(path)) { request, context in
+        try await Problem.translating { try await body(request, context) }
+      }
+    }
     for path in ["", "me", "order/{room}"] {
-      router.get(RouterPath(path)) { request, _ in
-        try answer(request, try await storefront(try await presentTenant(), path: "/"))
+      get(path) { request, context in
+        if let tenant = try await presentTenant() {
+          return try answer(request, try await storefront(tenant, path: "/"))
+        }
+        // An order may have begun while its restaurant was the only one.
+        guard let room = context.parameter("room").flatMap({ RoomID($0) }),
+          let tenant = try await directory?.invitations(to: room).first?.tenant
+        else { throw Problem.severalRestaurants }
+        return try answer(request, try await storefront(tenant, path: "/at/\(tenant)/"))
       }
-      router.get(RouterPath("at/{tenant}/\(path)")) { request, context in
-        try answer(request, try await storefront(context.parameter("tenant") ?? "", path: Self.path(context)))
+      get("at/{tenant}/\(path)") { request, context in
+        try answer(request, try await storefront(try Self.tenant(context), path: Self.path(context)))
       }
     }
-    router.get("desk") { request, _ in
-      answer(request, page.deskHTML(for: try await profile(try await presentTenant(), path: "/")))
+    get("desk") { request, _ in
+      guard let tenant = try await presentTenant() else { throw Problem.severalRestaurants }
+      return answer(request, page.deskHTML(for: try await profile(tenant, path: "/")))
     }
-    router.get("at/{tenant}/desk") { request, context in
-      let tenant = try RecordCall.requireTenantName(context.parameter("tenant") ?? "")
-      return answer(request, page.deskHTML(for: try await profile(tenant, path: Self.path(context))))
+    get("at/{tenant}/desk") { request, context in
+      answer(request, page.deskHTML(for: try await profile(try Self.tenant(context), path: Self.path(context))))
+    }
+    get(OrderPage.manifest) { request, _ in
+      guard let tenant = try await presentTenant() else { throw Problem.severalRestaurants }
+      return manifest(request, try await profile(tenant, path: "/"))
+    }
+    get("at/{tenant}/\(OrderPage.manifest)") { request, context in
+      manifest(request, try await profile(try Self.tenant(context), path: Self.path(context)))
     }
   }
 
@@ -61,16 +81,15 @@ struct PageRoutes: Sendable {
   /// The page's path as the client has it.
   private static func path(_ context: GatewayContext) -> String { "/at/\(context.parameters.get("tenant") ?? "")/" }
 
-  /// The restaurant at `/`.
-  private func presentTenant() async throws -> String {
+  private static func tenant(_ context: GatewayContext) throws(Problem) -> String {
+    try RecordCall.requireTenantName(context.parameter("tenant") ?? "")
+  }
+
+  /// The restaurant at `/`; nil if there are several. The sample is not one of them, even with a menu of its own.
+  private func presentTenant() async throws -> String? {
     if let tenant = settings.restaurant { return tenant }
-    let tenants = try await directory?.tenantsWithMenu(atMost: 2) ?? []
-    guard tenants.count < 2 else {
-      throw Problem(
-        status: 404, code: "not_found", title: "This server has several restaurants",
-        detail: "each has its page at /at/{tenant}/; --restaurant sets the one for /")
-    }
-    return tenants.first ?? Tenant.sample
+    let tenants = (try await directory?.tenantsWithMenu(atMost: 3) ?? []).filter { $0 != Tenant.sample }
+    return tenants.count < 2 ? tenants.first ?? Tenant.sample : nil
   }
 
   private func profile(_ tenant: String, path: String, _ known: Tenant? = nil) async throws -> Restaurant {
@@ -82,10 +101,10 @@ struct PageRoutes: Sendable {
 
   private func storefront(_ tenant: String, path: String) async throws -> Storefront {
     let stored = try await directory?.menuIfAny(tenant)
-    guard let menu = stored ?? (tenant == Tenant.sample ? page.sample : nil) else {
-      throw Problem(status: 404, code: "not_found", title: "There is no such restaurant")
-    }
     let known = try await directory?.tenantIfAny(tenant)
+    guard let menu = stored ?? (tenant == Tenant.sample ? page.sample : nil) else {
+      throw known == nil && tenant != settings.restaurant ? Problem.noRestaurant : Problem.noMenu
+    }
     return Storefront(
       restaurant: try await profile(tenant, path: path, known), isSample: menu == page.sample,
       // Without records everybody may enter any room, unless tokens are required.
@@ -109,6 +128,13 @@ struct PageRoutes: Sendable {
     response.headers[.cacheControl] = "no-cache"
     response.headers[.contentSecurityPolicy] = policy
     response.headers[.referrerPolicy] = "no-referrer"
+    return response
+  }
+
+  private func manifest(_ request: Request, _ restaurant: Restaurant) -> Response {
+    let text = ByteBuffer(bytes: page.manifest(for: restaurant))
+    var response = Self.response(request, "application/manifest+json", text, nil)
+    response.headers[.cacheControl] = "no-cache"
     return response
   }
 
