@@ -1,4 +1,5 @@
-import { make, sign } from "../shared/dom.js";
+import { opensApps } from "../pay/upi.js";
+import { make, sign, write } from "../shared/dom.js";
 import { restaurant } from "./api.js";
 import { changed, textField } from "./fields.js";
 import { words } from "./words.js";
@@ -79,22 +80,43 @@ export function waysField(details) {
 export function upiField() {
   const address = textField("address", words.upiAddress, {
     required: true,
-    maxLength: 255,
+    maxLength: 2048,
     placeholder: "name@bank",
     autocomplete: "off",
     autocapitalize: "none",
     spellcheck: false,
   });
   const name = textField("name", words.upiName, { required: true, maxLength: 100 });
+  const kind = make("p", { hidden: true });
+  let stored = { address: "", merchantCode: "" };
+  // A merchant's code belongs to the address with which it was stored.
+  const get = () => ({
+    address: address.get(),
+    name: name.get(),
+    merchantCode: address.get() === stored.address ? stored.merchantCode : "",
+  });
+  const show = () => {
+    write(kind, opensApps(get().merchantCode) ? words.upiOfMerchant : words.upiOfPerson);
+    // What a QR code says is known when it is saved.
+    kind.hidden = !/^[\w.-]+@[\w.]+$/.test(address.get());
+  };
+  address.element.addEventListener("input", show);
+  const hint = make("p.hint", null, words.upiHint);
   return {
     name: "upi",
     label: "UPI",
-    element: make("div.all", null, address.element, name.element),
-    get: () => ({ address: address.get(), name: name.get() }),
+    element: make("div.all", null, address.element, hint, name.element, kind),
+    get,
     set: (upi) => {
+      stored = upi;
       address.set(upi.address);
       name.set(upi.name);
+      show();
     },
-    clean: (upi) => ({ address: upi?.address ?? "", name: upi?.name ?? restaurant.name }),
+    clean: (upi) => ({
+      address: upi?.address ?? "",
+      name: upi?.name ?? restaurant.name,
+      merchantCode: upi?.merchantCode ?? "",
+    }),
   };
 }

@@ -65,8 +65,8 @@ async function copyText(element) {
   }
 }
 
-/** Copies a link that is shown. @param {HTMLElement} shown @returns {HTMLElement} */
-export function copyButton(shown) {
+/** Copies a text that is shown. @param {HTMLElement} shown @param {string} [label] @returns {HTMLElement} */
+export function copyButton(shown, label = words.copy) {
   const button = make(
     "button.main",
     {
@@ -76,7 +76,7 @@ export function copyButton(shown) {
       },
     },
     sign("link"),
-    words.copy,
+    label,
   );
   return button;
 }

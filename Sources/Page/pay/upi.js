@@ -1,3 +1,4 @@
+import { copyButton } from "../invite/invite.js";
 import { make, write } from "../shared/dom.js";
 import { reason } from "../shared/door.js";
 import { sheet } from "../shared/sheet.js";
@@ -11,6 +12,14 @@ import { refer } from "./bill.js";
 
 /** Phones have a UPI app; with a computer, the phone reads the code. */
 const isPhone = () => matchMedia("(pointer: coarse)").matches;
+
+/**
+ * Whether UPI apps take a link to an address. They refuse one to a person, and to a small shop that no bank has
+ * verified, which has the code 7407 (NPCI's circulars OC 76A and 76C).
+ *
+ * @param {string | null} [merchantCode]
+ */
+export const opensApps = (merchantCode) => Boolean(merchantCode) && merchantCode !== "7407";
 
 /**
  * Shows where to pay, and asks for the bank's reference afterwards.
@@ -29,18 +38,25 @@ export const payByUPI = (entry, payment, currency) =>
       width: 220,
       height: 220,
     });
-    const to = payee && make("p.hint", null, words.payTo(payee.get("pn") ?? "", payee.get("pa") ?? ""));
+    const address = make("output.address", null, payee ? payee.get("pa") : "");
+    const to = make("p", null, words.sendTo(money(payment.amount, currency), payee && payee.get("pn") || ""), address);
+    const copy = copyButton(address, words.copyAddress);
+    const open = make("a.button", { href: url }, words.openUPI);
+    const isDirect = opensApps(payee ? payee.get("mc") : null);
+    open.classList.toggle("main", isDirect);
+    copy.classList.toggle("main", !isDirect && isPhone());
     return [
       make(
         "section.upi",
         null,
         isPhone()
           ? [
-            make("a.button.main", { href: url }, words.openUPI),
-            to,
+            ...isDirect
+              ? [open, make("p.hint", null, words.ifAppRefuses), to, copy]
+              : [to, copy, make("p.hint", null, words.pasteAddress), open],
             code && make("details", null, make("summary", null, words.otherPhone), code),
           ]
-          : [make("p", null, words.scanUPI), code, to],
+          : [make("p", null, words.scanUPI), code, to, copy],
       ),
       referenceForm(entry, payment, () => close(true)),
     ];
