@@ -9,17 +9,18 @@
 import { OrderMenu } from "./menu/menu.js";
 import { make, sign, write } from "./shared/dom.js";
 import { dayAfter, minuteOfWeek, opening, timeOfDay } from "./shared/hours.js";
-import { dialled, names, readStorage, speak, words } from "./shared/text.js";
+import { dialled, keepTimeOf, names, readStorage, speak, words } from "./shared/text.js";
 
 /** @import { Restaurant } from "./shared/session.js" */
 
 /** @type {Restaurant} */
 const restaurant = JSON.parse(/** @type {HTMLElement} */ (document.getElementById("restaurant")).textContent);
-const room = location.pathname.match(/\/order\/([^/]+)$/)?.[1];
+const room = location.pathname.match(/\/order\/([^/]+)\/?$/)?.[1];
 const isOwn = !room && location.pathname.endsWith("/me");
 const code = location.hash.length > 20 ? location.hash.slice(1) : undefined;
 
 const { about } = restaurant;
+keepTimeOf(about.timeZone);
 const logo = about.logo && make("img", { src: about.logo, alt: "" });
 if (about.colour) document.documentElement.style.setProperty("--brand", about.colour);
 

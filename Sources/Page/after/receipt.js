@@ -1,5 +1,5 @@
-import { byRate, dishLine } from "../cart/cart.js";
-import { bill, toMajor } from "../client/stonepot.js";
+import { dishLine } from "../cart/cart.js";
+import { bill, shares, toMajor, toMinor } from "../client/stonepot.js";
 import { progress } from "./progress.js";
 import { OrderMissing } from "../pay/missing.js";
 import { followOutcome, keepFocus } from "../pay/outcome.js";
@@ -8,6 +8,7 @@ import { followShare, totalOf } from "../pay/share.js";
 import { BillWatch } from "../pay/watch.js";
 import { face, ownFirst } from "../people/people.js";
 import { make, write } from "../shared/dom.js";
+import { linesOf } from "../shared/lines.js";
 import { dayAndTime, money, names, wishes, words } from "../shared/text.js";
 
 /**
@@ -55,6 +56,13 @@ export class OrderReceipt extends HTMLElement {
     /** Items of removed participants are the host's. @param {string} id */
     const dishesOf = (id) =>
       order.items.filter(({ addedBy }) => addedBy === id || id === order.ownerId && !here.has(addedBy));
+    const parts = isFinal ? shares(order) : [];
+    /** What makes somebody's share of their dishes. @param {string} id @param {number} amount */
+    const chargesOf = (id, amount) => {
+      const lines = parts.find(({ participantId }) => participantId === id)?.lines ?? [];
+      const charges = lines.map(({ kind, amount }) => [kind, kind === "discount" ? -amount : amount]);
+      return linesOf(order, dishesOf(id), Object.fromEntries(charges), toMinor(amount, order.currency));
+    };
     this.replaceChildren(...[
       make(
         "header",
@@ -90,6 +98,14 @@ export class OrderReceipt extends HTMLElement {
                 const details = [wishes(item), item.addedBy !== id && item.addedByName].filter(Boolean).join(" · ");
                 return dishLine(item, details, say(item.itemTotal));
               }),
+              ...chargesOf(id, amount).map(({ text, amount }) =>
+                make(
+                  "li.charge",
+                  null,
+                  make("span", null, text),
+                  make("span", null, say(toMajor(amount, order.currency))),
+                )
+              ),
             ),
           );
         }),
@@ -97,11 +113,7 @@ export class OrderReceipt extends HTMLElement {
       isFinal && make(
         "dl.bill",
         null,
-        ...(/** @type {const} */ (["tax", "delivery", "tip", "discount"])).filter((name) => costs[name] > 0)
-          .flatMap((name) => {
-            const line = { key: name, text: words[name], amount: name === "discount" ? -costs[name] : costs[name] };
-            return name === "tax" ? byRate(order, line) : [line];
-          })
+        ...linesOf(order, order.items, costs, costs.total)
           .map(({ text, amount }) =>
             make("div", null, make("dt", null, text), make("dd", null, say(toMajor(amount, order.currency))))
           ),

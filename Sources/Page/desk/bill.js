@@ -5,7 +5,7 @@
  */
 
 import { sum } from "../client/money.js";
-import { clock, dayAndTime } from "../shared/text.js";
+import { clock, dayAndTime, isSameDay } from "../shared/text.js";
 import { nameOf } from "./orders.js";
 import { tableOf } from "./running.js";
 import { words } from "./words.js";
@@ -44,8 +44,7 @@ export function groupOf(bill) {
 export const titleOf = (bill, orders) => [...orders.of(bill.orderId).map(nameOf), groupOf(bill)].join(" ");
 
 /** A time, with its day unless that is the same. @param {number} at @param {number} [other] */
-export const when = (at, other = Date.now()) =>
-  (new Date(at).toDateString() === new Date(other).toDateString() ? clock : dayAndTime)(at);
+export const when = (at, other = Date.now()) => (isSameDay(at, other) ? clock : dayAndTime)(at);
 
 /** Payments that staff compare with the bank's list. @param {Bill} bill */
 export const claims = ({ payments }) => payments.filter(({ status }) => status === "claimed");

@@ -4,10 +4,10 @@
  * @module
  */
 
-import { byRate } from "../cart/cart.js";
 import { toMajor, toMinor } from "../client/money.js";
 import { make } from "../shared/dom.js";
-import { dayAndTime, money, wishes } from "../shared/text.js";
+import { linesOf } from "../shared/lines.js";
+import { dayAndTime, keepTimeOf, money, wishes } from "../shared/text.js";
 import { ask, restaurant } from "./api.js";
 import { missingFor } from "./bill.js";
 import { bags, dish, dishesByPerson, place } from "./card.js";
@@ -49,13 +49,18 @@ const labels = (order) => {
 /** @param {PlacedOrder} order @param {Bill} [payments] */
 const bill = async (order, payments) => {
   const settings = await ask("/settings");
+  keepTimeOf(settings.timeZone);
   const { currency, charges = {} } = order;
-  const tax = { key: "tax", text: words.tax, amount: toMinor(charges.tax?.amount ?? 0, currency) };
-  const taxes = tax.amount ? byRate(/** @type {any} */ (order), tax) : [];
+  const amounts = Object.entries(charges).map(([name, { amount }]) => [name, toMinor(amount, currency)]);
+  const whole = /** @type {any} */ (order);
+  const lines = linesOf(whole, whole.items, Object.fromEntries(amounts), toMinor(order.total, currency));
   /** @param {string} name @param {number} amount */
   const line = (name, amount) => make("tr", null, make("th", null, name), make("td", null, money(amount, currency)));
   const items = order.items.map((item) => {
-    const row = line(`${item.quantity} × ${item.dishName}`, item.price * item.quantity);
+    const row = line(
+      `${item.quantity} × ${item.dishName}`,
+      toMajor(toMinor(item.price, currency) * item.quantity, currency),
+    );
     const extra = wishes(item);
     if (extra) row.firstChild?.append(make("small", null, extra));
     return row;
@@ -81,15 +86,7 @@ const bill = async (order, payments) => {
       "table",
       null,
       make("tbody", null, ...items),
-      make(
-        "tbody",
-        null,
-        ...taxes.map(({ text, amount }) => line(text, toMajor(amount, currency))),
-        ...(/** @type {const} */ (["delivery", "tip"])).filter((name) => charges[name]?.amount).map((name) =>
-          line(words[name], charges[name]?.amount ?? 0)
-        ),
-        charges.discount?.amount ? line(words.discount, -charges.discount.amount) : null,
-      ),
+      make("tbody", null, ...lines.map(({ text, amount }) => line(text, toMajor(amount, currency)))),
       make("tfoot", null, line(words.total, order.total), ...settled),
     ),
     make("p", null, words.thanks),

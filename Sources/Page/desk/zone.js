@@ -16,6 +16,15 @@ const present = new Map(Object.entries({
 const option = (/** @type {string} */ name) =>
   make("option", { value: name }, name.split("/").slice(1).join(", ").replaceAll("_", " ") || name);
 
+/** @param {string} timeZone */
+function isKnown(timeZone) {
+  try {
+    return Boolean(new Intl.DateTimeFormat("en", { timeZone }));
+  } catch {
+    return false;
+  }
+}
+
 /** The restaurant's time zone, by place. @returns {Field} */
 export function zoneField() {
   const names = Intl.supportedValuesOf("timeZone").map((name) => present.get(name) ?? name);
@@ -34,7 +43,9 @@ export function zoneField() {
     set: (value) => {
       select.value = value;
       if (select.value === value) return;
-      select.append(option(value));
+      const stored = option(value);
+      if (!isKnown(value)) stored.text = words.unknownZone(value);
+      select.append(stored);
       select.value = value;
     },
     clean: (value) => value ?? "",
