@@ -86,7 +86,7 @@ def test_a_refusal_that_stays_ends_saving(manager, meera):
     manager.route(f"**{SETTINGS}", refuse)
     manager.get_by_label("Phone").fill("080 2")
     save(manager)
-    expect(manager.get_by_text("There is another version")).to_be_visible()
+    expect(manager.get_by_role("alert").filter(has_text="Somebody else has just changed this")).to_be_in_viewport()
     # The browser reports each refused request.
     meera.faults = [fault for fault in meera.faults if "412" not in fault]
 

@@ -4,14 +4,14 @@
  * @module
  */
 
-import { Refused } from "../shared/door.js";
+import { request } from "../shared/door.js";
 
 /**
  * @typedef {object} Restaurant
  * @property {string} tenant
  * @property {string} name
  * @property {string} path The order page's path, ending with a slash.
- * @property {{ logo?: string, colour?: string }} about
+ * @property {{ logo?: string, colour?: string, timeZone?: string }} about
  */
 
 /** @typedef {"kitchen" | "till" | "manager"} Role */
@@ -28,16 +28,19 @@ import { Refused } from "../shared/door.js";
 /** @type {Restaurant} */
 export const restaurant = JSON.parse(/** @type {HTMLElement} */ (document.getElementById("restaurant")).textContent);
 
-const tokenKey = `stonepot:staff:${restaurant.tenant}`;
+const tokenKey = (tenant = restaurant.tenant) => `stonepot:staff:${tenant}`;
 const roles = /** @type {const} */ (["kitchen", "till", "manager"]);
 
-/** The token of this device's session. */
-export const token = () => localStorage.getItem(tokenKey) ?? undefined;
+/** How long an answer may take, in milliseconds. Staff must soon know that a tap has not arrived. */
+const waits = { change: 10_000, reading: 30_000, file: 300_000 };
 
-/** @param {string | undefined} token */
-export function keepToken(token) {
-  if (token) localStorage.setItem(tokenKey, token);
-  else localStorage.removeItem(tokenKey);
+/** The token of this device's session. */
+export const token = () => localStorage.getItem(tokenKey()) ?? undefined;
+
+/** @param {string | undefined} token @param {string} [tenant] If it is for another restaurant's desk. */
+export function keepToken(token, tenant) {
+  if (token) localStorage.setItem(tokenKey(tenant), token);
+  else localStorage.removeItem(tokenKey(tenant));
 }
 
 /** The path of the restaurant's records. */
@@ -51,26 +54,23 @@ export const may = (member, role) => roles.indexOf(member.role) >= roles.indexOf
  * seen. Version 0 is of a record that does not exist yet.
  *
  * @param {string} path The path below the tenant's, such as `/orders`.
- * @param {{ method?: string, body?: object | Blob, version?: number }} [options]
+ * @param {{ method?: string, body?: object | Blob, version?: number, patience?: number }} [options] `patience`: how long
+ * the answer may take, in milliseconds.
  * @returns {Promise<any>}
- * @throws {Refused}
+ * @throws {import("../shared/door.js").Refused | import("../shared/door.js").Unanswered}
  */
-export async function ask(path, { method, body, version } = {}) {
+export function ask(path, { body, method = body ? "POST" : "GET", version, patience } = {}) {
   const headers = new Headers();
   const key = token();
   if (key) headers.set("authorization", `Bearer ${key}`);
   if (version === 0) headers.set("if-none-match", "*");
   else if (version !== undefined) headers.set("if-match", `"${version}"`);
-  const response = await fetch(`${base}${path}`, {
-    method: method ?? (body ? "POST" : "GET"),
-    headers,
-    body: body instanceof Blob || body === undefined ? body : JSON.stringify(body),
-    cache: "no-store",
-  });
-  const isJSON = response.headers.get("content-type")?.includes("json");
-  const answer = isJSON ? await response.json() : await response.blob();
-  if (!response.ok) throw new Refused(answer);
-  return answer;
+  const isFile = body instanceof Blob;
+  return request(
+    `${base}${path}`,
+    { method, headers, body: isFile || body === undefined ? body : JSON.stringify(body), cache: "no-store" },
+    patience ?? (isFile ? waits.file : method === "GET" ? waits.reading : waits.change),
+  );
 }
 
 /**

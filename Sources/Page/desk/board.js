@@ -1,4 +1,4 @@
-import { reason, Refused } from "../shared/door.js";
+import { reason, Refused, Unanswered } from "../shared/door.js";
 import { list, make, searchField, write } from "../shared/dom.js";
 import { say } from "../shared/sheet.js";
 import { Card, searchText } from "./card.js";
@@ -23,6 +23,12 @@ export class Board {
   /** @type {Map<PlacedStatus, { count: HTMLElement, list: HTMLElement, nothing: HTMLElement }>} */
   #columns = new Map();
   #search = "";
+  /**
+   * Steps that were tapped and have not taken effect, by order. Without a text they are still under way.
+   *
+   * @type {Map<string, { version: number, text?: string }>}
+   */
+  #taps = new Map();
 
   /**
    * @param {Orders} orders
@@ -84,8 +90,24 @@ export class Board {
       // A bill changes without its order.
       for (const [index, order] of some.entries()) {
         this.#cards.get(column.list.children[index])?.pay(this.bills.of(order));
+        this.#showTap(column.list.children[index], order);
       }
     }
+  }
+
+  /**
+   * Marks a card until its order changes. Cooks look away after a tap, and would miss a message that goes by itself.
+   *
+   * @param {Element} card
+   * @param {PlacedOrder} order
+   */
+  #showTap(card, { id, version }) {
+    if (this.#taps.get(id)?.version !== version) this.#taps.delete(id);
+    const tap = this.#taps.get(id);
+    card.ariaBusy = tap && !tap.text ? "true" : null;
+    const mark = card.querySelector(".lost");
+    if (!tap?.text) mark?.remove();
+    else if (!mark) card.append(make("p.warning.lost", null, tap.text));
   }
 
   /** @param {PlacedOrder} order */
@@ -97,10 +119,21 @@ export class Board {
    * @param {boolean} [takeBack]
    */
   async #move(order, status, takeBack = false) {
+    const { id, version } = order;
+    // A second tap would be taken for somebody else's change.
+    if (this.#taps.has(id) && !this.#taps.get(id)?.text) return;
+    this.#taps.set(id, { version });
+    this.update();
     try {
-      if (!await this.orders.move(order, status, takeBack)) return say(words.changedElsewhere(nameOf(order)));
+      const isMoved = await this.orders.move(order, status, takeBack);
+      this.#taps.delete(id);
+      if (!isMoved) return say(words.changedElsewhere(nameOf(order)));
     } catch (error) {
-      return say(error instanceof Refused ? reason(error) : words.nothingChanged);
+      const isUnsent = error instanceof Unanswered && !error.isLate;
+      this.#taps.set(id, { version, text: error instanceof Refused ? words.refusedDish : words.tapLost });
+      return say(isUnsent ? words.nothingChanged : reason(error));
+    } finally {
+      this.update();
     }
     const moved = this.orders.all.get(order.id);
     say(

@@ -4,15 +4,16 @@
  * @module
  */
 
-import { TenantEvents } from "../client/events.js";
 import { make, sign, write } from "../shared/dom.js";
-import { clock } from "../shared/text.js";
+import { loaded, sheet } from "../shared/sheet.js";
+import { clock, keepTimeOf } from "../shared/text.js";
 import { ask, base, keepToken, may, restaurant, token } from "./api.js";
 import { Bell } from "./bell.js";
 import { Bills } from "./bills.js";
 import { Board } from "./board.js";
 import { forgetOrders, Orders } from "./orders.js";
 import { remember, signIn } from "./signin.js";
+import { SharedEvents } from "./stream.js";
 import { speakDesk, words } from "./words.js";
 
 /**
@@ -49,6 +50,7 @@ const opened = new Map();
 let shown;
 
 await speakDesk();
+keepTimeOf(restaurant.about.timeZone);
 document.title = restaurant.name;
 if (restaurant.about.colour) document.documentElement.style.setProperty("--brand", restaurant.about.colour);
 const member = await signIn();
@@ -133,9 +135,9 @@ async function show() {
   }
   if (!opened.has(wanted)) {
     const { hash } = location;
-    const file = await import(`./${wanted}.js`);
-    // Somebody quick has chosen another view meanwhile.
-    if (location.hash !== hash) return;
+    const file = await loaded(import(`./${wanted}.js`));
+    // Somebody quick may have chosen another view meanwhile.
+    if (!file || location.hash !== hash) return;
     if (!opened.has(wanted)) opened.set(wanted, file.open(member, { bills, orders }));
   }
   const view = /** @type {View} */ (opened.get(wanted));
@@ -148,8 +150,7 @@ async function show() {
   view.open?.();
 }
 
-async function showMember() {
-  const { sheet } = await import("../shared/sheet.js");
+function showMember() {
   sheet(member.name ?? "", () => [
     make("p", null, words[`role_${member.role}`]),
     make("button.danger", { type: "button", onclick: signOut }, words.signOut),
@@ -163,38 +164,56 @@ async function signOut() {
   location.reload();
 }
 
-let isLoaded = false;
+/** How often everything is read while there is no stream, or after reading has failed, in milliseconds. */
+const pause = 10_000;
+let isStreaming = false;
+let isLoading = false;
+/** Whether what was read may be out of date. */
+let isOld = true;
 
-const events = new TenantEvents(`${base}/events`, {
+new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.role}`, `${base}/events`, {
   event: (event) => {
     if (event.type.startsWith("order.")) orders.take(event.data);
     if (event.type === "bill.updated") bills.take(event.data);
+    if (event.type === "settings.updated") keepTimeOf(event.data.timeZone);
     for (const view of opened.values()) view.event?.(event);
   },
   gap: load,
   status: (status) => {
     if (status === "refused") return location.reload();
-    // After a pause the stream sends what has happened meanwhile.
-    if (status === "open" && !isLoaded) load();
-    if (status === "open") write(away, "");
-    else if (!away.textContent) write(away, words.away(clock(Date.now())));
+    isStreaming = status === "open";
+    // Something may have happened between the last reading and the stream's beginning.
+    if (isStreaming) load();
+    else showAway();
   },
 }, token);
 
-async function load() {
-  try {
-    await orders.load();
-    // Bills are called by the numbers of their orders.
-    if (may(member, "till")) await bills.load();
-    isLoaded = true;
-  } catch {
-    // Tried again with the next connection.
-    isLoaded = false;
-  }
+function showAway() {
+  if (!away.textContent) write(away, words.away(clock(Date.now())));
 }
 
-addEventListener("online", () => events.wake());
-document.addEventListener("visibilitychange", () => document.visibilityState === "visible" && events.wake());
+/** Reads orders and bills, and once more if it is called meanwhile. */
+async function load() {
+  isOld = true;
+  if (isLoading) return;
+  isLoading = true;
+  try {
+    while (isOld) {
+      isOld = false;
+      await orders.load();
+      // Bills are called by the numbers of their orders.
+      if (may(member, "till")) await bills.load();
+    }
+    write(away, "");
+  } catch {
+    isOld = true;
+    showAway();
+  }
+  isLoading = false;
+}
+
+load();
+setInterval(() => (isOld || !isStreaming) && !isLoading && load(), pause);
 addEventListener("hashchange", show);
 show();
 // The page opens without a network, too. Service workers need HTTPS or localhost.

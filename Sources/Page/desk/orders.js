@@ -48,6 +48,9 @@ const ended = /** @type {const} */ (["delivered", "cancelled"]);
 /** How many orders are kept that have ended. */
 const mostEnded = 50;
 
+/** How long a step may take before staff are told that it has not arrived, in milliseconds. */
+const patience = 6000;
+
 /** The status before another one. @type {Partial<Record<PlacedStatus, PlacedStatus>>} */
 const before = { confirmed: "pending", preparing: "confirmed", ready: "preparing", delivered: "ready" };
 /** @type {Partial<Record<PlacedStatus, PlacedStatus>>} */
@@ -148,7 +151,7 @@ export class Orders {
     const path = `/orders/${encodeURIComponent(order.id)}`;
     try {
       const body = { status, takeBack };
-      this.take(await ask(`${path}/status`, { method: "PUT", body, version: order.version }));
+      this.take(await ask(`${path}/status`, { method: "PUT", body, version: order.version, patience }));
       return true;
     } catch (error) {
       if (!(error instanceof Refused) || !["version_mismatch", "invalid_transition"].includes(error.code)) throw error;

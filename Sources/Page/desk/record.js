@@ -28,6 +28,9 @@ export class Clash extends Error {
   }
 }
 
+/** How long saving may take, in milliseconds. A logo is large, and providers are asked about keys. */
+const patience = 45_000;
+
 export class SharedRecord {
   /** What is stored, by field, as JSON. @type {Map<Field, string>} */
   #known = new Map();
@@ -100,7 +103,7 @@ export class SharedRecord {
       const sent = (method === "PUT" ? this.fields : changed).map((field) => ({ field, value: field.get() }));
       const body = Object.fromEntries(sent.map(({ field, value }) => [field.name, value]));
       try {
-        const answer = await ask(path, { method, body, version: this.#version });
+        const answer = await ask(path, { method, body, version: this.#version, patience });
         for (const { field, value } of sent) this.#known.set(field, JSON.stringify(value));
         this.#take(answer);
         return changed;

@@ -1,7 +1,8 @@
 import { make, write } from "../shared/dom.js";
-import { reason, Refused } from "../shared/door.js";
+import { reason, Refused, refusedField } from "../shared/door.js";
 import { say, sheet } from "../shared/sheet.js";
 import { names } from "../shared/text.js";
+import { labelOf, refusedInput } from "./form.js";
 import { Clash } from "./record.js";
 import { words } from "./words.js";
 
@@ -62,8 +63,8 @@ export class RecordForm {
           this.save();
         },
       },
-      parts,
       this.#trouble,
+      parts,
       this.#bar,
     );
     addEventListener("beforeunload", (event) => this.#changed.length > 0 && event.preventDefault());
@@ -100,25 +101,29 @@ export class RecordForm {
     this.update();
   }
 
-  /** @param {string} text @param {Element} [place] What it is about. */
-  #tell(text, place = this.parts) {
-    if (this.#trouble.previousElementSibling !== place) place.after(this.#trouble);
+  /**
+   * Shows a message: below its field, or else in the bar, which is always on the screen, or else above the form.
+   *
+   * @param {string} text
+   * @param {Field} [field]
+   */
+  #tell(text, field) {
+    if (field) field.element.after(this.#trouble);
+    else if (this.#changed.length > 0) this.#bar.prepend(this.#trouble);
+    else this.parts.before(this.#trouble);
     write(this.#trouble, text);
   }
 
-  /** Shows why nothing was saved, beside the refused field if it is known. @param {unknown} error */
+  /** Shows why nothing was saved. @param {unknown} error */
   #explain(error) {
     if (error instanceof Clash) return this.#tell(words.clash(labels(error.fields)));
-    // Such as `upi.address must be …`.
-    const [, name, part] = /^(\w+)(?:\.(\w+))?/.exec(reason(error)) ?? [];
-    const field = error instanceof Refused && (this.options.about?.(error) ??
-      this.records.flatMap(({ fields }) => fields).find((field) => field.name === name));
-    this.#tell(reason(error), field ? field.element : undefined);
-    if (!field) return;
-    /** @type {HTMLInputElement[]} */
-    const inputs = [...field.element.querySelectorAll("input")];
-    (inputs.find((input) => input.name === part) ?? inputs[0])?.focus();
-    this.#trouble.scrollIntoView({ block: "nearest" });
+    const name = refusedField(error)?.path[0];
+    const about = error instanceof Refused ? this.options.about?.(error) : undefined;
+    const field = about ?? this.records.flatMap(({ fields }) => fields).find((field) => field.name === name);
+    if (!field?.element.offsetParent) return this.#tell(reason(error, field?.label));
+    const input = refusedInput(field.element, error);
+    (input ?? field.element.querySelector("input"))?.focus({ preventScroll: true });
+    this.#tell(reason(error, labelOf(input) ?? field.label), field);
   }
 
   /** @returns {Promise<boolean>} Whether everything is saved. */
@@ -134,7 +139,8 @@ export class RecordForm {
       this.#explain(error);
     }
     this.#save.disabled = false;
-    if (saved.length > 0) say(words.savedFields(labels(saved)));
+    // It would cover the reason why the rest was not saved.
+    if (saved.length > 0 && !this.#trouble.textContent) say(words.savedFields(labels(saved)));
     this.options.saved?.(saved);
     this.update();
     return this.#changed.length === 0;

@@ -1,6 +1,6 @@
 import { call, reason, Refused } from "../shared/door.js";
 import { make, write } from "../shared/dom.js";
-import { ask, keepToken } from "./api.js";
+import { ask, keepToken, restaurant } from "./api.js";
 import { sendForm } from "./form.js";
 import { words } from "./words.js";
 
@@ -22,7 +22,12 @@ function deviceName() {
 
 /** @param {string} code */
 async function enter(code) {
-  keepToken((await call("/v1/staff/sessions", { code, device: deviceName() })).token);
+  const { token, staff: { tenantId } } = await call("/v1/staff/sessions", { code, device: deviceName() });
+  keepToken(token, tenantId);
+  if (tenantId === restaurant.tenant) return;
+  // The code is used up now. `/desk` is the sample's until a restaurant has a menu.
+  location.replace(`/at/${encodeURIComponent(tenantId)}/desk${location.search}`);
+  await new Promise(() => {});
 }
 
 /**
@@ -45,13 +50,29 @@ export async function signIn() {
     try {
       return await ask("/session");
     } catch (error) {
-      if (!(error instanceof Refused)) return remembered() ?? Promise.reject(error);
-      if (error.code !== "unauthorized" && error.code !== "forbidden") throw error;
-      keepToken(undefined);
-      await askForCode(trouble);
-      trouble = "";
+      if (error instanceof Refused && ["unauthorized", "forbidden"].includes(error.code)) {
+        keepToken(undefined);
+        await askForCode(trouble);
+        trouble = "";
+      } else {
+        const known = remembered();
+        if (known) return known;
+        await offerRetry(reason(error));
+      }
     }
   }
+}
+
+/** Says why the desk does not open, until somebody tries again. @param {string} trouble */
+function offerRetry(trouble) {
+  return new Promise((resolve) => {
+    document.querySelector("main")?.replaceChildren(make(
+      "div.sign-in",
+      null,
+      make("p.warning", { role: "alert" }, trouble),
+      make("button.main", { type: "button", onclick: resolve }, words.tryAgain),
+    ));
+  });
 }
 
 const memberKey = "stonepot:staff-member";

@@ -115,13 +115,23 @@ export function sign(name) {
 const signs = new URL("../design/signs.svg", import.meta.url).href;
 
 /**
- * Sets a text if it has changed. An unchanged node is not read out again.
+ * Sets a text if it has changed. An unchanged node is not read out again. An alert is brought into view.
  *
  * @param {Element} element
  * @param {string} text
  */
 export function write(element, text) {
-  if (element.textContent !== text) element.textContent = text;
+  if (element.textContent === text) return;
+  element.textContent = text;
+  // Its caller may still have to show it, or move the focus.
+  if (text && element.getAttribute("role") === "alert") requestAnimationFrame(() => reveal(element));
+}
+
+/** Scrolls to an element that is outside the screen, or below a bar. @param {Element} element */
+function reveal(element) {
+  const { left, width, top, bottom } = element.getBoundingClientRect();
+  const isSeen = [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
+  if (width > 0 && !isSeen) element.scrollIntoView({ block: "center", behavior: "instant" });
 }
 
 /**

@@ -1,4 +1,5 @@
 import { make, sign } from "./dom.js";
+import { reason, Refused, Unanswered } from "./door.js";
 import { words } from "./text.js";
 
 /** Open sheets, the topmost last. @type {Set<() => void>} */
@@ -103,9 +104,17 @@ export function sheet(title, content) {
  */
 export const loaded = (file) =>
   file.catch(() => {
-    say(words.offline, { label: words.tryAgain, act: () => location.reload() });
+    offerReload();
     return undefined;
   });
+
+const offerReload = () => say(words.notReached, { label: words.tryAgain, act: () => location.reload() });
+
+// A tap whose request or file has failed must not look as if it had worked, even if nobody has expected that.
+addEventListener("unhandledrejection", ({ reason: error }) => {
+  if (error instanceof Refused || error instanceof Unanswered) say(reason(error));
+  else if (error instanceof TypeError && /import/i.test(error.message)) offerReload();
+});
 
 /** @type {HTMLElement | undefined} */
 let shown;
@@ -137,5 +146,6 @@ export function say(text, action) {
   // Content behind an open dialog is not visible or audible.
   ([...document.querySelectorAll("dialog[open]")].at(-1) ?? document.body).append(toast);
   const end = () => toast.contains(document.activeElement) ? setTimeout(end, 1000) : toast.remove();
-  setTimeout(end, action ? 8000 : 4000);
+  // Long messages take longer to read.
+  setTimeout(end, Math.max(action ? 8000 : 4000, text.length * 100));
 }
