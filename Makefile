@@ -138,6 +138,7 @@ try-examples:
 # Stores and clients of releases, with the present program.
 test-released: setup-test
 	$(SWIFT_BUILD) --product stonepot
+	$(SWIFT_BUILD) --product stonepot-load
 	$(MAKE) --no-print-directory try-released
 
 # Programs from PyPI are installed beside the build folder.
@@ -238,7 +239,9 @@ lint: setup-tools
 	  '$(TOOLS)/bin/ruff' format --quiet --check --config ruff.toml $(DEMO) $(PAY_DRILL)
 	cd Tests/Payments && '$(TOOLS)/bin/ruff' check --quiet --config ../Page/ruff.toml $(PAYMENTS) && \
 	  '$(TOOLS)/bin/ruff' format --quiet --check --config ../Page/ruff.toml $(PAYMENTS)
-	shellcheck .ci/setup $$(find cluster/package Tests/Packages -maxdepth 1 -type f)
+	cd Tests/Released/c0662b7 && '$(TOOLS)/bin/ruff' check --quiet --no-cache && \
+	  '$(TOOLS)/bin/deno' lint --quiet --rules-exclude=require-await library.mjs
+	shellcheck .ci/setup Tests/Released/run $$(find cluster/package Tests/Packages -maxdepth 1 -type f)
 
 profile: setup-bench setup-scale driver
 	STONEPOT_PROFILE=record $(MAKE) --no-print-directory server
