@@ -2,9 +2,9 @@
 #   make package
 #   export POSTGRES_PASSWORD=$(openssl rand -hex 24)
 #   export STONEPOT_PEER_SECRET=$(openssl rand -hex 32) STONEPOT_TOKEN_SECRET=$(openssl rand -hex 32)
-#   export STONEPOT_ADMIN_TOKEN=$(openssl rand -hex 32)
+#   export STONEPOT_ADMIN_TOKEN=$(openssl rand -hex 32) STONEPOT_PAYMENT_SECRET=$(openssl rand -hex 32)
 #   docker compose --file cluster/compose.yaml up --build
-# Keep the four values: the database keeps its password. Images stand here by their plain names; put your own
+# Keep the five values: the database keeps its password. Images stand here by their plain names; put your own
 # registry's before them. Clients come to ports 1999 and 2000 of this machine's loopback, without TLS: put a proxy before
 # them, or give the gateways a certificate.
 
@@ -23,6 +23,8 @@ x-settings: &settings
   STONEPOT_PEER_SECRET: ${STONEPOT_PEER_SECRET:?}
   # For operators, who make tenants and their keys.
   STONEPOT_ADMIN_TOKEN: ${STONEPOT_ADMIN_TOKEN:?}
+  # Encrypts restaurants' keys for Stripe and Razorpay.
+  STONEPOT_PAYMENT_SECRET: ${STONEPOT_PAYMENT_SECRET:?}
   # Gateways serve records from it; rooms live in the nodes. The way to the database is a network of its own, without TLS.
   STONEPOT_STORE: postgres://stonepot:${POSTGRES_PASSWORD:?}@database/stonepot?sslmode=disable
   # Behind a proxy all clients come from one address.

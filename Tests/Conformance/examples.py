@@ -87,7 +87,7 @@ def one_server(machine, database):
 def units_of_a_cluster(machine, database):
     """cluster/systemd/stonepot-node.service and stonepot-gateway.service, with certificates of both kinds."""
     make_certificate(machine.folder, "fullchain.pem", "privkey.pem")
-    keys = {name: secrets.token_hex(32) for name in ("TOKEN_SECRET", "PEER_SECRET", "ADMIN_TOKEN")}
+    keys = {name: secrets.token_hex(32) for name in ("TOKEN_SECRET", "PEER_SECRET", "ADMIN_TOKEN", "PAYMENT_SECRET")}
     machine.hosts["10.0.0.9"] = f"localhost:{database.port}"
     units = [Unit(machine, name, keys, database.password) for name in ("stonepot-node", "stonepot-gateway")]
     for unit in units:
@@ -156,6 +156,8 @@ def kubernetes(machine, database):
         if document["kind"] in ("StatefulSet", "Deployment"):
             pod = document["spec"]["template"]["spec"]
             container = pod["containers"][0] | {"user": pod["securityContext"]["runAsUser"]}
+            hooks = container.get("lifecycle", {}).values()
+            expect(all("exec" not in hook for hook in hooks), "a hook needs a program that the image does not have")
             for number in range(document["spec"]["replicas"]):
                 pods.append((f"{document['metadata']['name']}-{number}", f"10.1.0.{len(pods) + 1}", container))
     for name, address, _ in pods:
@@ -238,6 +240,9 @@ class Place:
             expect(status in (200, 201), f"{method} {path}: {status} {text}")
         status, text = self.ask("GET", f"{tenant}/customers/9000000001")
         expect(status == 200 and "Asha" in text, f"the customer is not there: {status} {text}")
+        # The form of a key is checked after the server's own secret, and before any provider is asked.
+        status, text = self.ask("PATCH", f"{tenant}/payment-settings", {"stripe": {"secretKey": "x", "webhookSecret": "y"}})
+        expect(status == 422 and "secretKey" in text, f"keys of providers cannot be stored: {status} {text}")
 
     def token(self, guest, room):
         def encode(part):

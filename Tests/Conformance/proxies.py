@@ -47,7 +47,7 @@ async def behind_requests(origin, context):
 
 
 async def forwarded(origin, _):
-    """operators' paths are hidden, a body after `Expect: 100-continue` arrives, and room addresses are correct"""
+    """operators' paths are hidden, large bodies and those after `Expect: 100-continue` arrive, and room addresses are correct"""
     for path in ("/metrics", "/v1/cluster"):
         await fetch(origin, path, 404)
     async def post(path, body, *options):
@@ -57,6 +57,12 @@ async def forwarded(origin, _):
     circle = (await post("circles", {"name": "Home", "type": "family", "owner": "9876543210"}))["id"]
     seat = await post(f"circles/{circle}/collaborative-orders", {"phone": "9876543210"})
     expect(seat["roomUrl"].startswith(origin + "/"), f"the room is at {seat['roomUrl']}, not at {origin}")
+    # A file as large as a workbook with pictures reaches the server, which refuses it for its contents.
+    with tempfile.NamedTemporaryFile() as file:
+        file.write(b"PK\x03\x04" + bytes(1_500_000))
+        file.flush()
+        await fetch(origin, "/v1/tenants/dhaba/menu/import", 422, "--data-binary", f"@{file.name}",
+                    "--header", "Content-Type: application/octet-stream")
 
 
 async def fetch(origin, path, status, *options):

@@ -57,6 +57,8 @@ spec:
               valueFrom: {secretKeyRef: {name: stonepot, key: token-secret}}
             - name: STONEPOT_ADMIN_TOKEN
               valueFrom: {secretKeyRef: {name: stonepot, key: admin-token}}
+            - name: STONEPOT_PAYMENT_SECRET
+              valueFrom: {secretKeyRef: {name: stonepot, key: payment-secret, optional: true}}
           ports:
             - {name: http, containerPort: 1999}
             - {name: peers, containerPort: 2991}
@@ -74,7 +76,8 @@ spec:
           # SIGTERM closes all clients at once, and they come back at once: by then the Service must not lead here.
           lifecycle:
             preStop:
-              exec: {command: [sleep, "8"]}
+              # Needs Kubernetes 1.30 or newer. The image has no program that could wait.
+              sleep: {seconds: 8}
           resources:
             requests: {cpu: "1", memory: 512Mi}
             limits: {memory: 2Gi}

@@ -2,7 +2,7 @@
 #   kubectl create secret generic stonepot \
 #     --from-literal=store='postgres://stonepot:…@database/stonepot?sslmode=require' \
 #     --from-literal=peer-secret="$(openssl rand -hex 32)" --from-literal=token-secret="$(openssl rand -hex 32)" \
-#     --from-literal=admin-token="$(openssl rand -hex 32)"
+#     --from-literal=admin-token="$(openssl rand -hex 32)" --from-literal=payment-secret="$(openssl rand -hex 32)"
 # `require` encrypts, and takes the database's word for who it is. To have that checked: docs/operations.md, PostgreSQL.
 # The image stands here by its plain name; put your own registry's before it.
 
@@ -70,6 +70,8 @@ spec:
               valueFrom: {secretKeyRef: {name: stonepot, key: token-secret}}
             - name: STONEPOT_ADMIN_TOKEN
               valueFrom: {secretKeyRef: {name: stonepot, key: admin-token}}
+            - name: STONEPOT_PAYMENT_SECRET
+              valueFrom: {secretKeyRef: {name: stonepot, key: payment-secret, optional: true}}
           ports:
             - {name: http, containerPort: 1999}
             - {name: peers, containerPort: 2991}

@@ -39,7 +39,8 @@ struct NodeRecords: Sendable {
     webhooks = Webhooks(directory, allowsPrivateAddresses: settings.outgoing.allowsPrivateAddresses)
     client = try .make(settings.outgoing.forPayments, group)
     let (keys, servers) = (
-      try PaymentKeyFile(settings.paymentKeyFile, settings.store, logger: logger), settings.paymentServers
+      try PaymentKeyFile(settings.paymentKeyFile, secret: settings.paymentSecret, settings.store, logger: logger),
+      settings.paymentServers
     )
     payments = Payments(
       directory, box: { try keys.keys() }, currency: settings.tenant.currency, servers: servers,

@@ -7,15 +7,17 @@ import SystemPackage
 /// The file with the secrets that encrypt tenants' keys for payment providers.
 ///
 /// For an SQLite store it is beside the database and created when a tenant stores the first key. Processes that share a
-/// database need the same file, so it must be named in the settings.
+/// database need the same secret, so it or its file must be in the settings.
 final class PaymentKeyFile: Sendable {
   private let path: String?
   private let logger: Logger
   private let box = Mutex<KeyBox?>(nil)
 
-  /// - Parameter given: the file in the settings.
-  /// - Throws: `StartFailure` if the file is not valid.
-  init(_ given: String?, _ store: StoreAddress, logger: Logger) throws {
+  /// - Parameters:
+  ///   - given: the file in the settings.
+  ///   - secret: comes before the file's secrets.
+  /// - Throws: `StartFailure` if the secret or the file is not valid.
+  init(_ given: String?, secret: String?, _ store: StoreAddress, logger: Logger) throws {
     self.logger = logger
     if let given {
       path = given
@@ -24,20 +26,23 @@ final class PaymentKeyFile: Sendable {
     } else {
       path = nil
     }
-    guard let path, given != nil || FileManager.default.fileExists(atPath: path) else { return }
-    let box = try Self.read(path)
+    var secrets = secret.map { [$0] } ?? []
+    guard secret == nil || KeyBox(secrets: secrets) != nil else {
+      throw StartFailure(message: "--payment-secret must have at least 32 characters")
+    }
+    if let path, given != nil || FileManager.default.fileExists(atPath: path) { secrets += try Self.read(path) }
+    let box = KeyBox(secrets: secrets)
     self.box.withLock { $0 = box }
   }
 
-  /// - Returns: nil if there is no file and none may be created.
+  /// - Returns: nil if there is no secret and no file may be created.
   /// - Throws: `provider_unavailable` if it cannot be created.
   func keys() throws -> KeyBox? {
-    guard let path else { return nil }
-    return try box.withLock { box in
-      if let box { return box }
+    try box.withLock { box in
+      guard box == nil, let path else { return box }
       do {
         if !FileManager.default.fileExists(atPath: path) { try Self.create(path) }
-        box = try Self.read(path)
+        box = KeyBox(secrets: try Self.read(path))
       } catch {
         logger.error("keys for payment providers cannot be encrypted", metadata: ["reason": "\(error)"])
         throw RecordRejection(.providerUnavailable, "this server cannot use its file for keys; its log has the reason")
@@ -46,7 +51,7 @@ final class PaymentKeyFile: Sendable {
     }
   }
 
-  private static func read(_ path: String) throws -> KeyBox {
+  private static func read(_ path: String) throws -> [String] {
     let text: String
     do {
       text = try String(contentsOfFile: path, encoding: .utf8)
@@ -54,11 +59,12 @@ final class PaymentKeyFile: Sendable {
       throw StartFailure(message: "--payment-key-file \(path) cannot be read: \(error.localizedDescription)")
     }
     let lines = text.split(whereSeparator: \.isNewline).map { $0.trimmingCharacters(in: .whitespaces) }
-    guard let box = KeyBox(secrets: lines.filter { !$0.isEmpty }) else {
+    let secrets = lines.filter { !$0.isEmpty }
+    guard KeyBox(secrets: secrets) != nil else {
       throw StartFailure(
         message: "--payment-key-file \(path) must have secrets of at least 32 characters, one per line")
     }
-    return box
+    return secrets
   }
 
   /// The file gets its name when it is complete.

@@ -220,6 +220,11 @@ struct ServeCommand: AsyncParsableCommand {
 
   @Option(
     help: ArgumentHelp(
+      "Such a secret, of at least 32 characters. It comes before those in the file.", valueName: "secret"))
+  var paymentSecret: String?
+
+  @Option(
+    help: ArgumentHelp(
       "Other servers with a payment provider's API, for tests: stripe=http://127.0.0.1:8420.", valueName: "name=url,…"))
   var paymentServers: String?
 

@@ -16,7 +16,8 @@ struct ServeSettings {
   var rooms = RoomSettings()
   var tenant = TenantContext()
   var outgoing = OutgoingSettings()
-  /// Encrypts tenants' keys for payment providers.
+  /// These encrypt tenants' keys for payment providers.
+  var paymentSecret: String?
   var paymentKeyFile: String?
   /// Other servers with a payment provider's API, by provider.
   var paymentServers: [String: String] = [:]
@@ -155,6 +156,7 @@ struct ServeSettings {
     tenant.phoneRule = phones
     outgoing.allowsPrivateAddresses = try sources.flag("webhook.private.addresses", options.webhookPrivateAddresses)
     paymentKeyFile = try sources.optionalString("payment.key.file", options.paymentKeyFile)
+    paymentSecret = sources.secret("payment.secret", options.paymentSecret)?.bare
     paymentServers = try SettingForms.paymentServers(sources.list("payment.servers", options.paymentServers))
     rooms.idleBeforePassivation = .seconds(try sources.int("room.idle", options.roomIdle, default: 60, in: 1...86400))
     let journal = try sources.int("journal.retention", options.journalRetention, default: 86400, in: 60...31_536_000)
