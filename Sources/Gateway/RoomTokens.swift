@@ -9,6 +9,8 @@ package import RoomCore
 package struct TokenIdentity: Sendable, Equatable {
   package let participant: ParticipantID
   package let tenant: String?
+  /// The start of 1970 if the token does not say.
+  package let issuedAt: Timestamp
 
   /// The command with this identity; nil if it is for another tenant.
   func admit(_ command: OrderCommand) -> OrderCommand? {
@@ -25,7 +27,7 @@ package struct TokenIdentity: Sendable, Equatable {
 
 /// Verifies and signs room tokens: JSON Web Tokens (RFC 7519) with HS256 or EdDSA.
 ///
-/// Claims: `sub`, the participant; `room`, the only room that the token opens; `exp`, required; `nbf`; `aud`, required
+/// Claims: `sub`, the participant; `room`, the only room that the token opens; `exp`, required; `nbf`; `iat`; `aud`, required
 /// if this server has an audience; `tenant`, if the participant may join only for that one. A token's `kid` names its
 /// key in the key file. A token without `kid` is checked with the secret only.
 package struct RoomTokens: Sendable {
@@ -40,6 +42,8 @@ package struct RoomTokens: Sendable {
     let sub: SubjectClaim
     let room: String
     let exp: ExpirationClaim
+    /// With milliseconds, because a guest may be invited again in the second of their removal.
+    let iat: Double
     let aud: String?
     let tenant: String?
 
@@ -89,9 +93,10 @@ package struct RoomTokens: Sendable {
     let header = try TokenHeader(of: token)
     try await checkSignature(of: token, header)
     let claims = try TokenClaims(header.claims)
-    try claims.check(at: now().timeIntervalSince1970, as: audience)
+    let now = now().timeIntervalSince1970
+    try claims.check(at: now, as: audience)
     guard claims.room == room.name else { throw .otherRoom }
-    return TokenIdentity(participant: claims.participant, tenant: claims.tenant)
+    return TokenIdentity(participant: claims.participant, tenant: claims.tenant, issuedAt: claims.issuedAt(now: now))
   }
 
   private func checkSignature(of token: String, _ header: TokenHeader) async throws(TokenRefusal) {
@@ -130,8 +135,8 @@ package struct RoomTokens: Sendable {
   ) async throws -> String {
     let claims = Claims(
       sub: SubjectClaim(value: participant.value), room: room.name,
-      exp: ExpirationClaim(value: Date(timeIntervalSince1970: Double(expiresAt.millis / 1000))), aud: audience,
-      tenant: tenant)
+      exp: ExpirationClaim(value: Date(timeIntervalSince1970: Double(expiresAt.millis / 1000))),
+      iat: (now().timeIntervalSince1970 * 1000).rounded(.up) / 1000, aud: audience, tenant: tenant)
     if let key = keyFile?.value.signer {
       return try await key.collection().sign(claims, kid: JWKIdentifier(string: key.name))
     }

@@ -11,6 +11,8 @@ struct TokenClaims: Sendable {
   /// `exp` and `nbf`, in seconds since 1970.
   private let expiresAt: Double
   private let beginsAt: Double?
+  /// `iat`; nil also if it is no number, which refuses no token.
+  private let issued: Double?
   /// `aud`.
   private let audience: [String]
 
@@ -29,6 +31,7 @@ struct TokenClaims: Sendable {
     let expiry = try Self.seconds("exp", claims["exp"])
     tenant = try Self.text("tenant", claims["tenant"])
     beginsAt = try Self.seconds("nbf", claims["nbf"])
+    issued = claims["iat"].flatMap(Self.number)
     let audience = claims["aud"] ?? .array([])
     self.audience = try (audience.elements ?? [audience])
       .map { name throws(TokenRefusal) in try Self.text("aud", name) }.compactMap(\.self)
@@ -50,11 +53,26 @@ struct TokenClaims: Sendable {
 
   private static func seconds(_ name: String, _ claim: JSONTree?) throws(TokenRefusal) -> Double? {
     guard let claim else { return nil }
-    // `Double` is infinite for numbers out of its range.
-    guard case .number(let number) = claim, let seconds = Double("\(number.significand)e\(number.exponent)"),
-      seconds.isFinite
-    else { throw .faulty("the token's \(name) must be a number, of seconds since 1970") }
+    guard let seconds = number(claim) else {
+      throw .faulty("the token's \(name) must be a number, of seconds since 1970")
+    }
     return seconds
+  }
+
+  private static func number(_ claim: JSONTree) -> Double? {
+    // `Double` is infinite for numbers out of its range.
+    guard case .number(let number) = claim, let value = Double("\(number.significand)e\(number.exponent)"),
+      value.isFinite
+    else { return nil }
+    return value
+  }
+
+  /// A token that names no time in the past counts as older than every removal.
+  ///
+  /// - Parameter now: in seconds since 1970.
+  func issuedAt(now: Double) -> Timestamp {
+    guard let issued, issued > 0, issued <= now + Self.leewaySeconds else { return Timestamp(millis: 0) }
+    return Timestamp(millis: Int64((issued * 1000).rounded()))
   }
 
   /// - Parameters:

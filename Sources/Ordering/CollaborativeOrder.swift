@@ -48,6 +48,10 @@ public struct CollaborativeOrder: Sendable, Equatable {
   public var shares: [Share]?
   /// Each participant's last change, if it can still be undone.
   public var undoable: [ParticipantID: ReversibleChange]
+  /// Who was removed and has not come back, and when. Their earlier tokens do not open the room.
+  public var removals: [ParticipantID: Timestamp] = [:]
+  /// Items that could not be ordered any more when the deadline placed the order.
+  public var leftOut: [OrderItem] = []
 }
 
 public enum OrderStatus: String, Sendable {
@@ -103,13 +107,16 @@ public struct OrderItem: Sendable, Equatable {
   public var customization: String?
   /// Nil if no choice was made, or it is in the customization.
   public var choice: DishChoice?
+  /// The menu's options that the customization asks for, and that the price includes.
+  public var notedOptions: [String]
   public var addedBy: ParticipantID
   public var addedByName: String
   public var addedAt: Timestamp
 
   public init(
     id: String, dishName: String, dishType: DishType, quantity: Int, price: Money, customization: String? = nil,
-    choice: DishChoice? = nil, addedBy: ParticipantID, addedByName: String, addedAt: Timestamp
+    choice: DishChoice? = nil, notedOptions: [String] = [], addedBy: ParticipantID, addedByName: String,
+    addedAt: Timestamp
   ) {
     self.id = id
     self.dishName = dishName
@@ -118,6 +125,7 @@ public struct OrderItem: Sendable, Equatable {
     self.price = price
     self.customization = customization
     self.choice = choice
+    self.notedOptions = notedOptions
     self.addedBy = addedBy
     self.addedByName = addedByName
     self.addedAt = addedAt

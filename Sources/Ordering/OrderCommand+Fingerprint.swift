@@ -87,6 +87,7 @@ extension OrderCommand: RoomCommand {
           hasher.combine(charge.allocation?.rawValue)
         }
       }
+    case .dismiss: hasher.combine("dismiss")
     case .undo: hasher.combine("undo")
     }
   }

@@ -20,8 +20,7 @@ extension OrderCommand {
       case .updateSplit(.custom(let parts)), .updateSplit(.percentage(let parts)), .updateSplit(.shares(let parts)):
         parts.keys.reduce(0) { $0 + $1.value.utf8.count + 64 }
       case .leave, .updateSplit, .payFor, .finalize, .lock, .unlock, .cancel, .ready, .removeParticipant,
-        .transferOwnership,
-        .setDeadline, .setLimits, .setCharges, .undo:
+        .dismiss, .transferOwnership, .setDeadline, .setLimits, .setCharges, .undo:
         0
       }
     return Self.plainBytes + texts

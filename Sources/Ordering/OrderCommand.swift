@@ -21,6 +21,8 @@ public enum OrderCommand: Sendable, Equatable {
   case cancel
   case ready(Bool)
   case removeParticipant(ParticipantID, removeItems: Bool)
+  /// The records withdraw the sender's access, even if they have left already. Clients cannot send this.
+  case dismiss
   case transferOwnership(to: ParticipantID)
   /// Nil removes the deadline.
   case setDeadline(Timestamp?)

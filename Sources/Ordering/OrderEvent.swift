@@ -5,10 +5,13 @@ public import RoomCore
 public enum OrderEvent: Sendable, Equatable {
   case created(Creation)
   case participantJoined(Participant)
-  case participantLeft(ParticipantID, name: String, reason: Departure)
+  /// - Parameter revokesTokens: false for removals in journals of releases up to 0.2.
+  case participantLeft(ParticipantID, name: String, reason: Departure, revokesTokens: Bool = false)
   case ownershipTransferred(to: ParticipantID)
   case itemAdded(OrderItem, index: Int)
   case itemRemoved(id: String)
+  /// The deadline has removed an item that cannot be ordered any more.
+  case itemLeftOut(id: String)
   case quantityUpdated(id: String, quantity: Int)
   /// The item after the change.
   case itemUpdated(OrderItem)

@@ -127,6 +127,8 @@ public struct BinaryReader: Sendable {
     return text
   }
 
+  public var isAtEnd: Bool { rest.isEmpty }
+
   /// All remaining bytes.
   public mutating func remainder() -> [UInt8] {
     defer { rest = [] }

@@ -73,6 +73,8 @@ public struct RefusalNotice: Error, Sendable, Equatable {
   public static let storeUnavailable = RefusalNotice(
     code: "store_unavailable", message: "the operation could not be saved and was not applied; try again",
     isRetryable: true)
+  public static let removed = RefusalNotice(
+    code: "removed", message: "this participant was removed from the order; only a new invitation lets them in again")
   public static let unstorable = RefusalNotice(
     code: "unstorable", message: "the store cannot take this operation; it was not applied")
   public static let outcomeUnknown = RefusalNotice(

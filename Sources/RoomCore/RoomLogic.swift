@@ -4,7 +4,7 @@ public import JSONText
 ///
 /// `decide` checks a command and returns the resulting events, or refuses it. `evolve` applies one event. An event
 /// contains everything that `evolve` needs, because replaying a journal must give the same state on every node and in
-/// every later version, whatever the tenant's settings are by then. Only `decide` sees settings.
+/// every later version, whatever the tenant's settings are by then. Only decisions see settings.
 public protocol RoomLogic: Sendable {
   associatedtype State: Storable
   associatedtype Command: RoomCommand
@@ -36,7 +36,7 @@ public protocol RoomLogic: Sendable {
   static func timerDue(_ state: State) -> Timestamp?
 
   /// The timer's events at this moment; empty if it is too early.
-  static func timerEvents(_ state: State, at moment: Moment) -> [Event]
+  static func timerEvents(_ state: State, context: Context, at moment: Moment) -> [Event]
 
   /// Whether nothing can happen in the room any more. Such a room needs no timer, and is deleted later.
   static func hasEnded(_ state: State) -> Bool
@@ -51,6 +51,12 @@ public protocol RoomLogic: Sendable {
 
   static func includes(_ participant: ParticipantID, in state: State) -> Bool
 
+  /// Whether a participant's token that was issued at this time does not open the room any more.
+  static func refuses(_ participant: ParticipantID, admittedAt: Timestamp, in state: State) -> Bool
+
+  /// Whether `refuses` may be true for more tokens after this event.
+  static func revokesTokens(_ event: Event) -> Bool
+
   /// The participants, in a stable order.
   static func participants(in state: State) -> [ParticipantID]
 
@@ -64,6 +70,10 @@ public protocol RoomLogic: Sendable {
 extension RoomLogic {
   /// By default nothing is reported.
   public static func isReported(_ event: Event, in state: State) -> Bool { false }
+
+  /// By default every valid token opens the room.
+  public static func refuses(_ participant: ParticipantID, admittedAt: Timestamp, in state: State) -> Bool { false }
+  public static func revokesTokens(_ event: Event) -> Bool { false }
 }
 
 /// The time of a decision, and the position of its first event.

@@ -60,9 +60,9 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
   }
 
   /// The timer's events; empty if it is too early.
-  public func decideTimer(now: Timestamp) -> [Recorded<Logic.Event>] {
+  public func decideTimer(context: Logic.Context, now: Timestamp) -> [Recorded<Logic.Event>] {
     let moment = Moment(now: max(now, clock), sequence: head.next)
-    return records(of: Logic.timerEvents(state, at: moment), because: nil, at: moment)
+    return records(of: Logic.timerEvents(state, context: context, at: moment), because: nil, at: moment)
   }
 
   private func records(of events: [Logic.Event], because cause: Cause?, at moment: Moment) -> [Recorded<Logic.Event>] {

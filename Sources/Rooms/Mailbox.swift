@@ -142,7 +142,6 @@ extension Mailbox.Mail {
     }
   }
 
-  /// Whether it needs the tenant's settings.
   var isOperation: Bool {
     switch self {
     case .request(.operation, _): true

@@ -10,16 +10,17 @@ extension Room {
     var next = letters.startIndex
     while next < letters.endIndex, !turn.isLast, turn.saidBytes < environment.settings.turnBytes {
       let mail = letters[next].mail
-      if mail.isOperation, !hasContext(for: mail, on: machine, in: &turn) { break }
+      if mail.isOperation || mail.isTimer, !hasContext(for: mail, on: machine, in: &turn) { break }
       switch mail {
       case .request(let request, let subscriber): decide(request, from: subscriber, on: &machine, in: &turn)
       case .ask(let question, let answer):
         turn.reply(reply(to: question, on: &machine, in: &turn), through: answer)
       case .read(let answer): turn.readings.append((answer, reading(of: machine, in: &turn)))
-      case .timer where turn.lost != nil: break
       case .timer:
+        // Otherwise the timer is left for the next search.
+        guard turn.lost == nil, let context = turn.context else { break }
         turn.timerWasDue = true
-        apply(machine.decideTimer(now: turn.now), to: &machine, in: &turn)
+        apply(machine.decideTimer(context: context, now: turn.now), to: &machine, in: &turn)
       case .passivate: turn.mayPassivate = true
       case .presence: tellPresence(on: machine, in: &turn)
       case .settings: tellSettings(in: &turn)
@@ -97,6 +98,7 @@ extension Room {
     _ opening: SessionOpening, for subscriber: any RoomSubscriber, on machine: Machine, in turn: inout Turn<Logic>
   ) {
     let change = sessions.open(opening, for: subscriber)
+    if closeIfRevoked(opening.session, on: machine, in: &turn) { return }
     if change != nil { turn.stateChanged() }
     let head = machine.head
     if let seen = opening.rehomedAt ?? opening.since, seen > head { turn.isInDoubt = true }
@@ -119,6 +121,19 @@ extension Room {
       turn.say(sync(for: opening.session, in: opening.dialect, of: machine, in: &turn), to: subscriber)
     }
     announce(change, of: machine, in: &turn)
+  }
+
+  /// Closes a session whose participant was removed after its token was issued.
+  ///
+  /// - Returns: whether it has.
+  @discardableResult
+  func closeIfRevoked(_ session: SessionNumber, on machine: Machine, in turn: inout Turn<Logic>) -> Bool {
+    guard let entry = sessions[session], let participant = entry.participant, let admittedAt = entry.admittedAt,
+      Logic.refuses(participant, admittedAt: admittedAt, in: machine.state)
+    else { return false }
+    turn.say(.to(session, .revoked), to: entry.subscriber)
+    announce(sessions.close(session), of: machine, in: &turn)
+    return true
   }
 
   /// Continues a session that was open at another owner. The others learn who is connected when all had time to return.
@@ -278,6 +293,10 @@ extension Room {
       let state = environment.encoder.sync(
         state: machine.state, head: machine.head, online: sessions.online, in: .full, now: turn.now)
       turn.announce(machine.head, full: state, delta: nil, among: sessions)
+    }
+    guard records.contains(where: { Logic.revokesTokens($0.event) }) else { return }
+    for session in sessions.entries.keys.sorted(by: { $0.number < $1.number }) {
+      closeIfRevoked(session, on: machine, in: &turn)
     }
   }
 

@@ -388,7 +388,7 @@ public actor Room<Encoder: RoomEncoder> {
 
   /// The journal has changed unexpectedly, so all clients get the full state.
   private func tellEveryoneTheState() {
-    for (session, entry) in sessions.entries {
+    for (session, entry) in sessions.entries where !closeIfRevoked(session, on: machine, in: &turn) {
       turn.say(sync(for: session, in: entry.dialect, of: machine, in: &turn), to: entry.subscriber)
     }
   }

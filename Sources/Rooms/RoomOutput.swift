@@ -56,6 +56,9 @@ public enum SessionOutput<Text: Sendable>: Sendable {
   /// The operation with this number was refused because the mailbox was full. Operations are counted from the session's
   /// opening at this owner. Sent by links that could not tell the sender directly.
   case overflowed(ordinal: UInt64)
+  /// The session's token does not open the room any more. The room has closed the session, and its client must get
+  /// nothing that follows.
+  case revoked
 
   public func map<Other>(_ convert: (Text) -> Other) -> SessionOutput<Other> {
     switch self {
@@ -66,6 +69,7 @@ public enum SessionOutput<Text: Sendable>: Sendable {
     case .settled(let count): .settled(count)
     case .bound(let participant): .bound(participant)
     case .overflowed(let ordinal): .overflowed(ordinal: ordinal)
+    case .revoked: .revoked
     }
   }
 }

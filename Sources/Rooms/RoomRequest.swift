@@ -69,10 +69,12 @@ public struct SessionOpening: Sendable, Equatable {
   /// The last position sent to the client, if the session was open at another owner. The client then only gets what it
   /// missed.
   public var rehomedAt: SequenceNumber?
+  /// When the client's token was issued; nil if it has none.
+  public var admittedAt: Timestamp?
 
   public init(
     session: SessionNumber, participant: ParticipantID?, dialect: Dialect, since: SequenceNumber?,
-    history: String? = nil, address: String? = nil, rehomedAt: SequenceNumber? = nil
+    history: String? = nil, address: String? = nil, rehomedAt: SequenceNumber? = nil, admittedAt: Timestamp? = nil
   ) {
     self.session = session
     self.participant = participant
@@ -81,6 +83,7 @@ public struct SessionOpening: Sendable, Equatable {
     self.history = history
     self.address = address
     self.rehomedAt = rehomedAt
+    self.admittedAt = admittedAt
   }
 
   /// Without positions of another history, which are invalid in this one.

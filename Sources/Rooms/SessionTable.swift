@@ -6,6 +6,8 @@ struct SessionTable {
     let subscriber: any RoomSubscriber
     let dialect: Dialect
     let address: String?
+    /// When the session's token was issued; nil if it has none.
+    let admittedAt: Timestamp?
     /// The session's participant, once known. It never changes.
     var participant: ParticipantID?
   }
@@ -28,7 +30,8 @@ struct SessionTable {
     var change: PresenceChange?
     if entries[opening.session] != nil { change = close(opening.session) }
     entries[opening.session] = Entry(
-      subscriber: subscriber, dialect: opening.dialect, address: opening.address, participant: nil)
+      subscriber: subscriber, dialect: opening.dialect, address: opening.address, admittedAt: opening.admittedAt,
+      participant: nil)
     dialectCounts[opening.dialect, default: 0] += 1
     if let index = subscriberCounts.firstIndex(where: { $0.subscriber === subscriber }) {
       subscriberCounts[index].sessions += 1

@@ -41,7 +41,7 @@ extension ServerMessage {
       writer.phone(of: participant)
       writer.role(of: participant.id, in: order)
       writer.endObject()
-    case .participantLeft(let participant, let name, _):
+    case .participantLeft(let participant, let name, _, _):
       writer.field("type", word: "participant_left")
       writer.field("participantId", participant.value)
       writer.field("participantName", name)
@@ -52,7 +52,7 @@ extension ServerMessage {
         writer.key("item")
         writer.item(item, order.currency)
       }
-    case .itemRemoved(let id):
+    case .itemRemoved(let id), .itemLeftOut(let id):
       change("item_removed", &writer) { $0.field("itemId", id) }
     case .quantityUpdated(let id, let quantity):
       change("quantity_updated", &writer) { writer in
@@ -136,7 +136,7 @@ extension JSONWriter {
       field("ready", participant.isReady)
       field("joinedAt", participant.joinedAt.millis)
       endObject()
-    case .participantLeft(let participant, let name, let reason):
+    case .participantLeft(let participant, let name, let reason, _):
       field("participantId", participant.value)
       field("participantName", name)
       field("reason", reason.rawValue)
@@ -146,6 +146,9 @@ extension JSONWriter {
       self.item(item, currency)
       field("index", index)
     case .itemRemoved(let id): field("itemId", id)
+    case .itemLeftOut(let id):
+      field("itemId", id)
+      field("leftOut", true)
     case .quantityUpdated(let id, let quantity):
       field("itemId", id)
       field("quantity", quantity)

@@ -38,6 +38,7 @@ extension JSONWriter {
     beginArray()
     for index in order.items.indices { item(order.items[index], currency) }
     endArray()
+    if !order.leftOut.isEmpty { array("leftOut", order.leftOut) { $0.item($1, currency) } }
     if !order.charges.areNone { charges(order.charges, currency, withZeros: false) }
     money("total", order.total, currency)
     split(order.split, currency)
@@ -77,6 +78,7 @@ extension JSONWriter {
     money("itemTotal", item.total, currency)
     choice(item.choice)
     field("customization", item.customization)
+    if !item.notedOptions.isEmpty { array("notedOptions", item.notedOptions) { $0.string($1) } }
     field("addedBy", item.addedBy.value)
     field("addedByName", item.addedByName)
     field("addedAt", item.addedAt.millis)

@@ -135,6 +135,8 @@ struct BindingTests {
     #expect(scene.order.total == rupees(5259))
     try scene.play(.updateItem(id: "l", .init(quantity: 3)), by: ana)
     #expect(scene.order.total == rupees(7859))
+    #expect(scene.refusal(.finalize(), by: ana) == .dishUnavailable)
+    try scene.play(.removeItem(id: "p"), by: ben)
     try scene.play(.finalize(), by: ana)
   }
 

@@ -28,7 +28,7 @@ import Testing
       .updateSplit(.shares([ana: 1])), .updateSplit(.shares([ben: 1])), .updateSplit(.shares([ana: 1, ben: 1])),
       .updateSplit(.custom([ana: 1])), .finalize(), .lock, .unlock, .cancel, .ready(true), .ready(false),
       .payFor(ana, isPaying: true), .payFor(ana, isPaying: false), .payFor(ben, isPaying: true),
-      .removeParticipant(ana, removeItems: true), .removeParticipant(ana, removeItems: false),
+      .dismiss, .removeParticipant(ana, removeItems: true), .removeParticipant(ana, removeItems: false),
       .transferOwnership(to: ana), .setDeadline(nil), .setDeadline(Timestamp(millis: 0)),
       .setDeadline(Timestamp(millis: 1)), .setLimits(.init()), .setLimits(.init(maxItems: 1)),
       .setLimits(.init(maxParticipants: 1)), .setLimits(.init(maxTotal: 1)), .setLimits(.init(editing: .own)),

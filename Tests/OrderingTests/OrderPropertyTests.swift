@@ -93,7 +93,7 @@ struct RandomRun {
     now = now.advanced(by: .seconds(jump + commands.generator.below(60)))
     let isDue = OrderLogic.timerDue(machine.state).map { $0 <= now } ?? false
     if commands.generator.chance(1, in: isDue ? 5 : 50) {
-      let records = machine.decideTimer(now: now)
+      let records = machine.decideTimer(context: context, now: now)
       return apply(records.isEmpty ? .settled(at: machine.head) : .accepted(records), of: nil)
     }
     if !accepted.isEmpty, commands.generator.chance(1, in: 20) { return retry() }
@@ -191,6 +191,7 @@ extension RandomRun {
     case .ownershipTransferred: "ownershipTransferred"
     case .itemAdded: "itemAdded"
     case .itemRemoved: "itemRemoved"
+    case .itemLeftOut: "itemLeftOut"
     case .quantityUpdated: "quantityUpdated"
     case .itemUpdated: "itemUpdated"
     case .splitUpdated: "splitUpdated"

@@ -172,7 +172,7 @@ import Testing
     #expect(scene.refusal(.removeParticipant(cal, removeItems: false), by: ana) == .participantNotFound)
     #expect(
       try scene.play(.removeParticipant(ben, removeItems: true), by: ana)
-        == [.itemRemoved(id: "b"), .participantLeft(ben, name: "Ben", reason: .removed)])
+        == [.itemRemoved(id: "b"), .participantLeft(ben, name: "Ben", reason: .removed, revokesTokens: true)])
     #expect(scene.refusal(.undo, by: ana) == .nothingToUndo)
   }
 

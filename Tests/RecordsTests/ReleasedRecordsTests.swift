@@ -34,7 +34,7 @@ struct ReleasedRecordsTests {
     let directory = Directory(store: store, now: { Timestamp(millis: 2000) }, makeID: { "id" })
     let menu = try await directory.menu("t")
     #expect(menu.version == 3 && menu.currency == .inr)
-    #expect(menu.dish(named: "dal")?.price(with: "ghee") == Money(minorUnits: 26950))
+    #expect(try menu.dish(named: "dal")?.chosen(nil, with: "ghee").price == Money(minorUnits: 26950))
     let order = try await directory.order("t", "o")
     #expect(order.total == Money(minorUnits: 49900) && order.items.map(\.quantity) == [2])
     #expect(try await directory.updateOrderStatus("t", "o", to: .confirmed).version == 2)

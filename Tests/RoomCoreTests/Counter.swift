@@ -93,7 +93,7 @@ enum Counter: RoomLogic {
     }
   }
 
-  static func timerEvents(_ state: State, at moment: Moment) -> [Event] {
+  static func timerEvents(_ state: State, context: Int64, at moment: Moment) -> [Event] {
     if let due = timerDue(state), due <= moment.now { [.ended] } else { [] }
   }
 

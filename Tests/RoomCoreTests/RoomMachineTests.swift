@@ -134,8 +134,8 @@ import Testing
   @Test func theTimerHasNoCause() throws {
     var machine = Machine(room: room)
     try submit(&machine, operation("1", .add([1])), now: 1000)
-    #expect(machine.decideTimer(now: Timestamp(millis: 10_999)).isEmpty)
-    let records = machine.decideTimer(now: Timestamp(millis: 11_000))
+    #expect(machine.decideTimer(context: 1000, now: Timestamp(millis: 10_999)).isEmpty)
+    let records = machine.decideTimer(context: 1000, now: Timestamp(millis: 11_000))
     #expect(records.map(\.event) == [.ended])
     #expect(records.first?.cause == nil && records.first?.participant == nil)
   }

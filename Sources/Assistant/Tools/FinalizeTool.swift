@@ -30,6 +30,8 @@ extension Tool {
     let (phone, order) = (try call.customer(), try call.order())
     let view = try await call.orders.view(call.tenant, order, by: phone)
     guard let token = call.text("confirmationToken") else {
+      // The room would refuse it after the customer has heard the summary.
+      if !view.state.status.isTerminal { try await call.menu()?.menu.requireAvailable(view.state.items) }
       return ToolOutcome(try call.summary(of: view, for: phone, because: .asked))
     }
     switch call.services.confirmations.read(token, for: call.subject(order, phone), now: call.services.now()) {

@@ -39,7 +39,7 @@ struct MenuChoice: Sendable {
 
   /// - Throws: `size_not_found` with all sizes of the dish.
   func size(_ name: String, of dish: Menu.Dish) throws(ToolFailure) -> Menu.Size {
-    guard let size = dish.sizes.first(where: { $0.name.folded == name.folded }) else {
+    guard let size = dish.size(named: name) else {
       throw ToolFailure(
         "size_not_found",
         dish.sizes.isEmpty

@@ -188,11 +188,13 @@ extension ToolCall {
         id: id, dishName: dish.name, dishType: dish.type, quantity: quantity, price: nil,
         customization: text("customization"), choice: choice)
     }
-    let customization = (options.map(\.name) + [text("customization")].compactMap { $0 }).joined(separator: ", ")
-    let price = dish.price(with: customization)
+    // Agents often name an option in both arguments, and mean it once.
+    let wishes = text("customization")
+    let noted = wishes.map(dish.options(in:)) ?? []
+    let customization = (options.filter { !noted.contains($0) }.map(\.name) + [wishes].compactMap { $0 })
+      .joined(separator: ", ")
     return OrderCommand.NewItem(
-      id: id, dishName: dish.name, dishType: dish.type, quantity: quantity,
-      price: DecimalNumber(significand: price.minorUnits, exponent: -menu.menu.currency.minorDigits),
+      id: id, dishName: dish.name, dishType: dish.type, quantity: quantity, price: nil,
       customization: customization.isEmpty ? nil : customization)
   }
 

@@ -21,7 +21,7 @@ struct GuestPaymentRoutes: Sendable {
 
   private func payers(_ router: Router<GatewayContext>, _ base: String) {
     router.answerGuest(.get, "\(base)/bill", authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens)
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       let said = request.query("participantId").map { ParticipantID(String($0)) }
       return answer(try await bill(of: caller), to: caller.participant ?? said)
     }
@@ -91,7 +91,7 @@ struct GuestPaymentRoutes: Sendable {
     _ router: Router<GatewayContext>, _ path: String, _ body: @escaping @Sendable (Asked) async throws -> Response
   ) {
     router.answerGuest(.post, RouterPath(path), authority) { request, context, bytes in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens)
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       let asked = try BillRequest(bytes.isEmpty ? Array("{}".utf8) : bytes)
       return try await body(
         Asked(
@@ -111,9 +111,8 @@ struct GuestPaymentRoutes: Sendable {
   /// The records may not know yet that the order is final.
   private func bill(of caller: RoomCaller) async throws -> ShownBill {
     try await orders.update(caller.room)
-    let order = try await guests.order(in: caller.room)
-    guard caller.tenant == nil || caller.tenant == order?.tenant else { throw Problem.forbidden }
-    return try await directory.bill(in: caller.room, order)
+    guard caller.tenant == nil || caller.tenant == caller.order?.tenant else { throw Problem.forbidden }
+    return try await directory.bill(in: caller.room, caller.order)
   }
 
   private func answer(_ shown: ShownBill, to participant: ParticipantID?) -> Response {

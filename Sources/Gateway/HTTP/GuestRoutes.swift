@@ -63,7 +63,8 @@ struct GuestRoutes: Sendable {
   /// The outcome of an order, without personal data.
   private func afterwards(_ router: Router<GatewayContext>) {
     router.answerGuest(.get, "v1/rooms/{room}/orders", authority) { request, context, _ in
-      let placed = try await guests.placed(in: try await RoomCaller(request, context, urls.settings.tokens).room)
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+      let placed = try await guests.placed(in: caller.room, caller.order)
       return .list("orders", Page(entries: placed)) { writer, order in
         writer.beginObject()
         writer.field("id", order.id)
@@ -77,20 +78,20 @@ struct GuestRoutes: Sendable {
 
   private func ofRooms(_ router: Router<GatewayContext>, _ base: String) {
     router.answerGuest(.get, "\(base)", authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens)
-      _ = try await caller.hostedOrder(from: guests)
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+      _ = try caller.hostedOrder()
       return list(try await services.directory.invitations(to: caller.room), request)
     }
     router.answerGuest(.post, "\(base)", authority) { request, context, body in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens)
-      let order = try await caller.hostedOrder(from: guests)
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+      let order = try caller.hostedOrder()
       let invitation = try await services.directory.invite(
         order.tenant, to: caller.room, try InvitationRequest(body).terms)
       return answer(invitation, request, status: .created)
     }
     router.answerGuest(.delete, "\(base)/{invitation}", authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens)
-      _ = try await caller.hostedOrder(from: guests)
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+      _ = try caller.hostedOrder()
       let invitation = try await services.directory.withdraw(context.parameter("invitation") ?? "") {
         $0.place == .order(caller.room)
       }

@@ -15,20 +15,20 @@ struct NoticeRoutes: Sendable {
   func add(to router: Router<GatewayContext>) {
     let base = "v1/rooms/{room}/notices"
     router.answerGuest(.get, "\(base)", own.authority) { request, context, _ in
-      try await list(try await RoomCaller(request, context, urls.settings.tokens).reader(request.participant))
+      try await list(try await RoomCaller(request, context, urls.settings.tokens, guests).reader(request.participant))
     }
     router.answerGuest(.put, "\(base)", own.authority) { request, context, body in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens)
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       let asked = try PushRequest(body)
       return try await subscribe(try caller.reader(asked.participant ?? request.participant), asked, request)
     }
     router.answerGuest(.delete, "\(base)/{browser}", own.authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens)
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       return try await unsubscribe(try caller.reader(request.participant), context.parameter("browser"))
     }
     router.answerGuest(.post, "\(base)/reminders", own.authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens)
-      let reminder = try await notices.remind(try await caller.hostedOrder(from: guests), in: caller.room)
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+      let reminder = try await notices.remind(try caller.hostedOrder(), in: caller.room)
       return .object { writer in
         writer.array("told", reminder.told) { writer, id in writer.string(id.value) }
         writer.array("missed", reminder.missed) { writer, id in writer.string(id.value) }

@@ -248,7 +248,8 @@ extension Problem {
 
   /// For an operation that a room refused.
   init(_ notice: RefusalNotice) {
-    let own: UInt = notice.code == Refusal<OrderRejection>.identityMismatch.code ? 403 : 409
+    let forbidden = [Refusal<OrderRejection>.identityMismatch.code, RefusalNotice.removed.code]
+    let own: UInt = forbidden.contains(notice.code) ? 403 : 409
     self.init(
       status: notice.isRetryable ? 503 : OrderRejection.Kind(rawValue: notice.code)?.status ?? own, code: notice.code,
       title: "The order has refused this; nothing has changed",

@@ -12,21 +12,23 @@ struct RoomCaller: Sendable {
   let participant: ParticipantID?
   /// The only tenant whose orders the token is for; nil: any.
   let tenant: String?
+  /// Nil if nobody has joined yet.
+  let order: CollaborativeOrder?
 
-  init(_ request: Request, _ context: GatewayContext, _ tokens: RoomTokens?) async throws {
+  /// - Throws: `unauthorized`, `forbidden`, `removed`.
+  init(_ request: Request, _ context: GatewayContext, _ tokens: RoomTokens?, _ guests: GuestAccess) async throws {
     guard let room = context.parameter("room").flatMap({ RoomID($0) }) else { throw Problem.misnamedRoom }
     self.room = room
-    guard let tokens else {
-      (participant, tenant) = (nil, nil)
-      return
-    }
+    let identity: TokenIdentity?
     do throws(TokenRefusal) {
-      let identity = try await tokens.identify(
+      identity = try await tokens?.identify(
         query: Query(""), authorization: request.headers[.authorization], protocols: [], room: room)
-      (participant, tenant) = (identity.participant, identity.tenant)
     } catch {
       throw Problem(error)
     }
+    (participant, tenant) = (identity?.participant, identity?.tenant)
+    order = try await guests.order(in: room)
+    try identity?.requireValid(in: order)
   }
 
   /// - Parameter said: who the caller says to be, which counts only without tokens.
@@ -40,8 +42,8 @@ struct RoomCaller: Sendable {
   }
 
   /// The room's order, if the caller is its host. Without tokens everybody counts as the host.
-  func hostedOrder(from guests: GuestAccess) async throws -> CollaborativeOrder {
-    guard let order = try await guests.order(in: room) else {
+  func hostedOrder() throws(RecordRejection) -> CollaborativeOrder {
+    guard let order else {
       throw RecordRejection(.orderNotFound, "nobody has started an order in this room")
     }
     guard participant == nil || participant == order.owner else {

@@ -83,15 +83,24 @@ struct UpgradeAdmission: Sendable {
     let stranger: RoomEntry
 
     func decide() async -> UpgradeDecision {
+      let (hub, room) = (admission.hub, stranger.room)
+      let identity: TokenIdentity
       do throws(TokenRefusal) {
-        let identity = try await tokens.identify(
-          query: query, authorization: authorization, protocols: protocols, room: stranger.room)
-        var entry = stranger
-        (entry.identity, entry.address) = (identity, nil)
-        return admission.admit(entry)
+        identity = try await tokens.identify(
+          query: query, authorization: authorization, protocols: protocols, room: room)
       } catch {
         return .refuse(UpgradeRefusal(Problem(error), headers: [("www-authenticate", "Bearer")]))
       }
+      if hub.revocations.contains(identity.participant, in: room) {
+        do throws(Problem) {
+          try await identity.requireValid(in: room, over: hub.link)
+        } catch {
+          return .refuse(UpgradeRefusal(error))
+        }
+      }
+      var entry = stranger
+      (entry.identity, entry.address) = (identity, nil)
+      return admission.admit(entry)
     }
   }
 

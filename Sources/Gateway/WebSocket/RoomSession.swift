@@ -64,7 +64,7 @@ final class RoomSession: WebSocketApplication {
     guard let fanOut else { return }
     let opening = SessionOpening(
       session: number, participant: participant, dialect: entry.dialect, since: feed.hasBegun ? nil : entry.since,
-      history: entry.history, address: entry.address, rehomedAt: seen)
+      history: entry.history, address: entry.address, rehomedAt: seen, admittedAt: entry.identity?.issuedAt)
     owner = hub.link.open(opening, in: room, from: fanOut)
   }
 
@@ -242,6 +242,10 @@ final class RoomSession: WebSocketApplication {
     case .bound(let participant): self.participant = participant
     case .overflowed(let ordinal):
       if let entry = unsettled.remove(ordinal: ordinal) { refuse(RefusalNotice.overloaded.naming(entry.opId)) }
+    case .revoked:
+      if let participant { hub.revocations.note(participant, in: room) }
+      refuse(.removed)
+      connection.close(.policyViolation, reason: "removed from the order")
     }
   }
 

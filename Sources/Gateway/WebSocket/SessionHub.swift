@@ -16,6 +16,7 @@ final class SessionHub: Sendable {
   let tenants: TenantLimits?
   /// Unique to this gateway and this start.
   let operationPrefix: String
+  let revocations = Revocations()
 
   private let fanOuts = Mutex<[RoomID: RoomFanOut]>([:])
   private let stopping = Atomic<Bool>(false)

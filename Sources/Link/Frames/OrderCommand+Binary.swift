@@ -46,6 +46,7 @@ extension OrderCommand {
     /// Like `setLimits`, followed by `maxPerPerson` and `atDeadline`.
     case setMoreLimits = 22
     case payFor = 23
+    case dismiss = 24
   }
 
   private var kind: Kind {
@@ -70,6 +71,7 @@ extension OrderCommand {
       limits.maxPerPerson == nil && limits.atDeadline == nil ? .setLimits : .setMoreLimits
     case .setCharges(let charges): charges.isTenants ? .setTenantsCharges : .setCharges
     case .undo: .undo
+    case .dismiss: .dismiss
     }
   }
 
@@ -131,7 +133,7 @@ extension OrderCommand {
     case .finalize(let placement, let seen):
       writer.write(placement.rawValue)
       writer.write(optional: seen) { $0.write(signed: $1.number) }
-    case .lock, .unlock, .cancel, .undo: break
+    case .lock, .unlock, .cancel, .undo, .dismiss: break
     }
   }
 
@@ -184,6 +186,7 @@ extension OrderCommand {
           tax: reader.optionalCharge(), delivery: reader.optionalCharge(), tip: reader.optionalCharge(),
           discount: reader.optionalCharge(), isTenants: kind == .setTenantsCharges))
     case .undo: return .undo
+    case .dismiss: return .dismiss
     }
   }
 }

@@ -129,9 +129,13 @@ extension SessionOpening {
     let address = try reader.optionalName()
     let isRehomed = try reader.flag()
     let seen = try reader.optionalPosition()
+    // Gateways of releases up to 0.2 end the frame here.
+    let admittedAt =
+      reader.isAtEnd
+      ? nil : try reader.optional { (reader) throws(BinaryError) in Timestamp(millis: try reader.signed()) }
     self.init(
       session: session, participant: participant, dialect: dialect, since: since, address: address,
-      rehomedAt: isRehomed ? seen ?? .zero : nil)
+      rehomedAt: isRehomed ? seen ?? .zero : nil, admittedAt: admittedAt)
   }
 }
 
@@ -168,7 +172,7 @@ extension RoomOutput.Item {
       return try .broadcast(at: reader.position(), full: reader.optionalText(), delta: reader.optionalText())
     case .transient: return .transient(Array(try reader.content()))
     case .ended: return .ended(try reader.known(RoomEnding.self))
-    case .message, .sync, .resuming, .history, .settled, .bound:
+    case .message, .sync, .resuming, .history, .settled, .bound, .revoked:
       return try .to(reader.session(), reader.answer(type))
     }
   }
@@ -187,6 +191,7 @@ extension BinaryReader {
       return .history(texts, isLast: isLast)
     case .settled: return .settled(Int(clamping: try unsigned()))
     case .bound: return .bound(ParticipantID(try name()))
+    case .revoked: return .revoked
     case .broadcast, .transient, .ended: preconditionFailure("\(type) is for all sessions")
     }
   }

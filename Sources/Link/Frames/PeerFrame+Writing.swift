@@ -41,6 +41,7 @@ enum PeerItemType: UInt8, CaseIterable {
   case settled = 7
   case ended = 8
   case bound = 9
+  case revoked = 10
 }
 
 /// The first byte of a reading's result.
@@ -228,6 +229,7 @@ extension RoomRequest<OrderCommand> {
       writer.write(name: opening.address, &bounds)
       writer.write(opening.rehomedAt != nil)
       writer.write(opening.rehomedAt)
+      writer.write(optional: opening.admittedAt) { $0.write(signed: $1.millis) }
     case .operation(let operation, _, let opId):
       begin(.operation)
       writer.write(ordinal)
@@ -321,6 +323,7 @@ extension SessionOutput<[UInt8]> {
     case .bound(let participant):
       begin(.bound)
       writer.write(name: participant.value, &bounds)
+    case .revoked: begin(.revoked)
     case .overflowed: preconditionFailure("an operation that was not taken has a frame of its own")
     }
   }

@@ -30,13 +30,19 @@ extension CollaborativeOrder {
     case .participantJoined(let newcomer):
       guard participant(newcomer.id) == nil else { return }
       participants.append(newcomer)
-    case .participantLeft(let id, _, _): removeParticipant(id, by: actor)
+      removals[newcomer.id] = nil
+    case .participantLeft(let id, _, _, let revokesTokens):
+      removeParticipant(id, by: actor)
+      if revokesTokens { noteRemoval(of: id, at: now) }
     case .ownershipTransferred(let heir):
       // The last owner's part was kept for this moment.
       if participant(owner) == nil { split.movePart(of: owner, to: heir) }
       owner = heir
     case .itemAdded(let item, let index): insert(item, at: index, by: actor)
     case .itemRemoved(let id): removeItem(id, by: actor)
+    case .itemLeftOut(let id):
+      if let item = item(id) { leftOut.append(item) }
+      removeItem(id, by: nil)
     case .quantityUpdated(let id, let quantity): changeItem(id, by: actor) { $0.quantity = quantity }
     case .itemUpdated(let item): changeItem(item.id, by: actor) { $0 = item }
     case .undone(let id): undoable[id] = nil
@@ -77,6 +83,17 @@ extension CollaborativeOrder {
     undoable[id] = nil
     // Items that the owner removed with a participant are not restored one by one.
     if let actor { undoable[actor] = nil }
+  }
+
+  /// Limits the state of an order whose owner removes people without end.
+  private static let maxRemovals = 500
+
+  private mutating func noteRemoval(of id: ParticipantID, at now: Timestamp) {
+    removals[id] = nil
+    if removals.count >= Self.maxRemovals, let oldest = removals.min(by: { ($0.value, $0.key) < ($1.value, $1.key) }) {
+      removals[oldest.key] = nil
+    }
+    removals[id] = now
   }
 
   private mutating func insert(_ item: OrderItem, at index: Int, by actor: ParticipantID?) {

@@ -4,7 +4,7 @@
 /// this one. Participants choose dishes, and the owner sets the tip.
 ///
 /// An item keeps its price and an order its initial charges, even if the menu changes: what people have agreed on does
-/// not change by itself. A changed item gets the present price.
+/// not change by itself. A changed item gets the present price. What is sold out or gone by the end is not placed.
 extension OrderLogic {
   /// The tenant's charges for a new order. Rooms do not know whether an order is for delivery.
   static func charges(of context: TenantContext) -> [OrderEvent] {
@@ -68,6 +68,6 @@ extension OrderItem {
   fileprivate mutating func become(_ dish: Menu.Dish) throws(OrderRejection) {
     dishName = dish.name
     dishType = dish.type
-    (price, choice) = try dish.chosen(choice, with: customization)
+    (price, choice, notedOptions) = try dish.chosen(choice, with: customization, quantity: quantity)
   }
 }

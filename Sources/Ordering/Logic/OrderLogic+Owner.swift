@@ -9,6 +9,7 @@ extension Decision {
       throw OrderRejection(.orderChanged, "the order has changed since it was seen")
     }
     guard !order.items.isEmpty else { throw OrderRejection(.emptyOrder, "an order without items cannot be finalized") }
+    try context.menu?.requireAvailable(order.items)
     return [.finalized(try OrderLogic.previewShares(of: order), placement)]
   }
 

@@ -1,4 +1,4 @@
-import RoomCore
+package import RoomCore
 
 // MARK: - Joining
 
@@ -93,15 +93,25 @@ extension OrderLogic {
 
 // MARK: - Leaving, and being ready
 
+extension CollaborativeOrder {
+  /// - Parameter id: need not be a participant's: somebody who has left may still be listening.
+  func departure(of id: ParticipantID, revokingTokens: Bool) -> [OrderEvent] {
+    let left = OrderEvent.participantLeft(
+      id, name: participant(id)?.name ?? "", reason: .left, revokesTokens: revokingTokens)
+    guard id == owner, let heir = participants.first(where: { $0.id != id }) else { return [left] }
+    // The new owner comes first, so that the owner is always a participant.
+    return [.ownershipTransferred(to: heir.id), left]
+  }
+
+  /// Whether somebody was removed after their token or their invitation was issued.
+  package func refuses(_ id: ParticipantID, admittedAt: Timestamp) -> Bool {
+    removals[id].map { admittedAt <= $0 } ?? false
+  }
+}
+
 extension Decision {
   func leave(removingItems: Bool) throws(OrderRejection) -> [OrderEvent] {
-    var events = try removal(ofItemsBy: actor.id, if: removingItems)
-    // The new owner comes first, so that the owner is always a participant.
-    if actor.id == order.owner, let heir = order.participants.first(where: { $0.id != actor.id }) {
-      events.append(.ownershipTransferred(to: heir.id))
-    }
-    events.append(.participantLeft(actor.id, name: actor.name, reason: .left))
-    return events
+    try removal(ofItemsBy: actor.id, if: removingItems) + order.departure(of: actor.id, revokingTokens: false)
   }
 
   func removeParticipant(_ id: ParticipantID, removingItems: Bool) throws(OrderRejection) -> [OrderEvent] {
@@ -112,7 +122,7 @@ extension Decision {
     }
     let leaver = try participant(id)
     return try removal(ofItemsBy: id, if: removingItems)
-      + [.participantLeft(id, name: leaver.name, reason: .removed)]
+      + [.participantLeft(id, name: leaver.name, reason: .removed, revokesTokens: true)]
   }
 
   func transferOwnership(to heir: ParticipantID) throws(OrderRejection) -> [OrderEvent] {

@@ -55,6 +55,10 @@ public enum OrderLogic: RoomLogic {
     case .cancel: return try running().cancel()
     case .removeParticipant(let id, let removeItems):
       return try running().removeParticipant(id, removingItems: removeItems)
+    case .dismiss:
+      guard let order = state.order else { throw OrderRejection(.notJoined, "participantId has never joined") }
+      try order.requireRunning(at: moment.now)
+      return order.departure(of: participant, revokingTokens: true)
     case .transferOwnership(let heir): return try running().transferOwnership(to: heir)
     case .setDeadline(let deadline): return try running().setDeadline(deadline)
     case .setLimits(let request): return try running().setLimits(request)
@@ -66,6 +70,14 @@ public enum OrderLogic: RoomLogic {
 
   public static func includes(_ participant: ParticipantID, in state: OrderRoom) -> Bool {
     state.order?.participants.contains { $0.id == participant } ?? false
+  }
+
+  public static func refuses(_ participant: ParticipantID, admittedAt: Timestamp, in state: OrderRoom) -> Bool {
+    state.order?.refuses(participant, admittedAt: admittedAt) ?? false
+  }
+
+  public static func revokesTokens(_ event: OrderEvent) -> Bool {
+    if case .participantLeft(_, _, _, let revokesTokens) = event { revokesTokens } else { false }
   }
 
   public static func participants(in state: OrderRoom) -> [ParticipantID] { state.order?.participants.map(\.id) ?? [] }
@@ -96,21 +108,29 @@ public enum OrderLogic: RoomLogic {
   /// How late the timer may still finalize an order.
   private static let finalizesWithin = Duration.seconds(600)
 
-  public static func timerEvents(_ state: OrderRoom, at moment: Moment) -> [OrderEvent] {
-    guard let order = state.order, !order.status.isTerminal, let expiry = order.expiry(at: moment.now) else {
+  public static func timerEvents(_ state: OrderRoom, context: TenantContext, at moment: Moment) -> [OrderEvent] {
+    guard var order = state.order, !order.status.isTerminal, let expiry = order.expiry(at: moment.now) else {
       return []
     }
     // After an outage the deadline may be long past.
     let isTimely = order.expiresAt.advanced(by: finalizesWithin) >= moment.now
-    if expiry == .deadline, isTimely, order.limits.atDeadline == .finalize, !order.items.isEmpty {
-      if let placed = placed(order) { return [placed] }
-      // Agreed amounts that no longer add up are replaced by an itemized split, so that the order can still be placed.
-      var itemized = order
-      itemized.split = .itemized
-      itemized.payers = [:]
-      if let placed = placed(itemized) { return [.splitUpdated(.itemized), placed] }
-    }
-    return [.expired(expiry)]
+    guard expiry == .deadline, isTimely, order.limits.atDeadline == .finalize else { return [.expired(expiry)] }
+    // Nobody is there to replace what cannot be ordered any more.
+    let gone = context.menu?.unavailable(among: order.items) ?? []
+    let leftOut = order.withTax(after: gone.map { .itemLeftOut(id: $0.item.id) }, at: moment.now)
+    for event in leftOut { order.apply(event, by: nil, at: moment.now) }
+    return leftOut + (placing(order) ?? [.expired(expiry)])
+  }
+
+  /// The events that place an order at its deadline; nil if it cannot be placed.
+  private static func placing(_ order: CollaborativeOrder) -> [OrderEvent]? {
+    guard !order.items.isEmpty else { return nil }
+    if let placed = placed(order) { return [placed] }
+    // Agreed amounts that no longer add up are replaced by an itemized split, so that the order can still be placed.
+    var itemized = order
+    itemized.split = .itemized
+    itemized.payers = [:]
+    return placed(itemized).map { [.splitUpdated(.itemized), $0] }
   }
 
   /// Nil if the shares do not cover the total.

@@ -5,9 +5,9 @@
 struct Wishes {
   /// All letters and digits, without separators.
   private(set) var letters: [UInt8] = []
-  private var words: [Word] = []
+  private(set) var words: [Word] = []
 
-  private struct Word {
+  struct Word {
     /// The position in `letters`.
     let start: Int
     let border: Border
@@ -16,7 +16,7 @@ struct Wishes {
   }
 
   /// What separates a word from the previous one, besides blanks.
-  private enum Border {
+  enum Border {
     case none, mark
     /// Or a line break, which no option's name has.
     case comma
@@ -54,6 +54,7 @@ struct Wishes {
   private static func part(_ scalar: Unicode.Scalar) -> Part {
     switch scalar {
     case "a"..."z", "0"..."9": return .letter
+    case "×": return .symbol
     case "'": return .apostrophe
     case " ", "-", "\"": return .blank
     // Thai, Lao, Burmese, Khmer, Chinese and Japanese do not separate words.
@@ -72,9 +73,9 @@ struct Wishes {
     }
   }
 
-  /// The requested options, each once.
-  func options(among options: [Menu.Option]) -> [Menu.Option] {
-    var found: [Int] = []
+  /// The requested options by their position, each with how often it is wanted; nil if that is not clear.
+  func asked(among options: [Menu.Option]) -> [(index: Int, count: Int?)] {
+    var found: [(index: Int, count: Int?)] = []
     var word = 0
     while word < words.count {
       // The longest match wins, so that extra raita is not also raita.
@@ -86,10 +87,17 @@ struct Wishes {
         word += 1
         continue
       }
-      if !found.contains(option), !isRefused(word..<end) { found.append(option) }
+      let count = isRefused(word..<end) ? 0 : count(of: word..<end)
       word = end
+      guard count != 0 else { continue }
+      // A second mention may be a second helping, or say more about the first.
+      if let earlier = found.firstIndex(where: { $0.index == option }) {
+        found[earlier].count = nil
+      } else {
+        found.append((option, count))
+      }
     }
-    return found.map { options[$0] }
+    return found
   }
 
   /// The word after these letters, if they are whole words here.
@@ -150,7 +158,7 @@ struct Wishes {
         refusals += 1
       } else if Self.links.contains(text) {
         isLinked = true
-      } else if !isLinked, !Self.fillers.contains(text) {
+      } else if !isLinked, !Self.fillers.contains(text), Self.number(text) == nil {
         break
       }
     }
@@ -162,7 +170,7 @@ struct Wishes {
     word + 1 < words.count && !words[word + 1].isAfterBreak ? text(of: word + 1) : nil
   }
 
-  private func text(of word: Int) -> String {
+  func text(of word: Int) -> String {
     let end = word + 1 < words.count ? words[word + 1].start : letters.count
     return String(decoding: letters[words[word].start..<end], as: UTF8.self)
   }

@@ -11,7 +11,7 @@ extension OrderEvent: StorableObject {
     case .participantLeft: "participant_left"
     case .ownershipTransferred: "ownership_transferred"
     case .itemAdded: "item_added"
-    case .itemRemoved: "item_removed"
+    case .itemRemoved, .itemLeftOut: "item_removed"
     case .quantityUpdated: "quantity_updated"
     case .itemUpdated: "item_updated"
     case .splitUpdated: "split_updated"
@@ -44,15 +44,19 @@ extension OrderEvent: StorableObject {
       writer.field("deadline", creation.deadline)
       writer.field("idleLimitMillis", creation.idleLimitMillis)
     case .participantJoined(let participant): writer.field("participant", participant)
-    case .participantLeft(let participant, let name, let reason):
+    case .participantLeft(let participant, let name, let reason, let revokesTokens):
       writer.field("id", participant)
       writer.field("name", name)
       writer.field("reason", reason.rawValue)
+      if revokesTokens { writer.field("revokesTokens", true) }
     case .ownershipTransferred(let participant): writer.field("id", participant)
     case .itemAdded(let item, let index):
       writer.field("item", item)
       writer.field("index", index)
     case .itemRemoved(let id): writer.field("id", id)
+    case .itemLeftOut(let id):
+      writer.field("id", id)
+      writer.field("leftOut", true)
     case .quantityUpdated(let id, let quantity):
       writer.field("id", id)
       writer.field("quantity", quantity)
@@ -91,10 +95,13 @@ extension OrderEvent: StorableObject {
     case "participant_joined": return .participantJoined(try event.required("participant"))
     case "participant_left":
       return try .participantLeft(
-        event.required("id"), name: event.required("name"), reason: event.required("reason"))
+        event.required("id"), name: event.required("name"), reason: event.required("reason"),
+        revokesTokens: event.optional("revokesTokens") ?? false)
     case "ownership_transferred": return .ownershipTransferred(to: try event.required("id"))
     case "item_added": return .itemAdded(try event.required("item"), index: try event.required("index"))
-    case "item_removed": return .itemRemoved(id: try event.required("id"))
+    case "item_removed":
+      let id: String = try event.required("id")
+      return try event.optional("leftOut") == true ? .itemLeftOut(id: id) : .itemRemoved(id: id)
     case "quantity_updated":
       return .quantityUpdated(id: try event.required("id"), quantity: try event.quantity("quantity"))
     case "item_updated": return .itemUpdated(try event.required("item"))

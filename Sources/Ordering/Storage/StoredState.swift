@@ -43,6 +43,8 @@ extension CollaborativeOrder: StorableObject {
       writer.field("participant", entry.key)
       writer.field("change", entry.value)
     }
+    if !removals.isEmpty { writer.field("removals", removals) }
+    if !leftOut.isEmpty { writer.field("leftOut", leftOut) }
   }
 
   public static func read(from object: inout StoredObject) throws(JSONError) -> CollaborativeOrder {
@@ -57,7 +59,8 @@ extension CollaborativeOrder: StorableObject {
       idleLimitMillis: object.required("idleLimitMillis"), editing: object.required("editing"),
       createdAt: object.required("createdAt"), updatedAt: object.required("updatedAt"),
       finalizedAt: object.optional("finalizedAt"), placement: object.optional("orders") ?? .group,
-      shares: object.optional("shares"), undoable: object.undoable())
+      shares: object.optional("shares"), undoable: object.undoable(),
+      removals: object.optional("removals") ?? [:], leftOut: object.optional("leftOut") ?? [])
     guard order.canBeAddedUp else { throw object.failure("an order costs more than any order may") }
     return order
   }

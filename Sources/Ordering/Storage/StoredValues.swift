@@ -26,6 +26,7 @@ extension OrderItem: StorableObject {
     writer.field("priceMinor", price)
     writer.field("customization", customization)
     if let choice { writer.field("choice", choice) }
+    if !notedOptions.isEmpty { writer.field("notedOptions", notedOptions) }
     writer.field("addedBy", addedBy)
     writer.field("addedByName", addedByName)
     writer.field("addedAt", addedAt)
@@ -36,7 +37,8 @@ extension OrderItem: StorableObject {
       id: object.required("id"), dishName: object.required("dishName"), dishType: object.required("dishType"),
       quantity: object.quantity("quantity"), price: object.required("priceMinor"),
       customization: object.optional("customization"), choice: object.optional("choice"),
-      addedBy: object.required("addedBy"), addedByName: object.required("addedByName"),
+      notedOptions: object.optional("notedOptions") ?? [], addedBy: object.required("addedBy"),
+      addedByName: object.required("addedByName"),
       addedAt: object.required("addedAt"))
   }
 }

@@ -256,11 +256,11 @@ package struct CollaborativeOrders: Sendable {
 
   private func dismiss(_ guest: CollaborativeOrderRecord.Guest, from order: CollaborativeOrderRecord) async throws {
     do {
-      _ = try await ask(operation(.leave(removeItems: false), by: guest.participant), order)
+      _ = try await ask(operation(.dismiss, by: guest.participant), order)
     } catch let notice as RefusalNotice
       where notice.code == OrderRejection.Kind.notJoined.rawValue || notice.isEndOfOrder
     {
-      // They have already left.
+      // The order has not begun, or has ended.
     }
   }
 

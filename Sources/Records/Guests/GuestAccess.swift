@@ -52,9 +52,16 @@ package struct GuestAccess: Sendable {
     var room = last
     if case .table = invitation.place { room = try await seat(invitation, last) }
     guard let room else { throw RecordRejection(.invitationNotFound, "this invitation leads to no order") }
+    try await requireWelcome(Entry(tenant: invitation.tenant, room: room, key: key), by: invitation)
     let entry = try await directory.enter(room, by: invitation, key: key)
     if let name { try await join(entry, called: name) }
     return (entry, invitation)
+  }
+
+  /// Who was removed needs an invitation from after that.
+  private func requireWelcome(_ entry: Entry, by invitation: Invitation) async throws {
+    let order = try await order(in: entry.room)
+    if order?.refuses(entry.participant, admittedAt: invitation.createdAt) == true { throw RefusalNotice.removed }
   }
 
   /// The order at a table, or a new one.
@@ -91,8 +98,8 @@ package struct GuestAccess: Sendable {
   }
 
   /// The orders that a room's order has placed.
-  package func placed(in room: RoomID) async throws -> [PlacedOrder] {
-    guard let state = try await order(in: room), state.status == .finalized else { return [] }
+  package func placed(in room: RoomID, _ state: CollaborativeOrder?) async throws -> [PlacedOrder] {
+    guard let state, state.status == .finalized else { return [] }
     do {
       return try await directory.orders(placedBy: CollaborativeOrderRecord(room: room, state).id, state.tenant)
     } catch let rejection as RecordRejection where rejection.code == .orderNotFound {

@@ -239,7 +239,7 @@ extension Menu {
     item.dishName = dish.name
     item.dishType = dish.type
     do throws(OrderRejection) {
-      (item.price, item.choice) = try dish.chosen(item.choice, with: item.customization)
+      (item.price, item.choice, _) = try dish.chosen(item.choice, with: item.customization, quantity: item.quantity)
     } catch {
       throw RecordRejection(.dishUnavailable, "\(dish.name) is not available like this any more: \(error.message)")
     }

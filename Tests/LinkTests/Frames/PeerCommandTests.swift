@@ -29,7 +29,7 @@ struct PeerCommandTests {
         return
       }
     }
-    #expect(kinds == Set(1...23))
+    #expect(kinds == Set(1...24))
   }
 
   @Test("truncated commands and those with extra bytes are errors")
@@ -84,7 +84,7 @@ struct PeerCommandTests {
 extension SplitMix64 {
   /// Any value of a command, plausible or not.
   mutating func command() -> OrderCommand {
-    switch below(19) {
+    switch below(20) {
     case 0:
       .join(
         .init(
@@ -128,6 +128,7 @@ extension SplitMix64 {
         .init(
           tax: optional { $0.chargeRequest() }, delivery: optional { $0.chargeRequest() },
           tip: optional { $0.chargeRequest() }, discount: optional { $0.chargeRequest() }, isTenants: once(in: 2)))
+    case 18: .dismiss
     default: .undo
     }
   }

@@ -59,13 +59,28 @@ struct PeerFrameTests {
         hello.laterFields = []
         frame = .hello(hello)
       }
-      let whole = try frame.encoded()
+      var whole = try frame.encoded()
+      // Released gateways send no more than this.
+      if case .request(let room, .open(var opening), _) = frame {
+        opening.admittedAt = nil
+        whole = try PeerFrame.request(room: room, .open(opening)).encoded().dropLast()
+      }
       for count in 4..<(whole.count - 1) {
         var cut = Array(whole[..<(count + 1)])
         cut.replaceSubrange(..<4, with: length(count + 1 - 4))
         #expect(throws: PeerFrameError.self, "\(frame), \(count)") { try frames(in: [cut[...]]) }
       }
     }
+  }
+
+  @Test("an opening from a released gateway names no token")
+  func releasedOpening() throws {
+    let opening = SessionOpening(
+      session: SessionNumber(7), participant: ParticipantID("p"), dialect: .delta, since: SequenceNumber(3),
+      rehomedAt: SequenceNumber(4))
+    #expect(
+      try frames(in: [[0, 0, 0, 14, 16, 1, 0x61, 7, 1, 1, 0x70, 2, 1, 6, 0, 1, 1, 8]])
+        == [.request(room: .named("a"), .open(opening))])
   }
 
   @Test("additions of later versions are skipped")
@@ -180,7 +195,7 @@ struct PeerFrameTests {
             SessionOpening(
               session: SessionNumber(7), participant: ParticipantID("p"), dialect: .delta, since: SequenceNumber(3),
               rehomedAt: SequenceNumber(4)))),
-        [0, 0, 0, 14, 16, 1, 0x61, 7, 1, 1, 0x70, 2, 1, 6, 0, 1, 1, 8]
+        [0, 0, 0, 15, 16, 1, 0x61, 7, 1, 1, 0x70, 2, 1, 6, 0, 1, 1, 8, 0]
       ),
       (
         .request(

@@ -57,7 +57,7 @@ struct RandomFrames {
     SessionOpening(
       session: session(), participant: generator.optional { $0.participantID() },
       dialect: generator.pick(Dialect.allCases), since: optionalPosition(), address: generator.optional { $0.text() },
-      rehomedAt: optionalPosition())
+      rehomedAt: optionalPosition(), admittedAt: optionalPosition().map { Timestamp(millis: $0.number) })
   }
 
   private mutating func operation() -> Operation<OrderCommand> {
@@ -73,7 +73,7 @@ struct RandomFrames {
   }
 
   private mutating func item() -> RoomOutput.Item {
-    switch generator.below(9) {
+    switch generator.below(10) {
     case 0: .broadcast(at: position(), full: optionalText(), delta: optionalText())
     case 1: .transient(text())
     case 2: .to(session(), .message(text()))
@@ -83,6 +83,7 @@ struct RandomFrames {
       .to(session(), .history((0..<generator.below(4)).map { _ in text() }, isLast: generator.once(in: 2)))
     case 6: .to(session(), .settled(generator.below(1_000_000)))
     case 7: .to(session(), .bound(generator.participantID()))
+    case 8: .to(session(), .revoked)
     default: .ended(generator.pick([.moved, .unavailable, .crowded]))
     }
   }

@@ -79,7 +79,7 @@ enum Counter: RoomLogic {
     }
   }
 
-  static func timerEvents(_ state: State, at moment: Moment) -> [Event] {
+  static func timerEvents(_ state: State, context: Context, at moment: Moment) -> [Event] {
     if let due = timerDue(state), due <= moment.now { [.ended] } else { [] }
   }
 

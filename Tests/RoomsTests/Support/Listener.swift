@@ -121,6 +121,7 @@ final class Listener: RoomSubscriber {
       clients[session]?.feed = .live
     case .settled(let count): clients[session]?.settled += count
     case .bound(let participant): clients[session]?.participant = participant
+    case .revoked: preconditionFailure("a counter removes nobody")
     case .overflowed: preconditionFailure("no room says so")
     }
   }
