@@ -287,5 +287,6 @@ package enum DirectorySchema {
         """),
     PaymentSchema.migration,
     NoticeSchema.migration,
+    PaymentSchema.incidents,
   ]
 }

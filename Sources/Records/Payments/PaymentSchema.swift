@@ -93,4 +93,21 @@ enum PaymentSchema {
       CREATE INDEX refunds_by_bill ON refunds (bill, created_at, id);
       CREATE INDEX refunds_open ON refunds (send_at) WHERE send_at IS NOT NULL;
       """)
+
+  /// - `bills.incidents`: a JSON array; null if there are none.
+  /// - `refunds.reference`: the provider's id; `failures`: attempts in a row that have not reached it.
+  /// - Bills in which somebody has got more back than they have paid need staff.
+  static let incidents = RecordMigration(
+    number: 11,
+    sql: """
+      ALTER TABLE bills ADD COLUMN incidents text;
+      ALTER TABLE payments ADD COLUMN is_test int8;
+      ALTER TABLE refunds ADD COLUMN reference text;
+      ALTER TABLE refunds ADD COLUMN failures int8;
+
+      UPDATE bills SET needs_staff = 1 WHERE id IN (
+        SELECT bill FROM ledger WHERE account LIKE 'person/%' AND kind IN ('payment', 'refund')
+        GROUP BY bill, account HAVING sum(amount) > 0
+      );
+      """)
 }

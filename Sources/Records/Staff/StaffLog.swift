@@ -21,6 +21,8 @@ package struct StaffAction: Equatable, Sendable {
     case paymentTaken = "payment.taken"
     case paymentRejected = "payment.rejected"
     case refundPaid = "refund.paid"
+    case refundRetried = "refund.retried"
+    case taskEnded = "task.ended"
     case billCancelled = "bill.cancelled"
     case settingsChanged = "settings.changed"
     case staffAdded = "staff.added"
