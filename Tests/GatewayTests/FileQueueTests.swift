@@ -1,0 +1,49 @@
+import Dispatch
+import Synchronization
+import Testing
+
+@testable import Gateway
+
+@Suite("The queue of files", .timeLimit(.minutes(10)))
+struct FileQueueTests {
+  @Test("it has a bound for each tenant and for all, and a place is free again after its use")
+  func bounds() throws {
+    let queue = FileQueue()
+    var places = try (0..<FileQueue.mostOfTenant).map { _ in try queue.place(for: "a") }
+    #expect(#expect(throws: Problem.self) { try queue.place(for: "a") }?.code == "overloaded")
+    places += try (places.count..<FileQueue.mostFiles).map { try queue.place(for: "t\($0)") }
+    #expect(throws: Problem.self) { try queue.place(for: "b") }
+    places.removeFirst()
+    places.append(try queue.place(for: "a"))
+    #expect(places.count == FileQueue.mostFiles)
+  }
+
+  @Test("one file is read at a time, and other tasks run meanwhile")
+  func oneAtATime() async throws {
+    final class Counts: Sendable {
+      let begun = Mutex(0)
+    }
+    let (queue, counts, gate) = (FileQueue(), Counts(), DispatchSemaphore(value: 0))
+    let (begun, beginning) = AsyncStream<Void>.makeStream()
+    try await withThrowingTaskGroup(of: Int.self) { group in
+      for number in 0..<FileQueue.mostFiles {
+        let place = try queue.place(for: "t\(number)")
+        group.addTask {
+          try await place.run {
+            counts.begun.withLock { $0 += 1 }
+            beginning.yield()
+            gate.wait()
+            return number
+          }
+        }
+      }
+      var count = 0
+      for await _ in begun.prefix(FileQueue.mostFiles) {
+        count += 1
+        #expect(counts.begun.withLock { $0 } == count)
+        gate.signal()
+      }
+      try await group.waitForAll()
+    }
+  }
+}
