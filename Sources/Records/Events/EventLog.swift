@@ -20,7 +20,7 @@ extension Directory {
   ) async throws -> (events: [NumberedEvent], end: Int64) {
     try await numberEvents()
     return try await store.readRecords { records in
-      let end = try records.run("SELECT coalesce(max(number), 0) FROM events").first?.integer(0) ?? 0
+      let end = try records.run("SELECT coalesce((\(EventQueries.lastNumber)), 0)").first?.integer(0) ?? 0
       let rows =
         if let tenant {
           try records.run(EventQueries.ofTenant, .integer(number), RecordValue(limit), .text(tenant))
@@ -77,7 +77,7 @@ extension Directory {
         """
         DELETE FROM events WHERE id IN (
           SELECT id FROM events
-          WHERE at < $1 AND (number IS NULL OR number < (SELECT max(number) FROM events)) ORDER BY at LIMIT $2)
+          WHERE at < $1 AND (number IS NULL OR number < (\(EventQueries.lastNumber))) ORDER BY at LIMIT $2)
         RETURNING id
         """, .integer(limit.millis), RecordValue(count)
       ).count
@@ -85,7 +85,7 @@ extension Directory {
   }
 }
 
-private enum EventQueries {
+enum EventQueries {
   static let ofAll = """
     SELECT number, id, tenant, type, at, data FROM events WHERE number > $1 ORDER BY number LIMIT $2
     """
@@ -94,11 +94,14 @@ private enum EventQueries {
     SELECT number, id, tenant, type, at, data FROM events WHERE tenant = $3 AND number > $1 ORDER BY number LIMIT $2
     """
 
+  /// The index only serves a query that has its condition.
+  static let lastNumber = "SELECT max(number) FROM events WHERE number IS NOT NULL"
+
   static let numbering = """
     UPDATE events SET number = new.number
     FROM (
       SELECT id AS event,
-        row_number() OVER (ORDER BY at, id) + (SELECT coalesce(max(number), 0) FROM events) AS number
+        row_number() OVER (ORDER BY at, id) + coalesce((\(lastNumber)), 0) AS number
       FROM events WHERE number IS NULL ORDER BY at, id LIMIT 1000) AS new
     WHERE events.id = new.event
     """
