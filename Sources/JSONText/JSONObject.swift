@@ -9,6 +9,7 @@ public struct JSONObject<Source> {
   private struct Member {
     let key: JSONKey
     let value: JSONReader
+    var isRead = false
   }
 
   /// The position of the next field, or of the object's end.
@@ -59,8 +60,9 @@ public struct JSONObject<Source> {
     _ name: StaticString, _ read: (inout JSONReader) throws(Failure) -> Value
   ) throws(Failure) -> Value? {
     if isInOrder != nil { return nil }
-    for member in passed where name ~= member.key {
-      var value = member.value
+    for index in passed.indices where name ~= passed[index].key {
+      passed[index].isRead = true
+      var value = passed[index].value
       return try Failure.wrapping { () throws(JSONError) in try value.null() } ? nil : read(&value)
     }
     while let key = nextKey {
@@ -88,6 +90,17 @@ public struct JSONObject<Source> {
     while let key = try reader.nextKey() {
       names.append(try key.string())
       try reader.skip()
+    }
+    return names
+  }
+
+  /// The names of the fields that were not read and are not `null`.
+  public mutating func unreadNames() throws(JSONError) -> [String] {
+    while let key = nextKey { try pass(key) }
+    var names: [String] = []
+    for member in passed where !member.isRead {
+      var value = member.value
+      if try !value.null() { names.append(try member.key.string()) }
     }
     return names
   }

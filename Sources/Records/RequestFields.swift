@@ -6,18 +6,20 @@ package import Wire
 /// The body of a request: a JSON object whose fields `init(from:)` reads.
 package protocol RecordRequest: Sendable {
   init(from body: inout InputObject) throws(WireError)
+  static var others: OtherFields { get }
 }
 
 extension RecordRequest {
+  package static var others: OtherFields { .refused() }
+
   package init(_ body: [UInt8]) throws(WireError) {
-    self = try readRequest(body) { body throws(WireError) in try Self(from: &body) }
+    self = try readRequest(body, others: Self.others) { body throws(WireError) in try Self(from: &body) }
   }
 }
 
-/// Reads a request's body, which is one JSON object. Unknown fields are skipped, and `null` counts as absent. Errors
-/// name the field and the rule.
+/// Reads a request's body, which is one JSON object. `null` counts as absent. Errors name the field and the rule.
 func readRequest<Value>(
-  _ body: [UInt8], _ read: (inout InputObject) throws(WireError) -> Value
+  _ body: [UInt8], others: OtherFields = .refused(), _ read: (inout InputObject) throws(WireError) -> Value
 ) throws(WireError) -> Value {
   let result = body.withUnsafeBytes { text in
     Result { () throws(WireError) -> Value in
@@ -30,7 +32,7 @@ func readRequest<Value>(
         }
         throw WireError(.invalidMessage, "the body must be an object")
       }
-      let value = try reader.inputObject(read)
+      let value = try reader.requestObject(others: others, read)
       try reader.strictly { reader throws(JSONError) in try reader.finish() }
       return value
     }
@@ -73,7 +75,7 @@ extension InputObject {
   ///
   /// - Parameter title: the field that identifies an element in errors, because nobody counts through a menu.
   mutating func objects<Element>(
-    _ name: StaticString, atMost limit: Int, title: StaticString = "name",
+    _ name: StaticString, atMost limit: Int, title: StaticString = "name", others: OtherFields = .refused(),
     _ read: (inout InputObject) throws(WireError) -> Element
   ) throws(WireError) -> [Element]? {
     try value(name) { reader throws(WireError) -> [Element] in
@@ -86,7 +88,7 @@ extension InputObject {
             }
             let start = reader
             do throws(WireError) {
-              return try reader.inputObject(read)
+              return try reader.requestObject(others: others, read)
             } catch {
               throw error.inElement(index, called: start.fieldIfReadable(title))
             }

@@ -64,7 +64,8 @@ package struct MemberOperation: RecordRequest, Equatable {
   /// - Parameter type: the type of a client's message.
   package init(_ body: [UInt8], as type: String) throws(WireError) {
     guard let message = MessageType(rawValue: type) else { preconditionFailure("\(type) is no message's type") }
-    self = try readRequest(body) { body throws(WireError) in
+    let others = OtherFields.ignored(unlessLike: message == .finalize ? ["orders", "seen"] : [])
+    self = try readRequest(body, others: others) { body throws(WireError) in
       let participant = try Participant(from: &body)
       return try MemberOperation(participant, try message.body(of: &body))
     }

@@ -40,7 +40,8 @@ extension Address: FieldValue {
 
   package static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> Address? {
     guard case .object = kind else { return nil }
-    return try reader.inputObject { address throws(WireError) in
+    let others = OtherFields.ignored(unlessLike: ["street", "apartment", "city", "state", "pincode", "landmark"])
+    return try reader.requestObject(others: others) { address throws(WireError) in
       try Address(
         street: address.optional("street"), apartment: address.optional("apartment"), city: address.optional("city"),
         state: address.optional("state"), pincode: address.optional("pincode"), landmark: address.optional("landmark"))

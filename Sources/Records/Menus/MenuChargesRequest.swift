@@ -12,10 +12,7 @@ package struct MenuChargesRequest: RecordRequest, Equatable {
   package init(from body: inout InputObject) throws(WireError) {
     try body.requireOnlyCharges()
     let tax: TaxRequest? = try body.optional("tax", .invalidCharge)
-    amounts = OrderCommand.ChargesRequest(
-      tax: tax?.charge, delivery: try body.optional("delivery", .invalidCharge),
-      tip: try body.optional("tip", .invalidCharge), discount: try body.optional("discount", .invalidCharge),
-      isTenants: true)
+    amounts = try body.charges(withTax: tax?.charge)
     taxRates = tax?.rates ?? []
   }
 }
@@ -30,7 +27,7 @@ private struct TaxRequest: FieldValue {
       return TaxRequest(charge: .init(amount: amount), rates: [])
     }
     guard case .object = kind else { return nil }
-    return try reader.inputObject { tax throws(WireError) in
+    return try reader.requestObject { tax throws(WireError) in
       let allocation: Allocation? = try tax.optional("allocation", .invalidCharge, emptyIsAbsent: true)
       let rates = try tax.objects("rates", atMost: TaxRate.maxCount) { rate throws(WireError) in
         try TaxRate(name: rate.required("name", .invalidCharge), milliPercent: rate.milliPercent("rate"))
@@ -48,7 +45,37 @@ private struct TaxRequest: FieldValue {
   }
 }
 
+/// A charge without other fields, which a room's messages may have.
+private struct ExactCharge: FieldValue {
+  static var rule: String { OrderCommand.ChargesRequest.Charge.rule }
+  let charge: OrderCommand.ChargesRequest.Charge
+
+  static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> ExactCharge? {
+    if let amount = try DecimalNumber.read(kind, from: &reader) { return ExactCharge(charge: .init(amount: amount)) }
+    guard case .object = kind else { return nil }
+    return try reader.requestObject { charge throws(WireError) in
+      let amount: DecimalNumber = try charge.required("amount", .invalidCharge)
+      let allocation: Allocation? = try charge.optional("allocation", .invalidCharge, emptyIsAbsent: true)
+      return ExactCharge(charge: .init(amount: amount, allocation: allocation))
+    }
+  }
+}
+
 extension InputObject {
+  mutating func charge(_ name: StaticString) throws(WireError) -> OrderCommand.ChargesRequest.Charge? {
+    let exact: ExactCharge? = try optional(name, .invalidCharge)
+    return exact?.charge
+  }
+
+  /// The charges that a tenant sets.
+  mutating func charges(
+    withTax tax: OrderCommand.ChargesRequest.Charge?
+  ) throws(WireError) -> OrderCommand.ChargesRequest {
+    OrderCommand.ChargesRequest(
+      tax: tax, delivery: try charge("delivery"), tip: try charge("tip"), discount: try charge("discount"),
+      isTenants: true)
+  }
+
   /// A percentage in thousandths of a percent.
   fileprivate mutating func milliPercent(_ name: StaticString) throws(WireError) -> Int64 {
     let number: DecimalNumber = try required(name, .invalidCharge)

@@ -12,10 +12,12 @@ package struct MenuRequest: Equatable, Sendable {
   ///   - present: the existing menu's currency, which stays unless the request names another.
   ///   - new: the currency of new menus.
   package init(_ body: [UInt8], present: Currency?, new: Currency) throws(WireError) {
-    (currency, dishes) = try readRequest(body) { body throws(WireError) -> (Currency, [Menu.Dish]) in
+    (currency, dishes) = try readRequest(body, others: .refused(besides: OtherFields.ofRecords)) {
+      body throws(WireError) -> (Currency, [Menu.Dish]) in
       let currency = try Self.currency(
         try body.optional("currency", emptyIsAbsent: true), present: present, new: new)
-      let dishes = try body.objects("dishes", atMost: Menu.maxDishes) { dish throws(WireError) in
+      let dishes = try body.objects("dishes", atMost: Menu.maxDishes, others: .refused(besides: ["price"])) {
+        dish throws(WireError) in
         try Menu.Dish(from: &dish, currency)
       }
       guard let dishes else { throw WireError(.invalidMessage, "dishes is missing") }
@@ -37,7 +39,8 @@ package struct TenantsCharges: RecordRequest, Equatable {
 
   package init(from body: inout InputObject) throws(WireError) {
     try body.requireOnlyCharges()
-    request = try OrderCommand.ChargesRequest(from: &body, isTenants: true)
+    let tax = try body.charge("tax")
+    request = try body.charges(withTax: tax)
   }
 }
 

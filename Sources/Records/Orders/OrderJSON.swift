@@ -14,10 +14,16 @@ package struct OrderRequest: Equatable, Sendable {
 
 extension OrderRequest {
   package init(_ body: [UInt8], currency: Currency) throws(WireError) {
-    self = try readRequest(body) { body throws(WireError) in
+    // An order's charges are the menu's.
+    let others = OtherFields.ignored(unlessLike: ["sessionId", "tax", "taxes", "delivery", "tip", "discount"])
+    let ofItems = OtherFields.ignored(unlessLike: [
+      "dishType", "size", "options", "customization", "note", "notes", "tax", "discount",
+    ])
+    self = try readRequest(body, others: others) { body throws(WireError) in
       let phone = try body.phone()
       let kind: PlacedOrder.Kind = try body.required("orderType")
-      let items = try body.objects("items", atMost: PlacedOrder.maxItems, title: "dishName") { item throws(WireError) in
+      let items = try body.objects("items", atMost: PlacedOrder.maxItems, title: "dishName", others: ofItems) {
+        item throws(WireError) in
         try PlacedOrder.Item(from: &item, currency)
       }
       guard let items else { throw WireError(.invalidMessage, "items is missing") }
