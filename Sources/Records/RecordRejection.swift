@@ -26,6 +26,8 @@ package struct RecordRejection: Error, Equatable, Sendable {
     case invitationEnded = "invitation_ended"
     /// The tenant does not allow guests, or not this way.
     case noGuests = "no_guests"
+    /// The role of the member of staff does not allow this.
+    case forbidden
     /// Only members of the circle may do this.
     case notMember = "not_member"
     /// Only participants of the order may do this.

@@ -266,7 +266,7 @@ extension Problem {
         .billNotFound, .paymentNotFound, .refundNotFound:
         404
       case .wrongCode: 401
-      case .notMember, .notJoined, .notOwner, .noGuests: 403
+      case .notMember, .notJoined, .notOwner, .noGuests, .forbidden: 403
       case .ownerStays, .orderEnded, .circleClosed, .dishUnavailable, .limitExceeded, .invalidTransition,
         .webhookDisabled, .invitationEnded, .nothingOwed, .amountChanged, .providerRefused:
         409

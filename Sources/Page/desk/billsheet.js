@@ -1,3 +1,4 @@
+import { sum } from "../client/money.js";
 import { make } from "../shared/dom.js";
 import { reason } from "../shared/door.js";
 import { say, sheet } from "../shared/sheet.js";
@@ -10,12 +11,35 @@ import { words } from "./words.js";
 /**
  * @import { Bill } from "../pay/bill.js"
  * @import { Bills } from "./bills.js"
+ * @import { PlacedOrder } from "./orders.js"
  */
 
-/** What a cancelled order's guests get back. @param {Bill | undefined} bill */
-export function moneyBack(bill) {
-  const amount = bill ? paid(bill) : 0;
-  return bill && amount > 0 && words.goesBack(money(amount, bill.currency));
+/**
+ * What guests get back if an order is cancelled.
+ *
+ * @param {Bill | undefined} bill
+ * @param {PlacedOrder} [order] Left out: all orders of the bill.
+ */
+export function moneyBack(bill, order) {
+  if (!bill) return false;
+  const amount = order && order.total < bill.total ? backFor(bill, order) : paid(bill);
+  return amount > 0 && words.goesBack(money(amount, bill.currency));
+}
+
+/** What goes back for one person's order. It is taken off their share, and else off the host's. @param {Bill} bill @param {PlacedOrder} order */
+function backFor({ shares, hostId, currency }, { customerName, total }) {
+  const named = shares.filter(({ participantName }) => participantName === customerName);
+  const own = named.find(({ share }) => share === total) ?? named[0];
+  const host = shares.find(({ participantId }) => participantId === hostId);
+  let [rest, back] = [total, 0];
+  for (const payer of new Set([own, host])) {
+    if (!payer) continue;
+    const part = Math.min(rest, payer.share);
+    // What they have not paid yet is taken off first.
+    back = sum([back, Math.max(0, sum([part, -payer.owed], currency))], currency);
+    rest = sum([rest, -part], currency);
+  }
+  return back;
 }
 
 /** A link to the page with everything about a bill. @param {string} id @param {() => void} [close] */

@@ -129,6 +129,10 @@ export class Board {
       this.#taps.delete(id);
       if (!isMoved) return say(words.changedElsewhere(nameOf(order)));
     } catch (error) {
+      if (error instanceof Refused && error.code === "forbidden") {
+        this.#taps.delete(id);
+        return say(words.tillCancels);
+      }
       const isUnsent = error instanceof Unanswered && !error.isLate;
       this.#taps.set(id, { version, text: error instanceof Refused ? words.refusedDish : words.tapLost });
       return say(isUnsent ? words.nothingChanged : reason(error));

@@ -1,5 +1,5 @@
 import { make } from "../shared/dom.js";
-import { reason } from "../shared/door.js";
+import { reason, Refused } from "../shared/door.js";
 import { say, sheet } from "../shared/sheet.js";
 import { dayAndTime } from "../shared/text.js";
 import { ask, may } from "./api.js";
@@ -45,14 +45,27 @@ export async function show(order, board) {
     ),
     isOpen && make("button.danger", {
       type: "button",
-      onclick: async () => {
+      onclick: () => {
         close();
-        const lines = [words.sureToCancel, moneyBack(board.bills.of(order))];
-        if (await sure(words.cancelOrder, lines, words.cancelOrder)) board.cancel(order);
+        cancel(order, board).catch((error) => say(reason(error)));
       },
     }, words.cancelOrder),
   ]);
   payments?.end();
+}
+
+/** Asks, with what goes back to the guests, and cancels. @param {PlacedOrder} order @param {Board} board */
+async function cancel(order, board) {
+  const { bills, member } = board;
+  const id = order.collaborativeOrderId;
+  // The desk has only the newest bills.
+  if (id && may(member, "till") && !bills.get(id) && (bills.hasMore("open") || bills.hasMore("settled"))) {
+    await bills.read(id).catch((error) => {
+      if (!(error instanceof Refused) || error.code !== "bill_not_found") throw error;
+    });
+  }
+  const lines = [words.sureToCancel, moneyBack(bills.of(order), order)];
+  if (await sure(words.cancelOrder, lines, words.cancelOrder)) board.cancel(order);
 }
 
 /** How to reach a customer. The address is read when it is needed. @param {string} phone */

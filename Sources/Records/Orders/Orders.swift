@@ -18,7 +18,7 @@ package struct OrderDraft: Sendable {
 
 extension Directory {
   /// - Parameter id: the order's id, derived from the idempotency key so that a retry places nothing; nil: a new one.
-  /// - Throws: `customer_not_found`, `idempotency_conflict`.
+  /// - Throws: `customer_not_found`, `idempotency_conflict`; for staff also `forbidden`, `dish_unavailable`.
   package func createOrder(
     _ tenant: String, _ phone: PhoneNumber, _ draft: OrderDraft, currency: Currency, id: String? = nil,
     by staff: StaffMember? = nil
@@ -33,6 +33,7 @@ extension Directory {
         guard known.isSame(as: order) else { throw RecordRejection(otherRequest: "an order") }
         return known
       }
+      try records.requireMayPrice(order, by: staff, sample: sampleMenu)
       order.customerName = try records.requireCustomer(tenant, phone).name
       try records.log(StaffAction(.orderCreated, order.id), by: staff, at: now)
       return try records.place(order)
@@ -82,7 +83,7 @@ extension Directory {
   /// - Parameters:
   ///   - takesBack: whether the order returns to this status, because the last step was a mistake.
   ///   - staff: who does it, if it is a member of the tenant's staff.
-  /// - Throws: `order_not_found`, `invalid_transition`, `version_mismatch`.
+  /// - Throws: `order_not_found`, `invalid_transition`, `version_mismatch`, `forbidden`.
   package func updateOrderStatus(
     _ tenant: String, _ id: String, to status: PlacedOrder.Status, takesBack: Bool = false,
     by staff: StaffMember? = nil, if condition: Precondition = .none
@@ -93,6 +94,7 @@ extension Directory {
       try condition.check(order.version)
       let before = order.status
       if try takesBack ? order.goBack(to: status, at: now) : order.become(status, at: now) {
+        try records.requireMayMove(order, from: before, by: staff)
         try records.update(order)
         try records.placedOrderChanged(order, from: before, at: now)
         try records.log(StaffAction(.orderStatus, order.id, order.status.rawValue), by: staff, at: now)
