@@ -12,8 +12,9 @@ package struct MenuRequest: Equatable, Sendable {
   ///   - present: the existing menu's currency, which stays unless the request names another.
   ///   - new: the currency of new menus.
   package init(_ body: [UInt8], present: Currency?, new: Currency) throws(WireError) {
-    (currency, dishes) = try readRequest(body, others: .refused(besides: OtherFields.ofRecords)) {
-      body throws(WireError) -> (Currency, [Menu.Dish]) in
+    // The page's sample menu has its restaurant's name.
+    let others = OtherFields.refused(besides: OtherFields.ofRecords.union(["name"]))
+    (currency, dishes) = try readRequest(body, others: others) { body throws(WireError) -> (Currency, [Menu.Dish]) in
       let currency = try Self.currency(
         try body.optional("currency", emptyIsAbsent: true), present: present, new: new)
       let dishes = try body.objects("dishes", atMost: Menu.maxDishes, others: .refused(besides: ["price"])) {
