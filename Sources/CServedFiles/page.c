@@ -15,6 +15,8 @@ static const struct served_file files[] = {
 #include "file.inc"
 #define FILE "../Page/cart/cart.js"
 #include "file.inc"
+#define FILE "../Page/cart/unavailable.js"
+#include "file.inc"
 #define FILE "../Page/client/bill.js"
 #include "file.inc"
 #define FILE "../Page/client/connection.js"

@@ -54,7 +54,7 @@ def test_a_new_price_and_a_dish_that_sells_out(server, person):
     expect(asha.page.locator("order-menu")).to_contain_text("₹35")
     asha.add("Tea")
     expect(asha.cart).to_contain_text("₹35")
-    expect(asha.page.get_by_text("Sold out", exact=True)).to_be_visible()
+    expect(asha.page.locator("order-menu").get_by_text("Sold out", exact=True)).to_be_visible()
     press(asha, "Place the order")
     expect(asha.page.get_by_text("Not available right now: Dal")).to_be_visible()
 

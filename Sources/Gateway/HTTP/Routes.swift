@@ -91,19 +91,21 @@ struct Routes: Sendable {
     }
     if request.headers[.secWebSocketKey] != nil { throw Problem.lostUpgrade }
     if let tokens = hub.settings.tokens {
+      let identity: TokenIdentity
       do throws(TokenRefusal) {
-        _ = try await tokens.identify(
+        identity = try await tokens.identify(
           query: Query(Substring(request.uri.query ?? "")), authorization: request.headers[.authorization],
           protocols: [], room: room)
       } catch {
         throw Problem(error)
       }
+      try await identity.requireValid(in: room, over: hub.link)
     }
     switch await hub.link.read(room) {
     case .state(let text): return Response(json: text)
     case .empty: throw Problem(status: 404, code: "room_not_found", title: "Nobody has started an order in this room")
     case .crowded: throw Problem(status: 503, .crowded)
-    case .unavailable: throw Problem(status: 503, code: "store_unavailable", title: "The room cannot be read now")
+    case .unavailable: throw Problem.unreadableRoom
     }
   }
 

@@ -63,6 +63,9 @@ export class OrderReceipt extends HTMLElement {
       const charges = lines.map(({ kind, amount }) => [kind, kind === "discount" ? -amount : amount]);
       return linesOf(order, dishesOf(id), Object.fromEntries(charges), toMinor(amount, order.currency));
     };
+    /** @param {Order["items"][number]} item */
+    const whose = ({ dishName, addedBy, addedByName }) =>
+      `${dishName} (${addedBy === me.id ? words.you : addedByName})`;
     this.replaceChildren(...[
       make(
         "header",
@@ -71,6 +74,7 @@ export class OrderReceipt extends HTMLElement {
         make("p.hint", null, hint, ` ${restaurant.name}, ${dayAndTime(order.finalizedAt ?? order.updatedAt)}`),
       ),
       this.#late,
+      order.leftOut && make("p.warning", { role: "alert" }, words.leftOut(names(order.leftOut.map(whose)))),
       watch && new OrderPayment(entry, watch),
       watch && new OrderMissing(session, watch),
       isFinal && make(

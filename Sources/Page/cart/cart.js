@@ -2,11 +2,14 @@ import { shares, taxParts, toMajor } from "../client/stonepot.js";
 import { dietMark, dishStepper } from "../menu/menu.js";
 import { face, ownFirst } from "../people/people.js";
 import { list, make, sign, write } from "../shared/dom.js";
+import { loaded } from "../shared/sheet.js";
 import { money, percent, wishes, words } from "../shared/text.js";
+import { unavailable } from "./unavailable.js";
 
 /**
  * @import { Item, Order } from "../client/stonepot.d.ts"
  * @import { Session } from "../shared/session.js"
+ * @import { Unavailable } from "./unavailable.js"
  */
 
 /**
@@ -90,6 +93,7 @@ export class OrderCart extends HTMLElement {
     for (const [index, { id }] of plates.entries()) {
       this.#plates.children[index].classList.toggle("fixed", !session.mayChange({ addedBy: id }));
     }
+    this.#mark(session, plates);
     // The row with the focus has been removed.
     if (hadFocus && !this.contains(document.activeElement)) {
       /** @type {HTMLElement | null} */ (this.querySelector(".stepper button"))?.focus({ preventScroll: true });
@@ -97,6 +101,27 @@ export class OrderCart extends HTMLElement {
     if (!order || isEmpty) return;
     write(this.#total.lastElementChild, money(order.total, order.currency));
     this.#explain(order);
+  }
+
+  /**
+   * Marks what cannot be ordered any more, and offers to change or remove it.
+   *
+   * @param {Session} session
+   * @param {Plate[]} plates
+   */
+  #mark(session, plates) {
+    const gone = new Map(unavailable(session).map((one) => [one.item.id, one]));
+    if (gone.size === 0 && !this.#plates.querySelector(".lacking")) return;
+    for (const [index, { items }] of plates.entries()) {
+      const lines = this.#plates.children[index].querySelectorAll("li.item");
+      for (const [place, { id }] of items.entries()) {
+        const one = gone.get(id);
+        const shown = /** @type {HTMLElement | null} */ (lines[place].querySelector(".lacking"));
+        if (shown?.dataset.name === one?.name) continue;
+        shown?.remove();
+        if (one) lines[place].append(lack(session, one));
+      }
+    }
   }
 
   /**
@@ -201,6 +226,27 @@ export class OrderCart extends HTMLElement {
 }
 
 customElements.define("order-cart", OrderCart);
+
+/**
+ * @param {Session} session
+ * @param {Unavailable} what
+ */
+function lack(session, { item: { id, addedBy }, name, rest }) {
+  const remove = () => session.room.removeItem(id);
+  const change = async () => {
+    const file = await loaded(import("../menu/dish.js"));
+    const item = session.room.order?.items.find((item) => item.id === id);
+    const dish = session.restaurant.menu.dishes.find(({ id }) => id === rest?.dish.id);
+    if (file && item && dish && await file.chooseDish(session, dish, file.chooseAgain(dish, item))) remove();
+  };
+  return make(
+    "p.lacking",
+    { "data-name": name },
+    make("strong", null, rest ? words.partSoldOut(rest.part) : words.soldOut),
+    rest && addedBy === session.me.id && make("button", { type: "button", onclick: change }, words.changeDish),
+    make("button", { type: "button", "aria-label": `${words.remove}: ${name}`, onclick: remove }, words.remove),
+  );
+}
 
 /**
  * A tax as one line for each of its rates, or as it is if it has none.

@@ -92,7 +92,10 @@ const changes = {
 
   item_added: (order, { item, index }) =>
     order.items.some(({ id }) => id === item.id) ? {} : { items: order.items.toSpliced(index, 0, item) },
-  item_removed: (order, { itemId }) => ({ items: order.items.filter(({ id }) => id !== itemId) }),
+  item_removed: (order, { itemId, leftOut }) => ({
+    items: order.items.filter(({ id }) => id !== itemId),
+    ...(leftOut && { leftOut: [...order.leftOut ?? [], ...order.items.filter(({ id }) => id === itemId)] }),
+  }),
   quantity_updated: (order, { itemId, quantity }) =>
     withItem(order, itemId, (item) => ({ ...item, quantity, itemTotal: total(item.price, quantity, order.currency) })),
   item_updated: (order, { item }) => withItem(order, item.id, () => item),

@@ -22,6 +22,8 @@ export interface Item {
   size?: string;
   options?: { group?: string; name: string }[];
   customization?: string;
+  /** The menu's options that `customization` asks for, and that the price includes. */
+  notedOptions?: string[];
   addedBy: string;
   addedByName: string;
   addedAt: number;
@@ -70,6 +72,8 @@ export interface Order {
   /** In joining order. */
   participants: Participant[];
   items: Item[];
+  /** Items that were sold out or gone when the deadline placed the order. */
+  leftOut?: Item[];
   charges?: Charges;
   total: number;
   splitType: "equal" | "itemized" | "custom" | "percentage" | "shares";

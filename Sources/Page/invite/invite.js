@@ -99,7 +99,8 @@ export async function invite(session) {
   const text = words.invitation(restaurant.name);
   const shown = make("output.link", null, link);
   // A table's invitation is managed by the restaurant.
-  const mayReplace = session.isHost && invitation.id && !invitation.table && (room.order?.participants.length ?? 0) > 1;
+  const mayReplace = session.isHost && invitation.id && !invitation.table &&
+    (session.hasRemoved || (room.order?.participants.length ?? 0) > 1);
   const isReplaced = await sheet(words.inviteTitle, (/** @type {(isReplaced?: boolean) => void} */ close) => [
     make("p.hint", null, words.inviteHint),
     invitation.qr && make("img.qr", {

@@ -24,7 +24,7 @@ const groupsOf = ({ options = [], optionGroups = [] }) =>
  * @param {Pick<Item, "quantity" | "size" | "options" | "customization">} item
  * @returns {Choice}
  */
-function chooseAgain(dish, { quantity, size, options = [], customization }) {
+export function chooseAgain(dish, { quantity, size, options = [], customization }) {
   const all = groupsOf(dish).flatMap((group) =>
     group.options.filter(({ available }) => available !== false).map((option) => ({ ...option, group: group.name }))
   );
@@ -50,9 +50,11 @@ const openGroup = (dish, { options }) =>
  *
  * @param {Shop} shop
  * @param {Dish} dish
- * @param {Pick<Choice, "quantity" | "note">} [before] The previous choice.
+ * @param {Choice} [before] The previous choice.
+ * @param {string} [warning] Why it was not taken.
+ * @returns {Promise<boolean>} Whether it is in the cart.
  */
-export async function chooseDish(shop, dish, before) {
+export async function chooseDish(shop, dish, before, warning) {
   const choice = await sheet(dish.name, (/** @type {(choice?: Choice) => void} */ close) => {
     let quantity = before?.quantity ?? 1;
     const groups = groupsOf(dish);
@@ -116,6 +118,7 @@ export async function chooseDish(shop, dish, before) {
           ? group(entry, `one-${place}`, "radio", shop.currency)
           : group(entry, "option", "checkbox", shop.currency, false, `${place} `)
       ),
+      warning && make("p.warning", { role: "alert" }, warning),
       make("label.note", null, make("span", null, words.note), note),
       make(
         "div.end",
@@ -124,10 +127,30 @@ export async function chooseDish(shop, dish, before) {
         sum,
       ),
     );
+    if (before) restore(form, groups, before);
     count();
     return [form];
   });
-  if (choice) await shop.add(dish, choice);
+  return choice !== undefined && await shop.add(dish, choice) === true;
+}
+
+/**
+ * Ticks the size and the options of a choice.
+ *
+ * @param {HTMLFormElement} form
+ * @param {OptionGroup[]} groups
+ * @param {Choice} choice
+ */
+function restore(form, groups, { size, options }) {
+  const ticked = options.flatMap(({ group, name }) => {
+    const place = groups.findIndex((one) => one.name === (group ?? ""));
+    return [`option=${place} ${name}`, `one-${place}=${name}`];
+  });
+  for (const input of form.querySelectorAll("input")) {
+    if (input.disabled || ![`size=${size}`, ...ticked].includes(`${input.name}=${input.value}`)) continue;
+    input.checked = true;
+    input.dispatchEvent(new Event("change", { bubbles: true }));
+  }
 }
 
 /** The maximum number of options. @param {OptionGroup} group */

@@ -47,7 +47,9 @@ async function fulfil({ first = [], again = [], invites, isNew }, session, page)
     const dish = find(name);
     return dish && session.add(dish, choice);
   }));
-  if (refusals.some((code) => code && endings.has(code))) return begin(session.restaurant, { first });
+  if (refusals.some((code) => typeof code === "string" && endings.has(code))) {
+    return begin(session.restaurant, { first });
+  }
   if (again.length > 0) await (await import("../menu/dish.js")).orderAgain(again, session, find);
 }
 

@@ -1,11 +1,12 @@
 import { OrderCart } from "../cart/cart.js";
+import { unavailable } from "../cart/unavailable.js";
 import { hasEnded } from "../client/stonepot.js";
 import { countOf } from "../menu/menu.js";
 import { ofParticipant, renew, wanted } from "../notices/push.js";
 import { OrderPeople } from "../people/people.js";
 import { make, sign, write } from "../shared/dom.js";
 import { closeOnBack, loaded, say } from "../shared/sheet.js";
-import { clock, money, words } from "../shared/text.js";
+import { clock, money, names, words } from "../shared/text.js";
 
 /**
  * @import { ServerMessage } from "../client/stonepot.d.ts"
@@ -56,6 +57,8 @@ export class OrderPage {
   #receipt;
   /** The reader's items when they were last drawn. @type {Map<string, string>} */
   #mine = new Map();
+  /** The ids of the reader's items that cannot be ordered. @type {Set<string>} */
+  #lacking = new Set();
   /** Whether an update is scheduled for the next frame. */
   #isDue = false;
   #drawnAt = 0;
@@ -92,10 +95,9 @@ export class OrderPage {
     this.#cart.open(session);
     room.on("change", ({ message, isOwn }) => {
       if (message && !isOwn) this.#tell(message);
-      if (message?.type === "participant_left" && !isOwn && message.data.participantId === session.me.id) {
-        session.isOut = true;
-        this.#state.hidden = false;
-        write(this.#state, words.takenOut);
+      if (message?.type === "participant_left" && message.data.reason === "removed") {
+        session.hasRemoved = true;
+        if (message.data.participantId === session.me.id) this.#putOut();
       }
       if (message?.type === "order_finalized") {
         say(session.restaurant.payments ? words.nowPay : `${words.placed} ${words.placedHint}`);
@@ -114,8 +116,9 @@ export class OrderPage {
       if (!document.hidden && Date.now() > this.#renewedAt + 60_000) this.#renewMenu();
     });
     room.on("status", ({ status, refusal }) => {
-      this.#state.hidden = status === "online";
       document.body.classList.toggle("refused", status === "refused");
+      if (session.isOut || refusal?.code === "removed") return this.#putOut();
+      this.#state.hidden = status === "online";
       const why = refusal &&
         (refusal.code === "unauthorized" ? words.askForLink : `${words.refused}: ${refusal.message}`);
       write(this.#state, why ?? (navigator.onLine ? words.comingBack : words.offline));
@@ -123,6 +126,12 @@ export class OrderPage {
     addEventListener("notices", () => this.#drawSoon(true));
     setInterval(() => this.#tick(), 10_000);
     this.#draw();
+  }
+
+  #putOut() {
+    this.#session.isOut = true;
+    this.#state.hidden = false;
+    write(this.#state, words.takenOut);
   }
 
   #toggleCart() {
@@ -140,6 +149,15 @@ export class OrderPage {
   async #renewMenu() {
     this.#renewedAt = Date.now();
     this.#menu.renew(await this.#session.renewMenu());
+    this.#drawSoon(true);
+  }
+
+  /** Tells the reader once of each of their items that cannot be ordered any more. */
+  #tellOfLacks() {
+    const lacking = unavailable(this.#session).filter(({ item }) => item.addedBy === this.#session.me.id);
+    const news = lacking.filter(({ item }) => !item.isPending && !this.#lacking.has(item.id));
+    this.#lacking = new Set(lacking.map(({ item }) => item.id));
+    if (news.length > 0) say(words.soldOutInCart(names([...new Set(news.map(({ name }) => name))])));
   }
 
   async invite() {
@@ -236,6 +254,7 @@ export class OrderPage {
     this.#done.hidden = !me || order.items.length === 0;
     write(this.#done, session.isHost ? words.place : me?.ready ? words.stillChoosing : words.imDone);
     const isOver = hasEnded(order);
+    if (!isOver) this.#tellOfLacks();
     const { classList } = document.body;
     this.#options.hidden = !session.isHost || isOver;
     this.#notices.hidden = !me || session.isHost || isOver || !wanted("order");

@@ -1,3 +1,4 @@
+import { unavailable } from "../cart/unavailable.js";
 import { bill, hasEnded, missing, toMajor } from "../client/stonepot.js";
 import { make, write } from "../shared/dom.js";
 import { countOf } from "../menu/menu.js";
@@ -31,10 +32,10 @@ export async function place(session) {
     const orderNow = make("button.main", { type: "button", onclick: () => close("order") }, words.orderNow);
     const draw = () => {
       order = /** @type {Order} */ (room.order);
-      warnings.replaceChildren(...warningsOf(session, order, () => close("split")));
+      warnings.replaceChildren(...warningsOf(session, order, () => close("split"), draw));
       write(dishes, words.dishes(countOf(order.items)));
       write(total, money(order.total, order.currency));
-      orderNow.hidden = missing(order) !== 0;
+      orderNow.hidden = missing(order) !== 0 || order.items.length === 0 || unavailable(session).length > 0;
     };
     draw();
     return [
@@ -69,7 +70,12 @@ export async function place(session) {
         await room.finalize();
         return;
       } catch (error) {
-        if (/** @type {RoomError} */ (error).code !== "order_changed") return;
+        const { code, message } = /** @type {RoomError} */ (error);
+        if (code === "order_changed") continue;
+        if (code !== "dish_unavailable") return;
+        await session.renewMenu();
+        if (unavailable(session).length > 0) break;
+        return say(`${words.refusedDish}: ${message}`);
       }
     }
   } finally {
@@ -85,13 +91,22 @@ export async function place(session) {
  * @param {Session} session
  * @param {Order} order
  * @param {() => void} split
+ * @param {() => void} redraw
  * @returns {Node[]}
  */
-function warningsOf(session, order, split) {
+function warningsOf(session, order, split, redraw) {
   const { notChosen, notDone, overLimit, notPaying } = waitingFor(order);
-  const gone = session.restaurant.menu.dishes
-    .filter(({ name, available }) => !available && order.items.some(({ dishName }) => dishName === name))
-    .map(({ name }) => name);
+  const gone = unavailable(session);
+  const removeGone = async () => {
+    const { room } = session;
+    const isLocked = order.status === "locked";
+    await Promise.allSettled([
+      isLocked && room.do("unlock"),
+      ...gone.map(({ item }) => room.removeItem(item.id)),
+      isLocked && room.do("lock"),
+    ]);
+    redraw();
+  };
   const lack = toMajor(missing(order), order.currency);
   const remind = async () => (await import("../invite/invite.js")).remind(session);
   /** @param {string | false} text @param {string} [label] @param {() => void} [act] */
@@ -99,13 +114,13 @@ function warningsOf(session, order, split) {
     text &&
     make("p.warning", { role: "alert" }, text, label && make("button", { type: "button", onclick: act }, label));
   return [
+    warning(gone.length > 0 && words.gone(names([...new Set(gone.map(({ name }) => name))])), words.remove, removeGone),
     warning(
       lack !== 0 && (lack > 0 ? words.missing : words.tooMuch)(money(Math.abs(lack), order.currency)),
       words.split,
       split,
     ),
     warning(notPaying.length > 0 && words.paysNothing(names(notPaying)), words.split, split),
-    warning(gone.length > 0 && words.gone(names(gone))),
     warning(notChosen.length > 0 && words.notChosen(names(notChosen)), words.remind, remind),
     warning(overLimit.length > 0 && words.overLimit(names(overLimit))),
     warning(notDone.length > 0 && words.notDone(names(notDone))),

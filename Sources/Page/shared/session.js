@@ -115,6 +115,8 @@ export class Session {
     this.isPlacing = false;
     /** Whether the host has removed this person. */
     this.isOut = false;
+    /** Whether somebody was removed, who still has the link. */
+    this.hasRemoved = false;
     /** Dishes that came too late. @type {string[]} */
     this.missed = [];
     /** @type {{ id: string, name?: string }} */
@@ -124,8 +126,8 @@ export class Session {
     this.room = new Room(url, { participant: this.me, token: () => token(entry) });
     this.room.on("refused", ({ error }) => {
       // The host's own dialog asks again.
-      if (error.code !== "order_changed") say(whyNot(error));
-      else if (!this.isPlacing) say(words.hasChanged);
+      if (this.isPlacing && ["order_changed", "dish_unavailable"].includes(error.code)) return;
+      say(error.code === "order_changed" ? words.hasChanged : whyNot(error));
     });
   }
 
@@ -218,12 +220,19 @@ export class Session {
   /**
    * @param {Dish} dish
    * @param {Choice} choice
-   * @returns {Promise<string | undefined>} The code of a refusal.
+   * @returns {Promise<string | boolean>} Whether it is in the cart, or the code of a refusal.
    */
   async add(dish, choice) {
     hush();
-    if (!await this.enter()) return undefined;
-    return this.room.addItem(itemOf(dish, choice)).then(() => undefined, ({ code }) => code);
+    if (!await this.enter()) return false;
+    const answer = await this.room.addItem(itemOf(dish, choice)).then(() => true, ({ code }) => code);
+    if (!choice.note || !["invalid_price", "invalid_item", "dish_unavailable"].includes(answer)) return answer;
+    await this.renewMenu();
+    // If the dish is as it was, the room has found an extra in the note. Nobody pays for what they have not ticked.
+    if (!this.restaurant.menu.dishes.some((one) => JSON.stringify(one) === JSON.stringify(dish))) return answer;
+    hush();
+    const warning = answer === "dish_unavailable" ? words.noteSoldOut : words.noteHasExtra;
+    return (await import("../menu/dish.js")).chooseDish(this, dish, choice, warning);
   }
 
   /**

@@ -361,6 +361,16 @@ export default {
   /** @param {string} dishes */
   gone: (dishes) => `Not available right now: ${dishes}`,
 
+  /** @param {string} part A size or an option. */
+  partSoldOut: (part) => `Sold out: ${part}`,
+  changeDish: "Change",
+  /** @param {string} dishes */
+  soldOutInCart: (dishes) => `Just sold out: ${dishes}. Please change your cart.`,
+  /** @param {string} dishes */
+  leftOut: (dishes) => `Sold out, so left out and not charged: ${dishes}`,
+  noteHasExtra: "Your note asks for an extra. Choose extras above, and use the note for other wishes.",
+  noteSoldOut: "Your note asks for an extra that is sold out.",
+
   // Refusals
   /** By the server's code, where its own message is for programmers. @type {Record<string, string>} */
   problems: {
@@ -374,6 +384,7 @@ export default {
     too_large: "This is too large for the server.",
     version_mismatch: "Somebody else has just changed this. Look at it once more.",
     invitation_not_found: "This link does not work any more. Ask for a new one.",
+    removed: "The host has taken you out of this order. Ask for a new link.",
     order_ended: "This order has ended.",
     menu_not_found: "This restaurant has no menu yet.",
     nothing_owed: "There is nothing left to pay.",
