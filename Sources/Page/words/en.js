@@ -293,6 +293,11 @@ export default {
   refund_byHand: (amount) => `The restaurant will give you ${amount} back.`,
   /** @param {string} amount */
   refund_done: (amount) => `You got ${amount} back.`,
+  /** @param {string} amount */
+  refund_sent: (amount) => `${amount} was sent back to you. Your bank can take 5 to 10 working days to show it.`,
+  /** @param {string} amount */
+  paidLate: (amount) =>
+    `Have you already paid ${amount} by UPI? Then enter the bank's reference, so that it is not lost.`,
   /** In the line of a participant. @param {string} amount */
   getsBack: (amount) => `${amount} goes back`,
   /** @param {string} amount */

@@ -220,6 +220,8 @@ export default {
   refund_open: (amount) => `${amount} आपको वापस आ रहे हैं।`,
   refund_byHand: (amount) => `रेस्टोरेंट आपको ${amount} वापस देगा।`,
   refund_done: (amount) => `आपको ${amount} वापस मिल गए।`,
+  refund_sent: (amount) => `${amount} आपको वापस भेज दिए गए हैं। बैंक में दिखने में 5 से 10 कामकाजी दिन लग सकते हैं।`,
+  paidLate: (amount) => `क्या आप UPI से ${amount} दे चुके हैं? तो बैंक का रेफ़रेंस लिखें, ताकि पैसे खो न जाएँ।`,
   getsBack: (amount) => `${amount} वापस मिलेंगे`,
   gotBack: (amount) => `${amount} वापस मिल गए`,
   allGetBack: "सबको पैसे वापस मिलेंगे।",
