@@ -254,8 +254,6 @@ export default {
   scanUPI: "Scan this code with your phone's UPI app.",
   upiCode: "QR code of the payment",
   otherPhone: "Pay with another phone",
-  /** @param {string} name @param {string} address */
-  payTo: (name, address) => `To ${name}, ${address}`,
   /** @param {string} amount @param {string} name */
   sendTo: (amount, name) => `Send ${amount} to ${name}:`,
   copyAddress: "Copy the UPI ID",
@@ -395,7 +393,13 @@ export default {
     nothing_owed: "There is nothing left to pay.",
   },
   /** What people call the fields of requests. @type {Record<string, string>} */
-  fieldNames: { name: "The name", phone: "The phone number", email: "The email", reference: "The reference" },
+  fieldNames: {
+    dishName: "This dish",
+    name: "The name",
+    phone: "The phone number",
+    email: "The email",
+    reference: "The reference",
+  },
   /** What to do about a field that was refused. @type {Record<string, string>} */
   fieldRules: {
     "upi.address": "This is no UPI address. It looks like name@bank; or paste the text of your QR code.",

@@ -192,7 +192,6 @@ export default {
   scanUPI: "यह कोड अपने फ़ोन के UPI ऐप से स्कैन करें।",
   upiCode: "भुगतान का QR कोड",
   otherPhone: "दूसरे फ़ोन से दें",
-  payTo: (name, address) => `${name} को, ${address}`,
   sendTo: (amount, name) => `${name} को ${amount} भेजें:`,
   copyAddress: "UPI ID कॉपी करें",
   pasteAddress: "अपने UPI ऐप में UPI ID से भुगतान चुनें। वहाँ इसे पेस्ट करें और रकम लिखें।",
@@ -272,7 +271,7 @@ export default {
   mineAgain: "मेरी डिशें फिर से",
   allAgain: "सब कुछ फिर से",
   gone: (dishes) => `अभी नहीं मिलेगा: ${dishes}`,
-  fieldNames: { name: "नाम", phone: "फ़ोन नंबर", email: "ईमेल", reference: "रेफ़रेंस" },
+  fieldNames: { dishName: "डिश", name: "नाम", phone: "फ़ोन नंबर", email: "ईमेल", reference: "रेफ़रेंस" },
   fieldRules: {
     "upi.address": "यह UPI ID नहीं है। UPI ID ऐसी होती है: name@bank। या अपने QR कोड का टेक्स्ट पेस्ट करें।",
     timeZone: "सूची में से टाइम ज़ोन चुनें।",
