@@ -28,6 +28,7 @@ class PushService:
         self.secret = os.urandom(16)
         self.pushes: list[tuple[str, dict[str, str], bytes]] = []
         self.news = threading.Condition()
+        self.answer = (201, b"")
         service = self
 
         class Handler(BaseHTTPRequestHandler):
@@ -37,8 +38,11 @@ class PushService:
                     headers = {name.lower(): value for name, value in self.headers.items()}
                     service.pushes.append((self.path, headers, body))
                     service.news.notify_all()
-                self.send_response(201)
+                status, text = service.answer
+                self.send_response(status)
+                self.send_header("content-length", str(len(text)))
                 self.end_headers()
+                self.wfile.write(text)
 
             def log_message(self, *_: object) -> None:
                 pass
@@ -175,6 +179,35 @@ def test_whoever_has_chosen_is_told_when_it_is_ordered_and_ready(server, person,
     assert phone.tap(shown[1]) == second["path"]
     ravi.page.goto(server.url + second["path"])
     expect(ravi.page.locator("order-receipt")).to_contain_text("It is ready")
+
+
+# Without a fresh tap, Safari says "denied" whatever was granted.
+SAFARI = """
+Notification.requestPermission = async () => "denied";
+localStorage["stonepot:notices:order"] = '["ready"]';
+"""
+
+
+def test_a_later_order_is_subscribed_without_a_question_and_a_refusal_is_logged(server, person, pushes):
+    asha = person("Asha")
+    allow(asha, pushes)
+    asha.context.add_init_script(SAFARI)
+    pushes.answer = (403, b'{"reason":\n"BadJwtToken"}')
+    with asha.page.expect_response(lambda answer: "/notices" in answer.url and answer.request.method == "PUT"):
+        asha.begin(server)
+        asha.add("Samosa")
+    place(asha)
+    orders = "/v1/tenants/~sample/orders"
+    while not (found := server.ask("GET", f"{orders}?status=pending")["orders"]):
+        pass
+    for status in ["confirmed", "preparing", "ready"]:
+        server.ask("PUT", f"{orders}/{found[0]['id']}/status", {"status": status})
+    assert pushes.read(0)["text"] == "Your order is ready."
+    [log] = server.folder.glob("*.log")
+    while not (lines := [line for line in log.read_text().splitlines() if "a push was not delivered" in line]):
+        pass
+    assert all(part in lines[0] for part in ["receiver=127.0.0.1", "status=403", '{"reason": "BadJwtToken"}'])
+    assert "/Asha" not in lines[0]
 
 
 def test_each_kind_can_be_switched_off(server, person, pushes):

@@ -181,9 +181,10 @@ extension Menu {
     do {
       let rupees = Currency(code: "INR", minorDigits: 2)
       let read = try MenuRequest(text, present: nil, new: rupees)
+      // Version 0, so that rooms notice the first menu that is stored in its place.
       self.init(
         tenant: Tenant.sample, currency: read.currency, dishes: read.dishes, updatedAt: Timestamp(millis: 0),
-        version: 1)
+        version: 0)
       try check()
     } catch {
       throw OrderPage.Unusable(description: "menu/sample.json is not a menu: \(error)")

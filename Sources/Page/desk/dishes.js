@@ -1,4 +1,4 @@
-import { reason, Refused } from "../shared/door.js";
+import { reason, Refused, Unanswered } from "../shared/door.js";
 import { readStorage } from "../shared/text.js";
 import { ask, restaurant } from "./api.js";
 import { words } from "./words.js";
@@ -34,7 +34,9 @@ const replacedKey = `stonepot:menu-before:${restaurant.tenant}`;
 
 /** What somebody is told about an error. @param {unknown} error */
 export const said = (error) => {
-  if (!(error instanceof Refused)) return words.nothingChanged;
+  if (!(error instanceof Refused)) {
+    return error instanceof Unanswered && error.isLate ? reason(error) : words.nothingChanged;
+  }
   if (error.code === "dish_not_found") return words.dishIsGone;
   if (error.code === "version_mismatch") return words.menuKeepsChanging;
   return sentence(reason(error));

@@ -90,6 +90,8 @@ export class SharedRecord {
    * @throws {Clash | Refused}
    */
   async save() {
+    // A record that could not be read, such as the charges without a menu, must not keep others from being saved.
+    if (this.changed.length === 0) return [];
     const { path, method } = this.options;
     /** The version that was refused last. @type {number | undefined} */
     let refused;

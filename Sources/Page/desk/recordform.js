@@ -1,6 +1,6 @@
 import { make, write } from "../shared/dom.js";
 import { reason, Refused, refusedField } from "../shared/door.js";
-import { say, sheet } from "../shared/sheet.js";
+import { hush, say, sheet } from "../shared/sheet.js";
 import { names } from "../shared/text.js";
 import { labelOf, refusedInput } from "./form.js";
 import { Clash } from "./record.js";
@@ -132,6 +132,7 @@ export class RecordForm {
     /** @type {Field[]} */
     const saved = [];
     this.#save.disabled = true;
+    hush();
     this.#tell("");
     try {
       for (const record of this.records) saved.push(...await record.save());

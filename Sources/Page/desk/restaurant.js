@@ -1,6 +1,6 @@
 import { make, write } from "../shared/dom.js";
 import { reason, Refused } from "../shared/door.js";
-import { ask } from "./api.js";
+import { ask, restaurant } from "./api.js";
 import { chargesRecord } from "./charges.js";
 import { radioField, textField } from "./fields.js";
 import { hoursField } from "./hours.js";
@@ -69,7 +69,10 @@ export function restaurantForm(member) {
     load: async () => [...await settings.load(), ...await loadCharges()],
     changed: () => preview.show({ name: name.get(), logo: logo.get(), colour: colour.get() }),
     saved: (saved) => {
-      if (saved.includes(name)) write(/** @type {Element} */ (document.querySelector(".top h1")), name.get());
+      if (saved.includes(name)) {
+        document.title = restaurant.name = name.get();
+        write(/** @type {Element} */ (document.querySelector(".top h1")), restaurant.name);
+      }
       if (saved.includes(colour)) document.documentElement.style.setProperty("--brand", colour.get());
     },
   });

@@ -90,7 +90,7 @@ export class Unanswered extends Error {
  * @returns {{ path: string[], rule: string } | undefined}
  */
 export function refusedField(error) {
-  if (!(error instanceof Refused) || error.code !== "invalid_field") return undefined;
+  if (!(error instanceof Refused) || !error.code.startsWith("invalid_")) return undefined;
   const [, path, rule] = /^([a-z][\w.[\]]*) ((?:must|is|has|may) .*)/s.exec(error.message) ?? [];
   return path ? { path: path.replace(/\[\d+\]/g, "").split("."), rule } : undefined;
 }

@@ -16,6 +16,8 @@ Deno.test("a refusal is explained in the reader's language, without the names th
   same(reason(invalid("taxNumber must have 1 to 64 characters")), "Tax number must have 1 to 64 characters");
   same(reason(invalid("tax.rates[1].rate must be at most 100"), "Tax"), "Tax must be at most 100");
   same(reason(invalid("a kitchen that begins at once cannot cancel")), "A kitchen that begins at once cannot cancel");
+  const gone = new Refused({ code: "invalid_item", detail: "data.dishName is not on the menu" });
+  same(reason(gone), "This dish is not on the menu");
   const english = { ...words };
   try {
     Object.assign(words, hindi);

@@ -1,0 +1,81 @@
+"""What an owner does on a new server, and what she sees if it goes wrong."""
+
+import pytest
+from playwright.sync_api import expect
+
+from conftest import check, press
+
+OPERATOR = "the operator's token of the tests"
+QR = "upi://pay?pa=q123@ybl&pn=Spice%20Garden&mc=5812&mode=02"
+
+
+@pytest.mark.parametrize("has_tokens", [False, True])
+def test_the_first_save_of_each_form_works(serve, person, has_tokens):
+    meera = person("Meera")
+    page = meera.page
+    if has_tokens:
+        server, base = serve("--auth", "token", "--token-secret", OPERATOR, "--admin-token", OPERATOR), "/v1/tenants/t"
+        server.ask("PUT", base, {"name": "Spice"}, OPERATOR)
+        code = server.ask("POST", f"{base}/staff", {"name": "Meera", "role": "manager"}, OPERATOR)["code"]
+        # Without a menu, this is the sample's desk.
+        page.goto(f"{server.url}/desk")
+        page.get_by_label("Code").fill(code)
+        press(page, "Go on")
+    else:
+        server, base = serve(), "/v1/tenants/~sample"
+        page.goto(f"{server.url}/desk")
+    token = OPERATOR if has_tokens else ""
+    page.get_by_role("link", name="Settings").click()
+    page.get_by_label("Name", exact=True).fill("Spice Garden")
+    press(page, "Save")
+    expect(page.get_by_text("Saved: Name")).to_be_visible()
+    assert server.ask("GET", f"{base}/settings", None, token)["name"] == "Spice Garden"
+    press(page, "Payments")
+    page.get_by_role("checkbox", name="From their UPI app").check()
+    page.get_by_label("Your UPI address").fill(QR)
+    press(page, "Save")
+    expect(page.get_by_label("Your UPI address")).to_have_value("q123@ybl")
+    expect(page.get_by_text("guests open their UPI app with one tap")).to_be_visible()
+    expect(page.get_by_text("Not saved yet")).to_be_hidden()
+    assert server.ask("GET", f"{base}/payment-settings", None, token)["upi"]["merchantCode"] == "5812"
+    # The browser reports the missing session and the missing menu.
+    meera.faults = [fault for fault in meera.faults if "401" not in fault and "404" not in fault]
+
+
+def test_the_first_menu_replaces_the_sample_from_which_somebody_has_ordered(server, person):
+    meera = person("Meera")
+    meera.begin(server)
+    dish = {"id": "thali", "name": "Meera's Thali", "type": "veg", "price": 100}
+    server.ask("PUT", "/v1/tenants/~sample/menu", {"dishes": [dish]})
+    meera.add("Meera's Thali")
+    room = f"/parties/main/{meera.page.url.rsplit('/', 1)[1]}"
+    expect(meera.cart).to_contain_text("Meera's Thali")
+    expect(meera.cart.locator(".pending")).to_have_count(0)
+    assert [item["price"] for item in server.ask("GET", room)["data"]["items"]] == [100]
+
+
+def test_why_a_form_was_not_saved_is_on_the_screen(server, person):
+    meera = person("Meera")
+    page = meera.page
+    page.goto(f"{server.url}/desk#settings")
+    page.get_by_label("Phone").fill("080 1")
+    for answer, text in [
+        ({"status": 502, "body": "<h1>Bad Gateway</h1>"}, "may not have arrived"),
+        ({"status": 503, "json": {"code": "store_unavailable", "detail": "SQLITE_IOERR"}}, "cannot do this right now"),
+        ({"status": 422, "json": {"code": "invalid_field", "detail": "timeZone must be a name"}}, "Choose a time zone"),
+        ({"status": 422, "json": {"code": "invalid_field", "detail": "taxNumber is too long"}}, "Tax number is too"),
+    ]:
+        page.route("**/settings", lambda route, _, answer=answer: route.fulfill(**answer))
+        press(page, "Save")
+        expect(page.get_by_role("alert").filter(has_text=text)).to_be_in_viewport(ratio=1)
+    meera.faults = [fault for fault in meera.faults if "Failed to load" not in fault]
+
+
+def test_a_wrong_address_leads_back_to_the_menu(server, person):
+    asha = person("Asha")
+    asha.page.goto(f"{server.url}/menu.pdf")
+    expect(asha.page.get_by_role("heading")).to_have_text("There is no page at this address")
+    check(asha.page)
+    asha.page.get_by_role("link", name="To the menu").click()
+    expect(asha.page.get_by_role("button", name="Order together")).to_be_visible()
+    asha.faults = [fault for fault in asha.faults if "404" not in fault]
