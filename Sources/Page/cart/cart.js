@@ -169,7 +169,12 @@ export class OrderCart extends HTMLElement {
       (line, item) => {
         const [mark, text, count, price] = line.children;
         const details = wishes(item);
-        if (!mark.firstElementChild) mark.append(dietMark({ type: item.dishType }));
+        if (!mark.firstElementChild) {
+          // Only the menu knows whether `non-veg` was said of a dish.
+          const dish = session.restaurant.menu.dishes.find(({ name }) => name === item.dishName);
+          const type = item.dishType;
+          mark.append(dietMark(dish?.type === type ? dish : { type, unmarked: type !== "veg" && !dish }));
+        }
         write(text.children[0], item.dishName);
         write(text.children[1], details);
         write(count.children[1], `${item.quantity}`);

@@ -19,14 +19,15 @@ import { words } from "./words.js";
  * @import { Dishes } from "./dishes.js"
  */
 
-/** @typedef {"name" | "section" | "description" | "type" | "diet" | "price" | "sizes"} Typed */
+/** @typedef {"name" | "section" | "description" | "type" | "diet" | "unmarked" | "price" | "sizes"} Typed */
 
-/** @type {Record<"veg" | "vegan" | "egg" | "nonVeg", Pick<Dish, "type" | "diet">>} */
+/** @type {Record<"veg" | "vegan" | "egg" | "nonVeg" | "unmarked", Pick<Dish, "type" | "diet" | "unmarked">>} */
 const kinds = {
-  veg: { type: "veg", diet: undefined },
-  vegan: { type: "veg", diet: "vegan" },
-  egg: { type: "non-veg", diet: "egg" },
-  nonVeg: { type: "non-veg", diet: undefined },
+  veg: { type: "veg", diet: undefined, unmarked: undefined },
+  vegan: { type: "veg", diet: "vegan", unmarked: undefined },
+  egg: { type: "non-veg", diet: "egg", unmarked: undefined },
+  nonVeg: { type: "non-veg", diet: undefined, unmarked: undefined },
+  unmarked: { type: "non-veg", diet: undefined, unmarked: true },
 };
 const kindNames = /** @type {(keyof typeof kinds)[]} */ (Object.keys(kinds));
 

@@ -7,13 +7,17 @@ import { money, words } from "../shared/text.js";
  * @import { Choice, Dish, Shop } from "../shared/session.js"
  */
 
-/** What a dish is, as a name in `words`. @param {Pick<Dish, "type" | "diet">} dish */
-export const kindOf = ({ type, diet }) => diet ?? (type === "veg" ? "veg" : "nonVeg");
+/** @typedef {Pick<Dish, "type" | "diet" | "unmarked">} Marked */
 
-/** The Indian mark for vegetarian and other food: a dot in a square. */
-export function dietMark(/** @type {Pick<Dish, "type" | "diet">} */ dish) {
+/** What a dish is, as a name in `words`. @param {Marked} dish */
+export const kindOf = ({ type, diet, unmarked }) => unmarked ? "unmarked" : diet ?? (type === "veg" ? "veg" : "nonVeg");
+
+/** The Indian mark for vegetarian and other food: a dot in a square. Its place is empty if nobody has said which it is. */
+export function dietMark(/** @type {Marked} */ dish) {
   const kind = kindOf(dish);
-  return make(`span.diet.${kind}`, { role: "img", "aria-label": words[kind] });
+  return kind === "unmarked"
+    ? make("span.no-diet")
+    : make(`span.diet.${kind}`, { role: "img", "aria-label": words[kind] });
 }
 
 /** @param {Dish} dish */

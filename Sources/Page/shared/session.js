@@ -31,6 +31,7 @@ import { words } from "./text.js";
  * @property {string} name
  * @property {"veg" | "non-veg"} type
  * @property {"egg" | "vegan"} [diet]
+ * @property {boolean} [unmarked] Nobody has said whether it is vegetarian.
  * @property {boolean} [spicy]
  * @property {number} price
  * @property {string} [section]

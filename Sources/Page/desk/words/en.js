@@ -324,12 +324,58 @@ export default {
   fileTooLarge: "This file is too large. Save only the sheet with the menu, without pictures.",
   cannotReadFile: "This file cannot be read. Is it a folder, or open in another program?",
   emptyFile: "This file is empty.",
-  sheet: "Sheet",
-  otherSheet: "Back to the first sheet",
-  whichAreVeg: "The file does not say which dishes are vegetarian.",
-  allVeg: "All are vegetarian",
-  noneVeg: "None is vegetarian",
-  someVeg: "If only some are, write (V) behind their names in the file, and load it again.",
+  template: "Download a template",
+  sheetsToRead: "Sheets to read",
+  firstRows: "The first rows of the file",
+  chooseColumns: "Choose above the columns where the names and the prices are, or fill in the template.",
+  /** @param {string} letter */
+  column: (letter) => `Column ${letter}`,
+  columnRoles: {
+    name: "Dish",
+    price: "Price",
+    size: "Size",
+    section: "Section",
+    description: "Description",
+    type: "Veg or non-veg",
+    veg: "Veg? Yes or no",
+    available: "Available?",
+    "sold-out": "Sold out?",
+    spicy: "Spicy?",
+    options: "Extras",
+    id: "Dish id",
+    ignore: "Not used",
+  },
+  headings: "Headings",
+  noHeadings: "None",
+  /** @param {number} row */
+  rowNumber: (row) => `Row ${row}`,
+  otherCurrency: "The prices in this file are in another currency than your menu.",
+  /** @param {string} currency */
+  takeAsCurrency: (currency) => `Take the numbers as ${currency}, without converting them`,
+  /** @param {number} count */
+  nameSizes: (count) => `Some dishes have ${count} prices. What are these sizes called?`,
+  warningTitles: {
+    meat: "Is this vegetarian?",
+    mark: "Check the mark",
+    columns: "Check the columns",
+    price: "Check the price",
+    availability: "Is this available?",
+    sizes: "Check the sizes",
+    section: "Check the section",
+    name: "Names that stand twice",
+    description: "Shortened descriptions",
+    id: "Check the dish id",
+  },
+  allDishes: "All dishes",
+  unmarked: "No mark",
+  /** @param {number} count */
+  unmarkedDishes: (count) =>
+    `${
+      count === 1 ? "1 dish has" : `${count} dishes have`
+    } no mark. Guests see no sign, and “Veg only” hides such dishes.`,
+  restIsVeg: "Dishes without a mark are vegetarian",
+  allVeg: "All veg",
+  allNonVeg: "All non-veg",
   /** @param {number} count */
   dishesInFile: (count) => count === 1 ? "1 dish in this file" : `${count} dishes in this file`,
   noDishInFile: "No dish in this file can be used.",
@@ -340,6 +386,11 @@ export default {
   leftOutRows: "Left out",
   losesDescription: "Loses its description",
   otherDetails: "Other details",
+  sheet: "Sheet",
+  otherSheet: "Back to the first sheet",
+  whichAreVeg: "The file does not say which dishes are vegetarian.",
+  noneVeg: "None is vegetarian",
+  someVeg: "If only some are, write (V) behind their names in the file, and load it again.",
   /** @param {number} row @param {string} reason */
   rowReason: (row, reason) => `Row ${row}: ${reason}`,
   /** @param {string} columns */
