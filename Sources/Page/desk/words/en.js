@@ -125,7 +125,78 @@ export default {
   paidBack: "Paid back",
   /** @param {string} method @param {string} [reason] */
   refundRefused: (method, reason) =>
-    `${method} could not send it back${reason ? `: ${reason.replace(/\.$/, "")}` : ""}. Pay it back in cash.`,
+    `${method} could not send it back${reason ? `: ${reason.replace(/\.$/, "")}` : ""}. ` +
+    "Send it again when that is put right, or pay it back in cash.",
+  /** @param {string} method @param {string} [reason] */
+  refundStuck: (method, reason) =>
+    `${method} cannot be asked for this refund${reason ? `: ${reason.replace(/\.$/, "")}` : ""}. ` +
+    "Check the keys in the settings. The server keeps trying.",
+  sendAgain: "Send again",
+  paidInCash: "Paid back in cash",
+  /** @param {string} method */
+  onlyIfNotRefunded: (method) =>
+    `First look in the dashboard of ${method}. If it has a refund for this payment, pay no cash: this task ends by itself.`,
+  /** @param {string} name @param {string} time */
+  mayHavePaid: (name, time) =>
+    `${name} began to pay by UPI at ${time}, and gave no reference. Look in your bank’s list.`,
+  /** @type {Record<import("../../pay/bill.js").Trouble, { title: (amount: string, name: string) => string, advice: (method: string) => string }>} */
+  troubles: {
+    dispute: {
+      title: (amount, name) => `${amount} from ${name} is disputed`,
+      advice: (method) => `Do not pay it back. Answer the dispute in the dashboard of ${method}.`,
+    },
+    dispute_lost: {
+      title: (amount, name) => `The bank has given ${amount} back to ${name}`,
+      advice: () => "The dispute is lost. Do not pay this money back again.",
+    },
+    paid_twice: {
+      title: (amount, name) => `${name} has got ${amount} back twice`,
+      advice: (method) => `${method} has sent money that was already paid back. Ask for it, or let them keep it.`,
+    },
+    refund_failed: {
+      title: (amount, name) => `${amount} has not reached ${name}`,
+      advice: (method) =>
+        `A refund from the dashboard of ${method} has failed. Make it again there if it is still due.`,
+    },
+    other_currency: {
+      title: (amount, name) => `${name} has paid ${amount}`,
+      advice: (method) => `That is another currency, so it does not count. Refund it in the dashboard of ${method}.`,
+    },
+  },
+  /** @param {string} time */
+  answerBy: (time) => `You have until ${time}.`,
+  task_outcomes: {
+    seen: "Noted",
+    won: "We have won",
+    lost: "We have lost",
+    recovered: "It is back in the till",
+    kept: "They keep it",
+  },
+  /** @type {Record<"won" | "lost" | "recovered" | "kept", (amount: string, name: string) => string>} */
+  sureOutcome: {
+    won: (amount) => `The dashboard shows that you keep ${amount}. A refund that has waited is sent now.`,
+    lost: (amount, name) => `The dashboard shows that the bank has given ${amount} back to ${name}.`,
+    recovered: (amount, name) => `${name} has returned ${amount} in cash, or the cash has never left the till.`,
+    kept: (amount, name) => `${name} keeps ${amount}, and it is missing from your sales.`,
+  },
+  taskDone: "Done",
+  dispute_open: "Disputed: do not pay back",
+  dispute_won: "Dispute won",
+  dispute_lost: "Dispute lost",
+  bankTook: "The bank has taken disputed money",
+  bankReturned: "The bank has returned disputed money",
+  /** @param {string} name */
+  needNotPayAgain: (name) => `${name} need not pay it again`,
+  /** @param {string} name */
+  paysAfterAll: (name) => `${name} has paid after all, and takes the share back`,
+  /** @param {string} name */
+  refundReturned: (name) => `The refund has not reached ${name}`,
+  /** @param {string} name */
+  hasItAlready: (name) => `${name} already has this money back`,
+  /** @param {string} name */
+  wentBackTwice: (name) => `${name} has got it back twice`,
+  testMode: "Test mode: no real money",
+  replaceTestKeys: "Anybody can pay with a test card. Enter your live keys before guests order.",
   /** @param {string} amount */
   goesBack: (amount) => `${amount} goes back to those who have paid.`,
   wholeBill: "Whole bill",
@@ -597,6 +668,8 @@ export default {
     "payment.rejected": (_, order) => `did not find the money for ${order}`,
     /** @param {string} _ @param {string} order */
     "refund.paid": (_, order) => `paid money back for ${order}`,
+    "refund.retried": (_, order) => `sent a refund again for ${order}`,
+    "task.ended": (_, order) => `ended a task about the money for ${order}`,
     /** @param {string} _ @param {string} order */
     "bill.cancelled": (_, order) => `cancelled ${order}`,
     "settings.changed": "changed the settings",

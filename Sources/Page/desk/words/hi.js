@@ -92,7 +92,65 @@ export default {
   mustPayAgain: (name) => `${name} को फिर से पैसे देने होंगे`,
   paidBack: "वापस दे दिए",
   refundRefused: (method, reason) =>
-    `${method} से पैसे वापस नहीं गए${reason ? `: ${reason.replace(/\.$/, "")}` : ""}। कैश में वापस दें।`,
+    `${method} से पैसे वापस नहीं गए${reason ? `: ${reason.replace(/\.$/, "")}` : ""}। ` +
+    "वजह दूर होने पर फिर से भेजें, या कैश में वापस दें।",
+  refundStuck: (method, reason) =>
+    `इस रिफ़ंड के लिए ${method} से बात नहीं हो पा रही${reason ? `: ${reason.replace(/\.$/, "")}` : ""}। ` +
+    "सेटिंग में key जाँचें। सर्वर कोशिश करता रहेगा।",
+  sendAgain: "फिर से भेजें",
+  paidInCash: "कैश में वापस दे दिए",
+  onlyIfNotRefunded: (method) =>
+    `पहले ${method} का डैशबोर्ड देखें। वहाँ इस पेमेंट का रिफ़ंड हो, तो कैश न दें: यह काम अपने आप हट जाएगा।`,
+  mayHavePaid: (name, time) => `${name} ने ${time} पर UPI से देना शुरू किया, पर रेफ़रेंस नहीं लिखा। बैंक की लिस्ट देखें।`,
+  troubles: {
+    dispute: {
+      title: (amount, name) => `${name} के ${amount} पर विवाद है`,
+      advice: (method) => `पैसे वापस न दें। ${method} के डैशबोर्ड में विवाद का जवाब दें।`,
+    },
+    dispute_lost: {
+      title: (amount, name) => `बैंक ने ${name} को ${amount} लौटा दिए`,
+      advice: () => "विवाद हार गए। ये पैसे दोबारा वापस न दें।",
+    },
+    paid_twice: {
+      title: (amount, name) => `${name} को ${amount} दो बार वापस मिले`,
+      advice: (method) => `${method} ने वे पैसे भेज दिए जो पहले ही लौटाए जा चुके थे। वापस माँगें, या रहने दें।`,
+    },
+    refund_failed: {
+      title: (amount, name) => `${name} तक ${amount} नहीं पहुँचे`,
+      advice: (method) => `${method} के डैशबोर्ड से किया रिफ़ंड नहीं हुआ। अब भी देना हो, तो वहीं फिर से करें।`,
+    },
+    other_currency: {
+      title: (amount, name) => `${name} ने ${amount} दिए`,
+      advice: (method) => `यह दूसरी करेंसी है, इसलिए गिनी नहीं जाती। ${method} के डैशबोर्ड में रिफ़ंड करें।`,
+    },
+  },
+  answerBy: (time) => `आपके पास ${time} तक का समय है।`,
+  task_outcomes: {
+    seen: "देख लिया",
+    won: "हम जीत गए",
+    lost: "हम हार गए",
+    recovered: "पैसे गल्ले में हैं",
+    kept: "रहने दें",
+  },
+  sureOutcome: {
+    won: (amount) => `डैशबोर्ड के हिसाब से ${amount} आपके पास रहेंगे। रुका हुआ रिफ़ंड अब भेजा जाएगा।`,
+    lost: (amount, name) => `डैशबोर्ड के हिसाब से बैंक ने ${name} को ${amount} लौटा दिए हैं।`,
+    recovered: (amount, name) => `${name} ने ${amount} कैश में लौटा दिए, या कैश गल्ले से निकला ही नहीं था।`,
+    kept: (amount, name) => `${amount} ${name} के पास रहेंगे, और आपकी बिक्री से घटेंगे।`,
+  },
+  taskDone: "हो गया",
+  dispute_open: "विवाद है: पैसे वापस न दें",
+  dispute_won: "विवाद जीते",
+  dispute_lost: "विवाद हारे",
+  bankTook: "बैंक ने विवाद के पैसे ले लिए",
+  bankReturned: "बैंक ने विवाद के पैसे लौटा दिए",
+  needNotPayAgain: (name) => `${name} को दोबारा नहीं देने`,
+  paysAfterAll: (name) => `${name} ने आख़िर अपना हिस्सा ख़ुद दिया`,
+  refundReturned: (name) => `रिफ़ंड ${name} तक नहीं पहुँचा`,
+  hasItAlready: (name) => `${name} को ये पैसे पहले ही वापस मिल चुके हैं`,
+  wentBackTwice: (name) => `${name} को दो बार वापस मिले`,
+  testMode: "टेस्ट मोड: असली पैसे नहीं",
+  replaceTestKeys: "कोई भी टेस्ट कार्ड से पेमेंट कर सकता है। मेहमानों के ऑर्डर से पहले अपनी live key डालें।",
   goesBack: (amount) => `जिन्होंने पैसे दिए हैं, उन्हें ${amount} वापस मिलेंगे।`,
   wholeBill: "पूरा हिसाब",
   allBills: "सारे पेमेंट",
@@ -489,6 +547,8 @@ export default {
     "payment.taken": (method, order) => `ने ${order} के पैसे लिए: ${method}`,
     "payment.rejected": (_, order) => `को ${order} के पैसे नहीं मिले`,
     "refund.paid": (_, order) => `ने ${order} के पैसे वापस दिए`,
+    "refund.retried": (_, order) => `ने ${order} का रिफ़ंड फिर से भेजा`,
+    "task.ended": (_, order) => `ने ${order} के पैसों का एक काम निपटाया`,
     "bill.cancelled": (_, order) => `ने ${order} को कैंसल किया`,
     "settings.changed": "ने सेटिंग बदली",
     "staff.added": (who) => `ने ${who} को जोड़ा`,
