@@ -1,9 +1,10 @@
-import { shares, taxParts, toMajor } from "../client/stonepot.js";
+import { shares, toMajor } from "../client/stonepot.js";
 import { dietMark, dishStepper } from "../menu/menu.js";
 import { face, ownFirst } from "../people/people.js";
 import { list, make, sign, write } from "../shared/dom.js";
 import { loaded } from "../shared/sheet.js";
-import { money, percent, wishes, words } from "../shared/text.js";
+import { byRate } from "../shared/lines.js";
+import { money, wishes, words } from "../shared/text.js";
 import { unavailable } from "./unavailable.js";
 
 /**
@@ -215,7 +216,7 @@ export class OrderCart extends HTMLElement {
       const name = order.participants.find(({ id }) => id === line.with)?.name ?? "";
       const word = words[line.kind];
       const whole = { key: `${line.kind} ${line.with}`, text: typeof word === "string" ? word : word(name), ...line };
-      return line.kind === "tax" ? byRate(order, whole) : [whole];
+      return line.kind === "tax" ? byRate(order, line.amount) : [whole];
     });
     list(
       /** @type {Element} */ (this.#share.querySelector("dl")),
@@ -251,18 +252,6 @@ function lack(session, { item: { id, addedBy }, name, rest }) {
     rest && addedBy === session.me.id && make("button", { type: "button", onclick: change }, words.changeDish),
     make("button", { type: "button", "aria-label": `${words.remove}: ${name}`, onclick: remove }, words.remove),
   );
-}
-
-/**
- * A tax as one line for each of its rates, or as it is if it has none.
- *
- * @param {Order} order
- * @param {{ key: string, text: string, amount: number }} tax
- */
-export function byRate(order, tax) {
-  const parts = taxParts(order, tax.amount).filter(({ amount }) => amount !== 0);
-  if (parts.length === 0) return [tax];
-  return parts.map(({ name, rate, amount }) => ({ key: `tax ${name}`, text: `${name} ${percent(rate)}`, amount }));
 }
 
 /**
