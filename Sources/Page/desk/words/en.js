@@ -668,7 +668,9 @@ export default {
     "payment.rejected": (_, order) => `did not find the money for ${order}`,
     /** @param {string} _ @param {string} order */
     "refund.paid": (_, order) => `paid money back for ${order}`,
+    /** @param {string} _ @param {string} order */
     "refund.retried": (_, order) => `sent a refund again for ${order}`,
+    /** @param {string} _ @param {string} order */
     "task.ended": (_, order) => `ended a task about the money for ${order}`,
     /** @param {string} _ @param {string} order */
     "bill.cancelled": (_, order) => `cancelled ${order}`,
