@@ -59,7 +59,8 @@ struct DocumentTests {
 
   /// Whether the path is a page for people, which is not documented.
   private static func isPage(_ path: String) -> Bool {
-    ["/", "/me", "/desk", "/operator"].contains(path) || ["/order/", "/at/", "/page/"].contains { path.hasPrefix($0) }
+    ["/", "/me", "/desk", "/operator", "/app.webmanifest"].contains(path)
+      || ["/order/", "/at/", "/page/"].contains { path.hasPrefix($0) }
   }
 
   /// The routes of rooms accept longer paths than the document describes.
