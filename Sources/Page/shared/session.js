@@ -1,6 +1,6 @@
 import { Room } from "../client/stonepot.js";
 import { itemOf } from "../menu/menu.js";
-import { introduce, ownName, token } from "./door.js";
+import { introduce, ownName, reason, Refused, token } from "./door.js";
 import { hush, say } from "./sheet.js";
 import { words } from "./text.js";
 
@@ -94,7 +94,8 @@ import { words } from "./text.js";
  * @param {import("../client/stonepot.d.ts").RoomError} error
  */
 export const whyNot = ({ code, message }) =>
-  /** @type {Record<string, string>} */ (words.refusals)[code] ?? `${words.refusedDish}: ${message}`;
+  /** @type {Record<string, string>} */ (words.refusals)[code] ??
+    `${words.refusedDish}: ${reason(new Refused({ code, detail: message }))}`;
 
 /**
  * An order and this browser's part in it.
