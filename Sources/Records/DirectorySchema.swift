@@ -288,5 +288,6 @@ package enum DirectorySchema {
     PaymentSchema.migration,
     NoticeSchema.migration,
     PaymentSchema.incidents,
+    CustomerSchema.migration,
   ]
 }

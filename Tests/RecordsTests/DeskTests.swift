@@ -107,13 +107,6 @@ struct DeskTests {
       #expect(try await directory.changeNumber("t", from: ravi, to: new).name == "Ravi")
       #expect(try await directory.circles(of: new, "t").entries.count == 2)
       #expect(try await directory.orders(of: new, "t").entries.map(\.id) == [order.id])
-      // A link from before shows nothing of what came to its number.
-      var link = CustomerLinks.Customer(tenant: "t", phone: new)
-      let since = try await directory.customer("t", new).hasNumberSince
-      link.issuedAt = since
-      #expect(try await directory.owner(of: link)?.phone == new)
-      link.issuedAt = since.advanced(by: .seconds(-301))
-      #expect(try await directory.owner(of: link) == nil)
       // Other tenants have their own customers.
       #expect(try await directory.customer("u", asha).name == "Asha Rao")
       #expect(

@@ -40,8 +40,10 @@ struct DirectoryHarness: Sendable {
   }
 
   /// All rows of all tables, including those of rooms, as one line each.
-  func everything() async throws -> [(table: String, row: String)] {
-    try await store.readRecords { [engine] records in
+  func everything() async throws -> [(table: String, row: String)] { try await Self.everything(in: store, engine) }
+
+  static func everything(in store: any RecordStore, _ engine: Engine) async throws -> [(table: String, row: String)] {
+    try await store.readRecords { records in
       let names = try records.run(
         engine == .sqlite
           ? "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"

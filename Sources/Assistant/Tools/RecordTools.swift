@@ -44,9 +44,7 @@ extension Tool {
       + "message: whoever has it can see and use them. Never read it out.",
     parameters: [ToolCall.customerPhone], answers: [Parameter("url", .text(most: 2000))], effect: .reads
   ) { call in
-    let phone = try call.customer()
-    _ = try await call.directory.customer(call.tenant, phone)
-    let customer = CustomerLinks.Customer(tenant: call.tenant, phone: phone)
+    let customer = try await call.directory.customer(call.tenant, try call.customer())
     let url = call.services.links.url(to: customer, on: call.services.pages, now: call.services.now()).text
     return ToolOutcome(.done("ok", "Here is the link to your orders and circles.") { $0.field("url", url) })
   }

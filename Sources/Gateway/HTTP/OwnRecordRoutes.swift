@@ -16,10 +16,14 @@ struct OwnRecordRoutes: Sendable {
   private var directory: Directory { services.directory }
 
   func add(to router: Router<GatewayContext>) {
+    router.answer(.delete, "v1/tenants/{tenant}/customers/{phone}/links", staff: .till) { call in
+      let phone = try services.tenant.phone(call.parameter("phone"), "phone")
+      try await directory.revokeLinks(call.tenant, phone, by: call.member)
+      return Response(status: .noContent)
+    }
     router.answer(.post, "v1/tenants/{tenant}/customers/{phone}/links", staff: .till) { call in
       let phone = try services.tenant.phone(call.parameter("phone"), "phone")
-      _ = try await directory.customer(call.tenant, phone)
-      let customer = CustomerLinks.Customer(tenant: call.tenant, phone: phone)
+      let customer = try await directory.customer(call.tenant, phone)
       let link = services.assistant.links.url(to: customer, on: urls.pages(of: call.request), now: urls.time.now())
       try await directory.log(StaffAction(.customerLinked), by: call.member)
       return .object(status: .created) { writer in
@@ -107,8 +111,8 @@ struct OwnRecordRoutes: Sendable {
         guard let code = request.bearer, let link = services.assistant.links.customer(of: code, at: urls.time.now())
         else { throw oldLink }
         return try await Problem.translating {
-          guard try await directory.owner(of: link) != nil else { throw oldLink }
-          return try await body(RecordCall(request, context, of: link.tenant), link.phone)
+          guard let customer = try await directory.owner(of: link) else { throw oldLink }
+          return try await body(RecordCall(request, context, of: customer.tenant), customer.phone)
         }
       }
     }

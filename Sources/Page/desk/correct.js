@@ -157,3 +157,14 @@ export async function link(customer) {
     ),
   ]);
 }
+
+/** Ends all links that a customer has got. @param {Customer} customer */
+export async function revoke(customer) {
+  if (!await sure(`${words.revokeLinks}: ${customer.name}`, [words.sureToRevoke], words.revokeLinks)) return;
+  try {
+    await ask(`${pathOf(customer)}/links`, { method: "DELETE" });
+    say(words.linksRevoked);
+  } catch (error) {
+    say(reason(error));
+  }
+}

@@ -56,6 +56,10 @@ export async function show(customer, member) {
             type: "button",
             onclick: async () => (await loaded(import("./correct.js")))?.link(now),
           }, words.personalLink),
+          make("button", {
+            type: "button",
+            onclick: async () => (await loaded(import("./correct.js")))?.revoke(now),
+          }, words.revokeLinks),
         ),
         circles(now),
         orders(now),

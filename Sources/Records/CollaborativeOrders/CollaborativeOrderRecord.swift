@@ -49,12 +49,13 @@ extension CollaborativeOrderRecord {
 extension CollaborativeOrder {
   /// Removes participants' names. Their ids contain no personal data.
   package mutating func redact(_ isErased: (ParticipantID) -> Bool) {
-    let name = "Guest"
+    let name = Redaction.guest
     for index in participants.indices where isErased(participants[index].id) {
       participants[index].name = name
       participants[index].phoneEnding = nil
     }
     for index in items.indices where isErased(items[index].addedBy) { items[index].addedByName = name }
+    for index in leftOut.indices where isErased(leftOut[index].addedBy) { leftOut[index].addedByName = name }
     shares = shares?.map { share in
       isErased(share.participant) ? Share(participant: share.participant, name: name, amount: share.amount) : share
     }

@@ -241,45 +241,6 @@ extension RecordTransaction {
       ])
   }
 
-  /// Removes a customer from all collaborative orders. There are few of them compared to orders placed alone.
-  func eraseGuest(_ phone: PhoneNumber, _ tenant: String, as pseudonym: Pseudonym) throws {
-    let rows = try run(
-      "SELECT collaborative_order, participant, name FROM order_participants WHERE tenant = $1 AND phone = $2",
-      [.text(tenant), .text(phone.text)])
-    for row in rows {
-      let (id, participant) = (try row.text(0), ParticipantID(try row.text(1)))
-      // Nobody is left who could open its room.
-      try run(
-        """
-        UPDATE collaborative_orders SET status = 'cancelled', is_open = 1 WHERE id = $1 AND is_open = 0
-          AND initiated_by = $2
-        """, [.text(id), .text(participant.value)])
-      guard let order = try collaborativeOrder(tenant, id) else { continue }
-      for var placed in try ordersPlaced(by: id, tenant) {
-        placed.erase(guestCalled: try row.text(2), as: pseudonym)
-        try replace(placed)
-      }
-      guard var state = order.state else { continue }
-      state.redact { $0 == participant }
-      try update(order, state)
-    }
-    try run("DELETE FROM order_participants WHERE tenant = $1 AND phone = $2", [.text(tenant), .text(phone.text)])
-  }
-
-  /// Removes a customer from an order that began without the records, in which their participant id is a customer's.
-  func erase(_ phone: PhoneNumber, as pseudonym: Pseudonym, fromOrder id: String, _ tenant: String) throws {
-    guard let order = try collaborativeOrder(tenant, id), var state = order.state else { return }
-    let customer = ParticipantID("\(tenant)_\(phone.text)")
-    state.redact { $0 == customer }
-    try update(order, state)
-    try run(
-      """
-      UPDATE collaborative_orders
-      SET state = replace(state, $2, $3), initiated_by = replace(initiated_by, $2, $3) WHERE id = $1
-      """, [.text(id), .text(phone.text), .text(pseudonym.text)])
-    try rewriteBill(id, from: phone.text, to: pseudonym.text)
-  }
-
   func update(_ order: CollaborativeOrderRecord, _ state: CollaborativeOrder) throws {
     try run(
       """

@@ -33,14 +33,15 @@ extension Directory {
 extension RecordTransaction {
   fileprivate func project(_ report: StoredReport, of room: RoomID) throws {
     let (event, state) = try read(report, of: room)
-    guard var reported = state.order else { throw StoreError.corrupt("room \(room) has reported an event of no order") }
+    guard let whole = state.order else { throw StoreError.corrupt("room \(room) has reported an event of no order") }
+    var reported = try withoutErased(whole, in: room, isLast: RecordEventType(event) != nil)
     let first = CollaborativeOrderRecord(room: room, reported)
     let known = try collaborativeOrder(reported.tenant, first.id)
     if known == nil { try insert(first, isForMembers: reported.isForMembers, isOpen: true) }
     if !reported.isForMembers { try takeOverGuests(of: room, into: first) }
     var order = known ?? first
     let people = try people(of: reported, in: order)
-    // Rooms keep names that the records have erased.
+    // Members whom an earlier version has erased were not noted.
     if reported.isForMembers { reported.redact { people[$0] == nil && !Entry.isGuest($0) } }
     order.become(reported)
     try update(order, reported)
@@ -107,7 +108,7 @@ extension RecordTransaction {
 
 extension PhoneNumber {
   /// A phone number from a customer's id, `{tenant}_{phone}`; nil if it is none.
-  fileprivate init?(customer id: String, of tenant: String) {
+  init?(customer id: String, of tenant: String) {
     guard id.hasPrefix("\(tenant)_") else { return nil }
     let text = String(id.dropFirst(tenant.count + 1))
     do throws(PhoneNumberFault) {

@@ -16,6 +16,8 @@ package struct Customer: Versioned, Equatable, Sendable {
   package var language: NoticeLanguage?
   /// When they got this number; nil: as long as they are a customer.
   package internal(set) var numberChangedAt: Timestamp?
+  /// When all their links were last ended; nil: never.
+  package internal(set) var linksRevokedAt: Timestamp?
   package let createdAt: Timestamp
   package var updatedAt: Timestamp
   /// Counts changes, from 1.

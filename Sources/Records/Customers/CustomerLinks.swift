@@ -4,17 +4,16 @@ import Store
 
 /// Codes that give access to one customer's records. They are in links that the tenant or an agent sends to the
 /// customer.
+///
+/// Codes are signed and not stored. Each repeats the customer's `linksBeginAt`, so all of them end when that changes.
 package struct CustomerLinks: Sendable {
-  package struct Customer: Equatable, Sendable {
-    package let tenant: String
-    package let phone: PhoneNumber
-    /// When the link was created; nil before that.
-    package var issuedAt: Timestamp?
-
-    package init(tenant: String, phone: PhoneNumber) {
-      self.tenant = tenant
-      self.phone = phone
-    }
+  /// What a code says. `Directory.owner(of:)` tells whether it is still true.
+  package struct Claim: Equatable, Sendable {
+    let tenant: String
+    let phone: PhoneNumber
+    let issuedAt: Timestamp
+    /// Nil in codes of a version that could not revoke them.
+    let linksBeginAt: Timestamp?
   }
 
   private static let lifetime = Duration.seconds(30 * 24 * 3600)
@@ -27,7 +26,7 @@ package struct CustomerLinks: Sendable {
     self.rule = rule
   }
 
-  /// The link for the customer, and when it expires.
+  /// The link for the customer, and when it expires. Its code is `<fields>.<signature>`.
   ///
   /// - Parameters:
   ///   - pages: the base URL of the server's pages.
@@ -36,44 +35,87 @@ package struct CustomerLinks: Sendable {
     to customer: Customer, on pages: String, page: String = "me", now: Timestamp
   ) -> (text: String, end: Timestamp) {
     let end = now.advanced(by: Self.lifetime)
-    return ("\(pages)/at/\(customer.tenant)/\(page)#\(code(for: customer, until: end))", end)
-  }
-
-  /// `<fields>.<signature>`
-  func code(for customer: Customer, until end: Timestamp) -> String {
-    let fields = ["\(end.millis)", customer.phone.text, customer.tenant]
-    return "\(Base64URL.text(of: fields.joined(separator: "\n").utf8)).\(signer.signature(of: fields))"
+    let fields = ["\(end.millis)", customer.phone.text, customer.tenant, "\(customer.linksBeginAt.millis)"]
+    let code = "\(Base64URL.text(of: fields.joined(separator: "\n").utf8)).\(signer.signature(of: fields))"
+    return ("\(pages)/at/\(customer.tenant)/\(page)#\(code)", end)
   }
 
   /// - Returns: nil if the code is invalid or has expired.
-  package func customer(of code: String, at now: Timestamp) -> Customer? {
+  package func customer(of code: String, at now: Timestamp) -> Claim? {
     let parts = code.split(separator: ".", omittingEmptySubsequences: false)
-    guard parts.count == 2, let bytes = Base64URL.bytes(of: parts[0]) else { return nil }
-    let fields = String(decoding: bytes, as: UTF8.self).split(separator: "\n", maxSplits: 2).map { String($0) }
-    guard fields.count == 3, signer.hasSigned(fields, as: parts[1]), let end = Int64(fields[0]), now.millis < end else {
-      return nil
-    }
+    guard parts.count == 2, let fields = Self.fields(in: parts[0]), signer.hasSigned(fields, as: parts[1]),
+      let end = Int64(fields[0]), now.millis < end
+    else { return nil }
     do throws(PhoneNumberFault) {
-      var customer = Customer(tenant: fields[2], phone: try PhoneNumber(fields[1], rule: rule))
-      customer.issuedAt = Timestamp(millis: end).advanced(by: .zero - Self.lifetime)
-      return customer
+      return Claim(
+        tenant: fields[2], phone: try PhoneNumber(fields[1], rule: rule),
+        issuedAt: Timestamp(millis: end).advanced(by: .zero - Self.lifetime),
+        linksBeginAt: fields.dropFirst(3).first.flatMap { Int64($0) }.map { Timestamp(millis: $0) })
     } catch {
       // The stored form of numbers has changed since.
       return nil
     }
   }
+
+  /// The phone numbers inside the links of a text, valid or not.
+  static func numbers(in text: String) -> [String] {
+    text.split(separator: "#").dropFirst().compactMap { rest in fields(in: rest.prefix { $0 != "." })?[1] }
+  }
+
+  /// End, number, tenant, and perhaps the beginning of the customer's links.
+  private static func fields(in part: Substring) -> [String]? {
+    guard let bytes = Base64URL.bytes(of: part) else { return nil }
+    let fields = String(decoding: bytes, as: UTF8.self).split(separator: "\n").map { String($0) }
+    return (3...4).contains(fields.count) ? fields : nil
+  }
+}
+
+extension Customer {
+  /// When they got their number, or their links were last revoked.
+  fileprivate var linksBeginAt: Timestamp { linksRevokedAt ?? hasNumberSince }
 }
 
 extension Directory {
   /// Whose link this is.
   ///
-  /// - Returns: nil if there is no customer with this number, or if it became theirs after the link was created.
-  package func owner(of link: CustomerLinks.Customer) async throws -> Customer? {
+  /// - Returns: nil if there is no customer with this number, if it became theirs after the link was created, or if the
+  ///   link was revoked.
+  package func owner(of link: CustomerLinks.Claim) async throws -> Customer? {
     guard let customer = try await store.readRecords({ try $0.customer(link.tenant, link.phone) }) else { return nil }
-    guard let issuedAt = link.issuedAt else { return customer }
-    return customer.hasNumberSince <= issuedAt.advanced(by: Self.clockSkew) ? customer : nil
+    if let beginning = link.linksBeginAt { return beginning == customer.linksBeginAt ? customer : nil }
+    let isTheirs = customer.hasNumberSince <= link.issuedAt.advanced(by: Self.clockSkew)
+    return isTheirs && customer.linksRevokedAt == nil ? customer : nil
+  }
+
+  /// Ends all links that were created for a customer, and the notifications of browsers that have opened one.
+  ///
+  /// - Throws: `customer_not_found`.
+  package func revokeLinks(_ tenant: String, _ phone: PhoneNumber, by author: StaffMember? = nil) async throws {
+    let now = now()
+    try await store.writeRecords { records in
+      // A time that no link has, whatever this node's clock says.
+      let millis = max(now.millis, try records.requireCustomer(tenant, phone).linksBeginAt.millis + 1)
+      try records.run(
+        "UPDATE customers SET links_revoked_at = $1 WHERE tenant = $2 AND phone = $3", .integer(millis), .text(tenant),
+        .text(phone.text))
+      try records.unsubscribeBrowsers(of: phone, tenant)
+      try records.log(StaffAction(.customerLinksRevoked), by: author, at: now)
+    }
   }
 
   /// The maximum difference between the clocks of nodes.
   static var clockSkew: Duration { .seconds(300) }
+}
+
+extension RecordTransaction {
+  /// Ends the subscriptions that were made with a customer's links, and forgets browsers that have no other.
+  func unsubscribeBrowsers(of phone: PhoneNumber, _ tenant: String) throws {
+    let rows = try run(
+      "DELETE FROM push_subscriptions WHERE tenant = $1 AND phone = $2 AND phone <> '' RETURNING browser",
+      .text(tenant), .text(phone.text))
+    for browser in try rows.map({ try $0.text(0) }) {
+      let others = try run("SELECT browser FROM push_subscriptions WHERE browser = $1 LIMIT 1", .text(browser))
+      if others.isEmpty { try forget(browser: browser) }
+    }
+  }
 }

@@ -88,7 +88,8 @@ extension RecordValue {
 
 extension DirectoryQueries {
   static let customerColumns = """
-    phone, name, email, addresses, is_verified, created_at, updated_at, version, number_changed_at, language
+    phone, name, email, addresses, is_verified, created_at, updated_at, version, number_changed_at, language,
+    links_revoked_at
     """
 }
 
@@ -99,7 +100,8 @@ extension Customer {
       tenant: tenant, phone: try row.phone(0), name: try row.text(1), email: row[2].text,
       addresses: try StoredParts.value(try row.text(3)), isVerified: try row.integer(4) != 0,
       language: row[9].text.map { NoticeLanguage(tag: $0) },
-      numberChangedAt: row[8].time, createdAt: try row.time(5), updatedAt: try row.time(6),
+      numberChangedAt: row[8].time, linksRevokedAt: row[10].time, createdAt: try row.time(5),
+      updatedAt: try row.time(6),
       version: try row.integer(7))
   }
 }

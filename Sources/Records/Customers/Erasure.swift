@@ -13,7 +13,7 @@ package struct CustomerExport: Sendable {
 }
 
 /// What happens to the tables with phone numbers when a customer is erased. Add each new table here; a test searches
-/// all tables for the number.
+/// all tables for the number and the name.
 private enum Erasure {
   /// Statements that replace the number with a pseudonym. `$1` is the tenant, `$2` the number, `$3` the pseudonym.
   static let renaming = [
@@ -27,12 +27,15 @@ private enum Erasure {
   static let deleting = [
     "DELETE FROM circle_members WHERE tenant = $1 AND phone = $2",
     "DELETE FROM notices WHERE tenant = $1 AND (phone = $2 OR participant = $1 || '_' || $2)",
-    """
-    DELETE FROM push_browsers WHERE id IN (SELECT browser FROM push_subscriptions WHERE tenant = $1 AND phone = $2)
-    """,
-    "DELETE FROM push_subscriptions WHERE tenant = $1 AND phone = $2 OR participant = $1 || '_' || $2",
     "DELETE FROM customers WHERE tenant = $1 AND phone = $2",
   ]
+}
+
+/// What a search has found of a customer in records that are not theirs.
+private struct Findings: Sendable {
+  var traces: [(form: PhoneNumber, found: Traces)]
+  /// Results of agents' calls with one of their names.
+  var calls: [Traces.StoredCall]
 }
 
 extension Directory {
@@ -57,38 +60,83 @@ extension Directory {
   ) async throws {
     let (now, pseudonym) = (now(), Pseudonym(makeID()))
     // The slow search runs before the write transaction, which then only looks at newer records.
-    let earlier = try await store.readRecords { records in
-      _ = try records.requireCustomer(tenant, phone)
-      return try records.formsOnceWritten(of: phone, tenant).map { form in
-        (form, try records.traces(of: form, tenant, since: Timestamp(millis: 0)))
-      }
+    let (forms, earlier) = try await store.readRecords { records in
+      let customer = try records.requireCustomer(tenant, phone)
+      let forms = try records.formsOnceWritten(of: phone, tenant)
+      return (forms, try records.search(for: customer, forms, since: Timestamp(millis: 0)))
     }
     let since = now.advanced(by: .zero - Self.clockSkew)
     try await store.writeRecords { records in
       let customer = try records.requireCustomer(tenant, phone)
       try condition.check(customer.version)
-      for before in try records.allCircles(of: phone, tenant) {
-        var circle = before
-        circle.erase(phone, as: pseudonym, at: now)
-        try records.update(circle, from: before)
-      }
-      let orders = try records.allOrders(of: phone, tenant)
-      for var order in orders {
-        order.erase(customer, as: pseudonym, at: now)
-        try records.replace(order)
-      }
-      try records.eraseGuest(phone, tenant, as: pseudonym)
-      for (form, traces) in earlier { try records.erase(traces, form, of: customer, as: pseudonym, at: now) }
-      let recent = try records.traces(of: phone, tenant, since: since)
-      try records.erase(recent, phone, of: customer, as: pseudonym, at: now)
-      // Their earlier events are deleted, and the kitchen still needs these orders.
-      for open in orders where !open.status.isEnd {
-        guard let order = try records.order(tenant, open.id) else { continue }
-        try records.publish(RecordEvent(.orderStatusUpdated, of: order), toWebhooks: false)
-      }
-      for sql in Erasure.renaming { try records.run(sql, .text(tenant), .text(phone.text), .text(pseudonym.text)) }
-      for sql in Erasure.deleting { try records.run(sql, .text(tenant), .text(phone.text)) }
+      var findings = try records.search(for: customer, [phone], since: since)
+      findings.traces = earlier.traces + findings.traces
+      findings.calls += earlier.calls
+      let redaction = Redaction(
+        tenant: tenant, numbers: forms.map(\.text), pseudonym: pseudonym, names: try records.names(of: customer))
+      try records.erase(customer, findings, with: redaction, at: now)
     }
+  }
+}
+
+extension RecordTransaction {
+  /// The customer's name, and those under which they have ordered.
+  fileprivate func names(of customer: Customer) throws -> Set<String> {
+    let rows = try run(
+      """
+      SELECT name FROM order_participants WHERE tenant = $1 AND phone = $2
+      UNION SELECT customer_name FROM orders WHERE tenant = $1 AND phone = $2 AND collaborative_order IS NULL
+      """, .text(customer.tenant), .text(customer.phone.text))
+    // Somebody who was only invited may have no name of their own.
+    return Set(rows.compactMap { $0[0].text } + [customer.name]).subtracting([Redaction.guest])
+  }
+
+  fileprivate func search(for customer: Customer, _ forms: [PhoneNumber], since: Timestamp) throws -> Findings {
+    Findings(
+      traces: try forms.map { (form: $0, found: try traces(of: $0, customer.tenant, since: since)) },
+      calls: try calls(naming: try names(of: customer), customer.tenant, since: since))
+  }
+
+  fileprivate func erase(
+    _ customer: Customer, _ findings: Findings, with redaction: Redaction, at now: Timestamp
+  ) throws {
+    let (tenant, phone, pseudonym) = (customer.tenant, customer.phone, redaction.pseudonym)
+    for before in try allCircles(of: phone, tenant) {
+      var circle = before
+      circle.erase(phone, as: pseudonym, at: now)
+      try update(circle, from: before)
+    }
+    var redaction = redaction
+    let mentions = findings.traces.flatMap(\.found.collaborativeOrders)
+    var changed = try eraseParticipant(phone, mentions: mentions, with: &redaction, at: now)
+    for var order in try allOrders(of: phone, tenant) {
+      order.erase(customer, as: pseudonym, at: now)
+      try replace(order)
+      changed.append(order.id)
+    }
+    for (form, found) in findings.traces {
+      for id in found.orders {
+        guard var order = try order(tenant, id) else { continue }
+        order.erase(participant: form, as: pseudonym, at: now)
+        try replace(order)
+      }
+      changed += found.orders
+    }
+    let open = try Set(changed).sorted().compactMap { try order(tenant, $0) }.filter { !$0.status.isEnd }
+    redaction.openOrders.formUnion(open.map(\.id))
+    for (_, found) in findings.traces {
+      try redact(found.copies, with: redaction)
+      for session in found.sessions { try deleteSession(session) }
+      try delete(found.calls + found.links)
+    }
+    try redact(findings.calls, with: redaction)
+    // So that desks forget the name.
+    for order in open { try publish(RecordEvent(.orderStatusUpdated, of: order), toWebhooks: false) }
+    try forgetBrowsers("tenant = $1 AND phone = $2", tenant, phone.text)
+    for number in redaction.numbers { try forgetBrowsers("participant = $1", "\(tenant)_\(number)") }
+    for sql in Erasure.renaming { try run(sql, .text(tenant), .text(phone.text), .text(pseudonym.text)) }
+    for sql in Erasure.deleting { try run(sql, .text(tenant), .text(phone.text)) }
+    try deleteErasedParticipants(at: now)
   }
 }
 

@@ -27,6 +27,8 @@ extension Directory {
         circle.changeNumber(from: old, to: new, at: now)
         try records.update(circle, from: before)
       }
+      // Whoever has the browser may not be who has the new number.
+      try records.unsubscribeBrowsers(of: old, tenant)
       for sql in NumberChange.statements {
         try records.run(sql, .text(tenant), .text(old.text), .text(new.text))
       }
@@ -54,8 +56,6 @@ private enum NumberChange {
     "DELETE FROM order_participants WHERE tenant = $1 AND phone = $2 AND phone <> $3",
     "UPDATE assistant_sessions SET phone = $3 WHERE tenant = $1 AND phone = $2",
     "UPDATE notices SET phone = $3 WHERE tenant = $1 AND phone = $2",
-    // Whoever has the browser may not be who has the new number.
-    "DELETE FROM push_subscriptions WHERE tenant = $1 AND phone = $2 AND phone <> $3",
     "DELETE FROM customers WHERE tenant = $1 AND phone = $2 AND phone <> $3",
   ]
 }
@@ -80,14 +80,14 @@ extension RecordTransaction {
         """, numbers + [.text(id)])
       try rewriteBill(id, from: old.text, to: new.text)
     }
-    for delivery in traces.deliveries {
+    for delivery in traces.copies.deliveries {
       try run(
         """
         UPDATE webhook_deliveries SET data = replace(data, $1, $2), attempts = replace(attempts, $1, $2)
         WHERE endpoint = $3 AND event = $4
         """, numbers + [.text(delivery.endpoint), .text(delivery.event)])
     }
-    for id in traces.events {
+    for id in traces.copies.events {
       try run("UPDATE events SET data = replace(data, $1, $2) WHERE id = $3", numbers + [.text(id)])
     }
     for id in traces.sessions {
@@ -99,6 +99,8 @@ extension RecordTransaction {
         "UPDATE assistant_calls SET result = replace(result, $1, $2) WHERE session = $3 AND call = $4",
         numbers + [.text(call.session), .text(call.call)])
     }
+    // These links have ended.
+    try delete(traces.links)
   }
 }
 

@@ -58,7 +58,7 @@ package struct Notices: Sendable {
     let page = notice.page(asCustomer: customer != nil)
     let url =
       if let customer, page.hasPrefix("me") {
-        links.url(to: .init(tenant: customer.tenant, phone: customer.phone), on: pages, page: page, now: now).text
+        links.url(to: customer, on: pages, page: page, now: now).text
       } else {
         "\(pages)\(notice.path(to: page))"
       }

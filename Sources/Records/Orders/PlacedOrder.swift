@@ -159,6 +159,8 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
   ///
   /// - Parameter customer: whose order it is.
   package mutating func erase(_ customer: Customer, as pseudonym: Pseudonym, at now: Timestamp) {
+    // They may have had another name then.
+    let names = [customer.name, customerName ?? customer.name].sorted { $0.count > $1.count }
     orderer = .erased(pseudonym)
     customerName = nil
     session = nil
@@ -166,9 +168,11 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
     if status.isEnd {
       dropWords()
     } else {
-      for index in items.indices {
-        items[index].customization = items[index].customization?.replacing(word: customer.name, with: pseudonym.text)
-        items[index].addedBy = items[index].addedBy?.replacing(word: customer.name, with: pseudonym.text)
+      for name in names {
+        for index in items.indices {
+          items[index].customization = items[index].customization?.replacing(word: name, with: pseudonym.text)
+          items[index].addedBy = items[index].addedBy?.replacing(word: name, with: pseudonym.text)
+        }
       }
     }
     touch(at: now)
@@ -179,13 +183,6 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
     session = session?.replacing(phone.text, with: pseudonym.text)
     redact(phone.text, as: pseudonym)
     touch(at: now)
-  }
-
-  /// Removes the name of a participant of the collaborative order.
-  package mutating func erase(guestCalled name: String, as pseudonym: Pseudonym) {
-    for index in items.indices where items[index].addedBy == name { items[index].addedBy = pseudonym.text }
-    if customerName == name { customerName = nil }
-    version += 1
   }
 
   private mutating func redact(_ phone: String, as pseudonym: Pseudonym) {
@@ -206,7 +203,7 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
 
 extension String {
   /// Replaces whole words only.
-  fileprivate func replacing(word: String, with other: String) -> String {
+  func replacing(word: String, with other: String) -> String {
     var result = ""
     var rest = self[...]
     while let range = rest.firstRange(of: word) {

@@ -1,0 +1,21 @@
+import Store
+
+/// What revoking a customer's links and erasing a customer leave in the records.
+///
+/// `erased_participants` names those whom a running order's room still knows, by a digest of their id.
+enum CustomerSchema {
+  static let migration = RecordMigration(
+    number: 12,
+    sql: """
+      ALTER TABLE customers ADD COLUMN links_revoked_at int8;
+
+      CREATE TABLE erased_participants (
+        room text NOT NULL,
+        digest text NOT NULL,
+        pseudonym text NOT NULL,
+        erased_at int8 NOT NULL,
+        PRIMARY KEY (room, digest)
+      );
+      CREATE INDEX erased_participants_by_age ON erased_participants (erased_at);
+      """)
+}

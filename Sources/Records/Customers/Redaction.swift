@@ -1,0 +1,168 @@
+import JSONText
+import Ordering
+import RoomCore
+import Store
+
+/// Takes an erased customer out of stored JSON: events, deliveries of webhooks, and what agents were told.
+///
+/// It goes by the names of fields, which all documents share, and so needs no rule for each kind of event. Everything
+/// else stays as it was written, because a delivery may still be sent.
+struct Redaction: Sendable {
+  let tenant: String
+  /// The forms of the phone number, the longest first.
+  let numbers: [String]
+  let pseudonym: Pseudonym
+  var names: Set<String>
+  var participants: Set<ParticipantID> = []
+  /// The placed and collaborative orders whose notes the kitchen still needs, because they may be about allergies.
+  var openOrders: Set<String> = []
+
+  /// What an erased participant is called in an order.
+  static let guest = "Guest"
+
+  /// Fields that say whom an object is about, and those that have that person's name.
+  private static let idFields: Set<String> = ["id", "participantId", "addedBy", "customerId", "phone"]
+  private static let nameFields: Set<String> = ["name", "participantName", "addedByName"]
+
+  /// Free text without the number and the names.
+  func words(_ text: String) -> String {
+    names.sorted { ($0.count, $0) > ($1.count, $1) }
+      .reduce(withoutNumber(text)) { $0.replacing(word: $1, with: pseudonym.text) }
+  }
+
+  func withoutNumber(_ text: String) -> String { numbers.reduce(text) { $0.replacing($1, with: pseudonym.text) } }
+
+  /// The data of an event.
+  func event(_ json: String) throws(StoreError) -> String {
+    let root = try Node(json)
+    let keepsNotes = root["id"].map { openOrders.contains($0) } ?? false
+    return redact(root, inTheirOrder: false, keepsNotes: keepsNotes).json
+  }
+
+  /// A tool's result, in which any text may be a sentence with their name.
+  func result(_ json: String) throws(StoreError) -> String { try Node(json).changingTexts(words).json }
+
+  /// Any JSON, without the number in its texts and keys.
+  func withoutNumbers(in json: String) throws(StoreError) -> String {
+    try Node(json).changingTexts(withoutNumber, andKeys: true).json
+  }
+
+  private func isTheirs(_ id: String) -> Bool {
+    participants.contains(ParticipantID(id)) || numbers.contains { id == $0 || id == "\(tenant)_\($0)" }
+  }
+
+  private func redact(_ node: Node, inTheirOrder: Bool, keepsNotes: Bool) -> Node {
+    switch node {
+    case .other: return node
+    case .text(let text): return .text(withoutNumber(text))
+    case .list(let nodes): return .list(nodes.map { redact($0, inTheirOrder: inTheirOrder, keepsNotes: keepsNotes) })
+    case .object(let fields):
+      let isAboutThem = Self.idFields.contains { key in node[key].map { isTheirs($0) } ?? false }
+      let isTheirOrder = inTheirOrder || isAboutThem && node["customerId"] != nil
+      // Placed orders know participants only by name.
+      let isTheirDish = node["addedByName"] == nil && node["addedBy"].map { names.contains($0) } == true
+      var redacted: [(key: String, value: Node)] = []
+      for (key, value) in fields {
+        guard case .text(let text) = value else {
+          redacted.append((key, redact(value, inTheirOrder: isTheirOrder, keepsNotes: keepsNotes)))
+          continue
+        }
+        let new: String?
+        switch key {
+        case _ where isAboutThem && Self.nameFields.contains(key): new = Self.guest
+        case "customerName" where isAboutThem || node["customerId"] == nil && names.contains(text):
+          new = pseudonym.text
+        case "addedBy" where isTheirDish: new = pseudonym.text
+        case "customization": new = keepsNotes || !(isTheirOrder || isAboutThem || isTheirDish) ? words(text) : nil
+        // The last digits.
+        case "phone" where isAboutThem && !isTheirs(text): new = nil
+        case "url" where isAboutThem && !CustomerLinks.numbers(in: text).isEmpty:
+          new = String(text.prefix { $0 != "#" })
+        default: new = withoutNumber(text)
+        }
+        if let new { redacted.append((key, .text(new))) }
+      }
+      return .object(redacted)
+    }
+  }
+}
+
+/// JSON that keeps the order of its fields and the form of its numbers, which `JSONTree` does not.
+private enum Node {
+  case text(String)
+  case list([Node])
+  case object([(key: String, value: Node)])
+  case other([UInt8])
+
+  init(_ json: String) throws(StoreError) {
+    do throws(JSONError) {
+      self = try JSONReader.read(Array(json.utf8)) { reader throws(JSONError) in try Node.read(from: &reader) }
+    } catch {
+      throw .corrupt("a stored document is not JSON: \(error.reason)")
+    }
+  }
+
+  private static func read(from reader: inout JSONReader) throws(JSONError) -> Node {
+    switch try reader.peek() {
+    case .string: return .text(try reader.string())
+    case .number, .bool, .null: return .other(try reader.verbatim())
+    case .array:
+      var nodes: [Node] = []
+      try reader.beginArray()
+      while try reader.nextElement() { nodes.append(try read(from: &reader)) }
+      return .list(nodes)
+    case .object:
+      var fields: [(key: String, value: Node)] = []
+      try reader.beginObject()
+      while let key = try reader.nextKey() {
+        let name = try key.string()
+        fields.append((name, try read(from: &reader)))
+      }
+      return .object(fields)
+    }
+  }
+
+  /// A field that is a text.
+  subscript(key: String) -> String? {
+    guard case .object(let fields) = self, case .text(let text)? = fields.first(where: { $0.key == key })?.value else {
+      return nil
+    }
+    return text
+  }
+
+  func changingTexts(_ change: (String) -> String, andKeys: Bool = false) -> Node {
+    switch self {
+    case .other: self
+    case .text(let text): .text(change(text))
+    case .list(let nodes): .list(nodes.map { $0.changingTexts(change, andKeys: andKeys) })
+    case .object(let fields):
+      .object(
+        fields.map { (key: andKeys ? change($0.key) : $0.key, value: $0.value.changingTexts(change, andKeys: andKeys)) }
+      )
+    }
+  }
+
+  var json: String {
+    var writer = JSONWriter()
+    write(to: &writer)
+    return String(decoding: writer.bytes, as: UTF8.self)
+  }
+
+  private func write(to writer: inout JSONWriter) {
+    switch self {
+    case .other(let bytes): writer.verbatim(bytes)
+    case .text(let text): writer.string(text)
+    case .list(let nodes):
+      writer.beginArray()
+      for node in nodes { node.write(to: &writer) }
+      writer.endArray()
+    case .object(let fields):
+      writer.beginObject()
+      for (key, value) in fields {
+        writer.key(dynamic: key)
+        value.write(to: &writer)
+      }
+      writer.endObject()
+    }
+  }
+}
