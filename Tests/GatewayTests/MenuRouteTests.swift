@@ -47,6 +47,19 @@ struct MenuRouteTests {
     }
   }
 
+  @Test("a dish stays without a mark until it is given one")
+  func unmarked() async throws {
+    try await withServer { server async throws in
+      let connection = try await RawConnection.open(server.port)
+      for (fields, isUnmarked) in [(#""non-veg""#, true), (#""veg""#, false), (#""non-veg","diet":"egg""#, false)] {
+        let menu = #"{"dishes":[{"id":"a","name":"Soup","price":9,"unmarked":true,"type":\#(fields)}]}"#
+        #expect(try await connection.call("PUT \(Self.menu)", menu).status < 300)
+        let dish = try JSON(parsing: try await connection.call("GET \(Self.menu)").body)["dishes"][0]
+        #expect((dish["unmarked"] == true) == isUnmarked, "\(fields)")
+      }
+    }
+  }
+
   @Test("the program saves a menu as a file, and takes it back without a change")
   func files() async throws {
     try await withPrograms { directory async throws in
@@ -68,6 +81,27 @@ struct MenuRouteTests {
         let file = directory.file("new.csv")
         try Data("name,type,price\nDal,veg,99\n".utf8).write(to: URL(fileURLWithPath: file))
         #expect(try await admin("import", file, "--yes").output.contains("The menu has 1 dishes."))
+
+        try Data("Hot & cold,Tea,$2/$3\nHot & cold,Soda,$4\nGrill,Seekh,$9\n".utf8).write(
+          to: URL(fileURLWithPath: file))
+        let refused = try await admin("import", file, "--yes")
+        #expect(refused.exit == .code(1) && refused.errors.contains("--ignore-currency"), "\(refused.errors)")
+        #expect(refused.output.contains("row 1, Tea: the file does not name its sizes"), "\(refused.output)")
+        let taken = try await admin(
+          "import", file, "--yes", "--ignore-currency", "--column", "A:section", "--section", "Hot & cold:veg",
+          "--dish",
+          "Soda:vegan", "--sizes", "Cup,Pot", "--headings", "0")
+        #expect(taken.exit == .code(0), "\(taken.errors)")
+        let body = try await connection.call("GET \(Self.menu)").body
+        let dishes = try JSON(parsing: body)["dishes"]
+        #expect(dishes[0]["type"] == "veg" && dishes[0]["sizes"][1]["name"] == "Pot" && dishes[1]["diet"] == "vegan")
+        #expect(dishes[2]["type"] == "non-veg" && dishes[2]["unmarked"] == true)
+
+        let template = directory.file("template.csv")
+        #expect(try await ChildProcess.run(["admin", "menu", "template", template]).exit == .code(0))
+        let served = try await connection.call("GET \(Self.menu)/template").body
+        #expect(served.contains("Paneer Tikka"))
+        #expect(try await admin("import", template, "--yes").output.contains("The menu has 4 dishes."))
       }
     }
   }

@@ -180,15 +180,17 @@ def test_a_lost_answer_leaves_no_doubt(desk, page):
 
 
 def test_files_that_need_an_answer_or_cannot_be_read(staff, page):
-    choose(page, "plain.csv", "name,price\nDal Makhani,100\nIdli,40\n")
-    expect(page.get_by_text("The file does not say which dishes are vegetarian.")).to_be_visible()
-    check(page)
-    press(page, "All are vegetarian")
+    choose(page, "plain.csv", "name,year\nDal Makhani,100\nIdli,40\n")
+    expect(page.get_by_text("No dish in this file can be used.")).to_be_visible()
+    with page.expect_download() as download:
+        press(page, "Download a template")
+    assert Path(download.value.path()).read_bytes().startswith(b"PK")
+    page.get_by_label("Column B").select_option("Price")
     expect(page.get_by_role("dialog")).to_contain_text("2 dishes in this file")
     press(page, "Leave it as it is")
     for content, cause in [
         (b"%PDF-1.4", "The file is a PDF"),
-        (b"Dear guests", "The file has no row with the headings of a menu"),
+        (b"Dear guests", "The file has no table"),
         (b"PK\x03\x04 cut off", "The file is not complete"),
     ]:
         choose(page, "menu.xlsx", content)
@@ -199,6 +201,43 @@ def test_files_that_need_an_answer_or_cannot_be_read(staff, page):
     # The browser reports refusals by itself.
     assert all("422 (Unprocessable" in fault for fault in staff.faults)
     staff.faults.clear()
+
+
+def test_the_owner_corrects_a_file_and_guests_see_no_sign_where_nobody_gave_one(desk, page, person):
+    rows = ["Group,Item,Rate", "Rice & more,Lemon Rice,$6/$9", "Rice & more,Prawn Pulao,$12", "Drinks,Soda,$2"]
+    choose(page, "july.csv", "\n".join([*rows, "Drinks,Eggnog,$4"]))
+    sheet = page.get_by_role("dialog")
+    expect(sheet).to_contain_text("4 dishes have no mark")
+    press(page, "All veg · Rice & more")
+    expect(sheet).to_contain_text("because it names prawn")
+    expect(page.get_by_role("button", name="All veg · Rice & more")).to_be_focused()
+    page.get_by_label("What it is · Eggnog").select_option("With egg")
+    expect(sheet).to_contain_text("2 dishes have no mark")
+    page.get_by_label("Size 1/2").fill("Half plate")
+    page.get_by_label("Size 1/2").press("Enter")
+    expect(sheet).to_contain_text("Half plate ₹6, Large ₹9")
+    check(page)
+    press(page, "Replace the menu")
+    expect(page.get_by_label("Take the numbers as INR")).to_be_focused()
+    assert "biryani" in dishes(desk)
+    page.get_by_label("Take the numbers as INR").check()
+    press(page, "Replace the menu")
+    expect(page.get_by_role("switch")).to_have_count(4)
+    page.get_by_role("button", name="Prawn Pulao").click()
+    expect(page.get_by_label("No mark")).to_be_checked()
+    page.get_by_label("Not vegetarian", exact=True).last.check()
+    press(page, "Save")
+    expect(sheet).to_have_count(0)
+    marks = [(dish["type"], dish.get("diet"), dish.get("unmarked")) for dish in dishes(desk).values()]
+    assert marks == [("veg", None, None), ("non-veg", None, None), ("non-veg", None, True), ("non-veg", "egg", None)]
+
+    guest = person("Asha").page
+    guest.goto(f"{desk.url}/at/t/")
+    soda = guest.locator("li.dish", has_text="Soda")
+    expect(soda).to_be_visible()
+    expect(soda.get_by_role("img")).to_have_count(0)
+    guest.get_by_role("button", name="Veg only").click()
+    expect(guest.locator("li.dish:visible")).to_have_count(1)
 
 
 def test_a_file_is_dropped_anywhere(page):

@@ -31,6 +31,7 @@ struct MenuExportTests {
       dish.description = "\(start)SUM(A1) _x000D_ <b> & \u{FFFF}"
       dishes.append(dish)
     }
+    dishes.append(Menu.Dish(id: "h", name: "Veg Roll", type: .nonVeg, price: money(100), isUnmarked: true))
     dishes[0].options = [
       Menu.Option(name: "Coke 500", price: money(4050)),
       Menu.Option(name: "raita", price: money(0), isAvailable: false),
@@ -62,7 +63,7 @@ struct MenuExportTests {
     #expect(file.leftOut == [])
     for (dish, old) in zip(file.dishes, Self.dishes) {
       #expect(dish.sizes == old.sizes && dish.options == old.options && dish.price == old.price)
-      #expect(dish.section == old.section && dish.diet == old.diet && dish.type == old.type)
+      #expect(dish.section == old.section && dish.mark == old.mark)
       #expect(dish.isAvailable == old.isAvailable && dish.isSpicy == old.isSpicy)
     }
   }
@@ -86,6 +87,24 @@ struct MenuExportTests {
       #expect(
         !["=", "+", "-", "@", "\t", "\r"].contains { cell.unicodeScalars.starts(with: $0.unicodeScalars) }, "\(cell)")
     }
+  }
+
+  @Test("the template is read without a warning", arguments: files)
+  func template(format: MenuExport.Format) throws {
+    let file = try MenuFile(MenuExport.template.file(format), present: nil, currency: .inr)
+    #expect(file.dishes.map(\.mark) == [.veg, .nonVeg, .egg, .vegan] && file.dishes[1].sizes.count == 2)
+    #expect(file.warnings == [] && file.leftOut == [] && file.unusedColumns == [])
+  }
+
+  @Test("an id that a spreadsheet has rewritten does not give a dish another's place")
+  func rewrittenIDs() throws {
+    let dishes = [("007", "Dal"), ("7", "Rice"), ("1e3", "Tea"), ("1-2", "Soda")].map { id, name in
+      Menu.Dish(id: id, name: name, type: .veg, price: Self.money(9000))
+    }
+    let text = "Name,Price,Dish id\nDal,90,7\nRice,90,7\nChai,90,1000\nSoda,90,01-Feb\nLassi,90,9"
+    let file = try MenuFile(text: text, present: dishes)
+    #expect(file.dishes.prefix(4).map(\.id) == dishes.map(\.id) && file.added == ["Lassi"])
+    #expect(file.warningLines == ["id Dal", "id Chai", "id Soda", "id Lassi"])
   }
 
   @Test("a changed table renames dishes by their ids, and a copied row is a new dish")

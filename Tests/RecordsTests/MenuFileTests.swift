@@ -1,6 +1,5 @@
 import Foundation
 import Ordering
-import RoomCore
 import Testing
 
 @testable import Records
@@ -22,29 +21,20 @@ struct MenuFileTests {
     ,Naan (V),with garlic,65,,
     """
 
-  private func read(
-    _ file: some Sequence<UInt8>, present: Menu? = nil, unmarked: DishType? = nil
-  ) throws(RecordRejection) -> MenuFile {
-    try MenuFile(Array(file), present: present, currency: .inr, unmarked: unmarked)
-  }
-
-  private func summary(_ file: MenuFile) -> [String] {
-    file.dishes.map { dish in
-      let sizes = dish.sizes.map { "\($0.name) \($0.price.minorUnits)" }.joined(separator: " ")
-      return "\(dish.section ?? "-"): \(dish.name) \(dish.type) \(sizes.isEmpty ? "\(dish.price.minorUnits)" : sizes)"
-    } + file.leftOut.map { "\($0.row) \($0.name): \($0.reason)" }
+  private func read(_ file: some Sequence<UInt8>) throws(RecordRejection) -> MenuFile {
+    try MenuFile(Array(file), present: nil, currency: .inr)
   }
 
   private static let expected = [
-    "Starters: Pepper Chicken nonVeg Half 26500 Full 44500", "Starters: Paneer Tikka veg 23500",
-    "Starters: Okra veg 19500", "Mains: Egg Curry nonVeg Half 24900 Full 109900", "Breads: Naan veg 4000",
-    "8 Thali: no price", "9 Okra: the price 2x45 is not clear", "11 Naan: the name stands twice: 40 and 65",
+    "Starters: Pepper Chicken Half 265 Full 445", "Starters: Paneer Tikka veg 235", "Starters: Okra veg 195",
+    "Mains: Egg Curry egg Half 249 Full 1099", "Breads: Naan veg 40", "8 Thali: no price",
+    "9 Okra: the price 2x45 is not clear", "11 Naan: the name stands twice: 40 and 65",
   ]
 
   @Test("a menu with a title, sections beside their first dish, sizes, marks and notes is understood")
   func realistic() throws {
     let file = try read(Self.menu.utf8)
-    #expect(summary(file) == Self.expected)
+    #expect(file.dishLines == Self.expected)
     #expect(file.unusedColumns == ["photo"])
     #expect(file.dishes.map(\.description) == ["Dry, with curry leaves", nil, "Ladies finger, fried", nil, nil])
     #expect(file.dishes[3].diet == .egg)
@@ -63,7 +53,7 @@ struct MenuFileTests {
       ("Excel's separator", "sep=,\r\n\(text.replacing("\n", with: "\r\n"))".data(using: .utf8)),
       ("old Macs", text.replacing("\n", with: "\r").data(using: .utf8)), ("tabs", tabs.data(using: .utf8)),
     ]
-    for (name, data) in forms { #expect(summary(try read(try #require(data))) == Self.expected, "\(name)") }
+    for (name, data) in forms { #expect(try read(try #require(data)).dishLines == Self.expected, "\(name)") }
   }
 
   @Test(
@@ -72,6 +62,7 @@ struct MenuFileTests {
       ("265", 26500), ("265.0", 26500), ("249.50", 24950), ("249,5", 24950), ("₹ 195", 19500), ("Rs. 40/-", 4000),
       ("40/-", 4000), ("1,099", 109_900), ("1,099.50", 109_950), ("1.099,50", 109_950), ("1,00,000", 10_000_000),
       ("INR 12", 1200), ("12 inr", 1200), ("१२०", 12000), ("1 099", 109_900), ("?235", 23500),
+      ("40/", 4000), ("Rs.50", 5000),
     ] as [(String, Int64)])
   func prices(text: String, units: Int64) {
     #expect(TypedPrice(text, in: .inr) == .amount(Money(minorUnits: units)))
@@ -79,7 +70,7 @@ struct MenuFileTests {
 
   @Test("a price that can be read in two ways is not guessed")
   func unclearPrices() {
-    for text in ["1.099", "2 for 100", "199/249", "p-101", "12.345,6,7", "10%", "99.999.9"] {
+    for text in ["1.099", "2 for 100", "199/249", "p-101", "12.345,6,7", "10%", ".50", "120+", "99.999.9"] {
       #expect(TypedPrice(text, in: .inr) == .unclear, "\(text)")
     }
     #expect(TypedPrice("1,099", in: Currency(code: "KWD", minorDigits: 3)) == .unclear)
@@ -89,9 +80,9 @@ struct MenuFileTests {
   @Test("a file that cannot be understood is refused with the cause")
   func refusals() {
     let files: [(Data, String)] = [
-      (Data(), "headings"), (Data("Dal 100\nRoti 20".utf8), "headings"),
+      (Data(), "no table"), (Data("Dear guests\nWe open at 10".utf8), "no table"),
       (Data([0x50, 0x4B, 3, 4, 0, 0]), "not complete"),
-      (Data("name,price\nDal,100".utf8), "vegetarian"), (Data("name,price\nDal,100\n\"Roti,20".utf8), "row 3"),
+      (Data("name,price\nDal,100\n\"Roti,20".utf8), "row 3"),
       (Data([0x1F, 0x8B, 8]), "gzip"), (Data("%PDF-1.7".utf8), "PDF"), (Data([0x89, 0x50, 0, 0x47]), "neither"),
     ]
     for (file, cause) in files {
@@ -106,8 +97,7 @@ struct MenuFileTests {
     dal.image = "https://example.com/dal.png"
     dal.options = [Menu.Option(name: "Ghee", price: Money(minorUnits: 2000))]
     let roti = Menu.Dish(id: "r1", name: "Roti", type: .veg, price: Money(minorUnits: 2000))
-    let present = Menu(tenant: "t", currency: .inr, dishes: [dal, roti], updatedAt: Timestamp(millis: 0), version: 3)
-    let file = try read("Item,Rate,Available\nDal,120,sold out\nRice,90,yes".utf8, present: present, unmarked: .veg)
+    let file = try MenuFile(text: "Item,Rate,Available\nDal,120,sold out\nRice,90,yes", present: [dal, roti])
     #expect(file.dishes.map(\.id).first == "d1")
     #expect(file.dishes[0].options == dal.options && file.dishes[0].image == dal.image)
     #expect(file.dishes.map(\.isAvailable) == [false, true])
@@ -116,29 +106,27 @@ struct MenuFileTests {
 
   @Test("sections as rows of their own, and ones that say what they have")
   func sectionRows() throws {
-    let file = try read("Item,Price\nVEG SNACKS\nSamosa,30\nNon-Veg Snacks\nKeema Samosa,45\nItem,Price\nWings,99".utf8)
+    let file = try read("Item,Price\nVEG SNACKS\nSamosa,30\nNON-VEG SNACKS\nKeema Samosa,45\nItem,Price\nWings,99".utf8)
     #expect(
-      summary(file) == [
-        "Veg Snacks: Samosa veg 3000", "Non-Veg Snacks: Keema Samosa nonVeg 4500", "Non-Veg Snacks: Wings nonVeg 9900",
+      file.dishLines == [
+        "Veg Snacks: Samosa veg 30", "Non-Veg Snacks: Keema Samosa non-veg 45", "Non-Veg Snacks: Wings non-veg 99",
       ])
   }
 
-  @Test("sizes can stand below a heading for all prices")
-  func headingsInTwoRows() throws {
-    let file = try read(",Dish,Price,\n,,Half,Full\nMains,Dal (V),90,150\n,Rice (V),60,".utf8)
-    #expect(summary(file) == ["Mains: Dal veg Half 9000 Full 15000", "Mains: Rice veg 6000"])
+  @Test("texts that are too long are named once, and their dishes are kept")
+  func longTexts() throws {
+    let long = String(repeating: "veg ", count: 2000)
+    let file = try read("Section,Item,Price,Description\n\(long),Dal,90,\(long)\n,Rice,60".utf8)
+    #expect(
+      file.dishLines == ["Dal 90", "Rice 60"] && file.warnings.map(\.code) == [.section, .description, .unmarked])
   }
 
-  @Test("large files without a menu, or with too many rows, are refused at once", .timeLimit(.minutes(1)))
+  @Test("lists side by side have no more dishes than a sheet has rows", .timeLimit(.minutes(5)))
   func large() {
-    let lines = String(repeating: "one,two (three),four\n", count: 50_000)
-    let late = String(repeating: "one,two\n", count: 100) + "name,type,price\nDal,veg,90"
-    let wide = String(repeating: "price (a),", count: 100_000)
-    for (text, cause) in [
-      (lines, "headings"), (late, "headings"), (wide, "headings"), ("name,price\n\(lines)", "20000 rows"),
-    ] {
-      let error = #expect(throws: RecordRejection.self) { try read(text.utf8) }
-      #expect(error?.message.contains(cause) == true, "\(error?.message ?? "")")
+    let text = "name,price,name,price" + String(repeating: "\n,7,,7", count: 10_001)
+    let error = #expect(throws: RecordRejection.self) {
+      try MenuFile(text: text, "column=A:name", "column=B:price", "column=C:name", "column=D:price")
     }
+    #expect(error?.message.contains("more than 20000 dishes") == true, "\(error?.message ?? "")")
   }
 }

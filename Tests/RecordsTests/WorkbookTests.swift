@@ -14,7 +14,7 @@ struct WorkbookTests {
   }
 
   private func read(_ file: [UInt8], sheet: String? = nil) throws(RecordRejection) -> MenuFile {
-    try MenuFile(file, present: nil, currency: .inr, sheet: sheet)
+    try MenuFile(file, present: nil, currency: .inr, choices: try MenuChoices(query: ["sheet=\(sheet ?? "")"]))
   }
 
   private func refusal(_ file: [UInt8], sheet: String? = nil) -> String {
@@ -49,7 +49,36 @@ struct WorkbookTests {
     #expect(menu.unusedColumns == ["Cost (hidden)", "photo"])
     #expect(menu.sheet == "Menu")
     #expect(menu.otherSheets.map(\.sheet) == ["2025", "Notes", "Combos"])
-    #expect(refusal(try file(name), sheet: "combos").contains("no sheet combos with a menu"))
+    #expect(refusal(try file(name), sheet: "2025").contains("no sheet 2025 with a menu"))
+  }
+
+  @Test("sheets with different dishes are sections of one menu, and another edition of it is only named")
+  func sheets() throws {
+    func sheet(_ dishes: String...) -> String { row("Item", "Price") + dishes.map { row($0, "90") }.joined() }
+    let file = book(sheets: [
+      ("Drinks", sheet("Tea")), ("Veg mains", sheet("Dal", "Okra", "Gobi")), ("May", sheet("Dal", "Okra")),
+    ])
+    let menu = try read(file)
+    #expect(menu.dishLines.prefix(2) == ["Drinks: Tea 90", "Veg mains: Dal veg 90"] && menu.warningLines == ["sheets"])
+    #expect(menu.sheet == "Veg mains" && menu.otherSheets.map(\.sheet) == ["May"])
+    #expect(try read(file, sheet: "may").dishLines == ["Dal 90", "Okra 90"])
+  }
+
+  @Test("rows below a merged name are its sizes, and a price is what the sheet shows")
+  func formats() throws {
+    func priced(_ name: String, _ value: String, style: Int) -> String {
+      "<row><c t='inlineStr'><is><t>\(name)</t></is></c><c s='\(style)'><v>\(value)</v></c></row>"
+    }
+    let rows =
+      row("Item", "Price") + row("Lassi", "50") + row("", "90") + priced("Dal", "99.5", style: 1)
+      + priced("Soda", "2", style: 2) + "<mergeCell ref='A2:A3'/>"
+    let styles = """
+      <numFmts><numFmt numFmtId='170' formatCode='[$€-407]0.00'/></numFmts>
+      <cellXfs><xf numFmtId='0'/><xf numFmtId='1'/><xf numFmtId='170'/></cellXfs>
+      """
+    let menu = try read(book(sheets: [("One", rows)], styles: styles))
+    #expect(menu.dishLines == ["Lassi Small 50 Large 90", "Dal 100", "5 Soda: the price is in €, not in INR"])
+    #expect(menu.warningLines == ["price Dal", "unnamedSizes Lassi"])
   }
 
   @Test(
@@ -78,20 +107,26 @@ struct WorkbookTests {
   // MARK: Limits
 
   /// A workbook whose only sheet has these elements.
-  private func book(_ rows: String, before: String = "") -> [UInt8] {
-    let types = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
-    return ZipArchive.make(
-      of: [
-        ("[Content_Types].xml", "<Types/>"),
-        (
-          "_rels/.rels",
-          "<Relationships><Relationship Id='a' Type='\(types)/officeDocument' Target='xl/workbook.xml'/></Relationships>"
-        ), ("xl/workbook.xml", "<workbook><sheets><sheet name='One' id='a'/></sheets></workbook>"),
-        (
-          "xl/_rels/workbook.xml.rels",
-          "<Relationships><Relationship Id='a' Type='\(types)/worksheet' Target='one.xml'/></Relationships>"
-        ), ("xl/one.xml", "\(before)<worksheet><sheetData>\(rows)</sheetData></worksheet>"),
-      ].map { ($0.0, Array($0.1.utf8)) })
+  private func book(_ rows: String, before: String = "") -> [UInt8] { book(sheets: [("One", rows)], before: before) }
+
+  private func book(sheets: [(name: String, rows: String)], before: String = "", styles: String = "") -> [UInt8] {
+    func relation(_ id: String, _ type: String, _ target: String) -> String {
+      let types = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
+      return "<Relationship Id='\(id)' Type='\(types)/\(type)' Target='\(target)'/>"
+    }
+    let list = sheets.map { "<sheet name='\($0.name)' id='\($0.name)'/>" }.joined()
+    let relations = sheets.map { relation($0.name, "worksheet", "\($0.name).xml") }.joined()
+    let parts = [
+      ("[Content_Types].xml", "<Types/>"),
+      ("_rels/.rels", "<Relationships>\(relation("a", "officeDocument", "xl/workbook.xml"))</Relationships>"),
+      ("xl/workbook.xml", "<workbook><sheets>\(list)</sheets></workbook>"),
+      ("xl/_rels/workbook.xml.rels", "<Relationships>\(relations)\(relation("s", "styles", "s.xml"))</Relationships>"),
+      ("xl/s.xml", "<styleSheet>\(styles)</styleSheet>"),
+    ]
+    let contents = sheets.map {
+      ("xl/\($0.name).xml", "\(before)<worksheet><sheetData>\($0.rows)</sheetData></worksheet>")
+    }
+    return ZipArchive.make(of: (parts + contents).map { ($0.0, Array($0.1.utf8)) })
   }
 
   private func row(_ texts: String...) -> String {

@@ -60,20 +60,17 @@ struct MenuRoutes: Sendable {
     router.answer(.post, "\(base)/import", staff: .manager) { call in
       let present = try await directory.storedMenu(call.tenant)
       let currency = present?.currency ?? tenant.currency
-      let unmarked = try call.query("unmarked").map { text throws(RecordRejection) in try DishType(text, of: "unmarked")
+      let query = call.request.uri.queryParameters
+      let choices = try MenuChoices(ignoresCurrency: try call.flag("ignore_currency")) { name in
+        query[values: name[...]].map { String($0) }
       }
-      let sheet = call.query("sheet")
       let place = try queue.place(for: call.tenant)
       let bytes = try await call.file()
-      let file = try await place.run {
-        try MenuFile(bytes, present: present, currency: currency, unmarked: unmarked, sheet: sheet)
-      }
+      let file = try await place.run { try MenuFile(bytes, present: present, currency: currency, choices: choices) }
       guard try call.flag("apply") else {
         return .object { $0.menuFile(file, version: present?.version, isApplied: false) }
       }
-      guard !file.dishes.isEmpty else {
-        throw RecordRejection(.invalidField, "the file has no dish that can be taken over")
-      }
+      try file.requireUsable()
       let menu = try await directory.putMenu(
         call.tenant, file.dishes, currency: file.currency, by: call.member,
         // What has changed since the menu was read must not be lost.
@@ -85,14 +82,24 @@ struct MenuRoutes: Sendable {
       let format = try MenuExport.Format(call.query("format") ?? MenuExport.Format.csv.rawValue, of: "format")
       let menu = try await directory.menu(call.tenant)
       let file = try await queue.place(for: call.tenant).run { try MenuExport(menu).file(format) }
-      return Response(
-        status: .ok,
-        headers: [
-          .contentType: format.contentType, .cacheControl: "no-store", .eTag: EntityTag.text(of: menu.version),
-          .contentDisposition: "attachment; filename=\"\(call.tenant)-menu.\(format.rawValue)\"",
-        ],
-        body: ResponseBody(byteBuffer: ByteBuffer(bytes: file)))
+      var response = Self.download(file, format, name: "\(call.tenant)-menu")
+      response.headers[.eTag] = EntityTag.text(of: menu.version)
+      return response
     }
+    router.answer(.get, "\(base)/template", staff: .manager) { call in
+      let format = try MenuExport.Format(call.query("format") ?? MenuExport.Format.csv.rawValue, of: "format")
+      return Self.download(MenuExport.template.file(format), format, name: "menu-template")
+    }
+  }
+
+  private static func download(_ file: [UInt8], _ format: MenuExport.Format, name: String) -> Response {
+    Response(
+      status: .ok,
+      headers: [
+        .contentType: format.contentType, .cacheControl: "no-store",
+        .contentDisposition: "attachment; filename=\"\(name).\(format.rawValue)\"",
+      ],
+      body: ResponseBody(byteBuffer: ByteBuffer(bytes: file)))
   }
 
   // MARK: Charges

@@ -10,7 +10,7 @@ import { ask, restaurant } from "./api.js";
 import { dishForm, editDish } from "./dishform.js";
 import { said } from "./dishes.js";
 import { saveFile } from "./savefile.js";
-import { takeOver } from "./takeover.js";
+import { takeOver, templateButton } from "./takeover.js";
 import { words } from "./words.js";
 
 /** @import { Dishes } from "./dishes.js" */
@@ -49,14 +49,19 @@ export const showWays = (dishes) =>
       null,
       make("h3", null, words.fromFile),
       make("p.hint", null, words.fromFileHint),
-      make("button", {
-        type: "button",
-        onclick: () =>
-          chooseFile((files) => {
-            close();
-            takeOver(files, dishes);
-          }),
-      }, words.chooseFile),
+      make(
+        "div.ways",
+        null,
+        make("button", {
+          type: "button",
+          onclick: () =>
+            chooseFile((files) => {
+              close();
+              takeOver(files, dishes);
+            }),
+        }, words.chooseFile),
+        templateButton(),
+      ),
     ),
     make(
       "section",
@@ -84,6 +89,7 @@ export const firstSteps = (dishes) => [
       { type: "button", onclick: () => chooseFile((files) => takeOver(files, dishes)) },
       words.chooseFile,
     ),
+    templateButton(),
   ),
   make("section", null, make("h2", null, words.firstDish), dishForm(dishes, undefined, () => {})),
 ];

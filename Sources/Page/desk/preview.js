@@ -12,39 +12,28 @@ import { words } from "./words.js";
 
 /** @import { Dish } from "../shared/session.js" */
 
+/** @typedef {{ letter: string, role: string, size?: string, example?: string }} Column */
+
+/** @typedef {{ code: string, message: string, sheet?: string, row?: number, name?: string }} Warning */
+
 /**
  * @typedef {object} Understood
  * @property {number} [version] The menu with which the file was compared.
  * @property {string} currency
  * @property {Dish[]} dishes
- * @property {{ row: number, name: string, reason: string }[]} leftOut
+ * @property {{ sheet?: string, row: number, name: string, reason: string }[]} leftOut
+ * @property {Warning[]} warnings
  * @property {string[]} unusedColumns
- * @property {string} [sheet]
+ * @property {{ headings: number, columns: Column[], rows: { row: number, cells: string[] }[] }} table
+ * @property {string[]} sheets
  * @property {{ name: string, reason: string }[]} otherSheets
  * @property {string[]} added
  * @property {string[]} changed
  * @property {string[]} removed
  */
 
-/**
- * The sheet that was read, and the others.
- *
- * @param {Understood} understood
- * @param {(sheet: string) => void} choose
- */
-export function chooseSheet({ sheet, otherSheets }, choose) {
-  if (!sheet || otherSheets.length === 0) return undefined;
-  const names = [sheet, ...otherSheets.map(({ name }) => name)];
-  const select = make(
-    "select",
-    { onchange: () => choose(select.value) },
-    ...names.map((name) => make("option", { value: name }, name)),
-  );
-  return make("label", null, make("span", null, words.sheet), select);
-}
-
 /** @param {Dish} dish @param {string} currency */
-const pricesOf = ({ price, sizes = [] }, currency) =>
+export const pricesOf = ({ price, sizes = [] }, currency) =>
   sizes.length > 0
     ? sizes.map(({ name, price }) => `${name} ${money(price, currency)}`).join(", ")
     : money(price, currency);
@@ -69,18 +58,39 @@ function differences(before, after, currency) {
   return changes.length > 0 ? changes : [words.otherDetails];
 }
 
+/** Where in the file something stands. @param {{ sheet?: string, row?: number }} place */
+export const placeOf = ({ sheet, row }) => [sheet, words.rowNumber(row ?? 0)].filter(Boolean).join(", ");
+
 /**
- * A part of the comparison, which can be closed.
+ * A part of the preview, which can be closed.
+ *
+ * @param {string} key
+ * @param {string} title
+ * @param {number | undefined} count
+ * @param {boolean} isOpen
+ * @param {...(Node | false)} content
+ */
+export const fold = (key, title, count, isOpen, ...content) =>
+  make(
+    "details",
+    { open: isOpen, "data-key": key },
+    make("summary", null, title, count && make("span.count", null, count)),
+    ...content,
+  );
+
+/**
+ * A part of the comparison.
  *
  * @param {string} title
  * @param {[name: string, ...about: string[]][]} rows
  * @param {boolean} isOpen
  */
 const part = (title, rows, isOpen) =>
-  rows.length > 0 && make(
-    "details",
-    { open: isOpen },
-    make("summary", null, title, make("span.count", null, rows.length)),
+  rows.length > 0 && fold(
+    title,
+    title,
+    rows.length,
+    isOpen,
     make(
       "ul",
       null,
@@ -91,19 +101,18 @@ const part = (title, rows, isOpen) =>
   );
 
 /** More rows than this are shown on demand. */
-const few = 12;
+export const few = 12;
 
 /**
  * @param {Understood} understood
  * @param {Dish[]} before
  */
-export function comparison({ dishes, added, changed, removed, leftOut, unusedColumns, currency }, before) {
+export function comparison({ dishes, added, changed, removed, leftOut, currency }, before) {
   const old = new Map(before.map((dish) => [dish.id, dish]));
   const isNew = new Set(added);
   const isChanged = new Set(changed);
   const isSame = added.length + changed.length + removed.length === 0;
   return [
-    make("p.sum", null, dishes.length > 0 ? words.dishesInFile(dishes.length) : words.noDishInFile),
     dishes.length > 0 && isSame && make("p", null, words.sameMenu),
     part(
       words.goneDishes,
@@ -120,14 +129,16 @@ export function comparison({ dishes, added, changed, removed, leftOut, unusedCol
     ),
     part(
       words.newDishes,
-      dishes.filter(({ name }) => isNew.has(name)).map((dish) => [dish.name, pricesOf(dish, currency)]),
+      // Of a first menu, all are.
+      dishes.filter(({ name }) => before.length > 0 && isNew.has(name)).map((
+        dish,
+      ) => [dish.name, pricesOf(dish, currency)]),
       added.length <= few,
     ),
     part(
       words.leftOutRows,
-      leftOut.map(({ row, name, reason }) => [name, words.rowReason(row, sentence(reason))]),
+      leftOut.map((row) => [row.name, `${placeOf(row)}: ${sentence(row.reason)}`]),
       true,
     ),
-    unusedColumns.length > 0 && make("p.hint", null, words.unusedColumns(unusedColumns.join(", "))),
   ];
 }

@@ -9,19 +9,35 @@ import { Refused } from "../shared/door.js";
 import { say, sheet } from "../shared/sheet.js";
 import { ask } from "./api.js";
 import { said } from "./dishes.js";
-import { chooseSheet, comparison } from "./preview.js";
+import { noChoices, queryOf } from "./filechoices.js";
+import { currencyChoice, dishList, sizeChoices, warningLists } from "./filedishes.js";
+import { fileTable, sheetChoice } from "./filetable.js";
+import { comparison, fold } from "./preview.js";
+import { saveFile } from "./savefile.js";
 import { words } from "./words.js";
 
 /**
  * @import { Dishes, Menu } from "./dishes.js"
+ * @import { Choices, Choose } from "./filechoices.js"
  * @import { Understood } from "./preview.js"
  */
 
 /** The server takes at most this many bytes. */
 const most = 8 << 20;
 
+/** Saves a table to fill in. */
+export const templateButton = () =>
+  make("button", {
+    type: "button",
+    onclick: () =>
+      ask("/menu/template?format=xlsx").then(
+        (file) => saveFile(file, "menu-template.xlsx"),
+        (error) => say(said(error)),
+      ),
+  }, words.template);
+
 /**
- * Shows what a file would change, and changes it after a confirmation.
+ * Shows what a file would change, lets the owner correct how it is read, and changes it after a confirmation.
  *
  * @param {File[]} files
  * @param {Dishes} dishes
@@ -44,10 +60,16 @@ export async function takeOver(files, dishes) {
 }
 
 class TakeOver {
-  element = make("div.takeover");
-  /** The sheet, and what dishes without a mark are. @type {{ sheet?: string, unmarked?: string }} */
-  #chosen = {};
-  #looks = 0;
+  element = make("div.takeover", {
+    oninput: (/** @type {Event} */ { target }) => this.#edited = target,
+    onchange: () => this.#edited = null,
+  });
+  /** The field in which somebody is typing. @type {EventTarget | null} */
+  #edited = null;
+  #choices = noChoices();
+  /** What is on the screen. @type {{ understood: Understood, before: Menu, choices: Choices } | undefined} */
+  #shown;
+  #isLooking = false;
   /** The menu that may have been replaced, because the connection was lost meanwhile. @type {Menu | undefined} */
   #unsure;
 
@@ -65,103 +87,124 @@ class TakeOver {
     this.#look();
   }
 
-  /** @param {Record<string, string>} [more] */
-  #path(more) {
-    return `/menu/import?${new URLSearchParams({ ...this.#chosen, ...more })}`;
+  /** @type {Choose} */
+  #choose = (change) => {
+    this.#choices = structuredClone(this.#choices);
+    change(this.#choices);
+    this.#look();
+  };
+
+  /** Asks what the file has. Choices that are made meanwhile wait for the answer. @param {string} [note] */
+  async #look(note) {
+    if (this.#isLooking) return;
+    this.#isLooking = true;
+    if (!this.#shown) this.element.replaceChildren(make("p.hint", { role: "status" }, words.reading));
+    this.element.setAttribute("aria-busy", "true");
+    // Only what has been shown can be confirmed.
+    this.element.querySelector(".end .main")?.setAttribute("disabled", "");
+    try {
+      await this.#compare(note);
+    } catch (error) {
+      if (this.#shown) {
+        this.#choices = this.#shown.choices;
+        this.#show(this.#shown.understood, this.#shown.before);
+        say(said(error));
+      } else {
+        this.#refuse(error instanceof Refused || !this.#unsure ? said(error) : words.noAnswer, error);
+      }
+    } finally {
+      this.#isLooking = false;
+      this.element.removeAttribute("aria-busy");
+    }
   }
 
-  /** Asks what the file has, beside the menu with which it was compared. @param {string} [note] */
-  async #look(note) {
-    const number = ++this.#looks;
-    this.element.replaceChildren(make("p.hint", { role: "status" }, words.reading));
-    try {
-      for (let tries = 3; tries > 0; tries--) {
-        /** @type {Understood} */
-        const understood = await ask(this.#path(), { body: this.content });
-        if (this.dishes.menu?.version !== (understood.version ?? 0)) await this.dishes.read();
-        if (number !== this.#looks) return;
-        const { menu } = this.dishes;
-        if (menu?.version === (understood.version ?? 0)) return this.#show(understood, menu, note);
-      }
-      this.#refuse(words.menuKeepsChanging);
-    } catch (error) {
-      if (number !== this.#looks) return;
-      // The answer has no code of its own for this question.
-      if (error instanceof Refused && /\bunmarked\b/.test(error.message)) this.#askUnmarked();
-      else this.#refuse(error instanceof Refused || !this.#unsure ? said(error) : words.noAnswer, error);
+  /** Waits while somebody has typed into a field and not left it, because showing the answer would replace the field. */
+  #typed() {
+    const field = document.activeElement;
+    const isEdited = field instanceof HTMLInputElement && field === this.#edited && this.element.contains(field);
+    if (!isEdited) return undefined;
+    return new Promise((resolve) => {
+      for (const type of ["change", "blur"]) field.addEventListener(type, resolve, { once: true });
+    });
+  }
+
+  /** Shows the file beside the menu with which it was compared. @param {string} [note] */
+  async #compare(note) {
+    for (let tries = 3; tries > 0;) {
+      const choices = this.#choices;
+      /** @type {Understood} */
+      const understood = await ask(`/menu/import?apply=false${queryOf(choices)}`, { body: this.content });
+      if (this.dishes.menu?.version !== (understood.version ?? 0)) await this.dishes.read();
+      await this.#typed();
+      if (choices !== this.#choices) continue;
+      const { menu } = this.dishes;
+      if (menu?.version === (understood.version ?? 0)) return this.#show(understood, menu, note);
+      tries--;
     }
+    this.#refuse(words.menuKeepsChanging);
   }
 
   /** @param {Understood} understood @param {Menu} before @param {string} [note] */
   #show(understood, before, note) {
-    const { added, changed, removed, dishes } = understood;
+    const { added, changed, removed, dishes, warnings, table } = understood;
     const isSame = added.length + changed.length + removed.length === 0;
     const { menu } = this.dishes;
     if (isSame && menu && this.#unsure && menu.version > this.#unsure.version) return this.#finish(this.#unsure, menu);
     const canApply = dishes.length > 0 && !isSame;
-    this.element.replaceChildren(
-      ...[
-        note && make("p.warning", { role: "alert" }, note),
-        chooseSheet(understood, (sheet) => {
-          this.#chosen.sheet = sheet;
-          this.#look();
-        }),
-        ...comparison(understood, before.dishes),
-        make(
-          "div.end",
-          null,
-          make("button", { type: "button", onclick: this.close }, canApply ? words.leaveIt : words.close),
-          canApply && make(
-            "button.main",
-            {
-              type: "button",
-              /** @param {MouseEvent} event */
-              onclick: ({ currentTarget }) => this.#apply(before, /** @type {HTMLButtonElement} */ (currentTarget)),
+    const [choices, choose] = [this.#choices, this.#choose];
+    this.#shown = { understood, before, choices };
+    const alert = note && make("p.warning", { role: "alert" }, note);
+    renew(this.element, [
+      alert,
+      make("p.sum", null, dishes.length > 0 ? words.dishesInFile(dishes.length) : words.noDishInFile),
+      dishes.length === 0 && make("p", null, words.chooseColumns),
+      currencyChoice(understood, choices, choose),
+      sheetChoice(understood, choose),
+      fold("table", words.firstRows, undefined, true, ...fileTable(table, choose)),
+      dishes.length === 0 && templateButton(),
+      ...sizeChoices(understood, choices, choose),
+      ...warningLists(understood, choose),
+      ...comparison(understood, before.dishes),
+      dishList(understood, choices, choose),
+      make(
+        "div.end",
+        null,
+        make("button", { type: "button", onclick: this.close }, canApply ? words.leaveIt : words.close),
+        canApply && make(
+          "button.main",
+          {
+            type: "button",
+            /** @param {MouseEvent} event */
+            onclick: ({ currentTarget }) => {
+              if (!warnings.some(({ code }) => code === "currency")) {
+                return this.#apply(before, /** @type {HTMLButtonElement} */ (currentTarget));
+              }
+              /** @type {HTMLElement} */ (this.element.querySelector('[data-key="currency"]')).focus();
+              say(words.otherCurrency);
             },
-            before.dishes.length > 0 ? words.replaceMenu : words.useMenu,
-          ),
+          },
+          before.dishes.length > 0 ? words.replaceMenu : words.useMenu,
         ),
-      ].filter((child) => child instanceof Node),
-    );
+      ),
+    ]);
+    if (alert) alert.scrollIntoView({ block: "center" });
   }
 
   /** @param {string} text @param {unknown} [error] */
   #refuse(text, error) {
+    this.#shown = undefined;
     this.element.replaceChildren(
       make("p.warning", { role: "alert" }, text),
       make("p.hint", { hidden: this.#unsure !== undefined }, words.menuUnchanged),
       make(
         "div.ways",
         null,
-        this.#chosen.sheet !== undefined && make("button", {
-          type: "button",
-          onclick: () => {
-            delete this.#chosen.sheet;
-            this.#look();
-          },
-        }, words.otherSheet),
         // The same file is refused for the same reason.
-        !(error instanceof Refused) &&
-          make("button", { type: "button", onclick: () => this.#look() }, words.tryAgain),
+        error instanceof Refused && error.code !== "overloaded"
+          ? templateButton()
+          : make("button", { type: "button", onclick: () => this.#look() }, words.tryAgain),
         make("button", { type: "button", onclick: this.close }, words.close),
       ),
-    );
-  }
-
-  #askUnmarked() {
-    /** @param {string} unmarked @param {string} text */
-    const answer = (unmarked, text) =>
-      make("button", {
-        type: "button",
-        onclick: () => {
-          this.#chosen.unmarked = unmarked;
-          this.#look();
-        },
-      }, text);
-    this.element.replaceChildren(
-      make("p", null, words.whichAreVeg),
-      make("div.ways", null, answer("veg", words.allVeg), answer("non-veg", words.noneVeg)),
-      make("p.hint", null, words.someVeg),
     );
   }
 
@@ -170,7 +213,7 @@ class TakeOver {
     button.disabled = true;
     try {
       /** @type {Understood & Menu} */
-      const { version, currency, dishes } = await ask(this.#path({ apply: "true" }), {
+      const { version, currency, dishes } = await ask(`/menu/import?apply=true${queryOf(this.#choices)}`, {
         body: this.content,
         version: before.version,
       });
@@ -194,4 +237,40 @@ class TakeOver {
     this.dishes.take(menu);
     say(words.menuTaken(dishes.length));
   }
+}
+
+/**
+ * Replaces an element's content, and keeps what somebody has opened and scrolled to, and where they are. Elements with the
+ * same `data-key` are the same to them.
+ *
+ * @param {HTMLElement} element
+ * @param {unknown[]} children
+ */
+function renew(element, children) {
+  const keyed = () =>
+    new Map(
+      [.../** @type {NodeListOf<HTMLDetailsElement>} */ (element.querySelectorAll("[data-key]"))]
+        .map((one) => [one.dataset.key, one]),
+    );
+  const before = [...keyed()].map(([key, one]) => ({
+    key,
+    open: one.open,
+    left: one.matches("[role=region]") ? one.scrollLeft : 0,
+    top: one === document.activeElement ? one.getBoundingClientRect().top : undefined,
+  }));
+  const dialog = element.closest("dialog");
+  const scrolled = dialog?.scrollTop ?? 0;
+  element.replaceChildren(...children.filter((child) => child instanceof Node));
+  const after = keyed();
+  for (const { key, open, left } of before) {
+    const one = after.get(key);
+    if (one && open !== undefined) one.open = open;
+    if (one && left) one.scrollLeft = left;
+  }
+  dialog?.scrollTo({ top: scrolled });
+  const focused = before.find(({ top }) => top !== undefined);
+  const successor = focused && after.get(focused.key);
+  if (!successor) return;
+  successor.focus({ preventScroll: true });
+  dialog?.scrollBy({ top: successor.getBoundingClientRect().top - (focused.top ?? 0) });
 }

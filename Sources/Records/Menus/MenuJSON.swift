@@ -69,6 +69,8 @@ extension Menu.Dish {
       description: try dish.optional("description", emptyIsAbsent: true),
       image: try dish.optional("image", emptyIsAbsent: true), diet: try dish.optional("diet", emptyIsAbsent: true),
       isSpicy: try dish.optional("spicy") ?? false, sizes: sizes ?? [], groups: groups ?? [])
+    // A program that does not know the field sends it back beside the mark that it has set.
+    isUnmarked = (try dish.optional("unmarked") ?? false) && type == .nonVeg && diet == nil
   }
 }
 
@@ -133,6 +135,7 @@ extension JSONWriter {
     field("description", dish.description)
     field("image", dish.image)
     field("diet", dish.diet?.rawValue)
+    if dish.isUnmarked { field("unmarked", true) }
     if dish.isSpicy { field("spicy", true) }
     if !dish.sizes.isEmpty {
       objects("sizes", dish.sizes) { writer, size in

@@ -2,44 +2,35 @@ import ArgumentParser
 import Foundation
 import NIOHTTP1
 import Ordering
+import Records
 
 /// `admin menu`
 struct AdminMenu: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "menu", abstract: "Take over a restaurant's menu from a file, or save it as one.",
     discussion: "Example: stonepot admin menu import menu.xlsx --tenant spice-garden",
-    subcommands: [ImportMenu.self, ExportMenu.self])
+    subcommands: [ImportMenu.self, ExportMenu.self, MenuTemplate.self])
 }
 
 private struct ImportMenu: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "import", abstract: "Replace a tenant's menu by the dishes of an Excel or CSV file.",
     discussion: """
-      Shows what was understood, and asks before it changes anything. Dishes that are on the menu already keep their \
-      pictures and options.
+      Shows what was understood, and asks before it changes anything. If something is wrong, answer no and add one of \
+      the corrections. Dishes that are on the menu already keep their marks, pictures and options.
 
       Example: stonepot admin menu import menu.xlsx --tenant spice-garden
       """)
 
   @OptionGroup var options: AdminOptions
 
-  @Argument(
-    help: ArgumentHelp("The file, with a row of headings such as section, name, type, price.", valueName: "file"))
+  @Argument(help: ArgumentHelp("The file, with a row for each dish.", valueName: "file"))
   var file: String
 
   @Option(help: ArgumentHelp("The tenant's id.", valueName: "id"))
   var tenant: String
 
-  @Option(
-    help: ArgumentHelp("The type of dishes if the file does not say it: veg or non-veg.", valueName: "type"),
-    transform: { text in
-      guard let type = DishType(typed: text) else { throw ValidationError("it must be veg or non-veg") }
-      return type
-    })
-  var unmarked: DishType?
-
-  @Option(help: ArgumentHelp("The sheet of an Excel file; by default the one with the most dishes.", valueName: "name"))
-  var sheet: String?
+  @OptionGroup(title: "Corrections") var choices: ImportChoices
 
   @Flag(help: "Do not ask.")
   var yes = false
@@ -55,12 +46,15 @@ private struct ImportMenu: AsyncParsableCommand {
     } catch {
       throw ValidationError("\(file) cannot be read: \(error.localizedDescription)")
     }
-    var query = unmarked.map { "&unmarked=\($0.rawValue)" } ?? ""
-    if let sheet { query += "&sheet=\(sheet.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? sheet)" }
+    let query = choices.query
     let preview = try await client.send(
       .POST, "\(path)?apply=false\(query)", body: contents, type: "application/octet-stream")
     let answer = try JSONDecoder().decode(MenuImportAnswer.self, from: Data(preview))
     if !json || !yes { for line in answer.lines { tell(line) } }
+    if let obstacle = answer.obstacle {
+      if json { print(String(decoding: preview, as: UTF8.self)) }
+      throw StartFailure(message: obstacle)
+    }
     guard answer.hasChanges else {
       if json { print(String(decoding: preview, as: UTF8.self)) } else { print("Nothing changes.") }
       return
@@ -85,6 +79,58 @@ private struct ImportMenu: AsyncParsableCommand {
   }
 }
 
+/// What the owner can say about a file, as at the desk.
+private struct ImportChoices: ParsableArguments {
+  @Option(help: ArgumentHelp("A sheet of an Excel file to read; repeat it for several.", valueName: "name"))
+  var sheet: [String] = []
+
+  @Option(help: ArgumentHelp("The row of headings; 0 if the file has none.", valueName: "row"))
+  var headings: Int?
+
+  @Option(
+    help: ArgumentHelp(
+      "What a column has, such as B:name, or D:price:Half with a size; repeat it for several.",
+      discussion: "One of: \(ColumnRole.allCases.map(\.rawValue).joined(separator: ", ")).", valueName: "letter:what"))
+  var column: [String] = []
+
+  @Option(
+    help: ArgumentHelp(
+      "The mark of a section's dishes, such as Breads:veg; repeat it for several.",
+      discussion: "One of: \(DishMark.allCases.map(\.rawValue).joined(separator: ", ")).", valueName: "name:mark"))
+  var section: [String] = []
+
+  @Option(
+    help: ArgumentHelp("The mark of one dish, such as Omelette:egg; repeat it for several.", valueName: "name:mark"))
+  var dish: [String] = []
+
+  @Option(
+    help: ArgumentHelp("The type of all dishes that have no mark: veg or non-veg.", valueName: "type"),
+    transform: { text in
+      guard let type = DishType(typed: text) else { throw ValidationError("it must be veg or non-veg") }
+      return type
+    })
+  var unmarked: DishType?
+
+  @Option(
+    help: ArgumentHelp(
+      "Names for sizes that the file does not name, such as Half,Full; repeat it for three sizes.", valueName: "names"))
+  var sizes: [String] = []
+
+  @Flag(help: "Take prices with the sign of another currency as amounts of the menu's.")
+  var ignoreCurrency = false
+
+  var query: String {
+    let parameters: [(name: String, values: [String?])] = [
+      ("sheet", sheet), ("headings", [headings.map { "\($0)" }]), ("column", column), ("section", section),
+      ("dish", dish), ("unmarked", [unmarked?.rawValue]), ("sizes", sizes),
+      ("ignore_currency", [ignoreCurrency ? "true" : nil]),
+    ]
+    return parameters.flatMap { name, values in
+      values.compactMap { $0?.addingPercentEncoding(withAllowedCharacters: .alphanumerics) }.map { "&\(name)=\($0)" }
+    }.joined()
+  }
+}
+
 private struct ExportMenu: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "export", abstract: "Save a tenant's menu as an Excel or CSV file.",
@@ -96,86 +142,55 @@ private struct ExportMenu: AsyncParsableCommand {
 
   @OptionGroup var options: AdminOptions
 
+  @OptionGroup var target: TargetFile
+
+  @Option(help: ArgumentHelp("The tenant's id.", valueName: "id"))
+  var tenant: String
+
+  func run() async throws {
+    let format = try target.format().rawValue
+    try target.write(try await options.client().send(.GET, "\(try path(of: tenant))/menu/export?format=\(format)"))
+  }
+}
+
+private struct MenuTemplate: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "template", abstract: "Save a table to fill in with a restaurant's dishes.",
+    discussion: "Example: stonepot admin menu template menu.xlsx")
+
+  @OptionGroup var target: TargetFile
+
+  func run() throws {
+    guard target.file == "-" || !FileManager.default.fileExists(atPath: target.file) else {
+      throw ValidationError("\(target.file) exists already")
+    }
+    try target.write(MenuExport.template.file(try target.format()))
+  }
+}
+
+/// Where a table is saved.
+private struct TargetFile: ParsableArguments {
   @Argument(
     help: ArgumentHelp("The file, which ends in .xlsx or .csv; - prints CSV.", valueName: "file"),
     completion: .file(extensions: ["xlsx", "csv"]))
   var file: String
 
-  @Option(help: ArgumentHelp("The tenant's id.", valueName: "id"))
-  var tenant: String
+  func validate() throws { _ = try format() }
 
-  func validate() throws {
-    guard file == "-" || ["csv", "xlsx"].contains(format) else {
+  func format() throws -> MenuExport.Format {
+    let ending = file == "-" ? "csv" : URL(fileURLWithPath: file).pathExtension.lowercased()
+    guard let format = MenuExport.Format(rawValue: ending) else {
       throw ValidationError("\(file) must end in .xlsx or .csv")
     }
+    return format
   }
 
-  private var format: String { file == "-" ? "csv" : URL(fileURLWithPath: file).pathExtension.lowercased() }
-
-  func run() async throws {
-    let contents = Data(
-      try await options.client().send(.GET, "\(try path(of: tenant))/menu/export?format=\(format)"))
-    guard file != "-" else { return FileHandle.standardOutput.write(contents) }
+  func write(_ contents: [UInt8]) throws {
+    guard file != "-" else { return FileHandle.standardOutput.write(Data(contents)) }
     do {
-      try contents.write(to: URL(fileURLWithPath: file), options: .atomic)
+      try Data(contents).write(to: URL(fileURLWithPath: file), options: .atomic)
     } catch {
       throw ValidationError("\(file) cannot be written: \(error.localizedDescription)")
     }
-  }
-}
-
-private struct MenuImportAnswer: Decodable {
-  struct Dish: Decodable {
-    struct Size: Decodable {
-      let name: String
-      let price: Decimal
-    }
-
-    let section: String?
-    let name: String
-    let type: String
-    let price: Decimal
-    let sizes: [Size]?
-  }
-
-  struct LeftOut: Decodable {
-    let row: Int
-    let name: String
-    let reason: String
-  }
-
-  struct OtherSheet: Decodable {
-    let name: String
-    let reason: String
-  }
-
-  let version: Int64?
-  let sheet: String?
-  let otherSheets: [OtherSheet]
-  let dishes: [Dish]
-  let leftOut: [LeftOut]
-  let unusedColumns: [String]
-  let added: [String]
-  let changed: [String]
-  let removed: [String]
-
-  var hasChanges: Bool { !(added + changed + removed).isEmpty }
-
-  var lines: [String] {
-    var table = TextTable(("SECTION", .left), ("DISH", .left), ("TYPE", .left), ("PRICE", .left), ("", .left))
-    let (added, changed) = (Set(added), Set(changed))
-    for dish in dishes {
-      let price = dish.sizes?.map { "\($0.name) \($0.price)" }.joined(separator: ", ") ?? "\(dish.price)"
-      let news = added.contains(dish.name) ? "new" : changed.contains(dish.name) ? "changed" : ""
-      table.add(dish.section ?? "", dish.name, dish.type, price, news)
-    }
-    var lines = table.lines
-    if !leftOut.isEmpty { lines += ["", "Left out:"] + leftOut.map { "  row \($0.row), \($0.name): \($0.reason)" } }
-    if !removed.isEmpty { lines += ["", "No longer on the menu: \(removed.joined(separator: ", "))"] }
-    if !unusedColumns.isEmpty { lines += ["", "Columns not used: \(unusedColumns.joined(separator: ", "))"] }
-    if let sheet, !otherSheets.isEmpty {
-      lines += ["", "Read from the sheet \(sheet). Not read:"] + otherSheets.map { "  \($0.name): \($0.reason)" }
-    }
-    return lines + [""]
   }
 }

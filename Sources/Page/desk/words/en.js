@@ -457,15 +457,6 @@ export default {
   leftOutRows: "Left out",
   losesDescription: "Loses its description",
   otherDetails: "Other details",
-  sheet: "Sheet",
-  otherSheet: "Back to the first sheet",
-  whichAreVeg: "The file does not say which dishes are vegetarian.",
-  noneVeg: "None is vegetarian",
-  someVeg: "If only some are, write (V) behind their names in the file, and load it again.",
-  /** @param {number} row @param {string} reason */
-  rowReason: (row, reason) => `Row ${row}: ${reason}`,
-  /** @param {string} columns */
-  unusedColumns: (columns) => `Not needed: ${columns}`,
   replaceMenu: "Replace the menu",
   useMenu: "Use this menu",
   menuUnchanged: "Your menu has not changed.",

@@ -1,48 +1,181 @@
-import Ordering
+package import Ordering
 
 /// Whether a dish is vegetarian, as menus mark it: `(V)`, `Non Veg`, `egg`.
-struct DishMark: Equatable {
-  let type: DishType
-  let diet: Menu.Diet?
+///
+/// A wrong green sign does harm and a missing one does little, so whatever can be read in two ways is no mark.
+package enum DishMark: String, CaseIterable, Sendable {
+  case veg
+  case vegan
+  case egg
+  case nonVeg = "non-veg"
+  case unmarked
 
-  private init(_ type: DishType, _ diet: Menu.Diet? = nil) {
-    self.type = type
-    self.diet = diet
+  var isVeg: Bool { self == .veg || self == .vegan }
+
+  /// The mark that says both; nil if they contradict each other.
+  func joined(with other: DishMark) -> DishMark? {
+    switch Set([self, other]) {
+    case [self]: self
+    case [.veg, .vegan]: .vegan
+    case [.egg, .nonVeg], [.egg, .veg]: .egg
+    default: nil
+    }
+  }
+}
+
+extension Menu.Dish {
+  package var mark: DishMark {
+    get {
+      switch diet {
+      case .vegan: .vegan
+      case .egg: .egg
+      case nil: type == .veg ? .veg : isUnmarked ? .unmarked : .nonVeg
+      }
+    }
+    set {
+      type = newValue.isVeg ? .veg : .nonVeg
+      diet = Menu.Diet(rawValue: newValue.rawValue)
+      isUnmarked = newValue == .unmarked
+    }
+  }
+}
+
+// MARK: - Reading
+
+extension DishMark {
+  private static let spellings: [(mark: DishMark, words: Set<String>)] = [
+    (.veg, vegWords.union(wordSet("v vg ve veggie pureveg purevegetarian onlyveg vegonly jain"))),
+    (.vegan, ["vegan"]),
+    (.egg, wordSet("egg eggs eggetarian eggitarian eggeterian containsegg containseggs अंडा")),
+    (
+      .nonVeg,
+      wordSet("nv nveg nonveg nonvej nonvegetarian nonvegeterian notveg notvegetarian मांसाहारी माँसाहारी नॉनवेज")
+    ),
+    (.unmarked, ["unmarked"]),
+  ]
+  private static let signs: [Character: DishMark] = ["🟢": .veg, "🟩": .veg, "🔴": .nonVeg, "🟥": .nonVeg, "🔺": .nonVeg]
+  private static let vegWords = wordSet("veg vej vegetarian vegeterian vegitarian शाकाहारी वेज")
+  private static let denials = wordSet("non not no n नॉन")
+  private static let doubts = wordSet("nv semi option options optional available request choice also")
+  private static let joiners = wordSet("and or with w n in और")
+
+  /// A text that is a mark and nothing else.
+  init?(word text: String) {
+    guard text.isShort else { return nil }
+    let word = text.foldedWords.joined()
+    let mark =
+      word.isEmpty
+      ? text.count == 1 ? text.first.flatMap { Self.signs[$0] } : nil
+      : Self.spellings.first { $0.words.contains(word) }?.mark
+    guard let mark else { return nil }
+    self = mark
   }
 
-  init?(_ word: String) {
-    switch word.folded.filter(\.isLetter) {
-    case "v", "veg", "vegetarian", "pureveg": self.init(.veg)
-    case "vegan": self.init(.veg, .vegan)
-    case "nv", "nonveg", "nonvegetarian": self.init(.nonVeg)
-    case "egg", "eggetarian", "containsegg": self.init(.nonVeg, .egg)
-    default: return nil
+  /// A cell with a mark, also among other tags: `V, GF`.
+  init?(tags text: String) {
+    guard text.isShort else { return nil }
+    let tags = text.split { ",;|".contains($0) }.map { String($0) }
+    let marks = tags.compactMap(DishMark.init(word:))
+    guard let first = marks.first, let mark = marks.reduce(first, { $0?.joined(with: $1) }),
+      !mark.isVeg || Meat.named(in: text) == nil
+    else { return nil }
+    self = mark
+  }
+
+  /// `Veg starters` has vegetarian dishes only; `Veg & chicken` and `Veg / non-veg` have others, too.
+  init?(ofSection section: String) {
+    self.init(title: section) { words, place in
+      [place - 1, place + 1].contains { words.indices.contains($0) && Self.joiners.contains(words[$0]) }
     }
   }
 
-  /// `Veg starters` has vegetarian dishes only, `Veg & non-veg` has both.
-  init?(ofSection section: String) {
-    let text = section.folded
-    let others = text.replacing(MenuPatterns.nonVeg, with: "")
-    let hasVeg = others.contains(MenuPatterns.veg)
-    guard hasVeg != (others != text) else { return nil }
-    self.init(hasVeg ? .veg : .nonVeg)
+  /// `Veg Biryani` is vegetarian; `Steak with Veg` is not.
+  init?(ofName name: String) {
+    self.init(title: name) { words, _ in words.contains(where: Self.joiners.contains) }
+  }
+
+  /// - Parameter isJoined: whether the mark at this place among the words is only one of several things.
+  private init?(title: String, isJoined: ([String], Int) -> Bool) {
+    if let mark = DishMark(word: title), mark != .unmarked, title.utf8.count > 2 {
+      self = mark
+      return
+    }
+    let words = title.map { "&+/,|".contains($0) ? " and " : String($0) }.joined().foldedWords
+    var (veg, isNonVeg): ([Int], Bool) = ([], false)
+    for (place, word) in words.enumerated() {
+      let isDenied = place > 0 && Self.denials.contains(words[place - 1])
+      if word.hasPrefix("nonve") || word.utf8.count > 4 && DishMark(word: word) == .nonVeg {
+        isNonVeg = true
+      } else if Self.vegWords.contains(word) {
+        if isDenied { isNonVeg = true } else { veg.append(place) }
+      } else if word == "vegan", !isDenied {
+        veg.append(place)
+      }
+    }
+    if isNonVeg {
+      guard veg.isEmpty else { return nil }
+      self = .nonVeg
+      return
+    }
+    guard !veg.isEmpty, !words.contains(where: { $0 == "non" || Self.doubts.contains($0) }),
+      Meat.named(in: title) == nil, !veg.contains(where: { isJoined(words, $0) })
+    else { return nil }
+    self = veg.allSatisfy { words[$0] == "vegan" } ? .vegan : .veg
   }
 
   /// Takes the marks out of a dish's name: `Dal Makhani  (V)` is `Dal Makhani`.
-  static func remove(from name: inout String) -> DishMark? {
-    var found: DishMark?
-    for match in name.matches(of: MenuPatterns.brackets).reversed() {
-      guard let mark = DishMark(String(match.1)) else { continue }
-      found = mark
-      name.removeSubrange(match.range)
+  static func remove(from name: inout String) -> [DishMark] {
+    var found: [DishMark] = []
+    name.removeBrackets { text in
+      // Guests must still read that a dish is for Jains, or free of gluten.
+      guard let mark = DishMark(word: text), text.folded != "jain" else { return false }
+      found.append(mark)
+      return true
     }
-    name = name.singleSpaced
+    for sign in [name.first, name.last] where name.count > 1 {
+      guard let sign, let mark = signs[sign] else { continue }
+      found.append(mark)
+      name = name.filter { $0 != sign }.trimmed
+    }
     return found
   }
 }
 
-extension String {
-  /// On one line, with single blanks.
-  var singleSpaced: String { split(whereSeparator: \.isWhitespace).joined(separator: " ").trimmed }
+/// Words for meat, fish and egg. They never give a dish its mark: they only put a vegetarian one in doubt.
+enum Meat {
+  private static let words = wordSet(
+    """
+    chicken chiken chk chkn murg murgh murgi kozhi kodi kori mutton gosht ghosht lamb goat beef veal pork ham bacon
+    sausage salami pepperoni chorizo meat meatball turkey duck quail rabbit brisket wing boti nihari paya rogan
+    fish machli macchi machhi meen pomfret surmai bangda rohu basa tuna salmon cod anchovy anchovies sardine seafood
+    prawn shrimp jhinga crab lobster squid calamari octopus oyster mussel clam scallop
+    egg anda omelette omelet omlet omlette nonveg
+    चिकन मुर्ग मुर्गा मटन गोश्त मांस मछली फिश झींगा अंडा अंडे एग ऑमलेट आमलेट
+    """)
+  /// They are also made of soya or vegetables.
+  private static let cuts = wordSet("keema kheema qeema kaleji mince steak कीमा")
+  private static let substitutes = wordSet("veg vegan soya soy paneer mushroom tofu cauliflower")
+  private static let deniedBy = wordSet("no without mock")
+
+  /// The first such word of a text.
+  static func named(in text: String) -> String? {
+    let all = text.foldedWords
+    let hasSubstitute = all.contains(where: substitutes.contains)
+    for (place, word) in all.enumerated() {
+      let (before, after) = (place > 0 ? all[place - 1] : "", all.dropFirst(place + 1).first ?? "")
+      if word == "non", after.hasPrefix("ve"), after != "vegan" { return "non-veg" }
+      guard !deniedBy.contains(before) else { continue }
+      if cuts.contains(word), !hasSubstitute { return word }
+      guard words.contains(word) || word.hasSuffix("s") && words.contains(String(word.dropLast())) else { continue }
+      // `Egg-free` and `goat cheese`, but not `chicken cheese roll`.
+      let isHarmless =
+        switch after {
+        case "cheese": word == "goat"
+        case "mushroom", "mushrooms": word == "oyster"
+        default: ["free", "less", "plant"].contains(after)
+        }
+      if !isHarmless { return word }
+    }
+    return nil
+  }
 }

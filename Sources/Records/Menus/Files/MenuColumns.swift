@@ -1,24 +1,42 @@
-import Foundation
 import Ordering
 
-/// Which column of a table has what, by the headings.
-struct MenuColumns {
-  private(set) var section: Int?
-  private(set) var name = 0
-  private(set) var type: Int?
-  private(set) var price: Int?
-  private(set) var sizes: [(name: String, column: Int)] = []
-  private(set) var description: Int?
-  private(set) var available: Int?
-  /// Only in tables that were exported, as are `spicy` and `options`.
-  private(set) var id: Int?
-  private(set) var spicy: Int?
-  private(set) var options: Int?
-  /// The headings of the other columns.
-  private(set) var unused: [String] = []
+/// A column of a menu's file. Each cell refers to it, so it is not a value.
+final class MenuColumn {
+  /// From 0.
+  let index: Int
+  let heading: ColumnHeading
+  let contents: ColumnContents
+  let isHidden: Bool
+  var role = ColumnRole.ignore
+  /// Whether the owner has given it its role.
+  var isChosen = false
+  /// The size whose prices it has.
+  var size: String?
 
+  init(index: Int, heading: ColumnHeading, contents: ColumnContents, isHidden: Bool) {
+    self.index = index
+    self.heading = heading
+    self.contents = contents
+    self.isHidden = isHidden
+  }
+
+  /// As a spreadsheet calls a column: `A`, `AB`.
+  static func letter(_ index: Int) -> String {
+    (index < 26 ? "" : letter(index / 26 - 1)) + String(Unicode.Scalar(UInt8(65 + index % 26)))
+  }
+
+  /// For messages: `column C (Cost)`.
+  var title: String { "column \(Self.letter(index))" + (heading.text.isEmpty ? "" : " (\(heading.text))") }
+}
+
+/// Which column of a table has what: by the owner's choices, then by headings and contents together.
+struct MenuColumns {
+  let all: [MenuColumn]
+  var warnings: [MenuWarning] = []
   /// Whether the table was exported. Then names, sections and sizes stand in it as the menu has them.
-  var isExported: Bool { id != nil }
+  let isExported: Bool
+  /// The number of rows with more than one cell.
+  let rowCount: Int
 
   /// The heading of ids, by which exported tables are recognized.
   static let idHeading = "Dish id"
@@ -26,95 +44,91 @@ struct MenuColumns {
   static let sizePrefix = "Price: "
   /// What stands for a section if a dish has none, because an empty cell means the section above.
   static let noSection = "-"
+  /// Columns further to the right are not read.
+  static let most = 300
 
-  private static let names: Set = [
-    "name", "dish", "dish name", "item", "item name", "menu item", "product", "particulars",
-  ]
-  private static let sections: Set = ["section", "category", "menu section", "menu category", "course", "group"]
-  private static let types: Set = [
-    "type", "diet", "food type", "veg/non-veg", "veg / non-veg", "veg/nonveg", "veg/non veg",
-  ]
-  private static let descriptions: Set = ["description", "details", "ingredients"]
-  private static let availabilities: Set = ["available", "availability", "in stock"]
-  private static let prices: Set = ["price", "rate", "amount", "mrp", "cost", "selling price"]
-  private static let sizeWords: Set = [
-    "half", "full", "quarter", "small", "medium", "large", "regular", "single", "double", "mini", "jumbo", "family",
-  ]
+  /// - Parameter start: the first row below the headings.
+  init(of sheet: Sheet, headings: [String], start: Int, _ choices: MenuChoices, _ currency: Currency) {
+    let rows = sheet.rows.dropFirst(start)
+    let width = max(headings.count, rows.lazy.map(\.count).max() ?? 0)
+    var contents = Array(repeating: ColumnContents(), count: min(width, Self.most))
+    var rowCount = 0
+    for (index, row) in zip(rows.indices, rows) where !sheet.hiddenRows.contains(index) {
+      let cells = row.prefix(Self.most).enumerated().filter { !$1.isBlank && !$1.isPlaceholder }
+      guard cells.count > 1 else { continue }
+      rowCount += 1
+      for (column, text) in cells { contents[column].add(text.trimmed, row: index, currency) }
+    }
+    self.rowCount = rowCount
+    isExported = headings.contains(Self.idHeading)
+    all = contents.enumerated().compactMap { index, contents in
+      let heading = index < headings.count ? headings[index] : ""
+      guard !heading.isEmpty || contents.filled > 0 else { return nil }
+      return MenuColumn(
+        index: index, heading: ColumnHeading(heading, currency), contents: contents,
+        isHidden: sheet.hiddenColumns.contains(index))
+    }
+    if width > Self.most { warnings.append(MenuWarning(.columns, "only the first \(Self.most) columns are read")) }
+    follow(choices)
+    if isExported { findExported(headings) }
+    for table in sideBySide { find(in: table) }
+    for column in all where column.role == .price && column.heading.isInMinorUnits && !isExported {
+      warnings.append(MenuWarning(.columns, "\(column.title) was read as minor units, such as paise or cents"))
+    }
+    // `Final rate` is no size, unless the owner has chosen it beside another price. Nor is the number of `Price 2`.
+    let hasSeveral = all.count(where: { $0.role == .price && $0.heading.priceKind != nil }) > 1
+    for column in all
+    where column.role == .price && column.size == nil && (column.heading.priceKind == nil || hasSeveral) {
+      column.size = column.heading.label.flatMap { $0.count == 1 && $0.hasDigit ? nil : $0 }
+    }
+  }
 
-  /// Longer texts are no headings, and cost time.
-  private static let maxHeadingBytes = 100
-  private static let mostColumns = 1000
+  private mutating func follow(_ choices: MenuChoices) {
+    for (index, choice) in choices.columns.sorted(by: { $0.key < $1.key }) {
+      guard let place = all.firstIndex(where: { $0.index == index }) else {
+        warnings.append(MenuWarning(.choice, "the file has nothing in column \(MenuColumn.letter(index))"))
+        continue
+      }
+      (all[place].role, all[place].size, all[place].isChosen) = (choice.role, choice.size, true)
+    }
+  }
 
-  /// - Parameter hidden: columns that are not used.
-  /// - Returns: nil if the row is not the headings of a menu, which have a dish and a price at least.
-  init?(_ row: [String], hidden: Set<Int> = []) {
-    var name: Int?
-    id = row.firstIndex { $0.trimmed == Self.idHeading }
-    for (column, heading) in row.prefix(Self.mostColumns).enumerated() where !heading.isBlank {
-      let text = heading.utf8.count <= Self.maxHeadingBytes ? Self.plain(heading) : ""
-      let size = Self.size(text)
-      switch text {
-      case _ where column == id: break
-      case _ where isExported && heading.hasPrefix(Self.sizePrefix):
-        sizes.append((String(heading.dropFirst(Self.sizePrefix.count)).trimmed, column))
-      case "spicy" where isExported: spicy = column
-      case "options" where isExported: options = column
-      case _ where hidden.contains(column): unused.append("\(heading.trimmed) (hidden)")
-      case _ where Self.names.contains(text) && name == nil: name = column
-      case _ where Self.sections.contains(text) && section == nil: section = column
-      case _ where Self.types.contains(text) && type == nil: type = column
-      case _ where Self.prices.contains(text) && price == nil: price = column
-      case _ where Self.descriptions.contains(text) && description == nil: description = column
-      case _ where Self.availabilities.contains(text) && available == nil: available = column
-      case _ where Self.sizeWords.contains(size): sizes.append((size.capitalized, column))
-      default: unused.append(heading.trimmed)
+  /// The columns that only exported tables have. They count even if they are hidden.
+  private func findExported(_ headings: [String]) {
+    let roles: [String: ColumnRole] = [Self.idHeading.folded: .id, "spicy": .spicy, "options": .options]
+    for place in all.indices where all[place].index < headings.count {
+      let heading = headings[all[place].index]
+      if heading.hasPrefix(Self.sizePrefix), !all[place].isChosen || all[place].role == .price {
+        all[place].role = .price
+        all[place].size = all[place].size ?? String(heading.dropFirst(Self.sizePrefix.count)).trimmed
+      } else if let role = roles[heading.folded], !all[place].isChosen {
+        all[place].role = role
       }
     }
-    guard let name, price != nil || !sizes.isEmpty else { return nil }
-    self.name = name
   }
 
-  /// The columns if the headings take two rows: `Price` above `Half` and `Full`.
-  ///
-  /// - Returns: nil if the second row has no sizes.
-  func joined(_ first: [String], _ second: [String], hidden: Set<Int>) -> MenuColumns? {
-    guard !second.indices.contains(name) || second[name].isBlank else { return nil }
-    let both = (0..<max(first.count, second.count)).map { column in
-      [first, second].compactMap { $0.indices.contains(column) ? $0[column] : nil }.joined(separator: " ")
-    }
-    guard let columns = MenuColumns(both, hidden: hidden), columns.sizes.count > sizes.count else { return nil }
-    return columns
-  }
-
-  /// Sections often stand in a column without a heading.
-  mutating func findSection(_ headings: [String], in rows: ArraySlice<[String]>, hidden: Set<Int>) {
-    guard section == nil else { return }
-    section = headings.indices.first { column in
-      headings[column].isBlank && !hidden.contains(column)
-        && rows.contains { column < $0.count && $0[column].contains(where: \.isLetter) }
+  /// The headings of columns that are not used, or their letters.
+  var unused: [String] {
+    all.filter { $0.role == .ignore && $0.heading.meaning != .currency }.map { column in
+      (column.heading.text.isEmpty ? column.title : column.heading.text) + (column.isHidden ? " (hidden)" : "")
     }
   }
 
-  /// Whether the headings are repeated, as where a page begins.
-  func areRepeated(in row: [String]) -> Bool {
-    row.indices.contains(name) && row[name].utf8.count <= Self.maxHeadingBytes
-      && Self.names.contains(Self.plain(row[name])) && MenuColumns(row) != nil
+  /// The columns of each list of dishes, from left to right. Nearly always there is one.
+  var blocks: [[MenuColumn]] {
+    Self.ranges(around: all.indices.filter { all[$0].role == .name }, in: all) { $0.role == .price }
+      .map { Array(all[$0]) }.filter { $0.contains { $0.role == .price } && $0.contains { $0.role == .name } }
   }
 
-  /// Whether a row seems to have a dish with a price.
-  func hasDish(_ row: [String]) -> Bool {
-    func isFilled(_ column: Int?) -> Bool { column.map { row.indices.contains($0) && !row[$0].isBlank } ?? false }
-    return isFilled(name) && (isFilled(price) || sizes.contains { isFilled($0.column) })
-  }
-
-  /// `Price (₹) *` is `price`.
-  private static func plain(_ heading: String) -> String {
-    heading.folded.replacing(MenuPatterns.besideHeading, with: "").trimmed
-  }
-
-  /// `price half` is `half`.
-  private static func size(_ heading: String) -> String {
-    heading.split(separator: " ").filter { !["price", "rate", "plate", "portion", "size"].contains($0) }
-      .joined(separator: " ")
+  /// Divides columns among lists that stand side by side. Each has as many columns before its names as the first, but
+  /// not the prices of its neighbour.
+  static func ranges(around names: [Int], in all: [MenuColumn], isPrice: (MenuColumn) -> Bool) -> [Range<Int>] {
+    guard let first = names.first else { return [all.indices] }
+    let hasPricesFirst = all[..<first].contains(where: isPrice)
+    let starts = zip(names, names.dropFirst()).map { before, name in
+      let lastPrice = hasPricesFirst ? nil : all[before..<name].lastIndex(where: isPrice)
+      return max(name - first, (lastPrice ?? before) + 1)
+    }
+    return zip([0] + starts, starts + [all.count]).map { $0..<$1 }
   }
 }

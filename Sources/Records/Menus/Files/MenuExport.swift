@@ -44,12 +44,26 @@ package struct MenuExport {
         }
         return [
           .text(dish.section ?? (hasSections ? MenuColumns.noSection : "")), .text(dish.name),
-          .text(dish.diet?.rawValue ?? dish.type.rawValue), price(dish.sizes.isEmpty ? dish.price : nil),
+          .text(dish.mark.rawValue), price(dish.sizes.isEmpty ? dish.price : nil),
         ] + prices + [
           .text(dish.description ?? ""), .text(dish.isAvailable ? "yes" : "no"), .text(dish.isSpicy ? "yes" : "no"),
           .text(OptionList.text(of: dish.options, in: menu.currency)), .text(dish.id),
         ]
       }
+  }
+
+  private init(rows: [[TableCell]]) { self.rows = rows }
+
+  /// A table to fill in, with a few dishes as examples.
+  package static var template: MenuExport {
+    let rows = [
+      ["Section", "Name", "Type", "Price", "Half", "Full", "Description", "Available"],
+      ["Starters", "Paneer Tikka", "veg", "240", "", "", "From the clay oven", "yes"],
+      ["Mains", "Chicken Biryani", "non-veg", "", "180", "320", "With raita", "yes"],
+      ["Mains", "Egg Curry", "egg", "160", "", "", "", "no"],
+      ["Drinks", "Lime Soda", "vegan", "60", "", "", "", "yes"],
+    ]
+    return MenuExport(rows: rows.map { $0.map { Int($0) == nil ? .text($0) : .number($0) } })
   }
 
   /// The names of sizes in an order in which each dish has its own from left to right, because its first size is the

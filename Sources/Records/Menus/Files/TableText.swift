@@ -88,16 +88,30 @@ extension TableText {
   static func rows(
     in text: String, atMost limit: Int, hasHeadings: ([[String]]) -> Bool
   ) throws(RecordRejection) -> [[String]]? {
-    var text = text[...]
-    // Excel's own line about the separator, which it does not count as a row.
-    if let match = text.prefixMatch(of: #/sep=.\R/#.ignoresCase()) { text = text[match.range.upperBound...] }
-    for separator in separators {
-      guard hasHeadings(TableText(text, separator: separator, atMost: mostRowsAbove).rows) else { continue }
-      let table = TableText(text, separator: separator, atMost: limit)
-      if let fault = table.fault { throw fault }
-      return table.rows
+    let text = withoutSeparatorLine(text)
+    let separator = separators.first { hasHeadings(TableText(text, separator: $0, atMost: mostRowsAbove).rows) }
+    guard let separator else { return nil }
+    return try TableText(text, separator: separator, atMost: limit).allRows()
+  }
+
+  /// Finds the separator with which a text's first rows are most like the table that is wanted.
+  static func rows(in text: String, likeness: ([[String]]) -> Int) throws(RecordRejection) -> [[String]] {
+    let text = withoutSeparatorLine(text)
+    // Of equal ones the first: commas are also in numbers, and bars between prices.
+    let ranked = (["\t", ";", ",", "|"] as [Unicode.Scalar]).map { separator in
+      (separator, likeness(TableText(text, separator: separator, atMost: mostRowsAbove).rows))
     }
-    return nil
+    return try TableText(text, separator: ranked.max { $0.1 < $1.1 }?.0 ?? ",").allRows()
+  }
+
+  /// Excel has a line of its own about the separator, which it does not count as a row.
+  private static func withoutSeparatorLine(_ text: String) -> Substring {
+    text[(text.prefixMatch(of: #/sep=.\R/#.ignoresCase())?.range.upperBound ?? text.startIndex)...]
+  }
+
+  private func allRows() throws(RecordRejection) -> [[String]] {
+    if let fault { throw fault }
+    return rows
   }
 }
 

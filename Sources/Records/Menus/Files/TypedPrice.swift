@@ -9,20 +9,30 @@ enum TypedPrice: Equatable {
   case unclear
   case amount(Money)
 
+  /// The sign of any currency is skipped: see `CurrencySign`.
   init(_ text: String, in currency: Currency) {
-    let text = String(text.folded.replacing(currency.code.lowercased(), with: "¤").map(\.latinDigit))
-    guard text.contains(where: \.isNumber) else {
+    guard text.hasDigit else {
       self = .missing
       return
     }
-    guard let match = text.wholeMatch(of: MenuPatterns.price),
-      let units = Self.number(match.1, minorDigits: currency.minorDigits)?.scaled(byDigits: currency.minorDigits)
-    else {
-      self = .unclear
-      return
-    }
+    self = .unclear
+    guard text.isShort else { return }
+    let text = String(text.folded.map(\.latinDigit))
+    guard let first = text.firstIndex(where: \.isNumber), let last = text.lastIndex(where: \.isNumber) else { return }
+    let (before, digits, after) = (text[..<first], text[first...last], text[last...].dropFirst())
+    // `?` is what remains of `₹` in a file that was saved in an old encoding.
+    let signs = [before.filter { !". ?".contains($0) }, after.filter { !"., ?/-=*".contains($0) }]
+      .map { $0.replacing("mrp", with: "").replacing("only", with: "") }
+    guard signs.allSatisfy({ $0.isEmpty || CurrencySign($0, beside: currency) != nil }),
+      // `.50` is not 50, but `Rs.50` is.
+      !before.hasSuffix(".") || before.dropLast().last?.isLetter == true,
+      digits.allSatisfy({ $0.isASCII && $0.isNumber || ".,' ".contains($0) }),
+      let units = Self.number(digits, minorDigits: currency.minorDigits)?.scaled(byDigits: currency.minorDigits)
+    else { return }
     self = .amount(Money(minorUnits: units))
   }
+
+  var amount: Money? { if case .amount(let amount) = self { amount } else { nil } }
 
   /// The price as digits. Three decimals get a fourth, because `1.250` could be a thousand.
   static func text(of price: Money, in currency: Currency) -> String {

@@ -1,0 +1,36 @@
+import Ordering
+
+/// A cell that answers a heading's question, or says by itself whether a dish can be ordered.
+enum TypedAnswer: Equatable {
+  /// `yes`, `T`, `✓`, `1.0`: what it means depends on the heading.
+  case flag(Bool)
+  /// `in stock`, `Sold-out`: it means the same below any heading.
+  case available(Bool)
+
+  private static let spellings: [(answer: TypedAnswer, words: Set<String>)] = [
+    (.flag(true), wordSet("yes y true t on ok haan हाँ हां ja si sí oui ✓ ✔ ☑ ✅ √")),
+    (.flag(false), wordSet("no n false f off nahi nahin नहीं नही nein ✗ ✘ ✕ ✖ ❌ ❎ ☐")),
+    (.available(true), wordSet("available instock active enabled live published visible onsale उपलब्ध")),
+    (
+      .available(false),
+      wordSet(
+        """
+        soldout outofstock oos nostock notinstock unavailable notavailable temporarilyunavailable currentlyunavailable
+        inactive disabled discontinued hidden draft archived finished comingsoon अनुपलब्ध उपलब्धनहीं खत्म
+        """)
+    ),
+  ]
+
+  init?(_ text: String) {
+    guard text.isShort else { return nil }
+    if let number = Double(text) {
+      guard number == 0 || number == 1 else { return nil }
+      self = .flag(number == 1)
+      return
+    }
+    let words = text.foldedWords
+    let word = words.isEmpty ? text.folded : words.joined()
+    guard let known = Self.spellings.first(where: { $0.words.contains(word) }) else { return nil }
+    self = known.answer
+  }
+}
