@@ -1,0 +1,97 @@
+"""The menu changes while a cart is open, and a host removes a guest."""
+
+from playwright.sync_api import expect
+
+from conftest import check, meet, press
+
+OPERATOR = "o" * 32
+
+
+def put_menu(server, *, dal=True, large=True, token=""):
+    sizes = [{"name": "Small", "price": 150}, {"name": "Large", "price": 240}]
+    curry = {"sizes": sizes if large else sizes[:1], "options": [{"name": "cashews", "price": 30}]}
+    dishes = [
+        {"id": "tea", "name": "Tea", "type": "veg", "price": 20},
+        {"id": "dal", "name": "Dal", "type": "veg", "price": 100, "available": dal},
+        {"id": "curry", "name": "Curry", "type": "veg", **curry},
+    ]
+    server.ask("PUT", "/v1/tenants/inn/menu", {"dishes": dishes}, token)
+
+
+def test_what_is_sold_out_is_marked_and_must_be_changed_or_removed(server, person):
+    put_menu(server)
+    asha, ravi = person("Asha"), person("Ravi", reduced_motion="reduce")
+    meet(server, asha, ravi, ("Dal", "Tea"))
+    # An extra in the note is neither free nor charged without a word.
+    ravi.add("Curry")
+    ravi.page.get_by_role("radio", name="Large").check()
+    ravi.page.get_by_placeholder("Less spicy").fill("with cashews")
+    ravi.page.get_by_role("button", name="₹240").click()
+    expect(ravi.page.get_by_text("Your note asks for an extra")).to_be_visible()
+    ravi.page.get_by_role("checkbox", name="cashews").check()
+    ravi.page.get_by_role("button", name="₹270").click()
+    expect(asha.cart).to_contain_text("₹270")
+
+    put_menu(server, dal=False, large=False)
+    expect(ravi.page.get_by_text("Just sold out: Curry (Large)")).to_be_visible()
+    ravi.page.locator(".bar .open").click()
+    expect(ravi.cart).to_contain_text("Sold out: Large")
+    check(ravi.page)
+    press(ravi.page, "Change")
+    ravi.page.get_by_role("button", name="₹180").click()
+    expect(asha.cart).not_to_contain_text("Large")
+
+    press(asha.page, "Place the order")
+    expect(asha.page.get_by_text("Not available right now: Dal")).to_be_visible()
+    expect(asha.page.get_by_role("button", name="Order now")).to_be_hidden()
+    press(asha.page, "Remove")
+    press(asha.page, "Order now")
+    expect(ravi.page.locator("order-receipt")).to_contain_text("₹200")
+
+
+def test_the_receipt_names_what_the_deadline_has_left_out(server, person):
+    put_menu(server)
+    asha, ravi = person("Asha"), person("Ravi")
+    meet(server, asha, ravi, ("Tea", "Dal"))
+    put_menu(server, dal=False)
+    expect(asha.cart).to_contain_text("Sold out")
+    asha.page.evaluate("""async () => {
+      const { Room } = await import("/page/latest/client/stonepot.js");
+      const entry = JSON.parse(localStorage.getItem(`stonepot:entry:${location.pathname.split("/").at(-1)}`));
+      const room = new Room(entry.roomUrl, { participant: { id: entry.participantId }, storage: null });
+      await room.do("set_limits", { atDeadline: "finalize" });
+      // A busy machine may miss a deadline that is so near.
+      const set = (after) => room.do("set_deadline", { deadline: Date.now() + after }).catch(() => set(2 * after));
+      await set(500);
+    }""")
+    told = ravi.page.get_by_text("Sold out, so left out and not charged: Dal (You)")
+    expect(told).to_be_visible()
+    ravi.page.reload()
+    expect(told).to_be_visible()
+
+
+def test_a_removed_guest_stays_out_until_the_host_makes_a_new_link(serve, person):
+    server = serve("--auth", "token", "--token-secret", "x" * 32, "--admin-token", OPERATOR)
+    server.ask("PUT", "/v1/tenants/inn", {"name": "The Inn", "guests": "anybody"}, OPERATOR)
+    put_menu(server, token=OPERATOR)
+    asha, ravi = person("Asha"), person("Ravi")
+    link = meet(server, asha, ravi, ("Tea", "Dal"))
+    press(asha.page, "For the host")
+    asha.page.get_by_role("button", name="Remove: Ravi").click()
+    told = ravi.page.get_by_text("The host has taken you out")
+    expect(ravi.page.locator("body.refused")).to_be_attached()
+    expect(told).to_be_visible()
+    ravi.page.reload()
+    expect(told).to_be_visible()
+    ravi.page.goto(link)
+    expect(told).to_be_visible()
+    # The browser reports each refusal by itself.
+    ravi.faults[:] = [fault for fault in ravi.faults if "403" not in fault]
+
+    press(asha.page, "Invite")
+    press(asha.page, "Stop this link, make another")
+    expect(asha.page.locator(".link")).not_to_have_text(link)
+    ravi.page.goto("about:blank")
+    ravi.page.goto(asha.page.locator(".link").inner_text())
+    ravi.add("Dal")
+    expect(asha.cart).to_contain_text("Dal")
