@@ -71,6 +71,8 @@ class StandIn:
         self.waiting: list[Message] = []
         """Messages that were held, or not accepted."""
         self.failures: list[Failure] = []
+        self.refund_refusals: list[Refusal] = []
+        """The answers to the next requests for a refund."""
         self.outbox: list[Message] = []
         self.lock = threading.RLock()
         self.server = ThreadingHTTPServer(("127.0.0.1", port), handler(self))

@@ -53,8 +53,10 @@ class RazorpayStandIn(StandIn):
         self.refunds: dict[str, dict] = {}
         self.answered: dict[str, tuple[bytes, dict]] = {}
         """The body and the refund of each idempotency key."""
-        self.captures = True
-        """Whether money is taken at once, which is a setting of the account."""
+        self.disputes: dict[str, dict] = {}
+        """By payment."""
+        self.guests_bear_fees = False
+        """A setting of the account."""
         super().__init__(port)
 
     # What a test can do
@@ -63,23 +65,24 @@ class RazorpayStandIn(StandIn):
         """Makes a payment, or an attempt that fails."""
         with self.lock:
             link = self.links[link_id]
+            if link["status"] in ("cancelled", "expired"):
+                raise Refusal(400, "This Payment Link is not open")
             payment = {
                 "id": self.new_id("pay"),
                 "entity": "payment",
                 "amount": link["amount"],
                 "currency": link["currency"],
-                "status": "authorized" if is_paid else "failed",
+                "status": "failed",
                 "captured": False,
                 "amount_refunded": 0,
                 "refund_status": None,
                 "fee": None,
             }
             self.payments[payment["id"]] = payment
-            link["payments"] = [*(link["payments"] or []), {"payment_id": payment["id"], "status": payment["status"]}]
-            if not is_paid:
+            if is_paid:
+                self.capture(link, payment)
+            else:
                 self.tell("payment.failed", payment=payment)
-            elif self.captures:
-                self.capture(payment)
         self.flush()
         return payment
 
@@ -90,19 +93,36 @@ class RazorpayStandIn(StandIn):
             self.tell("payment_link.expired", payment_link=link)
         self.flush()
 
+    def dispute(self, payment_id: str, status: str = "open") -> None:
+        """The guest's bank asks for a payment back, or decides: `won` or `lost`."""
+        with self.lock:
+            payment = self.payments[payment_id]
+            new = {"id": self.new_id("disp"), "payment_id": payment_id, "reason_code": "chargeback"}
+            dispute = self.disputes.setdefault(
+                payment_id, new | {"respond_by": int(time.time()) + 7 * 24 * 60 * MINUTE}
+            )
+            dispute |= {"amount": payment["amount"], "currency": payment["currency"], "status": status}
+            dispute["amount_deducted"] = payment["amount"] if status == "lost" else 0
+            self.tell(f"payment.dispute.{'created' if status == 'open' else status}", payment=payment, dispute=dispute)
+        self.flush()
+
     # What Razorpay does
 
-    def capture(self, payment: dict) -> None:
-        link, attempt = next(
-            (link, attempt)
-            for link in self.links.values()
-            for attempt in link["payments"] or []
-            if attempt["payment_id"] == payment["id"]
-        )
+    def cancel(self, link: dict) -> dict:
+        if link["status"] != "created":
+            raise Refusal(400, "cannot cancel or expire an already paid or expired link")
+        link["status"] = "cancelled"
+        self.tell("payment_link.cancelled", payment_link=link)
+        return link
+
+    def capture(self, link: dict, payment: dict) -> None:
         # 2 % and the tax on it.
-        payment |= {"status": "captured", "captured": True, "fee": payment["amount"] * 236 // 10_000}
-        attempt["status"] = "captured"
-        link |= {"status": "paid", "amount_paid": payment["amount"]}
+        fee = link["amount"] * 236 // 10_000
+        amount = link["amount"] + (fee if self.guests_bear_fees else 0)
+        payment |= {"status": "captured", "captured": True, "amount": amount, "fee": fee}
+        # A link lists only captured payments.
+        link["payments"] = [*(link["payments"] or []), {"payment_id": payment["id"], "status": "captured"}]
+        link |= {"status": "paid", "amount_paid": link["amount"]}
         self.tell("payment.captured", payment=payment)
         self.tell("payment_link.paid", payment_link=link, payment=payment)
 
@@ -125,16 +145,12 @@ class RazorpayStandIn(StandIn):
                 return {"payment_links": [link for link in self.links.values() if link["reference_id"] == reference]}
             case "GET", ["payment_links", name] if name in self.links:
                 return self.links[name]
+            case "POST", ["payment_links", name, "cancel"] if name in self.links:
+                return self.cancel(self.links[name])
             case "GET", ["payments"]:
                 return listed(list(self.payments.values()))
             case "GET", ["payments", name] if name in self.payments:
                 return self.payments[name]
-            case "POST", ["payments", name, "capture"] if name in self.payments:
-                payment = self.payments[name]
-                if payment["status"] != "authorized" or fields["amount"] != payment["amount"]:
-                    raise Refusal(400, "This payment has already been captured")
-                self.capture(payment)
-                return payment
             case "GET", ["payments", name, "refunds"] if name in self.payments:
                 return listed([refund for refund in self.refunds.values() if refund["payment_id"] == name])
             case "POST", ["payments", name, "refund"] if name in self.payments:
@@ -168,6 +184,8 @@ class RazorpayStandIn(StandIn):
             if body != request.body:
                 raise Refusal(400, "Different request with the same idempotency key has already been processed.")
             return refund
+        if self.refund_refusals:
+            raise self.refund_refusals.pop(0)
         if payment["status"] != "captured" or fields["amount"] > payment["amount"] - payment["amount_refunded"]:
             raise Refusal(400, "The total refund amount is greater than the refund payment amount")
         refund = {

@@ -32,6 +32,10 @@ class StripeStandIn(StandIn):
         self.sessions: dict[str, dict] = {}
         self.payments: dict[str, dict] = {}
         self.refunds: dict[str, dict] = {}
+        self.disputes: dict[str, dict] = {}
+        """By payment."""
+        self.is_guest_paying = False
+        """Whether a payment is just being confirmed, so that its page cannot be closed."""
         self.answered: dict[str, tuple[Request, dict | Refusal]] = {}
         """The first request with each idempotency key."""
         super().__init__(port)
@@ -73,9 +77,18 @@ class StripeStandIn(StandIn):
 
     def expire(self, session_id: str) -> None:
         with self.lock:
-            session = self.sessions[session_id]
-            session |= {"status": "expired", "url": None}
-            self.tell("checkout.session.expired", session)
+            self.close(self.sessions[session_id])
+        self.flush()
+
+    def dispute(self, payment_id: str, status: str = "needs_response") -> None:
+        """The guest's bank takes a payment back, or decides: `won` or `lost`."""
+        with self.lock:
+            payment = self.payments[payment_id]
+            new = {"id": self.new_id("dp"), "object": "dispute", "payment_intent": payment_id, "reason": "fraudulent"}
+            due = {"evidence_details": {"due_by": int(time.time()) + 7 * 24 * 60 * MINUTE}}
+            dispute = self.disputes.setdefault(payment_id, new | due)
+            dispute |= {"amount": payment["amount"], "currency": payment["currency"], "status": status}
+            self.tell(f"charge.dispute.{'created' if status == 'needs_response' else 'closed'}", dispute)
         self.flush()
 
     def fail_refund(self, refund_id: str) -> None:
@@ -87,6 +100,13 @@ class StripeStandIn(StandIn):
         self.flush()
 
     # What Stripe does
+
+    def close(self, session: dict) -> dict:
+        if session["status"] != "open" or self.is_guest_paying:
+            raise Refusal(400, "Only Checkout Sessions with a status of open can be expired")
+        session |= {"status": "expired", "url": None}
+        self.tell("checkout.session.expired", session)
+        return session
 
     def take(self, session: dict, payment: dict) -> None:
         session["payment_status"] = "paid"
@@ -137,6 +157,8 @@ class StripeStandIn(StandIn):
                 return listed(self.sessions.values())
             case "GET", ["checkout", "sessions", name] if name in self.sessions:
                 return self.expanded(self.sessions[name], request)
+            case "POST", ["checkout", "sessions", name, "expire"] if name in self.sessions:
+                return self.close(self.sessions[name])
             case "POST", ["refunds"]:
                 return self.create_refund(fields)
             case "GET", ["refunds"]:
@@ -145,7 +167,9 @@ class StripeStandIn(StandIn):
         raise Refusal(404, f"No such object: {request.path}", "resource_missing")
 
     def create_session(self, fields: dict[str, Any]) -> dict:
-        require(fields, SessionCreateParams)
+        # The version that our server asks for has this parameter. The package's version has a filter instead.
+        ways = {"allowed_payment_method_types": fields.pop("payment_method_types", ["card"])}
+        require(fields | ways, SessionCreateParams)
         item = fields["line_items"][0]
         amount = int(item["price_data"]["unit_amount"]) * int(item["quantity"])
         if amount < SMALLEST_AMOUNT:
@@ -180,6 +204,10 @@ class StripeStandIn(StandIn):
         payment = self.payments.get(fields["payment_intent"])
         if not payment or payment["status"] != "succeeded":
             raise Refusal(400, "This PaymentIntent does not have a successful charge to refund")
+        if self.refund_refusals:
+            raise self.refund_refusals.pop(0)
+        if self.disputes.get(payment["id"], {"status": "won"})["status"] != "won":
+            raise Refusal(400, "This charge has been charged back; cannot issue a refund", "charge_disputed")
         earlier = [refund for refund in self.refunds.values() if refund["payment_intent"] == payment["id"]]
         left = payment["amount"] - sum(refund["amount"] for refund in earlier if refund["status"] != "failed")
         amount = int(fields.get("amount", left))

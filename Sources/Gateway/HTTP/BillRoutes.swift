@@ -57,6 +57,17 @@ struct BillRoutes: Sendable {
         try bill.refundedByHand(refund, amount, at: now)
       }
     }
+    router.answer(.post, "\(base)/refunds/{refund}/retry", staff: .till) { call in
+      let refund = call.parameter("refund")
+      let order = try await directory.bill(ofRefund: refund, call.tenant)
+      return try await change(call, order, .refundRetried) { bill, now in try bill.retryRefund(refund, at: now) }
+    }
+    router.answer(.post, "\(base)/bills/{order}/tasks/{task}", staff: .till) { call in
+      let (task, asked) = (call.parameter("task"), try EndedTask(try await call.body()))
+      return try await change(call, call.parameter("order"), .taskEnded, asked.outcome.rawValue) { bill, now in
+        try bill.endTask(task, asked.outcome, asked.amount, at: now)
+      }
+    }
   }
 
   private func change(

@@ -9,7 +9,10 @@ package struct Figures: Equatable, Sendable {
     package let from: Timestamp
     /// Without cancelled orders.
     package fileprivate(set) var orders = 0
+    /// Without what went back.
     package fileprivate(set) var total = Money.zero
+    /// What guests have got back for these orders: from a provider's dashboard, in disputes, or twice.
+    package fileprivate(set) var refunded = Money.zero
     package fileprivate(set) var cancelled = 0
   }
 
@@ -51,6 +54,8 @@ extension Directory {
       currency: currency,
       steps: (0..<count).map { Figures.Step(from: Timestamp(millis: start.millis + Int64($0) * stepMillis)) })
     var dishes: [String: Figures.Dish] = [:]
+    // What the earlier orders of a bill have left of its earnings.
+    var left: [String: Money] = [:]
     for status in PlacedOrder.Status.allCases {
       var token: PageToken? = PageToken(time: end.millis, id: "")
       // A long time is read in pages, so that others need not wait.
@@ -63,7 +68,14 @@ extension Directory {
             continue
           }
           figures.steps[step].orders += 1
-          figures.steps[step].total += sale.total
+          var total = sale.total
+          if let bill = sale.reducedBill {
+            let earned = max(.zero, left[bill.id] ?? bill.earned)
+            total = min(total, earned)
+            left[bill.id] = earned - total
+          }
+          figures.steps[step].total += total
+          figures.steps[step].refunded += sale.total - total
           for item in sale.items {
             dishes[item.dishName, default: Figures.Dish(name: item.dishName)].quantity += item.quantity
             dishes[item.dishName]?.total += Money(minorUnits: item.price.minorUnits * Int64(item.quantity))
@@ -84,6 +96,8 @@ private struct Sale: Sendable {
   let currency: Currency
   let total: Money
   let items: [PlacedOrder.Item]
+  /// Its bill, if that may have earned less than its dues.
+  let reducedBill: OrderBill?
 }
 
 extension RecordTransaction {
@@ -95,7 +109,9 @@ extension RecordTransaction {
   ) throws -> Page<Sale> {
     let rows = try run(
       """
-      SELECT created_at, id, currency, total, items FROM orders
+      SELECT created_at, id, currency, total, items, (
+        SELECT bill FROM ledger WHERE bill = orders.collaborative_order AND account = 'sales' AND kind <> 'due' LIMIT 1
+      ) FROM orders
       WHERE tenant = $1 AND status = $6 AND created_at >= $2 AND (created_at, id) < ($3, $4)
       ORDER BY created_at DESC, id DESC LIMIT $5
       """,
@@ -104,7 +120,8 @@ extension RecordTransaction {
     let sales = try rows.map { row in
       Sale(
         at: try row.time(0), currency: try StoredParts.currency(try row.text(2)),
-        total: Money(minorUnits: try row.integer(3)), items: try StoredParts.value(try row.text(4)))
+        total: Money(minorUnits: try row.integer(3)), items: try StoredParts.value(try row.text(4)),
+        reducedBill: status == .cancelled ? nil : try row[5].text.flatMap { try bill($0, tenant) })
     }
     let last = rows.count == Self.salesAtOnce ? rows.last : nil
     return Page(entries: sales, next: try last.map { PageToken(time: try $0.integer(0), id: try $0.text(1)) })

@@ -69,6 +69,7 @@ extension JSONWriter {
       writer.field("from", step.from.millis)
       writer.field("orders", step.orders)
       writer.money("total", step.total, figures.currency)
+      writer.money("refunded", step.refunded, figures.currency)
       writer.field("cancelled", step.cancelled)
     }
     objects("dishes", figures.dishes) { writer, dish in

@@ -57,9 +57,11 @@ extension JSONWriter {
       writer.money("amount", refund.amount, currency)
       writer.field("status", refund.status == .sent ? Refund.Status.open.rawValue : refund.status.rawValue)
       writer.field("byHand", refund.isByHand)
+      if bill.isPaidByHand(refund.id) { writer.field("isPaidByHand", true) }
       if reader != .guest(refund.participant) { writer.field("reason", refund.reason) }
       writer.field("updatedAt", refund.updatedAt.millis)
     }
+    if reader == .staff || reader == .auditor { incidents(of: bill) }
     if reader == .auditor {
       objects("entries", bill.entries) { writer, entry in
         writer.field("at", entry.at.millis)
@@ -74,6 +76,31 @@ extension JSONWriter {
     endObject()
   }
 
+  /// The fields about what needs staff, or has.
+  private mutating func incidents(of bill: OrderBill) {
+    objects("tasks", bill.tasks) { writer, task in
+      let currency = task.currency ?? bill.currency
+      writer.field("id", task.id)
+      writer.field("kind", task.kind.rawValue)
+      writer.field("participantId", task.payment.participant.value)
+      writer.field("paymentId", task.payment.id)
+      writer.money("amount", task.amount, currency)
+      writer.field("currency", currency.code)
+      writer.field("reason", task.reason)
+      if let time = task.dueAt { writer.field("dueAt", time.millis) }
+      writer.array("outcomes", task.outcomes) { $0.string($1.rawValue) }
+    }
+    objects("disputes", bill.incidents.filter(\.isDispute)) { writer, dispute in
+      let status: String = dispute.kind == .dispute ? "open" : dispute.kind == .wonDispute ? "won" : "lost"
+      writer.field("id", dispute.id)
+      writer.field("paymentId", dispute.payment)
+      writer.money("amount", dispute.amount, bill.currency)
+      writer.field("status", status)
+      writer.field("reference", dispute.reference)
+      writer.field("reason", dispute.reason)
+    }
+  }
+
   /// The fields of a payment.
   package mutating func payment(_ payment: Payment, in bill: OrderBill, qr: ((String) -> String?)?) {
     field("id", payment.id)
@@ -86,6 +113,7 @@ extension JSONWriter {
       if payment.method == .upi { field("qr", qr?(url)) }
     }
     field("reference", payment.reference)
+    if payment.isTest { field("isTest", true) }
     field("createdAt", payment.createdAt.millis)
     field("updatedAt", payment.updatedAt.millis)
   }
@@ -100,6 +128,7 @@ extension ShownBill {
 
 extension PaymentWay: FieldValue {}
 extension PaymentMethod: FieldValue {}
+extension BillTask.Outcome: FieldValue {}
 extension PaymentTerms.Start: FieldValue {}
 extension PaymentTerms.Unpaid: FieldValue {}
 
@@ -123,6 +152,17 @@ package struct PaidRefund: RecordRequest, Equatable {
   package let amount: DecimalNumber?
 
   package init(from body: inout InputObject) throws(WireError) {
+    amount = try body.optional("amount", emptyIsAbsent: true)
+  }
+}
+
+/// `{outcome, amount?}`: how staff have ended a task, and the amount that they have seen.
+package struct EndedTask: RecordRequest, Equatable {
+  package let outcome: BillTask.Outcome
+  package let amount: DecimalNumber?
+
+  package init(from body: inout InputObject) throws(WireError) {
+    outcome = try body.required("outcome")
     amount = try body.optional("amount", emptyIsAbsent: true)
   }
 }

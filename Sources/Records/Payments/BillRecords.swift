@@ -30,13 +30,13 @@ extension RecordTransaction {
     ).map { try LedgerEntry($0) }
     bill.payments = try run(
       """
-      SELECT id, participant, way, amount, status, checkout, url, reference, ask_at, created_at, updated_at
+      SELECT id, participant, way, amount, status, checkout, url, reference, ask_at, created_at, updated_at, is_test
       FROM payments WHERE bill = $1 ORDER BY created_at, id
       """, id
     ).map { try Payment($0) }
     bill.refunds = try run(
       """
-      SELECT id, payment, participant, way, amount, status, reason, tries, send_at, created_at, updated_at
+      SELECT id, payment, participant, way, amount, status, reason, tries, send_at, created_at, updated_at, reference, failures
       FROM refunds WHERE bill = $1 ORDER BY created_at, id
       """, id
     ).map { try Refund($0) }
@@ -51,10 +51,10 @@ extension RecordTransaction {
       """
       INSERT INTO bills (
         id, tenant, room, currency, host, terms, status, needs_staff, vouched_at, placed_at, due_at, created_at,
-        updated_at, version)
-      VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)
+        updated_at, version, incidents)
+      VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)
       ON CONFLICT (id) DO UPDATE SET status = $7, needs_staff = $8, vouched_at = $9, placed_at = $10, due_at = $11,
-        updated_at = $13, version = $14
+        updated_at = $13, version = $14, incidents = $15
       """, bill.columns)
     for (number, entry) in bill.entries.enumerated().dropFirst(old?.entries.count ?? 0) {
       try run(
@@ -97,8 +97,9 @@ extension RecordTransaction {
     try run(
       """
       INSERT INTO payments (
-        id, bill, tenant, participant, way, amount, status, checkout, url, reference, ask_at, created_at, updated_at)
-      VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+        id, bill, tenant, participant, way, amount, status, checkout, url, reference, ask_at, created_at, updated_at,
+        is_test)
+      VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)
       ON CONFLICT (id) DO UPDATE SET way = $5, amount = $6, status = $7, checkout = $8, url = $9, reference = $10,
         ask_at = $11, updated_at = $13
       """,
@@ -107,6 +108,7 @@ extension RecordTransaction {
         .text(payment.method.rawValue), .integer(payment.amount.minorUnits), .text(payment.status.rawValue),
         RecordValue(payment.checkout), RecordValue(payment.url), RecordValue(payment.reference),
         RecordValue(payment.askAt?.millis), .integer(payment.createdAt.millis), .integer(payment.updatedAt.millis),
+        .integer(payment.isTest ? 1 : 0),
       ])
   }
 
@@ -114,22 +116,26 @@ extension RecordTransaction {
     try run(
       """
       INSERT INTO refunds (
-        id, bill, tenant, payment, participant, way, amount, status, reason, tries, send_at, created_at, updated_at)
-      VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
-      ON CONFLICT (id) DO UPDATE SET amount = $7, status = $8, reason = $9, tries = $10, send_at = $11, updated_at = $13
+        id, bill, tenant, payment, participant, way, amount, status, reason, tries, send_at, created_at, updated_at,
+        reference, failures)
+      VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)
+      ON CONFLICT (id) DO UPDATE SET amount = $7, status = $8, reason = $9, tries = $10, send_at = $11, updated_at = $13,
+        reference = $14, failures = $15
       """,
       [
         .text(refund.id), .text(bill.id), .text(bill.tenant), .text(refund.payment), .text(refund.participant.value),
         .text(refund.method.rawValue), .integer(refund.amount.minorUnits), .text(refund.status.rawValue),
         RecordValue(refund.reason), RecordValue(refund.tries), RecordValue(refund.sendAt?.millis),
-        .integer(refund.createdAt.millis), .integer(refund.updatedAt.millis),
+        .integer(refund.createdAt.millis), .integer(refund.updatedAt.millis), RecordValue(refund.reference),
+        RecordValue(refund.failures),
       ])
   }
 }
 
 enum BillQueries {
   static let columns = """
-    id, tenant, room, currency, host, terms, status, vouched_at, placed_at, due_at, created_at, updated_at, version
+    id, tenant, room, currency, host, terms, status, vouched_at, placed_at, due_at, created_at, updated_at, version,
+    incidents
     """
 
   static let inStatus = """
@@ -155,6 +161,7 @@ extension OrderBill {
       .text(StoredParts.text(terms)), .text(status.rawValue), .integer(needsStaff ? 1 : 0),
       RecordValue(vouchedAt?.millis), RecordValue(placedAt?.millis), RecordValue(dueAt?.millis),
       .integer(createdAt.millis), .integer(updatedAt.millis), .integer(version),
+      RecordValue(incidents.isEmpty ? nil : StoredParts.text(incidents)),
     ]
   }
 
@@ -166,6 +173,7 @@ extension OrderBill {
       host: ParticipantID(try row.text(4)), terms: try StoredParts.value(try row.text(5)), status: try row.value(6),
       vouchedAt: row.timeIfAny(7), placedAt: row.timeIfAny(8), dueAt: row.timeIfAny(9), createdAt: try row.time(10),
       updatedAt: try row.time(11), version: try row.integer(12))
+    if let text = row[13].text { incidents = try StoredParts.value(text) }
   }
 }
 
@@ -184,7 +192,8 @@ extension Payment {
     self.init(
       id: try row.text(0), participant: ParticipantID(try row.text(1)), method: try row.value(2),
       amount: Money(minorUnits: try row.integer(3)), status: try row.value(4), checkout: row[5].text, url: row[6].text,
-      reference: row[7].text, askAt: row.timeIfAny(8), createdAt: try row.time(9), updatedAt: try row.time(10))
+      reference: row[7].text, askAt: row.timeIfAny(8), isTest: row[11].integer == 1, createdAt: try row.time(9),
+      updatedAt: try row.time(10))
   }
 }
 
@@ -193,7 +202,8 @@ extension Refund {
     self.init(
       id: try row.text(0), payment: try row.text(1), participant: ParticipantID(try row.text(2)),
       method: try row.value(3), amount: Money(minorUnits: try row.integer(4)), status: try row.value(5),
-      reason: row[6].text, tries: Int(try row.integer(7)), sendAt: row.timeIfAny(8), createdAt: try row.time(9),
+      reference: row[11].text, reason: row[6].text, tries: Int(try row.integer(7)),
+      failures: Int(row[12].integer ?? 0), sendAt: row.timeIfAny(8), createdAt: try row.time(9),
       updatedAt: try row.time(10))
   }
 }

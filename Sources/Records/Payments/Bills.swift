@@ -170,7 +170,10 @@ extension RecordTransaction {
     var bill = changed
     let begins = bill.settle(at: now, refundDelay: refundDelay)
     guard bill != old else { return bill }
-    if old != nil { bill.touch(at: now) }
+    if let old {
+      bill.closePages(since: old, at: now, delay: refundDelay)
+      bill.touch(at: now)
+    }
     try write(bill, insteadOf: old)
     if begins, placesOrders { try placeOrders(of: bill, at: now) }
     try publish(RecordEvent(of: try shown(bill)))
@@ -192,10 +195,11 @@ extension RecordTransaction {
     else { return }
     // A slip of the finger costs nothing: staff can take it back before the money is on its way.
     try change(old, at: now, refundDelay: .seconds(60)) { bill in
+      let person = state.share(of: placed)?.participant
       if placed.status == .cancelled {
-        bill.waive(order: placed, of: state.share(of: placed)?.participant, at: now)
+        bill.waive(order: placed, of: person, at: now)
       } else {
-        bill.restore(order: placed, at: now)
+        bill.restore(order: placed, of: person, at: now)
       }
     }
   }

@@ -5,23 +5,30 @@ package import RoomCore
 extension OrderBill {
   /// A payment of all that a participant owes. Who asks again gets the same one, so that nobody pays twice by mistake.
   ///
-  /// - Parameter id: for a new payment.
+  /// - Parameters:
+  ///   - id: for a new payment.
+  ///   - isTest: whether the provider's keys are for tests.
   /// - Throws: `nothing_owed`.
   mutating func beginPayment(
-    by person: ParticipantID, with method: PaymentMethod, id: String, url: String? = nil, at now: Timestamp
+    by person: ParticipantID, with method: PaymentMethod, id: String, isTest: Bool = false, at now: Timestamp
   ) throws(RecordRejection) -> Payment {
     let owed = owed(by: person)
     guard owed > .zero else { throw RecordRejection(.nothingOwed, "there is nothing to pay for this participant") }
+    // Live keys do not find the page of a test.
+    for test in payments where test.method == method && test.isTest && !isTest && test.status == .open {
+      try changePayment(test.id, at: now) { $0.end() }
+    }
     if let known = openPayment(by: person, method, at: now) { return known }
     let payment = Payment(
-      id: id, participant: person, method: method, amount: owed, status: .open, url: url,
-      askAt: method.hasProvider ? now.advanced(by: Self.firstQuestion) : nil, createdAt: now, updatedAt: now)
+      id: id, participant: person, method: method, amount: owed, status: .open,
+      askAt: method.hasProvider ? now.advanced(by: Self.firstQuestion) : nil, isTest: isTest, createdAt: now,
+      updatedAt: now)
     payments.append(payment)
     return payment
   }
 
   /// Later than most messages come.
-  private static let firstQuestion = Duration.seconds(60)
+  static let firstQuestion = Duration.seconds(60)
 
   /// The payment with which a participant can pay what they owe now.
   func openPayment(by person: ParticipantID, _ method: PaymentMethod, at now: Timestamp) -> Payment? {
@@ -127,8 +134,9 @@ extension OrderBill {
   /// - Parameters:
   ///   - checkout: the provider's page, which belongs to a payment of this bill.
   ///   - reference: the provider's id of the payment.
+  ///   - isAnswer: whether the provider has told all about the page. A message leaves out refunds.
   mutating func paid(
-    at checkout: String, _ reference: String, _ amount: Money, fee: Money?, at now: Timestamp
+    at checkout: String, _ reference: String, _ amount: Money, fee: Money?, isAnswer: Bool = true, at now: Timestamp
   ) throws(RecordRejection) {
     guard var payment = payments.first(where: { $0.checkout == checkout }) else { return }
     let cause = "\(payment.method.rawValue)/\(reference)"
@@ -140,34 +148,70 @@ extension OrderBill {
       } else {
         payment = Payment(
           id: id, participant: payment.participant, method: payment.method, amount: amount, status: .open,
-          createdAt: now, updatedAt: now)
+          isTest: payment.isTest, createdAt: now, updatedAt: now)
         payments.append(payment)
       }
     }
     try changePayment(payment.id, at: now) { payment in
+      if isAnswer, fee != nil {
+        payment.askAt = nil
+      } else if payment.status != .paid, payment.checkout != nil {
+        payment.askAt = payment.askAt ?? now.advanced(by: Self.firstQuestion)
+      }
       payment.status = .paid
       payment.amount = amount
       payment.reference = reference
-      // A fee may be known later.
-      payment.askAt = fee == nil ? payment.askAt : nil
     }
     let method = Account.money(payment.method)
     post(.payment, cause, amount, from: .person(payment.participant), to: method, at: now)
-    if let fee { post(.fee, "\(cause)/fee", fee, from: method, to: .fees, at: now) }
+    if let fee { postSigned(.fee, "\(cause)/fee", fee, from: method, to: .fees, at: now) }
+  }
+
+  /// A provider confirms a payment in another currency than the bill's. It does not count, and staff must know of it.
+  mutating func paid(
+    at checkout: String, _ reference: String, _ amount: Money, in other: Currency, at now: Timestamp
+  ) throws(RecordRejection) {
+    guard let payment = payments.first(where: { $0.checkout == checkout }),
+      !incidents.contains(where: { $0.reference == reference })
+    else { return }
+    incidents.append(
+      Incident(
+        id: shortDigest("\(payment.method.rawValue)/\(reference)"), kind: .otherCurrency, payment: payment.id,
+        amount: amount, currency: other, reference: reference))
+    guard payment.status != .paid else { return }
+    try changePayment(payment.id, at: now) { payment in
+      payment.end()
+      payment.reference = reference
+    }
+  }
+
+  /// Lets a worker close the providers' pages whose money has been needed until this change. A refund costs their fee.
+  ///
+  /// - Parameter delay: how long the change can be taken back.
+  mutating func closePages(since old: OrderBill, at now: Timestamp, delay: Duration) {
+    let time = now.advanced(by: delay)
+    for (index, payment) in payments.enumerated()
+    where payment.status == .open && payment.checkout != nil && old.needsMoney(from: payment.participant)
+      && !needsMoney(from: payment.participant)
+    {
+      payments[index].askAt = time
+    }
   }
 
   /// Nobody can pay at this checkout any more.
   mutating func ended(at checkout: String, at now: Timestamp) throws(RecordRejection) {
     for payment in payments where payment.checkout == checkout && payment.status == .open {
-      try changePayment(payment.id, at: now) { payment in
-        payment.status = .ended
-        payment.askAt = nil
-      }
+      try changePayment(payment.id, at: now) { $0.end() }
     }
   }
 }
 
 extension Payment {
+  fileprivate mutating func end() {
+    status = .ended
+    askAt = nil
+  }
+
   /// Whether the provider's page is closed, or would close too soon because it was never created.
   fileprivate func isTooOld(at now: Timestamp) -> Bool {
     let time = checkout == nil ? CheckoutRequest.latestStart : CheckoutRequest.openTime

@@ -29,6 +29,7 @@ package struct OrderBill: Versioned, Equatable, Sendable {
   package internal(set) var entries: [LedgerEntry] = []
   package internal(set) var payments: [Payment] = []
   package internal(set) var refunds: [Refund] = []
+  var incidents: [Incident] = []
   package let createdAt: Timestamp
   package internal(set) var updatedAt: Timestamp
   package internal(set) var version: Int64 = 1
@@ -66,7 +67,15 @@ extension OrderBill {
     return true
   }
 
-  private func sum(_ isCounted: (LedgerEntry) -> Bool) -> Money {
+  /// Moves a negative amount the other way.
+  mutating func postSigned(
+    _ kind: LedgerEntry.Kind, _ cause: String, _ amount: Money, from: Account, to: Account, at now: Timestamp
+  ) {
+    post(kind, cause, amount, from: from, to: to, at: now)
+    post(kind, cause, .zero - amount, from: to, to: from, at: now)
+  }
+
+  func sum(_ isCounted: (LedgerEntry) -> Bool) -> Money {
     entries.reduce(.zero) { isCounted($1) ? $0 + $1.amount : $0 }
   }
 
@@ -98,8 +107,25 @@ extension OrderBill {
 
   /// Who has taken over somebody's share.
   package func coverer(of person: ParticipantID) -> ParticipantID? {
-    entries.contains { $0.kind == .cover && $0.account == .person(person) && $0.amount < .zero } ? host : nil
+    sum { $0.kind == .cover && $0.account == .person(person) } < .zero ? host : nil
   }
+
+  /// How much of the host's share is this participant's.
+  func covered(for person: ParticipantID) -> Money {
+    let waived = sum { $0.account == .person(host) && $0.cause.hasSuffix(Self.mark(for: person)) }
+    return max(.zero, waived - sum { $0.kind == .cover && $0.account == .person(person) })
+  }
+
+  /// Ends the cause of a change to the host's share that is about another participant's order.
+  private static func mark(for person: ParticipantID) -> String { "/for/\(person)" }
+
+  /// Whether money from this participant would count. Otherwise it would only be sent back.
+  func needsMoney(from person: ParticipantID) -> Bool {
+    owed(by: person) > .zero || covered(for: person) > .zero && owed(by: host) > .zero
+  }
+
+  /// What the restaurant keeps if all shares are paid, before fees.
+  var earned: Money { .zero - sum { $0.account == .sales } }
 
   // MARK: What the host may do
 
@@ -135,20 +161,28 @@ extension OrderBill {
   mutating func waive(order: PlacedOrder, of person: ParticipantID?, at now: Timestamp) {
     let cause = "\(order.id)/cancelled/\(version)"
     var rest = order.total
-    // The host may have taken over the share.
-    for payer in person.map({ [$0, host] }) ?? people where rest > .zero {
-      let part = min(rest, share(of: payer))
+    // What the host pays for others is not cancelled with the host's own order.
+    let others = person == host ? people.reduce(Money.zero) { $0 + covered(for: $1) } : .zero
+    for payer in person.map({ [$0] }) ?? people {
+      let part = min(rest, share(of: payer) - others)
       if waive(part, of: payer, cause, at: now) { rest -= part }
     }
+    guard let person else { return }
+    post(
+      .correction, "\(cause)\(Self.mark(for: person))", min(rest, covered(for: person), share(of: host)),
+      from: .person(host), to: .sales, at: now)
   }
 
   /// A cancelled order counts again.
-  mutating func restore(order: PlacedOrder, at now: Timestamp) {
-    for person in people {
-      let waived = sum { $0.account == .person(person) && $0.cause.hasPrefix("\(order.id)/cancelled/") }
+  ///
+  /// - Parameter person: who has to pay this order; nil if it is everybody's.
+  mutating func restore(order: PlacedOrder, of person: ParticipantID?, at now: Timestamp) {
+    for payer in people {
+      let waived = sum { $0.account == .person(payer) && $0.cause.hasPrefix("\(order.id)/cancelled/") }
+      let mark = person.flatMap { $0 == payer ? nil : Self.mark(for: $0) } ?? ""
       post(
-        .correction, "\(order.id)/cancelled/\(version)/\(person)/back", .zero - waived, from: .sales,
-        to: .person(person), at: now)
+        .correction, "\(order.id)/cancelled/\(version)/\(payer)/back\(mark)", .zero - waived, from: .sales,
+        to: .person(payer), at: now)
     }
   }
 
@@ -192,7 +226,7 @@ extension OrderBill {
   /// - Parameter refundDelay: how long refunds wait, because the change may be a mistake.
   /// - Returns: whether the kitchen now gets the order.
   mutating func settle(at now: Timestamp, refundDelay: Duration = .zero) -> Bool {
-    for person in people { refundSurplus(of: person, at: now, delay: refundDelay) }
+    settleSurpluses(at: now, refundDelay: refundDelay)
     let before = status
     status = earnedStatus
     if status != .open { dueAt = nil }
@@ -216,7 +250,4 @@ extension OrderBill {
     case .vouched: owed == .zero || vouchedAt != nil
     }
   }
-
-  /// Whether staff must check a payment or pay something back.
-  package var needsStaff: Bool { payments.contains { $0.status == .claimed } || refunds.contains(where: \.isByHand) }
 }

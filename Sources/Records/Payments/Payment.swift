@@ -25,6 +25,8 @@ package struct Payment: Equatable, Sendable {
   package internal(set) var reference: String?
   /// When the provider is asked, because a message can be lost. Nil if nothing is open.
   package internal(set) var askAt: Timestamp?
+  /// Whether it was begun with a provider's test keys, which move no money.
+  package internal(set) var isTest = false
   package let createdAt: Timestamp
   package internal(set) var updatedAt: Timestamp
 
@@ -52,11 +54,15 @@ package struct Refund: Equatable, Sendable {
   package let method: PaymentMethod
   package internal(set) var amount: Money
   package internal(set) var status: Status
-  /// Why the provider has refused.
+  /// The provider's id, once it has accepted the refund.
+  package internal(set) var reference: String?
+  /// Why the provider has refused, or could not be asked.
   package internal(set) var reason: String?
   /// How often the provider was asked.
   package internal(set) var tries = 0
-  /// When a worker sends it; nil if staff pay it back, or it has ended.
+  /// The last attempts that had no answer about the refund.
+  package internal(set) var failures = 0
+  /// When a worker sends it or asks about it; nil if staff pay it back, or it has ended.
   package internal(set) var sendAt: Timestamp?
   package let createdAt: Timestamp
   package internal(set) var updatedAt: Timestamp
@@ -64,4 +70,8 @@ package struct Refund: Equatable, Sendable {
   package var isPending: Bool { status != .done }
   /// Whether staff must pay it back.
   package var isByHand: Bool { isPending && (!method.hasProvider || status == .failed) }
+  /// Whether staff must find out why the provider cannot be asked.
+  package var isStuck: Bool { failures >= 3 }
+  /// Whether no money is on its way.
+  var canBeWithdrawn: Bool { status == .open || status == .failed }
 }

@@ -102,9 +102,11 @@ extension JSONWriter {
       key(provider.field)
       beginObject()
       field("hint", shown.hints[provider.name])
+      if shown.hints[provider.name] != nil { field("isTest", shown.inTestMode.contains(provider.name)) }
       field("messagesUrl", messagesURL(provider.name))
       array("keys", provider.keys) { $0.string($1.name) }
       array("messages", provider.messages) { $0.string($1) }
+      array("disputeMessages", provider.disputeMessages) { $0.string($1) }
       endObject()
     }
     field("version", settings.version)

@@ -4,8 +4,8 @@ import Ordering
 import RoomCore
 import Store
 
-/// Does what nobody asks for: decides about late shares, asks providers for payments whose messages did not come, and sends
-/// refunds.
+/// Does what nobody asks for: decides about late shares, asks providers for payments whose messages did not come, closes
+/// their pages when nothing is owed, and sends refunds.
 ///
 /// Several processes may run a worker on the same store. A refund belongs to one of them for a minute. If that one crashes,
 /// another sends the refund again with the same id, and the provider pays once.
@@ -18,6 +18,8 @@ package struct PaymentWorker: Sendable {
   private static let interval = Duration.seconds(1)
   private static let lease = Duration.seconds(60)
   private static let mostAtOnce = 20
+  /// How long a deadline waits for a provider. Other restaurants' next deadlines wait as long.
+  private static let deadlinePatience = Duration.seconds(5)
   /// After this time nobody pays at a provider's page any more.
   private static let pagesLast = Duration.seconds(24 * 3600)
 
@@ -50,14 +52,48 @@ package struct PaymentWorker: Sendable {
     }
   }
 
+  /// Does things at the same time, so that one that hangs or fails does not keep the others from being done.
+  ///
+  /// - Throws: the first error, when all have ended.
+  private func all<Element: Sendable>(
+    _ elements: [Element], _ body: @escaping @Sendable (Element) async throws -> Void
+  ) async throws {
+    try await withThrowingTaskGroup(of: Void.self) { group in
+      for element in elements { group.addTask { try await body(element) } }
+      try await group.waitForAll()
+    }
+  }
+
+  /// A payment or refund whose time has come.
+  private struct Due: Sendable {
+    let bill: String
+    let tenant: String
+    let id: String
+  }
+
+  private func due(_ query: String) async throws -> [Due] {
+    let now = directory.now()
+    return try await directory.store.readRecords { records in
+      try records.run(query, .integer(now.millis), RecordValue(Self.mostAtOnce))
+        .map { Due(bill: try $0.text(0), tenant: try $0.text(1), id: try $0.text(2)) }
+    }
+  }
+
   // MARK: Late shares
 
   /// Decides about shares that were not paid in time, after asking the providers about open payments.
   package func expireBills() async throws {
-    for bill in try await directory.lateBills() {
+    try await all(try await directory.lateBills()) { bill in
       var isCertain = true
-      for payment in bill.payments {
-        isCertain = try await payments.askIfOpen(payment, of: bill) && isCertain
+      do {
+        try await all(bill.payments.filter { $0.status == .open }) { payment in
+          guard let checkout = payment.checkout else { return }
+          try await payments.ask(
+            payment.method.rawValue, of: bill.tenant, about: checkout, within: Self.deadlinePatience)
+        }
+      } catch is RecordRejection {
+        failures.increment()
+        isCertain = false
       }
       try await directory.expireBill(bill.id, bill.tenant, isCertain: isCertain)
     }
@@ -65,98 +101,124 @@ package struct PaymentWorker: Sendable {
 
   // MARK: Refunds
 
-  private struct Claim {
-    let bill: OrderBill
-    let refund: Refund
-    /// The provider's id of the payment.
-    let payment: String
-  }
-
-  /// Sends refunds that are due.
+  /// Sends refunds that are due, and asks about those that a provider has not ended.
   package func sendRefunds() async throws {
-    for claim in try await claimRefunds() {
+    let query = "SELECT bill, tenant, id FROM refunds WHERE send_at <= $1 ORDER BY send_at LIMIT $2"
+    try await all(try await due(query)) { refund in
+      guard let payment = try await claim(refund) else { return }
       do {
-        try await send(claim)
-        refunds.increment()
+        try await send(refund, of: payment)
+      } catch let failure as ProviderFailure {
+        try await delay(refund, RecordRejection(failure))
       } catch let rejection as RecordRejection {
-        // The money may be on its way already, so staff must not pay it back. The lease ends, and it is sent again.
-        failures.increment()
-        logger.warning(
-          "a refund cannot be sent yet", metadata: ["refund": "\(claim.refund.id)", "reason": "\(rejection.message)"])
+        try await delay(refund, rejection)
       }
     }
   }
 
-  private func send(_ claim: Claim) async throws {
-    let (bill, refund) = (claim.bill, claim.refund)
-    let provider = try await payments.provider(refund.method.rawValue, of: bill.tenant)
+  /// Keeps other workers from a refund.
+  ///
+  /// - Returns: its payment; nil if another worker was quicker.
+  private func claim(_ refund: Due) async throws -> Payment? {
+    let now = directory.now()
+    return try await directory.store.writeRecords { records -> Payment? in
+      let old = try records.requireBill(refund.bill, refund.tenant)
+      let bill = try records.change(old, at: now) { $0.claimRefund(refund.id, at: now, lease: Self.lease) }
+      guard let claimed = bill.refunds.first(where: { $0.id == refund.id }), !old.refunds.contains(claimed) else {
+        return nil
+      }
+      return try bill.payment(claimed.payment)
+    }
+  }
+
+  private func send(_ refund: Due, of payment: Payment) async throws {
+    guard let reference = payment.reference else { return }
+    let name = payment.method.rawValue
+    let provider = try await payments.provider(name, of: refund.tenant)
+    // An earlier attempt may have arrived, or somebody has refunded in the dashboard and its message was lost.
+    let listed = try await provider.refunds(of: reference)
+    try await payments.apply(listed, from: name, of: refund.tenant)
+    guard let request = try await begin(refund, of: reference, unlessIn: listed) else { return }
     let facts: [PaymentFact]
     do throws(ProviderFailure) {
-      facts = try await provider.refund(
-        RefundRequest(id: refund.id, payment: claim.payment, amount: refund.amount, currency: bill.currency))
+      facts = try await provider.refund(request)
     } catch {
-      guard case .refused(let reason) = error else { throw RecordRejection(error) }
-      failures.increment()
-      _ = try await directory.changeBill(bill.id, bill.tenant) { bill, now in
-        bill.refundFailed(refund.id, reason, at: now)
+      switch error {
+      case .refused, .tooSmall: return try await refuse(refund, error, isDisputed: false)
+      case .disputed: return try await refuse(refund, error, isDisputed: true)
+      case .unavailable, .unauthorized, .forged: throw error
       }
-      return
     }
-    try await payments.apply(facts, from: refund.method.rawValue, of: bill.tenant)
+    refunds.increment()
+    try await payments.apply(facts, from: name, of: refund.tenant)
   }
 
-  /// Marks due refunds as sent, so that no other worker sends them and they cannot be withdrawn any more.
-  private func claimRefunds() async throws -> [Claim] {
+  /// - Returns: nil if nothing is to be sent.
+  private func begin(_ due: Due, of payment: String, unlessIn listed: [PaymentFact]) async throws -> RefundRequest? {
     let now = directory.now()
-    let due = try await directory.store.readRecords { records in
-      try records.run(
-        "SELECT bill, tenant, id FROM refunds WHERE send_at <= $1 ORDER BY send_at LIMIT $2", .integer(now.millis),
-        RecordValue(Self.mostAtOnce)
-      ).map { (try $0.text(0), try $0.text(1), try $0.text(2)) }
+    return try await directory.store.writeRecords { records -> RefundRequest? in
+      let old = try records.requireBill(due.bill, due.tenant)
+      let reference = old.refunds.first { $0.id == due.id }?.reference
+      for case .refund(let told) in listed where told.request == due.id || told.id == reference { return nil }
+      var refund: Refund?
+      try records.change(old, at: now) { refund = $0.beginSending(due.id, at: now) }
+      return refund.map { RefundRequest(id: $0.id, payment: payment, amount: $0.amount, currency: old.currency) }
     }
-    var claims: [Claim] = []
-    for (id, tenant, name) in due {
-      let claim = try await directory.store.writeRecords { records -> Claim? in
-        let old = try records.requireBill(id, tenant)
-        let bill = try records.change(old, at: now) { $0.claimRefund(name, at: now, lease: Self.lease) }
-        guard old != bill, let refund = bill.refunds.first(where: { $0.id == name }), refund.status == .sent,
-          let payment = bill.payments.first(where: { $0.id == refund.payment })?.reference
-        else { return nil }
-        return Claim(bill: bill, refund: refund, payment: payment)
-      }
-      if let claim { claims.append(claim) }
+  }
+
+  private func refuse(_ refund: Due, _ failure: ProviderFailure, isDisputed: Bool) async throws {
+    failures.increment()
+    let reason = failure == .tooSmall ? "the amount is too small" : RecordRejection(failure).message
+    _ = try await directory.changeBill(refund.bill, refund.tenant) { bill, now in
+      bill.refundRefused(refund.id, reason, isDisputed: isDisputed, at: now)
     }
-    return claims
+  }
+
+  /// The money may be on its way already, so staff must not pay it back. The lease ends, and it is tried again.
+  private func delay(_ refund: Due, _ rejection: RecordRejection) async throws {
+    failures.increment()
+    logger.warning(
+      "a refund cannot be sent yet", metadata: ["refund": "\(refund.id)", "reason": "\(rejection.message)"])
+    _ = try await directory.changeBill(refund.bill, refund.tenant) { bill, now in
+      bill.refundDelayed(refund.id, rejection.message, at: now)
+    }
   }
 
   // MARK: Payments
 
-  /// Asks providers for payments of which nothing was heard.
+  /// Asks providers for payments of which nothing was heard, and closes pages whose money is not needed any more.
   package func askForPayments() async throws {
-    let now = directory.now()
-    let open = try await directory.store.readRecords { records in
-      try records.run(
-        "SELECT bill, tenant, id FROM payments WHERE ask_at <= $1 ORDER BY ask_at LIMIT $2", .integer(now.millis),
-        RecordValue(Self.mostAtOnce)
-      ).map { (try $0.text(0), try $0.text(1), try $0.text(2)) }
-    }
-    for (id, tenant, name) in open {
-      let bill = try await directory.changeBill(id, tenant) { bill, now in
-        try bill.postponeQuestion(name, at: now, until: Self.pagesLast)
+    let query = "SELECT bill, tenant, id FROM payments WHERE ask_at <= $1 ORDER BY ask_at LIMIT $2"
+    try await all(try await due(query)) { open in
+      let bill = try await directory.changeBill(open.bill, open.tenant) { bill, now in
+        try bill.postponeQuestion(open.id, at: now, until: Self.pagesLast)
       }.bill
-      try await ask(about: try bill.payment(name), of: bill)
+      try await ask(about: try bill.payment(open.id), of: bill)
     }
   }
 
   private func ask(about payment: Payment, of bill: OrderBill) async throws {
     guard let checkout = payment.checkout else { return }
+    let name = payment.method.rawValue
     do {
-      try await payments.ask(payment.method.rawValue, of: bill.tenant, about: checkout)
+      if payment.status == .open, !bill.needsMoney(from: payment.participant) {
+        await close(checkout, at: try await payments.provider(name, of: bill.tenant))
+      }
+      try await payments.ask(name, of: bill.tenant, about: checkout)
     } catch let rejection as RecordRejection {
       failures.increment()
       logger.warning(
         "a provider does not tell about a payment",
         metadata: ["payment": "\(payment.id)", "reason": "\(rejection.message)"])
+    }
+  }
+
+  private func close(_ checkout: String, at provider: any PaymentProvider) async {
+    do throws(ProviderFailure) {
+      try await provider.close(checkout)
+    } catch {
+      // The guest may have been quicker. The question that follows tells, and a page that stays open is tried again.
+      logger.info("a provider's page was not closed", metadata: ["reason": "\(RecordRejection(error).message)"])
     }
   }
 }

@@ -28,94 +28,150 @@ extension Payments {
     guard let provider = try await providerIfAny(name, of: tenant) else { return .forged }
     let facts: [PaymentFact]
     do throws(ProviderFailure) {
-      facts = try await provider.read(ProviderMessage(headers: headers, body: body), at: directory.now())
+      facts = try provider.read(ProviderMessage(headers: headers, body: body), at: directory.now())
     } catch {
       if case .forged = error { return .forged }
       throw RecordRejection(error)
     }
-    return try await apply(facts, from: name, of: tenant)
+    let outcome = try await apply(facts, from: name, of: tenant, isAnswer: false)
+    // A message may lack the fee, and refunds that were heard of before it could not be placed.
+    guard case .paid(let checkout, _, _, _, let fee)? = facts.first,
+      outcome == .applied || outcome == .repeated && fee == nil
+    else { return outcome }
+    do {
+      try await ask(name, of: tenant, about: checkout, within: Self.messagePatience)
+    } catch is RecordRejection {
+      // The payment is booked, and a worker asks again.
+    }
+    return outcome
   }
 
+  /// Razorpay waits five seconds for the answer to a message, and ends a webhook that keeps failing.
+  private static let messagePatience = Duration.seconds(3)
+
   /// Asks a provider what has happened at a checkout.
-  package func ask(_ name: String, of tenant: String, about checkout: String) async throws {
-    let provider = try await provider(name, of: tenant)
+  ///
+  /// - Parameter limit: how long its answer may take; nil: as long as any request.
+  package func ask(
+    _ name: String, of tenant: String, about checkout: String, within limit: Duration? = nil
+  ) async throws {
+    let (provider, clock) = (try await self.provider(name, of: tenant), self.clock)
     let facts: [PaymentFact]
-    do throws(ProviderFailure) {
-      facts = try await provider.facts(of: checkout)
-    } catch {
-      throw RecordRejection(error)
+    do {
+      facts = try await withThrowingTaskGroup(of: [PaymentFact].self) { group in
+        group.addTask { try await provider.facts(of: checkout) }
+        if let limit {
+          group.addTask {
+            try await clock.sleep(for: limit)
+            throw ProviderFailure.unavailable("\(name) has not answered in time")
+          }
+        }
+        defer { group.cancelAll() }
+        return try await group.next() ?? []
+      }
+    } catch let failure as ProviderFailure {
+      throw RecordRejection(failure)
     }
     try await apply(facts, from: name, of: tenant)
   }
 
   /// Each fact takes effect once, however it was heard of.
+  ///
+  /// - Parameter isAnswer: false for a message.
   @discardableResult
-  func apply(_ facts: [PaymentFact], from name: String, of tenant: String) async throws -> Outcome {
+  func apply(
+    _ facts: [PaymentFact], from name: String, of tenant: String, isAnswer: Bool = true
+  ) async throws -> Outcome {
     var outcome = Outcome.unknown
     for fact in facts {
-      let next = try await apply(fact, from: name, of: tenant)
+      let next = try await apply(fact, from: name, of: tenant, isAnswer: isAnswer)
       if outcome == .unknown || next == .applied { outcome = next }
     }
     return outcome
   }
 
-  private func apply(_ fact: PaymentFact, from name: String, of tenant: String) async throws -> Outcome {
+  private func apply(_ fact: PaymentFact, from name: String, of tenant: String, isAnswer: Bool) async throws -> Outcome
+  {
     guard
       let id = try await directory.store.readRecords({ try $0.bill(ofFact: fact, from: name, of: tenant) })
     else { return .unknown }
     let now = directory.now()
     return try await directory.store.writeRecords { records in
       let old = try records.requireBill(id, tenant)
-      guard let fact = fact.converted(to: old.currency) else { return .otherCurrency }
-      let new = try records.change(old, at: now) { try $0.learn(fact, from: name, at: now) }
+      guard let fact = fact.converted(to: old.currency) else {
+        try records.change(old, at: now) { try $0.learn(inOtherCurrency: fact, at: now) }
+        return .otherCurrency
+      }
+      let new = try records.change(old, at: now) { try $0.learn(fact, isAnswer: isAnswer, at: now) }
       return old == new ? .repeated : .applied
     }
   }
 }
 
 extension PaymentFact {
+  /// With amounts rounded to the decimals of the bill.
+  ///
   /// - Returns: nil if it is about another currency.
   fileprivate func converted(to currency: Currency) -> PaymentFact? {
     switch self {
     case .paid(let checkout, let payment, let amount, let theirs, let fee):
-      guard let amount = amount.converted(from: theirs, to: currency) else { return nil }
+      guard theirs.code == currency.code else { return nil }
       return .paid(
-        checkout: checkout, payment: payment, amount: amount, currency: currency,
+        checkout: checkout, payment: payment, amount: amount.rounded(from: theirs, to: currency), currency: currency,
         fee: fee?.rounded(from: theirs, to: currency))
-    case .refunded(let payment, let refund, let request, let amount, let theirs):
-      return amount.converted(from: theirs, to: currency).map {
-        .refunded(payment: payment, refund: refund, request: request, amount: $0, currency: currency)
-      }
-    case .ended, .refundFailed: return self
+    case .refund(var refund):
+      guard refund.currency.code == currency.code else { return nil }
+      refund.amount = refund.amount.rounded(from: refund.currency, to: currency)
+      refund.currency = currency
+      return .refund(refund)
+    case .dispute(var dispute):
+      let theirs = dispute.currency
+      guard theirs.code == currency.code else { return nil }
+      dispute.amount = dispute.amount.rounded(from: theirs, to: currency)
+      dispute.taken = dispute.taken.rounded(from: theirs, to: currency)
+      dispute.fee = dispute.fee?.rounded(from: theirs, to: currency)
+      dispute.currency = currency
+      return .dispute(dispute)
+    case .ended: return self
     }
   }
 }
 
 extension Money {
   /// An amount that need not be exact, in a currency with other decimals.
-  fileprivate func rounded(from source: Currency, to target: Currency) -> Money {
+  func rounded(from source: Currency, to target: Currency) -> Money {
     if let exact = converted(from: source, to: target) { return exact }
-    let step = (target.minorDigits..<source.minorDigits).reduce(Int64(1)) { step, _ in step * 10 }
-    return Money(minorUnits: (minorUnits + step / 2) / step)
+    let step = stride(from: target.minorDigits, to: source.minorDigits, by: 1).reduce(Int64(1)) { step, _ in step * 10 }
+    return Money(minorUnits: minorUnits / step + minorUnits % step * 2 / step)
   }
 }
 
 extension OrderBill {
-  fileprivate mutating func learn(
-    _ fact: PaymentFact, from provider: String, at now: Timestamp
-  ) throws(RecordRejection) {
+  /// - Parameter fact: in the bill's currency.
+  mutating func learn(_ fact: PaymentFact, isAnswer: Bool = true, at now: Timestamp) throws(RecordRejection) {
     switch fact {
     case .paid(let checkout, let payment, let amount, _, let fee):
-      try paid(at: checkout, payment, amount, fee: fee, at: now)
+      try paid(at: checkout, payment, amount, fee: fee, isAnswer: isAnswer, at: now)
     case .ended(let checkout): try ended(at: checkout, at: now)
-    case .refunded(let payment, let refund, let request, let amount, _):
-      let cause = "\(provider)/\(refund)"
-      if let request, refunds.contains(where: { $0.id == request }) {
-        refunded(request, amount, cause: cause, at: now)
-      } else if let payment = payments.first(where: { $0.reference == payment }) {
-        refundedElsewhere(payment, amount, cause: cause, at: now)
-      }
-    case .refundFailed(_, let request, let reason): if let request { refundFailed(request, reason, at: now) }
+    case .refund(let refund): if let payment = paidPayment(refund.payment) { learn(refund, of: payment, at: now) }
+    case .dispute(let dispute): if let payment = paidPayment(dispute.payment) { learn(dispute, of: payment, at: now) }
+    }
+  }
+
+  private func paidPayment(_ reference: String) -> Payment? {
+    payments.first { $0.method.hasProvider && $0.status == .paid && $0.reference == reference }
+  }
+
+  fileprivate mutating func learn(inOtherCurrency fact: PaymentFact, at now: Timestamp) throws(RecordRejection) {
+    switch fact {
+    case .paid(let checkout, let payment, let amount, let theirs, _):
+      try paid(at: checkout, payment, amount, in: theirs, at: now)
+    case .refund(let refund):
+      guard let index = incidents.firstIndex(where: { $0.kind == .otherCurrency && $0.reference == refund.payment })
+      else { return }
+      if refund.state == .done, refund.amount >= incidents[index].amount { incidents[index].isSeen = true }
+      if case .failed = refund.state { incidents[index].isSeen = false }
+    case .ended, .dispute: break
     }
   }
 }
@@ -126,10 +182,8 @@ extension RecordTransaction {
     let (column, value): (String, String)
     switch fact {
     case .paid(let checkout, _, _, _, _), .ended(let checkout): (column, value) = ("checkout", checkout)
-    case .refunded(let payment, _, _, _, _): (column, value) = ("reference", payment)
-    case .refundFailed(_, let request, _):
-      guard let request else { return nil }
-      return try bill(of: request, in: "refunds", tenant)
+    case .refund(let refund): (column, value) = ("reference", refund.payment)
+    case .dispute(let dispute): (column, value) = ("reference", dispute.payment)
     }
     return try run(
       "SELECT bill FROM payments WHERE tenant = $1 AND way = $2 AND \(column) = $3", .text(tenant), .text(name),

@@ -19,8 +19,9 @@ extension Payments {
     let method = way.method ?? .cash
     // They may have paid already, and the message was lost.
     for open in bill.bill.payments where open.participant == person { try await askIfOpen(open, of: bill.bill) }
+    let provider = method.hasProvider ? try await self.provider(method.rawValue, of: tenant) : nil
     var shown = try await directory.changeBill(id, tenant) { bill, now in
-      let payment = try bill.beginPayment(by: person, with: method, id: new, at: now)
+      let payment = try bill.beginPayment(by: person, with: method, id: new, isTest: provider?.isTest == true, at: now)
       guard method == .upi, payment.url == nil, let account = settings.upi else { return }
       let link = try UPILink.text(
         address: account.address, name: account.name, amount: payment.amount, in: bill.currency, note: title,
@@ -30,12 +31,11 @@ extension Payments {
     guard var payment = shown.bill.openPayment(by: person, method, at: directory.now()) else {
       throw RecordRejection(.paymentNotFound, "this payment has ended; begin another one")
     }
-    guard method.hasProvider, payment.checkout == nil else { return (shown, payment) }
+    guard let provider, payment.checkout == nil else { return (shown, payment) }
     let request = CheckoutRequest(
       id: payment.id, createdAt: payment.createdAt, amount: payment.amount, currency: bill.bill.currency, title: title,
       returnURL: returnURL)
     let checkout: Checkout
-    let provider = try await provider(method.rawValue, of: tenant)
     do throws(ProviderFailure) {
       checkout = try await provider.begin(request)
     } catch {
@@ -58,16 +58,12 @@ extension Payments {
   }
 
   /// Asks a provider about a payment, if it can tell more.
-  ///
-  /// - Returns: false if it does not answer.
-  @discardableResult
-  package func askIfOpen(_ payment: Payment, of bill: OrderBill) async throws -> Bool {
-    guard payment.status == .open, let checkout = payment.checkout else { return true }
+  private func askIfOpen(_ payment: Payment, of bill: OrderBill) async throws {
+    guard payment.status == .open, let checkout = payment.checkout else { return }
     do {
       try await ask(payment.method.rawValue, of: bill.tenant, about: checkout)
-      return true
     } catch is RecordRejection {
-      return false
+      // The guest can pay in another way. If that is twice, it goes back.
     }
   }
 }

@@ -8,6 +8,8 @@ package struct ShownPaymentSettings: Sendable {
   package let settings: PaymentSettings
   /// The end of a key, for each provider that has keys.
   let hints: [String: String]
+  /// The providers whose keys move no money.
+  var inTestMode: Set<String> = []
 }
 
 /// What needs tenants' keys: their settings, and requests to payment providers.
@@ -20,22 +22,37 @@ package struct Payments: Sendable {
   /// Other servers with a provider's API, by provider.
   private let servers: [String: String]
   private let send: ProviderServer.Send
+  /// Ends the wait for a provider.
+  let clock: any Clock<Duration>
 
   package init(
     _ directory: Directory, box: @escaping @Sendable () throws -> KeyBox?, currency: Currency = .inr,
-    servers: [String: String] = [:], send: @escaping ProviderServer.Send
+    servers: [String: String] = [:], clock: any Clock<Duration> = ContinuousClock(), send: @escaping ProviderServer.Send
   ) {
     self.directory = directory
     self.box = box
     self.currency = currency
     self.servers = servers
+    self.clock = clock
     self.send = send
   }
 
   // MARK: Settings
 
   package func settings(of tenant: String) async throws -> ShownPaymentSettings {
-    try await directory.store.readRecords { try $0.shownPaymentSettings(of: tenant) }
+    try await withModes(try await directory.store.readRecords { try $0.shownPaymentSettings(of: tenant) }, of: tenant)
+  }
+
+  private func withModes(_ settings: ShownPaymentSettings, of tenant: String) async throws -> ShownPaymentSettings {
+    var settings = settings
+    for name in settings.hints.keys {
+      do {
+        if try await providerIfAny(name, of: tenant)?.isTest == true { settings.inTestMode.insert(name) }
+      } catch is RecordRejection {
+        // Keys that cannot be decrypted have no mode. The settings must open, so that new ones can be entered.
+      }
+    }
+    return settings
   }
 
   /// Checks new keys with their provider, and stores the settings.
@@ -61,7 +78,7 @@ package struct Payments: Sendable {
       sealed.append((name, try box.seal(text, of: "\(tenant)/\(name)"), StoredKeys.hint(of: keys)))
     }
     let (now, stored) = (directory.now(), sealed)
-    return try await directory.store.writeRecords { records in
+    let changed = try await directory.store.writeRecords { records in
       var settings = try records.paymentSettings(of: tenant)
       // Settings that are not stored yet can be read, with version 0.
       try condition.check(settings.version == 0 && condition.match == nil ? nil : settings.version)
@@ -86,6 +103,7 @@ package struct Payments: Sendable {
       try records.log(StaffAction(.settingsChanged, nil, "payments"), by: staff, at: now)
       return shown
     }
+    return try await withModes(changed, of: tenant)
   }
 
   private func provider(_ name: String, _ keys: [String: String]) throws(RecordRejection) -> any PaymentProvider {
@@ -129,7 +147,8 @@ extension RecordRejection {
     switch failure {
     case .unavailable(let reason):
       self.init(.providerUnavailable, "the payment provider does not answer now: \(reason)")
-    case .refused(let reason): self.init(.providerRefused, reason)
+    case .refused(let reason), .disputed(let reason): self.init(.providerRefused, reason)
+    case .tooSmall: self.init(.providerRefused, "this amount is too small to be paid online: pay it at the till")
     case .unauthorized(let reason):
       self.init(.providerRefused, "the payment provider does not accept the keys: \(reason)")
     case .forged(let reason): self.init(.providerRefused, reason)

@@ -56,6 +56,8 @@ private struct MoneyCheck {
   private var comparisons: [(method: PaymentMethod, reports: ReportComparison)] = []
   /// By currency and account.
   private var totals: [Currency: [String: Money]] = [:]
+  /// What was paid with providers' test keys.
+  private var tests: [Currency: Money] = [:]
 
   mutating func add(_ files: [String], of method: PaymentMethod) throws {
     guard !files.isEmpty else { return }
@@ -86,7 +88,11 @@ private struct MoneyCheck {
   private mutating func check(_ audited: AuditedBill) {
     let bill = audited.bill
     bills += 1
-    for fault in audited.faults { find("order \(bill.id): \(fault)") }
+    for fault in audited.faults + audited.troubles { find("order \(bill.id): \(fault)") }
+    for chore in audited.chores { print("to do at the desk for order \(bill.id): \(chore)") }
+    for payment in bill.payments where payment.isTest && payment.status == .paid {
+      tests[bill.currency, default: .zero] += payment.amount
+    }
     for index in comparisons.indices {
       for fault in comparisons[index].reports.compare(bill) { find("order \(bill.id): \(fault)") }
     }
@@ -109,6 +115,9 @@ private struct MoneyCheck {
     let compared = comparisons.map { method, reports in
       "\(method.rawValue): \(reports.foundCount) of \(reports.lineCount) lines are about payments and refunds of these bills"
     }
-    return table.lines + compared + ["bills: \(bills), findings: \(findings)"]
+    let tested = tests.sorted { $0.key.code < $1.key.code }.map { currency, sum in
+      "test mode: payments of \(currency.text(of: sum)) are no real money"
+    }
+    return table.lines + tested + compared + ["bills: \(bills), findings: \(findings)"]
   }
 }

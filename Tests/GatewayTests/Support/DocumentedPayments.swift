@@ -31,6 +31,7 @@ struct DocumentedPayments {
     try await cancelledByStaff(&caller)
     try await takenTwice(&caller)
     try await messages(&caller)
+    try await troubles(&caller)
   }
 
   private func settings(_ caller: inout DocumentCaller) async throws {
@@ -41,6 +42,7 @@ struct DocumentedPayments {
     provider.at(Self.keyCheck, .answer(500))
     try await caller.call("changePaymentSettings", 503, keys)
     provider.at(Self.keyCheck, .answer(200, body: #"{"data":[]}"#))
+    provider.at("/v1/refunds?limit=1", .answer(200, body: #"{"data":[]}"#))
     try await caller.call("changePaymentSettings", 200, keys)
     let upi = #"{"address":"spicegarden@okbank","name":"Spice Garden"}"#
     let asked = #"{"ways":["till","upi","stripe"],"kitchenBegins":"vouched","minutes":30,"upi":\#(upi)}"#
@@ -73,6 +75,12 @@ struct DocumentedPayments {
     let done = ["refund": try #require(refund)]
     try await caller.call("endRefund", 409, done, #"{"amount":1}"#)
     try await caller.call("endRefund", 422, done, #"{"amount":"1"}"#)
+    try await caller.call("retryRefund", 409, done)
+    try await caller.call("retryRefund", 404, ["refund": "nothing"])
+    let task = dinner.order.merging(["task": try #require(refund)]) { $1 }
+    try await caller.call("endTask", 409, task, #"{"outcome":"seen"}"#)
+    try await caller.call("endTask", 422, task, #"{"outcome":"forgotten"}"#)
+    try await caller.call("endTask", 404, ["order": "nothing", "task": "nothing"], #"{"outcome":"seen"}"#)
     try await caller.call("endRefund", 200, done)
     try await caller.call("endRefund", 404, ["refund": "nothing"])
     try await caller.call("rejectPayment", 409, names)
@@ -125,14 +133,40 @@ struct DocumentedPayments {
     }
   }
 
-  private func messages(_ caller: inout DocumentCaller) async throws {
+  /// A bank returns a refund from the dashboard, and the guest disputes the payment.
+  private func troubles(_ caller: inout DocumentCaller) async throws {
+    let dinner = try await begin(&caller)
+    provider.at("/v1/checkout/sessions", .answer(200, body: #"{"id":"cs_2","url":"https://pay.invalid/2"}"#))
+    try await caller.call("beginPayment", 201, dinner.room, #"{"way":"stripe"}"#, headers: dinner.asGuest)
+    let about = #""payment_intent":"pi_2","currency":"inr","amount":100"#
+    let paid = #"{"id":"cs_2","payment_status":"paid","amount_total":100,\#(about)}"#
+    try await tell("checkout.session.completed", paid, &caller)
+    try await caller.call("takePayment", 200, dinner.order, #"{"participantId":"\#(dinner.guest)","method":"cash"}"#)
+    for status in ["succeeded", "failed"] {
+      try await tell("refund.updated", #"{"id":"re_2","status":"\#(status)",\#(about)}"#, &caller)
+    }
+    let refund = try await caller.call("getBillOfTenant", 200, dinner.order)["tasks"][0]["id"].string
+    try await caller.call("retryRefund", 200, ["refund": try #require(refund)])
+    try await tell("charge.dispute.created", #"{"id":"dp_2","status":"needs_response",\#(about)}"#, &caller)
+    let task = try await caller.call("getBillOfTenant", 200, dinner.order)["tasks"][0]["id"].string
+    let names = dinner.order.merging(["task": try #require(task)]) { $1 }
+    let bill = try await caller.call("endTask", 200, names, #"{"outcome":"lost","amount":1}"#)
+    #expect(bill["tasks"].elements.isEmpty && bill["disputes"][0]["status"] == "lost")
+  }
+
+  private func tell(_ type: String, _ object: String, _ caller: inout DocumentCaller) async throws {
     let (names, time) = (["provider": "stripe"], Int(Date().timeIntervalSince1970))
-    let body = #"{"type":"product.created","data":{"object":{}}}"#
+    let body = #"{"type":"\#(type)","data":{"object":\#(object)}}"#
     let key = SymmetricKey(data: Array(Self.secret.utf8))
     let code = HMAC<SHA256>.authenticationCode(for: Array("\(time).\(body)".utf8), using: key)
     let signature = code.map { String(format: "%02x", $0) }.joined()
     try await caller.call(
       "takeProviderMessage", 204, names, body, headers: ["Stripe-Signature: t=\(time),v1=\(signature)"])
+  }
+
+  private func messages(_ caller: inout DocumentCaller) async throws {
+    let (names, body) = (["provider": "stripe"], "{}")
+    try await tell("product.created", "{}", &caller)
     try await caller.call("takeProviderMessage", 401, names, body, headers: [])
     try await caller.call("takeProviderMessage", 404, ["provider": "nothing"], body, headers: [])
     try await caller.call("takeProviderMessage", 404, ["provider": "stripe", "tenant": "%00"], body, headers: [])

@@ -169,14 +169,15 @@ struct BillRecordTests {
     let directory = scene.directory
     let dinars = (2...3).map { Currency(code: "KWD", minorDigits: $0) }
     let box = KeyBox(secrets: [String(repeating: "x", count: 32)])
-    let inDinars = Payments(directory, box: { box }, currency: dinars[1], send: ProviderMock(.answer("{}")).send)
+    let inDinars = Payments(
+      directory, box: { box }, currency: dinars[1], send: ProviderMock(.answer("{}"), .answer("{}")).send)
     let settings = #"{"ways": ["stripe"], "stripe": {"secretKey": "sk_1", "webhookSecret": "whsec_1"}}"#
     let request = try PaymentSettingsRequest(Array(settings.utf8))
     let refusal = RecordRejection(
       .invalidField, "guests could not pay every share by stripe, because Stripe cannot charge exactly 0.001 KWD")
     await #expect(throws: refusal) { try await inDinars.change("t", request) }
 
-    let payments = Payments(directory, box: { box }, send: ProviderMock(.answer("{}")).send)
+    let payments = Payments(directory, box: { box }, send: ProviderMock(.answer("{}"), .answer("{}")).send)
     _ = try await payments.change("t", request)
     await #expect(throws: refusal) { try await directory.putMenu("t", [], currency: dinars[1]) }
     _ = try await directory.putMenu("t", [], currency: dinars[0])

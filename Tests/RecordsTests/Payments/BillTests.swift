@@ -46,7 +46,7 @@ struct BillTests {
     let (payments, worker) = worker(
       directory,
       ProviderMock(
-        .answer("{}"), .answer(#"{"id":"cs_1","url":"https://pay.example/cs_1"}"#), .answer(Self.paid)))
+        .answer("{}"), .answer("{}"), .answer(#"{"id":"cs_1","url":"https://pay.example/cs_1"}"#), .answer(Self.paid)))
     let rules = #"{"ways":["till","stripe"],"stripe":{"secretKey":"sk_1","webhookSecret":"whsec_1"}}"#
     _ = try await payments.change("t", try PaymentSettingsRequest(Array(rules.utf8)))
 

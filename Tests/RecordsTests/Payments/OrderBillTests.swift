@@ -1,29 +1,12 @@
 import JSONText
 import Ordering
 import RoomCore
-import TestSupport
 import Testing
 
 @testable import Records
 
 @Suite("The money of a final order")
-struct OrderBillTests {
-  private static let people = ["asha", "bela", "chitra"].map { ParticipantID($0) }
-  private static let (asha, bela, chitra) = (people[0], people[1], people[2])
-
-  private static func bill(_ shares: [Int64], _ terms: PaymentTerms = PaymentTerms()) throws -> OrderBill {
-    let room = try #require(RoomID("room"))
-    let order = CollaborativeOrderRecord(
-      id: "order", tenant: "t", circle: "c", room: room, initiatedBy: asha, kind: .dineIn, createdAt: at(0),
-      updatedAt: at(0))
-    let dues = zip(people, shares).map { Share(participant: $0, name: "", amount: Money(minorUnits: $1)) }
-    return try #require(OrderBill(of: order, dues, in: .inr, host: asha, terms: terms, at: at(0)))
-  }
-
-  private static func at(_ minutes: Int64) -> Timestamp { Timestamp(millis: minutes * 60_000) }
-
-  private func owed(_ bill: OrderBill) -> [Int64] { Self.people.map { bill.owed(by: $0).minorUnits } }
-
+struct OrderBillTests: BillTesting {
   // MARK: The kitchen and the time
 
   @Test("the kitchen begins when the terms say so")
@@ -121,7 +104,7 @@ struct OrderBillTests {
     }
   }
 
-  @Test("money that comes twice, or for a share that is covered by then, goes back")
+  @Test("money that comes twice goes back")
   func surplus() throws {
     var bill = try Self.bill([100, 200, 0])
     for (id, checkout) in [("1", "c1"), ("2", "c2")] {
@@ -163,47 +146,6 @@ struct OrderBillTests {
     #expect { try bill.take(from: Self.asha, in: .card, id: "2", at: Self.at(3)) } throws: {
       ($0 as? RecordRejection)?.code == .idempotencyConflict
     }
-  }
-
-  /// A bill that Asha has paid at Stripe, with her refund due.
-  private static func cancelledBill() throws -> OrderBill {
-    var bill = try bill([100, 0, 0])
-    _ = try bill.beginPayment(by: asha, with: .stripe, id: "1", at: at(0))
-    try bill.changePayment("1", at: at(0)) { $0.checkout = "c" }
-    try bill.paid(at: "c", "p", Money(minorUnits: 100), fee: nil, at: at(0))
-    bill.cancel(at: at(1))
-    _ = bill.settle(at: at(1))
-    return bill
-  }
-
-  @Test("a refund that a provider refuses, or a bank returns, is paid back by hand")
-  func failedRefund() throws {
-    for isReturned in [false, true] {
-      var bill = try Self.cancelledBill()
-      let refund = try #require(bill.refunds.first)
-      #expect(refund.sendAt == Self.at(1) && !refund.isByHand)
-      if isReturned { bill.refunded(refund.id, refund.amount, cause: "stripe/r", at: Self.at(1)) }
-      bill.refundFailed(refund.id, "the card is closed", at: Self.at(2))
-      // The provider repeats itself, in any order.
-      bill.refunded(refund.id, refund.amount, cause: "stripe/r", at: Self.at(2))
-      _ = bill.settle(at: Self.at(2))
-      #expect(bill.refunds.count == 1 && bill.refunds[0].isByHand && bill.needsStaff)
-      try bill.refundedByHand(refund.id, at: Self.at(3))
-      bill.refundFailed(refund.id, "the card is closed", at: Self.at(4))
-      _ = bill.settle(at: Self.at(4))
-      #expect(bill.paid(by: Self.asha) == .zero && !bill.needsStaff)
-      // The money is still at the provider, and the till paid.
-      #expect(bill.balance(.money(.stripe)) == 100 && bill.balance(.money(.cash)) == -100)
-    }
-  }
-
-  @Test("a refund in the provider's own page replaces one that it has refused to us")
-  func refundElsewhere() throws {
-    var bill = try Self.cancelledBill()
-    bill.refundFailed(bill.refunds[0].id, "nothing is left to refund", at: Self.at(2))
-    bill.refundedElsewhere(try bill.payment("1"), Money(minorUnits: 100), cause: "stripe/r", at: Self.at(2))
-    _ = bill.settle(at: Self.at(2))
-    #expect(!bill.needsStaff && bill.paid(by: Self.asha) == .zero && bill.refunds.map(\.status) == [.done])
   }
 
   @Test("staff take what they see, once")
@@ -251,124 +193,5 @@ struct OrderBillTests {
     try bill.reject("1", at: Self.at(50))
     _ = bill.settle(at: Self.at(50))
     #expect(owed(bill) == [100, 0, 0] && bill.dueAt == Self.at(65))
-  }
-
-  // MARK: Everything at once
-
-  /// What a random walk remembers to say again.
-  private struct Walk {
-    var random: SplitMix64
-    var bill: OrderBill
-    var minute: Int64 = 0
-    var facts: [(inout OrderBill, Timestamp) throws -> Void] = []
-    var names = 0
-
-    mutating func name() -> String {
-      names += 1
-      return "n\(names)"
-    }
-  }
-
-  private func step(_ walk: inout Walk) throws {
-    let now = Self.at(walk.minute)
-    let person = walk.random.pick(Self.people)
-    switch walk.random.below(13) {
-    case 0, 1, 2:
-      let method = walk.random.pick(PaymentMethod.allCases)
-      let id = walk.name()
-      let payment = try walk.bill.beginPayment(by: person, with: method, id: id, at: now)
-      guard method.hasProvider else { return try walk.bill.confirm(payment.id, at: now) }
-      let checkout = "checkout \(payment.id)"
-      try walk.bill.changePayment(payment.id, at: now) { $0.checkout = checkout }
-      let (reference, fee) = (walk.name(), walk.random.optional { Money(minorUnits: Int64($0.below(9))) })
-      walk.facts.append { try $0.paid(at: checkout, reference, payment.amount, fee: fee, at: $1) }
-    case 3, 4, 5: if !walk.facts.isEmpty { try walk.random.pick(walk.facts)(&walk.bill, now) }
-    case 6: walk.bill.cover(walk.random.once(in: 2) ? person : nil, at: now)
-    case 7: try walk.bill.vouch(at: now)
-    case 8: walk.bill.expire(at: now)
-    case 9: if walk.random.once(in: 4) { walk.bill.cancel(at: now) }
-    case 10: if let payment = walk.bill.payments.last { try walk.bill.reject(payment.id, at: now) }
-    default:
-      guard let refund = walk.bill.refunds.filter(\.isPending).last else { return }
-      if refund.isByHand { return try walk.bill.refundedByHand(refund.id, at: now) }
-      walk.bill.claimRefund(refund.id, at: now, lease: .seconds(60))
-      // A provider gives each refund one id.
-      let cause = "\(refund.method.rawValue)/\(refund.id)"
-      if walk.random.once(in: 3) {
-        walk.facts.append { $0.refundFailed(refund.id, "refused", at: $1) }
-      } else {
-        walk.facts.append { $0.refunded(refund.id, refund.amount, cause: cause, at: $1) }
-      }
-    }
-  }
-
-  @Test("whatever happens in whatever order, sums are zero and nobody loses money", arguments: 0..<(200 * rounds))
-  func walk(seed: Int) throws {
-    var random = SplitMix64(seed: UInt64(seed))
-    let terms = PaymentTerms(
-      start: random.pick(PaymentTerms.Start.allCases), unpaid: random.pick(PaymentTerms.Unpaid.allCases))
-    let shares = [1, 2, 3].map { Int64(1 + random.below(500) * $0) }
-    var walk = Walk(random: random, bill: try Self.bill(shares, terms))
-    _ = walk.bill.settle(at: Self.at(0))
-    for _ in 0..<60 {
-      walk.minute += Int64(walk.random.below(4))
-      let before = walk.bill
-      do {
-        try step(&walk)
-      } catch is RecordRejection {
-        #expect(walk.bill == before, "a refused request has changed something")
-      }
-      _ = walk.bill.settle(at: Self.at(walk.minute))
-      if walk.bill != before { walk.bill.touch(at: Self.at(walk.minute)) }
-      let settled = walk.bill
-      _ = walk.bill.settle(at: Self.at(walk.minute))
-      #expect(walk.bill == settled, "settling again changes nothing")
-      try check(walk.bill)
-    }
-    // In the end everybody gets their money.
-    walk.bill.cancel(at: Self.at(walk.minute))
-    _ = walk.bill.settle(at: Self.at(walk.minute))
-    for refund in walk.bill.refunds.filter(\.isPending) {
-      if refund.isByHand {
-        try walk.bill.refundedByHand(refund.id, at: Self.at(walk.minute))
-      } else {
-        let cause = "\(refund.method.rawValue)/\(refund.id)"
-        walk.bill.refunded(refund.id, refund.amount, cause: cause, at: Self.at(walk.minute))
-      }
-    }
-    _ = walk.bill.settle(at: Self.at(walk.minute))
-    try check(walk.bill)
-    #expect(walk.bill.status == .cancelled && Self.people.allSatisfy { walk.bill.paid(by: $0) == .zero })
-    #expect(walk.bill.balance(.sales) == 0)
-  }
-
-  private func check(_ bill: OrderBill) throws {
-    for (cause, entries) in Dictionary(grouping: bill.entries, by: \.cause) {
-      #expect(entries.count == 2 && entries.reduce(0) { $0 + $1.amount.minorUnits } == 0, "\(cause)")
-    }
-    for person in bill.people {
-      let surplus = bill.paid(by: person) - bill.share(of: person)
-      let pending = bill.refunds.filter { $0.participant == person && $0.isPending }
-        .reduce(Money.zero) { $0 + $1.amount }
-      #expect(pending >= max(.zero, surplus), "\(person) does not get everything back")
-      // A refund that is on its way cannot be called back.
-      if !bill.refunds.contains(where: { $0.status == .sent || $0.status == .failed }) {
-        #expect(pending == max(.zero, surplus), "\(person) gets too much back")
-      }
-      #expect(bill.share(of: person) >= .zero)
-    }
-    for payment in bill.payments {
-      let back = bill.refunds.filter { $0.payment == payment.id }.reduce(Money.zero) { $0 + $1.amount }
-      #expect(back <= payment.amount, "more goes back than was paid")
-    }
-    // Nothing else is wrong for operators.
-    #expect(AuditedBill(bill: bill, order: nil, placed: []).faults == ["the order that it is for is missing"])
-    if bill.terms.start == .paid, bill.placedAt == nil, bill.status == .settled { Issue.record("the kitchen waits") }
-  }
-}
-
-extension OrderBill {
-  fileprivate func balance(_ account: Account) -> Int64 {
-    entries.reduce(0) { $1.account == account ? $0 + $1.amount.minorUnits : $0 }
   }
 }

@@ -23,6 +23,17 @@ struct ProviderReportTests {
     #expect(line.amount.minorUnits == 28950 && line.fees.first?.minorUnits == 683 && !report.hasBoth)
   }
 
+  @Test("a workbook that is too long says so")
+  func tooLong() {
+    let rows =
+      [[TableCell.text("id"), .text("amount"), .text("currency")]]
+      + Array(repeating: [TableCell.text("pay_1"), .number("1"), .text("INR")], count: 20_005)
+    #expect { try ProviderReport(WorkbookFile.make(sheet: "December", rows), of: .razorpay) } throws: { error in
+      let message = (error as? RecordRejection)?.message ?? ""
+      return message.hasPrefix("the sheet December was not read") && message.contains("rows") && message.contains("CSV")
+    }
+  }
+
   @Test("what the guest has paid counts, and not what the provider has converted it to")
   func currencies() throws {
     let line = try #require(

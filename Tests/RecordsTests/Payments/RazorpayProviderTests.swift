@@ -30,8 +30,8 @@ struct RazorpayProviderTests {
       fee: fee.map { Money(minorUnits: $0) })
   }
 
-  private func refunded(_ request: String? = "refund-1") -> PaymentFact {
-    .refunded(payment: "pay_1", refund: "rfnd_1", request: request, amount: Money(minorUnits: 1200), currency: .inr)
+  private func refunded(_ request: String? = "refund-1", _ state: ProviderRefund.State = .done) -> PaymentFact {
+    .refund("rfnd_1", of: "pay_1", for: request, 1200, state)
   }
 
   /// The golden message's object, as the API also sends it.
@@ -46,50 +46,67 @@ struct RazorpayProviderTests {
   // MARK: Messages
 
   @Test("each message becomes the facts that it confirms")
-  func messages() async throws {
-    let failure = PaymentFact.refundFailed(
-      refund: "rfnd_1", request: "refund-1", reason: "Razorpay could not pay it back")
+  func messages() {
+    let failure = refunded("refund-1", .failed(reason: "Razorpay could not pay it back", isDisputed: false))
     let expected: [String: Result<[PaymentFact], ProviderFailure>] = [
-      "paid": .success([paid(fee: nil)]),
+      "paid": .success([paid()]),
       "paid in dollars": .success([paid(fee: nil, Currency(code: "USD", minorDigits: 2))]),
       "expired": .success([.ended(checkout: "plink_1")]), "cancelled": .success([.ended(checkout: "plink_1")]),
-      "an attempt failed": .success([]), "refund pending": .success([]), "refunded": .success([refunded()]),
+      "an attempt failed": .success([]), "refund pending": .success([refunded("refund-1", .pending)]),
+      "refunded": .success([refunded()]),
       "refunded at Razorpay": .success([refunded(nil)]), "refund failed": .success([failure]),
       "never captured": .success([]),
       "malformed": .failure(.unavailable("Razorpay has sent malformed JSON: a key was expected (byte 1)")),
     ]
     #expect(Set(golden.razorpay.map(\.name)) == Set(expected.keys))
     for entry in golden.razorpay {
-      #expect(await read(entry.message) == expected[entry.name], "\(entry.name)")
+      #expect(read(entry.message) == expected[entry.name], "\(entry.name)")
     }
   }
 
-  @Test("a message about a payment also brings refunds that were heard of before")
-  func earlyRefund() async throws {
-    let mock = ProviderMock(
-      .answer(#"{"status":"paid","payments":[{"payment_id":"pay_1"}]}"#),
-      .answer(try object("payment", of: "refunded")),
-      .answer(#"{"items":[\#(try object("refund", of: "refunded"))]}"#))
-    let message = try #require(golden.razorpay.first { $0.name == "paid" }).message
-    #expect(try await provider(mock).read(message, at: golden.signedAt) == [paid(), refunded()])
+  @Test("a fee that the guest has borne is no part of the payment")
+  func borneFee() throws {
+    let text = """
+      {"event":"payment_link.paid","payload":{"payment_link":{"entity":{"id":"plink_1","amount":28950,"currency":"INR"}},
+      "payment":{"entity":{"id":"pay_1","status":"captured","amount":29633,"fee":683,"currency":"INR"}}}}
+      """
+    #expect(
+      try RazorpayObject.facts(ofEvent: JSONTree(parsing: Array(text.utf8)), at: golden.signedAt) == [paid(fee: 0)])
+  }
+
+  @Test(
+    "a dispute takes the money when it is lost",
+    arguments: [
+      ("open", 0, .open), ("under_review", 0, .open), ("won", 0, .won), ("closed", 0, .won), ("lost", 900, .lost),
+    ] as [(String, Int64, ProviderDispute.State)])
+  func dispute(status: String, deducted: Int64, state: ProviderDispute.State) throws {
+    let text = """
+      {"event":"payment.dispute.created","created_at":7,"payload":{"dispute":{"entity":{"id":"disp_1","payment_id":"pay_1",
+      "amount":1000,"currency":"INR","amount_deducted":\(deducted),"reason_code":"chargeback","respond_by":9,"status":"\(status)"}}}}
+      """
+    let expected = ProviderDispute(
+      id: "disp_1", payment: "pay_1", state: state, amount: Money(minorUnits: 1000), taken: Money(minorUnits: deducted),
+      fee: nil, currency: .inr, reason: "chargeback", answerBy: Timestamp(millis: 9000), at: Timestamp(millis: 7000))
+    let facts = try RazorpayObject.facts(ofEvent: JSONTree(parsing: Array(text.utf8)), at: golden.signedAt)
+    #expect(facts == [.dispute(expected)])
   }
 
   @Test("a message that is changed or unsigned is refused")
-  func forged() async throws {
+  func forged() throws {
     let good = try #require(golden.razorpay.first).message
     let signature = try #require(good.headers["x-razorpay-signature"])
     let refusal = Result<[PaymentFact], ProviderFailure>.failure(
       .forged("X-Razorpay-Signature is not from this webhook's secret"))
-    #expect(await read(ProviderMessage(headers: good.headers, body: good.body + [0x20])) == refusal)
+    #expect(read(ProviderMessage(headers: good.headers, body: good.body + [0x20])) == refusal)
     for wrong in [nil, "", "00", String(signature.dropLast()), signature + "0", "é" + signature.dropFirst(2)] {
       let headers = wrong.map { ["x-razorpay-signature": $0] } ?? [:]
-      #expect(await read(ProviderMessage(headers: headers, body: good.body)) == refusal)
+      #expect(read(ProviderMessage(headers: headers, body: good.body)) == refusal)
     }
   }
 
-  private func read(_ message: ProviderMessage) async -> Result<[PaymentFact], ProviderFailure> {
+  private func read(_ message: ProviderMessage) -> Result<[PaymentFact], ProviderFailure> {
     do throws(ProviderFailure) {
-      return .success(try await provider().read(message, at: golden.signedAt))
+      return .success(try provider().read(message, at: golden.signedAt))
     } catch {
       return .failure(error)
     }
@@ -133,6 +150,7 @@ struct RazorpayProviderTests {
     await #expect(throws: ProviderFailure.refused("Razorpay cannot take exactly 290 JPY")) {
       try await provider(mock).begin(payment(290, Currency(code: "JPY", minorDigits: 0)))
     }
+    await #expect(throws: ProviderFailure.tooSmall) { try await provider(mock).begin(payment(40)) }
   }
 
   @Test("what has happened at a link, with its refunds")
@@ -152,27 +170,13 @@ struct RazorpayProviderTests {
     }
   }
 
-  @Test("money that the bank has only reserved is taken, also if Razorpay does it at the same moment")
-  func capture() async throws {
-    let link = Result.answer(#"{"status":"created","payments":[{"payment_id":"pay_1","status":"authorized"}]}"#)
-    let captured = try object("payment", of: "paid")
-    let reserved = Result.answer(captured.replacing(#""status":"captured""#, with: #""status":"authorized""#))
-    let mock = ProviderMock(link, reserved, .answer(captured))
-    #expect(try await provider(mock).facts(of: "plink_1") == [paid()])
-    #expect(mock.requests[2].line == "POST http://127.0.0.1:1/v1/payments/pay_1/capture")
-    #expect(mock.requests[2].body == Array(#"{"amount":28950,"currency":"INR"}"#.utf8))
-
-    let slower = ProviderMock(link, reserved, .answer("{}", status: 400), .answer(captured))
-    #expect(try await provider(slower).facts(of: "plink_1") == [paid()])
-  }
-
-  @Test("a refund is sent once")
+  @Test("a refund has its id, by which a retry is known and the list of refunds names it")
   func refund() async throws {
     let made = try object("refund", of: "refunded")
-    let mock = ProviderMock(.answer(#"{"items":[]}"#), .answer(made), .answer(#"{"items":[\#(made)]}"#))
+    let mock = ProviderMock(.answer(#"{"items":[\#(made)]}"#), .answer(made))
     let refund = RefundRequest(id: "refund-1", payment: "pay_1", amount: Money(minorUnits: 1200), currency: .inr)
-    for _ in 1...2 { #expect(try await provider(mock).refund(refund) == [refunded()]) }
-    #expect(mock.requests.map(\.method.rawValue) == ["GET", "POST", "GET"])
+    #expect(try await provider(mock).refunds(of: "pay_1") == [refunded()])
+    #expect(try await provider(mock).refund(refund) == [refunded()])
     #expect(mock.requests[1].url.target == "/v1/payments/pay_1/refund")
     #expect(mock.requests[1].header("X-Refund-Idempotency") == "refund-1")
     #expect(mock.requests[1].body == Array(#"{"amount":1200,"receipt":"refund-1"}"#.utf8))

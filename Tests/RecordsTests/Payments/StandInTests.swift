@@ -86,5 +86,13 @@ struct StandInTests {
     let refunded = try await provider.refund(refund)
     #expect(try await provider.refund(refund) == refunded)
     #expect(try await provider.facts(of: checkout.id) == paid + refunded)
+    #expect(try await provider.refunds(of: id) == refunded)
+
+    let unpaid = try await provider.begin(
+      CheckoutRequest(
+        id: "0b9e2a6c-7a52-4f0e-9d43-1f6a2f0c9a13", createdAt: now, amount: payment.amount, currency: .inr,
+        title: payment.title, returnURL: payment.returnURL))
+    try await provider.close(unpaid.id)
+    #expect(try await provider.facts(of: unpaid.id) == [.ended(checkout: unpaid.id)])
   }
 }

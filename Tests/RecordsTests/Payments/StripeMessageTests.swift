@@ -1,3 +1,4 @@
+import JSONText
 import Ordering
 import RoomCore
 import Testing
@@ -10,10 +11,10 @@ struct StripeMessageTests {
 
   init() throws { golden = try GoldenMessages() }
 
-  private func provider(_ mock: ProviderMock = ProviderMock(), secret: String? = nil) -> StripeProvider {
+  private func provider() -> StripeProvider {
     StripeProvider(
-      keys: ["secretKey": "sk_test_1", "webhookSecret": secret ?? golden.secret], url: StripeProvider.url,
-      send: mock.send)
+      keys: ["secretKey": "sk_test_1", "webhookSecret": golden.secret], url: StripeProvider.url,
+      send: ProviderMock().send)
   }
 
   private func paid(_ units: Int64 = 28950, _ currency: Currency = .inr, fee: Int64? = nil) -> PaymentFact {
@@ -22,8 +23,8 @@ struct StripeMessageTests {
       fee: fee.map { Money(minorUnits: $0) })
   }
 
-  private func refunded(_ request: String? = "refund-1") -> PaymentFact {
-    .refunded(payment: "pi_1", refund: "re_1", request: request, amount: Money(minorUnits: 1200), currency: .inr)
+  private func refunded(_ request: String? = "refund-1", _ state: ProviderRefund.State = .done) -> PaymentFact {
+    .refund("re_1", of: "pi_1", for: request, 1200, state)
   }
 
   private var expected: [String: Result<[PaymentFact], ProviderFailure>] {
@@ -33,26 +34,26 @@ struct StripeMessageTests {
       "paid in yen": .success([paid(500, Currency(code: "JPY", minorDigits: 0))]), "not paid yet": .success([]),
       "a subscription": .success([]), "refused by the bank": .success([.ended(checkout: "cs_1")]),
       "expired": .success([.ended(checkout: "cs_1")]), "refunded": .success([refunded()]),
-      "refunded at Stripe": .success([refunded(nil)]), "refund pending": .success([]),
+      "refunded at Stripe": .success([refunded(nil)]), "refund pending": .success([refunded("refund-1", .pending)]),
       "refund updated": .success([refunded()]),
       "refund failed": .success([
-        .refundFailed(refund: "re_1", request: "refund-1", reason: "expired or canceled card")
+        refunded("refund-1", .failed(reason: "expired or canceled card", isDisputed: false))
       ]),
-      "refund cancelled": .success([.refundFailed(refund: "re_1", request: "refund-1", reason: "canceled")]),
+      "refund cancelled": .success([refunded("refund-1", .failed(reason: "canceled", isDisputed: false))]),
       "of no interest": .success([]),
       "malformed": .failure(.unavailable("Stripe has sent malformed JSON: a key was expected (byte 1)")),
       "signed with two secrets": .success([paid()]), "signed with another secret": .failure(stranger),
     ]
   }
 
-  @Test("each becomes the facts that it confirms, whether Stripe can be asked for more or not")
-  func facts() async throws {
+  @Test("each becomes the facts that it confirms")
+  func facts() {
     let expected = expected
     #expect(Set(golden.stripe.map(\.name)) == Set(expected.keys))
     for entry in golden.stripe {
       let result: Result<[PaymentFact], ProviderFailure>
       do throws(ProviderFailure) {
-        result = .success(try await provider().read(entry.message, at: golden.signedAt))
+        result = .success(try provider().read(entry.message, at: golden.signedAt))
       } catch {
         result = .failure(error)
       }
@@ -60,27 +61,43 @@ struct StripeMessageTests {
     }
   }
 
-  @Test("a payment's fee is asked for")
-  func fee() async throws {
-    let mock = ProviderMock(
-      .answer(
-        """
-        {"id":"cs_1","status":"complete","payment_status":"paid","amount_total":28950,"currency":"inr","payment_intent":
-        {"id":"pi_1","latest_charge":{"balance_transaction":{"fee":868,"currency":"inr"}}}}
-        """))
-    let message = try #require(golden.stripe.first { $0.name == "paid" }).message
-    #expect(try await provider(mock).read(message, at: golden.signedAt) == [paid(fee: 868)])
+  @Test(
+    "a dispute takes the money until it is won, unless the bank only asks",
+    arguments: [
+      ("needs_response", .open, 28950), ("under_review", .open, 28950), ("warning_needs_response", .open, 0),
+      ("warning_closed", .won, 0), ("won", .won, 0), ("lost", .lost, 28950),
+    ] as [(String, ProviderDispute.State, Int64)])
+  func dispute(status: String, state: ProviderDispute.State, taken: Int64) throws {
+    let text = """
+      {"id":"dp_1","payment_intent":"pi_1","amount":28950,"currency":"inr","status":"\(status)","reason":"product_not_received",
+      "evidence_details":{"due_by":9},"balance_transactions":[{"fee":100000,"currency":"inr"}]}
+      """
+    let expected = ProviderDispute(
+      id: "dp_1", payment: "pi_1", state: state, amount: Money(minorUnits: 28950), taken: Money(minorUnits: taken),
+      fee: Money(minorUnits: 100_000), currency: .inr, reason: "product not received",
+      answerBy: Timestamp(millis: 9000), at: golden.signedAt)
+    let object = StripeObject(try JSONTree(parsing: Array(text.utf8)))
+    #expect(try object.factsOfDispute(at: golden.signedAt) == [.dispute(expected)])
   }
 
-  @Test("a message that is old, changed or unsigned is refused, and Stripe is not asked")
-  func forged() async throws {
-    let mock = ProviderMock()
+  @Test("a refund that fails for a dispute says so")
+  func disputedRefund() throws {
+    let text = """
+      {"id":"re_1","payment_intent":"pi_1","amount":1200,"currency":"inr","status":"failed",
+      "failure_reason":"charge_for_pending_refund_disputed"}
+      """
+    let expected = refunded(nil, .failed(reason: "charge for pending refund disputed", isDisputed: true))
+    #expect(try StripeObject(try JSONTree(parsing: Array(text.utf8))).factsOfRefund() == [expected])
+  }
+
+  @Test("a message that is old, changed or unsigned is refused")
+  func forged() throws {
     let good = try #require(golden.stripe.first { $0.name == "paid" }).message
     let signature = try #require(good.headers["stripe-signature"])
-    func refusal(_ signature: String?, _ body: [UInt8], after seconds: Int64 = 0) async -> ProviderFailure? {
+    func refusal(_ signature: String?, _ body: [UInt8], after seconds: Int64 = 0) -> ProviderFailure? {
       let headers = signature.map { ["stripe-signature": $0] } ?? [:]
       do throws(ProviderFailure) {
-        _ = try await provider(mock).read(
+        _ = try provider().read(
           ProviderMessage(headers: headers, body: body), at: golden.signedAt.advanced(by: .seconds(seconds)))
         return nil
       } catch {
@@ -89,17 +106,16 @@ struct StripeMessageTests {
     }
     let stranger = ProviderFailure.forged("Stripe-Signature is not from this webhook's secret")
     let timeless = ProviderFailure.forged("Stripe-Signature has no time")
-    #expect(await refusal(signature, good.body, after: 301) == .forged("the message is too old"))
-    #expect(await refusal(signature, good.body + [0x20]) == stranger)
-    #expect(await refusal(signature.replacing("t=1764489300", with: "t=1764489301"), good.body) == stranger)
-    #expect(await refusal(signature.replacing("v1=", with: "v0="), good.body) == stranger)
-    #expect(await refusal("t=1764489300,v1=,v1=zz,v1", good.body) == stranger)
+    #expect(refusal(signature, good.body, after: 301) == .forged("the message is too old"))
+    #expect(refusal(signature, good.body + [0x20]) == stranger)
+    #expect(refusal(signature.replacing("t=1764489300", with: "t=1764489301"), good.body) == stranger)
+    #expect(refusal(signature.replacing("v1=", with: "v0="), good.body) == stranger)
+    #expect(refusal("t=1764489300,v1=,v1=zz,v1", good.body) == stranger)
     for missing in [nil, "", "t", "t=", "t=now", ",,=", "v1=00"] {
-      #expect(await refusal(missing, good.body) == timeless)
+      #expect(refusal(missing, good.body) == timeless)
     }
-    #expect(mock.requests.isEmpty)
-    #expect(await refusal(signature, good.body, after: 300) == nil)
+    #expect(refusal(signature, good.body, after: 300) == nil)
     // This server's clock may be slow.
-    #expect(await refusal(signature, good.body, after: -3600) == nil)
+    #expect(refusal(signature, good.body, after: -3600) == nil)
   }
 }

@@ -47,7 +47,7 @@ struct StripeProviderTests {
         "line_items[0][price_data][currency]": "inr", "line_items[0][price_data][unit_amount]": "28950",
         "line_items[0][price_data][product_data][name]": "Spice & Garden, Ästhe",
         "success_url": "https://orders.example/?a=1&b=%20#x", "cancel_url": "https://orders.example/?a=1&b=%20#x",
-        "expires_at": "1764492900", "adaptive_pricing[enabled]": "false",
+        "expires_at": "1764492900", "adaptive_pricing[enabled]": "false", "payment_method_types[0]": "card",
       ])
   }
 
@@ -100,29 +100,25 @@ struct StripeProviderTests {
     let expected: [String: PaymentFact] = [
       "ended": .ended(checkout: "cs_1"),
       "paid": .paid(checkout: "cs_1", payment: "pi_1", amount: Money(minorUnits: 100), currency: .inr, fee: nil),
-      "refunded": .refunded(
-        payment: "pi_1", refund: "re_1", request: nil, amount: Money(minorUnits: 5), currency: .inr),
+      "refunded": .refund("re_1", of: "pi_1", for: nil, 5),
     ]
     #expect(facts == words.split(separator: " ").compactMap { expected[String($0)] })
     #expect(mock.requests[0].url.target.hasPrefix("/v1/checkout/sessions/cs_1%2F..%3F?expand%5B%5D=payment_intent."))
   }
 
-  @Test("a refund is sent once, also when the retry comes after Stripe has forgotten the first attempt")
+  @Test("a refund has its id, by which a retry is known and the list of refunds names it")
   func refund() async throws {
     let made =
       #"{"id":"re_1","status":"succeeded","payment_intent":"pi_1","amount":1200,"currency":"inr","#
       + #""metadata":{"stonepot_refund":"refund-1"}}"#
-    let other = #"{"id":"re_0","status":"succeeded","metadata":{}}"#
-    let mock = ProviderMock(
-      .answer(#"{"data":[\#(other)]}"#), .answer(made), .answer(#"{"data":[\#(other),\#(made)]}"#))
+    let mock = ProviderMock(.answer(#"{"data":[\#(made)]}"#), .answer(made))
     let refund = RefundRequest(id: "refund-1", payment: "pi_1", amount: Money(minorUnits: 1200), currency: .inr)
-    let fact = PaymentFact.refunded(
-      payment: "pi_1", refund: "re_1", request: "refund-1", amount: refund.amount, currency: .inr)
-    for _ in 1...2 { #expect(try await provider(mock).refund(refund) == [fact]) }
+    let fact = PaymentFact.refund("re_1", of: "pi_1", for: "refund-1", 1200)
+    #expect(try await provider(mock).refunds(of: "pi_1") == [fact])
+    #expect(try await provider(mock).refund(refund) == [fact])
     #expect(
       mock.requests.map(\.line) == [
         "GET http://127.0.0.1:1/v1/refunds?payment_intent=pi_1&limit=100", "POST http://127.0.0.1:1/v1/refunds",
-        "GET http://127.0.0.1:1/v1/refunds?payment_intent=pi_1&limit=100",
       ])
     #expect(mock.requests[1].header("Idempotency-Key") == "refund-1")
     #expect(
@@ -139,6 +135,7 @@ struct StripeProviderTests {
         .answer(#"{"error":{"message":"The key sk_test_1 may not read this."}}"#, status: 403),
         .unauthorized("Stripe: The key … may not read this.")
       ), (.answer(#"{"error":{"message":"Too small"}}"#, status: 400), .refused("Stripe: Too small")),
+      (.answer(#"{"error":{"code":"amount_too_small"}}"#, status: 400), .tooSmall),
       (.answer("<html>", status: 404), .refused("Stripe: status 404")),
       (.answer(#"{"error":"x"}"#, status: 409), .unavailable("Stripe: status 409")),
       (.answer("", status: 429), .unavailable("Stripe: status 429")),

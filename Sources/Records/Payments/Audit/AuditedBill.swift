@@ -37,7 +37,31 @@ extension Directory {
 
 extension AuditedBill {
   /// What is wrong, for operators; empty if everything adds up.
-  package var faults: [String] { sumFaults + dueFaults + paymentFaults + refundFaults + outcomeFaults }
+  package var faults: [String] { sumFaults + dueFaults + paymentFaults + refundFaults + shareFaults + outcomeFaults }
+
+  /// Where money is lost or in doubt, until staff have dealt with it.
+  package var troubles: [String] { bill.tasks.filter { !$0.isRoutine }.map { text($0) } }
+
+  /// What else waits for staff. The money is where the ledger says.
+  package var chores: [String] { bill.tasks.filter(\.isRoutine).map { text($0) } }
+
+  private func text(_ task: BillTask) -> String {
+    let (person, provider) = (task.payment.participant, task.payment.method.rawValue)
+    let payment = "payment \(task.payment.reference ?? task.payment.id)"
+    let amount = (task.currency ?? bill.currency).text(of: task.amount)
+    let reason = task.reason.map { " (\($0))" } ?? ""
+    return switch task.kind {
+    case .checkPayment: "look for \(payment) of \(amount) in the bank's list"
+    case .payBack: "pay \(amount) back to \(person)\(reason)"
+    case .refundStuck: "refund \(task.id) of \(amount) is stuck\(reason)"
+    case .refundFailed: "a refund of \(amount) for \(payment) has failed in the dashboard of \(provider)\(reason)"
+    case .paidTwice: "\(person) has got \(amount) back twice"
+    case .dispute:
+      "\(payment) is disputed over \(amount). Answer the dispute in the dashboard of \(provider), and do not refund it"
+    case .disputeLost: "\(payment) was disputed, and the guest's bank has taken \(amount) back"
+    case .otherCurrency: "\(payment) of \(amount) is in another currency than the bill: refund it in the dashboard"
+    }
+  }
 
   private func text(_ amount: Money) -> String { bill.currency.text(of: amount) }
 
@@ -105,26 +129,36 @@ extension AuditedBill {
       if case .money = $0.account { $0.amount < .zero } else { false }
     }
     var faults: [String] = []
-    for refund in bill.refunds {
-      let isByHand = bill.isPaidByHand(refund.id)
-      let isReturned = bill.entries.contains { $0.cause == "refund/\(refund.id)/returned" }
-      // A refund that a bank has returned can then be paid by hand, and has both entries.
-      var expected = isByHand ? [true] : []
-      if isReturned || refund.status == .done && !isByHand { expected.append(false) }
-      for isByHand in expected {
-        if let index = unclaimed.firstIndex(where: { $0.isOf(refund, isByHand: isByHand) }) {
-          unclaimed.remove(at: index)
-        } else {
-          faults.append("refund \(refund.id) of \(text(refund.amount)) is \(refund.status), and has no such entry")
-        }
-      }
-      if isByHand, refund.status != .done {
-        faults.append("refund \(refund.id) has an entry, and is \(refund.status)")
+    // The refund that a bank has returned may have been withdrawn or reduced since.
+    for back in entries(.refund, { $0.cause.hasSuffix("/returned") && $0.amount > .zero }) {
+      if let index = unclaimed.firstIndex(where: { $0.isUndone(by: back) }) {
+        unclaimed.remove(at: index)
+      } else {
+        faults.append("the entry \(back.cause) of \(text(back.amount)) returns a refund that was not sent")
       }
     }
-    faults += unclaimed.map { "the entry \($0.cause) of \(text(.zero - $0.amount)) has no refund that is done" }
-    for person in bill.people where bill.paid(by: person) < .zero {
-      faults.append("\(person) has got \(text(.zero - bill.paid(by: person))) more back than they have paid")
+    for refund in bill.refunds {
+      let isByHand = bill.isPaidByHand(refund.id)
+      guard isByHand || refund.status == .done else { continue }
+      if let index = unclaimed.firstIndex(where: { $0.isOf(refund, isByHand: isByHand) }) {
+        unclaimed.remove(at: index)
+      } else {
+        faults.append("refund \(refund.id) of \(text(refund.amount)) is \(refund.status), and has no such entry")
+      }
+      if refund.status != .done { faults.append("refund \(refund.id) has an entry, and is \(refund.status)") }
+    }
+    return faults + unclaimed.map { "the entry \($0.cause) of \(text(.zero - $0.amount)) has no refund that is done" }
+  }
+
+  private var shareFaults: [String] {
+    var faults: [String] = []
+    for person in bill.people {
+      let (share, paid) = (bill.share(of: person), bill.paid(by: person))
+      if share < .zero { faults.append("the share of \(person) is \(text(share))") }
+      if paid < .zero { faults.append("\(person) has got \(text(.zero - paid)) more back than they have paid") }
+      let pending = bill.refundTotal { $0.participant == person && $0.isPending }
+      let missing = bill.surplus(of: person) - bill.disputed(by: person) - pending
+      if missing > .zero { faults.append("\(person) has paid \(text(missing)) too much, and there is no refund") }
     }
     return faults
   }
@@ -145,6 +179,10 @@ extension AuditedBill {
   }
 }
 
+extension BillTask {
+  fileprivate var isRoutine: Bool { kind == .checkPayment || kind == .payBack }
+}
+
 extension LedgerEntry {
   fileprivate func isOf(_ payment: Payment) -> Bool {
     let id =
@@ -152,7 +190,9 @@ extension LedgerEntry {
     return cause == id && account == .money(payment.method) && amount == payment.amount
   }
 
-  /// The cause of a provider's refund is the provider's id, which the refund does not have.
+  fileprivate func isUndone(by back: LedgerEntry) -> Bool { account == back.account && amount == .zero - back.amount }
+
+  /// The cause of a provider's refund is the provider's id, which refunds of earlier releases do not have.
   fileprivate func isOf(_ refund: Refund, isByHand: Bool) -> Bool {
     guard amount == .zero - refund.amount else { return false }
     if isByHand { return cause == "refund/\(refund.id)" }

@@ -38,6 +38,9 @@ package struct ProviderReport: Sendable {
     var feeCurrency = Currency.inr
     /// What was refunded until the report was made; nil if the report does not say it.
     var refunded: Money?
+    /// What a bank has taken of a payment in a dispute that the restaurant has not won.
+    var disputed: Money?
+    var isDisputeLost = false
   }
 
   let lines: [Line]
@@ -50,7 +53,14 @@ package struct ProviderReport: Sendable {
   package init(_ file: [UInt8], of provider: PaymentMethod) throws(RecordRejection) {
     let rows: [[String]]?
     switch FileFormat(file) {
-    case .zip: rows = try Workbook(file).sheets.map(\.rows).first { ReportColumns.find(in: $0) != nil }
+    case .zip:
+      let workbook = try Workbook(file)
+      rows = workbook.sheets.map(\.rows).first { ReportColumns.find(in: $0) != nil }
+      if rows == nil, !workbook.unread.isEmpty {
+        let reasons = workbook.unread.prefix(3).map { "the sheet \($0.sheet) was not read: \($0.reason)" }
+        throw RecordRejection(
+          .invalidField, "\(reasons.joined(separator: "; ")). Give the report as CSV, or in several parts")
+      }
     case .text:
       rows = try TableText.rows(in: try String(textFile: file), atMost: Self.maxRows) {
         ReportColumns.find(in: $0) != nil
@@ -80,7 +90,7 @@ struct ReportColumns {
     "paid": ["customerfacingamount"], "paidCurrency": ["customerfacingcurrency"],
     "amount": ["gross", "amount"], "currency": ["currency"],
     "fee": ["fee", "fees", "feeexclusivetax"], "tax": ["taxesonfee", "tax"], "feeCurrency": ["convertedcurrency"],
-    "refunded": ["amountrefunded"],
+    "refunded": ["amountrefunded"], "disputed": ["disputedamount"], "disputeStatus": ["disputestatus"],
   ]
 
   private let indices: [String: Int]
@@ -205,5 +215,10 @@ extension ProviderReport.Line {
       // Some reports have the fee with its tax, and some without.
       fees: fee.map { [$0, $0 + (tax ?? .zero)] } ?? [], feeCurrency: row.currency("feeCurrency") ?? own,
       refunded: try row.amount("refunded", in: own))
+    let status = row.word("disputeStatus") ?? ""
+    guard kind == .payment, !status.hasPrefix("warning"), !["won", "prevented"].contains(status) else { return }
+    let told = try row.amount("disputed", in: currency).flatMap { $0 > .zero ? $0 : nil }
+    disputed = told ?? (status.isEmpty ? nil : amount)
+    isDisputeLost = status == "lost"
   }
 }

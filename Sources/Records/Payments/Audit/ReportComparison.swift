@@ -82,7 +82,8 @@ package struct ReportComparison: Sendable {
     }
     for payment in bill.payments {
       for line in marked[payment.id] ?? [] {
-        if let id = line.id, !causes.contains(cause(id)) { faults.append("payment \(id) \(line.text) has no entry") }
+        guard let id = line.id, !causes.contains(cause(id)), !bill.knows(id) else { continue }
+        faults.append("payment \(id) \(line.text) has no entry")
       }
     }
     let isBack = entries.count { $0.kind == .refund && $0.amount > .zero }
@@ -100,36 +101,51 @@ package struct ReportComparison: Sendable {
     }
     foundCount += 1
     paymentPeriod.reach(bill, entry)
-    var faults = difference("payment \(id)", line, entry.amount, bill)
-    let fee = bill.entries.first { $0.account == .fees && $0.cause == "\(entry.cause)/fee" }?.amount ?? .zero
+    let fee = bill.fee(of: entry)
     let fees = line.fees.compactMap { $0.converted(from: line.feeCurrency, to: bill.currency) }
-    if let told = fees.first, !fees.contains(fee) {
+    let isFeeBorne = self.isFeeBorne(in: line, entry.amount, fee: fee, bill)
+    var faults = isFeeBorne ? [] : difference("payment \(id)", line, entry.amount, bill)
+    if !isFeeBorne, let told = fees.first, !fees.contains(fee) {
       faults.append("the fee of payment \(id) is \(text(fee, bill)), and \(text(told, bill)) in row \(line.row)")
     }
-    let sentBack = bill.refunds.filter { refund in
-      refund.status == .done && !bill.isPaidByHand(refund.id)
+    let sentBack = bill.refundTotal { refund in
+      (refund.status == .done || refund.status == .sent) && !bill.isPaidByHand(refund.id)
         && bill.payments.contains { $0.id == refund.payment && $0.reference == id }
-    }.reduce(Money.zero) { $0 + $1.amount }
+    }
     // Later refunds are not in the report.
-    if let told = line.refunded?.converted(from: line.currency, to: bill.currency), told > sentBack {
+    if let told = line.refunded?.converted(from: line.currency, to: bill.currency), min(told, entry.amount) > sentBack {
       faults.append("of payment \(id) \(text(sentBack, bill)) went back, and \(text(told, bill)) in row \(line.row)")
     }
     for refund in refundsOfPayments[id] ?? [] {
-      if let id = refund.id, !causes.contains(cause(id)), !returned.contains(id) {
+      if let id = refund.id, !causes.contains(cause(id)), !returned.contains(id), !bill.knows(id) {
         faults.append("refund \(id) \(refund.text) has no entry")
       }
     }
     for other in others[id] ?? [] {
       if case .other(let word) = other.kind { faults.append("payment \(id) has a \(word) \(other.text)") }
     }
-    return faults + disputeFaults(id)
+    return faults + disputeFaults(id, line, bill)
   }
 
-  /// Only what the bank has kept is lost.
-  private func disputeFaults(_ id: String) -> [String] {
+  /// Whether the payer has borne Razorpay's fee: the report has it on top of the amount, and the same is left in both.
+  private func isFeeBorne(in line: Line, _ amount: Money, fee: Money, _ bill: OrderBill) -> Bool {
+    guard method == .razorpay, let booked = amount.converted(from: bill.currency, to: line.currency),
+      line.amount > booked
+    else { return false }
+    return line.fees.contains { (line.amount - $0).rounded(from: line.currency, to: bill.currency) == amount - fee }
+  }
+
+  /// Disputes whose messages have not come. Only what the bank has kept is lost.
+  private func disputeFaults(_ id: String, _ payment: Line, _ bill: OrderBill) -> [String] {
+    let known = bill.incidents.filter { incident in
+      incident.isDispute && bill.payments.contains { $0.id == incident.payment && $0.reference == id }
+    }
+    guard known.isEmpty || payment.isDisputeLost && !known.contains(where: { $0.kind == .lostDispute }) else {
+      return []
+    }
     let lines = disputes[id] ?? []
-    guard let first = lines.first(where: { $0.kind == .dispute }) else { return [] }
-    let lost = lines.reduce(Money.zero) { $1.kind == .dispute ? $0 + $1.amount : $0 - $1.amount }
+    let first = lines.first { $0.kind == .dispute } ?? payment
+    let lost = payment.disputed ?? lines.reduce(Money.zero) { $1.kind == .dispute ? $0 + $1.amount : $0 - $1.amount }
     guard lost > .zero else { return [] }
     return [
       """
@@ -146,11 +162,14 @@ package struct ReportComparison: Sendable {
     }
     foundCount += 1
     refundPeriod.reach(bill, entry)
-    return difference("refund \(id)", line, .zero - entry.amount, bill)
+    return difference("refund \(id)", line, bill.fee(of: entry) - entry.amount, bill)
   }
 
   private func difference(_ name: String, _ line: Line, _ amount: Money, _ bill: OrderBill) -> [String] {
-    guard line.amount.converted(from: line.currency, to: bill.currency) != amount else { return [] }
+    // A bill may have fewer decimals than the provider.
+    let isSame =
+      line.currency.code == bill.currency.code && line.amount.rounded(from: line.currency, to: bill.currency) == amount
+    guard !isSame else { return [] }
     return ["\(name) is \(text(amount, bill)), and \(line.currency.text(of: line.amount)) in row \(line.row)"]
   }
 
@@ -175,6 +194,17 @@ package struct ReportComparison: Sendable {
       let period = entry.isRefund ? refunds : payments
       return entry.began >= period.start && entry.written <= period.end
     }.map(\.text)
+  }
+}
+
+extension OrderBill {
+  /// Whether this id of a provider is known, although no money has moved in the ledger.
+  fileprivate func knows(_ reference: String) -> Bool {
+    incidents.contains { $0.reference == reference } || refunds.contains { $0.reference == reference && $0.isPending }
+  }
+
+  fileprivate func fee(of entry: LedgerEntry) -> Money {
+    sum { $0.account == .fees && $0.cause == "\(entry.cause)/fee" }
   }
 }
 

@@ -13,6 +13,8 @@ package protocol PaymentProvider: Sendable {
   static var keys: [ProviderKey] { get }
   /// The kinds of messages that the tenant has to choose at the provider.
   static var messages: [String] { get }
+  /// Those about disputes.
+  static var disputeMessages: [String] { get }
   /// Where its API is, without a path.
   static var url: String { get }
 
@@ -26,7 +28,10 @@ package protocol PaymentProvider: Sendable {
   ///   - url: another server with the same API.
   init(keys: [String: String], url: String, send: @escaping ProviderServer.Send)
 
-  /// Checks the tenant's keys with a request that changes nothing.
+  /// Whether the keys are for tests, and move no money.
+  var isTest: Bool { get }
+
+  /// Checks the tenant's keys with requests that change nothing.
   func check() async throws(ProviderFailure)
 
   /// Creates a page on which the guest pays. A retry with the same payment never charges twice.
@@ -35,13 +40,21 @@ package protocol PaymentProvider: Sendable {
   /// Asks what has happened at a checkout, because a message can be lost.
   func facts(of checkout: String) async throws(ProviderFailure) -> [PaymentFact]
 
-  /// Sends money back to where it came from. A retry with the same refund never pays twice.
+  /// Lets nobody begin to pay at a checkout any more.
+  ///
+  /// - Throws: `.refused` if it is paid or closed already.
+  func close(_ checkout: String) async throws(ProviderFailure)
+
+  /// All refunds of a payment, whoever has made them.
+  func refunds(of payment: String) async throws(ProviderFailure) -> [PaymentFact]
+
+  /// Sends money back to where it came from. A provider knows a retry only for a while, so look at `refunds(of:)` first.
   func refund(_ refund: RefundRequest) async throws(ProviderFailure) -> [PaymentFact]
 
-  /// Reads a message that the provider has sent to this server, and asks it for what the message leaves out.
+  /// Reads a message that the provider has sent to this server.
   ///
   /// - Throws: `.forged` if the tenant's secret has not signed it, or if it is too old.
-  func read(_ message: ProviderMessage, at now: Timestamp) async throws(ProviderFailure) -> [PaymentFact]
+  func read(_ message: ProviderMessage, at now: Timestamp) throws(ProviderFailure) -> [PaymentFact]
 }
 
 extension PaymentProvider {
@@ -100,17 +113,51 @@ package enum PaymentFact: Sendable, Equatable {
   /// - Parameters:
   ///   - checkout: the provider's id of the checkout.
   ///   - payment: the provider's id of the payment, which a refund names.
-  ///   - fee: what the provider keeps, in the same currency; nil if it is not known. A later fact may have it.
+  ///   - amount: without a fee that the payer has borne.
+  ///   - fee: what the provider keeps of the amount, in the same currency; nil if it is not known. A later fact may have it.
   case paid(checkout: String, payment: String, amount: Money, currency: Currency, fee: Money?)
   /// Nobody can begin to pay at this checkout any more. If a bank is slow, `paid` may still follow, and counts.
   case ended(checkout: String)
-  /// - Parameters:
-  ///   - refund: the provider's id.
-  ///   - request: the refund's id in the records; nil if somebody has refunded it at the provider.
-  case refunded(payment: String, refund: String, request: String?, amount: Money, currency: Currency)
-  /// The money stays with the provider, and somebody must pay it back in another way. This is final: a bank can return the
-  /// money of a refund that was reported as `refunded`, and the two facts can come in any order.
-  case refundFailed(refund: String, request: String?, reason: String)
+  case refund(ProviderRefund)
+  case dispute(ProviderDispute)
+}
+
+package struct ProviderRefund: Sendable, Equatable {
+  package enum State: Sendable, Equatable {
+    case pending, done
+    /// The money stays with the restaurant. This is final: a bank can return the money of a refund that was reported as
+    /// done, and the two facts can come in any order.
+    case failed(reason: String, isDisputed: Bool)
+  }
+
+  /// The provider's ids of the refund and its payment.
+  let id: String
+  let payment: String
+  /// The refund's id in the records; nil if somebody has made it at the provider.
+  let request: String?
+  var amount: Money
+  var currency: Currency
+  let state: State
+}
+
+/// A guest has asked their bank to take a payment back.
+package struct ProviderDispute: Sendable, Equatable {
+  package enum State: Sendable { case open, won, lost }
+
+  /// The provider's ids of the dispute and its payment.
+  let id: String
+  let payment: String
+  let state: State
+  var amount: Money
+  /// What is missing from the restaurant's balance now.
+  var taken: Money
+  /// What the provider keeps for the dispute; nil if it is not known.
+  var fee: Money?
+  var currency: Currency
+  let reason: String?
+  let answerBy: Timestamp?
+  /// When it was in this state, by the provider's clock.
+  let at: Timestamp
 }
 
 package enum ProviderFailure: Error, Equatable, Sendable {
@@ -118,6 +165,10 @@ package enum ProviderFailure: Error, Equatable, Sendable {
   case unavailable(String)
   /// It has refused the request. A retry does not help.
   case refused(String)
+  /// It has refused a refund, because a bank has taken the payment back or may do so.
+  case disputed(String)
+  /// It takes no payment as small as this.
+  case tooSmall
   /// The keys are wrong.
   case unauthorized(String)
   /// A message without a valid signature.

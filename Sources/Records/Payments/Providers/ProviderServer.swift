@@ -1,5 +1,6 @@
 import JSONText
 import NIOHTTP1
+import RoomCore
 
 /// A provider's API: sends requests, and sorts out the answers.
 package struct ProviderServer: Sendable {
@@ -49,33 +50,42 @@ package struct ProviderServer: Sendable {
     }
   }
 
+  /// Stripe's codes of errors. Razorpay has the same code for all.
+  private static let disputeCodes: Set<String> = ["charge_disputed", "refund_disputed_payment"]
+  private static let tooSmallCode = "amount_too_small"
+
   private func failure(of answer: HTTPAnswer) -> ProviderFailure {
-    let reason = "\(name): \(reason(of: answer))"
+    let error = Self.error(in: answer)
+    let text = error?["message"]?.text ?? error?["description"]?.text ?? "status \(answer.status)"
+    let reason = "\(name): \(secrets.reduce(text) { $0.replacing($1, with: "…") }.prefix(Self.maxReasonLength))"
+    let code = error?["code"]?.text ?? ""
     return switch answer.status {
     case 401: .unauthorized("\(name) does not know this key")
     case 403: .unauthorized(reason)
     // A conflict is an earlier attempt that still runs.
     case 408, 409, 425, 429, 500...: .unavailable(reason)
+    case _ where Self.disputeCodes.contains(code): .disputed(reason)
+    case _ where code == Self.tooSmallCode: .tooSmall
     default: .refused(reason)
     }
   }
 
-  /// What the provider says, without secrets.
-  private func reason(of answer: HTTPAnswer) -> String {
-    let fallback = "status \(answer.status)"
-    let told: JSONTree?
+  private static func error(in answer: HTTPAnswer) -> JSONTree? {
     do throws(JSONError) {
-      told = try JSONTree(parsing: answer.body)["error"]
+      return try JSONTree(parsing: answer.body)["error"]
     } catch {
       // A proxy may answer with a page for people.
-      return fallback
+      return nil
     }
-    guard let text = told?["message"]?.text ?? told?["description"]?.text else { return fallback }
-    return String(secrets.reduce(text) { $0.replacing($1, with: "…") }.prefix(Self.maxReasonLength))
   }
 }
 
 extension JSONTree {
+  /// A time in seconds since 1970.
+  func time(_ name: String) -> Timestamp? {
+    self[name]?.integer.flatMap { (0..<1 << 40).contains($0) ? Timestamp(millis: $0 * 1000) : nil }
+  }
+
   func requiredText(_ name: String) throws(ProviderFailure) -> String {
     guard let text = self[name]?.text else { throw .unavailable("'\(name)' is missing") }
     return text

@@ -15,14 +15,22 @@ package struct RazorpayProvider: PaymentProvider {
   package static let messages = [
     "payment_link.paid", "payment_link.expired", "payment_link.cancelled", "refund.processed", "refund.failed",
   ]
+  package static let disputeMessages = [
+    "payment.dispute.created", "payment.dispute.won", "payment.dispute.lost", "payment.dispute.closed",
+  ]
   package static let url = "https://api.razorpay.com"
+
+  /// In hundredths.
+  private static let smallestAmount: Int64 = 100
 
   private let server: ProviderServer
   private let webhookSecret: String
+  package let isTest: Bool
 
   package init(keys: [String: String], url: String, send: @escaping ProviderServer.Send) {
     let (id, secret) = (keys["keyId"] ?? "", keys["keySecret"] ?? "")
     webhookSecret = keys["webhookSecret"] ?? ""
+    isTest = id.hasPrefix("rzp_test_")
     let login = Data("\(id):\(secret)".utf8).base64EncodedString()
     server = ProviderServer(
       name: "Razorpay", url: url, headers: [("Authorization", "Basic \(login)")],
@@ -44,6 +52,7 @@ package struct RazorpayProvider: PaymentProvider {
 
   package func begin(_ payment: CheckoutRequest) async throws(ProviderFailure) -> Checkout {
     let units = try Self.units(of: payment.amount, in: payment.currency)
+    guard units >= Self.smallestAmount else { throw .tooSmall }
     let link: JSONTree
     do throws(ProviderFailure) {
       link = try await post("/v1/payment_links") { body in
@@ -77,52 +86,38 @@ package struct RazorpayProvider: PaymentProvider {
     let link = try await server.ask(.GET, "/v1/payment_links/\(FormFields.escaped(checkout))")
     var facts: [PaymentFact] = []
     for attempt in link["payments"]?.elements ?? [] where attempt["status"]?.text != "failed" {
-      let path = "/v1/payments/\(FormFields.escaped(try attempt.requiredText("payment_id")))"
-      let payment = RazorpayObject(try await captured(try await server.ask(.GET, path), path))
-      facts += try payment.factsOfPayment(checkout: checkout)
-      guard payment.hasRefunds else { continue }
-      for refund in try await refunds(path) { facts += try refund.factsOfRefund() }
+      let id = try attempt.requiredText("payment_id")
+      let payment = RazorpayObject(try await server.ask(.GET, Self.path(ofPayment: id)))
+      facts += try payment.factsOfPayment(checkout: checkout, link: link)
+      if payment.hasRefunds { facts += try await refunds(of: id) }
     }
     if facts.isEmpty, ["expired", "cancelled"].contains(link["status"]?.text) { return [.ended(checkout: checkout)] }
     return facts
   }
 
-  /// Takes the money that the bank has reserved.
-  ///
-  /// Razorpay does that by itself, unless the account is set to wait. Then the guest would get it back after some days.
-  private func captured(_ payment: JSONTree, _ path: String) async throws(ProviderFailure) -> JSONTree {
-    guard payment["status"]?.text == "authorized" else { return payment }
-    let (amount, currency) = (try payment.requiredInteger("amount"), try payment.requiredText("currency"))
-    do throws(ProviderFailure) {
-      return try await post("\(path)/capture") { body in
-        body.field("amount", amount)
-        body.field("currency", currency)
-      }
-    } catch .refused {
-      // Razorpay was faster.
-      return try await server.ask(.GET, path)
-    }
+  package func close(_ checkout: String) async throws(ProviderFailure) {
+    _ = try await post("/v1/payment_links/\(FormFields.escaped(checkout))/cancel") { _ in }
+  }
+
+  package func refunds(of payment: String) async throws(ProviderFailure) -> [PaymentFact] {
+    // 100 is Razorpay's limit for a list.
+    let list = try await server.ask(.GET, "\(Self.path(ofPayment: payment))/refunds?count=100")
+    var facts: [PaymentFact] = []
+    for refund in list["items"]?.elements ?? [] { facts += try RazorpayObject(refund).factsOfRefund() }
+    return facts
   }
 
   package func refund(_ refund: RefundRequest) async throws(ProviderFailure) -> [PaymentFact] {
-    let path = "/v1/payments/\(FormFields.escaped(refund.payment))"
-    // How long Razorpay remembers an idempotency key is not documented.
-    if let known = try await refunds(path).first(where: { $0.refundRequest == refund.id }) {
-      return try known.factsOfRefund()
-    }
     let units = try Self.units(of: refund.amount, in: refund.currency)
-    let made = try await post("\(path)/refund", headers: [("X-Refund-Idempotency", refund.id)]) { body in
+    let path = "\(Self.path(ofPayment: refund.payment))/refund"
+    let made = try await post(path, headers: [("X-Refund-Idempotency", refund.id)]) { body in
       body.field("amount", units)
       body.field("receipt", refund.id)
     }
     return try RazorpayObject(made).factsOfRefund()
   }
 
-  /// - Parameter path: the payment's.
-  private func refunds(_ path: String) async throws(ProviderFailure) -> [RazorpayObject] {
-    // 100 is Razorpay's limit for a list.
-    (try await server.ask(.GET, "\(path)/refunds?count=100")["items"]?.elements ?? []).map { RazorpayObject($0) }
-  }
+  private static func path(ofPayment id: String) -> String { "/v1/payments/\(FormFields.escaped(id))" }
 
   private func post(
     _ path: String, headers: [(name: String, value: String)] = [], _ fields: (inout JSONWriter) -> Void
@@ -137,24 +132,11 @@ package struct RazorpayProvider: PaymentProvider {
 
   /// Signed as in https://razorpay.com/docs/webhooks/validate-test/. There is no time in it, but an old message only
   /// repeats its facts.
-  package func read(_ message: ProviderMessage, at now: Timestamp) async throws(ProviderFailure) -> [PaymentFact] {
+  package func read(_ message: ProviderMessage, at now: Timestamp) throws(ProviderFailure) -> [PaymentFact] {
     let signature = message.headers["x-razorpay-signature"] ?? ""
     guard HexSignature.isValid(signature, of: message.body, secret: webhookSecret) else {
       throw .forged("X-Razorpay-Signature is not from this webhook's secret")
     }
-    return await withRefunds(try RazorpayObject.facts(ofEvent: try server.read(message.body)))
-  }
-
-  /// A refund may be heard of before its payment, when nobody can tell what it is for. So Razorpay is asked what else has
-  /// happened. If there is no answer, the payment counts without its fee, and the fee is asked for later.
-  private func withRefunds(_ told: [PaymentFact]) async -> [PaymentFact] {
-    guard case .paid(let checkout, let payment, let amount, let currency, _)? = told.first else { return told }
-    do throws(ProviderFailure) {
-      let asked = try await facts(of: checkout)
-      if !asked.isEmpty { return asked }
-    } catch {
-      // The message is enough for now.
-    }
-    return [.paid(checkout: checkout, payment: payment, amount: amount, currency: currency, fee: nil)]
+    return try RazorpayObject.facts(ofEvent: try server.read(message.body), at: now)
   }
 }

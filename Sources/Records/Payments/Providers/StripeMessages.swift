@@ -5,30 +5,21 @@ package import RoomCore
 extension StripeProvider {
   private static let maxAge = Duration.seconds(300)
 
-  package func read(_ message: ProviderMessage, at now: Timestamp) async throws(ProviderFailure) -> [PaymentFact] {
+  package func read(_ message: ProviderMessage, at now: Timestamp) throws(ProviderFailure) -> [PaymentFact] {
     try requireSignature(of: message, at: now)
     let event = try server.read(message.body)
     guard let fields = event["data"]?["object"] else { return [] }
     let object = StripeObject(fields)
     switch event["type"]?.text {
     case "checkout.session.completed", "checkout.session.async_payment_succeeded":
-      return await withFee(try object.factsOfSession())
+      return try object.factsOfSession()
     case "checkout.session.expired", "checkout.session.async_payment_failed":
       return [.ended(checkout: try fields.requiredText("id"))]
     case "refund.created", "refund.updated", "refund.failed":
       return try object.factsOfRefund()
+    case let type? where type.hasPrefix("charge.dispute."):
+      return try object.factsOfDispute(at: event.time("created") ?? now)
     default: return []
-    }
-  }
-
-  /// A message has no fee, so Stripe is asked for it. The money counts even if there is no answer.
-  private func withFee(_ told: [PaymentFact]) async -> [PaymentFact] {
-    guard case .paid(let checkout, _, _, _, nil)? = told.first else { return told }
-    do throws(ProviderFailure) {
-      let asked = try await facts(of: checkout)
-      return asked.isEmpty ? told : asked
-    } catch {
-      return told
     }
   }
 

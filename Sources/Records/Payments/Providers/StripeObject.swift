@@ -1,5 +1,6 @@
 import JSONText
 import Ordering
+import RoomCore
 
 /// An object of Stripe's API, in an answer or a message.
 struct StripeObject {
@@ -9,9 +10,6 @@ struct StripeObject {
   private let fields: JSONTree
 
   init(_ fields: JSONTree) { self.fields = fields }
-
-  /// The refund's id in the records.
-  var refundRequest: String? { fields["metadata"]?[Self.refundMark]?.text }
 
   /// What a Checkout Session says.
   func factsOfSession() throws(ProviderFailure) -> [PaymentFact] {
@@ -27,7 +25,7 @@ struct StripeObject {
       let charge = payment?["latest_charge"]
       let paid = PaymentFact.paid(
         checkout: checkout, payment: id, amount: amount, currency: currency, fee: fee(of: charge, in: currency))
-      return try [paid] + factsOfRefunds(of: charge)
+      return try [paid] + StripeObject(charge?["refunds"] ?? .null).factsOfRefunds()
     case ("complete", _):
       // The guest has chosen a slow way to pay, and the bank has refused it.
       let hasFailed = ["requires_payment_method", "canceled"].contains(payment?["status"]?.text)
@@ -37,29 +35,47 @@ struct StripeObject {
   }
 
   func factsOfRefund() throws(ProviderFailure) -> [PaymentFact] {
-    let refund = try fields.requiredText("id")
-    switch fields["status"]?.text {
-    case "succeeded":
-      guard let payment = id(of: fields["payment_intent"]) else { return [] }
-      return [
-        .refunded(
-          payment: payment, refund: refund, request: refundRequest,
-          amount: Money(minorUnits: try fields.requiredInteger("amount")),
-          currency: Currency(atProviders: try fields.requiredText("currency")))
-      ]
-    case "failed", "canceled":
-      let reason = fields["failure_reason"]?.text ?? fields["status"]?.text ?? ""
-      return [
-        .refundFailed(refund: refund, request: refundRequest, reason: reason.replacing("_", with: " "))
-      ]
-    default: return []
+    guard let payment = id(of: fields["payment_intent"]) else { return [] }
+    let state: ProviderRefund.State
+    switch try fields.requiredText("status") {
+    case "succeeded": state = .done
+    case let status where status == "failed" || status == "canceled":
+      let reason = fields["failure_reason"]?.text ?? status
+      state = .failed(
+        reason: reason.replacing("_", with: " "), isDisputed: reason == "charge_for_pending_refund_disputed")
+    default: state = .pending
     }
+    let refund = ProviderRefund(
+      id: try fields.requiredText("id"), payment: payment, request: fields["metadata"]?[Self.refundMark]?.text,
+      amount: Money(minorUnits: try fields.requiredInteger("amount")),
+      currency: Currency(atProviders: try fields.requiredText("currency")), state: state)
+    return [.refund(refund)]
   }
 
-  private func factsOfRefunds(of charge: JSONTree?) throws(ProviderFailure) -> [PaymentFact] {
+  /// What a list of refunds says.
+  func factsOfRefunds() throws(ProviderFailure) -> [PaymentFact] {
     var facts: [PaymentFact] = []
-    for refund in charge?["refunds"]?["data"]?.elements ?? [] { facts += try StripeObject(refund).factsOfRefund() }
+    for refund in fields["data"]?.elements ?? [] { facts += try StripeObject(refund).factsOfRefund() }
     return facts
+  }
+
+  /// Stripe takes the money when a dispute begins, unless the bank only asks (https://docs.stripe.com/disputes/how-disputes-work).
+  func factsOfDispute(at time: Timestamp) throws(ProviderFailure) -> [PaymentFact] {
+    guard let payment = id(of: fields["payment_intent"]) else { return [] }
+    let status = fields["status"]?.text ?? ""
+    let state: ProviderDispute.State =
+      status == "lost" ? .lost : ["won", "warning_closed", "prevented"].contains(status) ? .won : .open
+    let amount = Money(minorUnits: try fields.requiredInteger("amount"))
+    let currency = Currency(atProviders: try fields.requiredText("currency"))
+    let entries = fields["balance_transactions"]?.elements ?? []
+    let isFeeKnown = !entries.isEmpty && entries.allSatisfy { $0["currency"]?.text?.uppercased() == currency.code }
+    let fee = entries.reduce(Money.zero) { $0 + Money(minorUnits: $1["fee"]?.integer ?? 0) }
+    let dispute = ProviderDispute(
+      id: try fields.requiredText("id"), payment: payment, state: state, amount: amount,
+      taken: state == .won || status.hasPrefix("warning_") ? .zero : amount, fee: isFeeKnown ? fee : nil,
+      currency: currency, reason: fields["reason"]?.text?.replacing("_", with: " "),
+      answerBy: fields["evidence_details"]?.time("due_by"), at: time)
+    return [.dispute(dispute)]
   }
 
   /// Nil also if Stripe settles in another currency.

@@ -15,6 +15,7 @@ package struct StripeProvider: PaymentProvider {
     "checkout.session.completed", "checkout.session.async_payment_succeeded", "checkout.session.async_payment_failed",
     "checkout.session.expired", "refund.created", "refund.updated", "refund.failed",
   ]
+  package static let disputeMessages = ["charge.dispute.created", "charge.dispute.updated", "charge.dispute.closed"]
   package static let url = "https://api.stripe.com"
 
   /// Answers keep the form of this version.
@@ -24,10 +25,12 @@ package struct StripeProvider: PaymentProvider {
 
   let server: ProviderServer
   let webhookSecret: String
+  package let isTest: Bool
 
   package init(keys: [String: String], url: String, send: @escaping ProviderServer.Send) {
     let key = keys["secretKey"] ?? ""
     webhookSecret = keys["webhookSecret"] ?? ""
+    isTest = ["sk_test_", "rk_test_"].contains { key.hasPrefix($0) }
     server = ProviderServer(
       name: "Stripe", url: url, headers: [("Authorization", "Bearer \(key)"), ("Stripe-Version", Self.version)],
       secrets: [key, webhookSecret], send: send)
@@ -35,6 +38,8 @@ package struct StripeProvider: PaymentProvider {
 
   package func check() async throws(ProviderFailure) {
     _ = try await server.ask(.GET, "/v1/checkout/sessions?limit=1")
+    // A restricted key may have no rights for them.
+    _ = try await server.ask(.GET, "/v1/refunds?limit=1")
   }
 
   package func begin(_ payment: CheckoutRequest) async throws(ProviderFailure) -> Checkout {
@@ -49,6 +54,8 @@ package struct StripeProvider: PaymentProvider {
       ("expires_at", "\(payment.closesAt.millis / 1000)"),
       // The guest pays the share that the bill shows, not its equivalent in another currency.
       ("adaptive_pricing[enabled]", "false"),
+      // With Apple Pay and Google Pay. Other ways can take days, and a bill waits for minutes.
+      ("payment_method_types[0]", "card"),
       // The alternative is faster, but leaves the fee open.
       ("payment_intent_data[capture_method]", "automatic"),
     ]
@@ -66,13 +73,16 @@ package struct StripeProvider: PaymentProvider {
     return try StripeObject(session).factsOfSession()
   }
 
+  package func close(_ checkout: String) async throws(ProviderFailure) {
+    _ = try await server.ask(.POST, "/v1/checkout/sessions/\(FormFields.escaped(checkout))/expire")
+  }
+
+  package func refunds(of payment: String) async throws(ProviderFailure) -> [PaymentFact] {
+    let query = FormFields.text([("payment_intent", payment), ("limit", "\(Self.maxRefunds)")])
+    return try StripeObject(try await server.ask(.GET, "/v1/refunds?\(query)")).factsOfRefunds()
+  }
+
   package func refund(_ refund: RefundRequest) async throws(ProviderFailure) -> [PaymentFact] {
-    // Stripe forgets an idempotency key after a day, and a retry may come later.
-    let query = FormFields.text([("payment_intent", refund.payment), ("limit", "\(Self.maxRefunds)")])
-    let earlier = try await server.ask(.GET, "/v1/refunds?\(query)")["data"]?.elements ?? []
-    if let known = earlier.map(StripeObject.init).first(where: { $0.refundRequest == refund.id }) {
-      return try known.factsOfRefund()
-    }
     let units = try Self.units(of: refund.amount, in: refund.currency)
     let made = try await post(
       "/v1/refunds", key: refund.id,
