@@ -34,7 +34,7 @@ package final class TestNode: Sendable {
   ) async throws {
     self.place = place
     store = try await place.open()
-    directory = Directory(store: store, now: now ?? { time.now() }, makeID: makeID)
+    directory = Directory(store: WatchedPlans(store), now: now ?? { time.now() }, makeID: makeID)
     let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
     let projector = Projector(directory: directory, logger: logger)
     let menuCache = MenuCache(directory: directory, base: tenant, logger: logger)

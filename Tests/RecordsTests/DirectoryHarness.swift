@@ -19,7 +19,7 @@ struct DirectoryHarness: Sendable {
     self.engine = engine
     place = try await RecordPlace(engine, records: DirectorySchema.migrations)
     store = try await place.open()
-    directory = Self.directory(on: store)
+    directory = Self.directory(on: WatchedPlans(store))
   }
 
   private static func directory(on store: any RecordStore) -> Directory {
