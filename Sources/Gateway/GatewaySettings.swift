@@ -20,6 +20,12 @@ package struct GatewaySettings: Sendable {
   /// Connections per client address; nil: no limit. A household needs a few; a load balancer in front of the gateway
   /// needs all of them.
   package var connectionsPerAddress: Int? = 256
+  /// Orders per hour that visitors of one address may start on a tenant's page; nil: no limit. A restaurant whose guests
+  /// share an address needs as many as it has tables.
+  package var ordersPerAddress: Int? = 200
+  /// Orders per hour that a table's code may start; nil: no limit. A table needs a few, a code at a counter more. Whoever
+  /// has a photo of the code can send so many to the kitchen.
+  package var ordersPerTable: Int? = 30
   /// Connections of one tenant's clients; nil: no limit.
   package var connectionsPerTenant: Int?
   /// Messages per second of all clients of one tenant, with a burst of five seconds' worth; nil: no limit. Each client

@@ -289,5 +289,18 @@ package enum DirectorySchema {
     NoticeSchema.migration,
     PaymentSchema.incidents,
     CustomerSchema.migration,
+    // `allowances` counts what guests and customers cause, until `ends_at`.
+    RecordMigration(
+      number: 13,
+      sql: """
+        CREATE TABLE allowances (
+          id text PRIMARY KEY,
+          used int8 NOT NULL,
+          ends_at int8 NOT NULL
+        );
+        CREATE INDEX allowances_by_end ON allowances (ends_at);
+
+        CREATE INDEX assistant_sessions_by_customer ON assistant_sessions (phone, tenant) WHERE phone IS NOT NULL;
+        """),
   ]
 }

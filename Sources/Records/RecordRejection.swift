@@ -42,6 +42,10 @@ package struct RecordRejection: Error, Equatable, Sendable {
     /// An ordered dish is not on the menu, or not available now.
     case dishUnavailable = "dish_unavailable"
     case limitExceeded = "limit_exceeded"
+    /// An address, a table or a customer has started too many in a short time.
+    case tooManyOrders = "too_many_orders"
+    case tooManyCircles = "too_many_circles"
+    case tooManyInvitations = "too_many_invitations"
     /// This status cannot follow the present one.
     case invalidTransition = "invalid_transition"
     /// The record has changed since the caller saw it.

@@ -38,7 +38,7 @@ extension Tool {
     let kind = call.required(call.text("type").flatMap { Circle.Kind(typed: $0) }, "type")
     let circle = try await call.directory.createCircle(
       call.tenant, name: call.required(call.text("name"), "name"), kind: kind, owner: phone,
-      id: call.id(of: "circle"))
+      id: call.id(of: "circle"), isLimited: true)
     return ToolOutcome(
       .done("created", "The circle \(circle.name) is there. Whom would you like to invite?") { writer in
         writer.key("circle")
@@ -65,7 +65,7 @@ extension Tool {
     let circle = try await call.circle(of: phone)
     let wasMember = circle[guest] != nil
     _ = try await call.directory.inviteToCircle(
-      call.tenant, circle.id, guest, name: call.text("name"), by: phone)
+      call.tenant, circle.id, guest, name: call.text("name"), by: phone, isLimited: true)
     let (now, names) = try await call.directory.namedMembers(of: circle.id, call.tenant)
     let name = names[guest] ?? "Your guest"
     let message = wasMember ? "\(name) is in \(circle.name) already." : "\(name) is invited to \(circle.name)."

@@ -27,6 +27,7 @@ struct GuestPaymentRoutes: Sendable {
     }
     asPayer(router, "\(base)/payments") { asked in
       guard let way = asked.body.way else { throw RecordRejection(.invalidField, "way is missing") }
+      try await count(asked)
       let (shown, payment) = try await payments.begin(
         asked.bill, way, by: asked.participant, title: try await title(of: asked.bill),
         returnURL: orderURL(of: asked.bill, asked.request))
@@ -104,8 +105,13 @@ struct GuestPaymentRoutes: Sendable {
   private func change(
     _ asked: Asked, _ change: @escaping @Sendable (inout OrderBill, Timestamp) throws -> Void
   ) async throws -> Response {
+    try await count(asked)
     let shown = try await directory.changeBill(asked.bill.bill.id, asked.bill.bill.tenant, change)
     return answer(shown, to: asked.participant)
+  }
+
+  private func count(_ asked: Asked) async throws {
+    try await directory.use(.changes(ofBill: asked.bill.bill.id, by: asked.participant))
   }
 
   /// The records may not know yet that the order is final.

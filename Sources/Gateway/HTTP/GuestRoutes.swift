@@ -16,10 +16,13 @@ struct GuestRoutes: Sendable {
   let guests: GuestAccess
   let urls: RoomURLs
   let authority: Authority
+  /// Nil: no limit.
+  let starts: OrderStarts?
 
   func add(to router: Router<GatewayContext>) {
     router.answerGuest(.post, "v1/guests", authority) { request, context, body in
       let asked = try GuestRequest(body)
+      if case .tenant = asked.way, let address = context.rateLimitKey { try starts?.count(address) }
       let link = request.bearer.flatMap { services.assistant.links.customer(of: $0, at: urls.time.now()) }
       // Browsers keep old links. Without a customer they come as guests.
       let customer = if let link { try await services.directory.owner(of: link) } else { Customer?.none }
@@ -105,7 +108,8 @@ struct GuestRoutes: Sendable {
     router.answer(.post, "\(base)/collaborative-orders/{order}/invitations") { call in
       let order = try await services.directory.collaborativeOrder(call.tenant, call.parameter("order"))
       let invitation = try await services.directory.invite(
-        call.tenant, to: order.room, try InvitationRequest(try await call.body()).terms)
+        call.tenant, to: order.room, try InvitationRequest(try await call.body()).terms,
+        atMost: Invitation.maxOfTenant)
       return answer(invitation, call.request, status: .created)
     }
     router.answer(.delete, "\(base)/invitations/{invitation}", staff: .manager) { call in

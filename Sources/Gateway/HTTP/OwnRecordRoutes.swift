@@ -57,14 +57,15 @@ struct OwnRecordRoutes: Sendable {
     asCustomer(.post, "\(base)", router) { call, phone in
       let asked = try CircleRequest(try await call.body(), by: phone)
       let circle = try await directory.createCircle(
-        call.tenant, name: asked.name, kind: asked.kind, owner: phone, id: try call.repeatable("circle"))
+        call.tenant, name: asked.name, kind: asked.kind, owner: phone, id: try call.repeatable("circle"),
+        isLimited: true)
       return try await answer(circle, phone, status: .created)
     }
     asCustomer(.post, "\(base)/{circle}/members", router) { call, phone in
       let asked = try MemberRequest(try await call.body(), by: phone)
       let guest = try services.tenant.phone(asked.phone, "phone")
       let circle = try await directory.inviteToCircle(
-        call.tenant, call.parameter("circle"), guest, name: asked.name, by: phone)
+        call.tenant, call.parameter("circle"), guest, name: asked.name, by: phone, isLimited: true)
       return try await answer(circle, phone)
     }
     asCustomer(.post, "\(base)/{circle}/accept", router) { call, phone in
@@ -76,7 +77,8 @@ struct OwnRecordRoutes: Sendable {
       return Response(status: .noContent)
     }
     asCustomer(.post, "\(base)/{circle}/order", router) { call, phone in
-      let seat = try await services.orders.start(call.tenant, circle: call.parameter("circle"), by: phone)
+      let seat = try await services.orders.start(
+        call.tenant, circle: call.parameter("circle"), by: phone, isLimited: true)
       return try await place(seat.order, seat.guest, call.request, isNew: seat.isNew)
     }
   }

@@ -270,6 +270,7 @@ extension Problem {
       case .ownerStays, .orderEnded, .circleClosed, .dishUnavailable, .limitExceeded, .invalidTransition,
         .webhookDisabled, .invitationEnded, .nothingOwed, .amountChanged, .providerRefused:
         409
+      case .tooManyOrders, .tooManyCircles, .tooManyInvitations: 409
       case .providerUnavailable: 503
       case .versionMismatch: 412
       }

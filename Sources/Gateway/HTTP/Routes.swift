@@ -22,6 +22,7 @@ struct Routes: Sendable {
 
   func router() -> Router<GatewayContext> {
     let router = Router(context: GatewayContext.self, options: .autoGenerateHeadEndpoints)
+    router.add(middleware: HostRule())
     router.add(middleware: CrossOriginRule(allowedOrigins: hub.settings.allowedOrigins))
     router.add(middleware: ProblemPageRule())
     if let records { router.add(middleware: TenantGate(authority: records.authority)) }

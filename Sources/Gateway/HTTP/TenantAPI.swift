@@ -10,7 +10,10 @@ struct TenantAPI: Sendable {
   let time: any TimeSource
 
   /// Without tokens everybody may start an order.
-  var guests: GuestAccess { GuestAccess(services.orders, rule: settings.tokens == nil ? .anybody : .invited) }
+  var guests: GuestAccess {
+    GuestAccess(
+      services.orders, rule: settings.tokens == nil ? .anybody : .invited, ordersPerTable: settings.ordersPerTable)
+  }
 
   func add(to router: Router<GatewayContext>) {
     TenantRoutes(directory: services.directory, authority: authority).add(to: router)
@@ -20,7 +23,8 @@ struct TenantAPI: Sendable {
     let urls = RoomURLs(settings: settings, time: time)
     StaffRoutes(directory: services.directory, urls: urls, authority: authority).add(to: router)
     CollaborativeOrderRoutes(services: services, urls: urls).add(to: router)
-    GuestRoutes(services: services, guests: guests, urls: urls, authority: authority).add(to: router)
+    let starts = settings.ordersPerAddress.map { OrderStarts(perHour: $0, time: time) }
+    GuestRoutes(services: services, guests: guests, urls: urls, authority: authority, starts: starts).add(to: router)
     let own = OwnRecordRoutes(services: services, urls: urls, authority: authority)
     own.add(to: router)
     NoticeRoutes(notices: services.notices, guests: guests, own: own).add(to: router)

@@ -17,6 +17,8 @@ package struct Circle: Versioned, Equatable, Sendable {
   }
 
   package static let maxMembers = 100
+  /// The circles that customers can bring themselves or each other into.
+  package static let maxPerCustomer = 100
 
   package let id: String
   package let tenant: String

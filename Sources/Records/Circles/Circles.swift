@@ -3,10 +3,12 @@ import RoomCore
 import Store
 
 extension Directory {
-  /// - Parameter id: the circle's id, derived from the idempotency key so that a retry creates nothing; nil: a new one.
-  /// - Throws: `customer_not_found` for an unknown owner, `idempotency_conflict`.
+  /// - Parameters:
+  ///   - id: the circle's id, derived from the idempotency key so that a retry creates nothing; nil: a new one.
+  ///   - isLimited: whether the customer asks for it, and not the tenant.
+  /// - Throws: `customer_not_found` for an unknown owner, `idempotency_conflict`, `too_many_circles`.
   package func createCircle(
-    _ tenant: String, name: String, kind: Circle.Kind, owner: PhoneNumber, id: String? = nil
+    _ tenant: String, name: String, kind: Circle.Kind, owner: PhoneNumber, id: String? = nil, isLimited: Bool = false
   ) async throws -> Circle {
     let circle = try Circle.make(id: id ?? makeID(), tenant: tenant, name: name, kind: kind, owner: owner, at: now())
     return try await store.writeRecords { records in
@@ -17,19 +19,29 @@ extension Directory {
         return known
       }
       _ = try records.requireCustomer(tenant, owner)
+      if isLimited {
+        try records.requirePlaceInCircles(for: owner, tenant)
+        try records.use(.circles(createdBy: owner, tenant), at: circle.createdAt)
+      }
       try records.insert(circle)
       return circle
     }
   }
 
   /// An unknown number becomes an unverified customer with the given name.
+  ///
+  /// - Parameter isLimited: whether the inviter asks for it, and not the tenant.
   package func inviteToCircle(
     _ tenant: String, _ circle: String, _ phone: PhoneNumber, name: String?, by inviter: PhoneNumber,
-    if condition: Precondition = .none
+    isLimited: Bool = false, if condition: Precondition = .none
   ) async throws -> Circle {
     try CustomerChange(name: name).check()
     return try await changeCircle(tenant, circle, if: condition) { circle, now, records in
       guard try circle.invite(phone, by: inviter, at: now) else { return false }
+      if isLimited {
+        try records.requirePlaceInCircles(for: phone, tenant)
+        try records.use(.invitations(by: inviter, tenant), at: now)
+      }
       if try records.customer(tenant, phone) == nil {
         try records.insert(
           Customer(
@@ -113,6 +125,12 @@ extension RecordTransaction {
   func requireCircle(_ tenant: String, _ id: String) throws -> Circle {
     guard let circle = try circle(tenant, id) else { throw RecordRejection(.circleNotFound, "there is no such circle") }
     return circle
+  }
+
+  fileprivate func requirePlaceInCircles(for phone: PhoneNumber, _ tenant: String) throws {
+    let most = Circle.maxPerCustomer
+    let rows = try run(DirectoryQueries.circlesOfCustomer, DirectoryQueries.page(of: most, nil, tenant, phone.text))
+    guard rows.count < most else { throw RecordRejection(.tooManyCircles, "a customer is in at most \(most) circles") }
   }
 
   fileprivate func circle(_ tenant: String, _ id: String) throws -> Circle? {

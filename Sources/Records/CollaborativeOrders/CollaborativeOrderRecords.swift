@@ -20,9 +20,10 @@ extension Directory {
   ///
   /// The order exists before its room does; see `unopenedOrders`.
   ///
-  /// - Throws: `circle_not_found`, `circle_closed`, `not_member`, `customer_not_found`.
+  /// - Parameter isLimited: whether the member asks for it, and not the tenant.
+  /// - Throws: `circle_not_found`, `circle_closed`, `not_member`, `customer_not_found`, `too_many_orders`.
   package func startOrder(
-    _ tenant: String, circle: String, by phone: PhoneNumber, kind: PlacedOrder.Kind
+    _ tenant: String, circle: String, by phone: PhoneNumber, kind: PlacedOrder.Kind, isLimited: Bool = false
   ) async throws -> OrderAdmission {
     let (now, id, participant) = (now(), makeID(), makeID())
     guard let room = RoomID(id) else { preconditionFailure("'\(id)' is not a room's name") }
@@ -33,6 +34,7 @@ extension Directory {
       if let running = try records.runningOrder(of: circle.id, tenant) {
         return try records.admit(phone, to: running, as: ParticipantID(participant), at: now)
       }
+      if isLimited { try records.use(.orders(startedBy: phone, tenant), at: now) }
       let order = CollaborativeOrderRecord(
         id: id, tenant: tenant, circle: circle.id, room: room, initiatedBy: ParticipantID(participant), kind: kind,
         createdAt: now, updatedAt: now)

@@ -32,15 +32,18 @@ package struct CollaborativeOrders: Sendable {
   ///
   /// - Throws: `RecordRejection`, `RefusalNotice`, `StoreError`.
   package func start(
-    _ tenant: String, circle: String, by phone: PhoneNumber, kind: PlacedOrder.Kind = .dineIn
+    _ tenant: String, circle: String, by phone: PhoneNumber, kind: PlacedOrder.Kind = .dineIn, isLimited: Bool = false
   ) async throws -> OrderSeat {
-    let admission = try await directory.startOrder(tenant, circle: circle, by: phone, kind: kind)
+    func admit() async throws -> OrderAdmission {
+      try await directory.startOrder(tenant, circle: circle, by: phone, kind: kind, isLimited: isLimited)
+    }
+    let admission = try await admit()
     do {
       return try await enter(admission)
     } catch let notice as RefusalNotice where notice.isEndOfOrder {
       // The order has ended and the records do not know yet. After the update a new one can be started.
       try await projector.project(admission.order.room)
-      return try await enter(try await directory.startOrder(tenant, circle: circle, by: phone, kind: kind))
+      return try await enter(try await admit())
     }
   }
 

@@ -6,11 +6,14 @@ package struct GuestAccess: Sendable {
   private let orders: CollaborativeOrders
   /// For tenants who have not set a rule.
   private let rule: GuestRule
+  /// How many orders a table's code may start per hour; nil: no limit.
+  private let ordersPerTable: Int?
 
   private var directory: Directory { orders.directory }
 
-  package init(_ orders: CollaborativeOrders, rule: GuestRule) {
+  package init(_ orders: CollaborativeOrders, rule: GuestRule, ordersPerTable: Int? = nil) {
     self.orders = orders
+    self.ordersPerTable = ordersPerTable
     self.rule = rule
   }
 
@@ -72,7 +75,7 @@ package struct GuestAccess: Sendable {
       // The previous guests may have left without ending their order.
       if !order.status.isTerminal, directory.age(of: order.updatedAt) < Self.tableIsLeftAfter { return last }
     }
-    return try await directory.seat(invitation, after: last)
+    return try await directory.seat(invitation, after: last, perHour: ordersPerTable)
   }
 
   /// After this time without a change, the next guests at a table start a new order.

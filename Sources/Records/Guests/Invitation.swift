@@ -8,6 +8,13 @@ package struct Invitation: Equatable, Sendable {
     case table(String)
   }
 
+  /// The invitations to one order, with those that have ended. Their list has a QR code for each.
+  package static let maxOfHost = 50
+  /// A tenant's server may make one for each guest.
+  package static let maxOfTenant = 500
+  /// More guests than an order has. An invitation that counts its guests keeps a row for each.
+  static let maxCounted = 2000
+
   /// Identifies the invitation for operators and hosts. It does not let anybody in.
   package let id: String
   /// The secret in the link.

@@ -24,9 +24,23 @@ package struct Entry: Equatable, Sendable {
 
 extension Directory {
   /// Creates an invitation to an order.
-  package func invite(_ tenant: String, to room: RoomID, _ terms: Invitation.Terms = .none) async throws -> Invitation {
+  ///
+  /// - Parameter most: how many the order may have.
+  /// - Throws: `too_many_invitations`.
+  package func invite(
+    _ tenant: String, to room: RoomID, _ terms: Invitation.Terms = .none, atMost most: Int = Invitation.maxOfHost
+  ) async throws -> Invitation {
     let invitation = try make(tenant, .order(room), terms)
-    try await store.writeRecords { try $0.insert(invitation, room: room) }
+    try await store.writeRecords { records in
+      let made = try records.run(
+        "SELECT id FROM invitations WHERE session_id = $1 AND table_name IS NULL LIMIT $2", .text(room.name),
+        RecordValue(most))
+      guard made.count < most else {
+        throw RecordRejection(
+          .tooManyInvitations, "an order has at most \(most) invitations: several guests can share one")
+      }
+      try records.insert(invitation, room: room)
+    }
     return invitation
   }
 
@@ -127,9 +141,13 @@ extension Directory {
 
   /// Assigns a new room to a table, unless another guest was faster.
   ///
-  /// - Parameter last: the table's previous room.
+  /// - Parameters:
+  ///   - last: the table's previous room.
+  ///   - perHour: how often that may be done, without the first time after staff have cleared the table.
   /// - Returns: the table's present room.
-  package func seat(_ invitation: Invitation, after last: RoomID?) async throws -> RoomID {
+  /// - Throws: `too_many_orders`.
+  package func seat(_ invitation: Invitation, after last: RoomID?, perHour: Int? = nil) async throws -> RoomID {
+    let now = now()
     // The kitchen sees the table's name in it.
     var table = "table"
     if case .table(let name) = invitation.place { table += "-\(name)" }
@@ -142,6 +160,7 @@ extension Directory {
     return try await store.writeRecords { records in
       let known = try records.invitations("id = $1", invitation.id).first?.room
       if let known, known != last { return known }
+      if known != nil, let perHour { try records.use(.orders(atTable: invitation, perHour: perHour), at: now) }
       try records.run("UPDATE invitations SET session_id = $1 WHERE id = $2", .text(new.name), .text(invitation.id))
       return new
     }
@@ -153,7 +172,7 @@ extension Directory {
   /// - Throws: `limit_exceeded` if the invitation has too many guests.
   package func enter(_ room: RoomID, by invitation: Invitation, key: String) async throws -> Entry {
     let (now, entry) = (now(), Entry(tenant: invitation.tenant, room: room, key: key))
-    guard let most = invitation.mostGuests else { return entry }
+    guard let most = invitation.mostGuests.map({ min($0, Invitation.maxCounted) }) else { return entry }
     try await store.writeRecords { records in
       let guests = try records.run(
         "SELECT participant FROM invitation_guests WHERE invitation = $1", .text(invitation.id)

@@ -61,14 +61,14 @@ extension RecordTransaction {
     }
   }
 
-  /// Tells members of a circle who take no part in its order.
+  /// Tells members of a circle who take no part in its order, unless they were told too much today.
   ///
   /// - Parameter order: nil if it is only about the circle.
   func notify(
     _ kind: NoticeKind, of circle: String, _ tenant: String, order: String?, to members: some Sequence<PhoneNumber>,
     at now: Timestamp
   ) throws {
-    for phone in members {
+    for phone in members where try count(.notices(to: phone, tenant), at: now) == nil {
       try add(
         Notice(
           kind: kind, tenant: tenant, subject: order ?? circle, participant: nil, phone: phone, circle: circle, at: now)

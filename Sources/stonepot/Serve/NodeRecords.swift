@@ -102,6 +102,7 @@ struct NodeRecords: Sendable {
         while try await directory.deleteInvitations() > 0 {}
         while try await directory.deleteStaffActions() > 0 {}
         while try await directory.deleteEvents() > 0 {}
+        try await directory.deleteAllowances()
       } catch {
         logger.warning("old records cannot be deleted now", metadata: ["reason": "\(error)"])
       }

@@ -153,8 +153,12 @@ struct ServeCommand: AsyncParsableCommand {
   var addressLimits: String?
 
   @Option(
-    help: ArgumentHelp("New rooms per hour and client address, without a token (default: 200).", valueName: "n|off"))
+    help: ArgumentHelp(
+      "New rooms per hour and client address, for guests and without a token (default: 200).", valueName: "n|off"))
   var addressRooms: String?
+
+  @Option(help: ArgumentHelp("New rooms per hour and table (default: 30).", valueName: "n|off"))
+  var tableRooms: String?
 
   @Option(help: ArgumentHelp("Connections per tenant (default: off).", valueName: "n|off"))
   var tenantConnections: String?

@@ -139,6 +139,10 @@ struct ServeSettings {
     gateway.messagesPerTenant = try sources.limit("tenant.messages", options.tenantMessages, default: "off")
     rooms.tenantRoomsPerHour = try sources.limit("tenant.rooms", options.tenantRooms, default: "off")
     rooms.addressRoomsPerHour = try sources.limit("address.rooms", options.addressRooms, default: "200")
+    // Without limits on connections all clients may have a proxy's address.
+    let knowsAddresses = gateway.connectionsPerAddress != nil || sources.isGiven("address.rooms", options.addressRooms)
+    gateway.ordersPerAddress = knowsAddresses ? rooms.addressRoomsPerHour : nil
+    gateway.ordersPerTable = try sources.limit("table.rooms", options.tableRooms, default: "30")
     let mebibytes = try sources.limit("room.memory", options.roomMemory, default: "1024", atMost: 1 << 24)
     rooms.memoryBytes = mebibytes.map { $0 << 20 }
     gateway.maxMessageBytes = try sources.int(

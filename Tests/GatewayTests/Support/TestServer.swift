@@ -34,6 +34,7 @@ struct TestSettings {
     // All clients of the tests have the same address.
     gateway.connectionsPerAddress = nil
     gateway.requestsPerSecond = nil
+    gateway.ordersPerAddress = nil
     rooms.addressRoomsPerHour = nil
   }
 }
@@ -69,7 +70,7 @@ final class TestServer: Sendable {
     let sqlite = try await SQLiteStore.open(configuration)
     let store = FaultyStore(sqlite)
     let time = settings.time
-    let directory = Directory(store: sqlite, now: { time.now() }, makeID: { UUID().uuidString })
+    let directory = Directory(store: WatchedPlans(sqlite), now: { time.now() }, makeID: { UUID().uuidString })
     let webhooks = Webhooks(directory, allowsPrivateAddresses: false)
     var logger = Logger(label: "test")
     logger.logLevel = .critical

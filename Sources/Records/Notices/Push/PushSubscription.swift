@@ -21,6 +21,8 @@ package enum PushReader: Equatable, Sendable {
 /// A browser that gets some kinds of notices for somebody.
 package struct PushSubscription: Equatable, Sendable {
   package static let maxPerReader = 10
+  /// Whoever has an invitation can come as any number of guests.
+  package static let maxPerRoom = 500
 
   /// The browser's id, from its URL at the push service. The URL itself is a secret.
   package let browser: String
@@ -75,7 +77,16 @@ extension Notices {
     }
     let (now, id) = (directory.now(), shortDigest(url.text))
     return try await directory.store.writeRecords { records in
-      let others = try records.subscriptions(of: reader).filter { $0.browser != id }
+      let known = try records.subscriptions(of: reader)
+      let others = known.filter { $0.browser != id }
+      if case .participant(_, let room) = reader, others.count == known.count {
+        let most = PushSubscription.maxPerRoom
+        let all = try records.run(
+          "SELECT browser FROM push_subscriptions WHERE room = $1 LIMIT $2", .text(room.name), RecordValue(most))
+        guard all.count < most else {
+          throw RecordRejection(.limitExceeded, "at most \(most) browsers get an order's notices")
+        }
+      }
       guard others.count < PushSubscription.maxPerReader else {
         throw RecordRejection(
           .limitExceeded, "at most \(PushSubscription.maxPerReader) browsers get somebody's notices")

@@ -1,0 +1,109 @@
+import Ordering
+package import RoomCore
+import Store
+
+/// How often a guest or customer may cause something. It is counted in the store, so it holds for a whole cluster.
+///
+/// A period begins with the first use.
+package struct Allowance: Sendable {
+  /// A digest, so that the table has no phone numbers.
+  fileprivate let id: String
+  let most: Int
+  fileprivate let period: Duration
+  fileprivate let code: RecordRejection.Code
+  fileprivate let rule: String
+
+  private static let hour = Duration.seconds(3600)
+  private static let day = Duration.seconds(24 * 3600)
+
+  /// Each goes to the kitchen.
+  static func orders(atTable invitation: Invitation, perHour most: Int) -> Allowance {
+    Allowance(
+      id: shortDigest("table\n\(invitation.id)"), most: most, period: hour, code: .tooManyOrders,
+      rule: "a table's code starts at most \(most) orders per hour, unless staff clear the table")
+  }
+
+  static func orders(startedBy phone: PhoneNumber, _ tenant: String) -> Allowance {
+    daily(50, "orders", phone, tenant, .tooManyOrders, "orders")
+  }
+
+  static func circles(createdBy phone: PhoneNumber, _ tenant: String) -> Allowance {
+    daily(20, "circles", phone, tenant, .tooManyCircles, "new circles")
+  }
+
+  /// Each may become a customer, and a text message that the tenant pays for.
+  static func invitations(by phone: PhoneNumber, _ tenant: String) -> Allowance {
+    daily(50, "invitations", phone, tenant, .tooManyInvitations, "invitations to circles")
+  }
+
+  /// Notices of circles and orders in which the customer has not asked to take part.
+  static func notices(to phone: PhoneNumber, _ tenant: String) -> Allowance {
+    daily(20, "notices", phone, tenant, .limitExceeded, "notices from others")
+  }
+
+  /// Each may add a payment or rows of the ledger.
+  package static func changes(ofBill bill: String, by participant: ParticipantID) -> Allowance {
+    Allowance(
+      id: shortDigest("bill\n\(bill)\n\(participant.value)"), most: 200, period: day, code: .limitExceeded,
+      rule: "a participant changes a bill at most 200 times per day")
+  }
+
+  private static func daily(
+    _ most: Int, _ name: String, _ phone: PhoneNumber, _ tenant: String, _ code: RecordRejection.Code, _ what: String
+  ) -> Allowance {
+    Allowance(
+      id: shortDigest("\(name)\n\(tenant)\n\(phone.text)"), most: most, period: day, code: code,
+      rule: "a customer has at most \(most) \(what) per day")
+  }
+}
+
+extension RecordTransaction {
+  /// Counts a use, unless none is left.
+  ///
+  /// - Returns: nil if it was counted, or else when there are new ones.
+  func count(_ allowance: Allowance, at now: Timestamp) throws -> Timestamp? {
+    let row = try run(
+      "SELECT used, ends_at FROM allowances WHERE id = $1 AND ends_at > $2", .text(allowance.id), .integer(now.millis)
+    ).first
+    let used = try row?.integer(0) ?? 0
+    let end = try row?.time(1) ?? now.advanced(by: allowance.period)
+    guard used < allowance.most else { return end }
+    try run(
+      """
+      INSERT INTO allowances (id, used, ends_at) VALUES ($1, $2, $3)
+      ON CONFLICT (id) DO UPDATE SET used = excluded.used, ends_at = excluded.ends_at
+      """, .text(allowance.id), .integer(used + 1), .integer(end.millis))
+    return nil
+  }
+
+  /// Counts a use.
+  ///
+  /// - Throws: the allowance's refusal if none is left.
+  func use(_ allowance: Allowance, at now: Timestamp) throws {
+    guard let end = try count(allowance, at: now) else { return }
+    let minutes = (end.millis - now.millis + 59_999) / 60_000
+    let wait = minutes > 120 ? "\((minutes + 59) / 60) hours" : "\(minutes) min"
+    throw RecordRejection(allowance.code, "\(allowance.rule): try again in \(wait)")
+  }
+}
+
+extension Directory {
+  /// - Throws: the allowance's refusal if no use is left.
+  package func use(_ allowance: Allowance) async throws {
+    let now = now()
+    try await store.writeRecords { try $0.use(allowance, at: now) }
+  }
+
+  /// Deletes the counts of periods that have ended.
+  package func deleteAllowances() async throws {
+    let now = now()
+    try await inParts { records in
+      try records.run(
+        """
+        DELETE FROM allowances WHERE id IN (SELECT id FROM allowances WHERE ends_at <= $1 ORDER BY ends_at LIMIT $2)
+        RETURNING id
+        """, .integer(now.millis), RecordValue(Self.partSize)
+      ).count
+    }
+  }
+}

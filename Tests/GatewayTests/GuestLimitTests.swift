@@ -1,0 +1,56 @@
+import Gateway
+import Load
+import Testing
+
+@Suite("Limits for guests and customers over HTTP", .timeLimit(.minutes(10)))
+struct GuestLimitTests {
+  private static let begin = #"{"guest":"a secret of Asha's browser","tenantId":"test"}"#
+
+  @Test("visitors of one address start few orders, also with tokens, and can still follow invitations")
+  func addresses() async throws {
+    let tokens = try await RoomTokens(secret: "a secret of at least 32 bytes, as it must be")
+    let secret = "the operators' token of these tests"
+    let operators = try AdminToken(secret)
+    try await withServer {
+      $0.gateway.tokens = tokens
+      $0.gateway.adminToken = operators
+      $0.gateway.ordersPerAddress = 2
+    } _: { server async throws in
+      let call = Caller(connection: try await RawConnection.open(server.port))
+      _ = try await call.bearing(secret)("PUT /v1/tenants/test", #"{"name":"Test","guests":"anybody"}"#, status: 201)
+      _ = try await call("POST /v1/guests", Self.begin)
+      let url = try await call("POST /v1/guests", Self.begin)["invitation"]["url"].string
+      #expect(try await call("POST /v1/guests", Self.begin, status: 409)["code"] == "too_many_orders")
+      let code = try #require(url?.split(separator: "#").last)
+      _ = try await call("POST /v1/guests", #"{"guest":"a secret of Ravi's browser","code":"\#(code)"}"#)
+    }
+  }
+
+  @Test("a customer's own requests are counted, and the tenant's are not")
+  func customers() async throws {
+    try await withServer { server async throws in
+      let tenant = Caller(connection: try await RawConnection.open(server.port))
+      _ = try await tenant("POST /v1/tenants/test/customers", #"{"phone":"9876543210","name":"Asha"}"#, status: 201)
+      let link = try await tenant("POST /v1/tenants/test/customers/9876543210/links", status: 201)
+      let asha = tenant.bearing(String(try #require(link["url"].string?.split(separator: "#").last)))
+      let (circle, body) = ("POST /v1/me/circles", #"{"name":"Home","type":"family","owner":"9876543210"}"#)
+      for _ in 0..<20 { _ = try await asha(circle, body, status: 201) }
+      let refusal = try await asha(circle, body, status: 409)
+      #expect(refusal["detail"] == "a customer has at most 20 new circles per day: try again in 24 hours")
+      let id = try #require(try await tenant("POST /v1/tenants/test/circles", body, status: 201)["id"].string)
+      for number in 10..<60 { _ = try await asha("\(circle)/\(id)/members", #"{"phone":"91234567\#(number)"}"#) }
+      #expect(
+        try await asha("\(circle)/\(id)/members", #"{"phone":"9123456760"}"#, status: 409)["code"]
+          == "too_many_invitations")
+    }
+  }
+
+  @Test("a Host that is longer than any name is refused", arguments: [(261, 200), (262, 400)])
+  func hosts(length: Int, status: Int) async throws {
+    try await withServer { server async throws in
+      let connection = try await RawConnection.open(server.port)
+      connection.send("GET /healthz HTTP/1.1\r\nHost: \(String(repeating: "h", count: length))\r\n\r\n")
+      #expect(try await connection.response().status == status)
+    }
+  }
+}

@@ -1,0 +1,108 @@
+import Ordering
+import RecordsTesting
+import RoomCore
+import Store
+import StoreTesting
+import TestSupport
+import Testing
+
+@testable import Records
+
+@Suite("What guests and customers may create", .timeLimit(.minutes(10)))
+struct AllowanceTests {
+  private typealias Code = RecordRejection.Code
+
+  /// How often something works until it is refused, and why.
+  private func untilRefused(_ body: (Int) async throws -> Void) async throws -> (Int, Code?) {
+    for count in 0..<600 {
+      if let code = try await DirectoryHarness.refusal({ try await body(count) }) { return (count, code) }
+    }
+    return (600, nil)
+  }
+
+  @Test("a table starts few orders per hour, and one more when staff clear it", arguments: Engine.allCases)
+  func tables(engine: Engine) async throws {
+    try await withNotices(engine) { scene in
+      let directory = scene.node.directory
+      let table = try await directory.inviteToTable("t", "12").invitation
+      func next(_ table: Invitation) async throws {
+        let last = try await directory.invitation(withCode: table.code).room
+        _ = try await directory.seat(table, after: last, perHour: 3)
+      }
+      #expect(try await untilRefused { _ in try await next(table) } == (4, .tooManyOrders))
+      try await directory.clearTable("t", "12")
+      #expect(try await untilRefused { _ in try await next(table) } == (1, .tooManyOrders))
+      let other = try await directory.inviteToTable("t", "13").invitation
+      #expect(try await untilRefused { _ in try await next(other) } == (4, .tooManyOrders))
+      scene.clock.advance(by: .seconds(3600))
+      #expect(try await untilRefused { _ in try await next(table) } == (3, .tooManyOrders))
+      try await directory.deleteAllowances()
+      #expect(try await scene.node.store.readRecords { try $0.run("SELECT id FROM allowances").count } == 1)
+    }
+  }
+
+  @Test("an order has few invitations, also if they are withdrawn", arguments: Engine.allCases)
+  func invitations(engine: Engine) async throws {
+    try await withNotices(engine) { scene in
+      let (directory, room) = (scene.node.directory, StoreTesting.room("dinner"))
+      let made = try await untilRefused { _ in
+        _ = try await directory.withdraw(try await directory.invite("t", to: room).id) { _ in true }
+      }
+      #expect(made == (Invitation.maxOfHost, .tooManyInvitations))
+      _ = try await directory.invite("t", to: room, atMost: Invitation.maxOfTenant)
+    }
+  }
+
+  @Test("a customer invites few numbers and creates few circles per day, and the tenant any number")
+  func circles() async throws {
+    try await withNotices(.sqlite) { scene in
+      let (directory, circle, asha) = (scene.node.directory, try await scene.circle().id, NoticeScene.asha)
+      func invite(_ number: Int, isLimited: Bool = true) async throws {
+        let phone = DirectoryHarness.phone(100 + number)
+        _ = try await directory.inviteToCircle("t", circle, phone, name: nil, by: asha, isLimited: isLimited)
+        _ = try await directory.removeFromCircle("t", circle, phone, by: asha)
+      }
+      func create(isLimited: Bool = true) async throws {
+        _ = try await directory.createCircle("t", name: "More", kind: .friends, owner: asha, isLimited: isLimited)
+      }
+      #expect(try await untilRefused { try await invite($0) } == (50, .tooManyInvitations))
+      let unknown = try await DirectoryHarness.refusal {
+        _ = try await directory.customer("t", DirectoryHarness.phone(150))
+      }
+      #expect(unknown == .customerNotFound)
+      try await invite(50, isLimited: false)
+      #expect(try await untilRefused { _ in try await create() } == (20, .tooManyCircles))
+      for _ in 0..<70 { try await create(isLimited: false) }
+      scene.clock.advance(by: .seconds(24 * 3600))
+      try await invite(51)
+      #expect(try await untilRefused { _ in try await create() } == (Circle.maxPerCustomer - 91, .tooManyCircles))
+    }
+  }
+
+  @Test("a customer starts few orders per day, and the other members are told of fewer")
+  func orders() async throws {
+    try await withNotices(.sqlite) { scene in
+      let (node, circle, asha) = (scene.node, try await scene.circle().id, NoticeScene.asha)
+      let started = try await untilRefused { _ in
+        scene.clock.advance(by: .seconds(1))
+        let order = try await node.orders.start("t", circle: circle, by: asha, isLimited: true).order
+        // Joining is not counted.
+        _ = try await node.orders.start("t", circle: circle, by: asha, isLimited: true)
+        _ = try await node.orders.perform(.cancel, "t", order.id, by: asha, operation: "cancel")
+      }
+      #expect(started == (50, .tooManyOrders))
+      let notices = try await node.store.readRecords { try $0.notices(atMost: 500) }
+      #expect(notices.count(where: { $0.phone == NoticeScene.ravi }) == 20)
+    }
+  }
+
+  @Test("a search has few characters")
+  func search() async throws {
+    try await withNotices(.sqlite) { scene in
+      let found = try await untilRefused {
+        _ = try await scene.node.directory.findCustomers("t", String(repeating: "a", count: 199 + $0))
+      }
+      #expect(found == (2, .invalidField))
+    }
+  }
+}
