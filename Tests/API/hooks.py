@@ -21,12 +21,15 @@ KEY = re.compile(r"[!-~]([ -~]{0,198}[!-~])?")
 MADE = re.compile(r"[0-9a-z]{25}(-[0-9]+)?|[0-9a-f]{32}(-[0-9]+)?")
 MONEY = {"price", "amount", "maxTotal", "tax", "delivery", "tip", "discount"}
 ERASURES = []
+# The names of all fields in the document.
+FIELDS: set[str] = set()
 YEAR_2100_MILLIS = 4102444800000
 
 
 @schemathesis.hook
 def before_load_schema(context, raw_schema):
     """In open mode no request needs a key."""
+    FIELDS.update(fields_in(raw_schema))
     if SCENE["isOpen"]:
         del raw_schema["components"]["securitySchemes"], raw_schema["security"]
         for item in raw_schema["paths"].values():
@@ -35,12 +38,33 @@ def before_load_schema(context, raw_schema):
                     operation.pop("security", None)
 
 
+def fields_in(part: object) -> set[str]:
+    if isinstance(part, list):
+        return set().union(*map(fields_in, part))
+    if not isinstance(part, dict):
+        return set()
+    return set(part.get("properties", ())) | fields_in(list(part.values()))
+
+
+def without_invented(body: object) -> object:
+    """The schemas allow other fields, because answers get new ones. Most requests refuse them."""
+    if isinstance(body, list):
+        return [without_invented(element) for element in body]
+    if not isinstance(body, dict):
+        return body
+    return {
+        name: without_invented(value) for name, value in body.items() if name in FIELDS
+    }
+
+
 @schemathesis.hook
 def before_call(context, case, kwargs):
     for name, value in list((case.path_parameters or {}).items()):
         case.path_parameters[name] = known(name, value, case.path)
     if isinstance(case.query, dict) and "by" in case.query:
         case.query["by"] = phone(case.query["by"])
+    if not re.search("/(operations|split|assistant|mcp)", case.path):
+        case.body = without_invented(case.body)
     case.body = improved(case.body)
     if SCENE["isOpen"] and case.path.startswith("/v1/rooms/{room}/"):
         # Without tokens, guests have to say who they are.
@@ -50,13 +74,20 @@ def before_call(context, case, kwargs):
             case.query.setdefault("participantId", SCENE["payer"])
     if case.method == "DELETE" and case.path.endswith("/customers/{phone}"):
         ERASURES.append(case.path_parameters)
-    if case.path.endswith("/customers") and isinstance(case.body, dict) and case.body.get("name") is None:
+    if (
+        case.path.endswith("/customers")
+        and isinstance(case.body, dict)
+        and case.body.get("name") is None
+    ):
         # If the customer was erased meanwhile, this creates a new one, who needs a name.
         case.body["name"] = "Guest"
     key = (case.headers or {}).get("Idempotency-Key")
     if isinstance(key, str) and KEY.fullmatch(key):
         # Equal requests get the same key and others another. After an erasure all requests get new keys.
-        text = json.dumps([len(ERASURES), case.method, case.path, case.path_parameters, case.body], default=repr)
+        text = json.dumps(
+            [len(ERASURES), case.method, case.path, case.path_parameters, case.body],
+            default=repr,
+        )
         case.headers["Idempotency-Key"] = hashlib.sha256(text.encode()).hexdigest()
 
 
@@ -69,17 +100,29 @@ def known(name, value, path):
         return SCENE["tenant"] if TENANT.fullmatch(value) else value
     if name == "order" and "/collaborative-orders/{order}" in path:
         name = "collaborativeOrder"
-    if re.search("/(bill|bills/{order}|payments)(/|$)", path) and name in ("order", "room"):
+    if re.search("/(bill|bills/{order}|payments)(/|$)", path) and name in (
+        "order",
+        "room",
+    ):
         # A bill that was cancelled is of no use for other requests.
         name = {"order": "bill", "room": "billRoom"}[name]
         if path.endswith("/cancel"):
             name = {"bill": "endedBill", "billRoom": "endedBillRoom"}[name]
-    return SCENE[name] if name in SCENE and ID.fullmatch(value) and not MADE.fullmatch(value) else value
+    return (
+        SCENE[name]
+        if name in SCENE and ID.fullmatch(value) and not MADE.fullmatch(value)
+        else value
+    )
 
 
 def phone(value):
     """Usually replaces the number by that of an existing customer."""
-    if isinstance(value, str) and value.isascii() and PHONE.fullmatch(value) and value[-1] != "9":
+    if (
+        isinstance(value, str)
+        and value.isascii()
+        and PHONE.fullmatch(value)
+        and value[-1] != "9"
+    ):
         return SCENE["phones"][int(value[-1]) % len(SCENE["phones"])]
     return value
 
@@ -96,11 +139,17 @@ def improved(body):
             body[name] = phone(value)
         elif name in MONEY and is_number(value):
             body[name] = round(value, 2)
-        elif name == "expiresAt" and is_number(value) and 0 <= value < time.time() * 1000:
+        elif (
+            name == "expiresAt" and is_number(value) and 0 <= value < time.time() * 1000
+        ):
             body[name] = YEAR_2100_MILLIS
         elif name in ("participantId", "covers") and isinstance(value, str) and value:
             body[name] = SCENE["payer"]
-        elif name in ("url", "endpoint") and isinstance(value, str) and re.match("(?i)https?://", value):
+        elif (
+            name in ("url", "endpoint")
+            and isinstance(value, str)
+            and re.match("(?i)https?://", value)
+        ):
             # A name that never resolves, so that nothing is sent.
             body[name] = "https://receiver.invalid/"
         elif name == "currency" and isinstance(value, str):
@@ -121,7 +170,11 @@ def is_price(value):
 def distinct(dishes):
     ids, names, found = set(), set(), []
     for dish in dishes:
-        if isinstance(dish, dict) and isinstance(dish.get("id"), str) and isinstance(dish.get("name"), str):
+        if (
+            isinstance(dish, dict)
+            and isinstance(dish.get("id"), str)
+            and isinstance(dish.get("name"), str)
+        ):
             if dish["id"] in ids or folded(dish["name"]) in names:
                 continue
             ids.add(dish["id"])
@@ -129,9 +182,15 @@ def distinct(dishes):
         prices = {}
         options = dish.get("options") if isinstance(dish, dict) else None
         for option in options if isinstance(options, list) else []:
-            if isinstance(option, dict) and isinstance(option.get("name"), str) and is_price(option.get("price")):
+            if (
+                isinstance(option, dict)
+                and isinstance(option.get("name"), str)
+                and is_price(option.get("price"))
+            ):
                 # An option has the same price in all places.
-                option["price"] = prices.setdefault(folded(option["name"]), option["price"])
+                option["price"] = prices.setdefault(
+                    folded(option["name"]), option["price"]
+                )
         found.append(dish)
     return found
 
@@ -139,4 +198,8 @@ def distinct(dishes):
 def folded(name):
     """Folds at least as much as the server does, so that names that differ here also differ there."""
     name = unicodedata.normalize("NFKC", name).casefold()
-    return "".join(character for character in name if unicodedata.category(character)[0] in "LMN" or ord(character) > 0xFFFF)
+    return "".join(
+        character
+        for character in name
+        if unicodedata.category(character)[0] in "LMN" or ord(character) > 0xFFFF
+    )
