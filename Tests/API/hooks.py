@@ -52,9 +52,7 @@ def without_invented(body: object) -> object:
         return [without_invented(element) for element in body]
     if not isinstance(body, dict):
         return body
-    return {
-        name: without_invented(value) for name, value in body.items() if name in FIELDS
-    }
+    return {name: without_invented(value) for name, value in body.items() if name in FIELDS}
 
 
 @schemathesis.hook
@@ -74,20 +72,13 @@ def before_call(context, case, kwargs):
             case.query.setdefault("participantId", SCENE["payer"])
     if case.method == "DELETE" and case.path.endswith("/customers/{phone}"):
         ERASURES.append(case.path_parameters)
-    if (
-        case.path.endswith("/customers")
-        and isinstance(case.body, dict)
-        and case.body.get("name") is None
-    ):
+    if case.path.endswith("/customers") and isinstance(case.body, dict) and case.body.get("name") is None:
         # If the customer was erased meanwhile, this creates a new one, who needs a name.
         case.body["name"] = "Guest"
     key = (case.headers or {}).get("Idempotency-Key")
     if isinstance(key, str) and KEY.fullmatch(key):
         # Equal requests get the same key and others another. After an erasure all requests get new keys.
-        text = json.dumps(
-            [len(ERASURES), case.method, case.path, case.path_parameters, case.body],
-            default=repr,
-        )
+        text = json.dumps([len(ERASURES), case.method, case.path, case.path_parameters, case.body], default=repr)
         case.headers["Idempotency-Key"] = hashlib.sha256(text.encode()).hexdigest()
 
 
@@ -100,29 +91,17 @@ def known(name, value, path):
         return SCENE["tenant"] if TENANT.fullmatch(value) else value
     if name == "order" and "/collaborative-orders/{order}" in path:
         name = "collaborativeOrder"
-    if re.search("/(bill|bills/{order}|payments)(/|$)", path) and name in (
-        "order",
-        "room",
-    ):
+    if re.search("/(bill|bills/{order}|payments)(/|$)", path) and name in ("order", "room"):
         # A bill that was cancelled is of no use for other requests.
         name = {"order": "bill", "room": "billRoom"}[name]
         if path.endswith("/cancel"):
             name = {"bill": "endedBill", "billRoom": "endedBillRoom"}[name]
-    return (
-        SCENE[name]
-        if name in SCENE and ID.fullmatch(value) and not MADE.fullmatch(value)
-        else value
-    )
+    return SCENE[name] if name in SCENE and ID.fullmatch(value) and not MADE.fullmatch(value) else value
 
 
 def phone(value):
     """Usually replaces the number by that of an existing customer."""
-    if (
-        isinstance(value, str)
-        and value.isascii()
-        and PHONE.fullmatch(value)
-        and value[-1] != "9"
-    ):
+    if isinstance(value, str) and value.isascii() and PHONE.fullmatch(value) and value[-1] != "9":
         return SCENE["phones"][int(value[-1]) % len(SCENE["phones"])]
     return value
 
@@ -139,17 +118,11 @@ def improved(body):
             body[name] = phone(value)
         elif name in MONEY and is_number(value):
             body[name] = round(value, 2)
-        elif (
-            name == "expiresAt" and is_number(value) and 0 <= value < time.time() * 1000
-        ):
+        elif name == "expiresAt" and is_number(value) and 0 <= value < time.time() * 1000:
             body[name] = YEAR_2100_MILLIS
         elif name in ("participantId", "covers") and isinstance(value, str) and value:
             body[name] = SCENE["payer"]
-        elif (
-            name in ("url", "endpoint")
-            and isinstance(value, str)
-            and re.match("(?i)https?://", value)
-        ):
+        elif name in ("url", "endpoint") and isinstance(value, str) and re.match("(?i)https?://", value):
             # A name that never resolves, so that nothing is sent.
             body[name] = "https://receiver.invalid/"
         elif name == "currency" and isinstance(value, str):
@@ -170,11 +143,7 @@ def is_price(value):
 def distinct(dishes):
     ids, names, found = set(), set(), []
     for dish in dishes:
-        if (
-            isinstance(dish, dict)
-            and isinstance(dish.get("id"), str)
-            and isinstance(dish.get("name"), str)
-        ):
+        if isinstance(dish, dict) and isinstance(dish.get("id"), str) and isinstance(dish.get("name"), str):
             if dish["id"] in ids or folded(dish["name"]) in names:
                 continue
             ids.add(dish["id"])
@@ -182,15 +151,9 @@ def distinct(dishes):
         prices = {}
         options = dish.get("options") if isinstance(dish, dict) else None
         for option in options if isinstance(options, list) else []:
-            if (
-                isinstance(option, dict)
-                and isinstance(option.get("name"), str)
-                and is_price(option.get("price"))
-            ):
+            if isinstance(option, dict) and isinstance(option.get("name"), str) and is_price(option.get("price")):
                 # An option has the same price in all places.
-                option["price"] = prices.setdefault(
-                    folded(option["name"]), option["price"]
-                )
+                option["price"] = prices.setdefault(folded(option["name"]), option["price"])
         found.append(dish)
     return found
 
@@ -198,8 +161,4 @@ def distinct(dishes):
 def folded(name):
     """Folds at least as much as the server does, so that names that differ here also differ there."""
     name = unicodedata.normalize("NFKC", name).casefold()
-    return "".join(
-        character
-        for character in name
-        if unicodedata.category(character)[0] in "LMN" or ord(character) > 0xFFFF
-    )
+    return "".join(character for character in name if unicodedata.category(character)[0] in "LMN" or ord(character) > 0xFFFF)
