@@ -18,6 +18,7 @@ struct MenuLayoutTests {
       ("ITEMS NAME,,FINAL RATE / Poha,,45", "Poha 45", ""),
       ("item_id,item_name,sellingPrice / a1,Poha,45", "Poha 45", ""),
       ("name,category,price_paise / Poha,3,4550", "Poha 45.5", "columns"),
+      ("Item,Amount,Option_1,Amount_1 / Poha,45,Sev,5", "Poha 45", "columns"),
       ("Poha,45 / Upma,50", "Poha 45; Upma 50", "columns"),
       ("1,Poha,45 / 2,Upma,50 / 3,Tea,10", "Poha 45; Upma 50; Tea 10", "columns"),
       ("पकवान,पैसे / पोहा,४५ / चाय,१०", "पोहा 45; चाय 10", "columns"),

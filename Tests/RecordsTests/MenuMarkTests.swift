@@ -63,6 +63,13 @@ struct MenuMarkTests {
     }
   }
 
+  @Test("a column that is not used can still put a section's mark in doubt")
+  func otherColumns() throws {
+    let file = try MenuFile(
+      text: "Section,Item,Price,Allergens\nVeg,Cake,50,egg\nVeg,Korma NV,90,nuts\nVeg,Dal,90,milk")
+    #expect(file.dishes.map(\.mark) == [.unmarked, .unmarked, .veg])
+  }
+
   @Test("a section's mark ends where it is not certain that the section goes on")
   func endOfSection() throws {
     let column = try MenuFile(text: "Section,Item,Price\nVeg,Dal,90\nVeg,Roti,10\nVeg,Rice,50\n,Haleem,200")

@@ -69,12 +69,14 @@ extension Tool {
     }
     let dishes = all.prefix(mostDishes)
     let names = dishes.prefix(8).map { "\($0.name) for \(menu.currency.text(of: $0.price))" }
+    let unmarked = dishes.prefix(names.count).filter(\.isUnmarked).map(\.name)
     let nearest = dishes.isEmpty ? part.map(MenuChoice(menu: menu).nearest) ?? [] : []
     let message =
       dishes.isEmpty
       ? "There is nothing like this on the menu."
         + (nearest.isEmpty ? "" : " Ask whether \(enumeration(nearest, "or")) is meant.")
       : "There is \(enumeration(names))\(all.count > names.count ? ", and more" : "")."
+        + (unmarked.isEmpty ? "" : " The restaurant has not said whether \(enumeration(unmarked, "or")) is vegetarian.")
     return ToolOutcome(
       .done(dishes.isEmpty ? "nothing_found" : "ok", message) { writer in
         writer.field("currency", menu.currency.code)
@@ -124,6 +126,7 @@ extension JSONWriter {
     beginObject()
     field("name", dish.name)
     field("dishType", dish.type.rawValue)
+    if dish.isUnmarked { field("unmarked", true) }
     money("price", dish.price, currency)
     prices("sizes", dish.sizes.map { ($0.name, $0.price) }, currency)
     prices("options", dish.options.filter(\.isAvailable).map { ($0.name, $0.price) }, currency)

@@ -19,7 +19,7 @@ extension String {
   /// Whether it can be a heading, a mark or a price. Longer texts are not examined for that.
   var isShort: Bool { utf8.count <= 200 }
 
-  var hasLetter: Bool { unicodeScalars.contains(where: \.properties.isAlphabetic) }
+  var hasLetter: Bool { unicodeScalars.contains(where: \.isLetter) }
 
   var hasDigit: Bool { unicodeScalars.contains(where: \.isDigit) }
 
@@ -38,11 +38,9 @@ extension String {
     var spaced = String.UnicodeScalarView()
     var last: Unicode.Scalar = " "
     for scalar in unicodeScalars {
-      let isPart = scalar.isDigit || scalar.properties.isAlphabetic || scalar.isMarkOfLetter
-      if scalar.isDigit != last.isDigit || last.properties.isLowercase && scalar.properties.isUppercase {
-        spaced.append(" ")
-      }
-      spaced.append(isPart ? scalar : " ")
+      let beginsWord = scalar.isDigit != last.isDigit || "a"..."z" ~= last && "A"..."Z" ~= scalar
+      if beginsWord { spaced.append(" ") }
+      spaced.append(scalar.isDigit || scalar.isLetter || scalar.isMarkOfLetter ? scalar : " ")
       last = scalar
     }
     return String(spaced).folded.unicodeScalars.split(separator: " ").map { String(Substring($0)) }
@@ -90,6 +88,9 @@ extension String {
 extension Unicode.Scalar {
   /// A decimal digit of any script.
   var isDigit: Bool { isASCII ? "0"..."9" ~= self : properties.generalCategory == .decimalNumber }
+
+  /// Looking up the property would take most of a file's time.
+  fileprivate var isLetter: Bool { isASCII ? 0x61...0x7A ~= value | 0x20 : properties.isAlphabetic }
 
   /// Such as the signs that join letters in Devanagari, but not those that select the form of an emoji.
   fileprivate var isMarkOfLetter: Bool { 0x300..<0x2000 ~= value && properties.isGraphemeExtend }

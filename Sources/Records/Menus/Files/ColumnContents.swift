@@ -26,12 +26,11 @@ struct ColumnContents {
   private var steps = 0
   private var last: (text: String, number: Int?) = ("", nil)
 
-  private static let mostExamined = 300
-
-  mutating func add(_ text: String, row: Int, _ currency: Currency) {
+  /// - Parameter most: further cells are only counted.
+  mutating func add(_ text: String, row: Int, examining most: Int, _ currency: Currency) {
     filled += 1
     if first == nil { first = (row, text.excerpt) }
-    guard examined < Self.mostExamined else { return }
+    guard examined < most else { return }
     examined += 1
     let number = Int(text)
     if let number, let before = last.number, number > before, before == number - 1 { steps += 1 }

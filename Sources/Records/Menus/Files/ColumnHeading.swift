@@ -123,7 +123,7 @@ struct ColumnHeading {
     }
     if isCost { return .price(.cost) }
     if let label, SizeName.list(in: label).isEmpty,
-      SizeName.matches(label) || DishMark(word: label) != nil || Int(label).map({ $0 < 10 }) == true
+      SizeName.matches(label) || DishMark(word: label) != nil || isPrice && Int(label).map({ $0 < 10 }) == true
     {
       return .priceOfSize
     }

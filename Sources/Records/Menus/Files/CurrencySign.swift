@@ -28,14 +28,14 @@ struct CurrencySign: Hashable {
 
   /// - Parameter currency: the menu's, whose code is always known.
   init?(_ text: some StringProtocol, beside currency: Currency) {
-    key = String(text).folded.filter { $0 != "." && $0 != " " }
-    let isSymbol = key.count == 1 && key.allSatisfy(\.isCurrencySymbol)
+    key = String(decoding: String(text).folded.utf8.filter { $0 != 0x2E && $0 != 0x20 }, as: UTF8.self)
+    let isSymbol = key.utf8.count <= 4 && key.count == 1 && key.allSatisfy(\.isCurrencySymbol)
     guard isSymbol || Self.signs[key] != nil || key == currency.code.lowercased() else { return nil }
   }
 
   /// The first sign in a price or a heading.
   init?(in text: String, beside currency: Currency) {
-    guard text.isShort else { return nil }
+    guard text.isShort, Double(text) == nil else { return nil }
     let parts = text.split { !$0.isLetter && !$0.isCurrencySymbol }
     let symbols = text.filter(\.isCurrencySymbol).map { Substring(String($0)) }
     guard let sign = (parts + symbols).lazy.compactMap({ CurrencySign($0, beside: currency) }).first else { return nil }

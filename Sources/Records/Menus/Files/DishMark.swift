@@ -149,7 +149,7 @@ enum Meat {
     sausage salami pepperoni chorizo meat meatball turkey duck quail rabbit brisket wing boti nihari paya rogan
     fish machli macchi machhi meen pomfret surmai bangda rohu basa tuna salmon cod anchovy anchovies sardine seafood
     prawn shrimp jhinga crab lobster squid calamari octopus oyster mussel clam scallop
-    egg anda omelette omelet omlet omlette nonveg
+    egg anda omelette omelet omlet omlette nonveg nv
     चिकन मुर्ग मुर्गा मटन गोश्त मांस मछली फिश झींगा अंडा अंडे एग ऑमलेट आमलेट
     """)
   /// They are also made of soya or vegetables.

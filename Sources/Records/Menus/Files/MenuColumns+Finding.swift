@@ -139,7 +139,7 @@ extension MenuColumns {
       // Of two that are alike the left one, as before its translation or description.
       return ofHeading + column.contents.likenessToNames(among: rowCount) - Double(column.index) * 0.04
     }
-    let texts = free(in: range) { $0.contents.hasTexts }
+    let texts = free(in: range) { $0.contents.hasTexts && $0.heading.meaning != .role(.section) }
     let plain = free(in: range) { $0.heading.meaning == .name(isPlain: true) }
     let headed = plain.filter(texts.contains)
     let candidates =

@@ -46,18 +46,21 @@ struct MenuColumns {
   static let noSection = "-"
   /// Columns further to the right are not read.
   static let most = 300
+  /// The cells by which the columns are judged, together.
+  private static let mostExamined = 3000
 
   /// - Parameter start: the first row below the headings.
   init(of sheet: Sheet, headings: [String], start: Int, _ choices: MenuChoices, _ currency: Currency) {
     let rows = sheet.rows.dropFirst(start)
     let width = max(headings.count, rows.lazy.map(\.count).max() ?? 0)
     var contents = Array(repeating: ColumnContents(), count: min(width, Self.most))
+    let sample = min(Self.mostExamined / max(contents.count, 1), 300)
     var rowCount = 0
     for (index, row) in zip(rows.indices, rows) where !sheet.hiddenRows.contains(index) {
       let cells = row.prefix(Self.most).enumerated().filter { !$1.isBlank && !$1.isPlaceholder }
       guard cells.count > 1 else { continue }
       rowCount += 1
-      for (column, text) in cells { contents[column].add(text.trimmed, row: index, currency) }
+      for (column, text) in cells { contents[column].add(text.trimmed, row: index, examining: sample, currency) }
     }
     self.rowCount = rowCount
     isExported = headings.contains(Self.idHeading)

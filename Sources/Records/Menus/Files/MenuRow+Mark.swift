@@ -51,7 +51,7 @@ extension MenuRow {
 
   private var meatInName: String? { ([name] + prices.compactMap(\.size)).lazy.compactMap(Meat.named).first }
 
-  private var meat: String? { meatInName ?? description.flatMap(Meat.named) }
+  private var meat: String? { meatInName ?? ([description ?? ""] + otherTexts).lazy.compactMap(Meat.named).first }
 
   private mutating func refuseVeg(_ why: String) -> DishMark {
     warn(.meat, "it has no mark, although \(why), because it names \(meat ?? "meat")")

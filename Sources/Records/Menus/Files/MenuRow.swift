@@ -18,6 +18,8 @@ struct MenuRow {
   /// Whether it says something that is not understood. Then nothing else gives the dish a mark.
   var isMarkUnclear = false
   var description: String?
+  /// Its first short texts in columns that are not used.
+  var otherTexts: [String] = []
   var isAvailable: Bool?
   var isSpicy: Bool?
   var options: [Menu.Option]?
@@ -60,6 +62,7 @@ extension MenuRow {
     isExported = context.table.columns.isExported
     hasDescriptionColumn = context.block.contains { $0.role == .description }
     describe(line[.description])
+    otherTexts = line.texts(.ignore).prefix(10).filter { !$0.column.isChosen && $0.text.isShort }.map(\.text)
     try readPrices(line, size: size ?? line[.size], context)
     readMark(line)
     readAvailability(line, context.block)
@@ -87,6 +90,7 @@ extension MenuRow {
   private mutating func readPrices(_ line: MenuLine, size: String?, _ context: Context) throws(Fault) {
     let (sheet, currency) = (context.table.sheet, context.currency)
     let cells = line.texts(.price)
+    guard cells.count <= Menu.maxSizes else { throw Fault("it has more than \(Menu.maxSizes) prices") }
     let code = line.cells.first { $0.column.heading.meaning == .currency }?.text
     for (column, text) in cells {
       let place = Sheet.Place(row: line.index, column: column.index)

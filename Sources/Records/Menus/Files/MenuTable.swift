@@ -83,7 +83,10 @@ struct TableTop {
   /// The first with headings for both names and prices.
   private var clearHeadings: Int?
 
+  private static let mostCells = 400
+
   init(_ all: [[String]], _ currency: Currency) {
+    var examined = 0
     for (index, cells) in all.prefix(TableText.mostRowsAbove).enumerated() {
       var row = Row(index: index)
       for (column, text) in cells.prefix(MenuColumns.most).enumerated() where !text.isBlank {
@@ -94,6 +97,9 @@ struct TableTop {
         }
       }
       guard row.prices.count + row.texts.count > 1 else { continue }
+      // Titles have few cells, so after these the table has begun.
+      examined += row.prices.count + row.texts.count
+      guard examined <= Self.mostCells else { return }
       // `Dish of the day, market price` is a dish.
       let mayBeLoose = row.prices.isEmpty && !rows.contains(where: \.isDish)
       rows.append(row)

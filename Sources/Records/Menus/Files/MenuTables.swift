@@ -11,6 +11,9 @@ struct MenuTables {
 
   private static let advice = "a menu has a row for each dish, with columns such as: section, name, type, price"
 
+  /// The cells of a workbook in which the menu is looked for. A large sheet counts as a tenth of them.
+  private static let mostExamined = 30_000
+
   /// - Throws: if the file has no table.
   init(in file: [UInt8], _ choices: MenuChoices, _ currency: Currency) throws(RecordRejection) {
     switch FileFormat(file) {
@@ -38,8 +41,15 @@ struct MenuTables {
     isWorkbook = true
     var unread = book.unread
     var tables: [MenuTable] = []
+    let wanted = Set(choices.sheets.map(\.folded))
+    var cells = 0
     for sheet in book.sheets {
-      if let sheet = sheet.asTable(currency) {
+      let isExamined = cells <= Self.mostExamined || wanted.contains(sheet.name.folded)
+      cells += min(sheet.rows.reduce(0) { $0 + $1.count }, Self.mostExamined / 10)
+      if !isExamined {
+        unread.append(
+          Workbook.Unread(sheet: sheet.name, reason: "many large sheets are before it: choose it to read it"))
+      } else if let sheet = sheet.asTable(currency) {
         tables.append(MenuTable(sheet, MenuChoices(), currency))
       } else {
         unread.append(Workbook.Unread(sheet: sheet.name, reason: "it has no table"))
@@ -47,7 +57,6 @@ struct MenuTables {
     }
     let names = Set(tables.map(\.sheet.name.folded))
     let missing = choices.sheets.first { !names.contains($0.folded) }
-    let wanted = Set(choices.sheets.map(\.folded))
     let candidates = tables.indices.filter { wanted.isEmpty || wanted.contains(tables[$0].sheet.name.folded) }
     let ranks = tables.map { ($0.isClear && $0.dishCount > 0 ? 1 : 0, $0.dishCount, $0.columns.rowCount) }
     guard missing == nil, let best = candidates.max(by: { ranks[$0] < ranks[$1] }) else {

@@ -17,6 +17,12 @@ enum TypedPrice: Equatable {
     }
     self = .unclear
     guard text.isShort else { return }
+    // Nearly all are plain digits.
+    if text.utf8.allSatisfy({ 0x30...0x39 ~= $0 }), let number = Int64(text) {
+      let units = DecimalNumber(significand: number, exponent: 0).scaled(byDigits: currency.minorDigits)
+      if let units { self = .amount(Money(minorUnits: units)) }
+      return
+    }
     let text = String(text.folded.map(\.latinDigit))
     guard let first = text.firstIndex(where: \.isNumber), let last = text.lastIndex(where: \.isNumber) else { return }
     let (before, digits, after) = (text[..<first], text[first...last], text[last...].dropFirst())
