@@ -170,6 +170,19 @@ struct ErasureSearchTests {
     }
   }
 
+  @Test("a guest who shows their link only after the order's end is erased from it", arguments: Engine.allCases)
+  func late(engine: Engine) async throws {
+    try await withDay(engine) { day in
+      let room = try #require(RoomID("table-7.x"))
+      let him = Entry(tenant: "t", room: room, key: "his secret").participant
+      try await day.act(him, in: room, Self.join("Zorro"), Self.dish(), .finalize())
+      try await day.catchUp()
+      #expect(try await day.enter(room) == him)
+      try await day.orders.eraseCustomer("t", Self.zeb)
+      for trace in Self.traces { #expect(try await day.tables(with: trace) == [], "\(trace)") }
+    }
+  }
+
   @Test("an event loses only what is about the customer, and keeps its form")
   func event() throws {
     let redaction = Redaction(

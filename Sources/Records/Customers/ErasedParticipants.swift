@@ -18,7 +18,7 @@ extension RecordTransaction {
     let seats = try run(
       "DELETE FROM order_participants WHERE tenant = $1 AND phone = $2 RETURNING collaborative_order, participant",
       .text(tenant), .text(phone.text)
-    ).map { (order: try $0.text(0), participant: ParticipantID(try $0.text(1))) }
+    ).map { (order: try orderID(notedAs: try $0.text(0)), participant: ParticipantID(try $0.text(1))) }
     // A tenant's own clients may join any room with the customer's id.
     let customerIDs = Set(redaction.numbers.map { ParticipantID("\(tenant)_\($0)") })
     for room in try roomsThatWillReport(tenant) {
@@ -51,6 +51,14 @@ extension RecordTransaction {
       redaction.openOrders = own.openOrders
     }
     return changed
+  }
+
+  /// Guests are noted under the room's name until its next report, and an order that has ended makes none.
+  private func orderID(notedAs name: String) throws -> String {
+    let rows = try run(
+      "SELECT id FROM collaborative_orders WHERE id > $2 AND id < $3 AND session_id = $1 ORDER BY id DESC LIMIT 1",
+      .text(name), .text("\(name)~0"), .text("\(name)~\(Int64.max)"))
+    return try rows.first?.text(0) ?? name
   }
 
   /// Erases from one order, its placed orders, its bill, and their events.
