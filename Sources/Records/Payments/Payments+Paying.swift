@@ -24,7 +24,8 @@ extension Payments {
       let payment = try bill.beginPayment(by: person, with: method, id: new, isTest: provider?.isTest == true, at: now)
       guard method == .upi, payment.url == nil, let account = settings.upi else { return }
       let link = try UPILink.text(
-        address: account.address, name: account.name, amount: payment.amount, in: bill.currency, note: title,
+        address: account.address, name: account.name, merchantCode: account.merchantCode, amount: payment.amount,
+        in: bill.currency, note: title,
         reference: payment.id)
       try bill.changePayment(payment.id, at: now) { $0.url = link }
     }
