@@ -84,7 +84,7 @@ def test_orders_come_without_a_stream(server, staff, held):
     expect(held.locator(".card", has_text="Naan")).to_be_visible()
 
 
-def test_a_card_says_that_its_tap_has_not_arrived(server, staff, held):
+def test_a_card_says_that_its_tap_has_not_arrived(staff, held):
     held.get_by_role("button", name="Accept #1").click()
     staff.context.clock.fast_forward(6000)
     expect(held.locator(".card")).to_contain_text("Your tap has not arrived")

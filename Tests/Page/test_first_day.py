@@ -54,6 +54,36 @@ def test_the_first_menu_replaces_the_sample_from_which_somebody_has_ordered(serv
     assert [item["price"] for item in server.ask("GET", room)["data"]["items"]] == [100]
 
 
+@pytest.mark.parametrize(("address", "way"), [("q123@ybl", "Copy the UPI ID"), (QR, "Open your UPI app")])
+def test_a_guest_gets_the_way_that_works_for_the_upi_address(server, person, address, way):
+    base = "/v1/tenants/~sample"
+    server.ask("PATCH", f"{base}/payment-settings", {"ways": ["upi"], "upi": {"address": address, "name": "Spice"}})
+    asha = person("Asha", permissions=["clipboard-read", "clipboard-write"])
+    page = asha.page
+    asha.begin(server)
+    asha.add("Samosa")
+    press(page, "Place the order")
+    press(page, "Order now")
+    page.get_by_role("button", name="Pay ₹").click()
+    expect(page.locator(".upi .main")).to_have_text(way)
+    link = page.get_by_role("link", name="Open your UPI app").get_attribute("href")
+    assert ("&mc=5812" in link) == (address == QR)
+    press(page, "Copy the UPI ID")
+    expect(page.get_by_role("button", name="Copied")).to_be_visible()
+    assert page.evaluate("navigator.clipboard.readText()") == "q123@ybl"
+
+
+def test_a_tables_code_outlives_a_limit(server, person):
+    asha = person("Asha")
+    page = asha.page
+    page.route("**/v1/guests", lambda route: route.fulfill(status=429, json={"code": "rate_limited"}), times=1)
+    page.goto(server.ask("PUT", "/v1/tenants/~sample/tables/7")["url"])
+    expect(page.get_by_role("alert").filter(has_text="Wait a moment")).to_be_in_viewport()
+    page.reload()
+    page.wait_for_url("**/order/*")
+    asha.faults = [fault for fault in asha.faults if "429" not in fault]
+
+
 def test_why_a_form_was_not_saved_is_on_the_screen(server, person):
     meera = person("Meera")
     page = meera.page

@@ -1,4 +1,4 @@
-import { enter, entryTo, reason } from "../shared/door.js";
+import { enter, entryTo, reason, Refused } from "../shared/door.js";
 import { Session } from "../shared/session.js";
 import { begin, pageOf, takeWish } from "./begin.js";
 import { OrderPage } from "./page.js";
@@ -69,6 +69,9 @@ async function accept(restaurant, code) {
     if (entry.tenantId !== restaurant.tenant) location.reload();
     return entry;
   } catch (error) {
+    // After a limit or a lost connection, a reload must still find the code.
+    const isVoid = error instanceof Refused && error.code.startsWith("invitation_");
+    if (!isVoid) history.replaceState(null, "", `#${code}`);
     return reason(error);
   }
 }
