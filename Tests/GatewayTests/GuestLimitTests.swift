@@ -26,6 +26,26 @@ struct GuestLimitTests {
     }
   }
 
+  @Test("a table's code starts few orders")
+  func tables() async throws {
+    try await withServer {
+      $0.gateway.ordersPerTable = 1
+    } _: { server async throws in
+      let call = Caller(connection: try await RawConnection.open(server.port))
+      let url = try await call("PUT /v1/tenants/test/tables/12", status: 201)["url"].string
+      let code = try #require(url?.split(separator: "#").last)
+      let scan = #"{"guest":"a secret of Asha's browser","code":"\#(code)"}"#
+      for _ in 0..<2 {
+        let entry = try await call("POST /v1/guests", scan)
+        let (id, room) = (try #require(entry["participantId"].string), try #require(entry["sessionId"].string))
+        let asha = try await RoomClient.joined(server.port, "/parties/collaborative_order/\(room)?v=2", as: id)
+        asha.send("cancel", as: id)
+        _ = try await asha.next("order_cancelled")
+      }
+      #expect(try await call("POST /v1/guests", scan, status: 409)["code"] == "too_many_orders")
+    }
+  }
+
   @Test("a customer's own requests are counted, and the tenant's are not")
   func customers() async throws {
     try await withServer { server async throws in

@@ -96,6 +96,18 @@ struct AllowanceTests {
     }
   }
 
+  @Test("few browsers get an order's notices, however many guests they claim to be")
+  func browsers() async throws {
+    try await withNotices(.sqlite) { scene in
+      let (room, request) = (StoreTesting.room("dinner"), try TestBrowser().request(at: "https://push.example/1"))
+      func subscribe(_ number: Int) async throws {
+        _ = try await scene.notices.subscribe(.participant(ParticipantID("g\(number)"), in: room), request, pages: "")
+      }
+      #expect(try await untilRefused(subscribe) == (PushSubscription.maxPerRoom, .limitExceeded))
+      try await subscribe(0)
+    }
+  }
+
   @Test("a search has few characters")
   func search() async throws {
     try await withNotices(.sqlite) { scene in

@@ -51,7 +51,7 @@ struct OtherFieldTests {
     ("menu", "{'pricesIncludeTax':true,'dishes':[]}", "pricesIncludeTax"),
     ("dish", "{'price':90,'type':'veg'}", "type"),
     ("settings", "{'timezone':'Asia/Kolkata'}", "timezone"),
-    ("payments", "{'upi':{'address':'a@b','name':'A','mcc':'5812'}}", "mcc"),
+    ("payments", "{'upi':{'address':'a@b','name':'A','mcc':'5812'}}", "upi.mcc"),
     ("key", "{'label':'Till','expires':1}", "expires"),
     ("invitation", "{'maxguests':1}", "maxguests"),
     ("webhook", "{'disabled':true}", "disabled"),

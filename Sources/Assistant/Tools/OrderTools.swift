@@ -20,7 +20,7 @@ extension Tool {
   ) { call in
     let phone = try call.customer()
     let circle = try await call.circle(of: phone)
-    let seat = try await call.orders.start(call.tenant, circle: circle.id, by: phone)
+    let seat = try await call.orders.start(call.tenant, circle: circle.id, by: phone, isLimited: true)
     let url = try await call.services.roomURL(seat)
     return ToolOutcome(
       .done("open", "The order of \(circle.name) is open. What would you like to add?") { $0.seat(seat, url) },

@@ -132,7 +132,7 @@ extension RecordTransaction {
     try redact(findings.calls, with: redaction)
     // So that desks forget the name.
     for order in open { try publish(RecordEvent(.orderStatusUpdated, of: order), toWebhooks: false) }
-    try forgetBrowsers("tenant = $1 AND phone = $2", tenant, phone.text)
+    try forgetBrowsers("tenant = $1 AND phone = $2 AND phone <> ''", tenant, phone.text)
     for number in redaction.numbers { try forgetBrowsers("participant = $1", "\(tenant)_\(number)") }
     for sql in Erasure.renaming { try run(sql, .text(tenant), .text(phone.text), .text(pseudonym.text)) }
     for sql in Erasure.deleting { try run(sql, .text(tenant), .text(phone.text)) }

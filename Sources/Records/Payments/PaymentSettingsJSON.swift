@@ -19,10 +19,14 @@ package struct PaymentSettingsRequest: RecordRequest, Equatable {
     unpaid = try body.optional("unpaid")
     minutes = try body.optional("minutes")
     upi = try body.value("upi") { reader throws(WireError) in
-      try reader.requestObject { upi throws(WireError) in
-        PaymentSettings.UPIAccount(
-          address: try upi.required("address"), name: try upi.required("name"),
-          merchantCode: try upi.optional("merchantCode"))
+      do throws(WireError) {
+        return try reader.requestObject { upi throws(WireError) in
+          PaymentSettings.UPIAccount(
+            address: try upi.required("address"), name: try upi.required("name"),
+            merchantCode: try upi.optional("merchantCode"))
+        }
+      } catch {
+        throw error.inside("upi")
       }
     }
     var keys: [String: [String: String]] = [:]
