@@ -50,6 +50,10 @@ extension RecordTransaction {
       try placeOrders(of: order, reported, at: now)
       try notify(.placed, of: order, to: reported.surprisedParticipants, at: order.updatedAt)
     }
+    if !reported.leftOut.isEmpty {
+      let hungry = reported.participants.map(\.id).filter { id in reported.leftOut.contains { $0.addedBy == id } }
+      try notify(.leftOut, of: order, to: hungry, at: order.updatedAt)
+    }
     if case .created = event, !reported.isForMembers {
       try publish(RecordEvent(.collaborativeOrderStarted, of: order, reported, at: report.sequence), toWebhooks: false)
     }

@@ -11,7 +11,15 @@ package enum NoticeKind: String, Sendable, CaseIterable, FieldValue {
   case placed
   /// They have to pay their share.
   case due
+  /// The deadline has placed the order without one of their dishes.
+  case leftOut = "left_out"
   case ready
+
+  /// The kinds that a browser can choose.
+  package static let topics = allCases.filter { $0.topic == $0 }
+
+  /// The kind that a browser must have chosen to get this one.
+  var topic: NoticeKind { self == .leftOut ? .placed : self }
 
   /// Later kinds replace earlier ones of the same moment.
   var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
@@ -21,14 +29,14 @@ package enum NoticeKind: String, Sendable, CaseIterable, FieldValue {
     switch self {
     case .deadline: .seconds(5 * 60)
     case .choose: .seconds(30 * 60)
-    case .invited, .placed, .due, .ready: .seconds(2 * 3600)
+    case .invited, .placed, .due, .leftOut, .ready: .seconds(2 * 3600)
     }
   }
 
   /// Whether it is worth waking a device that saves its battery (RFC 8030 section 5.3).
   var isUrgent: Bool {
     switch self {
-    case .choose, .deadline, .due, .ready: true
+    case .choose, .deadline, .due, .leftOut, .ready: true
     case .invited, .placed: false
     }
   }

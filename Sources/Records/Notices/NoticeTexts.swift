@@ -9,6 +9,7 @@ enum NoticeTexts {
     case (.en, .deadline): "Only a few minutes left to choose."
     case (.en, .placed): "The order is placed."
     case (.en, .due): "Your share is due."
+    case (.en, .leftOut): "A dish that you chose is sold out and was left out. Please check your order."
     case (.en, .ready): "Your order is ready."
     case (.hi, .invited) where isOfCircle: "आपको साथ में ऑर्डर करने वाले एक ग्रुप में बुलाया गया है।"
     case (.hi, .invited): "आपका ग्रुप ऑर्डर कर रहा है। आपको क्या चाहिए?"
@@ -16,6 +17,7 @@ enum NoticeTexts {
     case (.hi, .deadline): "चुनने के लिए कुछ ही मिनट बचे हैं।"
     case (.hi, .placed): "ऑर्डर हो गया है।"
     case (.hi, .due): "आपका हिस्सा देना बाक़ी है।"
+    case (.hi, .leftOut): "आपकी चुनी एक चीज़ ख़त्म हो गई, इसलिए ऑर्डर में नहीं है। कृपया अपना ऑर्डर देखें।"
     case (.hi, .ready): "आपका ऑर्डर तैयार है।"
     }
   }

@@ -40,7 +40,7 @@ package struct Notices: Sendable {
         guard now < notice.end else { continue }
         let restaurant = try records.name(ofTenant: notice.tenant)
         let subscriptions = try records.subscriptions(to: notice)
-        for subscription in subscriptions where subscription.kinds.contains(notice.kind) {
+        for subscription in subscriptions where subscription.kinds.contains(notice.kind.topic) {
           try records.add(notice, to: subscription, from: restaurant, at: now)
         }
         guard try records.isEventWanted(.guestNotified, by: notice.tenant) else { continue }

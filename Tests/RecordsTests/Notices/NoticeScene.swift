@@ -68,7 +68,7 @@ final class NoticeScene: Sendable {
 
   /// Subscribes a browser, whose pushes arrive at `path`.
   func subscribe(
-    _ reader: PushReader, _ path: String, _ kinds: [NoticeKind] = NoticeKind.allCases, language: String = "en"
+    _ reader: PushReader, _ path: String, _ kinds: [NoticeKind] = NoticeKind.topics, language: String = "en"
   ) async throws -> TestBrowser {
     let browser = TestBrowser()
     let request = try browser.request(at: service.url(path), kinds, language: language)

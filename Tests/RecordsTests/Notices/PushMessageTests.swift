@@ -84,7 +84,7 @@ struct PushMessageTests {
   }
 
   @Test("what guests must answer within minutes wakes their phones")
-  func urgency() { #expect(NoticeKind.allCases.filter(\.isUrgent) == [.choose, .deadline, .due, .ready]) }
+  func urgency() { #expect(NoticeKind.allCases.filter(\.isUrgent) == [.choose, .deadline, .due, .leftOut, .ready]) }
 
   private static func object(_ part: Substring) throws -> NSDictionary {
     try #require(JSONSerialization.jsonObject(with: Data(try bytes(String(part)))) as? NSDictionary)

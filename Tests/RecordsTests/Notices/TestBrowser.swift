@@ -20,7 +20,7 @@ struct TestBrowser: Sendable {
 
   /// What the browser's page sends to subscribe it.
   func request(
-    at url: String, _ kinds: [NoticeKind] = NoticeKind.allCases, language: String = "en"
+    at url: String, _ kinds: [NoticeKind] = NoticeKind.topics, language: String = "en"
   ) throws -> PushRequest {
     let keys = try keys
     return try PushRequest(

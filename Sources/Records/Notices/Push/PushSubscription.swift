@@ -46,7 +46,7 @@ package struct PushRequest: RecordRequest, Sendable {
     let keys: Keys = try body.required("keys")
     (key, secret) = (keys.key, keys.secret)
     let kinds: WordList<NoticeKind>? = try body.optional("kinds")
-    self.kinds = kinds?.words ?? NoticeKind.allCases
+    self.kinds = kinds?.words ?? NoticeKind.topics
     language = NoticeLanguage(tag: try body.optional("language") ?? "")
     participant = try body.optional("participantId")
   }
