@@ -101,6 +101,19 @@ package struct Assistant: Sendable {
     try await services.directory.beginConnection(tenant, orderState: OrderState().text)
   }
 
+  /// Lets a client's session join a conversation.
+  ///
+  /// - Returns: the conversation's id.
+  /// - Throws: `session_not_found`, `StoreError`.
+  func join(_ tenant: String, _ id: String) async throws -> String {
+    try await services.directory.joinConversation(tenant, Self.name(id))
+  }
+
+  /// How many sessions of clients have joined a conversation.
+  func joins(_ tenant: String, of conversation: String) async throws -> Int64 {
+    try await services.directory.joins(tenant, of: Self.name(conversation))
+  }
+
   /// Closes a connection. Does nothing for a conversation's id.
   ///
   /// - Throws: `session_not_found`, `StoreError`.

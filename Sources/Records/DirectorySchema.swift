@@ -302,5 +302,6 @@ package enum DirectorySchema {
 
         CREATE INDEX assistant_sessions_by_customer ON assistant_sessions (phone, tenant) WHERE phone IS NOT NULL;
         """),
+    ConversationSchema.migration,
   ]
 }

@@ -197,28 +197,46 @@ struct MCPTests {
     #expect(try JSONTree(parsing: answer.body ?? [])["error"]?["code"]?.number == code)
   }
 
-  @Test("equal calls run each time, even in one session and with the same request id")
-  func oneMore() async throws {
-    let harness = try await AssistantHarness(.sqlite)
-    let hello = Client.request(
-      .sessions, id: 1, "initialize",
-      #""protocolVersion":"2025-11-25","capabilities":{},"clientInfo":{"name":"test","version":"1"}"#)
-    let session = try #require(await harness.mcp.answer(hello, AssistantHarness.tenant).session)
-    for tool in [
-      #""name":"capture_customer_info","arguments":{"name":"Asha","phone":"9876543210"}"#,
-      #""name":"create_circle","arguments":{"name":"Home","type":"family"}"#,
-      #""name":"create_circle","arguments":{"name":"Home","type":"family"}"#,
-    ] {
-      let request = Client.request(.sessions, id: 1, "tools/call", tool, session: session)
-      #expect(await harness.mcp.answer(request, AssistantHarness.tenant).status == 200)
+  @Test(
+    "the same request again is a retry within a session of the protocol, and one more in the next",
+    arguments: Engine.allCases, [false, true])
+  func oneMore(engine: Engine, joins: Bool) async throws {
+    let harness = try await AssistantHarness(engine)
+    let tenant = AssistantHarness.tenant
+    let conversation = try await harness.assistant.begin(tenant).record.id
+    try await harness.call("capture_customer_info", #"{"name":"Asha","phone":"9876543210"}"#, in: conversation)
+    func open() async throws -> String {
+      var hello = Client.request(
+        .sessions, id: 1, "initialize",
+        #""protocolVersion":"2025-11-25","capabilities":{},"clientInfo":{"name":"test","version":"1"}"#)
+      if joins { hello.conversation = conversation }
+      return try #require(await harness.mcp.answer(hello, tenant).session)
     }
-    let circles = try await harness.directory.circles(of: try PhoneNumber("9876543210"), AssistantHarness.tenant)
-    #expect(circles.entries.count == 2)
+    func call(_ tool: String, _ arguments: String, id: Int, in session: String) async throws -> JSONTree? {
+      let fields = #""name":"\#(tool)","arguments":{\#(arguments)"conversationId":"\#(conversation)"}"#
+      let request = Client.request(.sessions, id: id, "tools/call", fields, session: session)
+      return try JSONTree(parsing: await harness.mcp.answer(request, tenant).body ?? [])["result"]?["structuredContent"]
+    }
+    func circles(afterCreating name: String, id: Int, in session: String) async throws -> Int? {
+      let created = try await call("create_circle", #""name":"\#(name)","type":"family","#, id: id, in: session)
+      #expect(created?["success"] == .bool(true))
+      // A tool that only reads runs each time.
+      return try await call("get_my_circles", "", id: 9, in: session)?["circles"]?.elements?.count
+    }
+
+    let first = try await open()
+    #expect(try await circles(afterCreating: "Home", id: 2, in: first) == 1)
+    #expect(try await circles(afterCreating: "Home", id: 2, in: first) == 1)
+    #expect(try await circles(afterCreating: "Home", id: 3, in: first) == 2)
+    #expect(try await circles(afterCreating: "Work", id: 2, in: first) == 3)
+    let second = try await open()
+    #expect(try await circles(afterCreating: "Home", id: 2, in: second) == 4)
+    #expect(try await circles(afterCreating: "Home", id: 2, in: second) == 4)
     await harness.close()
   }
 
   @Test(
-    "a client may reuse a request id; only calls with a call id run once",
+    "a stateless client may reuse a request id; only calls with a call id run once",
     arguments: Engine.allCases)
   func requestIDs(engine: Engine) async throws {
     let harness = try await AssistantHarness(engine)

@@ -46,7 +46,7 @@ package struct MCPEndpoint: Sendable {
     case .answer(let answer): return answer
     case .begin(var answer, let conversation, _):
       if let conversation {
-        answer.session = try await assistant.session(tenant, conversation).record.id
+        answer.session = try await assistant.join(tenant, conversation)
       } else {
         answer.session = try await assistant.connect(tenant)
       }
@@ -59,7 +59,7 @@ package struct MCPEndpoint: Sendable {
       return MCPAnswer(status: 204)
     case .call(let request, let client, let reply):
       do {
-        return reply.called(try await run(request, tenant, for: client))
+        return reply.called(try await run(request, reply.id, tenant, for: client))
       } catch let error as StoreError {
         // The model gets the error as a result, with whether to retry.
         guard let failure = ToolFailure(error) else { throw error }
@@ -68,9 +68,21 @@ package struct MCPEndpoint: Sendable {
     }
   }
 
+  /// Within one session of the protocol, a request with the same id and arguments is a retry. Many clients restart
+  /// counting in each session, so in another one it is "one more, please".
+  private func identified(
+    _ request: Assistant.Request, by id: MCPRequestID?, in session: String, _ tenant: String
+  ) async throws -> Assistant.Request {
+    guard request.id == nil, let id, assistant.registry[request.tool]?.effect != .reads else { return request }
+    // All sessions that join one conversation have its id.
+    let joins = Directory.isConnection(session) ? 0 : try await assistant.joins(tenant, of: session)
+    let name = shortDigest("\(session)\n\(joins)\n\(id.name)\n\(request.fingerprint)")
+    return Assistant.Request(id: "mcp/\(name)", tool: request.tool, arguments: request.arguments)
+  }
+
   /// Runs a call in the conversation that the client or, failing that, the agent has named.
   private func run(
-    _ request: Assistant.Request, _ tenant: String, for client: MCPStep.Conversation
+    _ request: Assistant.Request, _ id: MCPRequestID?, _ tenant: String, for client: MCPStep.Conversation
   ) async throws -> ToolResult {
     let wrong = ToolResult(
       ToolFailure("wrong_conversation", "This call belongs to another conversation. Leave conversationId out."))
@@ -79,6 +91,7 @@ package struct MCPEndpoint: Sendable {
     case .session(let session):
       let own = try await assistant.conversation(tenant, of: session)
       let isConnection = Directory.isConnection(session)
+      let request = try await identified(request, by: id, in: session, tenant)
       guard let named else {
         return isConnection
           ? try await assistant.run(request, tenant, over: session)
@@ -86,7 +99,7 @@ package struct MCPEndpoint: Sendable {
       }
       // A connection only says where a call came from: it may serve several customers, or last for one call.
       guard isConnection || named == own else { return wrong }
-      return try await run(request, tenant, for: .named(nil))
+      return try await run(request, id, tenant, for: .named(nil))
     case .named(let session):
       do {
         if let session, let named, try await assistant.conversation(tenant, of: session) != named { return wrong }

@@ -236,8 +236,7 @@ struct MCPProtocol: Sendable {
     }
   }
 
-  /// A client may name a call in `_meta`, so that it runs once per conversation. Request ids do not serve for that:
-  /// many clients restart counting on each connection, so a second "one more, please" would look like a retry.
+  /// A client may name a call in `_meta`, so that it runs once per conversation.
   private func call(
     _ request: MCPRequest, _ message: MCPMessage, _ reply: MCPReply, in conversation: MCPStep.Conversation
   ) -> MCPStep {

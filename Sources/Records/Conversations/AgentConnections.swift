@@ -25,6 +25,27 @@ extension Directory {
     }
   }
 
+  /// Counts a client that uses an existing conversation instead of a connection of its own.
+  ///
+  /// - Returns: the conversation's id.
+  /// - Throws: `session_not_found`.
+  package func joinConversation(_ tenant: String, _ id: String) async throws -> String {
+    try await store.writeRecords { records in
+      let conversation = try records.requireSession(tenant, id).id
+      try records.run("UPDATE assistant_sessions SET joins = joins + 1 WHERE id = $1", [.text(conversation)])
+      return conversation
+    }
+  }
+
+  /// How often `joinConversation` was called.
+  package func joins(_ tenant: String, of conversation: String) async throws -> Int64 {
+    try await store.readRecords { records in
+      try records.run(
+        "SELECT joins FROM assistant_sessions WHERE id = $1 AND tenant = $2", [.text(conversation), .text(tenant)]
+      ).first?.integer(0) ?? 0
+    }
+  }
+
   /// - Parameter orderState: for a new conversation, if the last one was erased or has expired.
   /// - Returns: the id of the connection's conversation.
   /// - Throws: `session_not_found`.
