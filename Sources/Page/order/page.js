@@ -62,6 +62,7 @@ export class OrderPage {
   /** Whether an update is scheduled for the next frame. */
   #isDue = false;
   #drawnAt = 0;
+  #refusedAt = 0;
   /** Whether notifications were offered. */
   #hasOffered = false;
   /** Whether the server knows of this browser what its user wants to be told of all orders. */
@@ -105,6 +106,7 @@ export class OrderPage {
       this.#drawSoon(isOwn);
     });
     room.on("refused", ({ operation }) => {
+      this.#refusedAt = Date.now();
       if (operation.type !== "add_item") return;
       if (!room.order || !hasEnded(room.order)) return this.#renewMenu();
       session.missed.push(/** @type {{ dishName: string }} */ (operation.data).dishName);
@@ -157,7 +159,10 @@ export class OrderPage {
     const lacking = unavailable(this.#session).filter(({ item }) => item.addedBy === this.#session.me.id);
     const news = lacking.filter(({ item }) => !item.isPending && !this.#lacking.has(item.id));
     this.#lacking = new Set(lacking.map(({ item }) => item.id));
-    if (news.length > 0) say(words.soldOutInCart(names([...new Set(news.map(({ name }) => name))])));
+    if (news.length === 0) return;
+    const text = words.soldOutInCart(names([...new Set(news.map(({ name }) => name))]));
+    // The reason for a refusal is read first.
+    setTimeout(() => say(text), this.#refusedAt + 5000 - Date.now());
   }
 
   async invite() {
