@@ -124,6 +124,6 @@ extension Sheet {
     }
     // A few lines of any text end with a number.
     let lines = sheet.rows.count(where: { !$0.isEmpty })
-    return sheet.rows.count(where: isOfTable) * 2 > lines ? sheet : nil
+    return sheet.rows.count(where: isOfTable) * 2 > max(lines, 2) ? sheet : nil
   }
 }
