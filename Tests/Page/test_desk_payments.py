@@ -159,6 +159,7 @@ def test_keys_are_checked_and_never_shown_again(serve, staff, stripe):
     press(page, "Save")
     expect(page.get_by_text(f"Your key …{stripe.keys['secretKey'][-4:]} is stored")).to_be_visible()
     expect(page.get_by_label("Secret key")).to_be_hidden()
+    expect(page.get_by_text("Test mode: no real money").locator("visible=true")).to_have_count(1)
     settings = desk.ask("GET", SETTINGS)
     assert settings["ways"] == ["stripe"]
     assert stripe.keys["secretKey"] not in f"{settings}"

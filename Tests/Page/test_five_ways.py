@@ -59,20 +59,26 @@ def test_everybody_has_their_money_when_the_restaurant_cancels(server, stripe, r
     # She pays in cash while Stripe's page is open, and then there as well.
     choose(mia, "Pay ₹279", "Card On Stripe's page")
     expect(mia.page.get_by_role("button", name="Pay", exact=True)).to_be_visible()
+    stripe.is_guest_paying = True
     order = take(server, mia, "cash")
     press(mia.page, "Pay")
     expect(share(mia)).to_contain_text("You have paid.")
-    expect(share(mia)).to_contain_text(re.compile("₹279 is on its way back to you|You got ₹279 back"))
+    expect(share(mia)).to_contain_text(re.compile("₹279 is on its way back to you|₹279 was sent back to you"))
     for one in people:
         one.page.reload()
         expect(one.page.locator("order-receipt")).to_contain_text("The kitchen has it.")
 
     server.ask("POST", f"{BASE}/bills/{order}/cancel")
     known = refunded(server, order)
-    for one, amount in {asha: 105, ravi: 249.5, mia: 558, kabir: 189}.items():
+    for one, said in {
+        asha: "You got ₹105 back.",
+        ravi: "You got ₹249.50 back.",
+        mia: "You got ₹279 back.",
+        kabir: "₹189 was sent back to you. Your bank can take 5 to 10 working days",
+    }.items():
         one.page.reload()
         expect(one.page.get_by_role("heading", name="This order was cancelled.")).to_be_visible()
-        expect(share(one)).to_contain_text(f"You got {rupees(amount)} back.")
+        expect(share(one)).to_contain_text(said)
         check(one.page)
     require_balance(known, stripe, razorpay)
 

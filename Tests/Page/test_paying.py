@@ -132,3 +132,20 @@ def test_a_cancelled_order_that_nobody_had_paid(order):
     for one in [asha, ravi]:
         expect(one.page.locator("order-receipt")).to_contain_text("Nobody had paid anything.")
         expect(one.page.locator("order-receipt .total")).to_have_text("Total₹0")
+
+
+def test_a_guest_enters_the_reference_after_the_order_was_cancelled(server, order):
+    _, ravi = order(ways=["upi"], upi=UPI, kitchenBegins="paid", unpaid="cancel")
+    press(ravi.page, "Pay ₹249.50")
+    expect(ravi.page.get_by_role("link", name="Open your UPI app")).to_be_visible()
+    name = bill(server)["orderId"]
+    [task] = server.ask("POST", f"{BASE}/bills/{name}/cancel")["tasks"]
+    ravi.page.reload()
+    expect(share(ravi)).to_contain_text("Have you already paid ₹249.50 by UPI?")
+    press(ravi.page, "Enter the bank's reference")
+    ravi.page.get_by_label("Paid? Then enter the bank's reference").fill("412345678901")
+    press(ravi.page, "I have paid")
+    expect(share(ravi)).to_contain_text("The restaurant is checking your payment.")
+    server.ask("POST", f"{BASE}/payments/{task['id']}/confirm")
+    ravi.page.reload()
+    expect(share(ravi)).to_contain_text("The restaurant will give you ₹249.50 back.")

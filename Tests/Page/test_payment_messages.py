@@ -89,12 +89,37 @@ def test_a_message_for_another_restaurant_changes_nothing(server, provider):
     assert bill_of(server, before["orderId"]) == before
 
 
-def test_a_payment_in_another_currency_does_not_count(server, provider):
+def test_a_payment_in_another_currency_does_not_count_and_is_a_task(server, provider):
     before = paid_bill(server, provider, currency="usd" if isinstance(provider, Stripe) else "USD")
     messages = provider.waiting
     assert set(provider.deliver(messages)) == {204}
     assert counted(server)["other_currency"] == 1
-    assert bill_of(server, before["orderId"]) == before
+    after = bill_of(server, before["orderId"])
+    assert (after["shares"], after["entries"]) == (before["shares"], before["entries"])
+    assert [(task["kind"], task["amount"], task["currency"]) for task in after["tasks"]] == [
+        ("other_currency", 249.5, "USD")
+    ]
+
+
+def test_a_dispute_is_a_task_and_counts_as_the_refund_when_it_is_lost(server, provider):
+    order = paid_bill(server, provider)["orderId"]
+    [payment] = provider.payments
+    provider.dispute(payment)
+    provider.deliver()
+    bill = server.ask("POST", f"/v1/tenants/t/bills/{order}/cancel")
+    assert ([task["kind"] for task in bill["tasks"]], bill["refunds"]) == (["dispute"], [])
+    provider.dispute(payment, "lost")
+    provider.deliver()
+    bill = bill_of(server, order)
+    assert ([task["kind"] for task in bill["tasks"]], bill["refunds"], paid(bill)) == (["dispute_lost"], [], 0)
+
+
+def test_a_fee_that_the_guest_has_borne_is_not_refunded(serve, razorpay):
+    server = serve("--payment-servers", f"razorpay={razorpay.url}")
+    razorpay.guests_bear_fees = True
+    bill = paid_bill(server, razorpay)
+    assert (paid(bill), bill["refunds"]) == (249.5, [])
+    assert sum(entry["amount"] for entry in bill["entries"] if entry["account"] == "money/razorpay") == 249.5
 
 
 def test_a_message_about_something_else_is_accepted(server, provider):

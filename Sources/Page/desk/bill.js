@@ -49,5 +49,5 @@ export const when = (at, other = Date.now()) => (isSameDay(at, other) ? clock : 
 /** Payments that staff compare with the bank's list. @param {Bill} bill */
 export const claims = ({ payments }) => payments.filter(({ status }) => status === "claimed");
 
-/** What staff pay back themselves. @param {Bill} bill */
-export const refundsByHand = ({ refunds }) => refunds.filter(({ byHand }) => byHand);
+/** Whether some of what has come is no real money. @param {Bill} bill */
+export const hasTestMoney = ({ payments }) => payments.some(({ isTest, status }) => isTest && status === "paid");

@@ -27,23 +27,34 @@ const table = (title, rows, sum) =>
 
 /** @param {Bill} bill */
 const payments = (bill) =>
-  bill.payments.map(({ participantId, way, status, reference, amount, updatedAt }) =>
+  bill.payments.map(({ participantId, way, status, reference, amount, updatedAt, id, isTest }) =>
     movement(bill, {
       at: updatedAt,
       amount,
       text: `${nameIn(bill, participantId)} · ${words[`method_${way}`]}`,
-      details: [words[`payment_${status}`], reference && `${words.reference} ${reference}`],
+      details: [
+        words[`payment_${status}`],
+        isTest && words.testMode,
+        ...(bill.disputes ?? []).filter(({ paymentId }) => paymentId === id)
+          .map(({ status }) => words[`dispute_${status}`]),
+        reference && `${words.reference} ${reference}`,
+      ],
     })
   );
 
 /** @param {Bill} bill */
 const refunds = (bill) =>
-  bill.refunds.map(({ participantId, way, status, byHand, reason, amount, updatedAt }) =>
+  bill.refunds.map(({ participantId, way, status, byHand, isPaidByHand, reason, amount, updatedAt }) =>
     movement(bill, {
       at: updatedAt,
       amount,
       text: `${nameIn(bill, participantId)} · ${words[`method_${way}`]}`,
-      details: [words[`refund_${byHand ? "byHand" : status}`], reason],
+      details: [
+        isPaidByHand && (way === "stripe" || way === "razorpay")
+          ? words.paidInCash
+          : words[`refund_${byHand ? "byHand" : status}`],
+        reason,
+      ],
     })
   );
 

@@ -1,6 +1,6 @@
 import { list, make, write } from "../shared/dom.js";
 import { clock, money } from "../shared/text.js";
-import { claims, hostIn, nameIn } from "./bill.js";
+import { claims, hasTestMoney, hostIn, nameIn } from "./bill.js";
 import { acting, tasks } from "./billtasks.js";
 import { refill } from "./refill.js";
 import { words } from "./words.js";
@@ -15,7 +15,7 @@ import { words } from "./words.js";
 export function stateOf(bill) {
   if (bill.status === "cancelled") return words.status_cancelled;
   const { owed, total, currency } = bill;
-  if (owed === 0) return words.isPaid;
+  if (owed === 0) return hasTestMoney(bill) ? words.testMode : words.isPaid;
   return owed < total
     ? words.missingOf(money(owed, currency), money(total, currency))
     : words.missing(money(owed, currency));
@@ -40,12 +40,16 @@ const hasClaimed = (bill, id) => claims(bill).some(({ participantId }) => partic
 
 /** Whether somebody has paid, and how. @param {Bill} bill @param {Share} share */
 function shareText(bill, { participantId, share, owed, paid, coveredBy }) {
+  const isDisputed = bill.disputes?.some(({ paymentId, status }) =>
+    status === "open" && bill.payments.some((one) => one.id === paymentId && one.participantId === participantId)
+  );
+  if (isDisputed) return words.dispute_open;
   if (paid > share) return words.getsBack(money(paid - share, bill.currency));
   if (coveredBy && bill.status !== "cancelled") return words.paidBy(nameIn(bill, coveredBy));
   if (owed === 0 && paid === 0) return words.nothingToPay;
   if (owed > 0 && hasClaimed(bill, participantId)) return words.payment_claimed;
   const methods = bill.payments.filter((one) => one.participantId === participantId && one.status === "paid")
-    .map(({ way }) => words[`method_${way}`]);
+    .flatMap(({ way, isTest }) => [words[`method_${way}`], isTest && words.testMode]);
   return [
     owed > 0 && words.missing(money(owed, bill.currency)),
     paid > 0 && (owed > 0 ? words.paidPart(money(paid, bill.currency)) : words.isPaid),

@@ -1,5 +1,4 @@
 import { ask } from "./api.js";
-import { claims, refundsByHand } from "./bill.js";
 
 /**
  * @import { Bill } from "../pay/bill.js"
@@ -46,7 +45,7 @@ export class Bills {
 
   /** Those in which staff must do something, the oldest first. */
   get forStaff() {
-    return [...this.#all.values()].filter((bill) => claims(bill).length + refundsByHand(bill).length > 0)
+    return [...this.#all.values()].filter(({ tasks = [] }) => tasks.length > 0)
       .sort((a, b) => a.createdAt - b.createdAt);
   }
 

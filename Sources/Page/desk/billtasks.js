@@ -2,12 +2,12 @@ import { make } from "../shared/dom.js";
 import { reason } from "../shared/door.js";
 import { say } from "../shared/sheet.js";
 import { money } from "../shared/text.js";
-import { claims, nameIn, refundsByHand } from "./bill.js";
+import { nameIn, when } from "./bill.js";
 import { sure } from "./sure.js";
 import { words } from "./words.js";
 
 /**
- * @import { Bill, Payment, Refund } from "../pay/bill.js"
+ * @import { Bill, Outcome, Payment, Task } from "../pay/bill.js"
  * @import { Bills } from "./bills.js"
  */
 
@@ -54,60 +54,98 @@ export function acting(id, bills) {
  * @param {Bill} bill
  * @param {Act} act
  */
-export const tasks = (bill, act) => [
-  ...claims(bill).map((payment) => ({ id: payment.id, content: claim(bill, payment, act) })),
-  ...refundsByHand(bill).map((refund) => ({ id: refund.id, content: payBack(bill, refund, act) })),
-];
+export const tasks = (bill, act) =>
+  (bill.tasks ?? []).flatMap((task) => {
+    const payment = bill.payments.find(({ id }) => id === task.paymentId);
+    if (!payment) return [];
+    const about = {
+      bill,
+      task,
+      payment,
+      name: nameIn(bill, task.participantId),
+      sum: money(task.amount, task.currency),
+    };
+    const show = task.kind === "check_payment" ? claim : task.outcomes.length > 0 ? trouble : payBack;
+    const [title, ...rest] = show(about, act);
+    return [{ id: task.id, content: [title, ...payment.isTest ? [make("span", null, words.testMode)] : [], ...rest] }];
+  });
 
-/** A payment that may be in the bank's list. @param {Bill} bill @param {Payment} payment @param {Act} act */
-function claim(bill, { id, participantId, way, amount, reference }, act) {
-  const name = nameIn(bill, participantId);
-  const text = money(amount, bill.currency);
-  const path = pathOf({ id });
+/**
+ * A task, with the payer's name and its amount in words.
+ *
+ * @typedef {{ bill: Bill, task: Task, payment: Payment, name: string, sum: string }} About
+ */
+
+/** @param {string} kind @param {string} label @param {() => unknown} onclick */
+const button = (kind, label, onclick) => make(kind, { type: "button", onclick }, label);
+
+/** A payment that may be in the bank's list. @param {About} about @param {Act} act */
+function claim({ payment, name, sum }, act) {
+  const path = pathOf(payment);
+  const isClaimed = payment.status === "claimed";
   return [
-    make("b", null, words.moneyFrom(text, name)),
-    make("span", null, words[`method_${way}`], ...bankReference(reference)),
+    make("b", null, words.moneyFrom(sum, name)),
+    isClaimed
+      ? make("span", null, words[`method_${payment.way}`], ...bankReference(payment.reference))
+      : make("span", null, words.mayHavePaid(name, when(payment.createdAt))),
     make(
       "div.ways",
       null,
-      make("button.main", {
-        type: "button",
-        onclick: () => act(`${path}/confirm`, words.hasPaid(name, text), { payer: participantId }),
-      }, words.arrived),
-      make("button", {
-        type: "button",
-        onclick: async () => {
-          if (!await sure(words.notArrived, [words.sureNotArrived(name)], words.notArrived)) return;
-          act(`${path}/reject`, words.mustPayAgain(name));
-        },
-      }, words.notArrived),
+      button(
+        "button.main",
+        words.arrived,
+        () => act(`${path}/confirm`, words.hasPaid(name, sum), { payer: payment.participantId }),
+      ),
+      button("button", words.notArrived, async () => {
+        if (isClaimed && !await sure(words.notArrived, [words.sureNotArrived(name)], words.notArrived)) return;
+        act(`${path}/reject`, isClaimed ? words.mustPayAgain(name) : words.taskDone);
+      }),
     ),
   ];
 }
 
-/** Money that no provider sends back. @param {Bill} bill @param {Refund} refund @param {Act} act */
-function payBack(bill, { id, participantId, way, amount, status, reason }, act) {
-  const name = nameIn(bill, participantId);
-  const text = money(amount, bill.currency);
-  const isRefused = status === "failed";
-  const payment = bill.payments.findLast((one) => one.participantId === participantId && one.way === way);
+/** Money that no provider sends back, or not now. @param {About} about @param {Act} act */
+function payBack({ bill, task: { id, kind, amount, reason }, payment, name, sum }, act) {
+  const refund = bill.refunds.find((refund) => refund.id === id);
+  const method = words[`method_${refund?.way ?? payment.way}`];
+  const isStuck = kind === "refund_stuck";
+  const isProviders = isStuck || refund?.status === "failed";
+  const path = `/refunds/${encodeURIComponent(id)}`;
+  const advice = isStuck ? words.refundStuck : words.refundRefused;
+  const label = isProviders ? words.paidInCash : words.paidBack;
   return [
-    make("b", null, words.moneyBackTo(text, name)),
-    isRefused
-      ? make("span", null, words.refundRefused(words[`method_${way}`], reason))
-      : make("span", null, words[`method_${way}`], ...bankReference(payment?.reference)),
+    make("b", null, words.moneyBackTo(sum, name)),
+    // A reason begins with the provider's name.
+    isProviders && make("span", null, advice(method, reason?.replace(`${method}: `, ""))),
+    make("span", null, method, ...bankReference(payment.reference)),
     make(
       "div.ways",
       null,
-      make("button.main", {
-        type: "button",
-        onclick: async () => {
-          const done = words.hasBack(name, text);
-          if (!await sure(words.paidBack, [done, words.cannotBeUndone], words.paidBack, "main")) return;
-          act(`/refunds/${encodeURIComponent(id)}/done`, done, { body: { amount } });
-        },
-      }, words.paidBack),
+      isProviders && button("button.main", words.sendAgain, () => act(`${path}/retry`, words.refund_open)),
+      button(isProviders ? "button" : "button.main", label, async () => {
+        const done = words.hasBack(name, sum);
+        const lines = [done, isProviders && words.onlyIfNotRefunded(method), words.cannotBeUndone];
+        if (await sure(label, lines, label, "main")) act(`${path}/done`, done, { body: { amount } });
+      }),
     ),
+  ];
+}
+
+/** What a provider has reported, and staff must know or decide. @param {About} about @param {Act} act */
+function trouble({ bill, task: { id, kind, amount, reason, dueAt, outcomes }, payment, name, sum }, act) {
+  const { title, advice } = words.troubles[/** @type {import("../pay/bill.js").Trouble} */ (kind)];
+  /** @param {Outcome} outcome */
+  const end = async (outcome) => {
+    const label = words.task_outcomes[outcome];
+    if (outcome !== "seen" && !await sure(label, [words.sureOutcome[outcome](sum, name)], label, "main")) return;
+    const path = `/bills/${encodeURIComponent(bill.orderId)}/tasks/${encodeURIComponent(id)}`;
+    act(path, words.taskDone, { body: { outcome, amount } });
+  };
+  return [
+    make("b", null, title(sum, name)),
+    make("span", null, advice(words[`method_${payment.way}`]), dueAt ? ` ${words.answerBy(when(dueAt))}` : ""),
+    make("span", null, words[`method_${payment.way}`], reason && `: ${reason}`, ...bankReference(payment.reference)),
+    make("div.ways", null, ...outcomes.map((one) => button("button", words.task_outcomes[one], () => end(one)))),
   ];
 }
 

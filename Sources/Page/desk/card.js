@@ -1,6 +1,6 @@
 import { make, sign, write } from "../shared/dom.js";
 import { money, wishes } from "../shared/text.js";
-import { missingFor } from "./bill.js";
+import { hasTestMoney, missingFor } from "./bill.js";
 import { after, nameOf, phoneOf } from "./orders.js";
 import { words } from "./words.js";
 
@@ -117,8 +117,10 @@ export class Card {
   pay(bill) {
     const rest = bill && this.#order ? missingFor(bill, this.#order) : 0;
     this.#paid.hidden = !bill || bill.status === "cancelled";
-    this.#paid.classList.toggle("missing", rest > 0);
-    if (bill) write(this.#paid, rest > 0 ? words.missing(money(rest, bill.currency)) : words.isPaid);
+    if (!bill) return;
+    const isTest = hasTestMoney(bill);
+    this.#paid.classList.toggle("missing", rest > 0 || isTest);
+    write(this.#paid, rest > 0 ? words.missing(money(rest, bill.currency)) : isTest ? words.testMode : words.isPaid);
   }
 
   /** Shows how long the order has waited. */

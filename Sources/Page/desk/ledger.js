@@ -10,7 +10,7 @@ import { money } from "../shared/text.js";
 import { nameIn, when } from "./bill.js";
 import { words } from "./words.js";
 
-/** @import { Bill, Method } from "../pay/bill.js" */
+/** @import { Bill, LedgerEntry, Method } from "../pay/bill.js" */
 
 /** @param {Bill} bill @param {string} account */
 function nameOf(bill, account) {
@@ -46,6 +46,28 @@ function referenceIn(bill, cause) {
   return kind === "stripe" || kind === "razorpay" ? id : undefined;
 }
 
+/**
+ * The words for a movement that its kind does not explain.
+ *
+ * @param {LedgerEntry} giver
+ * @param {LedgerEntry} getter
+ * @param {string} from
+ * @param {string} to
+ */
+function unusual(giver, { cause, kind, account }, from, to) {
+  const isToPerson = account.startsWith("person/");
+  if (cause.startsWith("dispute/") && kind === "correction") {
+    return account === "sales" ? words.bankTook : words.bankReturned;
+  }
+  if (cause.endsWith("/waived")) return words.needNotPayAgain(from);
+  if (cause.includes("/uncover/")) return words.paysAfterAll(to);
+  if (kind !== "refund") return undefined;
+  if (cause.endsWith("/returned")) return words.refundReturned(from);
+  if (giver.account === "sales") return isToPerson ? words.hasItAlready(to) : words.task_outcomes.recovered;
+  if (account === "sales") return cause.startsWith("dispute/") ? words.bankReturned : words.wentBackTwice(from);
+  return undefined;
+}
+
 /** All movements in order, with what has caused each. @param {Bill} bill */
 export const movements = (bill) =>
   [...Map.groupBy(bill.entries ?? [], ({ cause }) => cause)].map(([cause, entries]) => {
@@ -54,7 +76,7 @@ export const movements = (bill) =>
     return movement(bill, {
       at: getter.at,
       amount: getter.amount,
-      text: words[`entry_${getter.kind}`](from, to, getter.account === "sales"),
+      text: unusual(giver, getter, from, to) ?? words[`entry_${getter.kind}`](from, to, getter.account === "sales"),
       details: [`${from} → ${to}`, referenceIn(bill, cause)],
     });
   });

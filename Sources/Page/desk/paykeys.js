@@ -9,8 +9,10 @@ import { words } from "./words.js";
  *
  * @typedef {object} Provider
  * @property {string} [hint] The end of a key, if there are any.
+ * @property {boolean} [isTest] Whether the keys move no real money.
  * @property {string} messagesUrl The address for the provider's messages.
  * @property {string[]} messages The kinds of messages that it must send.
+ * @property {string[]} disputeMessages Those about disputes.
  * @property {string[]} keys The names of those that it needs.
  */
 
@@ -32,6 +34,7 @@ export function keysField(provider) {
   // Only saving is the main thing here.
   copy.classList.remove("main");
   const present = make("p");
+  const test = make("p.warning", null, `${words.testMode}. ${words.replaceTestKeys}`);
   const known = make(
     "div.known",
     null,
@@ -56,8 +59,10 @@ export function keysField(provider) {
     make("p", null, text.keys),
   );
   /** @param {Partial<Provider>} provider */
-  const ask = ({ keys = [], messages = [] }) => {
-    events.replaceChildren(...messages.map((message) => make("li", null, make("code", null, message))));
+  const ask = ({ keys = [], messages = [], disputeMessages = [] }) => {
+    events.replaceChildren(
+      ...[...messages, ...disputeMessages].map((message) => make("li", null, make("code", null, message))),
+    );
     // Browsers would offer to keep passwords.
     inputs = keys.map((name) => make("input.secret", { maxLength: 255, autocomplete: "off", spellcheck: false, name }));
     entry.append(...inputs.map((input) => make("label", null, make("span", null, text[input.name]), input)));
@@ -65,6 +70,7 @@ export function keysField(provider) {
   /** @param {boolean} isOpen Whether keys can be entered. */
   const show = (isOpen) => {
     write(present, words.keysAreStored(stored.hint ?? ""));
+    test.hidden = !stored.isTest;
     known.hidden = isOpen;
     entry.hidden = entry.disabled = !isOpen;
     need();
@@ -78,7 +84,7 @@ export function keysField(provider) {
   return {
     name: provider,
     label: words[`method_${provider}`],
-    element: make("div.all", null, known, entry),
+    element: make("div.all", null, test, known, entry),
     get: () => hasNew() ? Object.fromEntries(inputs.map(({ name, value }) => [name, value.trim()])) : stored,
     set: (value) => {
       stored = value;

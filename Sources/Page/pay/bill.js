@@ -43,6 +43,7 @@ import { call, token } from "../shared/door.js";
  * @property {string} [url] Where the participant pays.
  * @property {string} [qr] The same as an SVG.
  * @property {string} [reference] The bank's, or the provider's.
+ * @property {boolean} [isTest] Made with a provider's test keys, so it is no real money.
  * @property {number} createdAt
  * @property {number} updatedAt
  */
@@ -57,10 +58,40 @@ import { call, token } from "../shared/door.js";
  * @property {string} participantId
  * @property {Method} way
  * @property {number} amount
- * @property {string} [reason] For staff: why the provider has refused.
+ * @property {boolean} [isPaidByHand]
+ * @property {string} [reason] For staff: why the provider has refused, or cannot be asked.
  * @property {number} updatedAt
  *
  * @typedef {RefundFacts & RefundState} Refund
+ */
+
+/**
+ * Something that staff must do.
+ *
+ * @typedef {"refund_failed" | "paid_twice" | "dispute" | "dispute_lost" | "other_currency"} Trouble
+ * @typedef {"seen" | "won" | "lost" | "recovered" | "kept"} Outcome
+ *
+ * @typedef {object} Task
+ * @property {string} id That of its payment or refund, unless it is a trouble.
+ * @property {"check_payment" | "pay_back" | "refund_stuck" | Trouble} kind
+ * @property {string} participantId
+ * @property {string} paymentId
+ * @property {number} amount
+ * @property {string} currency
+ * @property {string} [reason] What the provider has said.
+ * @property {number} [dueAt] Until when a dispute can be answered.
+ * @property {Outcome[]} outcomes How a trouble can end.
+ */
+
+/**
+ * A guest has asked their bank to take a payment back.
+ *
+ * @typedef {object} Dispute
+ * @property {string} paymentId
+ * @property {number} amount
+ * @property {"open" | "won" | "lost"} status
+ * @property {string} [reference] The provider's.
+ * @property {string} [reason]
  */
 
 /**
@@ -93,6 +124,8 @@ import { call, token } from "../shared/door.js";
  * @property {Share[]} shares
  * @property {Payment[]} payments
  * @property {Refund[]} refunds
+ * @property {Task[]} [tasks] For staff.
+ * @property {Dispute[]} [disputes] For staff.
  * @property {LedgerEntry[]} [entries] For staff, in a bill that was read by itself.
  * @property {number} createdAt
  * @property {number} version Higher after each change.

@@ -34,8 +34,12 @@ export function followOutcome(watch, rules, me, { title, hint }, cook) {
 }
 
 /** What a cancelled order means for those who have paid. @param {Bill} bill */
-const fate = ({ shares }) =>
-  shares.some(({ paid, refunded }) => paid > 0 || refunded > 0) ? words.allGetBack : words.nothingPaid;
+function fate({ shares, payments }) {
+  // A UPI app does not report whether it has paid.
+  const mayHavePaid = payments.some(({ way, status }) => way === "upi" && status !== "ended");
+  const hasPaid = shares.some(({ paid, refunded }) => paid > 0 || refunded > 0);
+  return hasPaid || mayHavePaid ? words.allGetBack : words.nothingPaid;
+}
 
 /**
  * Buttons that are not needed any more go, and would take the focus with them. Then the title gets it.

@@ -2,11 +2,13 @@ import { make, write } from "../shared/dom.js";
 import { clock, money, names, words } from "../shared/text.js";
 import { actButton } from "./act.js";
 import { sum } from "../client/money.js";
+import { latePayment } from "./standing.js";
+import { askForReference } from "./upi.js";
 import { pay, payBy } from "./ways.js";
 
 /**
  * @import { Entry } from "../shared/door.js"
- * @import { Bill, Refund } from "./bill.js"
+ * @import { Bill, Payment, Refund } from "./bill.js"
  * @import { BillWatch } from "./watch.js"
  */
 
@@ -32,7 +34,10 @@ export class OrderPayment extends HTMLElement {
     super();
     this.#watch = watch;
     this.#me = entry.participantId;
-    this.#refer = actButton("button.main", "", watch, (bill) => payBy("upi", entry, bill.currency));
+    this.#refer = actButton("button.main", "", watch, (bill) => {
+      const late = latePayment(bill, this.#me);
+      return late ? askForReference(entry, late) : payBy("upi", entry, bill.currency);
+    });
     this.#pay = actButton("button", "", watch, (bill) => pay(entry, bill, this.#owed));
     this.append(
       this.#heading,
@@ -59,21 +64,29 @@ export class OrderPayment extends HTMLElement {
     this.#heading.hidden = kind === "cancelled";
     write(this.#share, money(own?.share ?? 0, currency));
     write(this.#with, others.length > 0 ? words.withShareOf(names(others.map((one) => one.participantName))) : "");
-    write(this.#said, words.shareIs[kind]((payer ?? own)?.participantName ?? "", dueAt ? clock(dueAt) : undefined));
+    const late = latePayment(bill, this.#me);
+    const said = words.shareIs[kind]((payer ?? own)?.participantName ?? "", dueAt ? clock(dueAt) : undefined);
+    write(this.#said, [said, late && aboutLate(late, currency)].filter(Boolean).join(" "));
     const returned = refunds.filter(({ participantId }) => participantId === this.#me);
     write(this.#back, back(returned, currency));
-    this.hidden = kind === "cancelled" && returned.length === 0;
+    this.hidden = kind === "cancelled" && returned.length === 0 && !late;
 
     // The money may be on its way, and only the reference is missing.
     const lacksReference = kind === "upi" || kind === "notFound";
     const isBegun = lacksReference || kind === "till";
-    this.#refer.hidden = !lacksReference;
+    this.#refer.hidden = !lacksReference && (!late || late.status === "claimed");
     write(this.#refer, kind === "upi" ? words.goOnWithUPI : words.enterReference);
     this.#pay.hidden = amount === 0 || isBegun && bill.ways.length < 2;
     this.#pay.classList.toggle("main", !isBegun && kind !== "awaited");
     const label = isBegun ? words.payOtherwise : kind === "awaited" ? words.notPaidYet : undefined;
     write(this.#pay, label ?? words.pay(money(amount, currency)));
   }
+}
+
+/** @param {Payment} payment One that the reader may have made too late. @param {string} currency */
+function aboutLate({ status, amount }, currency) {
+  if (status === "open") return words.paidLate(money(amount, currency));
+  return words.shareIs[status === "claimed" ? "claimed" : "notFound"]("");
 }
 
 /**
@@ -83,7 +96,10 @@ export class OrderPayment extends HTMLElement {
  * @param {string} currency
  */
 function back(refunds, currency) {
-  const kinds = Map.groupBy(refunds, ({ status, byHand }) => byHand ? "byHand" : status);
+  const kinds = Map.groupBy(
+    refunds,
+    ({ status, byHand, isPaidByHand }) => byHand ? "byHand" : status === "done" && !isPaidByHand ? "sent" : status,
+  );
   return [...kinds].map(([kind, refunds]) => {
     const amount = sum(refunds.map(({ amount }) => amount), currency);
     return words[`refund_${kind}`](money(amount, currency));

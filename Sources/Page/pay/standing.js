@@ -33,7 +33,7 @@ export const debtors = ({ shares }) => shares.filter(({ owed }) => owed > 0);
 export function standing({ status, currency, shares, payments }, me, chosen, isBack) {
   const own = shares.find(({ participantId }) => participantId === me);
   if (status === "cancelled") return { kind: "cancelled", amount: 0 };
-  if (own?.coveredBy) return { kind: "covered", amount: 0 };
+  if (own?.coveredBy && !own.owed) return { kind: "covered", amount: 0 };
   if (!own?.owed) return { kind: own?.share ? "paid" : "free", amount: 0 };
   const mine = payments.filter(({ participantId }) => participantId === me);
   const claimed = mine.filter(({ status }) => status === "claimed").map(({ amount }) => -amount);
@@ -42,6 +42,24 @@ export function standing({ status, currency, shares, payments }, me, chosen, isB
   const last = mine.find(({ id, status }) => id === chosen && status === "open") ??
     mine.sort((a, b) => a.updatedAt - b.updatedAt).at(-1);
   return { kind: last ? kindOf(last, last.id === chosen && isBack) : "owes", amount, payment: last?.id };
+}
+
+/**
+ * A UPI payment that the participant may have made, although their share has gone to the host or was cancelled. The
+ * restaurant only learns of it from the bank's reference.
+ *
+ * @param {Bill} bill
+ * @param {string} me
+ * @returns {Payment | undefined}
+ */
+export function latePayment(bill, me) {
+  if (!["cancelled", "covered"].includes(standing(bill, me).kind)) return undefined;
+  const mine = bill.payments.filter(({ participantId }) => participantId === me);
+  const last = mine.findLast(({ way }) => way === "upi");
+  if (last?.status === "claimed") return last;
+  return last && !mine.some(({ status, updatedAt }) => status === "paid" && updatedAt >= last.createdAt)
+    ? last
+    : undefined;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { standing } from "./standing.js";
+import { latePayment, standing } from "./standing.js";
 
 /** @import { Bill, Payment, Share } from "./bill.js" */
 
@@ -9,6 +9,7 @@ const bill = (share = {}, payments = [], status = "open") => /** @type {Bill} */
   shares: [{ participantId: "asha", participantName: "Asha", share: 10.2, paid: 0, owed: 10.2, ...share }],
   payments: payments.map((payment, index) => ({
     id: `${index}`,
+    createdAt: index,
     updatedAt: index,
     participantId: "asha",
     amount: 10.2,
@@ -51,4 +52,20 @@ Deno.test("a payment that has failed says why", () => {
   stands(bill({}, [{ way: "cash", status: "open" }, { way: "upi", status: "ended" }]), "notFound", 10.2, "1");
   stands(bill({}, [{ way: "razorpay", status: "ended" }]), "failed", 10.2);
   stands(bill({}, [{ way: "cash", status: "ended" }]), "owes", 10.2);
+});
+
+Deno.test("a UPI payment can get its reference after the share has gone, unless it was paid in another way", () => {
+  const covered = { share: 0, owed: 0, coveredBy: "ravi" };
+  /** @type {Partial<Payment>} */
+  const upi = { way: "upi", status: "open" };
+  /** @type {[Bill, string | undefined][]} */
+  const cases = [
+    [bill(covered, [upi]), "0"],
+    [bill({}, [upi, upi], "cancelled"), "1"],
+    [bill({}, [upi]), undefined],
+    [bill({}, [upi, { way: "stripe", status: "paid" }], "cancelled"), undefined],
+  ];
+  for (const [one, id] of cases) {
+    if (latePayment(one, "asha")?.id !== id) throw new Error(`it is not ${id} in ${JSON.stringify(one)}`);
+  }
 });

@@ -63,6 +63,17 @@ export const payByUPI = (entry, payment, currency) =>
   });
 
 /**
+ * Asks only for the bank's reference, of a payment that nobody should begin any more.
+ *
+ * @param {Entry} entry
+ * @param {Payment} payment
+ */
+export const askForReference = (entry, payment) =>
+  sheet(words.enterReference, (/** @type {(isDone?: boolean) => void} */ close) => [
+    referenceForm(entry, payment, () => close(true)),
+  ]);
+
+/**
  * @param {Entry} entry
  * @param {Payment} payment
  * @param {() => void} done

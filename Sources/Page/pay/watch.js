@@ -93,8 +93,9 @@ export class BillWatch extends EventTarget {
 
   /** Whether nothing can change any more. */
   get #isOver() {
-    const { status, shares = [] } = this.bill ?? {};
+    const { status, shares = [], payments = [] } = this.bill ?? {};
     return (status === "cancelled" || status === "settled" && this.#isDelivered) &&
-      shares.every(({ paid, share }) => paid <= share);
+      shares.every(({ paid, share }) => paid <= share) &&
+      !payments.some(({ status }) => status === "claimed" || status === "open" && this.standing?.kind === "cancelled");
   }
 }
