@@ -7,24 +7,31 @@ from payments.guests import Client, Party, Told, minor
 from payments.providers import Transfer, Unreliable
 
 
-def findings(client: Client, parties: list[Party], providers: list[Unreliable]) -> list[str]:
-    """What is lost, doubled or unexplained; empty if all sides agree, and nothing is open."""
+def findings(client: Client, parties: list[Party], providers: list[Unreliable], refused: list[str]) -> list[str]:
+    """What is lost, doubled or unexplained; empty if all sides agree, and nothing is open.
+
+    `refused` gets the refunds that a provider has refused.
+    """
     told = [told for party in parties for told in party.told]
     cash = sum((party.cash for party in parties), Counter())
     bills = {order: client.ask("GET", f"bills/{order}") for order in {one.order for one in told}}
-    pay_back(client, bills)
+    pay_back(client, bills, refused)
     found = list(against_providers(bills, [one for provider in providers for one in provider.transfers()]))
     for order, bill in bills.items():
         found += [f"order {order}: {text}" for text in inside(bill, cash[order])]
     return found + [f"order {one.order}: {text}" for one in told for text in against_guest(bills[one.order], one)]
 
 
-def pay_back(client: Client, bills: dict[str, dict]) -> None:
-    """Staff pay back what no provider does."""
+def pay_back(client: Client, bills: dict[str, dict], refused: list[str]) -> None:
+    """Staff pay back what no provider does. Of the refunds that one has refused, they send every other one again."""
     for order, bill in bills.items():
         for refund in bill["refunds"]:
+            is_refused = refund["status"] == "failed"
+            if is_refused:
+                refused.append(refund["id"])
             if refund["byHand"]:
-                bills[order] = client.ask("POST", f"refunds/{refund['id']}/done")
+                action = "retry" if is_refused and len(refused) % 2 else "done"
+                bills[order] = client.ask("POST", f"refunds/{refund['id']}/{action}")
 
 
 def against_providers(bills: dict[str, dict], transfers: list[Transfer]) -> Iterator[str]:
@@ -58,6 +65,8 @@ def inside(bill: dict, cash: int) -> Iterator[str]:
             yield f"{share['participantName']} has to pay {share['share']}, and has paid {share['paid']}"
     if pending := [refund["status"] for refund in bill["refunds"] if refund["status"] != "done"]:
         yield f"refunds are {pending}"
+    if tasks := [task["kind"] for task in bill["tasks"]]:
+        yield f"staff have the tasks {tasks}"
 
 
 def against_guest(bill: dict, told: Told) -> Iterator[str]:

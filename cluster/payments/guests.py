@@ -1,5 +1,6 @@
 """Guests who order together and pay in all ways, and staff who take cash, cancel orders and pay back."""
 
+import contextlib
 import http.client
 import json
 import random
@@ -11,6 +12,7 @@ from dataclasses import dataclass, field
 
 from payments.processes import NODES, Processes
 from payments.providers import Razorpay, Stripe
+from stand_in import Refusal
 
 BASE = "/v1/tenants/drill"
 PRICES = {"Dal": 249.5, "Samosa": 45}
@@ -124,7 +126,8 @@ class Party(threading.Thread):
         self.client.ask("POST", f"circles/{circle}/members", {"phone": self.phones[1], "by": self.phones[0]})
         return circle
 
-    def order(self, circle: str) -> None:
+    def place(self, circle: str) -> tuple[str, list[Told]]:
+        """Returns the order's room, and what the host and the guest know of it."""
         host, guest = self.phones
         order = self.client.ask("POST", f"circles/{circle}/collaborative-orders", {"phone": host})["id"]
         shared = f"collaborative-orders/{order}"
@@ -139,12 +142,16 @@ class Party(threading.Thread):
         guests = [share["participantId"] for share in bill["shares"]]
         mine = [Told(order, guest) for guest in guests]
         self.told += mine
+        return bill["sessionId"], sorted(mine, key=lambda told: told.guest != bill["hostId"])
+
+    def order(self, circle: str) -> None:
+        room, mine = self.place(circle)
         for told in mine:
-            self.pay(bill["sessionId"], told)
+            self.pay(room, told)
         if self.chance.random() < 0.4:
-            self.client.ask("POST", f"bills/{order}/cancel")
+            self.client.ask("POST", f"bills/{mine[0].order}/cancel")
         for told in mine:
-            told.hear(self.look(bill["sessionId"], told.guest))
+            told.hear(self.look(room, told.guest))
 
     def look(self, room: str, guest: str) -> dict:
         return self.client.ask("GET", f"/v1/rooms/{room}/bill?participantId={guest}")
@@ -156,16 +163,25 @@ class Party(threading.Thread):
         if "cash" in ways:
             self.take_cash(told)
         for way, payment in pages:
-            page = payment["url"].rsplit("/", 1)[1].split("#")[0]
-            if way == "stripe":
-                self.stripe.pay(page)
-            else:
-                if self.chance.random() < 0.3:
-                    self.razorpay.pay(page, is_paid=False)
-                self.razorpay.pay(page)
+            # The server closes the page of a share that is paid.
+            with contextlib.suppress(Refusal):
+                self.finish(way, payment)
             if self.chance.random() < 0.5:
-                path = f"/v1/rooms/{room}/payments/{payment['id']}/check"
-                told.hear(self.client.ask("POST", path, {"participantId": told.guest}))
+                self.check(room, told, payment)
+
+    def finish(self, way: str, payment: dict) -> None:
+        """Pays on the provider's page."""
+        page = payment["url"].rsplit("/", 1)[1].split("#")[0]
+        if way == "stripe":
+            self.stripe.pay(page)
+        else:
+            if self.chance.random() < 0.3:
+                self.razorpay.pay(page, is_paid=False)
+            self.razorpay.pay(page)
+
+    def check(self, room: str, told: Told, payment: dict) -> None:
+        path = f"/v1/rooms/{room}/payments/{payment['id']}/check"
+        told.hear(self.client.ask("POST", path, {"participantId": told.guest}))
 
     def begin(self, room: str, guest: str, way: str) -> dict:
         return self.client.ask("POST", f"/v1/rooms/{room}/payments", {"way": way, "participantId": guest})
@@ -175,6 +191,41 @@ class Party(threading.Thread):
         bill = self.client.ask("POST", f"bills/{told.order}/payments", body)
         [share] = [share for share in bill["shares"] if share["participantId"] == told.guest]
         self.cash[told.order] += minor(share["share"])
+
+
+class LateParty(Party):
+    """Two people with one order. The guest is still on the provider's page when their share goes to the host."""
+
+    def prepare(self) -> None:
+        """Orders while the restaurant gives guests little time."""
+        self.room, (self.host, self.guest) = self.place(self.meet())
+
+    def run(self) -> None:
+        try:
+            self.pay_late()
+        except Exception as error:
+            self.failure = f"{type(error).__name__}: {error}"
+
+    def pay_late(self) -> None:
+        host, guest = self.host, self.guest
+        way = self.chance.choice(["stripe", "razorpay"])
+        payment = self.begin(self.room, guest.guest, way)
+        # A deadline waits five minutes for a provider that does not answer.
+        end = time.monotonic() + 2 * PATIENCE
+        while not is_covered(self.look(self.room, guest.guest)):
+            if time.monotonic() > end:
+                raise TimeoutError("the share has not gone to the host")
+            time.sleep(1)
+        self.finish(way, payment)
+        self.check(self.room, guest, payment)
+        bill = self.look(self.room, guest.guest)
+        if is_covered(bill) or bill["refunds"]:
+            raise ValueError(f"a late payment has not taken the share back from the host: {bill}")
+        self.take_cash(host)
+
+
+def is_covered(bill: dict) -> bool:
+    return any("coveredBy" in share for share in bill["shares"])
 
 
 def minor(amount: float) -> int:

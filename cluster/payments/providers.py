@@ -1,5 +1,5 @@
 """Stand-ins for Stripe and Razorpay. Their messages are late, repeated, in another order or lost, and whoever asks them
-may die before the answer.
+may die before the answer. They refuse their first refunds.
 """
 
 import random
@@ -11,7 +11,7 @@ from dataclasses import dataclass
 import stand_in_razorpay
 import stand_in_stripe
 from payments.processes import Processes
-from stand_in import Answer, Message, Request, StandIn
+from stand_in import Answer, Message, Refusal, Request, StandIn
 
 
 @dataclass(frozen=True)
@@ -42,6 +42,7 @@ class Unreliable(StandIn):
         """Lets things go wrong from now on. Each gateway has an address for messages."""
         self.chance = random.Random()  # noqa: S311
         self.addresses, self.processes = addresses, processes
+        self.refund_refusals = [Refusal(400, "The balance is too low", "balance_insufficient") for _ in range(2)]
         threading.Thread(target=self.deliver_late, daemon=True).start()
 
     def transfers(self) -> Iterator[Transfer]:
