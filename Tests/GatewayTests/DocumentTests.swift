@@ -340,6 +340,10 @@ struct DocumentTests {
       let link = try await caller.call("createCustomerLink", 201, ["phone": phone])
       return ["Authorization: Bearer \(link["url"].string?.split(separator: "#").last ?? "")"]
     }
+    let revoked = try await owner(Self.asha)
+    try await caller.call("revokeCustomerLinks", 204, ["phone": Self.asha])
+    try await caller.call("revokeCustomerLinks", 404, ["phone": "0000000000"])
+    try await caller.call("getMe", 401, headers: revoked)
     let (asha, ravi) = (try await owner(Self.asha), try await owner(Self.ravi))
     try await caller.call("createCustomerLink", 404, ["phone": "0000000000"])
     for id in ["getMe", "getMyOrders", "getMyCircles"] { try await caller.call(id, 200, headers: asha) }
