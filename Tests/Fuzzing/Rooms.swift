@@ -59,6 +59,6 @@ func use(_ machine: RoomMachine<OrderLogic>) {
     checkJSON(encoder.sync(state: machine.state, head: machine.head, online: [], in: dialect, now: machine.clock))
   }
   _ = OrderLogic.timerDue(machine.state)
-  _ = machine.decideTimer(now: machine.clock)
+  _ = machine.decideTimer(context: TenantContext(), now: machine.clock)
   if let order = machine.state.order { _ = try? OrderLogic.previewShares(of: order) }
 }

@@ -26,7 +26,7 @@ private struct Table {
 
   mutating func wait() {
     now = now.advanced(by: .seconds(600))
-    apply(machine.decideTimer(now: now))
+    apply(machine.decideTimer(context: TenantContext(), now: now))
   }
 
   mutating func take(_ text: [UInt8]) {

@@ -52,7 +52,7 @@ private struct House {
     case UInt8(ascii: "!"): rollBack()
     default:
       now = now.advanced(by: .seconds(600))
-      apply(machine.decideTimer(now: now))
+      apply(machine.decideTimer(context: TenantContext(), now: now))
     }
   }
 
@@ -67,7 +67,7 @@ private struct House {
   private mutating func decide(_ operation: Operation<OrderCommand>) {
     let known = pending[operation.id] ?? applied[operation.id]
     // An operation may be applied again if its sender claims to have seen it applied and still sends it.
-    let isHonest = known.map { operation.after < $0.sequence } ?? true
+    let isHonest = known.map { operation.after ?? .zero < $0.sequence } ?? true
     switch machine.decide(operation, context: TenantContext(), now: now) {
     case .accepted(let records):
       promise(known == nil || !isHonest, "\(operation.id) is applied twice")
