@@ -10,10 +10,7 @@ const worker = globalThis;
 const store = "stonepot";
 
 worker.addEventListener("install", () => worker.skipWaiting());
-worker.addEventListener(
-  "activate",
-  (/** @type {any} */ event) => event.waitUntil(begin()),
-);
+worker.addEventListener("activate", (/** @type {any} */ event) => event.waitUntil(begin()));
 worker.addEventListener("fetch", (/** @type {any} */ event) => {
   /** @type {Request} */
   const request = event.request;
@@ -23,10 +20,7 @@ worker.addEventListener("fetch", (/** @type {any} */ event) => {
   else if (pathname.startsWith("/page/")) event.respondWith(file(request));
 });
 
-worker.addEventListener(
-  "push",
-  (/** @type {any} */ event) => event.waitUntil(notify(event.data.json())),
-);
+worker.addEventListener("push", (/** @type {any} */ event) => event.waitUntil(notify(event.data.json())));
 worker.addEventListener("notificationclick", (/** @type {any} */ event) => {
   event.notification.close();
   event.waitUntil(open(event.notification.data.path));
@@ -54,14 +48,10 @@ async function page(request) {
     const answer = await fetch(request);
     if (answer.ok) {
       await cache.put(key, answer.clone());
-      await forgetOthers(
-        cache,
-        (await answer.clone().text()).match(/\/page\/[0-9a-f]+\//)?.[0],
-      );
+      await forgetOthers(cache, (await answer.clone().text()).match(/\/page\/[0-9a-f]+\//)?.[0]);
     }
     // A server that is busy or without its store is no better than none.
-    return (answer.status === 429 || answer.status >= 500) &&
-        await cache.match(key) || answer;
+    return (answer.status === 429 || answer.status >= 500) && await cache.match(key) || answer;
   } catch (error) {
     const known = await cache.match(key);
     if (known) return known;
@@ -80,9 +70,7 @@ async function file(request) {
   if (known) return known;
   const answer = await fetch(request);
   // A server of another version returns its own file, which must not be cached.
-  if (answer.headers.get("cache-control")?.includes("immutable")) {
-    await cache.put(request, answer.clone());
-  }
+  if (answer.headers.get("cache-control")?.includes("immutable")) await cache.put(request, answer.clone());
   return answer;
 }
 
@@ -93,9 +81,7 @@ async function file(request) {
 async function forgetOthers(cache, version) {
   for (const request of await cache.keys()) {
     const { pathname } = new URL(request.url);
-    if (
-      version && pathname.startsWith("/page/") && !pathname.startsWith(version)
-    ) await cache.delete(request);
+    if (version && pathname.startsWith("/page/") && !pathname.startsWith(version)) await cache.delete(request);
   }
 }
 
@@ -113,14 +99,7 @@ async function notify({ id, tag, title, text, language, path }) {
   const isRepeated = await last?.text() === id;
   await cache.put(`/${tag}`, new Response(id));
   for (const old of (await cache.keys()).slice(0, -20)) await cache.delete(old);
-  const options = {
-    body: text,
-    tag,
-    lang: language,
-    data: { path },
-    renotify: !isRepeated,
-    silent: isRepeated,
-  };
+  const options = { body: text, tag, lang: language, data: { path }, renotify: !isRepeated, silent: isRepeated };
   await worker.registration.showNotification(title, options);
 }
 
@@ -131,12 +110,7 @@ async function notify({ id, tag, title, text, language, path }) {
  */
 async function open(path) {
   const room = path.match(/\/order\/[^/]+$/)?.[0];
-  const pages = await worker.clients.matchAll({
-    type: "window",
-    includeUncontrolled: true,
-  });
-  const shown = pages.find((/** @type {{ url: string }} */ { url }) =>
-    room && new URL(url).pathname.endsWith(room)
-  );
+  const pages = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
+  const shown = pages.find((/** @type {{ url: string }} */ { url }) => room && new URL(url).pathname.endsWith(room));
   await (shown ? shown.focus() : worker.clients.openWindow(path));
 }

@@ -2,8 +2,8 @@ import { shares, toMajor } from "../client/stonepot.js";
 import { dietMark, dishStepper } from "../menu/menu.js";
 import { face, ownFirst } from "../people/people.js";
 import { list, make, sign, write } from "../shared/dom.js";
-import { loaded } from "../shared/sheet.js";
 import { byRate } from "../shared/lines.js";
+import { loaded } from "../shared/sheet.js";
 import { money, wishes, words } from "../shared/text.js";
 import { unavailable } from "./unavailable.js";
 

@@ -20,11 +20,7 @@
  */
 
 /** In milliseconds. */
-const times = {
-  firstPause: 500,
-  longestPause: 15_000,
-  /** The server sends something every 15 s. */ silence: 40_000,
-};
+const times = { firstPause: 500, longestPause: 15_000, /** The server sends something every 15 s. */ silence: 40_000 };
 
 export class TenantEvents {
   /** @type {string | undefined} */
@@ -74,9 +70,7 @@ export class TenantEvents {
       }
       if (this.#isOver) return;
       this.listeners.status("away");
-      const pause =
-        Math.min(times.longestPause, times.firstPause * 2 ** this.#attempts++) *
-        (.5 + Math.random() / 2);
+      const pause = Math.min(times.longestPause, times.firstPause * 2 ** this.#attempts++) * (.5 + Math.random() / 2);
       await new Promise((/** @type {(value?: void) => void} */ resolve) => {
         const timer = setTimeout(resolve, pause);
         this.#wake = () => {
@@ -95,25 +89,16 @@ export class TenantEvents {
     if (this.#last) headers.set("last-event-id", this.#last);
     let timer = setTimeout(() => this.#stop.abort(), times.silence);
     try {
-      const response = await fetch(this.url, {
-        headers,
-        signal: this.#stop.signal,
-        cache: "no-store",
-      });
+      const response = await fetch(this.url, { headers, signal: this.#stop.signal, cache: "no-store" });
       if (response.status === 401 || response.status === 403) {
         this.#isOver = true;
         return this.listeners.status("refused");
       }
       if (!response.ok || !response.body) return;
       this.#attempts = 0;
-      const reader = response.body.pipeThrough(new TextDecoderStream())
-        .getReader();
+      const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
       let rest = "";
-      for (
-        let part = await reader.read();
-        !part.done;
-        part = await reader.read()
-      ) {
+      for (let part = await reader.read(); !part.done; part = await reader.read()) {
         clearTimeout(timer);
         timer = setTimeout(() => this.#stop.abort(), times.silence);
         const blocks = (rest + part.value).split("\n\n");
@@ -136,9 +121,7 @@ export class TenantEvents {
     const data = fields.get("data");
     this.#last = fields.get("id") ?? this.#last;
     if (!data) return;
-    if (fields.get("event") !== "stream.opened") {
-      return this.listeners.event(JSON.parse(data));
-    }
+    if (fields.get("event") !== "stream.opened") return this.listeners.event(JSON.parse(data));
     if (JSON.parse(data).hasGap) this.listeners.gap();
     this.listeners.status("open");
   }

@@ -1,4 +1,4 @@
-import { reason, Refused, Unanswered } from "../shared/door.js";
+import { capital, reason, Refused, Unanswered } from "../shared/door.js";
 import { readStorage } from "../shared/text.js";
 import { ask, restaurant } from "./api.js";
 import { words } from "./words.js";
@@ -45,7 +45,7 @@ export const said = (error) => {
 /** The server names fields as programs do: `dish.price must be …`. @param {string} text */
 export const sentence = (text) => {
   const plain = text.replace(/\bdish(es\[\d+\])?\.(?=\w)/g, "").replace(/\b(\w+)\[\d+\]\.(?=\w)/g, "$1: ");
-  return plain.charAt(0).toLocaleUpperCase() + plain.slice(1);
+  return capital(plain);
 };
 
 /** The restaurant's menu, with this desk's changes before the server has confirmed them. */

@@ -4,6 +4,7 @@
  * @module
  */
 
+import { itemCost } from "../client/bill.js";
 import { toMajor, toMinor } from "../client/money.js";
 import { make } from "../shared/dom.js";
 import { linesOf } from "../shared/lines.js";
@@ -57,10 +58,7 @@ const bill = async (order, payments) => {
   /** @param {string} name @param {number} amount */
   const line = (name, amount) => make("tr", null, make("th", null, name), make("td", null, money(amount, currency)));
   const items = order.items.map((item) => {
-    const row = line(
-      `${item.quantity} × ${item.dishName}`,
-      toMajor(toMinor(item.price, currency) * item.quantity, currency),
-    );
+    const row = line(`${item.quantity} × ${item.dishName}`, toMajor(itemCost(item, currency), currency));
     const extra = wishes(item);
     if (extra) row.firstChild?.append(make("small", null, extra));
     return row;

@@ -75,10 +75,7 @@ export class SharedEvents {
     addEventListener("pagehide", () => this.#resign());
     document.addEventListener("freeze", () => this.#resign());
     addEventListener("online", () => this.#wake());
-    document.addEventListener(
-      "visibilitychange",
-      () => document.hidden || this.#wake(),
-    );
+    document.addEventListener("visibilitychange", () => document.hidden || this.#wake());
     this.#ask(times.firstAnswer);
   }
 
@@ -91,9 +88,7 @@ export class SharedEvents {
   #ask(wait = times.question) {
     this.#askIn(wait);
     if (this.#stream) return;
-    if (this.#questions++ < mostQuestions) {
-      return this.#send({ kind: "question" });
-    }
+    if (this.#questions++ < mostQuestions) return this.#send({ kind: "question" });
     this.#rank = Math.floor(this.#rank) + 1 + Math.random();
     this.#stream = this.#open();
     this.#tell({});
@@ -127,13 +122,7 @@ export class SharedEvents {
   #tell(part) {
     if (!this.#stream) return;
     /** @type {News} */
-    const news = {
-      kind: "news",
-      rank: this.#rank,
-      before: this.#last,
-      last: this.#stream.last,
-      status: this.#status,
-    };
+    const news = { kind: "news", rank: this.#rank, before: this.#last, last: this.#stream.last, status: this.#status };
     this.#send(Object.assign(news, part));
     this.#take(news);
   }

@@ -95,8 +95,8 @@ export function refusedField(error) {
   return path ? { path: path.replace(/\[\d+\]/g, "").split("."), rule } : undefined;
 }
 
-/** @param {string} text */
-const capital = (text) => text.charAt(0).toLocaleUpperCase() + text.slice(1);
+/** With a capital first letter. @param {string} text */
+export const capital = (text) => text.charAt(0).toLocaleUpperCase() + text.slice(1);
 
 /**
  * The message for people about an error, in the reader's language if possible.

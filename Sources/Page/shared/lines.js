@@ -20,8 +20,7 @@ const mostRounded = 4;
 const sum = (lines) => lines.reduce((sum, { amount }) => sum + amount, 0);
 
 /** @param {"delivery" | "tip" | "discount" | "tax" | "rounding" | "ofOthers" | "byOthers"} key @param {number} amount */
-const line = (key, amount) =>
-  amount === 0 ? [] : [{ key, text: words[key], amount }];
+const line = (key, amount) => amount === 0 ? [] : [{ key, text: words[key], amount }];
 
 /**
  * A line for each rate of a tax. Equal rates, such as CGST and SGST, have equal amounts, so a person's lines may differ
@@ -33,18 +32,13 @@ const line = (key, amount) =>
  */
 function taxLines(order, amount) {
   const parts = taxParts(order, amount);
-  const rates = parts.reduce(
-    (sum, { rate }) => sum + Math.round(rate * 1000),
-    0,
-  );
+  const rates = parts.reduce((sum, { rate }) => sum + Math.round(rate * 1000), 0);
   if (rates === 0) return line("tax", amount);
   const isWhole = amount === bill(order).tax && taxed(order) === order.charges;
   return parts.map((part, index) => ({
     key: `tax ${index}`,
     text: `${part.name} ${percent(part.rate)}`,
-    amount: isWhole
-      ? part.amount
-      : Math.round(amount * Math.round(part.rate * 1000) / rates),
+    amount: isWhole ? part.amount : Math.round(amount * Math.round(part.rate * 1000) / rates),
   })).filter(({ amount }) => amount !== 0);
 }
 
@@ -68,22 +62,12 @@ export function byRate(order, amount) {
  * @param {number} total
  * @returns {Line[]}
  */
-export function linesOf(
-  order,
-  items,
-  { tax = 0, delivery = 0, tip = 0, discount = 0 },
-  total,
-) {
-  const dishes = items.reduce(
-    (sum, item) => sum + itemCost(item, order.currency),
-    0,
-  );
+export function linesOf(order, items, { tax = 0, delivery = 0, tip = 0, discount = 0 }, total) {
+  const dishes = items.reduce((sum, item) => sum + itemCost(item, order.currency), 0);
   // People who split a bill equally, or pay for others, do not pay for their own dishes.
   const rest = total - (dishes + tax + delivery + tip - discount);
   const lines = [
-    ...Math.abs(rest) > mostRounded
-      ? line(rest > 0 ? "ofOthers" : "byOthers", rest)
-      : [],
+    ...Math.abs(rest) > mostRounded ? line(rest > 0 ? "ofOthers" : "byOthers", rest) : [],
     ...line("discount", -discount),
     ...taxLines(order, tax),
     ...line("delivery", delivery),
