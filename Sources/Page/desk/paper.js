@@ -4,7 +4,6 @@
  * @module
  */
 
-import { itemCost } from "../client/bill.js";
 import { toMajor, toMinor } from "../client/money.js";
 import { make } from "../shared/dom.js";
 import { linesOf } from "../shared/lines.js";
@@ -58,7 +57,8 @@ const bill = async (order, payments) => {
   /** @param {string} name @param {number} amount */
   const line = (name, amount) => make("tr", null, make("th", null, name), make("td", null, money(amount, currency)));
   const items = order.items.map((item) => {
-    const row = line(`${item.quantity} × ${item.dishName}`, toMajor(itemCost(item, currency), currency));
+    const cost = toMinor(item.price, currency) * item.quantity;
+    const row = line(`${item.quantity} × ${item.dishName}`, toMajor(cost, currency));
     const extra = wishes(item);
     if (extra) row.firstChild?.append(make("small", null, extra));
     return row;
