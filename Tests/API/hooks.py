@@ -64,7 +64,7 @@ def before_call(context, case, kwargs):
     if not re.search("/(operations|split|assistant|mcp)", case.path):
         case.body = without_invented(case.body)
     case.body = improved(case.body)
-    if SCENE["isOpen"] and case.path.startswith("/v1/rooms/{room}/"):
+    if SCENE["isOpen"] and case.path.startswith("/v1/rooms/{room}/") and "/invitations" not in case.path:
         # Without tokens, guests have to say who they are.
         if isinstance(case.body, dict) and case.body.get("participantId") in (None, ""):
             case.body["participantId"] = SCENE["payer"]
