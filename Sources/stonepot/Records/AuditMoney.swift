@@ -56,8 +56,8 @@ private struct MoneyCheck {
   private var comparisons: [(method: PaymentMethod, reports: ReportComparison)] = []
   /// By currency and account.
   private var totals: [Currency: [String: Money]] = [:]
-  /// What was paid with providers' test keys.
-  private var tests: [Currency: Money] = [:]
+  /// Payments that were made with providers' test keys.
+  private var tests = 0
 
   mutating func add(_ files: [String], of method: PaymentMethod) throws {
     guard !files.isEmpty else { return }
@@ -90,9 +90,7 @@ private struct MoneyCheck {
     bills += 1
     for fault in audited.faults + audited.troubles { find("order \(bill.id): \(fault)") }
     for chore in audited.chores { print("to do at the desk for order \(bill.id): \(chore)") }
-    for payment in bill.payments where payment.isTest && payment.status == .paid {
-      tests[bill.currency, default: .zero] += payment.amount
-    }
+    tests += bill.payments.count { $0.isTest && $0.status == .paid }
     for index in comparisons.indices {
       for fault in comparisons[index].reports.compare(bill) { find("order \(bill.id): \(fault)") }
     }
@@ -115,9 +113,7 @@ private struct MoneyCheck {
     let compared = comparisons.map { method, reports in
       "\(method.rawValue): \(reports.foundCount) of \(reports.lineCount) lines are about payments and refunds of these bills"
     }
-    let tested = tests.sorted { $0.key.code < $1.key.code }.map { currency, sum in
-      "test mode: payments of \(currency.text(of: sum)) are no real money"
-    }
+    let tested = tests == 0 ? [] : ["payments in test mode, which are no real money: \(tests)"]
     return table.lines + tested + compared + ["bills: \(bills), findings: \(findings)"]
   }
 }

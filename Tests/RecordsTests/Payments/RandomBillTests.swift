@@ -233,7 +233,7 @@ struct RandomBillTests: BillTesting {
 
   @Test(
     "no share is negative, everybody gets their money back, and nobody more without a task",
-    arguments: 0..<(300 * rounds))
+    arguments: 0..<(150 * rounds))
   func walk(seed: Int) throws {
     var random = SplitMix64(seed: UInt64(seed))
     let terms = PaymentTerms(

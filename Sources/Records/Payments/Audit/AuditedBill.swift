@@ -20,9 +20,10 @@ extension Directory {
     of tenant: String?, after last: String, atMost count: Int = 100
   ) async throws -> [AuditedBill] {
     try await store.readRecords { records in
+      // With the index of tenants, each page would sort all of a tenant's bills.
       let rows = try records.run(
         """
-        SELECT \(BillQueries.columns) FROM bills WHERE id > $1 \(tenant == nil ? "" : "AND tenant = $3")
+        SELECT \(BillQueries.columns) FROM bills WHERE id > $1 \(tenant == nil ? "" : "AND tenant || '' = $3")
         ORDER BY id LIMIT $2
         """, [.text(last), RecordValue(count)] + (tenant.map { [.text($0)] } ?? []))
       return try rows.map { row in
