@@ -79,7 +79,7 @@ struct MenuRoutes: Sendable {
       return .object { $0.menuFile(file, version: menu.version, isApplied: true) }
     }
     router.answer(.get, "\(base)/export", staff: .manager) { call in
-      let format = try MenuExport.Format(call.query("format") ?? MenuExport.Format.csv.rawValue, of: "format")
+      let format = try Self.format(of: call)
       let menu = try await directory.menu(call.tenant)
       let file = try await queue.place(for: call.tenant).run { try MenuExport(menu).file(format) }
       var response = Self.download(file, format, name: "\(call.tenant)-menu")
@@ -87,9 +87,13 @@ struct MenuRoutes: Sendable {
       return response
     }
     router.answer(.get, "\(base)/template", staff: .manager) { call in
-      let format = try MenuExport.Format(call.query("format") ?? MenuExport.Format.csv.rawValue, of: "format")
+      let format = try Self.format(of: call)
       return Self.download(MenuExport.template.file(format), format, name: "menu-template")
     }
+  }
+
+  private static func format(of call: RecordCall) throws -> MenuExport.Format {
+    try MenuExport.Format(call.query("format") ?? MenuExport.Format.csv.rawValue, of: "format")
   }
 
   private static func download(_ file: [UInt8], _ format: MenuExport.Format, name: String) -> Response {

@@ -66,7 +66,8 @@ package struct Payments: Sendable {
     for (name, keys) in request.keys {
       guard let box = try box() else {
         throw RecordRejection(
-          .invalidField, "\(name): this server cannot store keys until its operator sets --payment-key-file")
+          .invalidField,
+          "\(name): this server cannot store keys until its operator sets --payment-secret or --payment-key-file")
       }
       let provider = try provider(name, keys)
       do throws(ProviderFailure) {
@@ -126,7 +127,9 @@ package struct Payments: Sendable {
     guard let text = row else { return nil }
     guard let keys = try box()?.open(text, of: "\(tenant)/\(name)") else {
       throw RecordRejection(
-        .providerRefused, "the keys for \(name) cannot be decrypted: they were stored with another --payment-key-file")
+        .providerRefused,
+        "the keys for \(name) cannot be decrypted: they were stored with another --payment-secret or --payment-key-file"
+      )
     }
     return try provider(name, (try StoredParts.value(keys) as StoredKeys).fields)
   }
