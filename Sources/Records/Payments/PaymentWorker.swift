@@ -52,18 +52,6 @@ package struct PaymentWorker: Sendable {
     }
   }
 
-  /// Does things at the same time, so that one that hangs or fails does not keep the others from being done.
-  ///
-  /// - Throws: the first error, when all have ended.
-  private func all<Element: Sendable>(
-    _ elements: [Element], _ body: @escaping @Sendable (Element) async throws -> Void
-  ) async throws {
-    try await withThrowingTaskGroup(of: Void.self) { group in
-      for element in elements { group.addTask { try await body(element) } }
-      try await group.waitForAll()
-    }
-  }
-
   /// A payment or refund whose time has come.
   private struct Due: Sendable {
     let bill: String
@@ -83,10 +71,10 @@ package struct PaymentWorker: Sendable {
 
   /// Decides about shares that were not paid in time, after asking the providers about open payments.
   package func expireBills() async throws {
-    try await all(try await directory.lateBills()) { bill in
+    try await payments.all(try await directory.lateBills()) { bill in
       var isCertain = true
       do {
-        try await all(bill.payments.filter { $0.status == .open }) { payment in
+        try await payments.all(bill.payments.filter { $0.status == .open }) { payment in
           guard let checkout = payment.checkout else { return }
           try await payments.ask(
             payment.method.rawValue, of: bill.tenant, about: checkout, within: Self.deadlinePatience)
@@ -104,7 +92,7 @@ package struct PaymentWorker: Sendable {
   /// Sends refunds that are due, and asks about those that a provider has not ended.
   package func sendRefunds() async throws {
     let query = "SELECT bill, tenant, id FROM refunds WHERE send_at <= $1 ORDER BY send_at LIMIT $2"
-    try await all(try await due(query)) { refund in
+    try await payments.all(try await due(query)) { refund in
       guard let payment = try await claim(refund) else { return }
       do {
         try await send(refund, of: payment)
@@ -189,7 +177,7 @@ package struct PaymentWorker: Sendable {
   /// Asks providers for payments of which nothing was heard, and closes pages whose money is not needed any more.
   package func askForPayments() async throws {
     let query = "SELECT bill, tenant, id FROM payments WHERE ask_at <= $1 ORDER BY ask_at LIMIT $2"
-    try await all(try await due(query)) { open in
+    try await payments.all(try await due(query)) { open in
       let bill = try await directory.changeBill(open.bill, open.tenant) { bill, now in
         try bill.postponeQuestion(open.id, at: now, until: Self.pagesLast)
       }.bill

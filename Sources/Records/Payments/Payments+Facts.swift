@@ -34,6 +34,9 @@ extension Payments {
       throw RecordRejection(error)
     }
     let outcome = try await apply(facts, from: name, of: tenant, isAnswer: false)
+    if outcome == .unknown, case .dispute? = facts.first {
+      return try await apply(earlyDispute: facts, from: name, of: tenant)
+    }
     // A message may lack the fee, and refunds that were heard of before it could not be placed.
     guard case .paid(let checkout, _, _, _, let fee)? = facts.first,
       outcome == .applied || outcome == .repeated && fee == nil
@@ -48,6 +51,44 @@ extension Payments {
 
   /// Razorpay waits five seconds for the answer to a message, and ends a webhook that keeps failing.
   private static let messagePatience = Duration.seconds(3)
+
+  private static let mostQuestionsAtOnce = 50
+
+  /// A dispute can be heard of before its payment, and no later answer repeats it. So open payments are asked about first.
+  ///
+  /// - Throws: if it may be about a payment of which the provider does not tell now.
+  private func apply(earlyDispute facts: [PaymentFact], from name: String, of tenant: String) async throws -> Outcome {
+    let checkouts = try await directory.store.readRecords { records in
+      // With the index of tenants, it would read all of a tenant's payments.
+      try records.run(
+        """
+        SELECT checkout FROM payments WHERE ask_at IS NOT NULL AND tenant || '' = $1 AND way = $2 AND status = 'open'
+        ORDER BY ask_at LIMIT $3
+        """, .text(tenant), .text(name), RecordValue(Self.mostQuestionsAtOnce)
+      ).compactMap { $0[0].text }
+    }
+    var failure: RecordRejection?
+    do {
+      try await all(checkouts) { try await self.ask(name, of: tenant, about: $0, within: Self.messagePatience) }
+    } catch let rejection as RecordRejection {
+      failure = rejection
+    }
+    let outcome = try await apply(facts, from: name, of: tenant, isAnswer: false)
+    if outcome == .unknown, let failure { throw failure }
+    return outcome
+  }
+
+  /// Does things at the same time, so that one that hangs or fails does not keep the others from being done.
+  ///
+  /// - Throws: the first error, when all have ended.
+  func all<Element: Sendable>(
+    _ elements: [Element], _ body: @escaping @Sendable (Element) async throws -> Void
+  ) async throws {
+    try await withThrowingTaskGroup(of: Void.self) { group in
+      for element in elements { group.addTask { try await body(element) } }
+      try await group.waitForAll()
+    }
+  }
 
   /// Asks a provider what has happened at a checkout.
   ///

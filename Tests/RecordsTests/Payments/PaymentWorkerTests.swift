@@ -77,6 +77,16 @@ struct PaymentWorkerTests {
       try await payments(ProviderMock().send).apply([fact], from: "stripe", of: "t")
     }
 
+    /// A message that Stripe has signed.
+    func deliver(_ body: String, to payments: Payments) async throws -> Payments.Outcome {
+      let time = clock.now.millis / 1000
+      let code = HMAC<SHA256>.authenticationCode(
+        for: Array("\(time).\(body)".utf8), using: SymmetricKey(data: Array("whsec_1".utf8)))
+      let signature = code.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
+      return try await payments.take(
+        Array(body.utf8), ["stripe-signature": "t=\(time),v1=\(signature)"], from: "stripe", of: "t")
+    }
+
     func pay() async throws {
       try await hear(
         .paid(checkout: "cs_1", payment: "pi_1", amount: Money(minorUnits: 12000), currency: .inr, fee: .zero))
@@ -213,17 +223,33 @@ struct PaymentWorkerTests {
       "id":"cs_1","status":"complete","payment_status":"paid","currency":"inr","amount_total":12000
       """
     let body = #"{"type":"checkout.session.completed","data":{"object":{\#(session),"payment_intent":"pi_1"}}}"#
-    let time = scene.clock.now.millis / 1000
-    let code = HMAC<SHA256>.authenticationCode(
-      for: Array("\(time).\(body)".utf8), using: SymmetricKey(data: Array("whsec_1".utf8)))
-    let signature = code.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
-    let outcome = try await scene.payments(Self.hanging, clock: Impatient())
-      .take(Array(body.utf8), ["stripe-signature": "t=\(time),v1=\(signature)"], from: "stripe", of: "t")
+    let outcome = try await scene.deliver(body, to: scene.payments(Self.hanging, clock: Impatient()))
     #expect(try await scene.bill(id).balance(.money(.stripe)) == 12000 && outcome == .applied)
     scene.clock.advance(by: .seconds(60))
     let payment = #"{"id":"pi_1","latest_charge":{"balance_transaction":{"fee":360,"currency":"inr"}}}"#
     try await scene.worker(ProviderMock(.answer(#"{\#(session),"payment_intent":\#(payment)}"#)).send).askForPayments()
     #expect(try await scene.bill(id).balance(.fees) == 360)
+    await scene.node.stop()
+  }
+
+  @Test("a dispute that is heard of before its payment is booked, or must be sent again", arguments: Engine.allCases)
+  func earlyDispute(engine: Engine) async throws {
+    let scene = try await Scene(engine)
+    let id = try await scene.order()
+    func deliver(about payment: String, _ mock: ProviderMock) async throws -> Payments.Outcome {
+      let body = """
+        {"type":"charge.dispute.created","data":{"object":
+        {"id":"dp_1","status":"needs_response","payment_intent":"\(payment)","amount":12000,"currency":"inr"}}}
+        """
+      return try await scene.deliver(body, to: scene.payments(mock.send))
+    }
+    let open = ProviderMock(.answer(#"{"id":"cs_1","status":"open"}"#))
+    #expect(try await deliver(about: "pi_other", open) == .unknown)
+    await #expect(throws: RecordRejection.self) { try await deliver(about: "pi_1", ProviderMock()) }
+    let paid = #"{"id":"cs_1","payment_status":"paid","currency":"inr","amount_total":12000,"payment_intent":"pi_1"}"#
+    #expect(try await deliver(about: "pi_1", ProviderMock(.answer(paid))) == .applied)
+    #expect(try await scene.tasks() == [.dispute])
+    #expect(try await scene.bill(id).balance(.money(.stripe)) == 0)
     await scene.node.stop()
   }
 
