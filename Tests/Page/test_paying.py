@@ -149,3 +149,19 @@ def test_a_guest_enters_the_reference_after_the_order_was_cancelled(server, orde
     server.ask("POST", f"{BASE}/payments/{task['id']}/confirm")
     ravi.page.reload()
     expect(share(ravi)).to_contain_text("The restaurant will give you ₹249.50 back.")
+
+
+def test_a_host_enters_the_reference_after_getting_the_shares_of_others(server, order):
+    asha, _ = order(ways=["upi"], upi=UPI)
+    press(asha.page, "Pay ₹45")
+    expect(asha.page.get_by_role("link", name="Open your UPI app")).to_be_visible()
+    known = bill(server)
+    server.ask("POST", f"/v1/rooms/{known['sessionId']}/bill/cover", {"participantId": known["hostId"]})
+    asha.page.reload()
+    expect(share(asha)).to_contain_text("Have you already paid ₹45 by UPI?")
+    expect(asha.page.get_by_role("button", name="Pay ₹294.50")).to_be_visible()
+    press(asha.page, "Enter the bank's reference")
+    asha.page.get_by_label("Paid? Then enter the bank's reference").fill("412345678901")
+    press(asha.page, "I have paid")
+    expect(asha.page.get_by_role("button", name="Pay ₹249.50")).to_be_visible()
+    assert [(one["amount"], one["status"]) for one in bill(server)["payments"]] == [(45, "claimed")]

@@ -55,7 +55,10 @@ export class OrderPayment extends HTMLElement {
     const { bill, standing } = this.#watch;
     if (!bill || !standing) return;
     const { shares, refunds, currency, dueAt } = bill;
-    const { kind, amount } = standing;
+    const late = latePayment(bill, this.#me);
+    const { amount } = standing;
+    // To go on with UPI would begin another payment.
+    const kind = late && standing.kind === "upi" ? "owes" : standing.kind;
     const own = shares.find(({ participantId }) => participantId === this.#me);
     const payer = shares.find(({ participantId }) => participantId === own?.coveredBy);
     const others = shares.filter(({ coveredBy }) => coveredBy === this.#me);
@@ -64,7 +67,6 @@ export class OrderPayment extends HTMLElement {
     this.#heading.hidden = kind === "cancelled";
     write(this.#share, money(own?.share ?? 0, currency));
     write(this.#with, others.length > 0 ? words.withShareOf(names(others.map((one) => one.participantName))) : "");
-    const late = latePayment(bill, this.#me);
     const said = words.shareIs[kind]((payer ?? own)?.participantName ?? "", dueAt ? clock(dueAt) : undefined);
     write(this.#said, [said, late && aboutLate(late, currency)].filter(Boolean).join(" "));
     const returned = refunds.filter(({ participantId }) => participantId === this.#me);

@@ -45,17 +45,19 @@ export function standing({ status, currency, shares, payments }, me, chosen, isB
 }
 
 /**
- * A UPI payment that the participant may have made, although their share has gone to the host or was cancelled. The
- * restaurant only learns of it from the bank's reference.
+ * A UPI payment that the participant may have made, although their share has changed since, has gone to the host or was
+ * cancelled. The restaurant only learns of it from the bank's reference.
  *
  * @param {Bill} bill
  * @param {string} me
  * @returns {Payment | undefined}
  */
 export function latePayment(bill, me) {
-  if (!["cancelled", "covered"].includes(standing(bill, me).kind)) return undefined;
   const mine = bill.payments.filter(({ participantId }) => participantId === me);
   const last = mine.findLast(({ way }) => way === "upi");
+  const owed = bill.shares.find(({ participantId }) => participantId === me)?.owed;
+  const isOutdated = last?.status === "open" && last.amount !== owed;
+  if (!isOutdated && !["cancelled", "covered"].includes(standing(bill, me).kind)) return undefined;
   if (last?.status === "claimed") return last;
   return last && !mine.some(({ status, updatedAt }) => status === "paid" && updatedAt >= last.createdAt)
     ? last

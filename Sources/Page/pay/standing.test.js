@@ -54,7 +54,7 @@ Deno.test("a payment that has failed says why", () => {
   stands(bill({}, [{ way: "cash", status: "ended" }]), "owes", 10.2);
 });
 
-Deno.test("a UPI payment can get its reference after the share has gone, unless it was paid in another way", () => {
+Deno.test("a UPI payment can get its reference after the share has changed, unless it was paid in another way", () => {
   const covered = { share: 0, owed: 0, coveredBy: "ravi" };
   /** @type {Partial<Payment>} */
   const upi = { way: "upi", status: "open" };
@@ -63,6 +63,9 @@ Deno.test("a UPI payment can get its reference after the share has gone, unless 
     [bill(covered, [upi]), "0"],
     [bill({}, [upi, upi], "cancelled"), "1"],
     [bill({}, [upi]), undefined],
+    [bill({ share: 30.5, owed: 30.5 }, [upi]), "0"],
+    [bill({ share: 30.5, owed: 30.5 }, [{ ...upi, status: "claimed" }]), undefined],
+    [bill({ share: 30.5, owed: 30.5 }, [upi, { ...upi, amount: 30.5 }]), undefined],
     [bill({}, [upi, { way: "stripe", status: "paid" }], "cancelled"), undefined],
   ];
   for (const [one, id] of cases) {

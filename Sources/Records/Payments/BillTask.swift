@@ -54,10 +54,12 @@ extension OrderBill {
 
   package var needsStaff: Bool { !tasks.isEmpty }
 
-  /// Whether a guest went to their UPI app, and their share has gone before they said what came of it. The app reports
-  /// nothing, so only the bank's list tells whether the restaurant has their money.
+  /// Whether a guest went to their UPI app, and what they owe has changed before they said what came of it. The app
+  /// reports nothing, so only the bank's list tells whether the restaurant has their money.
   private func isLeftOpen(_ payment: Payment) -> Bool {
-    guard payment.method == .upi, payment.status == .open, share(of: payment.participant) == .zero else { return false }
+    guard payment.method == .upi, payment.status == .open, payment.amount != owed(by: payment.participant) else {
+      return false
+    }
     let later = payments.filter { $0.participant == payment.participant && $0.createdAt >= payment.createdAt }
     return later.last { $0.method == .upi }?.id == payment.id
       && !payments.contains {

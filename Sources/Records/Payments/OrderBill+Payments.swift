@@ -158,8 +158,9 @@ extension OrderBill {
       } else if payment.status != .paid, payment.checkout != nil {
         payment.askAt = payment.askAt ?? now.advanced(by: Self.firstQuestion)
       }
+      // The ledger keeps the first amount, in which earlier releases have included a fee that the payer has borne.
+      if payment.status != .paid { payment.amount = amount }
       payment.status = .paid
-      payment.amount = amount
       payment.reference = reference
     }
     let method = Account.money(payment.method)

@@ -216,6 +216,26 @@ struct BillTaskTests: BillTesting {
     #expect(owed(scene.bill) == [unpaid == .cancel ? 0 : 250, 0, 0])
   }
 
+  @Test("staff look for a UPI payment that was open when the host got the others' shares")
+  func hostsUPI() throws {
+    var scene = try Scene(PaymentTerms(), isPaid: false)
+    try scene.change { _ = try $0.beginPayment(by: Self.asha, with: .upi, id: "2", at: $1) }
+    scene.time = 15
+    try scene.change { $0.expire(at: $1) }
+    #expect(scene.kinds == [.checkPayment] && owed(scene.bill) == [500, 0, 0])
+    try scene.change { try $0.confirm("2", at: $1) }
+    #expect(scene.kinds == [] && owed(scene.bill) == [250, 0, 0])
+  }
+
+  @Test("a payment that an earlier release has booked with the payer's fee keeps its amount")
+  func earlierAmount() throws {
+    var scene = try Scene(isPaid: false)
+    try scene.hear(.paid(checkout: "c", payment: "p", amount: Money(minorUnits: 256), currency: .inr, fee: nil))
+    try scene.pay()
+    try scene.change { $0.cancel(at: $1) }
+    #expect(scene.kinds == [] && scene.bill.refundTotal { $0.method == .stripe }.minorUnits == 256)
+  }
+
   @Test("a payment in another currency does not count, and is a task")
   func otherCurrency() throws {
     var scene = try Scene(isPaid: false)
