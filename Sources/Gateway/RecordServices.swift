@@ -6,6 +6,7 @@ package import Records
 package struct RecordServices: Sendable {
   let directory: Directory
   let feed: EventFeed
+  let menuCache: MenuCache
   let orders: CollaborativeOrders
   let webhooks: Webhooks
   let payments: Payments
@@ -17,12 +18,13 @@ package struct RecordServices: Sendable {
   let makeName: @Sendable () -> String
 
   package init(
-    directory: Directory, feed: EventFeed, orders: CollaborativeOrders, webhooks: Webhooks, payments: Payments,
-    notices: Notices,
-    assistant: Assistant, tenant: TenantContext, makeName: @escaping @Sendable () -> String
+    directory: Directory, feed: EventFeed, menuCache: MenuCache, orders: CollaborativeOrders, webhooks: Webhooks,
+    payments: Payments, notices: Notices, assistant: Assistant, tenant: TenantContext,
+    makeName: @escaping @Sendable () -> String
   ) {
     self.directory = directory
     self.feed = feed
+    self.menuCache = menuCache
     self.orders = orders
     self.webhooks = webhooks
     self.payments = payments

@@ -47,6 +47,28 @@ struct MenuRouteTests {
     }
   }
 
+  @Test("a dish that is sold out is not placed by the very next request")
+  func soldOutAtOnce() async throws {
+    try await withServer { server async throws in
+      let connection = try await RawConnection.open(server.port)
+      func post(_ path: String, _ body: String) async throws -> JSON {
+        try JSON(parsing: try await connection.call("POST /v1/tenants/t/\(path)", body).body)
+      }
+      let host = #"{"phone":"9876543210"}"#
+      #expect(try await connection.call("PUT \(Self.menu)", Self.dishes).status == 201)
+      _ = try await post("customers", #"{"phone":"9876543210","name":"Asha"}"#)
+      let circle = try await post("circles", #"{"name":"Home","type":"family","owner":"9876543210"}"#)
+      let started = try await post("circles/\(try #require(circle["id"].string))/collaborative-orders", host)
+      let order = "collaborative-orders/\(try #require(started["id"].string))"
+      _ = try await post("\(order)/items", #"{"phone":"9876543210","dishName":"Dal"}"#)
+
+      #expect(try await connection.call("PATCH \(Self.menu)/dishes/dal", #"{"available":false}"#).status == 200)
+      #expect(try await post("\(order)/finalize", host)["code"] == "dish_unavailable")
+      #expect(try await connection.call("PUT \(Self.menu)", Self.dishes).status == 200)
+      #expect(try await post("\(order)/finalize", host)["status"] == "finalized")
+    }
+  }
+
   @Test("a dish stays without a mark until it is given one")
   func unmarked() async throws {
     try await withServer { server async throws in

@@ -28,6 +28,7 @@ struct MenuRoutes: Sendable {
         try await call.body(), present: try await directory.currency(of: call.tenant), new: tenant.currency)
       let menu = try await directory.putMenu(
         call.tenant, asked.dishes, currency: asked.currency, by: call.member, if: call.condition)
+      await services.menuCache.refresh(call.tenant)
       return .entity(menu.version, status: menu.version == 1 ? .created : .ok) { $0.menu(menu) }
     }
     router.answer(.get, "\(base)", staff: .kitchen) { call in
@@ -46,6 +47,7 @@ struct MenuRoutes: Sendable {
           status: 404, code: "dish_not_found", title: "The request was refused; nothing has changed",
           detail: "the menu has no dish with the id \(id)")
       }
+      await services.menuCache.refresh(call.tenant)
       return .entity(menu.version) { writer in
         writer.beginObject()
         writer.dish(dish, of: menu)
@@ -76,6 +78,7 @@ struct MenuRoutes: Sendable {
         // What has changed since the menu was read must not be lost.
         if: call.condition == .none
           ? present.map { Precondition(match: .oneOf([$0.version])) } ?? .none : call.condition)
+      await services.menuCache.refresh(call.tenant)
       return .object { $0.menuFile(file, version: menu.version, isApplied: true) }
     }
     router.answer(.get, "\(base)/export", staff: .manager) { call in
@@ -113,6 +116,7 @@ struct MenuRoutes: Sendable {
       let asked = try MenuChargesRequest(try await call.body())
       let menu = try await directory.putMenuCharges(
         call.tenant, asked.amounts, taxRates: asked.taxRates, by: call.member, if: call.condition)
+      await services.menuCache.refresh(call.tenant)
       return .entity(menu.version) { $0.charges(of: menu) }
     }
     router.answer(.get, "\(base)/charges", staff: .kitchen) { call in

@@ -57,6 +57,13 @@ package final class MenuCache: Sendable {
     }
   }
 
+  /// Lets a change that this process has made apply in its rooms at once, without waiting for the next look.
+  package func refresh(_ tenant: String) async {
+    guard entries.withLock({ $0[tenant] != nil }) else { return }
+    await fetch(tenant)
+    change.yield(tenant)
+  }
+
   /// Keeps tenants whose guests only look at the menu, so that they hear of changes.
   package func keep(_ tenants: Set<String>) {
     entries.withLock { entries in for tenant in tenants { entries[tenant]?.idleLooks = 0 } }

@@ -76,9 +76,8 @@ struct NodeRecords: Sendable {
     let assistant = try Assistant(
       orders: orders, context: tenant, secret: assistantSecret, now: { time.now() }, makeID: randomName, logger: logger)
     return RecordServices(
-      directory: directory, feed: feed, orders: orders, webhooks: webhooks, payments: payments, notices: notices,
-      assistant: assistant,
-      tenant: tenant, makeName: randomName)
+      directory: directory, feed: feed, menuCache: menuCache, orders: orders, webhooks: webhooks, payments: payments,
+      notices: notices, assistant: assistant, tenant: tenant, makeName: randomName)
   }
 
   /// Background work, until the task is cancelled.

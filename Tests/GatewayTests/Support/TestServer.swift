@@ -115,7 +115,7 @@ final class TestServer: Sendable {
         }
       },
       records: RecordServices(
-        directory: directory, feed: feed, orders: orders, webhooks: webhooks,
+        directory: directory, feed: feed, menuCache: menuCache, orders: orders, webhooks: webhooks,
         // Tests with providers start the program.
         payments: Payments(directory, box: { nil }, send: { _ in .failure(.cancelled) }), notices: notices,
         assistant: assistant,
