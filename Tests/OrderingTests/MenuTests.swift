@@ -88,6 +88,8 @@ struct MenuTests {
       ("less spicy, add 2 portions of raita", 2), ("raita 2 cups please", 2), ("२ raita", 2), ("दो raita", 2),
       ("1 raita", 1), ("raita दो", 1), ("raita for 2 people", 1), ("1. no onion\n2. raita", 1), ("0 raita", 0),
       ("no double raita", 0), ("for table 4, raita", 1), ("raita. 2 spoons", 1), ("raita and 2 spoons", 1),
+      ("two raitas", 2), ("3 extra raitas please", 3), ("raita qty: 2", 2), ("2 small cups of raita", 2),
+      ("a couple of raitas", 2), ("raita, 2 spoons", 1), ("raita, 9876543210", 1),
     ])
   func counted(customization: String, count: Int64) {
     let pulao = Self.dish("p", "Pulao", 14000, [Self.option("raita", 1000)])
@@ -98,7 +100,7 @@ struct MenuTests {
     "a count that is not clear is refused",
     arguments: [
       "raita, raita", "extra raita and extra raita", "spice level 2 raita", "1/2 raita", "2-3 raita", "50 raita",
-      "2 raita x3", "raita 2 ghee", "do raita",
+      "2 raita x3", "raita 2 ghee", "do raita", "raita, 2", "a dozen raitas",
     ])
   func unclear(customization: String) {
     let refusal = #expect(throws: OrderRejection.self) { try Self.biryani.chosen(nil, with: customization) }

@@ -7,16 +7,17 @@ extension Wishes {
 
   private static let numbers: [String: Int] = [
     "one": 1, "single": 1, "two": 2, "double": 2, "twice": 2, "three": 3, "triple": 3, "thrice": 3, "four": 4,
-    "five": 5, "six": 6, "seven": 7, "eight": 8, "nine": 9, "ten": 10,
+    "five": 5, "six": 6, "seven": 7, "eight": 8, "nine": 9, "ten": 10, "eleven": 11, "twelve": 12, "dozen": 12,
+    "couple": 2,
     "ek": 1, "teen": 3, "char": 4, "एक": 1, "दो": 2, "डबल": 2, "तीन": 3, "चार": 4, "两": 2, "双": 2, "三": 3,
   ]
-  private static let signs: Set<String> = ["x", "×"]
+  private static let signs: Set<String> = ["x", "×", "qty", "quantity"]
   private static let units: Set<String> = [
     "times", "portion", "portions", "helping", "helpings", "serving", "servings", "piece", "pieces", "pc", "pcs", "nos",
     "plate", "plates", "cup", "cups", "bowl", "bowls", "scoop", "scoops", "slice", "slices", "shot", "shots", "份",
   ]
   /// Allowed between a number and its option, besides signs and units.
-  private static let between: Set<String> = ["extra", "more", "additional", "of", "the"]
+  private static let between: Set<String> = ["extra", "more", "additional", "big", "small", "of", "the"]
   /// After these a number can only be a count.
   private static let openers: Set<String> = [
     "add", "put", "with", "and", "plus", "also", "please", "pls", "want", "need", "like", "me", "us", "a", "extra",
@@ -70,6 +71,11 @@ extension Wishes {
   private func count(from start: Int) -> Count {
     var word = start
     var isAtEnd: Bool { word == words.count || words[word].border == .comma }
+    if word < words.count, isAtEnd {
+      // `raita, 2`
+      let isAlone = word + 1 == words.count || words[word + 1].border == .comma
+      return isAlone && (2...Self.mostHelpings).contains(Self.number(text(of: word)) ?? 0) ? .unclear : .unsaid
+    }
     let hasSign = !isAtEnd && Self.signs.contains(text(of: word))
     if hasSign { word += 1 }
     // In Hindi, `raita do` means "give raita".

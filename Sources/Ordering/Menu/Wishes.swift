@@ -83,6 +83,9 @@ struct Wishes {
       for (index, candidate) in options.enumerated() {
         if let next = self.end(of: candidate.letters, from: word), next > end { (option, end) = (index, next) }
       }
+      for (index, candidate) in options.enumerated() {
+        if let next = endOfPlural(of: candidate.letters, from: word), next > end { (option, end) = (index, next) }
+      }
       guard end > word else {
         word += 1
         continue
@@ -108,6 +111,14 @@ struct Wishes {
     let next = words[word...].firstIndex { $0.start >= end } ?? words.count
     guard next == words.count ? end == letters.count : words[next].start == end else { return nil }
     return words[word..<next].dropFirst().contains { $0.border == .comma } ? nil : next
+  }
+
+  /// The word after `raitas` in `2 raitas`. Without a count a plural is another word.
+  private func endOfPlural(of name: [UInt8], from word: Int) -> Int? {
+    guard !name.isEmpty, letters[words[word].start...].starts(with: name),
+      let next = ["s", "es"].compactMap({ end(of: name + Array($0.utf8), from: word) }).first
+    else { return nil }
+    return count(of: word..<next) == 1 ? nil : next
   }
 
   // MARK: What is not wanted
