@@ -190,4 +190,19 @@ struct MenuLayoutTests {
     #expect(file.table.columns.map(\.role) == [.section, .name] && file.table.rows.last?.cells == ["Drinks", "Tea"])
     #expect(throws: RecordRejection.self) { try file.requireUsable() }
   }
+
+  @Test(
+    "what a text says of the currency or of being sold out is a warning",
+    arguments: [
+      ("All prices in AED\nItem,Price\nTea,2\nPoha,14", "price All prices in AED"),
+      ("Item,Price\nTea,2\nPoha,14\nPrices in USD", "price Prices in USD"),
+      ("Item,Price\nTea,20\nPoha - SOLD OUT,45", "availability Poha - SOLD OUT"),
+      ("Item,Price,Notes\nTea,20\nPoha,45,not available today", "availability Poha"),
+    ])
+  func saidInWords(text: String, warning: String) throws { #expect(try MenuFile(text: text).warningLines == [warning]) }
+
+  @Test("what a dish sells for counts before what it costs")
+  func sellingPrice() throws {
+    #expect(try MenuFile(text: "Item,Cost,Sell\nTea,8,20").dishes.map(\.price.minorUnits) == [2000])
+  }
 }

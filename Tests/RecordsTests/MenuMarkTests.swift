@@ -19,6 +19,7 @@ struct MenuMarkTests {
       ("Naturally Vegan", .vegan), ("Grill (Non Veg)", .nonVeg), ("nonveg_pizza", .nonVeg), ("Non - Vej", .nonVeg),
       ("Starters (Veg & Non Vej)", nil), ("Veg/Non-Veg", nil), ("Veg & Chicken Momos", nil), ("Veg / N.V.", nil),
       ("Veg and Kozhi", nil), ("Rolls (veg on request)", nil), ("Non Vegan", nil), ("Vegetables", nil), ("Lamb", nil),
+      ("None Veg", nil),
     ] as [(String, DishMark?)])
   func sections(title: String, mark: DishMark?) { #expect(DishMark(ofSection: title) == mark) }
 
@@ -78,6 +79,39 @@ struct MenuMarkTests {
     #expect(rows.dishes.map(\.mark) == [.veg, .unmarked, .unmarked] && rows.warningLines == ["section Tandoor"])
     let gap = try MenuFile(text: "Item,Price\nVEG\nDal,90\nRoti,10\n\nSeekh,200")
     #expect(gap.dishes.map(\.mark) == [.veg, .veg, .unmarked] && gap.warningLines == ["section Seekh"])
+  }
+
+  @Test(
+    "a section's mark ends at a title that does not stand alone in its row or column",
+    arguments: [
+      "Item,Description,Price\nVeg Starters\nGobi,Fried,90\nGrill,All halal\nSeekh,Skewers,200",
+      "Item,Price\nVeg Starters\nGobi,90\nNon Veg Starters,0\nSeekh,200",
+      "Section,Item,Price\nVeg Starters,Gobi,90\n,Tandoor\n,Seekh,200",
+    ])
+  func hiddenTitle(text: String) throws {
+    let file = try MenuFile(text: text)
+    #expect(file.dishes.filter { $0.type == .veg }.map(\.name) == ["Gobi"] && file.dishes.last?.name == "Seekh")
+    #expect(file.warnings.contains { $0.code == .section })
+  }
+
+  @Test("the choice for unmarked dishes leaves out those whose section or column names meat")
+  func meatAbove() throws {
+    let sections = try MenuFile(text: "Section,Item,Price\nChicken,Lollipop,200\nRice,Pulao,90", "unmarked=veg")
+    #expect(sections.dishes.map(\.mark) == [.unmarked, .veg] && sections.warningLines == ["meat Lollipop"])
+    let columns = try MenuFile(text: "Item,Veg,Chicken\nRice,90,120\nSoup,60,80\nLollipop,,200", "unmarked=veg")
+    #expect(columns.dishes.filter { $0.type == .veg }.map(\.name) == ["Rice (Veg)", "Soup (Veg)"])
+  }
+
+  @Test("meat inside a word or in the description of a vegetarian dish is a warning")
+  func meatInside() throws {
+    let text = """
+      Item,Type,Price,Description
+      Eggroll,veg,50
+      Butterchicken,veg,200
+      Special,veg,200,Tender mutton in gravy
+      Eggplant Fry,veg,90,Eggless
+      """
+    #expect(try MenuFile(text: text).warningLines == ["meat Eggroll", "meat Butterchicken", "meat Special"])
   }
 
   @Test("a dish on the menu keeps its mark unless its own row or the owner gives it another")

@@ -41,6 +41,8 @@ struct ColumnHeading {
   private static let prices = wordSet(
     "price prices pricing rate rates precio prix preis prezzo preço harga цена कीमत मूल्य दाम दर रेट")
   private static let amounts = wordSet("amount amt mrp")
+  /// Alone, they name what guests pay: `Cost, Sell`.
+  private static let sales = wordSet("sell selling retail")
   private static let costs = wordSet("cost costs")
   private static let finals = wordSet("selling sale sell final new current revised")
   private static let internals = wordSet("purchase buying buy old previous profit margin making wholesale supplier")
@@ -112,6 +114,7 @@ struct ColumnHeading {
   }
 
   private func price(_ words: [String]) -> Meaning? {
+    if words.allSatisfy(Self.sales.contains) { return .price(.amount) }
     guard let first = words.firstIndex(where: Self.isPriceWord) else { return nil }
     let rest = words.filter { !Self.isPriceWord($0) && !Self.aroundPrices.contains($0) }
     let isCost = words.contains(where: Self.costs.contains)

@@ -56,7 +56,7 @@ extension DishMark {
   private static let signs: [Character: DishMark] = ["🟢": .veg, "🟩": .veg, "🔴": .nonVeg, "🟥": .nonVeg, "🔺": .nonVeg]
   private static let vegWords = wordSet("veg vej vegetarian vegeterian vegitarian शाकाहारी वेज")
   private static let denials = wordSet("non not no n नॉन")
-  private static let doubts = wordSet("nv semi option options optional available request choice also")
+  private static let doubts = wordSet("nv none nan semi option options optional available request choice also")
   private static let joiners = wordSet("and or with w n in और")
 
   /// A text that is a mark and nothing else.
@@ -157,6 +157,16 @@ enum Meat {
   private static let substitutes = wordSet("veg vegan soya soy paneer mushroom tofu cauliflower")
   private static let deniedBy = wordSet("no without mock")
 
+  /// They are also written together with other words: `Eggroll`, `Butterchicken`.
+  private static let stems = ["chicken", "mutton", "prawn", "fish", "egg"]
+  private static let harmlessEndings = ["less", "free", "plant", "plants"]
+
+  private static func isMeat(_ word: String) -> Bool {
+    if words.contains(word) || word.hasSuffix("s") && words.contains(String(word.dropLast())) { return true }
+    return word.utf8.count > 5 && stems.contains { word.hasPrefix($0) || word.hasSuffix($0) }
+      && !harmlessEndings.contains { word.hasSuffix($0) }
+  }
+
   /// The first such word of a text.
   static func named(in text: String) -> String? {
     let all = text.foldedWords
@@ -166,7 +176,7 @@ enum Meat {
       if word == "non", after.hasPrefix("ve"), after != "vegan" { return "non-veg" }
       guard !deniedBy.contains(before) else { continue }
       if cuts.contains(word), !hasSubstitute { return word }
-      guard words.contains(word) || word.hasSuffix("s") && words.contains(String(word.dropLast())) else { continue }
+      guard isMeat(word) else { continue }
       // `Egg-free` and `goat cheese`, but not `chicken cheese roll`.
       let isHarmless =
         switch after {

@@ -37,9 +37,13 @@ extension MenuRow {
       return checked(present)
     }
     guard !isMarkUnclear, let mark = implied ?? choices.unmarked else { return .unmarked }
-    guard mark.isVeg, meat != nil else { return mark }
-    return refuseVeg(
-      implied == nil ? "dishes without a mark are vegetarian" : "its name or section says \(mark.rawValue)")
+    guard mark.isVeg else { return mark }
+    if implied != nil { return meat == nil ? mark : refuseVeg("its name or section says \(mark.rawValue)") }
+    let why = "dishes without a mark are vegetarian"
+    if meat != nil { return refuseVeg(why) }
+    guard let word = [section.name, section.part].compactMap({ $0.flatMap(Meat.named) }).first else { return mark }
+    warn(.meat, "it has no mark, although \(why), because its section names \(word)")
+    return .unmarked
   }
 
   private var impliedMark: DishMark? {
@@ -62,6 +66,8 @@ extension MenuRow {
     guard mark.isVeg else { return mark }
     if let word = meatInName {
       warn(.meat, "it is marked as vegetarian, but names \(word)")
+    } else if self.mark != nil, !isExported, let word = description.flatMap(Meat.named) {
+      warn(.meat, "it is marked as vegetarian, but its description names \(word)")
     } else if section.mark?.isVeg == false, self.mark != nil {
       warn(.mark, "it is marked as vegetarian, but its section is not")
     }

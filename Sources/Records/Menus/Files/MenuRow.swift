@@ -18,7 +18,7 @@ struct MenuRow {
   /// Whether it says something that is not understood. Then nothing else gives the dish a mark.
   var isMarkUnclear = false
   var description: String?
-  /// Its first short texts in columns that are not used.
+  /// Its first short texts in columns that are not used, and the heading of its only price.
   var otherTexts: [String] = []
   var isAvailable: Bool?
   var isSpicy: Bool?
@@ -128,7 +128,9 @@ extension MenuRow {
       isOneSize = true
     } else if !isExported, TypedPrice(cells[0].text, in: currency).amount != nil || cells.count > 1 {
       // A dish with one price in a table with sizes has no size.
-      if prices[0].size.flatMap(DishMark.init(word:)) == nil { prices[0].size = nil }
+      guard let heading = prices[0].size, DishMark(word: heading) == nil else { return }
+      otherTexts.append(heading)
+      prices[0].size = nil
     }
   }
 
@@ -219,6 +221,11 @@ extension MenuRow {
       }
     }
     if !answers.isEmpty { isAvailable = !answers.contains(false) }
+    if answers.isEmpty, !isExported,
+      let text = ([name, description ?? ""] + otherTexts).first(where: TypedAnswer.mentionsSoldOut)
+    {
+      warn(.availability, "it says \(text.excerpt): see whether the dish is available")
+    }
     // Where available dishes are ticked, an empty cell may mean no.
     guard line[.available] == nil, answers.isEmpty,
       let column = block.first(where: { $0.role == .available && $0.contents.hasOnlyYes })

@@ -58,6 +58,7 @@ struct MenuRows {
   private var hasFewGaps = false
 
   private static let sums = wordSet("total subtotal grandtotal sum average")
+  private static let aboutPrices = wordSet("price prices rate rates amounts currency")
 
   init(_ table: MenuTable, _ block: [MenuColumn], isOneOfSeveral: Bool, sections: Set<String>, _ currency: Currency) {
     // Titles can stand in a column that has nothing else.
@@ -93,6 +94,15 @@ struct MenuRows {
     var name = name.excerpt
     _ = DishMark.remove(from: &name)
     leftOut.append(MenuFile.LeftOut(place(index, name), reason))
+  }
+
+  /// `All prices in AED`, above or below the dishes.
+  private mutating func warnOfCurrency(in text: String, row index: Int) {
+    guard text.isShort, text.foldedWords.contains(where: Self.aboutPrices.contains),
+      let sign = CurrencySign(in: text, beside: context.currency), !sign.canMean(context.currency)
+    else { return }
+    let message = "the prices may be in \(sign.text), but the menu is in \(context.currency.code)"
+    warnings.append(MenuWarning(.price, message, at: place(index, text.excerpt)))
   }
 
   // MARK: Sections
@@ -150,6 +160,7 @@ struct MenuRows {
     let role = line.cells[0].column.role
     let (before, next) = (place > 0 ? lines[place - 1] : nil, lines.dropFirst(place + 1).first)
     dishOfSizes = nil
+    warnOfCurrency(in: text, row: line.index)
     if role == .section { return begin(text, in: line.index) }
     // Numbers of empty rows, and lines.
     guard text.hasLetter, role == .name || TypedAnswer(text) == nil else { return }
@@ -173,11 +184,7 @@ struct MenuRows {
     let isSection =
       sectionColumn == nil && !isNote && next != nil && (isFirst || isMark || standsOut(place) || !hasStyledSections)
     guard isSection else {
-      if section.mark?.isVeg == true, next != nil, !isNote || Meat.named(in: text) != nil,
-        sectionColumn == nil || Meat.named(in: text) != nil, DishMark(ofSection: text.excerpt)?.isVeg != true
-      {
-        endMark(at: line.index, text)
-      }
+      if next != nil, !isNote || Meat.named(in: text) != nil { doubtMark(below: line, text) }
       return leaveOut(line.index, text, "no price")
     }
     if case .alone(let above) = before?.kind, above == title, !isFirst || context.table.headingRow != nil, let before {
@@ -189,6 +196,14 @@ struct MenuRows {
     let dishes = section.mark?.isVeg == true ? " of vegetarian dishes" : ""
     warnings.append(
       MenuWarning(.section, "it has no price, and was read as a section\(dishes)", at: self.place(line.index, text)))
+  }
+
+  /// A row without a price may be a title, unless each dish has its section beside it.
+  private mutating func doubtMark(below line: MenuLine, _ text: String) {
+    guard section.mark?.isVeg == true, DishMark(ofSection: text.excerpt)?.isVeg != true,
+      sectionColumn?.contents.hasRepeats != true || Meat.named(in: text) != nil
+    else { return }
+    endMark(at: line.index, text)
   }
 
   /// Dishes are not vegetarian because of a section that may have ended above them.
@@ -216,6 +231,7 @@ struct MenuRows {
     guard let name = context.block.first(where: { $0.role == .name }) else { return }
     for index in 0..<(table.headingRow ?? 0) {
       guard let line = MenuLine(index, of: table, context.block, isAfterGap: false, context.currency) else { continue }
+      if case .alone(let text) = line.kind { warnOfCurrency(in: text, row: index) }
       if case .alone(let text) = line.kind, index + 1 == table.headingRow, repeatsHeadingsBelowTitles {
         begin(text, in: index)
       } else if line.kind == .dish, let name = line[.name], line[.price]?.hasDigit == true {
@@ -298,10 +314,15 @@ struct MenuRows {
       var row = try MenuRow(line, at: place(line.index, name), in: own, size: size, context)
       row.continuesAbove = continues
       rows.append(row)
+      // A title can have a number beside it.
+      if section.mark?.isVeg == true, line[.section] == nil, DishMark(ofSection: name.excerpt) == .nonVeg {
+        endMark(at: line.index, name)
+      }
     } catch {
       if sectionColumn == nil, line[.price] == nil, let name, isSection(name, line) {
         return begin(name, in: line.index)
       }
+      if line[.price] == nil, line[.section] == nil, let name { doubtMark(below: line, name) }
       leaveOut(line.index, name ?? line.cells[0].text, error.reason)
     }
   }

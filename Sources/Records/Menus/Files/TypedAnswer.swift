@@ -21,6 +21,14 @@ enum TypedAnswer: Equatable {
     ),
   ]
 
+  /// `Not available on Mondays`: it may or may not mean today.
+  static func mentionsSoldOut(_ text: String) -> Bool {
+    guard text.isShort else { return false }
+    let words = text.foldedWords
+    return words.contains { $0 == "soldout" || $0 == "unavailable" }
+      || zip(words, words.dropFirst()).contains { ["soldout", "ofstock", "notavailable"].contains($0 + $1) }
+  }
+
   init?(_ text: String) {
     guard text.isShort else { return nil }
     if let number = Double(text) {
