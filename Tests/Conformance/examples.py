@@ -242,7 +242,7 @@ class Place:
         expect(status == 200 and "Asha" in text, f"the customer is not there: {status} {text}")
         # The form of a key is checked after the server's own secret, and before any provider is asked.
         status, text = self.ask("PATCH", f"{tenant}/payment-settings", {"stripe": {"secretKey": "x", "webhookSecret": "y"}})
-        expect(status == 422 and "secretKey" in text, f"keys of providers cannot be stored: {status} {text}")
+        expect(status == 422 and "must begin with" in text, f"keys of providers cannot be stored: {status} {text}")
 
     def token(self, guest, room):
         def encode(part):
