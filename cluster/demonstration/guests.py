@@ -122,11 +122,13 @@ class Party(threading.Thread):
             self.change(phone, "add_item", id=new_key(), dishName=dish, quantity=1, customization=wish)
 
     def place(self) -> None:
-        self.change(self.owner, "finalize")
-        self.order.is_placed = True
+        """Places the order, or gives it up if the visitor has marked one of its dishes as sold out."""
+        self.order.is_placed = self.change(self.owner, "finalize")
+        if not self.order.is_placed:
+            self.change(self.owner, "cancel")
 
-    def change(self, phone: str, kind: str, **data: str | int | bool) -> None:
-        """Changes the order. What the server acknowledges is noted for the audit."""
+    def change(self, phone: str, kind: str, **data: str | int | bool) -> bool:
+        """Changes the order, and returns whether the server has acknowledged it. That is noted for the audit."""
         order = self.order
         with order.lock:
             if source := self.send(order, phone, kind, data):
@@ -140,6 +142,7 @@ class Party(threading.Thread):
                         order.sources[data["itemId"]] = (order.sources[data["itemId"]][0], source)
                     case "remove_item":
                         del order.dishes[data["itemId"]]
+        return source is not None
 
     def send(self, order: Order, phone: str, kind: str, data: dict) -> str | None:
         """Returns the operation if the server has acknowledged the change."""

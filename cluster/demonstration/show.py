@@ -60,7 +60,8 @@ class Show:
     def follow(self) -> Party | None:
         """The party whose order the phone shows. It stays until the order is placed."""
         if not (self.phone and self.phone.order and self.phone.order.id == self.phone_order):
-            running = [party for party in self.parties if party.order and not party.is_ready]
+            # An order without pauses would be placed before a visitor can join it.
+            running = [party for party in self.parties if party.order and party.haste and not party.is_ready]
             if running:
                 self.phone = max(running, key=lambda party: party.order.began)
                 self.phone_order = self.phone.order.id
