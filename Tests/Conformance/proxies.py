@@ -81,6 +81,8 @@ def nginx(folder, port, certificate, key, _):
         "/etc/stonepot/tls/fullchain.pem": certificate, "/etc/stonepot/tls/privkey.pem": key})
     # The settings around it in Debian's nginx.conf, with folders of this run.
     paths = "".join(f"{kind}_temp_path {folder}/{kind}; " for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+    # Started by root, its workers run as another user, and keep large bodies there.
+    folder.chmod(0o711)
     (folder / "all.conf").write_text(
         f"daemon off; pid {folder}/nginx.pid; error_log stderr warn; events {{}} "
         f"http {{ access_log off; {paths} include {folder}/nginx.conf; }}")
