@@ -240,6 +240,20 @@ def test_the_owner_corrects_a_file_and_guests_see_no_sign_where_nobody_gave_one(
     expect(guest.locator("li.dish:visible")).to_have_count(1)
 
 
+def test_more_corrections_than_an_address_holds_are_named_and_the_earlier_ones_stay(desk, page):
+    # Each of these takes 991 characters in an address.
+    sections = [f"{number}{'क' * 110}" for number in range(8)]
+    choose(page, "long.csv", "\n".join(["Group,Item,Rate", *(f"{name},Rice {name[0]},90" for name in sections)]))
+    sheet = page.get_by_role("dialog")
+    for done, name in enumerate(sections):
+        expect(sheet).to_contain_text(f"{8 - done} dish")
+        press(page, f"All veg · {name}")
+    expect(page.get_by_text("as many corrections as one import takes")).to_be_visible()
+    press(page, "Replace the menu")
+    expect(page.get_by_role("switch")).to_have_count(8)
+    assert [dish["type"] for dish in dishes(desk).values()] == ["veg"] * 7 + ["non-veg"]
+
+
 def test_a_file_is_dropped_anywhere(page):
     page.evaluate(
         """text => {

@@ -36,6 +36,9 @@ export const noChoices = () => ({
 /** @param {Dish} dish @returns {Mark} */
 export const markOf = ({ type, diet, unmarked }) => unmarked ? "unmarked" : diet ?? type;
 
+/** Common proxies refuse an address of more than 8 KiB. */
+export const longestQuery = 8000;
+
 /** The parameters of the import. @param {Choices} choices */
 export function queryOf({ sheets, headings, columns, sections, dishes, isRestVeg, sizes, ignoresCurrency }) {
   const values = {

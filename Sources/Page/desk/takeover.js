@@ -9,7 +9,7 @@ import { Refused } from "../shared/door.js";
 import { say, sheet } from "../shared/sheet.js";
 import { ask } from "./api.js";
 import { said } from "./dishes.js";
-import { noChoices, queryOf } from "./filechoices.js";
+import { longestQuery, noChoices, queryOf } from "./filechoices.js";
 import { currencyChoice, dishList, sizeChoices, warningLists } from "./filedishes.js";
 import { fileTable, sheetChoice } from "./filetable.js";
 import { comparison, fold } from "./preview.js";
@@ -132,6 +132,7 @@ class TakeOver {
   async #compare(note) {
     for (let tries = 3; tries > 0;) {
       const choices = this.#choices;
+      if (queryOf(choices).length > longestQuery) throw new Refused({ title: words.tooManyChoices });
       /** @type {Understood} */
       const understood = await ask(`/menu/import?apply=false${queryOf(choices)}`, { body: this.content });
       if (this.dishes.menu?.version !== (understood.version ?? 0)) await this.dishes.read();

@@ -398,6 +398,7 @@ export default {
   template: "Download a template",
   sheetsToRead: "Sheets to read",
   firstRows: "The first rows of the file",
+  tooManyChoices: "That is as many corrections as one import takes. Use the menu now, and change the rest there.",
   chooseColumns: "Choose above the columns where the names and the prices are, or fill in the template.",
   /** @param {string} letter */
   column: (letter) => `Column ${letter}`,

@@ -320,6 +320,7 @@ export default {
   template: "नमूना डाउनलोड करें",
   sheetsToRead: "कौन सी शीट पढ़ें",
   firstRows: "फ़ाइल की पहली लाइनें",
+  tooManyChoices: "एक बार में इतने ही सुधार हो सकते हैं। अभी मेन्यू लगा दें, और बाक़ी वहीं बदलें।",
   chooseColumns: "कॉलम के ऊपर चुनें कि नाम और दाम कहाँ हैं, या नमूना भरें।",
   column: (letter) => `कॉलम ${letter}`,
   columnRoles: {
