@@ -177,3 +177,6 @@ def test_staff_sign_in_with_a_code(desk, manager, person):
     manager.get_by_role("button", name="Remove from staff").click()
     expect(manager.get_by_text("Nobody has been added yet")).to_be_visible()
     assert desk.ask("GET", "/v1/tenants/t/staff")["staff"] == []
+    # His desk learns it by itself, and the browser reports each refused request.
+    expect(ravi.page.get_by_label("Code")).to_be_visible()
+    ravi.faults[:] = [fault for fault in ravi.faults if "401 (Unauthorized)" not in fault]
