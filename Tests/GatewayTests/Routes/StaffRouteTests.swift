@@ -56,7 +56,7 @@ struct StaffRouteTests {
         #expect(allowed == StaffRole.allCases.suffix(allowed.count), "\(route)")
         lines.append("\(route) \(allowed.first?.rawValue ?? "-")")
       }
-      let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Golden/staff-routes.txt")
+      let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../Golden/staff-routes.txt")
       if ProcessInfo.processInfo.environment["STONEPOT_REWRITE_GOLDEN"] == "1" {
         try Data((lines.joined(separator: "\n") + "\n").utf8).write(to: file)
       }

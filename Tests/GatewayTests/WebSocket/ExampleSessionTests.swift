@@ -13,7 +13,7 @@ struct ExampleSessionTests {
 
   @Test("the commands in docs/example-session.md print what the page says")
   func session() async throws {
-    let page = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../docs/example-session.md")
+    let page = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../docs/example-session.md")
     let steps = try Self.steps(of: String(contentsOf: page, encoding: .utf8))
     #expect(steps.count >= 10 && steps.count { $0.answer != nil } >= 9)
     try await withPrograms { directory async throws in

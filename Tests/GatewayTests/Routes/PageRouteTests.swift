@@ -11,7 +11,7 @@ import Testing
 @Suite("The order page over HTTP", .timeLimit(.minutes(10)))
 struct PageRouteTests {
   private static let folder = URL(filePath: #filePath).deletingLastPathComponent()
-    .appending(path: "../../Sources/Page").standardized
+    .appending(path: "../../../Sources/Page").standardized
 
   @Test("the program contains all files that browsers request for the page, unchanged")
   func files() throws {

@@ -9,7 +9,7 @@ import Testing
 @Suite("Menus from Excel files")
 struct WorkbookTests {
   private func file(_ name: String) throws -> [UInt8] {
-    let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appending(path: "Workbooks")
+    let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appending(path: "../Workbooks")
     return Array(try Data(contentsOf: folder.appending(path: name)))
   }
 
