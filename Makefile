@@ -12,6 +12,7 @@ DEMO_PORT = 2700
 DRILL = kill
 MINUTES = 10
 ROUNDS = 1
+ONLY =
 SECONDS = 60
 SCENARIOS = group-orders
 PEER_SCENARIOS = group-orders group-orders-deltas big-room
@@ -20,8 +21,8 @@ MICRO_BASELINE = benchmarks/baselines/micro.json
 
 .PHONY: help run server build driver cluster cluster-down demo drill drills soak simulate simulate-mutants test test-released test-page \
 	try-cluster try-released try-examples try-page try-package package install test-tsan test-asan test-api screenshots fuzz conformance \
-	bench bench-micro bench-peers bench-scale bench-page profile format lint setup setup-cluster setup-demo setup-tools setup-drill \
-	setup-test setup-page setup-package setup-conformance setup-api setup-bench setup-peers setup-scale
+	bench bench-micro bench-peers bench-scale bench-page bench-desk profile format lint setup setup-cluster setup-demo setup-tools \
+	setup-drill setup-test setup-page setup-package setup-conformance setup-api setup-bench setup-peers setup-scale
 
 help:
 	@echo 'make run          build and run a server on $(LISTEN), with its data in ./data'
@@ -32,13 +33,14 @@ help:
 	@echo 'make drills       run all drills with both stores, about twenty minutes; reports are in data/drills'
 	@echo 'make soak         load such a cluster for MINUTES=10, with failures, and check that memory and files stop growing'
 	@echo 'make test         everything that continuous integration runs; ROUNDS=5 runs random tests five times as long'
+	@echo 'make test ONLY=REGEX  only the Swift tests whose target, type or function matches: ONLY=LifecycleTests'
 	@echo 'make test-released  open the stores of releases and run their clients'
-	@echo 'make test-page    test the order page with a server and browsers'
-	@echo 'make screenshots  take screenshots of the order page and the desk, in data/screenshots; PARTS='desk 390' only some'
+	@echo 'make test-page    test the pages with a server and browsers; ONLY=NAME runs those with this in their file or name'
+	@echo 'make screenshots  take screenshots of the order page and the desk, in data/screenshots; PARTS="desk 390" only some'
 	@echo 'make test-tsan    run the tests with the thread sanitizer'
 	@echo 'make test-asan    run the tests with the address sanitizer'
 	@echo 'make test-api     test the HTTP API against /openapi.json, with generated requests and a generated client'
-	@echo 'make simulate     simulate clusters in virtual time, SEEDS=100 of them, starting with FIRST=1'
+	@echo 'make simulate     simulate clusters in virtual time, SEEDS=100 of them, starting with FIRST=1; TRACE=1 prints every step'
 	@echo 'make simulate-mutants  the same with planted bugs, each of which must be found'
 	@echo 'make build        build bin/stonepot, and bin/stonepot-load for load tests and drills'
 	@echo 'make package      build packages that need no Swift toolchain, and the npm package of the client library, in bin/packages'
@@ -50,6 +52,7 @@ help:
 	@echo 'make bench-peers  compare with Node servers in memory and with SQLite'
 	@echo 'make bench-scale  measure how cost grows with rooms, people, connections, event loops and nodes'
 	@echo 'make bench-page   measure loading and drawing of the order page on a simulated phone'
+	@echo 'make bench-desk   measure how long a new order takes to reach 500 desks'
 	@echo 'make bench-micro  measure the processor time of each step of a message, and compare with the baseline'
 	@echo 'make profile      record which branches run most often under load, for the optimizer of release builds'
 	@echo 'make format       format the sources'
@@ -69,7 +72,7 @@ demo: setup-demo server
 cluster-down:
 	@cluster/local down
 
-# The drill reports violated guarantees; see docs/operations.md.
+# The drill reports violated guarantees; see docs/drills.md.
 drill: setup-drill setup-tools build
 	@PATH='$(TOOLS)/bin':"$$PATH" cluster/drill '$(DRILL)'
 
@@ -119,11 +122,17 @@ RUN_TESTS = STONEPOT_TEST_ROUNDS='$(ROUNDS)' STONEPOT_TEST_PYTHON='$(TOOLS)/bin/
 CLUSTER = CLUSTER_FOLDER='$(SCRATCH)-cluster' GATEWAY_PORT=13198 NODE_PORT=13201 PEER_PORT=13291 PATIENCE=300 \
   STONEPOT="$(BUILT)" cluster/local
 
+ifdef ONLY
+test: setup-test setup-tools
+	$(SWIFT_BUILD) --build-tests
+	$(RUN_TESTS) --filter '$(value ONLY)'
+else
 test: setup-test setup-page lint
 	$(SWIFT_BUILD) --build-tests
 	$(RUN_TESTS) --filter '$(COMPUTING)'
 	$(RUN_TESTS) --skip '$(COMPUTING)'
 	$(MAKE) --no-print-directory --jobs=2 --output-sync try-page try-released try-examples try-cluster
+endif
 
 # Tests of the built program.
 try-cluster:
@@ -149,9 +158,13 @@ test-page: setup-page
 	$(MAKE) --no-print-directory try-page
 
 try-page:
+ifdef ONLY
+	cd Tests/Page && BUILT="$(BUILT)" '$(TOOLS)/bin/pytest' --quiet -p no:cacheprovider -k '$(ONLY)'
+else
 	cd Sources/Page && STONEPOT="$(BUILT)" '$(TOOLS)/bin/deno' test --quiet --allow-all
 	cd Tests/Payments && '$(TOOLS)/bin/pytest' --quiet -p no:cacheprovider
 	cd Tests/Page && BUILT="$(BUILT)" '$(TOOLS)/bin/pytest' --quiet -p no:cacheprovider --numprocesses=2
+endif
 
 screenshots: setup-page
 	$(SWIFT_BUILD) --product stonepot
@@ -180,7 +193,7 @@ SIMULATE = "$(PRODUCTS)/simulate"
 
 simulate: setup
 	$(SWIFT_BUILD) --product simulate
-	$(SIMULATE) --seeds $(SEEDS) --first $(FIRST)
+	$(SIMULATE) --seeds $(SEEDS) --first $(FIRST) $(if $(TRACE),--trace)
 
 simulate-mutants: setup
 	$(SWIFT_BUILD) --product simulate
