@@ -20,7 +20,7 @@ groups:
         annotations:
           summary: "Guests were disconnected because no node served their rooms."
           action: "Run `stonepot admin members` at a gateway. Start missing nodes, and check that nodes can write to the store."
-          runbook: docs/operations.md#what-to-do-when
+          runbook: docs/troubleshooting.md#rooms-are-given-up
 
       # --- Processes ---
 
@@ -31,7 +31,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer."
           action: "Restart it with the same name. If it does not start, the last line of its log has the reason."
-          runbook: docs/operations.md#what-to-do-when
+          runbook: docs/troubleshooting.md#a-node-died
 
       # Each process has two connections with each other one. Those that do not answer have an alert of their own.
       - alert: StonepotMemberCutOff
@@ -43,7 +43,7 @@ groups:
         annotations:
           summary: "A process runs, but is or was cut off from the others."
           action: "Run `stonepot admin members` at several of them to see who is missing where, then check the network, peer certificates and secrets."
-          runbook: docs/operations.md#what-to-do-when
+          runbook: docs/troubleshooting.md#a-machine-is-cut-off
 
       # --- Store ---
 
@@ -58,7 +58,7 @@ groups:
         annotations:
           summary: "The store fails to save changes of orders."
           action: "Read a node's log for the reason, then bring back the database or free its disk. The nodes need no restart."
-          runbook: docs/operations.md#what-to-do-when
+          runbook: docs/troubleshooting.md#the-store-is-down
 
       - alert: StonepotStoreSlow
         expr: >
@@ -78,7 +78,7 @@ groups:
         annotations:
           summary: "Restaurants do not see the latest orders, because reports of rooms cannot be processed."
           action: "Look for `a report cannot be processed yet` in the nodes' logs: it names the room and the reason."
-          runbook: docs/operations.md#what-to-do-when
+          runbook: docs/troubleshooting.md#reports-are-not-processed
 
       - alert: StonepotWebhooksLate
         expr: max by (job) (stonepot_webhook_oldest_due_seconds) > 60
@@ -87,7 +87,7 @@ groups:
         annotations:
           summary: "Webhooks are {{ $value | humanizeDuration }} late."
           action: "Check `deliveries` of the endpoints for slow receivers. If all nodes have 16 attempts under way, add a node."
-          runbook: docs/webhooks.md#how-it-works
+          runbook: docs/metrics.md#webhooks-and-pushes
 
       # --- What runs out ---
 
@@ -110,7 +110,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of {{ $labels.mountpoint }} left; without space nobody can order."
           action: "Enlarge the disk or free space outside the store. Do not touch the store's own files."
-          runbook: docs/operations.md#what-to-do-when
+          runbook: docs/troubleshooting.md#the-disk-is-full
 
       - alert: StonepotCertificateExpires
         expr: >
@@ -119,4 +119,4 @@ groups:
         annotations:
           summary: "A certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
           action: "Replace the certificate's files. The process reloads them within 10 s."
-          runbook: docs/operations.md#files-that-may-be-replaced
+          runbook: docs/security.md#files-that-may-be-replaced
