@@ -256,12 +256,14 @@ lint: setup-tools
 	  '$(TOOLS)/bin/deno' lint --quiet --rules-exclude=require-await library.mjs
 	shellcheck .ci/setup Tests/Released/run $$(find cluster/package Tests/Packages -maxdepth 1 -type f)
 
+# Names with a slash begin with the build folder, so they would match on no other machine.
 profile: setup-bench setup-scale driver
 	STONEPOT_PROFILE=record $(MAKE) --no-print-directory server
 	rm -rf data/profile
 	export LLVM_PROFILE_FILE="$$PWD/data/profile/%p"; \
 	  benchmarks/run $(PROFILED) --rounds 1 --only stonepot && benchmarks/run directory --rounds 1
-	"$$(dirname "$$(readlink -f "$$(command -v swiftc)")")/llvm-profdata" merge --sparse -o Sources/stonepot.profdata data/profile
+	"$$(dirname "$$(readlink -f "$$(command -v swiftc)")")/llvm-profdata" merge --sparse --no-function=/ \
+	  -o benchmarks/stonepot.profdata data/profile
 	$(MAKE) --no-print-directory server
 
 setup:

@@ -10,7 +10,7 @@ let isRecording = Context.environment["STONEPOT_PROFILE"] == "record"
     // Otherwise files that have not changed keep the code for the last profile.
     "-Xfrontend", "-disable-incremental-llvm-codegen",
     "-Xfrontend",
-    "-ir-profile-" + (isRecording ? "generate" : "use=\(Context.packageDirectory)/Sources/stonepot.profdata"),
+    "-ir-profile-" + (isRecording ? "generate" : "use=\(Context.packageDirectory)/benchmarks/stonepot.profdata"),
   ]
 #else
   let profile: [String] = []
