@@ -78,9 +78,12 @@ let package = Package(
     // Floor 0: rooms without food, and JSON.
     .target(name: "JSONText", swiftSettings: quick),
     .target(name: "RoomCore", dependencies: ["JSONText"], swiftSettings: quick),
-    // Floor 1: membership of the cluster; the rules of orders.
+    // Floor 1: membership of the cluster; the rules of orders; tables in files.
     .target(name: "Membership", dependencies: ["RoomCore"], swiftSettings: quick),
     .target(name: "Ordering", dependencies: ["RoomCore", "JSONText"], swiftSettings: quick),
+    .systemLibrary(name: "CExpat", pkgConfig: "expat", providers: [.apt(["libexpat1-dev"])]),
+    .systemLibrary(name: "CZip", pkgConfig: "libzip", providers: [.apt(["libzip-dev"])]),
+    .target(name: "Spreadsheets", dependencies: ["CExpat", "CZip", "JSONText"], swiftSettings: settings),
     // Floor 2: messages; storage.
     .target(name: "Wire", dependencies: ["Ordering", "RoomCore", "JSONText"], swiftSettings: quick),
     .systemLibrary(name: "CPostgres", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
@@ -105,12 +108,10 @@ let package = Package(
       ],
       swiftSettings: quick),
     // Floor 5: tenants' records; voice agents.
-    .systemLibrary(name: "CExpat", pkgConfig: "expat", providers: [.apt(["libexpat1-dev"])]),
-    .systemLibrary(name: "CZip", pkgConfig: "libzip", providers: [.apt(["libzip-dev"])]),
     .target(
       name: "Records",
       dependencies: [
-        "CExpat", "CZip", "RoomCore", "JSONText", "Ordering", "Wire", "Store", "Rooms", "Link", logging, metrics,
+        "Spreadsheets", "RoomCore", "JSONText", "Ordering", "Wire", "Store", "Rooms", "Link", logging, metrics,
         .product(name: "Crypto", package: "swift-crypto"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -206,6 +207,7 @@ let package = Package(
     .testTarget(
       name: "OrderingTests", dependencies: ["Ordering", "RoomCore", "JSONText", "TestSupport"],
       swiftSettings: settings),
+    .testTarget(name: "SpreadsheetsTests", dependencies: ["Spreadsheets"], swiftSettings: settings),
     .testTarget(
       name: "WireTests", dependencies: ["Wire", "Ordering", "RoomCore", "JSONText", "TestSupport"],
       exclude: ["Golden"], swiftSettings: settings),
@@ -242,8 +244,7 @@ let package = Package(
       name: "RecordsTests",
       dependencies: [
         "Records", "RecordsTesting", "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting", "RoomCore",
-        "JSONText",
-        "TestSupport", logging,
+        "JSONText", "Spreadsheets", "TestSupport", logging,
         .product(name: "Crypto", package: "swift-crypto"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"),

@@ -1,4 +1,5 @@
 import Foundation
+import JSONText
 
 extension String {
   /// The name for comparisons, so that people find what they mean however it is typed: ` Mom’s  Family` becomes `mom's
@@ -79,29 +80,8 @@ extension String {
 }
 
 extension Unicode.Scalar {
-  /// Whether the character is in the blocks from Latin-1 to Cyrillic or from Devanagari to Georgian. Looking up its
-  /// properties would take ten times as long.
-  private var isUsualLetter: Bool {
-    switch value {
-    case 0xC0...0x24F, 0x400...0x52F, 0x900...0x10FF: true
-    default: false
-    }
-  }
-
   /// Ignored in comparisons.
   fileprivate var isIgnored: Bool { !isASCII && !isUsualLetter && properties.isDefaultIgnorableCodePoint }
-
-  /// Blanks of all kinds, fillers, direction marks and joiners. Some are needed inside of names.
-  fileprivate var isInvisible: Bool {
-    if isASCII { return value <= 0x20 || value == 0x7F }
-    if isUsualLetter { return false }
-    return switch properties.generalCategory {
-    case .control, .spaceSeparator, .lineSeparator, .paragraphSeparator: true
-    // The empty Braille pattern.
-    case .otherSymbol: value == 0x2800
-    default: properties.isDefaultIgnorableCodePoint
-    }
-  }
 
   /// The equivalent character on keyboards.
   fileprivate var plain: Unicode.Scalar {

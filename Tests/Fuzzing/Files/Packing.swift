@@ -1,3 +1,5 @@
+@testable import Spreadsheets
+
 /// The file that an input stands for.
 ///
 /// A change in a packed workbook only breaks its checksum. So an input that begins with `<` is packed here: its lines

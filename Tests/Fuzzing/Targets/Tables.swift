@@ -1,11 +1,12 @@
+@testable import Spreadsheets
+
 /// Any file is read as a table or refused, and what was read is within the limits.
 @_cdecl("LLVMFuzzerTestOneInput")
 public func fuzz(_ start: UnsafePointer<UInt8>?, _ count: Int) -> CInt {
-  let file = file(of: bytes(start, count))
-  switch FileFormat(file) {
-  case .zip: if let book = try? Workbook(file) { check(book) }
-  case .text: if let text = try? String(textFile: file) { check(text) }
-  case .other: break
+  switch try? TableFile(file(of: bytes(start, count))) {
+  case .workbook(let book): check(book)
+  case .text(let text): check(text)
+  case nil: break
   }
   return 0
 }

@@ -4,6 +4,7 @@ import RoomCore
 import Testing
 
 @testable import Records
+@testable import Spreadsheets
 
 @Suite("Menus as files")
 struct MenuExportTests {

@@ -4,6 +4,7 @@ import RoomCore
 import Testing
 
 @testable import Records
+@testable import Spreadsheets
 
 /// The files in `Workbooks` were saved by openpyxl 3.1.5 and LibreOffice 7.4.
 @Suite("Menus from Excel files")
@@ -155,9 +156,4 @@ struct WorkbookTests {
       #expect(text.contains("damaged"), "\(text)")
     }
   }
-
-  @Test(
-    "numbers are read with the digits that Excel shows",
-    arguments: [(249.49999999999997, "249.5"), (265, "265"), (1.099, "1.0990"), (1e21, "1e+21")] as [(Double, String)])
-  func numbers(number: Double, text: String) { #expect(CellReader.text(of: number) == text) }
 }

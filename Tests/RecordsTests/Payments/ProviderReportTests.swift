@@ -1,4 +1,5 @@
 import Ordering
+import Spreadsheets
 import Testing
 
 @testable import Records

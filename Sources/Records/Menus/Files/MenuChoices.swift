@@ -1,4 +1,5 @@
 import Ordering
+import Spreadsheets
 
 /// What a column of a menu's file has.
 package enum ColumnRole: String, CaseIterable, Sendable {

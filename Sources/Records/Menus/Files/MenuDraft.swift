@@ -1,4 +1,5 @@
 import Ordering
+import Spreadsheets
 
 /// The dishes of a file, each with all its sizes and with a name of its own.
 struct MenuDraft {

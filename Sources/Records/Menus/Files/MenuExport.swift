@@ -1,4 +1,5 @@
 package import Ordering
+import Spreadsheets
 
 /// A menu as a table that `MenuFile` reads back without a change. Pictures and groups of options are not in it; an
 /// import keeps them.
@@ -89,32 +90,5 @@ package struct MenuExport {
     case .csv: TableText.file(of: rows)
     case .xlsx: WorkbookFile.make(sheet: "Menu", rows)
     }
-  }
-}
-
-enum TableCell: Equatable {
-  case text(String)
-  /// Digits, with a point before decimals.
-  case number(String)
-}
-
-extension TableText {
-  /// A CSV file (RFC 4180). It begins with a byte order mark, without which Excel does not read it as UTF-8.
-  static func file(of rows: [[TableCell]]) -> [UInt8] {
-    let lines = rows.map { row in
-      row.map { cell in
-        switch cell {
-        case .number(let digits): digits
-        case .text(MenuColumns.noSection): MenuColumns.noSection
-        case .text(let text): quoted(text.withFormulaGuard)
-        }
-      }.joined(separator: ",") + "\r\n"
-    }
-    return Array("\u{FEFF}\(lines.joined())".utf8)
-  }
-
-  private static func quoted(_ text: String) -> String {
-    guard text.unicodeScalars.contains(where: { ",;\"\r\n\t ".unicodeScalars.contains($0) }) else { return text }
-    return "\"\(text.replacing("\"", with: "\"\""))\""
   }
 }

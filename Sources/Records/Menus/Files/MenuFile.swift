@@ -1,4 +1,5 @@
 package import Ordering
+import Spreadsheets
 
 /// A menu that was read from a restaurant's file, before it replaces the present one.
 ///

@@ -1,5 +1,6 @@
 import Foundation
 import Ordering
+import Spreadsheets
 
 /// A table that somebody has downloaded from a payment provider, also if a spreadsheet has saved it again.
 ///
@@ -52,20 +53,16 @@ package struct ProviderReport: Sendable {
   /// - Throws: if it is not such a table, or if an amount is unclear.
   package init(_ file: [UInt8], of provider: PaymentMethod) throws(RecordRejection) {
     let rows: [[String]]?
-    switch FileFormat(file) {
-    case .zip:
-      let workbook = try Workbook(file)
+    switch try readable(try TableFile(file)) {
+    case .workbook(let workbook):
       rows = workbook.sheets.map(\.rows).first { ReportColumns.find(in: $0) != nil }
       if rows == nil, !workbook.unread.isEmpty {
         let reasons = workbook.unread.prefix(3).map { "the sheet \($0.sheet) was not read: \($0.reason)" }
         throw RecordRejection(
           .invalidField, "\(reasons.joined(separator: "; ")). Give the report as CSV, or in several parts")
       }
-    case .text:
-      rows = try TableText.rows(in: try String(textFile: file), atMost: Self.maxRows) {
-        ReportColumns.find(in: $0) != nil
-      }
-    case .other(let advice): throw RecordRejection(.invalidField, advice)
+    case .text(let text):
+      rows = try readable(try TableText.rows(in: text, atMost: Self.maxRows) { ReportColumns.find(in: $0) != nil })
     }
     guard let rows, let (start, columns) = ReportColumns.find(in: rows) else {
       throw RecordRejection(.invalidField, "the file has no row with headings such as: id, amount, currency")

@@ -6,7 +6,7 @@ final class SharedStrings: XMLElementReader {
   /// Japanese names have their reading beside them.
   private var isPhonetic = false
 
-  var fault: RecordRejection? { all.count > Sheet.maxCells ? .workbook(hasMoreThan: "\(Sheet.maxCells) texts") : nil }
+  var fault: SpreadsheetError? { all.count > Sheet.maxCells ? .workbook(hasMoreThan: "\(Sheet.maxCells) texts") : nil }
 
   func begin(_ name: String, _ attributes: XMLAttributes) {
     switch name {
@@ -43,7 +43,7 @@ final class Styles: XMLElementReader {
   private static let mostStyles = 70_000
   private static let mostCodes = 5000
 
-  var fault: RecordRejection? {
+  var fault: SpreadsheetError? {
     if formats.count > Self.mostStyles { return .workbook(hasMoreThan: "\(Self.mostStyles) styles") }
     return codes.count > Self.mostCodes ? .workbook(hasMoreThan: "\(Self.mostCodes) number formats") : nil
   }
@@ -62,11 +62,4 @@ final class Styles: XMLElementReader {
   }
 
   func end(_ name: String) { if name == "cellXfs" { isCellFormat = false } }
-}
-
-extension RecordRejection {
-  static func workbook(hasMoreThan most: String) -> RecordRejection {
-    RecordRejection(
-      .invalidField, "the workbook has more than \(most): save the sheet with the table in a file of its own")
-  }
 }

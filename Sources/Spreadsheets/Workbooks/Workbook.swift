@@ -1,23 +1,20 @@
 import Foundation
 
 /// An Excel file (.xlsx): its visible sheets, and which others there are.
-struct Workbook {
-  struct Unread: Equatable {
-    let sheet: String
-    let reason: String
-  }
+package struct Workbook {
+  package typealias Unread = (sheet: String, reason: String)
 
-  private(set) var sheets: [Sheet] = []
-  private(set) var unread: [Unread] = []
+  package private(set) var sheets: [Sheet] = []
+  package private(set) var unread: [Unread] = []
 
   /// - Parameter file: a ZIP archive.
-  init(_ file: [UInt8]) throws(RecordRejection) {
+  init(_ file: [UInt8]) throws(SpreadsheetError) {
     let archive = try ZipArchive(file)
     guard archive.has("[Content_Types].xml"), let book = try archive.relations(of: "").target("officeDocument"),
       !archive.has("word/document.xml"), !archive.has("ppt/presentation.xml")
-    else { throw RecordRejection(.invalidField, Self.otherFormat(archive)) }
+    else { throw SpreadsheetError(Self.otherFormat(archive)) }
     guard !book.hasSuffix(".bin") else {
-      throw RecordRejection(.invalidField, "the file is a binary workbook (.xlsb): save it as .xlsx or as CSV")
+      throw SpreadsheetError("the file is a binary workbook (.xlsb): save it as .xlsx or as CSV")
     }
     let list = SheetList()
     try archive.read(book, with: list)
@@ -29,18 +26,18 @@ struct Workbook {
     var allowance = SheetAllowance()
     for entry in list.sheets {
       guard entry.isVisible else {
-        unread.append(Unread(sheet: entry.name, reason: "it is hidden"))
+        unread.append((sheet: entry.name, reason: "it is hidden"))
         continue
       }
       // Charts are sheets of another kind.
       guard let name = relations.sheets[entry.relation] else { continue }
       let reader = SheetReader(entry.name, cells, within: allowance)
-      do throws(RecordRejection) {
+      do throws(SpreadsheetError) {
         try archive.read(name, with: reader)
         sheets.append(try reader.sheet())
         allowance = reader.allowance
       } catch {
-        unread.append(Unread(sheet: entry.name, reason: error.message))
+        unread.append((sheet: entry.name, reason: error.message))
       }
     }
   }
@@ -63,7 +60,7 @@ private final class SheetList: XMLElementReader {
 
   private static let most = 200
 
-  var fault: RecordRejection? { sheets.count > Self.most ? .workbook(hasMoreThan: "\(Self.most) sheets") : nil }
+  var fault: SpreadsheetError? { sheets.count > Self.most ? .workbook(hasMoreThan: "\(Self.most) sheets") : nil }
 
   func begin(_ name: String, _ attributes: XMLAttributes) {
     switch name {
@@ -86,7 +83,7 @@ private final class Relations: XMLElementReader {
 
   private static let most = 2000
 
-  var fault: RecordRejection? { count > Self.most ? .workbook(hasMoreThan: "\(Self.most) parts") : nil }
+  var fault: SpreadsheetError? { count > Self.most ? .workbook(hasMoreThan: "\(Self.most) parts") : nil }
 
   init(folder: String) { self.folder = folder }
 
@@ -107,7 +104,7 @@ private final class Relations: XMLElementReader {
 
 extension ZipArchive {
   /// - Parameter name: a file with parts; empty for the archive as a whole.
-  fileprivate func relations(of name: String) throws(RecordRejection) -> Relations {
+  fileprivate func relations(of name: String) throws(SpreadsheetError) -> Relations {
     let folder = name.lastIndex(of: "/").map { String(name[...$0]) } ?? ""
     let relations = Relations(folder: folder)
     let file = "\(folder)_rels/\(name.dropFirst(folder.count)).rels"

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Records
+@testable import Spreadsheets
 
 @Suite("From a file's bytes to its cells")
 struct FileLimitTests {
@@ -36,7 +36,7 @@ struct FileLimitTests {
 
   /// Why the workbook or its first unread sheet is refused.
   private func refusal(_ file: [UInt8]) -> String {
-    do throws(RecordRejection) {
+    do throws(SpreadsheetError) {
       return try Workbook(file).unread.first?.reason ?? "none"
     } catch {
       return error.message
@@ -86,6 +86,11 @@ struct FileLimitTests {
     let format = NumberFormat(code: code)
     #expect(format.rounding(number) == rounded && format.currencySign == sign && !format.isDate)
   }
+
+  @Test(
+    "numbers are read with the digits that Excel shows",
+    arguments: [(249.49999999999997, "249.5"), (265, "265"), (1.099, "1.0990"), (1e21, "1e+21")] as [(Double, String)])
+  func numbers(number: Double, text: String) { #expect(CellReader.text(of: number) == text) }
 
   @Test("a sheet has what its styles say of each number")
   func styles() throws {

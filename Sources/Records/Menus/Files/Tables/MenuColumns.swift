@@ -1,4 +1,5 @@
 import Ordering
+import Spreadsheets
 
 /// A column of a menu's file. Each cell refers to it, so it is not a value.
 final class MenuColumn {

@@ -16,5 +16,5 @@ extension String {
   /// For a workbook, whose texts are never formulas.
   var withGuardOfOwnApostrophes: String { isGuarded ? "'" + self : self }
 
-  var withoutFormulaGuard: String { isGuarded ? String(dropFirst()) : self }
+  package var withoutFormulaGuard: String { isGuarded ? String(dropFirst()) : self }
 }

@@ -1,4 +1,5 @@
 import Ordering
+import Spreadsheets
 
 /// A dish as a file's row has it.
 struct MenuRow {

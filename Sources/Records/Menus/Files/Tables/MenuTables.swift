@@ -1,4 +1,5 @@
 import Ordering
+import Spreadsheets
 
 /// The tables of a restaurant's file that have its menu.
 struct MenuTables {
@@ -16,17 +17,16 @@ struct MenuTables {
 
   /// - Throws: if the file has no table.
   init(in file: [UInt8], _ choices: MenuChoices, _ currency: Currency) throws(RecordRejection) {
-    switch FileFormat(file) {
-    case .zip: try self.init(try Workbook(file), choices, currency)
-    case .text: try self.init(try String(textFile: file), choices, currency)
-    case .other(let advice): throw RecordRejection(.invalidField, advice)
+    switch try readable(try TableFile(file)) {
+    case .workbook(let book): try self.init(book, choices, currency)
+    case .text(let text): try self.init(text, choices, currency)
     }
   }
 
   // MARK: Texts
 
   private init(_ text: String, _ choices: MenuChoices, _ currency: Currency) throws(RecordRejection) {
-    let rows = try TableText.rows(in: text) { TableTop($0, currency).likeness }
+    let rows = try readable(try TableText.rows(in: text) { TableTop($0, currency).likeness })
     guard let sheet = Sheet(name: "", rows: rows).asTable(currency) else {
       throw RecordRejection(.invalidField, "the file has no table with headings or prices: \(Self.advice)")
     }
@@ -47,12 +47,11 @@ struct MenuTables {
       let isExamined = cells <= Self.mostExamined || wanted.contains(sheet.name.folded)
       cells += min(sheet.rows.reduce(0) { $0 + $1.count }, Self.mostExamined / 10)
       if !isExamined {
-        unread.append(
-          Workbook.Unread(sheet: sheet.name, reason: "many large sheets are before it: choose it to read it"))
+        unread.append((sheet: sheet.name, reason: "many large sheets are before it: choose it to read it"))
       } else if let sheet = sheet.asTable(currency) {
         tables.append(MenuTable(sheet, MenuChoices(), currency))
       } else {
-        unread.append(Workbook.Unread(sheet: sheet.name, reason: "it has no table"))
+        unread.append((sheet: sheet.name, reason: "it has no table"))
       }
     }
     let names = Set(tables.map(\.sheet.name.folded))
@@ -78,7 +77,7 @@ struct MenuTables {
         read.append(place == best ? main : corrected(table))
       } else {
         let reason = table.dishCount > 0 ? "it seems to have a menu, too: choose it to read it" : "it has no prices"
-        otherSheets.append(Workbook.Unread(sheet: table.sheet.name, reason: reason))
+        otherSheets.append((sheet: table.sheet.name, reason: reason))
       }
     }
   }

@@ -1,7 +1,7 @@
 import Foundation
-import Ordering
+import JSONText
 
-/// Turns a cell's stored value into the text that people see, as far as menus need it.
+/// Turns a cell's stored value into the text that people see, as far as that changes its meaning.
 struct CellReader {
   struct Cell {
     var type: String?
@@ -82,7 +82,7 @@ extension String {
   init(cellText bytes: [UInt8]) {
     var text = String(decoding: bytes, as: UTF8.self)
     if bytes.contains(UInt8(ascii: "_")) { text = Self.unescaped(Array(text.utf16)) }
-    self = text.isBlank ? "" : text.withFewMarks
+    self = text.unicodeScalars.allSatisfy(\.isInvisible) ? "" : text.withFewMarks
   }
 
   private static func unescaped(_ units: [UInt16]) -> String {

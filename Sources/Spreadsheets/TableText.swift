@@ -2,11 +2,11 @@ import Foundation
 import JSONText
 
 /// The rows of a table in a text file: CSV, or with another separator.
-struct TableText {
+package struct TableText {
   /// Rows end with their last text.
   private(set) var rows: [[String]] = []
   /// Why `rows` are not the whole table: a limit, or a quotation mark that is never closed.
-  private(set) var fault: RecordRejection?
+  private(set) var fault: SpreadsheetError?
 
   static let separators: [Unicode.Scalar] = [",", ";", "\t", "|"]
 
@@ -16,21 +16,21 @@ struct TableText {
   ///
   /// - Parameter limit: the most rows. Those with more than a sheet may have more cells in proportion.
   init(_ text: Substring, separator: Unicode.Scalar, atMost limit: Int = Sheet.maxRows) {
-    do throws(RecordRejection) {
+    do throws(SpreadsheetError) {
       try read(text, separator: separator, atMost: limit)
     } catch {
       fault = error
     }
   }
 
-  private mutating func read(_ text: Substring, separator: Unicode.Scalar, atMost limit: Int) throws(RecordRejection) {
+  private mutating func read(_ text: Substring, separator: Unicode.Scalar, atMost limit: Int) throws(SpreadsheetError) {
     let maxCells = max(Sheet.maxCells, min(limit, Int(Int32.max)) * (Sheet.maxCells / Sheet.maxRows))
     var (row, cell): ([String], String.UnicodeScalarView) = ([], .init())
     var (column, cellCount, quotedRow) = (0, 0, 0)
     var place = Place.start
     var last: Unicode.Scalar?
-    func tooMany(_ what: String) -> RecordRejection { RecordRejection(.invalidField, "the file has more than \(what)") }
-    func endCell() throws(RecordRejection) {
+    func tooMany(_ what: String) -> SpreadsheetError { SpreadsheetError("the file has more than \(what)") }
+    func endCell() throws(SpreadsheetError) {
       column += 1
       place = .start
       guard !cell.isEmpty else { return }
@@ -41,7 +41,7 @@ struct TableText {
       row.append(String(cell))
       cell = .init()
     }
-    func endRow() throws(RecordRejection) {
+    func endRow() throws(SpreadsheetError) {
       try endCell()
       guard rows.count < limit else { throw tooMany("\(limit) rows") }
       rows.append(row)
@@ -70,14 +70,14 @@ struct TableText {
     let isClosed = place != .quoted
     if !row.isEmpty || !cell.isEmpty { try endRow() }
     guard isClosed else {
-      throw RecordRejection(.invalidField, "row \(quotedRow + 1) has a quotation mark that is not closed")
+      throw SpreadsheetError("row \(quotedRow + 1) has a quotation mark that is not closed")
     }
   }
 }
 
 extension TableText {
   /// Above the headings are titles and addresses.
-  static let mostRowsAbove = 100
+  package static let mostRowsAbove = 100
 
   /// Finds the separator with which a text has the headings of a table.
   ///
@@ -85,9 +85,9 @@ extension TableText {
   ///   - limit: more rows are refused.
   ///   - hasHeadings: whether they are among the first rows.
   /// - Returns: all rows; nil if no separator fits.
-  static func rows(
+  package static func rows(
     in text: String, atMost limit: Int, hasHeadings: ([[String]]) -> Bool
-  ) throws(RecordRejection) -> [[String]]? {
+  ) throws(SpreadsheetError) -> [[String]]? {
     let text = withoutSeparatorLine(text)
     let separator = separators.first { hasHeadings(TableText(text, separator: $0, atMost: mostRowsAbove).rows) }
     guard let separator else { return nil }
@@ -95,7 +95,7 @@ extension TableText {
   }
 
   /// Finds the separator with which a text's first rows are most like the table that is wanted.
-  static func rows(in text: String, likeness: ([[String]]) -> Int) throws(RecordRejection) -> [[String]] {
+  package static func rows(in text: String, likeness: ([[String]]) -> Int) throws(SpreadsheetError) -> [[String]] {
     let text = withoutSeparatorLine(text)
     // Of equal ones the first: commas are also in numbers, and bars between prices.
     let ranked = (["\t", ";", ",", "|"] as [Unicode.Scalar]).map { separator in
@@ -109,7 +109,7 @@ extension TableText {
     text[(text.prefixMatch(of: #/sep=.\R/#.ignoresCase())?.range.upperBound ?? text.startIndex)...]
   }
 
-  private func allRows() throws(RecordRejection) -> [[String]] {
+  private func allRows() throws(SpreadsheetError) -> [[String]] {
     if let fault { throw fault }
     return rows
   }
@@ -119,18 +119,17 @@ extension String {
   /// Decodes a text file as editors and spreadsheets save it: in UTF-8, UTF-16, UTF-32 or Windows-1252.
   ///
   /// - Throws: if it is not a text file.
-  init(textFile file: [UInt8]) throws(RecordRejection) {
+  init(textFile file: [UInt8]) throws(SpreadsheetError) {
     let encoding: String.Encoding
     switch ForeignFormat(file) {
     case .utf16:
       encoding = [[0xFE, 0xFF], [0]].contains { file.starts(with: $0) } ? .utf16BigEndian : .utf16LittleEndian
     case .utf32: encoding = .utf32
-    case .some(let format): throw RecordRejection(.invalidField, format.complaint)
+    case .some(let format): throw SpreadsheetError(format.complaint)
     case nil: encoding = String(validating: file, as: UTF8.self) == nil ? .windowsCP1252 : .utf8
     }
     guard let text = String(data: Data(file), encoding: encoding), !text.unicodeScalars.contains("\0") else {
-      throw RecordRejection(
-        .invalidField, "the file is neither an Excel workbook (.xlsx) nor a text: save it as one of them")
+      throw SpreadsheetError("the file is neither an Excel workbook (.xlsx) nor a text: save it as one of them")
     }
     self = (text.unicodeScalars.first == "\u{FEFF}" ? String(text.unicodeScalars.dropFirst()) : text).withFewMarks
   }

@@ -4,14 +4,14 @@ import Foundation
 /// Takes the elements of an XML document, in its order. Names are without their namespace's prefix.
 protocol XMLElementReader: AnyObject {
   /// Why the rest of the document is not wanted.
-  var fault: RecordRejection? { get }
+  var fault: SpreadsheetError? { get }
   func begin(_ name: String, _ attributes: XMLAttributes)
   func text(_ text: UnsafeRawBufferPointer)
   func end(_ name: String)
 }
 
 extension XMLElementReader {
-  var fault: RecordRejection? { nil }
+  var fault: SpreadsheetError? { nil }
   func text(_ text: UnsafeRawBufferPointer) {}
   func end(_ name: String) {}
 }
@@ -44,7 +44,7 @@ extension ZipArchive {
   ///
   /// Expat opens no other document. A file with a DOCTYPE, which could define entities that expand to a huge text, is
   /// refused: workbooks have none.
-  func read(_ name: String, with reader: any XMLElementReader) throws(RecordRejection) {
+  func read(_ name: String, with reader: any XMLElementReader) throws(SpreadsheetError) {
     guard let parser = XML_ParserCreate(nil) else { preconditionFailure("expat has no memory") }
     defer { XML_ParserFree(parser) }
     let target = Target(reader, parser)
@@ -53,19 +53,18 @@ extension ZipArchive {
       parser, { Target.of($0)?.begin($1, $2) }, { Target.of($0)?.end($1) })
     XML_SetCharacterDataHandler(parser) { Target.of($0)?.text($1, $2) }
     XML_SetStartDoctypeDeclHandler(parser) { data, _, _, _, _ in Target.of(data)?.stop() }
-    func parse(_ piece: UnsafeRawBufferPointer, isLast: Bool) throws(RecordRejection) {
+    func parse(_ piece: UnsafeRawBufferPointer, isLast: Bool) throws(SpreadsheetError) {
       let status = XML_Parse(
         parser, piece.baseAddress?.assumingMemoryBound(to: CChar.self), Int32(piece.count), isLast ? 1 : 0)
       if let fault = reader.fault { throw fault }
       target.pendingBytes += piece.count
       guard status == XML_STATUS_OK, target.pendingBytes <= Target.maxPendingBytes else {
-        throw RecordRejection(
-          .invalidField,
+        throw SpreadsheetError(
           "the workbook is damaged (\(name), line \(XML_GetCurrentLineNumber(parser))): open it in a spreadsheet and save it again"
         )
       }
     }
-    try read(name) { piece throws(RecordRejection) in try parse(piece, isLast: false) }
+    try read(name) { piece throws(SpreadsheetError) in try parse(piece, isLast: false) }
     try parse(UnsafeRawBufferPointer(start: nil, count: 0), isLast: true)
     withExtendedLifetime(target) {}
   }

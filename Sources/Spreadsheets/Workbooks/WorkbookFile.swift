@@ -1,9 +1,9 @@
 import Foundation
 
 /// Writes an Excel file with one sheet (ECMA-376).
-enum WorkbookFile {
+package enum WorkbookFile {
   /// - Parameter rows: the first has the headings, which stay visible while one scrolls.
-  static func make(sheet: String, _ rows: [[TableCell]]) -> [UInt8] {
+  package static func make(sheet: String, _ rows: [[TableCell]]) -> [UInt8] {
     let relations = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
     let package = "http://schemas.openxmlformats.org/package/2006"
     let type = "application/vnd.openxmlformats-officedocument.spreadsheetml"

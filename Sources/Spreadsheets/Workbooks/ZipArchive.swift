@@ -15,7 +15,7 @@ final class ZipArchive {
   private var unpackedBytes = 0
 
   /// - Throws: if the file is not a complete archive, or has too many files.
-  init(_ file: [UInt8]) throws(RecordRejection) {
+  init(_ file: [UInt8]) throws(SpreadsheetError) {
     // Before libzip, which reads all entries once for each directory.
     guard Self.count([0x50, 0x4B, 1, 2], in: file) <= Self.mostFiles,
       Self.count([0x50, 0x4B, 5, 6], in: file) <= Self.mostDirectories
@@ -23,7 +23,7 @@ final class ZipArchive {
     guard let source = Self.source(file) else { preconditionFailure("libzip has no memory") }
     guard let archive = zip_open_from_source(source, ZIP_RDONLY, nil) else {
       zip_source_free(source)
-      throw RecordRejection(.invalidField, "the file is not complete: save or send it again")
+      throw SpreadsheetError("the file is not complete: save or send it again")
     }
     self.archive = archive
   }
@@ -47,8 +47,8 @@ final class ZipArchive {
 
   /// Unpacks a file, in pieces.
   func read(
-    _ name: String, _ body: (UnsafeRawBufferPointer) throws(RecordRejection) -> Void
-  ) throws(RecordRejection) {
+    _ name: String, _ body: (UnsafeRawBufferPointer) throws(SpreadsheetError) -> Void
+  ) throws(SpreadsheetError) {
     let index = zip_name_locate(archive, name, zip_flags_t(ZIP_FL_NOCASE))
     guard index >= 0 else { throw Self.damaged("\(name) is missing") }
     // Workbooks use no other methods, and some would let the file say how much memory they take.
@@ -74,8 +74,8 @@ final class ZipArchive {
     }
   }
 
-  private static func damaged(_ reason: String) -> RecordRejection {
-    RecordRejection(.invalidField, "the workbook is damaged (\(reason)): open it in a spreadsheet and save it again")
+  private static func damaged(_ reason: String) -> SpreadsheetError {
+    SpreadsheetError("the workbook is damaged (\(reason)): open it in a spreadsheet and save it again")
   }
 }
 

@@ -1,5 +1,3 @@
-import Ordering
-
 /// What the sheets of a workbook may still have.
 struct SheetAllowance {
   var cells = Sheet.maxCells
@@ -12,7 +10,7 @@ struct SheetAllowance {
 /// It only counts the space that rows will take. They are made at the end, so a sheet that is too large costs no more
 /// than its XML.
 final class SheetReader: XMLElementReader {
-  private(set) var fault: RecordRejection?
+  private(set) var fault: SpreadsheetError?
   private(set) var allowance: SheetAllowance
 
   private let name: String
@@ -86,7 +84,7 @@ final class SheetReader: XMLElementReader {
   }
 
   /// The sheet, when all elements have been read.
-  func sheet() throws(RecordRejection) -> Sheet {
+  func sheet() throws(SpreadsheetError) -> Sheet {
     let width = widths.values.max() ?? 0
     let ranges = merged.filter { $0.first.row < height && $0.first.column < width }.map { range in
       Sheet.MergedRange(
@@ -109,11 +107,11 @@ final class SheetReader: XMLElementReader {
   private func keep(_ content: CellReader.Content) {
     guard fault == nil, !content.text.isEmpty else { return }
     guard 0..<Sheet.maxRows ~= row else {
-      fault = RecordRejection(.invalidField, "it has more than \(Sheet.maxRows) rows")
+      fault = SpreadsheetError("it has more than \(Sheet.maxRows) rows")
       return
     }
     guard 0..<Sheet.maxColumns ~= column else {
-      fault = RecordRejection(.invalidField, "it has more than \(Sheet.maxColumns) columns")
+      fault = SpreadsheetError("it has more than \(Sheet.maxColumns) columns")
       return
     }
     let width = widths[row] ?? 0
@@ -128,6 +126,6 @@ final class SheetReader: XMLElementReader {
     allowance.textBytes -= textBytes
     guard allowance.cells < 0 || allowance.textBytes < 0 else { return }
     let most = allowance.cells < 0 ? "\(Sheet.maxCells) cells" : "\(SheetAllowance().textBytes >> 20) MB of text"
-    fault = RecordRejection(.invalidField, "it is too large: a workbook's sheets may have \(most) together")
+    fault = SpreadsheetError("it is too large: a workbook's sheets may have \(most) together")
   }
 }

@@ -1,43 +1,45 @@
 /// The texts of a sheet's cells.
-struct Sheet {
+package struct Sheet {
   /// A cell's row and column, from 0.
-  struct Place: Hashable {
+  package struct Place: Hashable {
     let row: Int
     let column: Int
+
+    package init(row: Int, column: Int) { (self.row, self.column) = (row, column) }
   }
 
   /// Cells that the sheet shows as one.
-  struct MergedRange: Equatable {
-    let rows: ClosedRange<Int>
-    let columns: ClosedRange<Int>
+  package struct MergedRange: Equatable {
+    package let rows: ClosedRange<Int>
+    package let columns: ClosedRange<Int>
   }
 
-  let name: String
+  package let name: String
   /// From the first row; rows end with their last text.
   ///
   /// The text of a merged range is in its first column, in its first row and in each other row that has a text of its
   /// own.
-  var rows: [[String]] = []
-  var hiddenRows: Set<Int> = []
-  var hiddenColumns: Set<Int> = []
+  package var rows: [[String]]
+  package var hiddenRows: Set<Int> = []
+  package var hiddenColumns: Set<Int> = []
   /// Cut to the rows and columns that have texts.
-  var merged: [MergedRange] = []
+  package var merged: [MergedRange] = []
   /// The cells that have their text from the first row of a merged range.
-  var copies: Set<Place> = []
+  package var copies: Set<Place> = []
   /// What the sheet shows of numbers whose format has too few decimals: `100` for 99.5.
-  var rounded: [Place: String] = [:]
+  package var rounded: [Place: String] = [:]
   /// The currencies that formats show beside numbers: `$`, `₹`, `Rs.`, `EUR`.
-  var currencySigns: [Place: String] = [:]
+  package var currencySigns: [Place: String] = [:]
 
   /// More rows than any menu has.
-  static let maxRows = 20_000
+  package static let maxRows = 20_000
   /// Of all sheets together, with empty rows and with the empty cells on the left of a text.
   static let maxCells = 500_000
   /// The last column is XFD.
   static let maxColumns = 16_384
-}
 
-extension Sheet {
+  package init(name: String, rows: [[String]] = []) { (self.name, self.rows) = (name, rows) }
+
   mutating func put(_ content: CellReader.Content, at place: Place) {
     if rows.count <= place.row { rows.append(contentsOf: repeatElement([], count: place.row + 1 - rows.count)) }
     let missing = place.column + 1 - rows[place.row].count

@@ -1,4 +1,5 @@
 import Ordering
+import Spreadsheets
 
 /// The cells of one row in one list of dishes, and what kind of row that is.
 struct MenuLine {
