@@ -2,13 +2,13 @@ import NIOCore
 import RoomCore
 import Rooms
 
-/// What the connections of one event loop share: sessions by room, the flush at the end of a tick, and reminders to look
+/// What the connections of one event loop share: sessions by room, the flush at the end of a tick, and timers to look
 /// for dead connections. Accessed on that loop only.
 final class LoopContext {
   private let loop: any EventLoop
   let settings: GatewaySettings
   private var sessions: [RoomID: [SessionNumber: RoomSession]] = [:]
-  private var reminders = Reminders(now: .now())
+  private var timers = TimerWheel(now: .now())
   private var unflushed: [WebSocketConnection] = []
 
   init(loop: any EventLoop, settings: GatewaySettings) {
@@ -19,14 +19,14 @@ final class LoopContext {
   // MARK: - Connections
 
   /// Looks at the object at this time, or up to a second later. It is kept until it is forgotten.
-  func watch(_ watched: any Watched, at deadline: NIODeadline) { reminders.set(watched, at: deadline) }
+  func watch(_ watched: any Watched, at deadline: NIODeadline) { timers.set(watched, at: deadline) }
 
-  func forget(_ watched: any Watched) { reminders.remove(watched) }
+  func forget(_ watched: any Watched) { timers.remove(watched) }
 
   /// Called every second.
   func look(at now: NIODeadline) {
-    for watched in reminders.due(at: now) {
-      if let next = watched.look(at: now), reminders.contains(watched) { reminders.set(watched, at: next) }
+    for watched in timers.due(at: now) {
+      if let next = watched.look(at: now), timers.contains(watched) { timers.set(watched, at: next) }
     }
   }
 
@@ -43,7 +43,7 @@ final class LoopContext {
 
   /// Closes all WebSockets one after the other, then calls `whenDone`.
   func goAway(perSecond rate: Int, within limit: TimeAmount, whenDone: @escaping () -> Void) {
-    let all = reminders.all.compactMap { $0 as? WebSocketConnection }
+    let all = timers.all.compactMap { $0 as? WebSocketConnection }
     let pause = TimeAmount.nanoseconds(
       min(1_000_000_000 / Int64(max(1, rate)), limit.nanoseconds / Int64(max(1, all.count))))
     for (number, connection) in all.enumerated() {

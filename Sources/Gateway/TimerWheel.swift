@@ -10,7 +10,7 @@ protocol Watched: AnyObject {
 ///
 /// A connection that waits costs nothing until then. NIO's timers would cost more: cancelling one searches all others,
 /// which takes long while thousands of clients connect.
-struct Reminders {
+struct TimerWheel {
   private struct Entry {
     let watched: any Watched
     /// 0 if nothing is due.
@@ -28,7 +28,7 @@ struct Reminders {
 
   var all: some Sequence<any Watched> { entries.values.lazy.map(\.watched) }
 
-  /// Replaces an earlier reminder for the same object.
+  /// Replaces an earlier timer for the same object.
   mutating func set(_ watched: any Watched, at deadline: NIODeadline) {
     let (id, second) = (ObjectIdentifier(watched), max(looked, Self.second(deadline)) + 1)
     guard entries[id]?.second != second else { return }
