@@ -13,13 +13,13 @@ import Rooms
 import ServiceLifecycle
 import Store
 import UnixSignals
-import Wire
 
 /// A process that owns rooms, serves clients, or both.
 struct Node {
   let settings: ServeSettings
   /// Created when the log settings are known.
   let logger: Logger
+  private let time = WallClock()
 
   init(options: ServeCommand, takesClients: Bool = true) async throws {
     let settings = try await ServeSettings(options: options, takesClients: takesClients)
@@ -109,70 +109,28 @@ struct Node {
     async throws
   {
     let group = makeLoops()
-    let lanes = group.makeIterator().map { EventLoopLane($0) }
-    let time = WallClock()
     let records = try await NodeRecords(in: store, settings, group: group, time: time, logger: logger)
-    let numbers = SessionNumbers()
-    let ownership = SlotOwnership()
-    let witness: any OwnershipWitness =
-      settings.peers == nil ? SoleOwner() : StoreWitness(store: store, clock: { SteadyClock.now })
-    let registry = OrderRegistry(
-      store: store, encoder: OrderEncoder(history: store.identity.history), settings: settings.rooms, time: time,
-      lanes: lanes, ownership: ownership, witness: witness, logger: logger,
-      reported: { records.projector.reported($0) }, contexts: records.menuCache.contexts)
-    // Ends with the process.
-    Task { for await tenant in records.menuCache.changes { registry.announceSettings(of: tenant) } }
-    Task { await ContinuousClock().repeatEvery(.seconds(60)) { records.menuCache.keep(registry.busyTenants) } }
-    let claims = SoleClaims(in: store, as: NodeID(SoleControl.name, life: randomName()))
-    var member: ClusterMember?
-    if let peers = settings.peers {
-      member = ClusterMember(
-        peers, cluster: settings.cluster, rooms: (registry, store, numbers, witness as? StoreWitness),
-        history: store.identity.history, credentials: beginning.peers, lane: lanes[0], group: group,
-        logger: logger)
-    } else {
-      ownership.gain(try await claims.claimAll())
-    }
-    histories.listen { [member, logger] history in
-      logger.critical(
-        """
-        the store has lost commits that clients were told of, and has a new history: all rooms are loaded anew, and \
-        their clients come back for what is left
-        """, metadata: ["history": "\(history)"])
-      // The order matters: whoever hears of the new history must not find a room of the old one.
-      registry.beginAnew(with: OrderEncoder(history: history))
-      if let member { return member.historyChanged(to: history) }
-      Task { await claims.claimAnew(for: registry, logger) }
-    }
-    let readiness = Readiness(of: store, logger: logger)
-    let senders: [any Service] = [
-      try DeliveryService(
-        records.webhooks, DeliverySettings(settings.outgoing), time: time, group: group, logger: logger),
-      try DeliveryService(
-        records.notices, DeliverySettings(settings.outgoing).forPushes, time: time, group: group, logger: logger),
-    ]
-    let link: any RoomLink = member?.agent.link ?? LocalLink(to: registry)
+    let rooms = try await NodeRooms(
+      in: store, settings, records: records, credentials: beginning.peers, group: group, time: time, logger: logger)
+    rooms.follow(histories, logger)
+    let senders = try records.senders(settings.outgoing, group: group)
     let figures = ClusterFigures(
-      name: settings.peers?.name ?? SoleControl.name, node: member?.agent.me ?? claims.node,
+      name: settings.peers?.name ?? SoleControl.name, node: rooms.member?.agent.me ?? rooms.claims.node,
       metrics: beginning.metrics, records: records, startedAt: time.now()
-    ) { registry.warmCount }
-    let sole = SoleControl(claims: claims, registry: registry, figures: figures, address: settings.gateway.address)
+    ) { rooms.registry.warmCount }
+    let readiness = Readiness(of: store, logger: logger)
     let gateway = try await Gateway(
-      settings: beginning.gateway, link: link, group: group, numbers: numbers, operationPrefix: randomName(),
-      time: time, metrics: beginning.metrics, logger: logger,
-      isReady: { await readiness.isReady() },
-      cluster: member.map { MemberControl(agent: $0.agent, figures: figures) } ?? sole, store: store,
-      records: try records.services(link: link))
-    let rooms = RoomsService(
-      registry: registry, gateway: gateway, agent: member?.agent, deadlines: Deadlines(), logger: logger)
-    let cluster: [any Service] = member.map { [ClusterService(member: $0)] } ?? []
+      settings: beginning.gateway, link: rooms.link, group: group, numbers: rooms.numbers,
+      operationPrefix: randomName(), time: time, metrics: beginning.metrics, logger: logger,
+      isReady: { await readiness.isReady() }, cluster: rooms.control(figures, address: settings.gateway.address),
+      store: store, records: try records.services(link: rooms.link))
+    let cluster: [any Service] = rooms.member.map { [ClusterService(member: $0)] } ?? []
     let own: [any Service] = [
-      RecordsService(records: records, link: link), rooms, StatisticsService(store: store),
-      FiguresService(figures: figures, gateway: gateway),
+      RecordsService(records: records, link: rooms.link),
+      RoomsService(registry: rooms.registry, gateway: gateway, agent: rooms.member?.agent, logger: logger),
+      StatisticsService(store: store), FiguresService(figures: figures, gateway: gateway),
     ]
-    var succession: (any Service)? = member.map { SuccessionService(member: $0) }
-    if member == nil, case .postgres = settings.store { succession = SoleService(claims: claims) }
-    try await run(gateway, member, senders + cluster + own, succession, beginning)
+    try await run(gateway, rooms.member, senders + cluster + own, rooms.succession(in: settings.store), beginning)
     records.client.stop()
     // Results are delivered to the event loops until the store is closed.
     await store.close()
@@ -201,28 +159,19 @@ struct Node {
     let taking = Task { await member.agent.run(on: member.network) }
     logger.notice("looking for a node")
     try await beginning.wait.value(saying: "waiting for a node") { _ in await member.agent.meetNode() }
-    let time = WallClock()
     // Records are accessed here, and rooms at their owners.
     let store = settings.isStoreGiven ? try await openStore(telling: StoreHistories(), beginning) : nil
     var records: NodeRecords?
-    if let store {
-      records = try await NodeRecords(in: store, settings, group: group, time: time, logger: logger)
-    }
+    if let store { records = try await NodeRecords(in: store, settings, group: group, time: time, logger: logger) }
     let figures = ClusterFigures(
-      name: peers.name, node: member.agent.me, metrics: beginning.metrics, records: records,
-      startedAt: time.now())
+      name: peers.name, node: member.agent.me, metrics: beginning.metrics, records: records, startedAt: time.now())
     let gateway = try await Gateway(
       settings: beginning.gateway, link: member.agent.link, group: group, operationPrefix: randomName(),
       time: time, metrics: beginning.metrics, logger: logger, isReady: { member.agent.knowsOwners },
       cluster: MemberControl(agent: member.agent, figures: figures), store: store,
       records: try records?.services(link: member.agent.link))
-    try await run(
-      gateway, member,
-      [
-        DrainService(gateway: gateway, limit: Deadlines().goodbyeLimit),
-        FiguresService(figures: figures, gateway: gateway),
-      ],
-      SuccessionService(member: member), beginning)
+    let own: [any Service] = [DrainService(gateway: gateway), FiguresService(figures: figures, gateway: gateway)]
+    try await run(gateway, member, own, SuccessionService(member: member), beginning)
     records?.client.stop()
     await store?.close()
     await member.agent.leave()
@@ -236,8 +185,7 @@ struct Node {
     _ beginning: Beginning
   ) async throws {
     // Services stop in reverse order: rooms finish and clients are told before the sockets close.
-    var running: [any Service] = [GatewayService(gateway: gateway, logger: logger, settings: settings)]
-    running += own
+    var running: [any Service] = [GatewayService(gateway: gateway, logger: logger, settings: settings)] + own
     if let hangups = beginning.hangups {
       running.append(CredentialsService(gateway: gateway, network: member?.network, hangups: hangups))
     }
@@ -254,8 +202,7 @@ struct Node {
         .init(
           service: succession, failureTerminationBehavior: .gracefullyShutdownGroup, serviceName: name(succession)))
     }
-    var configuration = ServiceGroupConfiguration(
-      services: services, logger: logger)
+    var configuration = ServiceGroupConfiguration(services: services, logger: logger)
     // A client that does not read must not keep the node from stopping.
     configuration.maximumGracefulShutdownDuration = Deadlines().endLimit
     do {
@@ -359,48 +306,5 @@ private struct GatewayService: Service {
         logger.notice("listening, but not for clients: \(scheme)://\(host):\(port)/v1/cluster")
       }
     }
-  }
-}
-
-private struct RoomsService: Service {
-  let registry: OrderRegistry
-  let gateway: Gateway
-  let agent: ClusterAgent?
-  let deadlines: Deadlines
-  let logger: Logger
-
-  func run() async throws {
-    await cancelWhenGracefulShutdown { await registry.runHousekeeping(clock: ContinuousClock()) }
-    gateway.beginDraining()
-    guard let agent else {
-      // Before rooms finish, because that would disconnect all clients at once.
-      await gateway.closeSessions(within: deadlines.goodbyeLimit)
-      return await finishRooms()
-    }
-    // Other nodes take over what they can before the rest is finished here.
-    await agent.drain(within: deadlines.drainLimit)
-    await finishRooms()
-    // Concurrently, because a store that does not answer must not delay the clients.
-    async let leaving: Void = agent.leave()
-    await gateway.closeSessions(within: deadlines.goodbyeLimit)
-    await leaving
-  }
-
-  /// If the disk hangs, rooms cannot finish, but all clients are still told to reconnect.
-  private func finishRooms() async {
-    let registry = registry
-    let hasFinished = Latch<Bool>()
-    Task {
-      await registry.stop()
-      hasFinished.open(true)
-    }
-    let patience = Task {
-      try await Task.sleep(for: deadlines.finishLimit)
-      hasFinished.open(false)
-    }
-    if await hasFinished.wait() == false {
-      logger.warning("the rooms have not finished within \(deadlines.finishLimit): the store does not answer")
-    }
-    patience.cancel()
   }
 }

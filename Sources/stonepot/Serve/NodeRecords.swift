@@ -24,10 +24,10 @@ struct NodeRecords: Sendable {
   let menuCache: MenuCache
   let logger: Logger
   private let tenant: TenantContext
-  private let time: any TimeSource
+  private let time: WallClock
 
   init(
-    in store: any RecordStore, _ settings: ServeSettings, group: any EventLoopGroup, time: any TimeSource,
+    in store: any RecordStore, _ settings: ServeSettings, group: any EventLoopGroup, time: WallClock,
     logger: Logger
   ) async throws {
     directory = Directory(
@@ -78,6 +78,14 @@ struct NodeRecords: Sendable {
     return RecordServices(
       directory: directory, feed: feed, menuCache: menuCache, orders: orders, webhooks: webhooks, payments: payments,
       notices: notices, assistant: assistant, tenant: tenant, makeName: randomName)
+  }
+
+  /// They send webhooks and pushes.
+  func senders(_ settings: OutgoingSettings, group: any EventLoopGroup) throws -> [any Service] {
+    [
+      try DeliveryService(webhooks, DeliverySettings(settings), time: time, group: group, logger: logger),
+      try DeliveryService(notices, DeliverySettings(settings).forPushes, time: time, group: group, logger: logger),
+    ]
   }
 
   /// Background work, until the task is cancelled.

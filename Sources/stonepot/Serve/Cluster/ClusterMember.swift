@@ -110,11 +110,10 @@ struct Superseded: Error, CustomStringConvertible {
 /// Tells a gateway's clients to reconnect elsewhere when it stops.
 struct DrainService: Service {
   let gateway: Gateway
-  let limit: Duration
 
   func run() async throws {
     try await gracefulShutdown()
     gateway.beginDraining()
-    await gateway.closeSessions(within: limit)
+    await gateway.closeSessions(within: Deadlines().goodbyeLimit)
   }
 }

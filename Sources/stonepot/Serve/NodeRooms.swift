@@ -1,0 +1,118 @@
+import Gateway
+import Link
+import Logging
+import Membership
+import NIOCore
+import Records
+import RoomCore
+import Rooms
+import ServiceLifecycle
+import Store
+import Wire
+
+/// A node's rooms, and how it comes to own their slots: as a member of a cluster, or alone.
+struct NodeRooms: Sendable {
+  let numbers = SessionNumbers()
+  let registry: OrderRegistry
+  let claims: SoleClaims
+  /// Nil for a server alone.
+  let member: ClusterMember?
+  let link: any RoomLink
+
+  init(
+    in store: any RoomStore, _ settings: ServeSettings, records: NodeRecords, credentials: PeerCredentials,
+    group: any EventLoopGroup, time: WallClock, logger: Logger
+  ) async throws {
+    let lanes = group.makeIterator().map { EventLoopLane($0) }
+    let ownership = SlotOwnership()
+    let witness: any OwnershipWitness =
+      settings.peers == nil ? SoleOwner() : StoreWitness(store: store, clock: { SteadyClock.now })
+    let registry = OrderRegistry(
+      store: store, encoder: OrderEncoder(history: store.identity.history), settings: settings.rooms, time: time,
+      lanes: lanes, ownership: ownership, witness: witness, logger: logger,
+      reported: { records.projector.reported($0) }, contexts: records.menuCache.contexts)
+    self.registry = registry
+    // Ends with the process.
+    Task { for await tenant in records.menuCache.changes { registry.announceSettings(of: tenant) } }
+    Task { await ContinuousClock().repeatEvery(.seconds(60)) { records.menuCache.keep(registry.busyTenants) } }
+    claims = SoleClaims(in: store, as: NodeID(SoleControl.name, life: randomName()))
+    if let peers = settings.peers {
+      member = ClusterMember(
+        peers, cluster: settings.cluster, rooms: (registry, store, numbers, witness as? StoreWitness),
+        history: store.identity.history, credentials: credentials, lane: lanes[0], group: group, logger: logger)
+    } else {
+      member = nil
+      ownership.gain(try await claims.claimAll())
+    }
+    link = member?.agent.link ?? LocalLink(to: registry)
+  }
+
+  /// Loads all rooms anew whenever the store gets a new history.
+  func follow(_ histories: StoreHistories, _ logger: Logger) {
+    histories.listen { history in
+      logger.critical(
+        """
+        the store has lost commits that clients were told of, and has a new history: all rooms are loaded anew, and \
+        their clients come back for what is left
+        """, metadata: ["history": "\(history)"])
+      // The order matters: whoever hears of the new history must not find a room of the old one.
+      registry.beginAnew(with: OrderEncoder(history: history))
+      if let member { return member.historyChanged(to: history) }
+      Task { await claims.claimAnew(for: registry, logger) }
+    }
+  }
+
+  func control(_ figures: ClusterFigures, address: String) -> any ClusterControl {
+    if let member { return MemberControl(agent: member.agent, figures: figures) }
+    return SoleControl(claims: claims, registry: registry, figures: figures, address: address)
+  }
+
+  /// Stops the process when another has taken its place. A file is locked instead.
+  func succession(in store: StoreAddress) -> (any Service)? {
+    if let member { return SuccessionService(member: member) }
+    return if case .postgres = store { SoleService(claims: claims) } else { nil }
+  }
+}
+
+struct RoomsService: Service {
+  let registry: OrderRegistry
+  let gateway: Gateway
+  let agent: ClusterAgent?
+  let deadlines = Deadlines()
+  let logger: Logger
+
+  func run() async throws {
+    await cancelWhenGracefulShutdown { await registry.runHousekeeping(clock: ContinuousClock()) }
+    gateway.beginDraining()
+    guard let agent else {
+      // Before rooms finish, because that would disconnect all clients at once.
+      await gateway.closeSessions(within: deadlines.goodbyeLimit)
+      return await finishRooms()
+    }
+    // Other nodes take over what they can before the rest is finished here.
+    await agent.drain(within: deadlines.drainLimit)
+    await finishRooms()
+    // Concurrently, because a store that does not answer must not delay the clients.
+    async let leaving: Void = agent.leave()
+    await gateway.closeSessions(within: deadlines.goodbyeLimit)
+    await leaving
+  }
+
+  /// If the disk hangs, rooms cannot finish, but all clients are still told to reconnect.
+  private func finishRooms() async {
+    let registry = registry
+    let hasFinished = Latch<Bool>()
+    Task {
+      await registry.stop()
+      hasFinished.open(true)
+    }
+    let patience = Task {
+      try await Task.sleep(for: deadlines.finishLimit)
+      hasFinished.open(false)
+    }
+    if await hasFinished.wait() == false {
+      logger.warning("the rooms have not finished within \(deadlines.finishLimit): the store does not answer")
+    }
+    patience.cancel()
+  }
+}
