@@ -21,7 +21,7 @@ MICRO_BASELINE = benchmarks/baselines/micro.json
 
 .PHONY: help run server build driver cluster cluster-down demo drill drills soak simulate simulate-mutants test test-released test-page \
 	try-cluster try-released try-examples try-page try-package package install test-tsan test-asan test-api screenshots fuzz conformance \
-	bench bench-micro bench-peers bench-scale bench-page bench-desk profile format lint setup setup-cluster setup-demo setup-tools \
+	bench bench-micro bench-peers bench-scale bench-page bench-desk profile page-list format lint setup setup-cluster setup-demo setup-tools \
 	setup-drill setup-test setup-page setup-package setup-conformance setup-api setup-bench setup-peers setup-scale
 
 help:
@@ -95,6 +95,15 @@ install: $(if $(wildcard bin/swift-backtrace),,server)
 	@test -z "$$(find Package.swift Sources -newer bin/stonepot -print -quit)" || \
 	  { echo 'bin/stonepot is older than its sources: run `make server` first' >&2; exit 1; }
 	@PREFIX='$(PREFIX)' DESTDIR='$(DESTDIR)' cluster/package/install
+
+# The files that the program embeds. The list is committed for builds without make, and touched only if it changes.
+PAGE_LIST = Sources/CServedFiles/page.inc
+NOT_SERVED = ! -path '*/.*' ! -name '*~' ! -name '*.test.js' ! -name testing.js ! -name '*.d.ts' ! -name deno.json ! -name package.json
+server test test-released test-page test-tsan test-asan screenshots format: page-list
+page-list:
+	@list="$$(echo '// Written by `make page-list`.'; cd Sources && find Page -type f -name '*.*' $(NOT_SERVED) | LC_ALL=C sort | \
+	  awk '{ print "#define FILE \"../" $$0 "\"\n#include \"file.inc\"" }')"; \
+	printf '%s\n' "$$list" | cmp --silent - $(PAGE_LIST) || printf '%s\n' "$$list" > $(PAGE_LIST)
 
 SWIFT_RUNTIME = $$(swiftc -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)".*/\1/p')
 

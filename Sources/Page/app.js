@@ -7,11 +7,11 @@
  */
 
 import { OrderMenu } from "./menu/menu.js";
-import { make, sign, write } from "./shared/dom.js";
+import { button, icon, make, write } from "./shared/dom.js";
 import { dayAfter, minuteOfWeek, opening, timeOfDay } from "./shared/hours.js";
 import { dialled, keepTimeOf, names, readStorage, speak, words } from "./shared/text.js";
 
-/** @import { Restaurant } from "./shared/session.js" */
+/** @import { Restaurant } from "./shared/restaurant.js" */
 
 /** @type {Restaurant} */
 const restaurant = JSON.parse(/** @type {HTMLElement} */ (document.getElementById("restaurant")).textContent);
@@ -68,7 +68,7 @@ function welcome(trouble) {
       make(
         running ? "button" : "button.main",
         { type: "button", onclick: () => begin({ invites: true }) },
-        sign("people"),
+        icon("people"),
         words.orderTogether,
       ),
     ],
@@ -86,7 +86,7 @@ async function openOrder() {
     welcome(session);
   } catch (error) {
     // A file could not be loaded. Browsers only try again after a reload.
-    const again = make("button", { type: "button", onclick: () => location.reload() }, words.tryAgain);
+    const again = button(words.tryAgain, () => location.reload());
     document.body.append(make("p.state", { role: "alert" }, words.offline, again));
     throw error;
   }
@@ -168,11 +168,11 @@ navigator.serviceWorker?.register(new URL("worker.js", import.meta.url), { scope
 const later = [
   "after/receipt",
   "invite/invite",
-  "menu/dish",
   "notices/offer",
   "order/place",
   "people/host",
-  "people/name",
+  "shared/ask-name",
+  "shared/choose-dish",
   "split/split",
 ];
 if (room || code) {

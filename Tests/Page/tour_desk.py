@@ -105,7 +105,8 @@ def desk_tour(page: Page, server: Server) -> Iterator[str]:
     def press(name: str) -> None:
         """Presses the last button with a text of the desk, in the page's language."""
         text = page.evaluate(
-            "async name => (await import(new URL('words.js', document.querySelector('script').src))).words[name]", name
+            "async name => (await import(new URL('data/words.js', document.querySelector('script').src))).words[name]",
+            name,
         )
         page.get_by_role("button", name=text, exact=True).last.click()
 
@@ -139,6 +140,7 @@ def desk_tour(page: Page, server: Server) -> Iterator[str]:
     page.locator("dl.customer dd").nth(1).wait_for()
     yield "order"
     press("cancelOrder")
+    page.locator("dialog[open]").wait_for()
     yield "cancelling"
     press("leaveIt")
     page.locator("[data-view=groups]").click()
@@ -158,6 +160,9 @@ def desk_tour(page: Page, server: Server) -> Iterator[str]:
     page.locator(".tasks a").click()
     page.locator("table").nth(1).wait_for()
     yield "bill"
+    page.locator("[data-view=menu]").click()
+    page.locator(".carte li").first.wait_for()
+    yield "menu"
     page.locator("[data-view=customers]").click()
     page.locator(".customers input").fill("a")
     page.locator(".customers li").nth(3).wait_for()
@@ -186,6 +191,7 @@ def desk_tour(page: Page, server: Server) -> Iterator[str]:
     page.locator(".staff li").nth(1).wait_for()
     yield "staff"
     page.locator(".staff li button").first.click()
+    page.locator("dialog[open]").wait_for()
     yield "colleague"
     press("anotherDevice")
     page.locator("dialog img").wait_for()

@@ -1,9 +1,9 @@
 import { offerOfOrder } from "../notices/offer.js";
-import { placedOrders } from "../shared/door.js";
 import { make, write } from "../shared/dom.js";
+import { placedOrders } from "../shared/entry.js";
 import { words } from "../shared/text.js";
 
-/** @import { Entry, PlacedStatus } from "../shared/door.js" */
+/** @import { Entry, PlacedStatus } from "../shared/entry.js" */
 
 const steps = /** @type {const} */ (["pending", "confirmed", "preparing", "ready", "delivered"]);
 

@@ -1,15 +1,15 @@
 import { dishLine } from "../cart/cart.js";
 import { bill, shares, toMajor, toMinor } from "../client/stonepot.js";
-import { progress } from "./progress.js";
 import { OrderMissing } from "../pay/missing.js";
 import { followOutcome, keepFocus } from "../pay/outcome.js";
 import { OrderPayment } from "../pay/payment.js";
 import { followShare, totalOf } from "../pay/share.js";
 import { BillWatch } from "../pay/watch.js";
 import { face, ownFirst } from "../people/people.js";
-import { make, write } from "../shared/dom.js";
+import { button, make, write } from "../shared/dom.js";
 import { linesOf } from "../shared/lines.js";
 import { dayAndTime, money, names, wishes, words } from "../shared/text.js";
+import { progress } from "./progress.js";
 
 /**
  * @import { Order } from "../client/stonepot.d.ts"
@@ -127,7 +127,7 @@ export class OrderReceipt extends HTMLElement {
         "div.ways",
         null,
         next && make("a.button.main", { href: next }, words.newOrder),
-        isFinal && make("button", { type: "button", onclick: () => print() }, words.print),
+        isFinal && button(words.print, () => print()),
       ),
     ].filter((part) => part));
     if (watch && restaurant.payments) followOutcome(watch, restaurant.payments, me.id, { title, hint }, cook);

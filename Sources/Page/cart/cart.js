@@ -1,7 +1,7 @@
 import { shares, toMajor } from "../client/stonepot.js";
-import { dietMark, dishStepper } from "../menu/menu.js";
 import { face, ownFirst } from "../people/people.js";
-import { list, make, sign, write } from "../shared/dom.js";
+import { dietMark, dishStepper } from "../shared/dishes.js";
+import { button, icon, list, make, write } from "../shared/dom.js";
 import { byRate } from "../shared/lines.js";
 import { loaded } from "../shared/sheet.js";
 import { money, wishes, words } from "../shared/text.js";
@@ -35,13 +35,10 @@ export class OrderCart extends HTMLElement {
     make("h3", null, words.yourShare, make("output")),
     make("dl"),
   );
-  #divide = make(
-    "button.quiet",
-    {
-      type: "button",
-      onclick: async () => (await import("../split/split.js")).divide(/** @type {Session} */ (this.#session)),
-    },
+  #divide = button(
     words.split,
+    async () => (await import("../split/split.js")).divide(/** @type {Session} */ (this.#session)),
+    "quiet",
   );
   #total = make("p.total", null, make("span", null, words.total), make("output"));
   /** @type {Map<string, Plate>} */
@@ -60,7 +57,7 @@ export class OrderCart extends HTMLElement {
           type: "button",
           "aria-label": words.close,
           onclick: () => this.dispatchEvent(new Event("close")),
-        }, sign("cross")),
+        }, icon("cross")),
       ),
       this.#empty,
       this.#plates,
@@ -240,7 +237,7 @@ customElements.define("order-cart", OrderCart);
 function lack(session, { item: { id, addedBy }, name, rest }) {
   const remove = () => session.room.removeItem(id);
   const change = async () => {
-    const file = await loaded(import("../menu/dish.js"));
+    const file = await loaded(import("../shared/choose-dish.js"));
     const item = session.room.order?.items.find((item) => item.id === id);
     const dish = session.restaurant.menu.dishes.find(({ id }) => id === rest?.dish.id);
     if (file && item && dish && await file.chooseDish(session, dish, file.chooseAgain(dish, item))) remove();
@@ -249,7 +246,7 @@ function lack(session, { item: { id, addedBy }, name, rest }) {
     "p.lacking",
     { "data-name": name },
     make("strong", null, rest ? words.partSoldOut(rest.part) : words.soldOut),
-    rest && addedBy === session.me.id && make("button", { type: "button", onclick: change }, words.changeDish),
+    rest && addedBy === session.me.id && button(words.changeDish, change),
     make("button", { type: "button", "aria-label": `${words.remove}: ${name}`, onclick: remove }, words.remove),
   );
 }

@@ -1,8 +1,9 @@
-import { folded } from "../menu/menu.js";
+import { folded } from "../shared/dishes.js";
 
 /**
  * @import { Item } from "../client/stonepot.d.ts"
- * @import { Dish, Session } from "../shared/session.js"
+ * @import { Dish } from "../shared/dishes.js"
+ * @import { Session } from "../shared/session.js"
  */
 
 /**

@@ -131,10 +131,9 @@ Deno.test("a tax in percent is predicted as the server will set it, and its rate
     const random = chance(seed);
     const rates = [{ name: "CGST", rate: 2.5 }, { name: "SGST", rate: 2.5 }, { name: "Cess", rate: 0.125 * seed }];
     const discount = random.pick([0, 100]);
+    // A single server answers when the change applies in its rooms.
     await server.put("menu/charges", { tax: { rates: rates.slice(0, 1 + seed % 3) }, discount });
     const name = `room-${seed}`;
-    // Rooms hear of a new menu within about a second.
-    await new Promise((resolve) => setTimeout(resolve, 2000));
     const [asha, ravi] = await enter(server, name, ["asha", "ravi"]);
     for (let step = 0; step < 40; step++) {
       const room = random.pick([asha, ravi]);

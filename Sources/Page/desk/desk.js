@@ -4,37 +4,22 @@
  * @module
  */
 
-import { make, sign, write } from "../shared/dom.js";
+import { button, icon, make, write } from "../shared/dom.js";
 import { loaded, sheet } from "../shared/sheet.js";
 import { clock, keepTimeOf } from "../shared/text.js";
-import { ask, base, keepToken, may, restaurant, token } from "./api.js";
-import { Bell } from "./bell.js";
-import { Bills } from "./bills.js";
-import { Board } from "./board.js";
-import { forgetOrders, Orders } from "./orders.js";
-import { remember, signIn } from "./signin.js";
-import { SharedEvents } from "./stream.js";
-import { speakDesk, words } from "./words.js";
+import { ask, base, keepToken, may, restaurant, token } from "./data/api.js";
+import { Bills } from "./data/bills.js";
+import { SharedEvents } from "./data/events.js";
+import { forgetOrders, Orders } from "./data/orders.js";
+import { speakDesk, words } from "./data/words.js";
+import { Bell } from "./orders/bell.js";
+import { Board } from "./orders/board.js";
+import { remember, signIn } from "./sign-in.js";
 
-/**
- * @import { Member, Role } from "./api.js"
- * @import { TenantEvent } from "../client/events.js"
- */
+/** @import { View } from "./parts/view.js" */
 
-/**
- * A view of the desk. Each is loaded when it is first opened.
- *
- * @typedef {object} View
- * @property {HTMLElement} element
- * @property {(event: TenantEvent) => void} [event] Called for each event of the restaurant.
- * @property {() => void} [open] Called when it is shown.
- * @property {(part: string | undefined) => void} [turn] Gets what follows the view's name in the address.
- * @property {() => void} [close] Called when another view is shown.
- * @property {() => Promise<boolean>} [mayLeave] Asked before another view is shown.
- */
-
-/** @type {{ name: "orders" | "groups" | "payments" | "menu" | "customers" | "figures" | "settings", role: Role }[]} */
-const views = [
+/** The tabs, and the role that each needs. `menu` is shown by `open` in `menu/menu.js`. */
+const views = /** @type {const} */ ([
   { name: "orders", role: "kitchen" },
   { name: "groups", role: "till" },
   { name: "payments", role: "till" },
@@ -42,7 +27,7 @@ const views = [
   { name: "customers", role: "till" },
   { name: "figures", role: "manager" },
   { name: "settings", role: "manager" },
-];
+]);
 
 /** @type {Map<string, View>} */
 const opened = new Map();
@@ -96,7 +81,7 @@ document.body.prepend(make(
   member.name && make(
     "button.round",
     { type: "button", "aria-label": words.signedInAs(member.name), onclick: showMember },
-    sign("user"),
+    icon("user"),
   ),
 ));
 main.replaceChildren(away);
@@ -106,7 +91,7 @@ showSound();
 function showSound() {
   const isHeard = bell.isAwake && !bell.isMuted;
   sound.setAttribute("aria-pressed", `${isHeard}`);
-  sound.replaceChildren(sign(isHeard ? "bell" : "silent"), isHeard ? words.soundOn : words.soundOff);
+  sound.replaceChildren(icon(isHeard ? "bell" : "silent"), isHeard ? words.soundOn : words.soundOff);
 }
 
 /**
@@ -135,7 +120,7 @@ async function show() {
   }
   if (!opened.has(wanted)) {
     const { hash } = location;
-    const file = await loaded(import(`./${wanted}.js`));
+    const file = await loaded(import(`./${wanted}/${wanted}.js`));
     // Somebody quick may have chosen another view meanwhile.
     if (!file || location.hash !== hash) return;
     if (!opened.has(wanted)) opened.set(wanted, file.open(member, { bills, orders }));
@@ -153,7 +138,7 @@ async function show() {
 function showMember() {
   sheet(member.name ?? "", () => [
     make("p", null, words[`role_${member.role}`]),
-    make("button.danger", { type: "button", onclick: signOut }, words.signOut),
+    button(words.signOut, signOut, "danger"),
   ]);
 }
 

@@ -1,5 +1,6 @@
-import { make, sign } from "../shared/dom.js";
-import { invitationTo, reason, remindOthers, replaceInvitation } from "../shared/door.js";
+import { button, icon, make } from "../shared/dom.js";
+import { invitationTo, remindOthers, replaceInvitation } from "../shared/entry.js";
+import { reason } from "../shared/http.js";
 import { say, sheet } from "../shared/sheet.js";
 import { names, words } from "../shared/text.js";
 
@@ -67,18 +68,10 @@ async function copyText(element) {
 
 /** Copies a text that is shown. @param {HTMLElement} shown @param {string} [label] @returns {HTMLElement} */
 export function copyButton(shown, label = words.copy) {
-  const button = make(
-    "button.main",
-    {
-      type: "button",
-      onclick: async () => {
-        if (await copyText(shown)) button.replaceChildren(sign("tick"), words.copied);
-      },
-    },
-    sign("link"),
-    label,
-  );
-  return button;
+  const copy = button([icon("link"), label], async () => {
+    if (await copyText(shown)) copy.replaceChildren(icon("tick"), words.copied);
+  }, "main");
+  return copy;
 }
 
 /**
@@ -88,7 +81,7 @@ export function copyButton(shown, label = words.copy) {
  */
 export async function invite(session) {
   const { entry, restaurant, room } = session;
-  /** @type {import("../shared/door.js").Invitation} */
+  /** @type {import("../shared/entry.js").Invitation} */
   let invitation;
   try {
     invitation = await invitationTo(entry);
@@ -115,30 +108,22 @@ export async function invite(session) {
       null,
       copyButton(shown),
       "share" in navigator &&
-        make(
-          "button",
-          { type: "button", onclick: () => share(text, link) },
-          sign("share"),
-          words.share,
-        ),
+        button([icon("share"), words.share], () => share(text, link)),
       make(
         "a.button",
         { href: whatsApp(`${text} ${link}`), target: "_blank", rel: "noopener" },
-        sign("chat"),
+        icon("chat"),
         words.whatsApp,
       ),
     ),
-    mayReplace && make("button.quiet", {
-      type: "button",
-      onclick: async () => {
-        try {
-          await replaceInvitation(entry);
-          close(true);
-        } catch (error) {
-          say(reason(error));
-        }
-      },
-    }, words.newLink),
+    mayReplace && button(words.newLink, async () => {
+      try {
+        await replaceInvitation(entry);
+        close(true);
+      } catch (error) {
+        say(reason(error));
+      }
+    }, "quiet"),
   ]);
   if (isReplaced) await invite(session);
 }

@@ -1,9 +1,9 @@
-import { reason } from "../shared/door.js";
-import { make } from "../shared/dom.js";
+import { button, make } from "../shared/dom.js";
+import { reason } from "../shared/http.js";
 import { say, sheet } from "../shared/sheet.js";
 import { names, words } from "../shared/text.js";
 
-/** @import { Customer } from "./me.js" */
+/** @import { Customer } from "./customer.js" */
 
 /**
  * @typedef {object} Circle
@@ -74,14 +74,10 @@ export async function circles({ ask }, order, wanted) {
         "div.ways",
         null,
         isInvited
-          ? make("button.main", { type: "button", onclick: act(() => ask(`${path}/accept`, {})) }, words.accept)
-          : make(
-            "button.main",
-            { type: "button", onclick: act(() => order(id)) },
-            activeOrders.length > 0 ? words.joinOrder : words.orderTogether,
-          ),
-        !isInvited && make("button", { type: "button", onclick: invite }, words.invite),
-        make("button.quiet", { type: "button", onclick: leave }, isInvited ? words.decline : words.leave),
+          ? button(words.accept, act(() => ask(`${path}/accept`, {})), "main")
+          : button(activeOrders.length > 0 ? words.joinOrder : words.orderTogether, act(() => order(id)), "main"),
+        !isInvited && button(words.invite, invite),
+        button(isInvited ? words.decline : words.leave, leave, "quiet"),
       ),
     );
   };
@@ -98,7 +94,7 @@ export async function circles({ ask }, order, wanted) {
     null,
     make("h3", null, words.myCircles),
     all,
-    make("button", { type: "button", onclick: create }, words.newCircle),
+    button(words.newCircle, create),
   );
 }
 

@@ -1,12 +1,12 @@
 import { dishLine } from "../cart/cart.js";
-import { make } from "../shared/dom.js";
-import { dayAndTime, money, wishes, words } from "../shared/text.js";
 import { begin } from "../order/begin.js";
+import { button, make } from "../shared/dom.js";
+import { dayAndTime, money, wishes, words } from "../shared/text.js";
 
 /**
  * @import { Item } from "../client/stonepot.d.ts"
- * @import { PlacedStatus } from "../shared/door.js"
- * @import { Customer } from "./me.js"
+ * @import { PlacedStatus } from "../shared/entry.js"
+ * @import { Customer } from "./customer.js"
  */
 
 const charged = /** @type {const} */ (["tax", "delivery", "tip", "discount"]);
@@ -49,7 +49,7 @@ export async function history({ restaurant, name, ask }) {
     for (const { row, text } of rows) row.hidden = !text.includes(wanted);
     nothing.hidden = rows.some(({ row }) => !row.hidden);
   };
-  const more = make("button", { type: "button", onclick: () => read() }, words.older);
+  const more = button(words.older, () => read());
   let next = "";
 
   /** @type {Promise<void> | undefined} */
@@ -74,8 +74,7 @@ export async function history({ restaurant, name, ask }) {
   const rowOf = ({ items, charges = {}, total, currency, status, createdAt }) => {
     const mine = items.filter(({ addedBy }) => !addedBy || addedBy === name);
     /** @param {Placed["items"]} again @param {string} text */
-    const repeat = (again, text) =>
-      make("button", { type: "button", onclick: () => begin(restaurant, { again }) }, text);
+    const repeat = (again, text) => button(text, () => begin(restaurant, { again }));
     return make(
       "li",
       null,
@@ -114,7 +113,7 @@ export async function history({ restaurant, name, ask }) {
           null,
           mine.length > 0 && mine.length < items.length && repeat(mine, words.mineAgain),
           repeat(items, words.allAgain),
-          make("button", { type: "button", onclick: () => print() }, words.print),
+          button(words.print, () => print()),
         ),
       ),
     );

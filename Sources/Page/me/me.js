@@ -1,22 +1,14 @@
 import { offerOfCircles } from "../notices/offer.js";
 import { ofCustomer, renew } from "../notices/push.js";
-import { askOwn, enterCircle, ownCode, ownName, reason, Refused, returnToOrder } from "../shared/door.js";
-import { make } from "../shared/dom.js";
-import { words } from "../shared/text.js";
 import { go } from "../order/begin.js";
+import { make } from "../shared/dom.js";
+import { askOwn, enterCircle, ownCode, ownName, returnToOrder } from "../shared/entry.js";
+import { reason, Refused } from "../shared/http.js";
+import { words } from "../shared/text.js";
 import { circles } from "./circles.js";
 import { history } from "./history.js";
 
-/** @import { Restaurant } from "../shared/session.js" */
-
-/**
- * A customer's own records and actions.
- *
- * @typedef {object} Customer
- * @property {Restaurant} restaurant
- * @property {string} name
- * @property {(path: string, body?: object | null, method?: string) => Promise<any>} ask
- */
+/** @import { Restaurant } from "../shared/restaurant.js" */
 
 /**
  * Shows the customer's circles and orders.
@@ -32,7 +24,7 @@ export async function open(restaurant, code, { circle: wantedCircle, order } = {
   document.querySelector("main")?.append(place);
   const back = make("a.button", { href: restaurant.path }, words.toTheMenu);
   if (!ownCode(tenant, code)) return place.append(make("p.nothing", null, words.noLink), back);
-  /** @type {Customer["ask"]} */
+  /** @type {import("./customer.js").Customer["ask"]} */
   const ask = (path, body, method) => askOwn(tenant, path, body, method);
   try {
     const { name } = await ask("");

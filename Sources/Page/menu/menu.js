@@ -1,72 +1,13 @@
-import { make, searchField, sign, stepper } from "../shared/dom.js";
+import { countOf, dietMark, dishStepper, folded, hasChoices } from "../shared/dishes.js";
+import { icon, make, searchField } from "../shared/dom.js";
 import { loaded } from "../shared/sheet.js";
 import { money, words } from "../shared/text.js";
 
 /**
  * @import { Item } from "../client/stonepot.d.ts"
- * @import { Choice, Dish, Shop } from "../shared/session.js"
+ * @import { Dish } from "../shared/dishes.js"
+ * @import { Shop } from "../shared/restaurant.js"
  */
-
-/** @typedef {Pick<Dish, "type" | "diet" | "unmarked">} Marked */
-
-/** What a dish is, as a name in `words`. @param {Marked} dish */
-export const kindOf = ({ type, diet, unmarked }) => unmarked ? "unmarked" : diet ?? (type === "veg" ? "veg" : "nonVeg");
-
-/** The Indian mark for vegetarian and other food: a dot in a square. Its place is empty if nobody has said which it is. */
-export function dietMark(/** @type {Marked} */ dish) {
-  const kind = kindOf(dish);
-  return kind === "unmarked"
-    ? make("span.no-diet")
-    : make(`span.diet.${kind}`, { role: "img", "aria-label": words[kind] });
-}
-
-/** @param {Dish} dish */
-export const hasChoices = ({ sizes, options, optionGroups }) =>
-  Boolean(sizes?.length || options?.length || optionGroups?.length);
-
-/**
- * @param {Dish} dish
- * @param {Pick<Choice, "size" | "options">} choice
- */
-export function price(dish, { size, options }) {
-  const base = dish.sizes?.find(({ name }) => name === size)?.price ?? dish.price;
-  const units = [base, ...options.map(({ price }) => price)].reduce((sum, price) => sum + Math.round(price * 1000), 0);
-  return units / 1000;
-}
-
-/**
- * A dish with its choices, as a room takes it.
- *
- * @param {Dish} dish
- * @param {Choice} choice
- */
-export function itemOf(dish, choice) {
-  const { quantity, size, options, note } = choice;
-  return {
-    dishName: dish.name,
-    dishType: dish.type,
-    quantity,
-    price: price(dish, choice),
-    customization: note || undefined,
-    ...(hasChoices(dish) ? { size, options: options.map(({ group, name }) => group ? { group, name } : name) } : {}),
-  };
-}
-
-/** The total quantity. @param {Item[]} [items] */
-export const countOf = (items = []) => items.reduce((sum, { quantity }) => sum + quantity, 0);
-
-/**
- * Adds one of a dish, or removes one.
- *
- * @param {string} dish
- * @param {(step: 1 | -1) => void} turn
- * @param {number} [quantity]
- */
-export const dishStepper = (dish, turn, quantity) =>
-  stepper({ fewer: `${words.fewer}: ${dish}`, more: `${words.more}: ${dish}` }, turn, quantity);
-
-/** Without accents, for searching. */
-export const folded = (/** @type {string} */ text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase();
 
 /** The menu: sections, search, and the reader's items. */
 export class OrderMenu extends HTMLElement {
@@ -242,7 +183,7 @@ export class OrderMenu extends HTMLElement {
           null,
           dietMark(dish),
           dish.name,
-          dish.spicy && make("span.spicy", { role: "img", "aria-label": words.spicy }, sign("chilli")),
+          dish.spicy && make("span.spicy", { role: "img", "aria-label": words.spicy }, icon("chilli")),
         ),
         make("p.price", null, dish.sizes?.length ? words.from(cost) : cost),
         dish.description && make("p.description", null, dish.description),
@@ -281,7 +222,7 @@ export class OrderMenu extends HTMLElement {
     const newest = () => /** @type {Shop} */ (this.#shop).mine.findLast(({ dishName }) => dishName === name);
     const more = async () => {
       const last = newest();
-      if (hasChoices(dish)) return (await loaded(import("./dish.js")))?.chooseDish(shop, dish);
+      if (hasChoices(dish)) return (await loaded(import("../shared/choose-dish.js")))?.chooseDish(shop, dish);
       if (last) shop.setQuantity(last, last.quantity + 1);
       else shop.add(dish, { quantity: 1, options: [] });
     };
@@ -291,7 +232,7 @@ export class OrderMenu extends HTMLElement {
           "button.add",
           { type: "button", "aria-label": words.addDish(name), onclick: more },
           words.add,
-          hasChoices(dish) && sign("more"),
+          hasChoices(dish) && icon("more"),
         ),
       );
     } else {

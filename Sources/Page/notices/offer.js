@@ -1,11 +1,11 @@
-import { reason } from "../shared/door.js";
-import { make, sign, toggle } from "../shared/dom.js";
+import { button, icon, make, toggle } from "../shared/dom.js";
+import { reason } from "../shared/http.js";
 import { say, sheet } from "../shared/sheet.js";
 import { words } from "../shared/text.js";
 import { isPossible, ofCustomer, ofParticipant, subscribe, wanted } from "./push.js";
 
 /**
- * @import { Entry } from "../shared/door.js"
+ * @import { Entry } from "../shared/entry.js"
  * @import { Ask, Kind } from "./push.js"
  */
 
@@ -63,7 +63,7 @@ function offer(ask, topic, label) {
       draw();
     };
     place.replaceChildren(
-      make("button", { type: "button", onclick: act }, sign("bell"), isOn ? words.youAreTold : label),
+      button([icon("bell"), isOn ? words.youAreTold : label], act),
     );
   };
   if (isPossible) draw();

@@ -4,10 +4,11 @@
  * @module
  */
 
-import { askOwn, call, token } from "../shared/door.js";
+import { askOwn, token } from "../shared/entry.js";
+import { call } from "../shared/http.js";
 import { locale, readStorage } from "../shared/text.js";
 
-/** @import { Entry } from "../shared/door.js" */
+/** @import { Entry } from "../shared/entry.js" */
 
 /** @typedef {"invited" | "choose" | "deadline" | "placed" | "due" | "ready"} Kind */
 

@@ -4,7 +4,7 @@
  * @module
  */
 
-import { Refused } from "../shared/door.js";
+import { Refused } from "../shared/http.js";
 
 /**
  * A process's figures. Those of processes without a store are missing, except of the one that answers.

@@ -4,9 +4,9 @@
  * @module
  */
 
+import { confirm } from "../shared/confirm.js";
 import { make } from "../shared/dom.js";
 import { say } from "../shared/sheet.js";
-import { sure } from "../shared/sure.js";
 import { ask, reason } from "./api.js";
 import { heirs, takers } from "./cluster.js";
 import { several } from "./texts.js";
@@ -33,7 +33,7 @@ export async function drain(node, processes) {
   if (others.length === 0) return say(`${name} is the only node that takes slots, so it cannot be drained.`);
   const rooms = figures ? ` with ${several(figures.rooms, "room")} in memory` : "";
   const shares = others.map((other) => `${other.slots} to ${other.name}`).join(", ");
-  const isSure = await sure(
+  const isSure = await confirm(
     `Drain ${name}?`,
     [
       `It hands off its ${several(slots, "slot")}${rooms}: about ${shares}.`,
@@ -50,7 +50,7 @@ export async function drain(node, processes) {
 
 /** @param {Process} node */
 export async function takeSlots({ name }) {
-  const isSure = await sure(
+  const isSure = await confirm(
     `Let ${name} take slots again?`,
     [
       "It gets its share of the slots back from the other nodes, with their rooms.",
@@ -71,7 +71,7 @@ export async function move({ room, slot, owner }, processes) {
   const present = processes.find(({ name }) => name === owner);
   const rooms = present?.figures && present.slots > 0 ? Math.round(present.figures.rooms / present.slots) : 0;
   const choice = make("select", null, ...nodes.map(({ name }) => make("option", null, name)));
-  const isSure = await sure(
+  const isSure = await confirm(
     `Move slot ${slot}?`,
     [
       make(

@@ -1,12 +1,7 @@
 import { heirs, places, processesAfter, state, totals, visible } from "./cluster.js";
+import { same } from "../shared/testing.js";
 
 /** @import { Member } from "./api.js" */
-
-/** @param {unknown} found @param {unknown} wanted */
-function same(found, wanted) {
-  const [one, other] = [JSON.stringify(found), JSON.stringify(wanted)];
-  if (one !== other) throw new Error(`${one} is not ${other}`);
-}
 
 /** @param {string} name @param {Partial<Member>} [more] @returns {Member} */
 const node = (name, more) => ({

@@ -1,4 +1,4 @@
-import { list, make, write } from "../shared/dom.js";
+import { button, list, make, write } from "../shared/dom.js";
 import { ask, reason } from "./api.js";
 import { Journal } from "./journal.js";
 import { summary } from "./texts.js";
@@ -21,7 +21,7 @@ export class Rooms {
   });
   #found = make("ul");
   #note = make("p.hint", { role: "status" });
-  #close = make("button.quiet", { type: "button", onclick: () => this.#leave() }, "Close");
+  #close = button("Close", () => this.#leave(), "quiet");
   #panel = make("section.found", { "aria-label": "Rooms", hidden: true }, this.#close, this.#note, this.#found);
   element = make("div.rooms", null, this.#field, this.#panel);
   /** The number of the last search. */

@@ -1,10 +1,12 @@
-import { enter, reason } from "../shared/door.js";
+import { enter } from "../shared/entry.js";
+import { reason } from "../shared/http.js";
 import { say } from "../shared/sheet.js";
 
 /**
- * @import { Entry } from "../shared/door.js"
  * @import { Item } from "../client/stonepot.d.ts"
- * @import { Choice, Restaurant } from "../shared/session.js"
+ * @import { Choice } from "../shared/dishes.js"
+ * @import { Entry } from "../shared/entry.js"
+ * @import { Restaurant } from "../shared/restaurant.js"
  */
 
 /**

@@ -1,13 +1,14 @@
-import { enter, entryTo, reason, Refused } from "../shared/door.js";
+import { enter, entryTo } from "../shared/entry.js";
+import { reason, Refused } from "../shared/http.js";
 import { Session } from "../shared/session.js";
 import { begin, pageOf, takeWish } from "./begin.js";
 import { OrderPage } from "./page.js";
 
 /**
- * @import { Wish } from "./begin.js"
  * @import { OrderMenu } from "../menu/menu.js"
- * @import { Entry } from "../shared/door.js"
- * @import { Restaurant } from "../shared/session.js"
+ * @import { Entry } from "../shared/entry.js"
+ * @import { Restaurant } from "../shared/restaurant.js"
+ * @import { Wish } from "./begin.js"
  */
 
 /**
@@ -50,7 +51,7 @@ async function fulfil({ first = [], again = [], invites, isNew }, session, page)
   if (refusals.some((code) => typeof code === "string" && endings.has(code))) {
     return begin(session.restaurant, { first });
   }
-  if (again.length > 0) await (await import("../menu/dish.js")).orderAgain(again, session, find);
+  if (again.length > 0) await (await import("../shared/choose-dish.js")).orderAgain(again, session, find);
 }
 
 /**

@@ -1,10 +1,10 @@
 import { OrderCart } from "../cart/cart.js";
 import { unavailable } from "../cart/unavailable.js";
 import { hasEnded } from "../client/stonepot.js";
-import { countOf } from "../menu/menu.js";
 import { ofParticipant, renew, wanted } from "../notices/push.js";
 import { OrderPeople } from "../people/people.js";
-import { make, sign, write } from "../shared/dom.js";
+import { countOf } from "../shared/dishes.js";
+import { button, icon, make, write } from "../shared/dom.js";
 import { closeOnBack, loaded, say } from "../shared/sheet.js";
 import { clock, money, names, words } from "../shared/text.js";
 
@@ -28,26 +28,21 @@ export class OrderPage {
     hidden: true,
     "aria-label": words.options,
     onclick: async () => (await import("../people/host.js")).host(this.#session),
-  }, sign("dots"));
+  }, icon("dots"));
   /** For guests; the host has it among the options. */
   #notices = make("button.round", {
     type: "button",
     hidden: true,
     "aria-label": words.tellMeWhen,
     onclick: async () => (await import("../notices/offer.js")).chooseNotices(this.#session.entry),
-  }, sign("bell"));
+  }, icon("bell"));
   #share = make("output");
   #dishes = make("span");
   #done = make("button.main", { type: "button", onclick: () => this.#finish() });
   #bar = make(
     "footer.bar",
     { hidden: true },
-    make(
-      "button.open",
-      { type: "button", onclick: () => this.#toggleCart() },
-      this.#share,
-      make("span", null, words.yourShare, " · ", this.#dishes),
-    ),
+    button([this.#share, make("span", null, words.yourShare, " · ", this.#dishes)], () => this.#toggleCart(), "open"),
     this.#done,
   );
   /** Closes the cart on small screens. @type {(() => void) | undefined} */
@@ -82,7 +77,7 @@ export class OrderPage {
       this.#deadline,
       this.#options,
       this.#notices,
-      make("button.invite", { type: "button", onclick: () => this.invite() }, sign("person"), words.invite),
+      button([icon("person"), words.invite], () => this.invite(), "invite"),
     );
     document.querySelector("main")?.prepend(this.#people);
     menu.after(this.#cart);

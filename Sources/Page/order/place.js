@@ -1,8 +1,8 @@
 import { unavailable } from "../cart/unavailable.js";
 import { bill, hasEnded, missing, toMajor } from "../client/stonepot.js";
-import { make, write } from "../shared/dom.js";
-import { countOf } from "../menu/menu.js";
 import { rulesForHost } from "../pay/rules.js";
+import { countOf } from "../shared/dishes.js";
+import { button, make, write } from "../shared/dom.js";
 import { numberField, typedNumber } from "../shared/number.js";
 import { say, sheet } from "../shared/sheet.js";
 import { money, names, words } from "../shared/text.js";
@@ -29,7 +29,7 @@ export async function place(session) {
     const { payments } = session.restaurant;
     const dishes = make("span");
     const total = make("output");
-    const orderNow = make("button.main", { type: "button", onclick: () => close("order") }, words.orderNow);
+    const orderNow = button(words.orderNow, () => close("order"), "main");
     const draw = () => {
       order = /** @type {Order} */ (room.order);
       warnings.replaceChildren(...warningsOf(session, order, () => close("split"), draw));
@@ -46,13 +46,13 @@ export async function place(session) {
         "section.hint",
         null,
         ...rulesForHost(payments).map((rule) => make("p", null, rule)),
-        make("button.quiet", { type: "button", onclick: () => close("split") }, words.split),
+        button(words.split, () => close("split"), "quiet"),
       ),
       make(
         "div.ways",
         null,
         orderNow,
-        make("button", { type: "button", onclick: () => close() }, words.keepWaiting),
+        button(words.keepWaiting, () => close()),
       ),
     ];
   });
@@ -112,7 +112,7 @@ function warningsOf(session, order, split, redraw) {
   /** @param {string | false} text @param {string} [label] @param {() => void} [act] */
   const warning = (text, label, act) =>
     text &&
-    make("p.warning", { role: "alert" }, text, label && make("button", { type: "button", onclick: act }, label));
+    make("p.warning", { role: "alert" }, text, act && label && button(label, act));
   return [
     warning(gone.length > 0 && words.gone(names([...new Set(gone.map(({ name }) => name))])), words.remove, removeGone),
     warning(

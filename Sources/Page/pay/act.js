@@ -1,5 +1,5 @@
 import { make } from "../shared/dom.js";
-import { reason } from "../shared/door.js";
+import { reason } from "../shared/http.js";
 import { say } from "../shared/sheet.js";
 
 /**

@@ -4,23 +4,16 @@
  * @module
  */
 
-import { call, token } from "../shared/door.js";
-
-/** @import { Entry, Refused } from "../shared/door.js" */
-
-/** What guests choose from. @typedef {"till" | "upi" | "stripe" | "razorpay"} Way */
-
-/** How money comes: at the till in cash or by card. @typedef {"cash" | "card" | "upi" | "stripe" | "razorpay"} Method */
+import { token } from "../shared/entry.js";
+import { call } from "../shared/http.js";
 
 /**
- * The restaurant's rules for payments.
- *
- * @typedef {object} PaymentRules
- * @property {Way[]} ways
- * @property {"finalized" | "paid" | "vouched"} kitchenBegins
- * @property {"host" | "cancel"} unpaid What happens to shares that are not paid in time.
- * @property {number} minutes How long guests have.
+ * @import { Entry } from "../shared/entry.js"
+ * @import { Refused } from "../shared/http.js"
+ * @import { PaymentRules, Way } from "../shared/restaurant.js"
  */
+
+/** How money comes: at the till in cash or by card. @typedef {"cash" | "card" | "upi" | "stripe" | "razorpay"} Method */
 
 /**
  * @typedef {object} Share

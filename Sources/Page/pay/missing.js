@@ -1,6 +1,6 @@
 import { send } from "../invite/invite.js";
-import { make, write } from "../shared/dom.js";
-import { sure } from "../shared/sure.js";
+import { confirm } from "../shared/confirm.js";
+import { button, make, write } from "../shared/dom.js";
 import { words } from "../shared/text.js";
 import { actButton } from "./act.js";
 import { decide } from "./bill.js";
@@ -37,19 +37,19 @@ export class OrderMissing extends HTMLElement {
     this.#watch = watch;
     this.#me = entry.participantId;
     /** @param {string} kind @param {string} text @param {Deed} deed */
-    const button = (kind, text, deed) =>
+    const deedButton = (kind, text, deed) =>
       actButton(kind, text, watch, async (bill) => {
         if (await isSure(deed, bill, this.#me)) watch.take(await decide(entry, deed));
       });
-    this.#cover = button("button", words.coverAll, "cover");
-    this.#vouch = button("button", words.vouch, "vouch");
-    this.#cancel = button("button.quiet.danger", words.cancelOrder, "cancel");
+    this.#cover = deedButton("button", words.coverAll, "cover");
+    this.#vouch = deedButton("button", words.vouch, "vouch");
+    this.#cancel = deedButton("button.quiet.danger", words.cancelOrder, "cancel");
     // Without what a provider has added to the address.
     const remind = () => send(words.payReminder(restaurant.name), location.origin + location.pathname);
     this.#ways = make(
       "div.ways",
       null,
-      make("button", { type: "button", onclick: remind }, words.remind),
+      button(words.remind, remind),
       this.#cover,
       this.#vouch,
     );
@@ -88,13 +88,13 @@ export class OrderMissing extends HTMLElement {
 export function isSure(deed, bill, me, only) {
   const { who, amount } = missingFrom(bill, me, only);
   if (deed === "cover") {
-    return sure(words.coverTitle(who), [words.coverMeans(amount)], words.cover, words.notNow);
+    return confirm(words.coverTitle(who), [words.coverMeans(amount)], words.cover, words.notNow);
   }
   if (deed === "cancel") {
-    return sure(words.cancelOrder, [words.cancelMeans], words.cancelOrder, words.notNow, "danger");
+    return confirm(words.cancelOrder, [words.cancelMeans], words.cancelOrder, words.notNow, "danger");
   }
   const later = consequence({ ...bill, isPlaced: true, unpaid: "host" }, me);
-  return sure(words.vouchTitle, [words.vouchMeans(who, amount), later], words.iVouch, words.notNow);
+  return confirm(words.vouchTitle, [words.vouchMeans(who, amount), later], words.iVouch, words.notNow);
 }
 
 customElements.define("order-missing", OrderMissing);

@@ -3,7 +3,8 @@ import { words } from "../shared/text.js";
 import { kitchenRule, makesWait } from "./rules.js";
 
 /**
- * @import { Bill, PaymentRules } from "./bill.js"
+ * @import { PaymentRules } from "../shared/restaurant.js"
+ * @import { Bill } from "./bill.js"
  * @import { BillWatch } from "./watch.js"
  */
 

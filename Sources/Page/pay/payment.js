@@ -1,13 +1,13 @@
+import { sum } from "../client/money.js";
 import { make, write } from "../shared/dom.js";
 import { clock, money, names, words } from "../shared/text.js";
 import { actButton } from "./act.js";
-import { sum } from "../client/money.js";
 import { latePayment } from "./standing.js";
 import { askForReference } from "./upi.js";
 import { pay, payBy } from "./ways.js";
 
 /**
- * @import { Entry } from "../shared/door.js"
+ * @import { Entry } from "../shared/entry.js"
  * @import { Bill, Payment, Refund } from "./bill.js"
  * @import { BillWatch } from "./watch.js"
  */

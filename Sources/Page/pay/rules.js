@@ -2,7 +2,10 @@ import { sum } from "../client/money.js";
 import { clock, locale, money, names, words } from "../shared/text.js";
 import { debtors } from "./standing.js";
 
-/** @import { Bill, PaymentRules, Share } from "./bill.js" */
+/**
+ * @import { PaymentRules } from "../shared/restaurant.js"
+ * @import { Bill, Share } from "./bill.js"
+ */
 
 /** @param {number} minutes Whole hours are shown as such. */
 function duration(minutes) {

@@ -1,12 +1,12 @@
 import { sum } from "../client/money.js";
-import { make, sign, write } from "../shared/dom.js";
+import { icon, make, write } from "../shared/dom.js";
 import { money, names, words } from "../shared/text.js";
 import { actButton } from "./act.js";
 import { decide } from "./bill.js";
 import { isSure } from "./missing.js";
 
 /**
- * @import { Entry } from "../shared/door.js"
+ * @import { Entry } from "../shared/entry.js"
  * @import { Share } from "./bill.js"
  * @import { BillWatch } from "./watch.js"
  */
@@ -52,7 +52,7 @@ export function followShare(watch, entry, id, { face, how, amount }) {
   });
   cover.hidden = true;
   amount.before(cover);
-  const tick = sign("tick");
+  const tick = icon("tick");
   watch.addEventListener("change", () => {
     const { bill } = watch;
     const share = bill?.shares.find(({ participantId }) => participantId === id);

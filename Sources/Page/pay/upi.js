@@ -1,12 +1,12 @@
 import { copyButton } from "../invite/invite.js";
 import { make, write } from "../shared/dom.js";
-import { reason } from "../shared/door.js";
+import { reason } from "../shared/http.js";
 import { sheet } from "../shared/sheet.js";
 import { money, words } from "../shared/text.js";
 import { refer } from "./bill.js";
 
 /**
- * @import { Entry } from "../shared/door.js"
+ * @import { Entry } from "../shared/entry.js"
  * @import { Payment } from "./bill.js"
  */
 

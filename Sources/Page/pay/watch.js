@@ -3,7 +3,7 @@ import { standing } from "./standing.js";
 import { chosenPayment } from "./ways.js";
 
 /**
- * @import { Entry } from "../shared/door.js"
+ * @import { Entry } from "../shared/entry.js"
  * @import { Bill } from "./bill.js"
  */
 

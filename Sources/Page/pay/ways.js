@@ -5,8 +5,9 @@ import { begin } from "./bill.js";
 import { payByUPI } from "./upi.js";
 
 /**
- * @import { Entry } from "../shared/door.js"
- * @import { Bill, Way } from "./bill.js"
+ * @import { Entry } from "../shared/entry.js"
+ * @import { Way } from "../shared/restaurant.js"
+ * @import { Bill } from "./bill.js"
  */
 
 /** The payment that this tab has begun last. @param {Entry} entry */

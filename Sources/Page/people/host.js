@@ -1,6 +1,6 @@
 import { chooseNotices } from "../notices/offer.js";
 import { isPossible } from "../notices/push.js";
-import { make, sign, toggle } from "../shared/dom.js";
+import { button, icon, make, toggle } from "../shared/dom.js";
 import { numberField } from "../shared/number.js";
 import { sheet } from "../shared/sheet.js";
 import { clock, words } from "../shared/text.js";
@@ -51,12 +51,9 @@ export async function host(session) {
           "div.ways",
           null,
           ...minutes.map((count) =>
-            make("button", {
-              type: "button",
-              onclick: () => act("set_deadline", { deadline: Date.now() + count * 60_000 })(),
-            }, words.inMinutes(count))
+            button(words.inMinutes(count), () => act("set_deadline", { deadline: Date.now() + count * 60_000 })())
           ),
-          make("button", { type: "button", onclick: act("set_deadline", { deadline: null }) }, words.noDeadline),
+          button(words.noDeadline, act("set_deadline", { deadline: null })),
         ),
       ),
       rule(
@@ -77,7 +74,7 @@ export async function host(session) {
       isPossible && make(
         "div.ways",
         null,
-        make("button", { type: "button", onclick: () => chooseNotices(session.entry) }, sign("bell"), words.tellMeWhen),
+        button([icon("bell"), words.tellMeWhen], () => chooseNotices(session.entry)),
       ),
       others.length > 0 && make(
         "ul.crew",
@@ -88,28 +85,20 @@ export async function host(session) {
             null,
             face(person),
             make("span.who", null, person.name),
-            make(
-              "button",
-              { type: "button", onclick: act("transfer_ownership", { participantId: person.id }) },
-              words.handOver,
-            ),
+            button(words.handOver, act("transfer_ownership", { participantId: person.id })),
             make("button.round", {
               type: "button",
               "aria-label": `${words.remove}: ${person.name}`,
               onclick: act("remove_participant", { participantId: person.id, removeItems: !isLocked }),
-            }, sign("cross")),
+            }, icon("cross")),
           )
         ),
       ),
       make(
         "div.ways",
         null,
-        make(
-          "button",
-          { type: "button", onclick: act(isLocked ? "unlock" : "lock") },
-          isLocked ? words.openCart : words.closeCart,
-        ),
-        make("button.danger", { type: "button", onclick: () => close(true) }, words.cancelOrder),
+        button(isLocked ? words.openCart : words.closeCart, act(isLocked ? "unlock" : "lock")),
+        button(words.cancelOrder, () => close(true), "danger"),
       ),
     ];
   });
@@ -119,8 +108,8 @@ export async function host(session) {
     make(
       "div.ways",
       null,
-      make("button.danger", { type: "button", onclick: () => close(true) }, words.cancelOrder),
-      make("button.main", { type: "button", onclick: () => close() }, words.keepWaiting),
+      button(words.cancelOrder, () => close(true), "danger"),
+      button(words.keepWaiting, () => close(), "main"),
     ),
   ]);
   if (isSure) room.do("cancel");

@@ -1,4 +1,4 @@
-import { list, make, sign, write } from "../shared/dom.js";
+import { icon, list, make, write } from "../shared/dom.js";
 import { words } from "../shared/text.js";
 
 /**
@@ -79,15 +79,15 @@ export class OrderPeople extends HTMLElement {
       ({ id }) => id,
       (person) => make("li", null, face(person), make("span.who"), make("span.how")),
       (row, person) => {
-        const [icon, who, how] = row.children;
+        const [portrait, who, how] = row.children;
         write(who, person.id === session.me.id ? words.you : person.name);
         const news = this.#news.get(person.id);
         write(how, news ?? (person.ready ? words.done : person.isOnline ? words.choosing : words.away));
         row.classList.toggle("news", news !== undefined);
         row.classList.toggle("away", !person.isOnline);
         row.classList.toggle("ready", person.ready);
-        if (person.ready && !icon.querySelector("svg")) icon.append(sign("tick"));
-        else if (!person.ready) icon.querySelector("svg")?.remove();
+        if (person.ready && !portrait.querySelector("svg")) portrait.append(icon("tick"));
+        else if (!person.ready) portrait.querySelector("svg")?.remove();
       },
     );
   }

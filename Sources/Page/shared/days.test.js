@@ -1,9 +1,5 @@
 import { day, hour, instantOf, midnight, monday, wallTime } from "./days.js";
-
-/** @param {unknown} is @param {unknown} expected */
-function same(is, expected) {
-  if (is !== expected) throw new Error(`${is} is not ${expected}`);
-}
+import { same } from "./testing.js";
 
 /** The length of a local day in hours. @param {string} date @param {string} zone */
 const hours = (date, zone) => (instantOf(Date.parse(date) + day, zone) - instantOf(Date.parse(date), zone)) / hour;

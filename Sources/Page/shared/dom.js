@@ -38,6 +38,10 @@ const content = (children) =>
   /** @type {any} */ (children.flat().filter((child) => child !== false && child !== null && child !== undefined))
     .map((/** @type {any} */ child) => typeof child === "number" ? `${child}` : child);
 
+/** A button that sends no form. @param {Child | Child[]} label @param {Function} onclick @param {string} [kind] Its class. */
+export const button = (label, onclick, kind) =>
+  make(kind ? `button.${kind}` : "button", { type: "button", onclick }, label);
+
 /**
  * A number between a minus and a plus button.
  *
@@ -49,9 +53,9 @@ export const stepper = ({ fewer, more }, turn, number) =>
   make(
     "div.stepper",
     null,
-    make("button.round", { type: "button", "aria-label": fewer, onclick: () => turn(-1) }, sign("minus")),
+    make("button.round", { type: "button", "aria-label": fewer, onclick: () => turn(-1) }, icon("minus")),
     make("output", null, number),
-    make("button.round", { type: "button", "aria-label": more, onclick: () => turn(1) }, sign("plus")),
+    make("button.round", { type: "button", "aria-label": more, onclick: () => turn(1) }, icon("plus")),
   );
 
 /**
@@ -102,17 +106,17 @@ const vectors = "http://www.w3.org/2000/svg";
  *
  * @param {string} name
  */
-export function sign(name) {
+export function icon(name) {
   const svg = document.createElementNS(vectors, "svg");
   svg.setAttribute("class", `sign sign-${name}`);
   svg.setAttribute("aria-hidden", "true");
   const use = document.createElementNS(vectors, "use");
-  use.setAttribute("href", `${signs}#${name}`);
+  use.setAttribute("href", `${icons}#${name}`);
   svg.append(use);
   return svg;
 }
 
-const signs = new URL("../design/signs.svg", import.meta.url).href;
+const icons = new URL("../design/signs.svg", import.meta.url).href;
 
 /**
  * Sets a text if it has changed. An unchanged node is not read out again. An alert is brought into view.

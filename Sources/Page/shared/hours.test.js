@@ -1,10 +1,5 @@
 import { dayAfter, minuteOfWeek, opening } from "./hours.js";
-
-/** @param {unknown} is @param {unknown} expected */
-function same(is, expected) {
-  const [one, other] = [is, expected].map((value) => JSON.stringify(value));
-  if (one !== other) throw new Error(`${one} is not ${other}`);
-}
+import { same } from "./testing.js";
 
 const week = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 const lunch = { days: ["mon", "tue", "wed", "thu", "fri"], opens: "12:00", closes: "15:00" };

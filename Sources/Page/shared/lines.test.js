@@ -1,11 +1,6 @@
 import { shares, taxed } from "../client/bill.js";
 import { byRate, linesOf } from "./lines.js";
-
-/** @param {unknown} is @param {unknown} expected */
-function same(is, expected) {
-  const [one, other] = [is, expected].map((value) => JSON.stringify(value));
-  if (one !== other) throw new Error(`${one} is not ${other}`);
-}
+import { same } from "./testing.js";
 
 /**
  * An order in which each person has one dish.

@@ -1,91 +1,15 @@
 import { Room } from "../client/stonepot.js";
-import { itemOf } from "../menu/menu.js";
-import { introduce, ownName, reason, Refused, token } from "./door.js";
+import { itemOf } from "./dishes.js";
+import { introduce, ownName, token } from "./entry.js";
+import { reason, Refused } from "./http.js";
 import { hush, say } from "./sheet.js";
 import { words } from "./text.js";
 
 /**
  * @import { Item } from "../client/stonepot.d.ts"
- * @import { Entry } from "./door.js"
- */
-
-/**
- * @typedef {object} Option
- * @property {string} name
- * @property {number} price
- * @property {boolean} [available]
- * @property {string} [group] The group's name, once it is chosen.
- */
-
-/**
- * @typedef {object} OptionGroup
- * @property {string} name
- * @property {number} [min]
- * @property {number} [max]
- * @property {Option[]} options
- */
-
-/**
- * @typedef {object} Dish
- * @property {string} id
- * @property {string} name
- * @property {"veg" | "non-veg"} type
- * @property {"egg" | "vegan"} [diet]
- * @property {boolean} [unmarked] Nobody has said whether it is vegetarian.
- * @property {boolean} [spicy]
- * @property {number} price
- * @property {string} [section]
- * @property {string} [description]
- * @property {string} [image]
- * @property {{ name: string, price: number }[]} [sizes]
- * @property {Option[]} [options]
- * @property {OptionGroup[]} [optionGroups]
- * @property {boolean} available
- */
-
-/**
- * @typedef {object} Restaurant
- * @property {string} tenant
- * @property {string} name
- * @property {string} path The page's path, ending with a slash.
- * @property {boolean} isSample Whether this is the built-in sample menu.
- * @property {boolean} letsGuestsBegin Whether visitors may start an order.
- * @property {{ currency: string, dishes: Dish[] }} menu
- * @property {About} about
- * @property {import("../pay/bill.js").PaymentRules} [payments] Missing if guests do not pay here.
- */
-
-/**
- * What the restaurant has set for its page.
- *
- * @typedef {object} About
- * @property {string} [address] One or several lines.
- * @property {string} [phone]
- * @property {string} [logo] The address of a picture.
- * @property {string} [colour] Such as `#b3261e`.
- * @property {string} [timeZone]
- * @property {import("./hours.js").Hours[]} [openingHours]
- */
-
-/**
- * A dish's choices.
- *
- * @typedef {object} Choice
- * @property {number} quantity
- * @property {string} [size]
- * @property {Option[]} options
- * @property {string} [note]
- */
-
-/**
- * What the menu needs from its page.
- *
- * @typedef {object} Shop
- * @property {Restaurant} restaurant
- * @property {string} currency
- * @property {Item[]} mine The reader's items.
- * @property {(dish: Dish, choice: Choice) => unknown} add
- * @property {(item: Item, quantity: number) => void} setQuantity
+ * @import { Choice, Dish } from "./dishes.js"
+ * @import { Entry } from "./entry.js"
+ * @import { Restaurant, Shop } from "./restaurant.js"
  */
 
 /**
@@ -159,7 +83,7 @@ export class Session {
     const { room } = this;
     if (room.me) return true;
     if (room.status === "refused" || this.isOut) return this.#staysOut();
-    const name = this.me.name ?? await (await import("../people/name.js")).askName();
+    const name = this.me.name ?? await (await import("./ask-name.js")).askName();
     if (!name) return false;
     this.me.name = ownName(name);
     // The server must first say which order there is and how it is divided.
@@ -234,7 +158,7 @@ export class Session {
     if (!this.restaurant.menu.dishes.some((one) => JSON.stringify(one) === JSON.stringify(dish))) return answer;
     hush();
     const warning = answer === "dish_unavailable" ? words.noteSoldOut : words.noteHasExtra;
-    return (await import("../menu/dish.js")).chooseDish(this, dish, choice, warning);
+    return (await import("./choose-dish.js")).chooseDish(this, dish, choice, warning);
   }
 
   /**

@@ -1,5 +1,5 @@
-import { make, sign } from "./dom.js";
-import { reason, Refused, Unanswered } from "./door.js";
+import { button, icon, make } from "./dom.js";
+import { reason, Refused, Unanswered } from "./http.js";
 import { words } from "./text.js";
 
 /** Open sheets, the topmost last. @type {Set<() => void>} */
@@ -67,7 +67,7 @@ export function sheet(title, content) {
     const cross = make(
       "button.round",
       { type: "button", "aria-label": words.close, onclick: () => close() },
-      sign("cross"),
+      icon("cross"),
     );
     /** @type {HTMLDialogElement} */
     const dialog = make(
@@ -134,13 +134,10 @@ export function say(text, action) {
     "div.toast",
     { role: "status" },
     make("span", null, text),
-    action && make("button", {
-      type: "button",
-      onclick: () => {
-        toast.remove();
-        action.act();
-      },
-    }, action.label),
+    action && button(action.label, () => {
+      toast.remove();
+      action.act();
+    }),
   );
   shown = toast;
   // Content behind an open dialog is not visible or audible.

@@ -7,8 +7,6 @@
 import en from "../words/en.js";
 import { midnight, wallTime, zoneNamed } from "./days.js";
 
-/** @typedef {typeof en} Words */
-
 /** The available languages. English is part of the page. */
 const languages = ["en", "hi"];
 

@@ -1,10 +1,5 @@
 import { clock, dayAndTime, dialled, isSameDay, keepTimeOf } from "./text.js";
-
-/** @param {unknown} is @param {unknown} expected */
-function same(is, expected) {
-  const [one, other] = [is, expected].map((value) => JSON.stringify(value));
-  if (one !== other) throw new Error(`${one} is not ${other}`);
-}
+import { same } from "./testing.js";
 
 Deno.test("times and days are the restaurant's", () => {
   const time = Date.UTC(2026, 11, 24, 18, 20);

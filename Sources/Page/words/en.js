@@ -216,7 +216,7 @@ export default {
   /**
    * When the kitchen begins. The host's name is missing if the reader is the host.
    *
-   * @type {Record<import("../pay/bill.js").PaymentRules["kitchenBegins"], (host?: string) => string>}
+   * @type {Record<"finalized" | "paid" | "vouched", (host?: string) => string>}
    */
   kitchenRules: {
     finalized: () => "The kitchen begins at once.",
@@ -269,7 +269,8 @@ export default {
   /**
    * How it stands with a share. The name is that of whoever pays it.
    *
-   * @type {Record<import("../pay/standing.js").Kind, (name: string, time?: string) => string>}
+   * @type {Record<"free" | "covered" | "paid" | "owes" | "till" | "upi" | "awaited" | "unfinished" | "claimed" | "notFound"
+   *   | "failed" | "cancelled", (name: string, time?: string) => string>}
    */
   shareIs: {
     free: () => "You have nothing to pay.",

@@ -1,4 +1,4 @@
-/** @type {Partial<import("../shared/text.js").Words>} */
+/** @type {Partial<typeof import("./en.js").default>} */
 export default {
   orderTogether: "साथ में ऑर्डर करें",
   backToOrder: "अपने ऑर्डर पर लौटें",

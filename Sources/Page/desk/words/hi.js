@@ -1,4 +1,4 @@
-/** @type {Partial<import("../words.js").DeskWords>} */
+/** @type {Partial<typeof import("./en.js").default>} */
 export default {
   signIn: "अंदर आएँ",
   signInHint: "मैनेजर से लिंक या कोड माँगें। वह एक बार चलता है, इसी फ़ोन या टैबलेट पर।",

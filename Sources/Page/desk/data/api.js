@@ -1,0 +1,94 @@
+/**
+ * Requests of the restaurant's staff.
+ *
+ * @module
+ */
+
+import { request } from "../../shared/http.js";
+
+/**
+ * @typedef {object} Restaurant
+ * @property {string} tenant
+ * @property {string} name
+ * @property {string} path The order page's path, ending with a slash.
+ * @property {{ logo?: string, colour?: string, timeZone?: string }} about
+ */
+
+/** @typedef {"kitchen" | "till" | "manager"} Role */
+
+/**
+ * Who uses this desk. In open mode nobody needs to sign in, and there is no name.
+ *
+ * @typedef {object} Member
+ * @property {string} [id]
+ * @property {string} [name]
+ * @property {Role} role
+ */
+
+/** @type {Restaurant} */
+export const restaurant = JSON.parse(/** @type {HTMLElement} */ (document.getElementById("restaurant")).textContent);
+
+const tokenKey = (tenant = restaurant.tenant) => `stonepot:staff:${tenant}`;
+const roles = /** @type {const} */ (["kitchen", "till", "manager"]);
+
+/** How long an answer may take, in milliseconds. Staff must soon know that a tap has not arrived. */
+const waits = { change: 10_000, reading: 30_000, file: 300_000 };
+
+/** The token of this device's session. */
+export const token = () => localStorage.getItem(tokenKey()) ?? undefined;
+
+/** @param {string | undefined} token @param {string} [tenant] If it is for another restaurant's desk. */
+export function keepToken(token, tenant) {
+  if (token) localStorage.setItem(tokenKey(tenant), token);
+  else localStorage.removeItem(tokenKey(tenant));
+}
+
+/** The path of the restaurant's records. */
+export const base = `/v1/tenants/${encodeURIComponent(restaurant.tenant)}`;
+
+/** Whether a member has at least this role. @param {Member} member @param {Role} role */
+export const may = (member, role) => roles.indexOf(member.role) >= roles.indexOf(role);
+
+/**
+ * Sends a request. The answer's version can be sent back with a change, so that nobody overwrites what they have not
+ * seen. Version 0 is of a record that does not exist yet.
+ *
+ * @param {string} path The path below the tenant's, such as `/orders`.
+ * @param {{ method?: string, body?: object | Blob, version?: number, patience?: number }} [options] `patience`: how long
+ * the answer may take, in milliseconds.
+ * @returns {Promise<any>}
+ * @throws {import("../../shared/http.js").Refused | import("../../shared/http.js").Unanswered}
+ */
+export function ask(path, { body, method = body ? "POST" : "GET", version, patience } = {}) {
+  const headers = new Headers();
+  const key = token();
+  if (key) headers.set("authorization", `Bearer ${key}`);
+  if (version === 0) headers.set("if-none-match", "*");
+  else if (version !== undefined) headers.set("if-match", `"${version}"`);
+  const isFile = body instanceof Blob;
+  return request(
+    `${base}${path}`,
+    { method, headers, body: isFile || body === undefined ? body : JSON.stringify(body), cache: "no-store" },
+    patience ?? (isFile ? waits.file : method === "GET" ? waits.reading : waits.change),
+  );
+}
+
+/**
+ * All entries of a list with several pages.
+ *
+ * @param {string} path With a query.
+ * @param {string} name The list's field.
+ * @param {number} [most]
+ * @returns {Promise<any[]>}
+ */
+export async function askAll(path, name, most = Infinity) {
+  /** @type {any[]} */
+  const found = [];
+  let next = "";
+  do {
+    const page = await ask(`${path}&page_size=${Math.min(most, 200)}${next}`);
+    found.push(...page[name]);
+    next = page.nextPageToken ? `&page_token=${encodeURIComponent(page.nextPageToken)}` : "";
+  } while (next && found.length < most);
+  return found;
+}

@@ -1,0 +1,53 @@
+/**
+ * The bill of a group order: what each person owes and has paid.
+ *
+ * @module
+ */
+
+import { sum } from "../../client/money.js";
+import { clock, dayAndTime, isSameDay } from "../../shared/text.js";
+import { tableOf } from "./groups.js";
+import { nameOf } from "./orders.js";
+import { words } from "./words.js";
+
+/**
+ * @import { Bill } from "../../pay/bill.js"
+ * @import { Orders, PlacedOrder } from "./orders.js"
+ */
+
+/** What has come. @param {Bill} bill */
+export const paid = ({ shares, currency }) => sum(shares.map(({ paid }) => paid), currency);
+
+/** What is missing for an order in the kitchen. @param {Bill} bill @param {PlacedOrder} order */
+export function missingFor({ shares, owed, total }, order) {
+  // In some groups everybody has an order of their own.
+  const own = order.total < total && shares.find(({ participantName }) => participantName === order.customerName);
+  if (!own) return owed;
+  const payer = shares.find(({ participantId }) => participantId === own.coveredBy);
+  return payer ? Math.min(payer.owed, order.total) : own.owed;
+}
+
+/** @param {Bill} bill @param {string} [id] A participant's. */
+export const nameIn = ({ shares }, id) =>
+  shares.find(({ participantId }) => participantId === id)?.participantName ?? "";
+
+/** @param {Bill} bill */
+export const hostIn = (bill) => nameIn(bill, bill.hostId);
+
+/** How staff call a group: its table, or the host. @param {Bill} bill */
+export function groupOf(bill) {
+  const table = tableOf(bill);
+  return table ? words.atTable(table) : hostIn(bill);
+}
+
+/** With the numbers of its orders in the kitchen. @param {Bill} bill @param {Orders} orders */
+export const titleOf = (bill, orders) => [...orders.of(bill.orderId).map(nameOf), groupOf(bill)].join(" ");
+
+/** A time, with its day unless that is the same. @param {number} at @param {number} [other] */
+export const when = (at, other = Date.now()) => (isSameDay(at, other) ? clock : dayAndTime)(at);
+
+/** Payments that staff compare with the bank's list. @param {Bill} bill */
+export const claims = ({ payments }) => payments.filter(({ status }) => status === "claimed");
+
+/** Whether some of what has come is no real money. @param {Bill} bill */
+export const hasTestMoney = ({ payments }) => payments.some(({ isTest, status }) => isTest && status === "paid");

@@ -1,0 +1,139 @@
+import { button, list, make } from "../../shared/dom.js";
+import { reason } from "../../shared/http.js";
+import { say, sheet } from "../../shared/sheet.js";
+import { locale } from "../../shared/text.js";
+import { ask, may, restaurant } from "../data/api.js";
+import { words } from "../data/words.js";
+import { confirm } from "../parts/confirm.js";
+import { printPages } from "../parts/paper.js";
+
+/**
+ * @import { Invitation } from "../../shared/entry.js"
+ * @import { Member } from "../data/api.js"
+ */
+
+/** @typedef {Invitation & { id: string, table: string }} Code */
+
+/** How many codes fit on a page. */
+const perPage = 6;
+
+/** @param {Code} code */
+const picture = ({ qr, table }) =>
+  qr && make("img.qr", { src: `data:image/svg+xml,${encodeURIComponent(qr)}`, alt: words.codeOf(table) });
+
+/** Shows the codes of all tables. @param {Member} member */
+export async function showCodes(member) {
+  /** @type {Code[]} */
+  let codes = [];
+  const order = new Intl.Collator(locale, { numeric: true });
+  const rows = make("ul");
+  const nothing = make("p", null, words.noCodes);
+  const print = button(words.printCodes, () => printCodes(codes));
+  const read = async () => {
+    codes = (await ask("/tables")).invitations;
+    codes.sort((a, b) => order.compare(a.table, b.table));
+    nothing.hidden = codes.length > 0;
+    print.hidden = codes.length === 0;
+    list(rows, codes, ({ id }) => id, (code) => row(code, may(member, "manager") ? replace : undefined), () => {});
+  };
+  /** Gives a table another code, and shows it for printing. @param {string} table */
+  const replace = async (table) => {
+    if (!await confirm(`${words.atTable(table)}: ${words.replaceCode}`, [words.sureToReplaceCode], words.replaceCode)) {
+      return;
+    }
+    try {
+      const made = await ask(`/tables/${encodeURIComponent(table)}/replace`, { method: "POST" });
+      showCode(made);
+      await read();
+    } catch (error) {
+      say(reason(error));
+    }
+  };
+  try {
+    await read();
+  } catch (error) {
+    return say(reason(error));
+  }
+  const name = make("input", { name: "table", required: true, maxLength: 64, autocomplete: "off" });
+  const form = make(
+    "form",
+    {
+      /** @param {SubmitEvent} event */
+      onsubmit: async (event) => {
+        event.preventDefault();
+        const table = name.value.trim();
+        try {
+          const made = await ask(`/tables/${encodeURIComponent(table)}`, { method: "PUT" });
+          form.reset();
+          await read();
+          showCode(made);
+        } catch (error) {
+          say(reason(error));
+        }
+      },
+    },
+    make("label", null, words.tableName, name),
+    make("button", null, words.makeCode),
+  );
+  await sheet(words.tableCodes, () => [
+    make("p.hint", null, words.codesHint),
+    may(member, "manager") && form,
+    make("div.tables", null, nothing, rows),
+    print,
+  ]);
+}
+
+/** @param {Code} code @param {(table: string) => void} [replace] */
+const row = (code, replace) => {
+  const { table } = code;
+  const of = () => make("span.unseen", null, words.atTable(table));
+  return make(
+    "li",
+    null,
+    make("b", null, words.atTable(table)),
+    button([words.newGuestsShort, of()], () => clear(table)),
+    button([words.showCode, of()], () => showCode(code)),
+    replace && button([words.replaceCode, of()], () => replace(table)),
+  );
+};
+
+/** @param {Code} code */
+const showCode = (code) =>
+  sheet(words.codeOf(code.table), () => [
+    make("div.code", null, picture(code)),
+    button(words.print, () => printCodes([code]), "main"),
+  ]);
+
+/** Lets the next guests start a new order. @param {string} table */
+export async function clear(table) {
+  const title = `${words.atTable(table)}: ${words.newGuestsShort}`;
+  if (!await confirm(title, [words.sureToClear], words.newGuestsShort, "main")) return;
+  try {
+    await ask(`/tables/${encodeURIComponent(table)}/clear`, { method: "POST" });
+    say(`${words.atTable(table)}: ${words.cleared}`);
+  } catch (error) {
+    say(reason(error));
+  }
+}
+
+/** Prints codes to cut out. @param {Code[]} codes */
+function printCodes(codes) {
+  const pages = [];
+  for (let first = 0; first < codes.length; first += perPage) {
+    pages.push(make(
+      "section",
+      null,
+      ...codes.slice(first, first + perPage).map((code) =>
+        make(
+          "div",
+          null,
+          make("p", null, restaurant.name),
+          make("h1", null, words.atTable(code.table)),
+          picture(code),
+          make("p", null, words.scan),
+        )
+      ),
+    ));
+  }
+  return printPages(pages, "codes");
+}

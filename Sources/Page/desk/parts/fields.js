@@ -1,0 +1,132 @@
+/**
+ * Fields of the settings.
+ *
+ * @module
+ */
+
+import { button, icon, make } from "../../shared/dom.js";
+import { typedNumber } from "../../shared/number.js";
+import { words } from "../data/words.js";
+
+/** @import { Field } from "../data/shared-record.js" */
+
+/** Tells the form that a button has changed something. @param {Element} element */
+export const changed = (element) => element.dispatchEvent(new Event("input", { bubbles: true }));
+
+/**
+ * @param {string} name
+ * @param {string} label
+ * @param {Record<string, any>} [properties]
+ * @param {"input" | "textarea"} [tag]
+ * @returns {Field}
+ */
+export function textField(name, label, properties = {}, tag = "input") {
+  const input = make(tag, { name, ...properties });
+  return {
+    name,
+    label,
+    element: make("label", null, make("span", null, label), input),
+    get: () => input.value.trim(),
+    set: (value) => input.value = value,
+    clean: (value) => value ?? "",
+  };
+}
+
+/**
+ * One of a few, each with a sentence about what it means.
+ *
+ * @param {string} name
+ * @param {string} label
+ * @param {Record<string, { title: string, hint: string }>} options
+ * @param {string} first What applies if nothing was chosen.
+ * @returns {Field}
+ */
+export function radioField(name, label, options, first) {
+  const inputs = Object.keys(options).map((value) => make("input", { type: "radio", name, value }));
+  const set = (/** @type {string} */ value) => {
+    for (const input of inputs) input.checked = input.value === value;
+  };
+  set(first);
+  const rows = Object.values(options).map(({ title, hint }, index) =>
+    make("label.option", null, inputs[index], make("span", null, make("b", null, title), make("small", null, hint)))
+  );
+  return {
+    name,
+    label,
+    element: make("fieldset", null, make("legend", null, label), ...rows),
+    get: () => inputs.find((input) => input.checked)?.value,
+    set,
+    clean: (value) => value ?? first,
+  };
+}
+
+/**
+ * Rows that can be added and removed.
+ *
+ * @template Value
+ * @param {(value: Value, remove: () => void) => { element: HTMLElement, read: () => Value }} create
+ * @param {string} label Of the button that adds one.
+ * @param {(values: Value[]) => Value} next What a new row begins with.
+ */
+export function rowList(create, label, next) {
+  /** @type {ReturnType<typeof create>[]} */
+  let rows = [];
+  const list = make("div.rows");
+  const read = () => rows.map(({ read }) => read());
+  /** @param {Value} value */
+  const append = (value) => {
+    const row = create(value, () => {
+      rows = rows.filter((other) => other !== row);
+      row.element.remove();
+      changed(list);
+      add.focus();
+    });
+    rows.push(row);
+    list.append(row.element);
+    return row.element;
+  };
+  const onclick = () => {
+    append(next(read())).querySelector("input")?.focus();
+    changed(list);
+  };
+  const add = button([icon("plus"), label], onclick);
+  return {
+    list,
+    add,
+    read,
+    /** @param {Value[]} values */
+    write: (values) => {
+      rows = [];
+      list.replaceChildren();
+      for (const value of values) append(value);
+    },
+  };
+}
+
+/**
+ * A number as people type it; empty for zero.
+ *
+ * @param {string} label
+ * @param {number} value
+ * @param {string | Text} [unit] After the number, or a currency before it.
+ */
+export function numberInput(label, value, unit = "") {
+  const input = make("input.amount", { inputMode: "decimal", autocomplete: "off", value: value ? `${value}` : "" });
+  const read = () => input.value.trim() ? typedNumber(input.value) : 0;
+  input.addEventListener("input", () => input.setCustomValidity(read() >= 0 ? "" : words.noNumber));
+  return {
+    element: make(
+      "label",
+      null,
+      make("span", null, label),
+      make("span.unit", null, ...(unit instanceof Text ? [unit, input] : [input, unit])),
+    ),
+    input,
+    read,
+    /** @param {number} value */
+    write: (value) => {
+      input.value = value ? `${value}` : "";
+      input.setCustomValidity("");
+    },
+  };
+}

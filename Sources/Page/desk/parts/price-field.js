@@ -1,0 +1,71 @@
+/**
+ * Prices that can be changed where they stand.
+ *
+ * @module
+ */
+
+import { minorDigits } from "../../client/money.js";
+import { make, write } from "../../shared/dom.js";
+import { typedNumber } from "../../shared/number.js";
+import { say } from "../../shared/sheet.js";
+import { locale, money } from "../../shared/text.js";
+import { words } from "../data/words.js";
+
+/** Creating a format takes longer than a row. @type {Map<string, string>} */
+const symbols = new Map();
+
+/** Such as `₹`. @param {string} currency @returns {string} */
+export function symbol(currency) {
+  const known = symbols.get(currency);
+  if (known) return known;
+  const format = new Intl.NumberFormat(locale, { style: "currency", currency, currencyDisplay: "narrowSymbol" });
+  const found = format.formatToParts(0).find(({ type }) => type === "currency")?.value ?? currency;
+  symbols.set(currency, found);
+  return found;
+}
+
+/** As it is typed: `95` or `249.50`. @param {number} price @param {string} currency */
+export const typed = (price, currency) => Number.isInteger(price) ? `${price}` : price.toFixed(minorDigits(currency));
+
+/**
+ * A price in a row. What somebody types there stays when the row is updated.
+ *
+ * @param {string} dish For screen readers.
+ * @param {string} size Empty if the dish has one price.
+ * @param {(price: number) => void} save
+ */
+export function priceField(dish, size, save) {
+  let price = 0;
+  let text = "";
+  let currency = "";
+  const sign = make("span", { "aria-hidden": "true" });
+  const input = make("input", {
+    inputMode: "decimal",
+    autocomplete: "off",
+    enterKeyHint: "done",
+    "aria-label": [words.price, size, dish].filter(Boolean).join(" · "),
+    onfocus: () => input.select(),
+    onchange: () => {
+      const number = typedNumber(input.value);
+      if (!(number >= 0)) say(words.noPrice(input.value.trim(), money(price, currency)));
+      else if (number !== price) save(number);
+    },
+    onblur: () => input.value = text,
+    /** @param {KeyboardEvent} event */
+    onkeydown: ({ key }) => {
+      if (key === "Escape") input.value = text;
+      if (key === "Escape" || key === "Enter") input.blur();
+    },
+  });
+  return {
+    element: make("label.price", null, size && make("small", { "aria-hidden": "true" }, size), sign, input),
+    /** @param {number} newPrice @param {string} newCurrency */
+    show: (newPrice, newCurrency) => {
+      const isTyping = document.activeElement === input && input.value !== text;
+      [price, currency] = [newPrice, newCurrency];
+      text = typed(price, currency);
+      write(sign, symbol(currency));
+      if (!isTyping && input.value !== text) input.value = text;
+    },
+  };
+}

@@ -1,0 +1,122 @@
+import { opensApps } from "../../pay/upi.js";
+import { icon, make, write } from "../../shared/dom.js";
+import { restaurant } from "../data/api.js";
+import { words } from "../data/words.js";
+import { changed, textField } from "../parts/fields.js";
+
+/**
+ * @import { Way } from "../../shared/restaurant.js"
+ * @import { Field } from "../data/shared-record.js"
+ */
+
+/** As a restaurant sees them that has not chosen yet. @type {Way[]} */
+const all = /** @type {Way[]} */ (Object.keys(words.ways));
+
+/**
+ * The ways to pay that guests see, in their order.
+ *
+ * @param {Field[]} details What a way needs. Each is named as its way.
+ * @returns {Field}
+ */
+export function waysField(details) {
+  const element = make("ul.pay-ways");
+  let order = all;
+  const rows = new Map(all.map((way) => {
+    const field = details.find(({ name }) => name === way);
+    const detail = field && make("fieldset", null, field.element);
+    const input = make("input", { type: "checkbox" });
+    const earlier = make("button.round", {
+      type: "button",
+      "aria-label": words.showEarlier(words.ways[way].title),
+      onclick: () => {
+        const place = order.indexOf(way);
+        [order[place - 1], order[place]] = [way, order[place - 1]];
+        show();
+        earlier.focus();
+        changed(element);
+      },
+    }, icon("more"));
+    const row = make(
+      "li",
+      null,
+      make(
+        "label.option",
+        null,
+        input,
+        make("span", null, make("b", null, words.ways[way].title), make("small", null, words.ways[way].hint)),
+      ),
+      earlier,
+      detail,
+    );
+    return [way, { row, input, earlier, detail }];
+  }));
+  /** Shows the order, and what the chosen ways need. */
+  const show = () => {
+    for (const [place, way] of order.entries()) {
+      const { row, input, earlier, detail } = /** @type {any} */ (rows.get(way));
+      if (element.children[place] !== row) element.insertBefore(row, element.children[place]);
+      earlier.disabled = place === 0 || !input.checked;
+      // A hidden field must not keep the form from being saved.
+      if (detail) detail.hidden = detail.disabled = !input.checked;
+    }
+  };
+  element.addEventListener("input", show);
+  show();
+  return {
+    name: "ways",
+    label: words.waysToPay,
+    element,
+    get: () => order.filter((way) => rows.get(way)?.input.checked),
+    set: (/** @type {Way[]} */ chosen) => {
+      order = [...chosen, ...all.filter((way) => !chosen.includes(way))];
+      for (const [way, { input }] of rows) input.checked = chosen.includes(way);
+      show();
+    },
+    clean: (value) => value ?? [],
+  };
+}
+
+/** Where guests' UPI apps send the money. @returns {Field} */
+export function upiField() {
+  const address = textField("address", words.upiAddress, {
+    required: true,
+    maxLength: 2048,
+    placeholder: "name@bank",
+    autocomplete: "off",
+    autocapitalize: "none",
+    spellcheck: false,
+  });
+  const name = textField("name", words.upiName, { required: true, maxLength: 100 });
+  const kind = make("p", { hidden: true });
+  let stored = { address: "", merchantCode: "" };
+  // A merchant's code belongs to the address with which it was stored.
+  const get = () => ({
+    address: address.get(),
+    name: name.get(),
+    merchantCode: address.get() === stored.address ? stored.merchantCode : "",
+  });
+  const show = () => {
+    write(kind, opensApps(get().merchantCode) ? words.upiOfMerchant : words.upiOfPerson);
+    // What a QR code says is known when it is saved.
+    kind.hidden = !/^[\w.-]+@[\w.]+$/.test(address.get());
+  };
+  address.element.addEventListener("input", show);
+  const hint = make("p.hint", null, words.upiHint);
+  return {
+    name: "upi",
+    label: "UPI",
+    element: make("div.all", null, address.element, hint, name.element, kind),
+    get,
+    set: (upi) => {
+      stored = upi;
+      address.set(upi.address);
+      name.set(upi.name);
+      show();
+    },
+    clean: (upi) => ({
+      address: upi?.address ?? "",
+      name: upi?.name ?? restaurant.name,
+      merchantCode: upi?.merchantCode ?? "",
+    }),
+  };
+}

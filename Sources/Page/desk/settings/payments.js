@@ -1,0 +1,53 @@
+import { make } from "../../shared/dom.js";
+import { ask } from "../data/api.js";
+import { SharedRecord } from "../data/shared-record.js";
+import { words } from "../data/words.js";
+import { numberInput, radioField } from "../parts/fields.js";
+import { RecordForm, section } from "../parts/record-form.js";
+import { keysField } from "./payment-keys.js";
+import { upiField, waysField } from "./payment-ways.js";
+
+/** @import { Field } from "../data/shared-record.js" */
+
+/** How guests pay, and when the kitchen begins. */
+export function paymentsForm() {
+  const providers = /** @type {(keyof typeof words.providers)[]} */ (Object.keys(words.providers)).map(keysField);
+  const upi = upiField();
+  const ways = waysField([upi, ...providers]);
+  const begins = radioField("kitchenBegins", words.kitchenBegins, words.kitchenRules, "finalized");
+  const unpaid = radioField("unpaid", words.unpaidShares, words.unpaidRules, "host");
+  const minutes = minutesField();
+  const record = new SharedRecord([ways, upi, ...providers, begins, unpaid, minutes], {
+    path: "/payment-settings",
+    method: "PATCH",
+    read: () => ask("/payment-settings"),
+  });
+  const cancel = /** @type {HTMLInputElement} */ (unpaid.element.querySelector("[value=cancel]"));
+  const noWays = make("p.hint", null, words.noWays);
+  const rules = make(
+    "div",
+    null,
+    make("section", null, begins.element),
+    make("section", null, unpaid.element, minutes.element),
+  );
+  return new RecordForm([record], make("div.parts", null, section(words.waysToPay, noWays, ways), rules), {
+    load: () => record.load(),
+    changed: () => {
+      noWays.hidden = ways.get().length > 0;
+      rules.hidden = !noWays.hidden;
+      // What the kitchen has begun is not cancelled.
+      cancel.disabled = begins.get() === "finalized";
+      if (cancel.disabled && cancel.checked) unpaid.set("host");
+    },
+    // A provider's refusal does not name the field.
+    about: ({ code }) =>
+      code.startsWith("provider_") ? providers.find((field) => record.changed.includes(field)) : undefined,
+  });
+}
+
+/** How long guests have. @returns {Field} */
+function minutesField() {
+  const { element, input, read, write } = numberInput(words.timeToPay, 15, words.minutes);
+  input.required = true;
+  return { name: "minutes", label: words.timeToPay, element, get: read, set: write, clean: (value) => value ?? 15 };
+}

@@ -1,0 +1,79 @@
+import { make, write } from "../../shared/dom.js";
+import { reason, Refused } from "../../shared/http.js";
+import { ask, restaurant } from "../data/api.js";
+import { SharedRecord } from "../data/shared-record.js";
+import { words } from "../data/words.js";
+import { radioField, textField } from "../parts/fields.js";
+import { RecordForm, section } from "../parts/record-form.js";
+import { chargesRecord } from "./charges.js";
+import { hoursField } from "./hours.js";
+import { colourField, logoField, Preview } from "./look.js";
+import { zoneField } from "./zone.js";
+
+/**
+ * @import { Member } from "../data/api.js"
+ * @import { Field } from "../data/shared-record.js"
+ */
+
+/** Everything that a restaurant says about itself, and its charges. @param {Member} member */
+export function restaurantForm(member) {
+  const name = textField("name", words.name, { required: true, maxLength: 100 });
+  const address = textField("address", words.address, { rows: 3, maxLength: 500 }, "textarea");
+  const phone = textField("phone", words.phone, { type: "tel", maxLength: 40 });
+  const taxNumber = textField("taxNumber", words.taxNumber, { maxLength: 40 });
+  const [logo, colour, preview] = [logoField(), colourField(), new Preview()];
+  const [zone, hours] = [zoneField(), hoursField()];
+  // Without accounts, everybody may order unless the restaurant says otherwise.
+  const guests = radioField("guests", words.guests, words.guestRules, member.id ? "invited" : "anybody");
+  const fields = [name, address, phone, taxNumber, logo, colour, hours, zone, guests];
+  const settings = new SharedRecord(fields, { path: "/settings", method: "PATCH", read: () => ask("/settings") });
+  const charges = chargesRecord();
+  const noCharges = make("p.hint", { hidden: true });
+  const amounts = make("div.amounts", null, ...charges.fields.map(({ element }) => element));
+
+  /** The rest can be changed without them, if there is no menu yet or they are refused. */
+  const loadCharges = async () => {
+    /** @type {Field[]} */
+    let clashes = [];
+    let refusal = "";
+    try {
+      clashes = await charges.load();
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      refusal = error.code === "menu_not_found" ? words.chargesNeedMenu : reason(error);
+    }
+    write(noCharges, refusal);
+    noCharges.hidden = !refusal;
+    amounts.hidden = Boolean(refusal);
+    return clashes;
+  };
+
+  const parts = make(
+    "div.parts",
+    null,
+    make(
+      "div",
+      null,
+      section(words.restaurant, name, address, phone, taxNumber),
+      section(words.openingHours, hours, zone),
+    ),
+    make(
+      "div",
+      null,
+      section(words.look, logo, colour, preview.element),
+      section(words.charges, noCharges, amounts),
+      make("section", null, guests.element),
+    ),
+  );
+  return new RecordForm([settings, charges], parts, {
+    load: async () => [...await settings.load(), ...await loadCharges()],
+    changed: () => preview.show({ name: name.get(), logo: logo.get(), colour: colour.get() }),
+    saved: (saved) => {
+      if (saved.includes(name)) {
+        document.title = restaurant.name = name.get();
+        write(/** @type {Element} */ (document.querySelector(".top h1")), restaurant.name);
+      }
+      if (saved.includes(colour)) document.documentElement.style.setProperty("--brand", colour.get());
+    },
+  });
+}

@@ -1,0 +1,53 @@
+import { zoneNamed } from "../../shared/days.js";
+import { make } from "../../shared/dom.js";
+import { words } from "../data/words.js";
+
+/** @import { Field } from "../data/shared-record.js" */
+
+/** Browsers list some places under names that nobody looks for any more. */
+const present = new Map(Object.entries({
+  "Asia/Calcutta": "Asia/Kolkata",
+  "Asia/Katmandu": "Asia/Kathmandu",
+  "Asia/Rangoon": "Asia/Yangon",
+  "Asia/Saigon": "Asia/Ho_Chi_Minh",
+  "Europe/Kiev": "Europe/Kyiv",
+}));
+
+const option = (/** @type {string} */ name) =>
+  make("option", { value: name }, name.split("/").slice(1).join(", ").replaceAll("_", " ") || name);
+
+/** @param {string} timeZone */
+function isKnown(timeZone) {
+  try {
+    return Boolean(new Intl.DateTimeFormat("en", { timeZone }));
+  } catch {
+    return false;
+  }
+}
+
+/** The restaurant's time zone, by place. @returns {Field} */
+export function zoneField() {
+  const names = Intl.supportedValuesOf("timeZone").map((name) => present.get(name) ?? name);
+  const areas = Map.groupBy(names.sort(), (name) => name.split("/")[0]);
+  const select = make(
+    "select",
+    { name: "timeZone" },
+    make("option", { value: "" }, words.zoneOfDevice(option(present.get(zoneNamed()) ?? zoneNamed()).text)),
+    ...[...areas].map(([label, names]) => make("optgroup", { label }, ...names.map(option))),
+  );
+  return {
+    name: "timeZone",
+    label: words.timeZone,
+    element: make("label", null, make("span", null, words.timeZone), select),
+    get: () => select.value,
+    set: (value) => {
+      select.value = value;
+      if (select.value === value) return;
+      const stored = option(value);
+      if (!isKnown(value)) stored.text = words.unknownZone(value);
+      select.append(stored);
+      select.value = value;
+    },
+    clean: (value) => value ?? "",
+  };
+}

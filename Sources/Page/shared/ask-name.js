@@ -1,0 +1,36 @@
+import { make } from "./dom.js";
+import { sheet } from "./sheet.js";
+import { words } from "./text.js";
+
+/**
+ * @returns {Promise<string | undefined>} Undefined if they do not want to give one.
+ */
+export const askName = () =>
+  sheet(words.yourName, (/** @type {(name?: string) => void} */ close) => {
+    /** @type {HTMLInputElement} */
+    const field = make("input", {
+      name: "name",
+      "aria-label": words.yourName,
+      autocomplete: "given-name",
+      autocapitalize: "words",
+      enterKeyHint: "go",
+      maxLength: 60,
+      required: true,
+      autofocus: true,
+    });
+    /** @param {SubmitEvent} event */
+    const onsubmit = (event) => {
+      event.preventDefault();
+      const name = field.value.trim();
+      if (name) close(name);
+    };
+    return [
+      make(
+        "form.name",
+        { onsubmit },
+        make("p.hint", null, words.nameHint),
+        field,
+        make("button.main", null, words.go),
+      ),
+    ];
+  });

@@ -1,0 +1,109 @@
+import { make, stepper } from "./dom.js";
+import { words } from "./text.js";
+
+/** @import { Item } from "../client/stonepot.d.ts" */
+
+/**
+ * @typedef {object} Option
+ * @property {string} name
+ * @property {number} price
+ * @property {boolean} [available]
+ * @property {string} [group] The group's name, once it is chosen.
+ */
+
+/**
+ * @typedef {object} OptionGroup
+ * @property {string} name
+ * @property {number} [min]
+ * @property {number} [max]
+ * @property {Option[]} options
+ */
+
+/**
+ * @typedef {object} Dish
+ * @property {string} id
+ * @property {string} name
+ * @property {"veg" | "non-veg"} type
+ * @property {"egg" | "vegan"} [diet]
+ * @property {boolean} [unmarked] Nobody has said whether it is vegetarian.
+ * @property {boolean} [spicy]
+ * @property {number} price
+ * @property {string} [section]
+ * @property {string} [description]
+ * @property {string} [image]
+ * @property {{ name: string, price: number }[]} [sizes]
+ * @property {Option[]} [options]
+ * @property {OptionGroup[]} [optionGroups]
+ * @property {boolean} available
+ */
+
+/**
+ * A dish's choices.
+ *
+ * @typedef {object} Choice
+ * @property {number} quantity
+ * @property {string} [size]
+ * @property {Option[]} options
+ * @property {string} [note]
+ */
+
+/** @typedef {Pick<Dish, "type" | "diet" | "unmarked">} Marked */
+
+/** What a dish is, as a name in `words`. @param {Marked} dish */
+export const kindOf = ({ type, diet, unmarked }) => unmarked ? "unmarked" : diet ?? (type === "veg" ? "veg" : "nonVeg");
+
+/** The Indian mark for vegetarian and other food: a dot in a square. Its place is empty if nobody has said which it is. */
+export function dietMark(/** @type {Marked} */ dish) {
+  const kind = kindOf(dish);
+  return kind === "unmarked"
+    ? make("span.no-diet")
+    : make(`span.diet.${kind}`, { role: "img", "aria-label": words[kind] });
+}
+
+/** @param {Dish} dish */
+export const hasChoices = ({ sizes, options, optionGroups }) =>
+  Boolean(sizes?.length || options?.length || optionGroups?.length);
+
+/**
+ * @param {Dish} dish
+ * @param {Pick<Choice, "size" | "options">} choice
+ */
+export function price(dish, { size, options }) {
+  const base = dish.sizes?.find(({ name }) => name === size)?.price ?? dish.price;
+  const units = [base, ...options.map(({ price }) => price)].reduce((sum, price) => sum + Math.round(price * 1000), 0);
+  return units / 1000;
+}
+
+/**
+ * A dish with its choices, as a room takes it.
+ *
+ * @param {Dish} dish
+ * @param {Choice} choice
+ */
+export function itemOf(dish, choice) {
+  const { quantity, size, options, note } = choice;
+  return {
+    dishName: dish.name,
+    dishType: dish.type,
+    quantity,
+    price: price(dish, choice),
+    customization: note || undefined,
+    ...(hasChoices(dish) ? { size, options: options.map(({ group, name }) => group ? { group, name } : name) } : {}),
+  };
+}
+
+/** The total quantity. @param {Item[]} [items] */
+export const countOf = (items = []) => items.reduce((sum, { quantity }) => sum + quantity, 0);
+
+/**
+ * Adds one of a dish, or removes one.
+ *
+ * @param {string} dish
+ * @param {(step: 1 | -1) => void} turn
+ * @param {number} [quantity]
+ */
+export const dishStepper = (dish, turn, quantity) =>
+  stepper({ fewer: `${words.fewer}: ${dish}`, more: `${words.more}: ${dish}` }, turn, quantity);
+
+/** Without accents, for searching. */
+export const folded = (/** @type {string} */ text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase();

@@ -1,0 +1,258 @@
+/**
+ * Access to orders for people without an account.
+ *
+ * @module
+ */
+
+import { randomName } from "../client/stonepot.js";
+import { call } from "./http.js";
+
+/** @import { Refused } from "./http.js" */
+
+/**
+ * An invitation for others.
+ *
+ * @typedef {object} Invitation
+ * @property {string} [id]
+ * @property {string} url With a secret after the `#`.
+ * @property {string} [table] The table, if it is a table's.
+ * @property {string} [qr] An SVG; missing if the server cannot create one.
+ * @property {number} [maxGuests]
+ * @property {number} [expiresAt]
+ */
+
+/**
+ * A place in an order, from the server.
+ *
+ * @typedef {object} Entry
+ * @property {string} tenantId
+ * @property {string} sessionId The room.
+ * @property {string} participantId
+ * @property {string} roomUrl
+ * @property {Invitation} [invitation]
+ * @property {number} [at] When it was issued.
+ * @property {string} [circle] The circle, if they joined as one of its members.
+ */
+
+/** @typedef {"pending" | "confirmed" | "preparing" | "ready" | "delivered" | "cancelled"} PlacedStatus */
+
+/** Room tokens are valid for twelve hours. */
+const lifetime = 11 * 3600 * 1000;
+
+const keys = {
+  guest: "stonepot:guest",
+  name: "stonepot:name",
+  /** @param {string} room */
+  entry: (room) => `stonepot:entry:${room}`,
+  /** @param {string} tenant */
+  own: (tenant) => `stonepot:me:${tenant}`,
+};
+
+/** The secret by which the server recognizes this browser. */
+function guest() {
+  const known = localStorage.getItem(keys.guest);
+  if (known) return known;
+  const made = randomName() + randomName();
+  localStorage.setItem(keys.guest, made);
+  return made;
+}
+
+/**
+ * The name of this browser's user; undefined if they have not given one.
+ *
+ * @param {string} [name] A new name.
+ */
+export function ownName(name) {
+  if (name) localStorage.setItem(keys.name, name);
+  return name ?? localStorage.getItem(keys.name) ?? undefined;
+}
+
+/**
+ * Joins with an invitation's code, starts an order at a restaurant, or returns to a room.
+ *
+ * @param {{ code: string, name?: string } | { tenantId: string } | { sessionId: string }} asked
+ * @param {string} tenant The tenant of this page.
+ * @returns {Promise<Entry>}
+ */
+export async function enter(asked, tenant) {
+  /** @type {Entry} */
+  let entry;
+  try {
+    entry = { ...await call("/v1/guests", { guest: guest(), ...asked }, ownCode(tenant)), at: Date.now() };
+  } catch (error) {
+    // A gateway without records admits everybody to any room and has no invitations.
+    if (!("tenantId" in asked) || /** @type {Refused} */ (error).code !== "not_found") throw error;
+    return entryTo(randomName(), asked.tenantId);
+  }
+  // Members of a circle may open an invitation to its order and already take part.
+  const known = entryTo(entry.sessionId, entry.tenantId);
+  if (known.circle) return known;
+  keep(entry);
+  return entry;
+}
+
+/** @param {Entry} entry */
+function keep(entry) {
+  // Keep the invitation of an earlier visit.
+  const { invitation, circle } = entryTo(entry.sessionId, entry.tenantId);
+  localStorage.setItem(keys.entry(entry.sessionId), JSON.stringify({ invitation, circle, ...entry }));
+}
+
+/**
+ * The code for a customer's own records; undefined if this browser has none.
+ *
+ * @param {string} tenant
+ * @param {string} [code] A new one.
+ */
+export function ownCode(tenant, code) {
+  if (code) localStorage.setItem(keys.own(tenant), code);
+  return code ?? localStorage.getItem(keys.own(tenant)) ?? undefined;
+}
+
+/**
+ * Sends a request about a customer's own records.
+ *
+ * @param {string} tenant
+ * @param {string} path The path after `/v1/me`.
+ * @param {object | null} [body]
+ * @param {string} [method]
+ */
+export const askOwn = (tenant, path, body = null, method) => call(`/v1/me${path}`, body, ownCode(tenant), method);
+
+/**
+ * Joins a circle's order, or starts it.
+ *
+ * @param {string} tenant
+ * @param {string} circle
+ * @returns {Promise<Entry & { isNew?: boolean }>}
+ */
+export async function enterCircle(tenant, circle) {
+  const entry = { ...await askOwn(tenant, `/circles/${encodeURIComponent(circle)}/order`, {}), at: Date.now(), circle };
+  keep(entry);
+  return entry;
+}
+
+/**
+ * This browser's place in an order. In open mode no place is issued.
+ *
+ * @param {string} room
+ * @param {string} tenantId
+ * @returns {Entry}
+ */
+export const entryTo = (room, tenantId) =>
+  JSON.parse(localStorage.getItem(keys.entry(room)) ?? "null") ?? {
+    tenantId,
+    sessionId: room,
+    participantId: `guest_${guest().slice(0, 12)}`,
+    roomUrl: `/parties/collaborative_order/${room}`,
+  };
+
+/** @param {Entry} entry */
+const codeOf = ({ invitation }) => invitation && new URL(invitation.url).hash.slice(1);
+
+/**
+ * Requests the place again.
+ *
+ * @param {Entry} entry
+ * @returns {Promise<Entry>}
+ */
+const comeBack = ({ sessionId, tenantId, circle }) =>
+  circle ? returnToOrder(tenantId, circle, sessionId) : enter({ sessionId }, tenantId);
+
+/**
+ * A customer's place in an order of a circle, in which they have taken part before.
+ *
+ * @param {string} tenant
+ * @param {string} circle
+ * @param {string} order
+ * @returns {Promise<Entry>}
+ */
+export async function returnToOrder(tenant, circle, order) {
+  const path = `/collaborative-orders/${encodeURIComponent(order)}`;
+  const entry = { ...await askOwn(tenant, path), at: Date.now(), circle };
+  keep(entry);
+  return entry;
+}
+
+/**
+ * The token for each connection.
+ *
+ * @param {Entry} entry
+ */
+export async function token(entry) {
+  const isOld = entry.at !== undefined && Date.now() - entry.at > lifetime;
+  if (isOld) Object.assign(entry, await comeBack(entry));
+  const { roomUrl } = entry;
+  return new URL(roomUrl, location.href).searchParams.get("token") ?? undefined;
+}
+
+/**
+ * Joins an order that only accepts participants whom the server confirms.
+ *
+ * @param {Entry} entry
+ * @param {string} name
+ */
+export async function introduce(entry, name) {
+  const code = codeOf(entry);
+  if (code) await enter({ code, name }, entry.tenantId);
+}
+
+/**
+ * @param {Entry} entry
+ * @returns {Promise<Invitation>}
+ */
+export async function invitationTo(entry) {
+  const { invitation } = entry;
+  if (invitation && !invitation.maxGuests && !(Number(invitation.expiresAt) < Date.now())) return invitation;
+  try {
+    const made = await call(`/v1/rooms/${entry.sessionId}/invitations`, {}, await token(entry));
+    entry.invitation = made;
+    keep(entry);
+    return made;
+  } catch (error) {
+    if (/** @type {Refused} */ (error).code !== "not_found") throw error;
+    return { url: location.href };
+  }
+}
+
+/**
+ * Creates a new invitation and withdraws the earlier ones.
+ *
+ * @param {Entry} entry
+ */
+export async function replaceInvitation(entry) {
+  const path = `/v1/rooms/${entry.sessionId}/invitations`;
+  const made = await call(path, {}, await token(entry));
+  /** @type {{ invitations: Invitation[] }} */
+  const { invitations } = await call(path, null, await token(entry));
+  for (const { id, url } of invitations) {
+    if (url && id !== made.id) await call(`${path}/${id}`, null, await token(entry), "DELETE");
+  }
+  entry.invitation = made;
+  keep(entry);
+}
+
+/**
+ * Notifies those who have not chosen yet.
+ *
+ * @param {Entry} entry
+ * @returns {Promise<{ told: string[], missed: string[] }>} The participants' ids.
+ */
+export async function remindOthers(entry) {
+  try {
+    return await call(`/v1/rooms/${entry.sessionId}/notices/reminders`, {}, await token(entry));
+  } catch {
+    // They were reminded a moment ago, or the server has no records of the order.
+    return { told: [], missed: [] };
+  }
+}
+
+/**
+ * The placed orders of an order.
+ *
+ * @param {Entry} entry
+ * @returns {Promise<{ id: string, status: PlacedStatus }[]>}
+ */
+export async function placedOrders(entry) {
+  return (await call(`/v1/rooms/${entry.sessionId}/orders`, null, await token(entry))).orders;
+}
