@@ -63,7 +63,7 @@ struct AdminWebhooks: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The URL that receives the events.", valueName: "url"))
     var to: String
 
-    @Option(help: ArgumentHelp("Event types, separated by commas (default: all).", valueName: "types"))
+    @Option(help: ArgumentHelp("Event types, separated by commas (default: those of orders).", valueName: "types"))
     var events: String?
 
     func run() async throws {
