@@ -79,7 +79,8 @@ struct ClusterTests {
       let arguments = cluster.gatewayArguments(
         cluster: isOtherCluster ? "another" : nil, secret: isOtherCluster ? nil : "not the secret at all")
       let stranger = try ChildProcess(ChildProcess.stonepot, arguments)
-      _ = try await cluster.nodes[0].child.errorLine { $0.contains("a peer's connection has failed") }
+      let line = try await cluster.nodes[0].child.errorLine { $0.contains("a peer's connection has failed") }
+      #expect(line.contains(isOtherCluster ? "another" : "is the secret the same?"), "\(line)")
       stranger.kill(SIGTERM)
       try await cluster.stop()
     }

@@ -195,6 +195,12 @@ extension RawConnection {
     }
   }
 
+  /// The next frame of this kind; nil if the connection ends without one.
+  func frame(where isWanted: (HTTP2Frames.Frame) -> Bool) async throws -> HTTP2Frames.Frame? {
+    while let frame = try await frame() { if isWanted(frame) { return frame } }
+    return nil
+  }
+
   /// All frames until the connection ends.
   func framesToEnd() async throws -> [HTTP2Frames.Frame] {
     var frames: [HTTP2Frames.Frame] = []

@@ -177,25 +177,30 @@ struct TLSTests {
   @Test("a request with too large headers is not served")
   func headerFields() async throws {
     try await withHTTP2 { connection async throws in
-      let fields = [("x-one", String(repeating: "x", count: 9000)), ("x-two", String(repeating: "x", count: 8000))]
-      connection.send(HTTP2Frames.get("/healthz", stream: 1, fields: fields))
-      while let frame = try await connection.frame() {
-        #expect(frame.type != HTTP2Frames.headers)
-        if frame.type == HTTP2Frames.reset { break }
+      // Both fit into a frame. Each header counts with 32 bytes more, which takes the second above the limit.
+      func answer(toBytes count: Int, stream: UInt32) async throws -> HTTP2Frames.Frame {
+        let fields = [("x-one", String(repeating: "x", count: count))]
+        connection.send(HTTP2Frames.get("/healthz", stream: stream, fields: fields))
+        return try #require(try await connection.frame { $0.stream == stream || $0.type == HTTP2Frames.goAway })
       }
+      #expect(try await answer(toBytes: 16_100, stream: 1).type == HTTP2Frames.headers)
+      let refusal = try await answer(toBytes: 16_200, stream: 3)
+      #expect(refusal.type == HTTP2Frames.goAway && refusal.payload.dropFirst(4).prefix(4) != [0, 0, 0, 0])
     }
   }
 
-  @Test("streams above the limit are refused")
+  @Test("100 streams are served at once, and one more is refused with PROTOCOL_ERROR")
   func streams() async throws {
     try await withHTTP2 { connection async throws in
-      for number in 0..<101 {
-        connection.send(HTTP2Frames.get("/healthz", stream: UInt32(number) * 2 + 1, isWhole: false))
+      // Requests without an end keep their streams open.
+      for stream in stride(from: 1 as UInt32, through: 199, by: 2) {
+        connection.send(HTTP2Frames.get("/healthz", stream: stream, isWhole: false))
+        let answer = try await connection.frame { $0.stream == stream || $0.type == HTTP2Frames.goAway }
+        try #require(answer?.type == HTTP2Frames.headers, "stream \(stream)")
       }
-      while let frame = try await connection.frame() {
-        if frame.type == HTTP2Frames.goAway { break }
-        if frame.type == HTTP2Frames.reset, frame.stream == 201 { break }
-      }
+      connection.send(HTTP2Frames.get("/healthz", stream: 201, isWhole: false))
+      let refusal = try #require(try await connection.frame { $0.stream == 201 || $0.type == HTTP2Frames.goAway })
+      #expect(refusal.type == HTTP2Frames.goAway && refusal.payload.dropFirst(4).prefix(4) == [0, 0, 0, 1])
     }
   }
 
@@ -270,6 +275,9 @@ struct TLSTests {
       let connection = try await RawConnection.open(
         server.port, tls: ClientTLS(trusted: certificate.certificate, protocols: ["h2"]))
       connection.send(HTTP2Frames.start)
+      // The server's own limits hold once the client has acknowledged them.
+      connection.send(
+        ByteBuffer(bytes: HTTP2Frames.frame(HTTP2Frames.settings, flags: HTTP2Frames.acknowledged, stream: 0, [])))
       try await body(connection)
       // Other clients must be served in any case.
       let response = try await Curl.get(

@@ -321,12 +321,16 @@ struct UpgradeTests {
 
   @Test("endless input after a refused upgrade is not buffered")
   func floodBehindAnUpgrade() async throws {
-    try await withServer { server async throws in
+    try await withServer {
+      // So that no deadline ends the connection.
+      $0.gateway.idleHTTP = patience * 2
+      $0.gateway.requestWithin = patience * 2
+    } _: { server async throws in
       let connection = try await RawConnection.open(server.port)
       connection.send(HTTPText.request("GET /healthz HTTP/1.1", ["Connection: Upgrade", "Upgrade: h2c"]))
       connection.send(ByteBuffer(repeating: 0x20, count: 16 << 20))
       // The response may be lost in the reset that follows. Only the end of the connection matters.
-      _ = try? await connection.rest()
+      _ = try await connection.rest()
       #expect(try await RawConnection.open(server.port).get("/healthz").status == 200)
     }
   }

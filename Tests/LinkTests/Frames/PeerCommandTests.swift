@@ -62,12 +62,15 @@ struct PeerCommandTests {
   @Test("a damaged command is an error or another valid command")
   func damage() {
     var generator = SplitMix64(seed: 23)
+    var read = 0
     for _ in 0..<20_000 {
       let bytes = generator.damage(generator.command().bytes, alphabet: [0, 1, 2, 0x80, 0xFF])
       guard let command = try? OrderCommand(bytes: bytes[...]) else { continue }
       // Each command has one encoding, except for the order of a split's parts.
       #expect((try? OrderCommand(bytes: command.bytes[...])) == command)
+      read += 1
     }
+    #expect(read > 100)
   }
 
   /// "A released number is never given to another command."

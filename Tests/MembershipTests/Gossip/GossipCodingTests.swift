@@ -42,6 +42,7 @@ struct GossipCodingTests {
     arguments: [1, 2] as [UInt64])
   func hostile(seed: UInt64) {
     var generator = SplitMix64(seed: seed)
+    var read = 0
     for _ in 0..<60 {
       let bytes = Self.randomMessage(&generator).encode()
       for length in 0..<bytes.count {
@@ -52,8 +53,10 @@ struct GossipCodingTests {
         guard let message = try? GossipMessage.decode(damaged[...]) else { continue }
         // Each decoded message can be encoded again.
         #expect(throws: Never.self) { try GossipMessage.decode(message.encode()[...]) }
+        read += 1
       }
     }
+    #expect(read > 10)
   }
 
   /// A message built by hand, with `extra` at the end of each record and of the message.
