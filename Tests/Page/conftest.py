@@ -13,12 +13,12 @@ import tempfile
 import threading
 import time
 import urllib.request
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Browser, BrowserContext, Page, Playwright, expect, sync_playwright
+from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Page, Playwright, expect, sync_playwright
 
 # The stand-ins for payment providers.
 sys.path.append(str(Path(__file__).parents[1] / "Payments"))
@@ -47,6 +47,15 @@ TABLET = {"viewport": {"width": 1180, "height": 820}, "reduced_motion": "reduce"
 
 # Only ends tests that hang. On a busy machine everything can be slow.
 expect.set_options(timeout=60_000)
+
+
+def until(look: Callable[[], object]):
+    """Polls until the result is true, and returns it."""
+    end = time.monotonic() + 300
+    while not (found := look()):
+        assert time.monotonic() < end, "it does not happen"
+        time.sleep(0.02)
+    return found
 
 
 def free_port() -> int:
@@ -78,6 +87,16 @@ class Server:
         while not re.search(r"listening.*: \w+://127\.0\.0\.1:\d+", log.read_text()):
             assert self.process.poll() is None, log.read_text()
             time.sleep(0.05)
+
+    def wait_until_ready(self) -> None:
+        """A gateway listens before it knows a node."""
+
+        def is_ready() -> bool:
+            with contextlib.suppress(urllib.error.HTTPError), urllib.request.urlopen(f"{self.url}/readyz"):  # noqa: S310
+                return True
+            return False
+
+        until(is_ready)
 
     def kill(self) -> None:
         self.process.send_signal(signal.SIGKILL)
@@ -144,6 +163,7 @@ class Tunnel:
         self.is_open = threading.Event()
         self.is_open.set()
         self.target = server.port
+        self.listener = socket.create_server(("127.0.0.1", self.port))
         threading.Thread(target=self.listen, daemon=True).start()
 
     @property
@@ -151,7 +171,7 @@ class Tunnel:
         return f"http://127.0.0.1:{self.port}"
 
     def listen(self) -> None:
-        with socket.create_server(("127.0.0.1", self.port)) as listener:
+        with self.listener as listener:
             while True:
                 near, _ = listener.accept()
                 far = socket.create_connection(("127.0.0.1", self.target))
@@ -177,25 +197,35 @@ class Person:
         )
         self.context.set_default_timeout(60_000)
         self.faults: list[str] = []
+        self.expected: set[int] = set()
         self.page = self.tab()
 
     def tab(self) -> Page:
         page = self.context.new_page()
         page.on("pageerror", lambda error: self.faults.append(str(error)))
-        page.on("console", lambda message: message.type == "error" and self.hear(message.text))
+        page.on("console", lambda message: message.type == "error" and self.hear(message))
         return page
 
-    def hear(self, text: str) -> None:
-        # The browser reports by itself that the server cannot be reached.
-        if "ERR_" not in text and "WebSocket connection" not in text:
-            self.faults.append(text)
+    def expects(self, *statuses: int) -> None:
+        """Answers with these statuses are no faults from now on. Browsers log each as an error, and may do so late."""
+        self.expected.update(statuses)
+
+    def hear(self, message: ConsoleMessage) -> None:
+        text, url = message.text, message.location["url"]
+        status = int(found[1]) if (found := re.search(r"responded with a status of (\d+)", text)) else None
+        is_unreached = "ERR_" in text or "WebSocket connection" in text
+        # The records get an order a moment after it is final. Until then its page asks in vain.
+        is_early = status == 404 and re.search(r"/v1/rooms/[^/]+/(bill|orders)(\?|$)", url)
+        if not (is_unreached or is_early or status in self.expected):
+            self.faults.append(f"{text} ({url})")
 
     def wait(self, expression: str) -> None:
         """Polls until the expression is true. The page's policy forbids Playwright's own polling."""
-        end = time.monotonic() + 300
-        while not self.page.evaluate(expression):
-            assert time.monotonic() < end, expression
-            time.sleep(0.05)
+        until(lambda: self.page.evaluate(expression))
+
+    def wait_for_worker(self) -> None:
+        """Waits until the page is stored for use offline. A worker whose loading is cut off is reported as an error."""
+        self.wait("navigator.serviceWorker.getRegistration().then(found => found?.active?.state === 'activated')")
 
     def begin(self, server: Server | Tunnel) -> str:
         """Starts an order and returns the link for others."""
@@ -240,15 +270,27 @@ def press(page: Page, name: str) -> None:
     page.get_by_role("button", name=name, exact=True).last.click()
 
 
+def settle(page: Page) -> None:
+    """Waits until the page is drawn as it stands, and nothing slides or fades any more."""
+    page.evaluate(
+        """async () => {
+          const ending = document.getAnimations().filter(({ effect }) => effect.getComputedTiming().endTime < 2000);
+          await Promise.allSettled([document.fonts.ready, ...ending.map(({ finished }) => finished)]);
+          await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+        }"""
+    )
+
+
 def check(page: Page) -> None:
     """Checks that people who use a screen reader or a keyboard can use what is shown."""
+    settle(page)
     results = Axe().run(page)
     assert results.violations_count == 0, results.generate_report()
 
 
 @pytest.fixture
-def person(browser: Browser) -> Iterator[object]:
-    """Creates people, and checks after the test that their browsers have reported no errors."""
+def person(browser: Browser, serve) -> Iterator[object]:  # noqa: ARG001
+    """Creates people, and checks that their browsers have reported no errors. They leave before the servers stop."""
     people: list[Person] = []
 
     def make(name: str, **options: object) -> Person:

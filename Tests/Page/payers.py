@@ -1,17 +1,17 @@
 """Stand-ins for payment providers, and guests who pay there without a browser."""
 
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 
 import pytest
 import razorpay
 import stand_in_razorpay
 import stand_in_stripe
 import stripe
-from stand_in import PATIENCE, Message, StandIn
+from stand_in import Message, StandIn
 
 from bills import finish
-from conftest import Server
+from conftest import Server, until
 
 DAL = {"id": "dal", "name": "Dal", "type": "veg", "price": 249.5}
 
@@ -45,7 +45,7 @@ class Razorpay(stand_in_razorpay.RazorpayStandIn):
         headers = {"X-Refund-Idempotency": "in-the-dashboard"}
         client.payment.refund(paid["payment_id"], {"amount": amount}, headers=headers)
         if self.holds_messages:
-            wait(lambda: len(self.waiting) > known + 1)
+            until(lambda: len(self.waiting) > known + 1)
 
 
 @pytest.fixture(name="stripe")
@@ -60,14 +60,6 @@ def razorpay_stand_in() -> Iterator[Razorpay]:
     provider = Razorpay()
     yield provider
     provider.stop()
-
-
-def wait(is_true: Callable[[], bool]) -> None:
-    """Only for what the server or a stand-in does by itself."""
-    end = time.monotonic() + PATIENCE
-    while not is_true():
-        assert time.monotonic() < end
-        time.sleep(0.02)
 
 
 def take_payments(server: Server, provider: StandIn, tenant: str = "t", **keys: str) -> str:

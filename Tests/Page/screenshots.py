@@ -10,7 +10,7 @@ from pathlib import Path
 
 from playwright.sync_api import Browser, sync_playwright
 
-from conftest import CHROMIUM, Server
+from conftest import CHROMIUM, Server, settle
 from tour import tour
 from tour_desk import desk_tour
 
@@ -32,7 +32,7 @@ def take(browser: Browser, server: Server, folder: Path, name: str, width: int, 
     context.set_default_timeout(30_000)
     page = context.new_page()
     for number, view in enumerate(views(page, server), 1):
-        page.wait_for_timeout(150)
+        settle(page)
         path = folder / f"{name}-{width}-{scheme}-{language}-{number:02}-{view}.png"
         page.screenshot(path=path, full_page=view in ["receipt", "paying", "settings"])
     context.close()

@@ -4,6 +4,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
+from conftest import settle
 from tour import tour
 from tour_desk import desk_tour
 
@@ -14,7 +15,7 @@ def test_axe_finds_nothing_on_any_view(server, person, tour, options):
     asha = person("Asha", reduced_motion="reduce", **options)
     found = {}
     for name in tour(asha.page, server):
-        asha.page.wait_for_timeout(100)
+        settle(asha.page)
         if (results := Axe().run(asha.page)).violations_count:
             found[name] = results.generate_report()
     assert found == {}

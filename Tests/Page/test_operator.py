@@ -1,15 +1,12 @@
 """The operators' page, with a cluster whose nodes die."""
 
 import subprocess
-from pathlib import Path
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
-from conftest import BUILT, free_port
+from conftest import BUILT, check, free_port
 
-PAGE = Path(__file__).parents[2] / "Sources/Page"
 OPERATOR = "the operators' token of these tests"
 WALL = {"viewport": {"width": 1920, "height": 1080}}
 
@@ -23,8 +20,9 @@ def cluster(serve, tmp_path):
         serve(*shared, "--name", f"node-{number}", "--peer-listen", peers[number - 1], command="node")
         for number in (1, 2)
     ]
-    options = ["--name", "gateway", "--peer-listen", peers[2], "--page", str(PAGE)]
-    return nodes, serve(*shared, *options, command="gateway")
+    gateway = serve(*shared, "--name", "gateway", "--peer-listen", peers[2], command="gateway")
+    gateway.wait_until_ready()
+    return nodes, gateway
 
 
 def link(server) -> str:
@@ -65,6 +63,8 @@ def test_a_node_is_drained_and_a_room_followed(cluster, person):
     asha, operator = person("Asha"), person("Mina", **WALL)
     asha.begin(gateway)
     asha.add("Samosa")
+    expect(asha.cart).to_contain_text("Samosa")
+    expect(asha.cart.locator(".pending")).to_have_count(0)
     page = operator.page
     page.goto(link(gateway))
     card(page, "node-1").get_by_role("button", name="Drain").click()
@@ -88,5 +88,4 @@ def test_axe_finds_nothing(cluster, person, scheme):
     operator = person("Mina", color_scheme=scheme, reduced_motion="reduce")
     operator.page.goto(link(cluster[1]))
     expect(card(operator.page, "node-2")).to_be_visible()
-    results = Axe().run(operator.page)
-    assert results.violations_count == 0, results.generate_report()
+    check(operator.page)

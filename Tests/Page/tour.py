@@ -89,6 +89,7 @@ def tour(page: Page, server: Server) -> Iterator[str]:
     yield "invitation"
     press("close")
     page.locator(".add").first.click()
+    page.locator("dialog[open]").wait_for()
     yield "dish"
     page.locator(".sheet .end .main").click()
     call_friends(link)
@@ -98,14 +99,17 @@ def tour(page: Page, server: Server) -> Iterator[str]:
         page.locator(".bar .open").click()
         yield "cart"
     press("split")
+    page.locator("dialog[open]").wait_for()
     yield "split"
     press("close")
     if is_small:
         page.locator("order-cart .closing").click()
     press("options")
+    page.locator("dialog[open]").wait_for()
     yield "host"
     press("close")
     press("place")
+    page.locator("dialog[open]").wait_for()
     yield "placing"
     press("orderNow")
     page.locator("order-receipt h2").wait_for()
@@ -122,6 +126,7 @@ def tour(page: Page, server: Server) -> Iterator[str]:
     page.locator(".sheet .end .main").click()
     call_friends(link)
     press("place")
+    page.locator("dialog[open]").wait_for()
     yield "placing-with-payments"
     press("orderNow")
     page.locator("order-payment .main").last.wait_for()
@@ -131,12 +136,14 @@ def tour(page: Page, server: Server) -> Iterator[str]:
     page.locator(".toast").wait_for(state="detached")
     yield "paying"
     page.locator("order-payment .main").last.click()
+    page.locator("dialog[open]").wait_for()
     yield "ways"
     page.locator(".choices .main").click()
     page.locator(".upi").wait_for()
     yield "upi"
     press("close")
     press("vouch")
+    page.locator("dialog[open]").wait_for()
     yield "vouching"
     press("notNow")
 

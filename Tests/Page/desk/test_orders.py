@@ -61,14 +61,16 @@ def test_a_step_can_be_taken_back(server, person):
 def test_two_desks_change_one_order_at_the_same_moment(server, person):
     place(server)
     ravi, mia = at_desk(person, server), at_desk(person, server, "Mia")
-    expect(column(mia, "New")).to_contain_text("Asha")
-    # Mia's tap reaches the server after Ravi's, before she could see his.
+    mia.expects(412)
+    for one in [ravi, mia]:
+        expect(column(one, "New")).to_contain_text("Asha")
+    # Mia's tap reaches the server after Ravi's, before she could see his. It has no time limit.
     mia.page.evaluate(
         """() => {
           const send = fetch;
           window.fetch = async (path, options) => {
             if (options?.method === "PUT") await new Promise((resolve) => window.go = resolve);
-            return send(path, options);
+            return send(path, { ...options, signal: null });
           };
         }"""
     )
@@ -81,14 +83,13 @@ def test_two_desks_change_one_order_at_the_same_moment(server, person):
     expect(column(mia, "Accepted")).to_contain_text("Asha")
     [order] = server.ask("GET", "/v1/tenants/t/orders?status=confirmed")["orders"]
     assert order["version"] == 2
-    mia.faults.clear()
 
 
 def test_a_desk_without_a_network_shows_what_it_knew(server, person):
     place(server)
     ravi = at_desk(person, server)
     expect(column(ravi, "New")).to_contain_text("Asha")
-    ravi.wait("caches.open('stonepot').then(cache => cache.keys()).then(keys => keys.length > 20)")
+    ravi.wait_for_worker()
     ravi.wait("Object.keys(localStorage).some(key => key.startsWith('stonepot:desk:'))")
     server.kill()
     expect(ravi.page.get_by_text("No connection since")).to_be_visible()
@@ -157,6 +158,7 @@ def test_staff_sign_in_by_link_or_code_and_see_what_their_role_needs(guarded, pe
         return guarded.ask("POST", "/v1/tenants/t/staff", {"name": name, "role": role}, OPERATOR)
 
     meera, ravi = person("Meera", **TABLET), person("Ravi", **TABLET)
+    ravi.expects(401)
     meera.page.goto(add("Meera", "manager")["url"])
     expect(meera.page.get_by_role("link", name="Settings")).to_be_visible()
     assert "#" not in meera.page.url
@@ -170,8 +172,5 @@ def test_staff_sign_in_by_link_or_code_and_see_what_their_role_needs(guarded, pe
     expect(ravi.page.get_by_role("link", name="Menu")).to_be_visible()
     expect(ravi.page.get_by_role("link", name="Customers")).to_have_count(0)
     guarded.ask("DELETE", f"/v1/tenants/t/staff/{cook['staff']['id']}", None, OPERATOR)
-    ravi.page.reload()
+    # His desk learns it by itself.
     expect(ravi.page.get_by_label("Code")).to_be_visible()
-    # The browser reports each refused request.
-    for one in [meera, ravi]:
-        one.faults = [fault for fault in one.faults if "401" not in fault]

@@ -6,8 +6,8 @@ from playwright.sync_api import expect
 from stand_in import Refusal
 
 from bills import BASE, bill_of
-from conftest import BUILT, Server, check, press
-from payers import pay, place, take_payments, wait
+from conftest import BUILT, Server, check, press, until
+from payers import pay, place, take_payments
 
 
 def audit(server: Server) -> str:
@@ -49,5 +49,5 @@ def test_staff_deal_with_a_refused_refund_one_that_went_twice_and_a_dispute(serv
     assert f"payment {paid} is disputed" in audit(server)
     stripe.dispute(paid, "won")
     expect(task).to_have_count(0)
-    wait(lambda: [refund["status"] for refund in bill_of(server, other["orderId"])["refunds"]] == ["done"])
+    until(lambda: [refund["status"] for refund in bill_of(server, other["orderId"])["refunds"]] == ["done"])
     assert "findings: 0" in audit(server)

@@ -1,11 +1,10 @@
 """People who order together, from the link to the receipt."""
 
 import re
-import time
 
 from playwright.sync_api import expect
 
-from conftest import meet
+from conftest import meet, until
 
 
 def test_from_the_link_to_the_receipt(server, person):
@@ -33,7 +32,7 @@ def test_from_the_link_to_the_receipt(server, person):
         expect(one.page.locator("order-receipt")).to_contain_text("573.50")
     # The restaurant's own programs report the progress.
     orders = "/v1/tenants/~sample/orders"
-    [order] = server.ask("GET", f"{orders}?status=pending")["orders"]
+    [order] = until(lambda: server.ask("GET", f"{orders}?status=pending")["orders"])
     for status in ["confirmed", "preparing", "ready", "delivered"]:
         server.ask("PUT", f"{orders}/{order['id']}/status", {"status": status})
     expect(mia.page.get_by_text("It is there")).to_be_visible()
@@ -43,9 +42,8 @@ def test_each_tax_is_named_in_the_cart_and_on_the_receipt(server, person):
     dal = {"id": "dal", "name": "Dal", "type": "veg", "price": 299}
     server.ask("PUT", "/v1/tenants/dhaba/menu", {"dishes": [dal]})
     rates = [{"name": "CGST", "rate": 2.5}, {"name": "SGST", "rate": 2.5}]
+    # A single server answers when the change applies in its rooms.
     server.ask("PUT", "/v1/tenants/dhaba/menu/charges", {"tax": {"rates": rates}})
-    # Rooms hear of a new menu within about a second.
-    time.sleep(2)
     asha = person("Asha")
     asha.begin(server)
     asha.add("Dal")
@@ -57,15 +55,11 @@ def test_each_tax_is_named_in_the_cart_and_on_the_receipt(server, person):
     expect(asha.page.locator("order-receipt")).to_contain_text(lines)
 
 
-def wait_for_worker(one) -> None:
-    """Waits until the browser has stored what it needs to open the page offline."""
-    one.wait("caches.open('stonepot').then(cache => cache.keys()).then(keys => keys.length > 20)")
-
-
 def test_what_is_done_without_a_network_comes_when_there_is_one(server, person):
     asha, ravi = person("Asha"), person("Ravi")
     meet(server, asha, ravi)
-    wait_for_worker(ravi)
+    for one in [asha, ravi]:
+        one.wait_for_worker()
     server.kill()
     expect(ravi.page.get_by_text("Coming back")).to_be_visible()
     ravi.add("Palak Paneer")

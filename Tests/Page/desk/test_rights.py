@@ -81,11 +81,10 @@ def test_the_till_cancels_one_persons_order_and_is_told_their_refund(desk, staff
         return page
 
     cook = person("Kabir", **TABLET)
+    cook.expects(403)
     page = ask_to_cancel(cook, "kitchen")
     press(page, "Cancel this order")
     expect(page.get_by_text("Only the till or a manager can cancel it").first).to_be_visible()
-    # The browser reports the refusal by itself.
-    assert "403" in cook.faults.pop()
 
     page = ask_to_cancel(staff, "till")
     expect(page.get_by_text("₹200 goes back")).to_be_visible()

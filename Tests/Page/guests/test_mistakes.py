@@ -152,7 +152,9 @@ def test_guests_are_told_what_the_host_has_done(server, person):
     press(asha, "For the host")
     press(asha, "Open the cart again")
     expect(mia.page.get_by_role("button", name="Add Samosa")).to_be_visible()
-    # A dish that is added offline may arrive after the order has ended.
+    # A dish that is added offline may arrive after the order has ended. Browsers do not retry a script that has failed.
+    mia.wait_for_worker()
+    mia.wait("customElements.get('order-receipt') !== undefined")
     mia.context.set_offline(True)
     mia.add("Palak Paneer")
     press(asha, "Place the order")
@@ -174,10 +176,9 @@ def test_a_table_has_one_order_after_the_other_and_a_full_invitation_says_so(ser
     expect(asha.cart).to_contain_text("Dal Makhani")
     assert "/order/table-9." in asha.page.url
     assert asha.page.url != first
+    ravi.expects(404)
     ravi.page.goto(f"{table[:-3]}xyz")
     expect(ravi.page.get_by_role("alert")).to_be_visible()
-    # The browser reports it, too.
-    ravi.faults.clear()
 
 
 def test_a_new_link_takes_the_place_of_the_old_one_and_a_tip_is_for_all(server, person):
@@ -190,10 +191,10 @@ def test_a_new_link_takes_the_place_of_the_old_one_and_a_tip_is_for_all(server, 
     link = asha.page.locator(".link")
     expect(link).not_to_have_text(old)
     new = link.inner_text()
+    ravi.expects(409)
     press(asha, "Close")
     ravi.page.goto(old)
     expect(ravi.page.get_by_role("alert")).to_be_visible()
-    ravi.faults.clear()
     ravi.page.goto("about:blank")
     ravi.follow(new, "Dal Makhani")
     expect(asha.cart).to_contain_text("Dal Makhani")

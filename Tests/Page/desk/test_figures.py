@@ -12,19 +12,24 @@ HOUR = 3_600_000
 WEEK = 7 * 24 * HOUR
 
 
-@pytest.fixture
-def desk(serve):
-    """A restaurant where it is between twelve and one o'clock."""
-    server = serve()
-    ahead = 12 - time.gmtime().tm_hour
+def make_it_noon(server) -> int:
+    """Gives the restaurant the time zone where it is between twelve and one o'clock. Returns twelve o'clock."""
+    noon = int(time.time() * 1000) // HOUR * HOUR
+    ahead = 12 - noon // HOUR % 24
     zone = f"Etc/GMT{-ahead:+d}" if ahead else "Etc/GMT"
     server.ask("PATCH", "/v1/tenants/t/settings", {"name": "Spice Garden", "timeZone": zone})
+    return noon
+
+
+@pytest.fixture
+def desk(server):
+    make_it_noon(server)
     return server
 
 
 def sell(server, *orders: tuple[int, int, str]) -> None:
     """Places orders of some dishes for ₹100 each, that many milliseconds after today's noon."""
-    noon = int(time.time() * 1000) // HOUR * HOUR
+    noon = make_it_noon(server)
     server.ask("POST", "/v1/tenants/t/customers", {"phone": "9876543210", "name": "Asha"})
     placed = []
     for after, quantity, dish in orders:
@@ -76,6 +81,7 @@ def test_figures_stay_without_a_network(desk, person):
     manager = person("Meera", **TABLET)
     manager.page.goto(f"{desk.url}/at/t/desk#figures")
     expect(tile(manager.page, "Orders")).to_be_visible()
+    manager.wait_for_worker()
     manager.context.set_offline(True)
     manager.page.get_by_role("link", name="Orders").click()
     manager.page.get_by_role("link", name="Figures").click()

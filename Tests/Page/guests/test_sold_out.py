@@ -76,6 +76,7 @@ def test_a_removed_guest_stays_out_until_the_host_makes_a_new_link(serve, person
     put_menu(server, token=OPERATOR)
     asha, ravi = person("Asha"), person("Ravi")
     link = meet(server, asha, ravi, ("Tea", "Dal"))
+    ravi.expects(403)
     press(asha.page, "For the host")
     asha.page.get_by_role("button", name="Remove: Ravi").click()
     told = ravi.page.get_by_text("The host has taken you out")
@@ -85,8 +86,6 @@ def test_a_removed_guest_stays_out_until_the_host_makes_a_new_link(serve, person
     expect(told).to_be_visible()
     ravi.page.goto(link)
     expect(told).to_be_visible()
-    # The browser reports each refusal by itself.
-    ravi.faults[:] = [fault for fault in ravi.faults if "403" not in fault]
 
     press(asha.page, "Invite")
     press(asha.page, "Stop this link, make another")

@@ -12,6 +12,8 @@ QR = "upi://pay?pa=q123@ybl&pn=Spice%20Garden&mc=5812&mode=02"
 @pytest.mark.parametrize("has_tokens", [False, True])
 def test_the_first_save_of_each_form_works(serve, person, has_tokens):
     meera = person("Meera")
+    # There is no session and no menu yet.
+    meera.expects(401, 404)
     page = meera.page
     if has_tokens:
         server, base = serve("--auth", "token", "--token-secret", OPERATOR, "--admin-token", OPERATOR), "/v1/tenants/t"
@@ -38,8 +40,6 @@ def test_the_first_save_of_each_form_works(serve, person, has_tokens):
     expect(page.get_by_text("guests open their UPI app with one tap")).to_be_visible()
     expect(page.get_by_text("Not saved yet")).to_be_hidden()
     assert server.ask("GET", f"{base}/payment-settings", None, token)["upi"]["merchantCode"] == "5812"
-    # The browser reports the missing session and the missing menu.
-    meera.faults = [fault for fault in meera.faults if "401" not in fault and "404" not in fault]
 
 
 def test_the_first_menu_replaces_the_sample_from_which_somebody_has_ordered(server, person):
@@ -75,17 +75,19 @@ def test_a_guest_gets_the_way_that_works_for_the_upi_address(server, person, add
 
 def test_a_tables_code_outlives_a_limit(server, person):
     asha = person("Asha")
+    asha.expects(429)
     page = asha.page
     page.route("**/v1/guests", lambda route: route.fulfill(status=429, json={"code": "rate_limited"}), times=1)
     page.goto(server.ask("PUT", "/v1/tenants/~sample/tables/7")["url"])
     expect(page.get_by_role("alert").filter(has_text="Wait a moment")).to_be_in_viewport()
     page.reload()
     page.wait_for_url("**/order/*")
-    asha.faults = [fault for fault in asha.faults if "429" not in fault]
 
 
 def test_why_a_form_was_not_saved_is_on_the_screen(server, person):
     meera = person("Meera")
+    # The sample has no stored menu.
+    meera.expects(404, 422, 502, 503)
     page = meera.page
     page.goto(f"{server.url}/desk#settings")
     page.get_by_label("Phone").fill("080 1")
@@ -98,14 +100,13 @@ def test_why_a_form_was_not_saved_is_on_the_screen(server, person):
         page.route("**/settings", lambda route, _, answer=answer: route.fulfill(**answer))
         press(page, "Save")
         expect(page.get_by_role("alert").filter(has_text=text)).to_be_in_viewport(ratio=1)
-    meera.faults = [fault for fault in meera.faults if "Failed to load" not in fault]
 
 
 def test_a_wrong_address_leads_back_to_the_menu(server, person):
     asha = person("Asha")
+    asha.expects(404)
     asha.page.goto(f"{server.url}/menu.pdf")
     expect(asha.page.get_by_role("heading")).to_have_text("There is no page at this address")
     check(asha.page)
     asha.page.get_by_role("link", name="To the menu").click()
     expect(asha.page.get_by_role("button", name="Order together")).to_be_visible()
-    asha.faults = [fault for fault in asha.faults if "404" not in fault]

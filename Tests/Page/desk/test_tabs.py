@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from conftest import Person, Server
+from conftest import Person, Server, until
 
 BASE = "/v1/tenants/t"
 
@@ -36,9 +36,7 @@ def open_tab(server: Server, staff: Person) -> Page:
 
 def leader(pages: list[Page]) -> Page:
     """Waits until exactly one tab has a stream."""
-    while len(found := [page for page in pages if page.evaluate("streams")]) != 1:
-        pass
-    return found[0]
+    return until(lambda: len(found := [page for page in pages if page.evaluate("streams")]) == 1 and found[0])
 
 
 def test_tabs_share_one_stream_and_go_on_when_its_tab_closes_or_hangs(server, staff):

@@ -121,6 +121,7 @@ def test_staff_pay_back_the_amount_that_they_see(desk, staff):
 
 
 def test_a_manager_chooses_how_guests_pay(desk, staff):
+    staff.expects(422)
     page = open_view(desk, staff, "settings")
     press(page, "Payments")
     expect(page.get_by_label("Your UPI address")).to_have_value(UPI["address"])
@@ -140,11 +141,11 @@ def test_a_manager_chooses_how_guests_pay(desk, staff):
     assert settings["ways"] == ["upi", "till"]
     assert settings["upi"]["address"] == "spice@okbank"
     assert [settings[name] for name in ["kitchenBegins", "unpaid", "minutes"]] == ["paid", "cancel", 20]
-    # The browser reports each refused request.
-    staff.faults = [fault for fault in staff.faults if "422" not in fault]
 
 
 def test_keys_are_checked_and_never_shown_again(serve, staff, stripe):
+    # There is no menu, and the first key is wrong.
+    staff.expects(404, 409)
     desk = serve("--payment-servers", f"stripe={stripe.url}")
     page = open_view(desk, staff, "settings")
     press(page, "Payments")
@@ -163,8 +164,6 @@ def test_keys_are_checked_and_never_shown_again(serve, staff, stripe):
     settings = desk.ask("GET", SETTINGS)
     assert settings["ways"] == ["stripe"]
     assert stripe.keys["secretKey"] not in f"{settings}"
-    # The browser reports each refused request.
-    staff.faults = [fault for fault in staff.faults if "status of" not in fault]
 
 
 def test_a_cook_sees_no_payments(serve, person):

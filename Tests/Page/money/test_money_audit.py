@@ -15,8 +15,8 @@ import pytest
 from stand_in import StandIn
 
 from bills import BASE, bill_of
-from conftest import BUILT, Server
-from payers import Razorpay, Stripe, pay, place, take_payments, wait
+from conftest import BUILT, Server, until
+from payers import Razorpay, Stripe, pay, place, take_payments
 
 FOUND_NOTHING, FINDINGS, UNREADABLE = 0, 1, 2
 
@@ -41,13 +41,13 @@ def keep_books(folder: Path, provider: StandIn) -> Books:
             cash = {"participantId": bill["shares"][1]["participantId"], "method": "cash"}
             server.ask("POST", f"{BASE}/bills/{bill['orderId']}/payments", cash)
         provider.refund(payments[1], 1200)
-        wait(lambda: bill_of(server, orders[1])["refunds"])
+        until(lambda: bill_of(server, orders[1])["refunds"])
         # The server itself pays one guest back, and staff the other one. It does not need messages for that.
         provider.holds_messages = True
         server.ask("POST", f"{BASE}/bills/{orders[3]}/cancel")
         [by_hand] = [refund for refund in bill_of(server, orders[3])["refunds"] if refund["byHand"]]
         server.ask("POST", f"{BASE}/refunds/{by_hand['id']}/done")
-        wait(lambda: {refund["status"] for refund in bill_of(server, orders[3])["refunds"]} == {"done"})
+        until(lambda: {refund["status"] for refund in bill_of(server, orders[3])["refunds"]} == {"done"})
     finally:
         server.kill()
     return Books(folder / "stonepot.sqlite", provider, orders)

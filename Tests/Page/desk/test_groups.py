@@ -76,6 +76,7 @@ def test_staff_choose_and_order_for_a_group(desk, person, order):
 
 
 def test_an_order_that_has_just_changed_is_not_placed(desk, staff, order):
+    staff.expects(409)
     page = staff.page
     page.goto(f"{desk.url}/at/t/desk#groups")
     page.locator(".group").click()
@@ -87,8 +88,6 @@ def test_an_order_that_has_just_changed_is_not_placed(desk, staff, order):
     expect(page.get_by_text("The guests have just changed something")).to_be_visible()
     expect(page.get_by_text("2 dishes · ₹499").last).to_be_visible()
     assert desk.ask("GET", f"{BASE}/collaborative-orders/{order}")["status"] == "active"
-    # The browser reports the refusal by itself.
-    assert "409 (Conflict)" in staff.faults.pop()
 
 
 def test_groups_that_need_help_come_first(desk, person):
@@ -111,6 +110,7 @@ def test_groups_that_need_help_come_first(desk, person):
         group("circle", 1, False, deadline=now + 5.5 * 60_000),
     ]
     page = open_desk(desk, person, viewport={"width": 390, "height": 844}, color_scheme="dark")
+    page.clock.set_fixed_time(now / 1000 + 1)
     page.route("**/collaborative-orders?*", lambda route: route.fulfill(json={"collaborativeOrders": groups}))
     page.reload()
     expect(page.locator(".group > b")).to_have_text(["Asha", "Table 4", "Table 12", "Table 7"])
@@ -120,9 +120,11 @@ def test_groups_that_need_help_come_first(desk, person):
 
 
 @pytest.mark.usefixtures("order")
-def test_groups_stay_visible_without_a_connection(desk, person):
-    page = open_desk(desk, person)
+def test_groups_stay_visible_without_a_connection(desk, staff):
+    page = staff.page
+    page.goto(f"{desk.url}/at/t/desk#groups")
     expect(page.locator(".group")).to_be_visible()
+    staff.wait_for_worker()
     desk.kill()
     expect(page.get_by_text("You are offline")).to_be_visible()
     expect(page.locator(".group")).to_contain_text("Asha")

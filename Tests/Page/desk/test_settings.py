@@ -78,6 +78,7 @@ def test_everything_is_saved_at_once(desk, manager):
 
 
 def test_a_refusal_that_stays_ends_saving(manager, meera):
+    meera.expects(412)
     refusal = {"code": "version_mismatch", "detail": "There is another version"}
 
     def refuse(route) -> None:
@@ -87,11 +88,10 @@ def test_a_refusal_that_stays_ends_saving(manager, meera):
     manager.get_by_label("Phone").fill("080 2")
     save(manager)
     expect(manager.get_by_role("alert").filter(has_text="Somebody else has just changed this")).to_be_in_viewport()
-    # The browser reports each refused request.
-    meera.faults = [fault for fault in meera.faults if "412" not in fault]
 
 
 def test_two_managers_do_not_overwrite_each_other(desk, meera, manager):
+    meera.expects(412)
     manager.get_by_label("Phone").fill("080 2")
     desk.ask("PATCH", SETTINGS, {"address": "1 Church Street"})
     save(manager)
@@ -106,9 +106,6 @@ def test_two_managers_do_not_overwrite_each_other(desk, meera, manager):
     save(manager)
     expect(manager.get_by_text("Saved: Phone")).to_be_visible()
     assert desk.ask("GET", SETTINGS)["phone"] == "080 3"
-    # The browser reports each refused request.
-    assert all("412" in fault for fault in meera.faults)
-    meera.faults.clear()
 
 
 def test_leaving_asks_about_changes(desk, manager):
@@ -167,6 +164,7 @@ def test_staff_sign_in_with_a_code(desk, manager, person):
     manager.get_by_role("button", name="Create their code").click()
     expect(manager.get_by_role("img", name="QR code")).to_be_visible()
     ravi = person("Ravi")
+    ravi.expects(401)
     ravi.page.goto(manager.locator(".link").inner_text())
     expect(ravi.page.get_by_role("button", name="You are Ravi")).to_be_visible()
     manager.get_by_role("button", name="Close").click()
@@ -177,6 +175,5 @@ def test_staff_sign_in_with_a_code(desk, manager, person):
     manager.get_by_role("button", name="Remove from staff").click()
     expect(manager.get_by_text("Nobody has been added yet")).to_be_visible()
     assert desk.ask("GET", "/v1/tenants/t/staff")["staff"] == []
-    # His desk learns it by itself, and the browser reports each refused request.
+    # His desk learns it by itself.
     expect(ravi.page.get_by_label("Code")).to_be_visible()
-    ravi.faults[:] = [fault for fault in ravi.faults if "401 (Unauthorized)" not in fault]

@@ -3,8 +3,9 @@
 import base64
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
+
+from conftest import check, settle
 
 LOGO = b'<svg xmlns="http://www.w3.org/2000/svg" width="160" height="64"><path d="M0 0h160v64H0z"/></svg>'
 SETTINGS = {
@@ -21,11 +22,11 @@ SETTINGS = {
 }
 # All movements of what was already visible, since the page was opened.
 MOVES = """
-new Promise((resolve) => {
-  new PerformanceObserver((list) => resolve(list.getEntries().map(({ value }) => value)))
-    .observe({ type: "layout-shift", buffered: true });
-  setTimeout(resolve, 500, []);
-})
+() => {
+  const observer = new PerformanceObserver(() => {});
+  observer.observe({ type: "layout-shift", buffered: true });
+  return observer.takeRecords().map(({ value }) => value);
+}
 """
 
 
@@ -47,10 +48,10 @@ def test_guests_see_the_restaurant(place, person, scheme):
     expect(page.locator("main")).to_contain_text("Closed now, opens at 6:00 pm")
     expect(page.locator("address")).to_contain_text("Open today 12:00 pm – 3:00 pm and 6:00 pm – 1:30 am")
     expect(page.get_by_role("link", name="(080) 4123 4567")).to_have_attribute("href", "tel:08041234567")
+    settle(page)
     assert page.evaluate(MOVES) == []
     # Also with a colour that is hard to read.
-    results = Axe().run(page)
-    assert results.violations_count == 0, results.generate_report()
+    check(page)
     # Ordering stays possible.
     page.get_by_role("button", name="Add Dal").click()
     expect(page.get_by_role("textbox", name="What shall we call you?")).to_be_visible()

@@ -13,7 +13,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from playwright.sync_api import expect
 from py_vapid import Vapid02
 
-from conftest import Person, Server, check, meet, press
+from conftest import Person, Server, check, meet, press, until
 
 
 def encode(data: bytes) -> str:
@@ -111,13 +111,16 @@ class Phone:
     """What a person's phone shows while the page is closed."""
 
     def __init__(self, one: Person) -> None:
-        one.wait("navigator.serviceWorker.ready.then(() => true)")
+        one.wait_for_worker()
+        # Playwright hears of events only during a call.
+        until(lambda: one.page.evaluate("true") and one.context.service_workers)
         [self.worker] = one.context.service_workers
         self.worker.evaluate(SCREEN)
         self.session = one.context.new_cdp_session(one.page)
         self.registrations: list[str] = []
         self.session.on("ServiceWorker.workerRegistrationUpdated", self.hear)
         self.session.send("ServiceWorker.enable")
+        until(lambda: one.page.evaluate("true") and self.registrations)
         self.origin = one.page.evaluate("location.origin")
 
     def hear(self, event: dict) -> None:
@@ -125,12 +128,10 @@ class Phone:
 
     def get(self, notice: dict) -> dict:
         """Hands a push to the page's service worker, as the browser does. Returns the only notification."""
-        before = self.worker.evaluate("screen.clear()")
+        self.worker.evaluate("screen.clear()")
         message = {"origin": self.origin, "registrationId": self.registrations[-1], "data": json.dumps(notice)}
         self.session.send("ServiceWorker.deliverPushMessage", message)
-        while not (shown := self.worker.evaluate("[...screen.values()]")):
-            assert before is None
-        [notification] = shown
+        [notification] = until(lambda: self.worker.evaluate("[...screen.values()]"))
         return notification
 
     def tap(self, notification: dict) -> str:
@@ -140,9 +141,7 @@ class Phone:
               notification: { ...notification, close() {} } }))""",
             notification,
         )
-        while not (opened := self.worker.evaluate("opened")):
-            pass
-        return opened[-1]
+        return until(lambda: self.worker.evaluate("opened"))[-1]
 
 
 def place(host: Person) -> None:
@@ -198,14 +197,12 @@ def test_a_later_order_is_subscribed_without_a_question_and_a_refusal_is_logged(
         asha.add("Samosa")
     place(asha)
     orders = "/v1/tenants/~sample/orders"
-    while not (found := server.ask("GET", f"{orders}?status=pending")["orders"]):
-        pass
+    found = until(lambda: server.ask("GET", f"{orders}?status=pending")["orders"])
     for status in ["confirmed", "preparing", "ready"]:
         server.ask("PUT", f"{orders}/{found[0]['id']}/status", {"status": status})
     assert pushes.read(0)["text"] == "Your order is ready."
     [log] = server.folder.glob("*.log")
-    while not (lines := [line for line in log.read_text().splitlines() if "a push was not delivered" in line]):
-        pass
+    lines = until(lambda: [line for line in log.read_text().splitlines() if "a push was not delivered" in line])
     assert all(part in lines[0] for part in ["receiver=127.0.0.1", "status=403", '{"reason": "BadJwtToken"}'])
     assert "/Asha" not in lines[0]
 
@@ -216,15 +213,15 @@ def test_each_kind_can_be_switched_off(server, person, pushes):
     meet(server, asha, ravi)
     press(ravi.page, "I'm done")
     press(ravi.page, "Yes")
+    expect(ravi.page.get_by_text("We will tell you")).to_be_visible()
     press(ravi.page, "Tell me when …")
     check(ravi.page)
     ravi.page.get_by_role("switch", name="the order is placed").uncheck()
     room = ravi.page.url.rsplit("/", 1)[1]
     me = ravi.page.evaluate(f"JSON.parse(localStorage['stonepot:entry:{room}']).participantId")
     path = f"/v1/rooms/{room}/notices?participantId={me}"
-    while "placed" in (found := server.ask("GET", path)["subscriptions"])[0]["kinds"]:
-        pass
-    assert found[0]["kinds"] == ["choose", "deadline", "due", "ready"]
+    until(lambda: "placed" not in server.ask("GET", path)["subscriptions"][0]["kinds"])
+    assert server.ask("GET", path)["subscriptions"][0]["kinds"] == ["choose", "deadline", "due", "ready"]
     # The next order knows it without a question.
     ravi.page.reload()
     press(ravi.page, "Tell me when …")
@@ -242,6 +239,7 @@ def test_the_host_reminds_those_who_have_not_chosen(server, person, pushes):
     press(ravi.page, "Wait, one more")
     ravi.page.locator(".bar .open").click()
     ravi.cart.get_by_role("button", name="One less").first.click()
+    expect(asha.cart).not_to_contain_text("Dal Makhani")
     press(asha.page, "Place the order")
     press(asha.page, "Remind them")
     expect(asha.page.get_by_text("We have asked Ravi")).to_be_visible()

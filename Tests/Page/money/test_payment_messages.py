@@ -14,8 +14,8 @@ import pytest
 from stand_in import PATIENCE, StandIn
 
 from bills import bill_of
-from conftest import Server, free_port
-from payers import Razorpay, Stripe, pay, place, take_payments, wait
+from conftest import Server, free_port, until
+from payers import Razorpay, Stripe, pay, place, take_payments
 
 
 @pytest.fixture(params=[Stripe, Razorpay])
@@ -160,7 +160,7 @@ def test_a_lost_message_is_asked_for(server, provider):
     with sqlite3.connect(server.folder / "stonepot.sqlite", timeout=PATIENCE) as store:
         assert store.execute("UPDATE payments SET ask_at = 1 WHERE ask_at IS NOT NULL").rowcount == 1
     store.close()
-    wait(lambda: paid(bill_of(server, before["orderId"])) == 249.5)
+    until(lambda: paid(bill_of(server, before["orderId"])) == 249.5)
     assert counted(server) == {}
 
 
@@ -190,6 +190,8 @@ def test_two_processes_get_the_same_message_at_the_same_moment(serve, provider, 
         serve(*shared, *servers, "--name", f"gateway-{number}", "--peer-listen", peers[number], command="gateway")
         for number in (1, 2)
     ]
+    for gateway in gateways:
+        gateway.wait_until_ready()
     before = paid_bill(gateways[0], provider)
     [message] = provider.waiting[-1:]
     count = 8

@@ -26,9 +26,9 @@ def test_where_tokens_are_asked_for_a_link_is_enough(serve, person):
     # The address without its secret admits nobody.
     address = ravi.page.url
     assert link.split("#")[1] not in address
+    mia.expects(401)
     mia.page.goto(address)
     expect(mia.page.get_by_text("ask for the invitation link")).to_be_visible()
-    mia.faults.clear()
 
 
 @pytest.mark.parametrize("has_records", [True, False])
@@ -43,17 +43,19 @@ def test_nodes_die_behind_a_gateway_and_the_cart_goes_on(serve, person, tmp_path
     known = store if has_records else []
     gateway = serve(*known, *shared, "--name", "gateway", "--peer-listen", peers[2], command="gateway")
     asha, ravi = person("Asha"), person("Ravi")
+    if not has_records:
+        # The page asks for invitations, and there are none.
+        asha.expects(404)
+    gateway.wait_until_ready()
     link = asha.begin(gateway)
     asha.add("Samosa")
     ravi.follow(link, "Dal Makhani")
+    expect(asha.cart).to_contain_text("Dal Makhani")
     for node, name in zip(nodes, ["Palak Paneer", "Chicken 65"], strict=True):
         node.kill()
         ravi.add(name)
         expect(asha.cart).to_contain_text(name)
         node.start()
-    if not has_records:
-        # The browser logs an error, because the page asks for invitations and there are none.
-        asha.faults.clear()
 
 
 def test_a_menu_of_two_thousand_dishes(server, person):

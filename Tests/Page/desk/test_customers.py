@@ -55,13 +55,12 @@ def test_a_customer_is_found_and_corrected(desk, page):
 
 
 def test_a_number_that_somebody_else_has(desk, staff, page):
+    staff.expects(422)
     press(page, "New phone number")
     number = page.get_by_label("New phone number").last
     number.fill("12")
     press(page, "Save")
     expect(page.get_by_role("alert")).to_contain_text("phone")
-    # The browser reports the refusal by itself.
-    assert "422 (Unprocessable Entity)" in staff.faults.pop()
     number.fill("98765 43211")
     press(page, "Save")
     expect(page.get_by_text("Ravi has the number 9876543211 already")).to_be_visible()

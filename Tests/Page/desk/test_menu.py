@@ -4,9 +4,9 @@ import csv
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Locator, Page, expect
 
-from conftest import Server, check, press
+from conftest import Server, check, press, settle, until
 
 BASE = "/v1/tenants/t"
 MENU = f"{BASE}/menu"
@@ -104,6 +104,18 @@ def test_what_somebody_types_stays_when_others_change_the_menu(desk, page):
     expect(dal).to_have_value("100")
 
 
+def steady_place(row: Locator) -> float:
+    """Rows get their real height when they come near, and move the others."""
+
+    def stands_still() -> bool:
+        before = row.bounding_box()
+        settle(row.page)
+        return row.bounding_box() == before
+
+    until(stands_still)
+    return row.bounding_box()["y"]
+
+
 @pytest.mark.parametrize("width", [320, 768, 1180])
 def test_a_long_menu_fits_and_keeps_its_place(desk, person, width):
     menu = [
@@ -115,14 +127,10 @@ def test_a_long_menu_fits_and_keeps_its_place(desk, person, width):
     page.goto(f"{desk.url}/at/t/desk#menu")
     row = page.get_by_role("switch", name="Dish 55")
     row.scroll_into_view_if_needed()
-    # Rows get their real height when they come near.
-    page.wait_for_timeout(200)
-    before = row.bounding_box()
+    before = steady_place(row)
     desk.ask("PUT", MENU, {"dishes": [{**menu[0], "id": "new", "name": "New dish"}, *menu]})
     expect(page.get_by_role("switch")).to_have_count(81)
-    page.wait_for_timeout(100)
-    after = row.bounding_box()
-    assert abs(after["y"] - before["y"]) < 5
+    assert abs(steady_place(row) - before) < 5
     assert page.evaluate("document.documentElement.scrollWidth") <= width
 
 
@@ -140,6 +148,7 @@ def test_a_file_replaces_the_menu_and_the_previous_one_comes_back(desk, page):
     expect(page.get_by_role("switch", name="Roti")).to_be_visible()
     assert "biryani" not in dishes(desk)
     page.get_by_role("switch", name="Butter Naan").click()
+    until(lambda: not dishes(desk)["naan"]["available"])
     page.reload()
     press(page, "Put the previous menu back")
     expect(page.get_by_role("switch", name="Chicken Biryani")).to_be_visible()
@@ -153,6 +162,7 @@ def test_a_file_replaces_the_menu_and_the_previous_one_comes_back(desk, page):
 
 
 def test_nobodys_change_is_lost_between_preview_and_confirmation(desk, staff, page):
+    staff.expects(412)
     choose(page, "july.csv", FILE)
     expect(page.get_by_role("dialog")).to_contain_text("₹249.50 → ₹260")
     desk.ask("PATCH", f"{MENU}/dishes/dal", {"price": 270})
@@ -160,8 +170,6 @@ def test_nobodys_change_is_lost_between_preview_and_confirmation(desk, staff, pa
     expect(page.get_by_text("Somebody else has just changed the menu")).to_be_visible()
     expect(page.get_by_role("dialog")).to_contain_text("₹270 → ₹260")
     assert dishes(desk)["dal"]["price"] == 270
-    # The browser reports the refusal by itself.
-    assert "412 (Precondition Failed)" in staff.faults.pop()
 
 
 def test_a_lost_answer_leaves_no_doubt(desk, page):
@@ -180,6 +188,7 @@ def test_a_lost_answer_leaves_no_doubt(desk, page):
 
 
 def test_files_that_need_an_answer_or_cannot_be_read(staff, page):
+    staff.expects(422)
     choose(page, "plain.csv", "name,year\nDal Makhani,100\nIdli,40\n")
     expect(page.get_by_text("No dish in this file can be used.")).to_be_visible()
     with page.expect_download() as download:
@@ -198,9 +207,6 @@ def test_files_that_need_an_answer_or_cannot_be_read(staff, page):
         press(page, "Close")
     choose(page, "none.csv", b"")
     expect(page.get_by_text("This file is empty.")).to_be_visible()
-    # The browser reports refusals by itself.
-    assert all("422 (Unprocessable" in fault for fault in staff.faults)
-    staff.faults.clear()
 
 
 def test_the_owner_corrects_a_file_and_guests_see_no_sign_where_nobody_gave_one(desk, page, person):
@@ -283,6 +289,8 @@ def test_the_menu_is_saved_as_a_file(page):
 
 
 def test_a_dish_is_changed_whole_and_removed(desk, staff, page):
+    # If the form is faster than the news of the other change, the first attempt is refused.
+    staff.expects(412)
     page.get_by_role("button", name="Chicken Biryani").click()
     page.get_by_label("Name", exact=True).fill("Butter naan")
     press(page, "Save")
@@ -301,11 +309,10 @@ def test_a_dish_is_changed_whole_and_removed(desk, staff, page):
     press(page, "Undo")
     expect(page.get_by_role("switch")).to_have_count(3)
     assert next(iter(dishes(desk))) == "biryani"
-    # If the form is faster than the news of the other change, the first attempt is refused.
-    staff.faults[:] = [fault for fault in staff.faults if "412 (Precondition Failed)" not in fault]
 
 
 def test_a_restaurant_begins_with_one_dish(desk, staff):
+    staff.expects(404)
     page = staff.page
     page.goto(f"{desk.url}/at/new/desk#menu")
     expect(page.get_by_text("Bring your menu")).to_be_visible()
@@ -318,11 +325,10 @@ def test_a_restaurant_begins_with_one_dish(desk, staff):
     expect(page.get_by_role("switch", name="Available: Samosa")).to_be_visible()
     [samosa] = desk.ask("GET", "/v1/tenants/new/menu")["dishes"]
     assert (samosa["section"], samosa["type"], samosa["price"]) == ("Starters", "veg", 45)
-    # The browser reports the missing menu by itself.
-    assert "404 (Not Found)" in staff.faults.pop()
 
 
 def test_the_kitchen_marks_dishes_but_changes_no_prices(serve, staff):
+    staff.expects(401)
     options = ["--auth", "token", "--token-secret", "x" * 32, "--admin-token", OPERATOR]
     desk = serve(*options)
     desk.ask("PUT", BASE, {"name": "Spice Garden"}, OPERATOR)
@@ -339,11 +345,10 @@ def test_the_kitchen_marks_dishes_but_changes_no_prices(serve, staff):
     expect(page.get_by_label("Price")).to_have_count(0)
     expect(page.get_by_role("button", name="Change the menu")).to_have_count(0)
     check(page)
-    # The browser reports by itself that nobody had signed in.
-    staff.faults[:] = [fault for fault in staff.faults if "401 (Unauthorized)" not in fault]
 
 
 def test_without_a_network_nothing_seems_changed(staff, page):
+    staff.wait_for_worker()
     staff.context.set_offline(True)
     page.get_by_role("switch", name="Dal Makhani").click()
     expect(page.get_by_text("No connection. Nothing has changed.")).to_be_visible()
