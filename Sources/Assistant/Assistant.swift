@@ -62,7 +62,7 @@ package struct Assistant: Sendable {
   ///
   /// - Parameter phone: the customer's number as people say it, if it is known already.
   /// - Throws: `RecordRejection`, `StoreError`.
-  package func begin(_ tenant: String, phone: String? = nil) async throws -> Session {
+  package func begin(_ tenant: TenantID, phone: String? = nil) async throws -> Session {
     var state = OrderState()
     var number: PhoneNumber?
     if let phone {
@@ -78,7 +78,7 @@ package struct Assistant: Sendable {
   }
 
   /// What is known of a customer who has not confirmed anything yet.
-  private func customer(_ tenant: String, _ phone: PhoneNumber) async throws -> OrderState.Customer {
+  private func customer(_ tenant: TenantID, _ phone: PhoneNumber) async throws -> OrderState.Customer {
     do {
       let known = try await services.directory.customer(tenant, phone)
       return OrderState.Customer(
@@ -89,7 +89,7 @@ package struct Assistant: Sendable {
   }
 
   /// - Throws: `session_not_found`, `StoreError`.
-  package func session(_ tenant: String, _ id: String) async throws -> Session {
+  package func session(_ tenant: TenantID, _ id: String) async throws -> Session {
     let record = try await services.directory.session(tenant, Self.name(id))
     return Session(record: record, state: try Self.state(of: record))
   }
@@ -97,7 +97,7 @@ package struct Assistant: Sendable {
   /// Opens a client's connection and starts a conversation in it.
   ///
   /// - Returns: the connection's id.
-  func connect(_ tenant: String) async throws -> String {
+  func connect(_ tenant: TenantID) async throws -> String {
     try await services.directory.beginConnection(tenant, orderState: OrderState().text)
   }
 
@@ -105,25 +105,25 @@ package struct Assistant: Sendable {
   ///
   /// - Returns: the conversation's id.
   /// - Throws: `session_not_found`, `StoreError`.
-  func join(_ tenant: String, _ id: String) async throws -> String {
+  func join(_ tenant: TenantID, _ id: String) async throws -> String {
     try await services.directory.joinConversation(tenant, Self.name(id))
   }
 
   /// How many sessions of clients have joined a conversation.
-  func joins(_ tenant: String, of conversation: String) async throws -> Int64 {
+  func joins(_ tenant: TenantID, of conversation: String) async throws -> Int64 {
     try await services.directory.joins(tenant, of: Self.name(conversation))
   }
 
   /// Closes a connection. Does nothing for a conversation's id.
   ///
   /// - Throws: `session_not_found`, `StoreError`.
-  func disconnect(_ tenant: String, _ id: String) async throws {
+  func disconnect(_ tenant: TenantID, _ id: String) async throws {
     try await services.directory.endConnection(tenant, Self.name(id))
   }
 
   /// - Returns: the id of the connection's conversation, or `session` itself if it is a conversation's id.
   /// - Throws: `session_not_found`, `StoreError`.
-  func conversation(_ tenant: String, of session: String) async throws -> String {
+  func conversation(_ tenant: TenantID, of session: String) async throws -> String {
     let session = Self.name(session)
     guard Directory.isConnection(session) else { return try await services.directory.session(tenant, session).id }
     return try await services.directory.useConnection(tenant, session, orderState: OrderState().text)
@@ -180,7 +180,7 @@ package struct Assistant: Sendable {
   ///   - connection: the connection over which the call came.
   /// - Throws: `session_not_found`.
   package func run(
-    _ request: Request, _ tenant: String, session: String?, over connection: String? = nil
+    _ tenant: TenantID, _ request: Request, session: String?, over connection: String? = nil
   ) async throws -> ToolResult {
     guard let tool = registry[request.tool] else {
       return ToolResult(
@@ -190,7 +190,7 @@ package struct Assistant: Sendable {
       return ToolResult(ToolFailure("invalid_call_id", "A call's id has 1 to 300 bytes without control characters."))
     }
     guard let session else {
-      let outcome = await outcome(of: request, tool, tenant, session: nil, OrderState())
+      let outcome = await outcome(tenant, of: request, tool, session: nil, OrderState())
       guard tool.tellsConversation, outcome.result.isSuccess else { return outcome.result }
       do {
         return outcome.result.telling(try await begin(tenant, with: outcome.changes))
@@ -200,7 +200,7 @@ package struct Assistant: Sendable {
     }
     do {
       return try await queue.run("\(tenant)/\(session)") {
-        try await answer(request, tool, tenant, Self.name(session), over: connection)
+        try await answer(tenant, request, tool, Self.name(session), over: connection)
       } ?? ToolResult(.overloaded)
     } catch let rejection as RecordRejection where rejection.code == .sessionNotFound {
       throw rejection
@@ -211,15 +211,15 @@ package struct Assistant: Sendable {
 
   /// Runs a call in the connection's conversation, read when it is the call's turn: the previous call may have started
   /// another one.
-  package func run(_ request: Request, _ tenant: String, over connection: String) async throws -> ToolResult {
+  package func run(_ tenant: TenantID, _ request: Request, over connection: String) async throws -> ToolResult {
     try await queue.run("over \(tenant)/\(connection)") {
       let session = try await conversation(tenant, of: connection)
-      return try await run(request, tenant, session: session, over: connection)
+      return try await run(tenant, request, session: session, over: connection)
     } ?? ToolResult(.overloaded)
   }
 
   /// - Returns: the new conversation's id.
-  private func begin(_ tenant: String, with changes: [OrderState.Change]) async throws -> String {
+  private func begin(_ tenant: TenantID, with changes: [OrderState.Change]) async throws -> String {
     var state = OrderState()
     for change in changes { state.apply(change) }
     return try await services.directory.beginSession(tenant, phone: state.customer?.phone, orderState: state.text).id
@@ -227,7 +227,7 @@ package struct Assistant: Sendable {
 
   /// Calls of one conversation run one at a time in this process.
   private func answer(
-    _ request: Request, _ tool: Tool, _ tenant: String, _ session: String, over connection: String?
+    _ tenant: TenantID, _ request: Request, _ tool: Tool, _ session: String, over connection: String?
   ) async throws -> ToolResult {
     func told(_ result: ToolResult, in conversation: String) -> ToolResult {
       tool.tellsConversation && result.isSuccess ? result.telling(conversation) : result
@@ -236,7 +236,7 @@ package struct Assistant: Sendable {
     let (record, known) = try await services.directory.session(tenant, session, answering: request.id)
     if let known { return told(try given(known, to: request), in: record.id) }
     let before = try Self.state(of: record)
-    let outcome = await outcome(of: request, tool, tenant, session: record.id, before)
+    let outcome = await outcome(tenant, of: request, tool, session: record.id, before)
     // Results that may differ next time are not stored.
     if outcome.result.isRetryable { return outcome.result }
     let answered = request.id.map { id in
@@ -247,9 +247,9 @@ package struct Assistant: Sendable {
     if let connection, outcome.isWithAnother(than: before.customer) {
       // Agents that know the conversation's id go on with the customer of that conversation.
       conversation = try await services.directory.renewConversation(
-        of: connection, tenant, orderState: OrderState().text)
+        tenant, of: connection, orderState: OrderState().text)
     }
-    let kept = try await services.directory.answer(answered, in: conversation, tenant) { text, phone in
+    let kept = try await services.directory.answer(tenant, answered, in: conversation) { text, phone in
       var state = try Self.state(text, phone)
       for change in outcome.changes { state.apply(change) }
       return (state.text, state.customer?.phone)
@@ -272,7 +272,7 @@ package struct Assistant: Sendable {
   }
 
   private func outcome(
-    of request: Request, _ tool: Tool, _ tenant: String, session: String?, _ state: OrderState
+    _ tenant: TenantID, of request: Request, _ tool: Tool, session: String?, _ state: OrderState
   ) async -> ToolOutcome {
     do {
       let arguments = request.arguments.withoutBlanks

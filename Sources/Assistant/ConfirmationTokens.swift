@@ -4,7 +4,7 @@ import RoomCore
 /// Signs which state of an order was read to a customer, so that they confirm exactly that state.
 struct ConfirmationTokens: Sendable {
   struct Subject: Sendable {
-    let tenant: String
+    let tenant: TenantID
     let session: String?
     let customer: String
     let order: String
@@ -39,6 +39,6 @@ struct ConfirmationTokens: Sendable {
   }
 
   private func fields(of subject: Subject, _ sequence: Int64, _ end: Int64) -> [String] {
-    [subject.tenant, subject.session ?? "", subject.customer, subject.order, "\(sequence)", "\(end)"]
+    [subject.tenant.value, subject.session ?? "", subject.customer, subject.order, "\(sequence)", "\(end)"]
   }
 }

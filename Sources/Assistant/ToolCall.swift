@@ -20,7 +20,7 @@ struct ToolServices: Sendable {
 /// A call whose arguments have been validated.
 struct ToolCall: Sendable {
   let services: ToolServices
-  let tenant: String
+  let tenant: TenantID
   /// Nil for a call outside of a conversation.
   let session: String?
   /// A unique name, the same for retries. What the call creates is named after it, so it is created once.
@@ -97,7 +97,7 @@ struct ToolCall: Sendable {
       try circle.requireMember(phone)
       return circle
     }
-    let own = try await directory.circles(of: phone, tenant, size: 200).entries
+    let own = try await directory.circles(tenant, of: phone, size: 200).entries
     guard let only = own.first else {
       throw ToolFailure("no_circle", "The customer is in no circle yet. Offer to create one with create_circle.")
     }
@@ -111,7 +111,7 @@ struct ToolCall: Sendable {
       try circle.requireMember(phone)
       return circle
     } catch let rejection as RecordRejection where rejection.code == .circleNotFound {
-      let own = try await directory.circles(of: phone, tenant, size: 200).entries
+      let own = try await directory.circles(tenant, of: phone, size: 200).entries
       let named = own.filter { $0.name.folded == name.folded }
       guard let only = named.first else {
         let names = enumeration(own.map(\.name))

@@ -1,5 +1,6 @@
 package import JSONText
 import Records
+package import RoomCore
 
 /// The tool calls in one message of an agent's platform, and the message that answers them.
 ///
@@ -179,7 +180,7 @@ extension Assistant {
   /// Runs the calls of a message, one after the other.
   ///
   /// - Throws: `session_not_found`.
-  package func answer(_ message: ToolMessage, _ tenant: String, session: String) async throws -> [UInt8] {
+  package func answer(_ tenant: TenantID, _ message: ToolMessage, session: String) async throws -> [UInt8] {
     // A message without calls must still name an existing session.
     if message.calls.isEmpty { _ = try await self.session(tenant, session) }
     var results: [ToolResult] = []
@@ -188,7 +189,7 @@ extension Assistant {
       case .failure(let failure): results.append(ToolResult(failure))
       case .success(let arguments):
         results.append(
-          try await run(Request(id: call.id, tool: call.name, arguments: arguments), tenant, session: session))
+          try await run(tenant, Request(id: call.id, tool: call.name, arguments: arguments), session: session))
       }
     }
     return message.answer(results)

@@ -1,3 +1,5 @@
+package import RoomCore
+
 /// Limits for clients. Each comment says what changing the value costs.
 package struct GatewaySettings: Sendable {
   package var host = "127.0.0.1"
@@ -78,7 +80,7 @@ package struct GatewaySettings: Sendable {
   /// The address of this server's WebSockets, as `wss://orders.example.com`; nil: the one that the client used.
   package var publicURL: String?
   /// The tenant whose page is at `/`; nil: the only tenant with a menu, or the sample menu.
-  package var restaurant: String?
+  package var restaurant: TenantID?
   /// The order page with files from a folder; nil: the built-in one.
   package var page: OrderPage?
   /// Checks room tokens; nil: no tokens, clients are believed.

@@ -13,7 +13,7 @@ public struct OrderRoom: Sendable, Equatable {
 
 /// A cart that several people fill together.
 public struct CollaborativeOrder: Sendable, Equatable {
-  public var tenant: String
+  public var tenant: TenantID
   public var circle: String
   public var currency: Currency
   /// The first owner; `owner` is the present one.

@@ -10,7 +10,7 @@ extension OrderCommand: RoomCommand {
     case .join(let join):
       hasher.combine("join")
       hasher.combine(join.name)
-      hasher.combine(join.tenant)
+      hasher.combine(join.tenant?.value)
       hasher.combine(join.circle)
       hasher.combine(join.phone)
       if join.authority != .none, join.authority != .room { hasher.combine(join.authority.rawValue) }

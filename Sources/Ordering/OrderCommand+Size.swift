@@ -8,7 +8,7 @@ extension OrderCommand {
     let texts =
       switch self {
       case .join(let join):
-        join.name.utf8.count + (join.tenant?.utf8.count ?? 0) + (join.circle?.utf8.count ?? 0)
+        join.name.utf8.count + (join.tenant?.value.utf8.count ?? 0) + (join.circle?.utf8.count ?? 0)
           + (join.phone?.utf8.count ?? 0)
       case .addItem(let item):
         (item.id?.utf8.count ?? 0) + item.dishName.utf8.count + (item.customization?.utf8.count ?? 0)

@@ -32,13 +32,14 @@ public enum OrderCommand: Sendable, Equatable {
 
   public struct Join: Sendable, Equatable {
     public var name: String
-    public var tenant: String?
+    public var tenant: TenantID?
     public var circle: String?
     public var phone: String?
     public var authority: JoinAuthority
 
     public init(
-      name: String, tenant: String? = nil, circle: String? = nil, phone: String? = nil, authority: JoinAuthority = .none
+      name: String, tenant: TenantID? = nil, circle: String? = nil, phone: String? = nil,
+      authority: JoinAuthority = .none
     ) {
       self.name = name
       self.tenant = tenant

@@ -31,7 +31,7 @@ public enum OrderEvent: Sendable, Equatable {
   case unchanged
 
   public struct Creation: Sendable, Equatable {
-    public var tenant: String
+    public var tenant: TenantID
     public var circle: String
     public var currency: Currency
     public var owner: ParticipantID
@@ -45,7 +45,7 @@ public enum OrderEvent: Sendable, Equatable {
     public var idleLimitMillis: Int64
 
     public init(
-      tenant: String, circle: String, currency: Currency, owner: ParticipantID,
+      tenant: TenantID, circle: String, currency: Currency, owner: ParticipantID,
       isForMembers: Bool = false, isUnreported: Bool = false, limits: OrderLimits, editing: EditingRule,
       deadline: Timestamp?,
       idleLimitMillis: Int64

@@ -23,22 +23,22 @@ package struct Allowance: Sendable {
       rule: "a table's code starts at most \(most) orders per hour, unless staff clear the table")
   }
 
-  static func orders(startedBy phone: PhoneNumber, _ tenant: String) -> Allowance {
-    daily(50, "orders", phone, tenant, .tooManyOrders, "orders")
+  static func orders(_ tenant: TenantID, startedBy phone: PhoneNumber) -> Allowance {
+    daily(tenant, 50, "orders", phone, .tooManyOrders, "orders")
   }
 
-  static func circles(createdBy phone: PhoneNumber, _ tenant: String) -> Allowance {
-    daily(20, "circles", phone, tenant, .tooManyCircles, "new circles")
+  static func circles(_ tenant: TenantID, createdBy phone: PhoneNumber) -> Allowance {
+    daily(tenant, 20, "circles", phone, .tooManyCircles, "new circles")
   }
 
   /// Each may become a customer, and a text message that the tenant pays for.
-  static func invitations(by phone: PhoneNumber, _ tenant: String) -> Allowance {
-    daily(50, "invitations", phone, tenant, .tooManyInvitations, "invitations to circles")
+  static func invitations(_ tenant: TenantID, by phone: PhoneNumber) -> Allowance {
+    daily(tenant, 50, "invitations", phone, .tooManyInvitations, "invitations to circles")
   }
 
   /// Notices of circles and orders in which the customer has not asked to take part.
-  static func notices(to phone: PhoneNumber, _ tenant: String) -> Allowance {
-    daily(20, "notices", phone, tenant, .limitExceeded, "notices from others")
+  static func notices(_ tenant: TenantID, to phone: PhoneNumber) -> Allowance {
+    daily(tenant, 20, "notices", phone, .limitExceeded, "notices from others")
   }
 
   /// Each may add a payment or rows of the ledger.
@@ -49,7 +49,7 @@ package struct Allowance: Sendable {
   }
 
   private static func daily(
-    _ most: Int, _ name: String, _ phone: PhoneNumber, _ tenant: String, _ code: RecordRejection.Code, _ what: String
+    _ tenant: TenantID, _ most: Int, _ name: String, _ phone: PhoneNumber, _ code: RecordRejection.Code, _ what: String
   ) -> Allowance {
     Allowance(
       id: shortDigest("\(name)\n\(tenant)\n\(phone.text)"), most: most, period: day, code: code,
@@ -63,16 +63,16 @@ extension RecordTransaction {
   /// - Returns: nil if it was counted, or else when there are new ones.
   func count(_ allowance: Allowance, at now: Timestamp) throws -> Timestamp? {
     let row = try run(
-      "SELECT used, ends_at FROM allowances WHERE id = $1 AND ends_at > $2", .text(allowance.id), .integer(now.millis)
+      "SELECT used, ends_at FROM allowances WHERE id = $1 AND ends_at > $2", allowance.id, now
     ).first
-    let used = try row?.integer(0) ?? 0
-    let end = try row?.time(1) ?? now.advanced(by: allowance.period)
+    let used: Int = try row.map { try $0["used"] } ?? 0
+    let end: Timestamp = try row.map { try $0["ends_at"] } ?? now.advanced(by: allowance.period)
     guard used < allowance.most else { return end }
     try run(
       """
       INSERT INTO allowances (id, used, ends_at) VALUES ($1, $2, $3)
       ON CONFLICT (id) DO UPDATE SET used = excluded.used, ends_at = excluded.ends_at
-      """, .text(allowance.id), .integer(used + 1), .integer(end.millis))
+      """, allowance.id, used + 1, end)
     return nil
   }
 
@@ -102,7 +102,7 @@ extension Directory {
         """
         DELETE FROM allowances WHERE id IN (SELECT id FROM allowances WHERE ends_at <= $1 ORDER BY ends_at LIMIT $2)
         RETURNING id
-        """, .integer(now.millis), RecordValue(Self.partSize)
+        """, now, Self.partSize
       ).count
     }
   }

@@ -58,54 +58,6 @@ extension Versioned {
   }
 }
 
-/// A page of a list, and where the next one begins.
-package struct Page<Entry: Sendable>: Sendable {
-  package let entries: [Entry]
-  /// Nil on the last page.
-  package let next: PageToken?
-
-  package init(entries: [Entry], next: PageToken? = nil) {
-    self.entries = entries
-    self.next = next
-  }
-}
-
-/// The position of a page: after the entry with this time and id.
-package struct PageToken: Equatable, Sendable {
-  let time: Int64
-  let id: String
-
-  package var text: String { "\(time).\(id)" }
-}
-
-extension PageToken {
-  /// - Throws: if the text was not created by `text`.
-  package init(text: String) throws(RecordRejection) {
-    let parts = text.split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
-    guard parts.count == 2, let time = Int64(parts[0]), time >= 0, String(parts[1]).isName(maxBytes: 200) else {
-      throw RecordRejection(.invalidPageToken, "page_token must come from a previous page")
-    }
-    self.init(time: time, id: String(parts[1]))
-  }
-}
-
-extension Page {
-  static var sizes: ClosedRange<Int> { 1...200 }
-
-  static func checked(_ size: Int) throws(RecordRejection) -> Int {
-    guard sizes.contains(size) else {
-      throw RecordRejection(.invalidField, "page_size must be from \(sizes.lowerBound) to \(sizes.upperBound)")
-    }
-    return size
-  }
-
-  /// - Parameter found: has one entry more than the page if there are more.
-  init(_ found: [Entry], size: Int, token: (Entry) -> PageToken) {
-    entries = Array(found.prefix(size))
-    next = found.count > size ? entries.last.map(token) : nil
-  }
-}
-
 extension RecordRejection {
   init(otherRequest what: String) {
     self.init(.idempotencyConflict, "the same Idempotency-Key was used for another request, which created \(what)")

@@ -6,10 +6,8 @@ extension Directory {
   /// - Parameter made: stored if there is none yet.
   package func secret(_ name: String, otherwise made: String) async throws -> String {
     try await store.writeRecords { records in
-      if let row = try records.run("SELECT value FROM secrets WHERE name = $1", [.text(name)]).first {
-        return try row.text(0)
-      }
-      try records.run("INSERT INTO secrets (name, value) VALUES ($1, $2)", [.text(name), .text(made)])
+      if let known = try records.first(String.self, "SELECT value FROM secrets WHERE name = $1", name) { return known }
+      try records.run("INSERT INTO secrets (name, value) VALUES ($1, $2)", name, made)
       return made
     }
   }

@@ -41,6 +41,17 @@ public struct ParticipantID: Hashable, Sendable, Comparable, CustomStringConvert
   public var description: String { value }
 }
 
+/// The id of a tenant. It is the first argument of whatever reads or changes a tenant's records.
+public struct TenantID: Hashable, Sendable, Comparable, CustomStringConvertible, ExpressibleByStringLiteral {
+  public let value: String
+
+  public init(_ value: String) { self.value = value }
+  public init(stringLiteral value: String) { self.value = value }
+
+  public static func < (left: TenantID, right: TenantID) -> Bool { left.value < right.value }
+  public var description: String { value }
+}
+
 /// The id of an operation: its sender, and a string that the sender never uses for another operation.
 ///
 /// A retry has the same id, whichever connection, gateway or node it uses.

@@ -61,7 +61,7 @@ public protocol RoomLogic: Sendable {
   static func participants(in state: State) -> [ParticipantID]
 
   /// The room's tenant; nil if it has none yet.
-  static func tenant(of state: State) -> String?
+  static func tenant(of state: State) -> TenantID?
 
   /// The approximate size in memory. It is called after each turn, so it must be fast.
   static func weightBytes(of state: State) -> Int

@@ -128,3 +128,8 @@ extension ParticipantID: Storable {
     ParticipantID(try reader.string())
   }
 }
+
+extension TenantID: Storable {
+  public func write(to writer: inout JSONWriter) { writer.string(value) }
+  public static func read(from reader: inout JSONReader) throws(JSONError) -> TenantID { TenantID(try reader.string()) }
+}

@@ -9,7 +9,7 @@ final class CreationLimits: Sendable {
   struct Creator: Sendable, Equatable {
     /// Nil for a client with a token.
     var address: String?
-    var tenant: String?
+    var tenant: TenantID?
   }
 
   private struct State {
@@ -38,7 +38,7 @@ final class CreationLimits: Sendable {
       if let address = creator.address, state.byAddress?.take(address, now: now)?.isAdmitted == false {
         return .address
       }
-      if let tenant = creator.tenant, state.byTenant?.take(tenant, now: now)?.isAdmitted == false {
+      if let tenant = creator.tenant, state.byTenant?.take(tenant.value, now: now)?.isAdmitted == false {
         if let address = creator.address { state.byAddress?.giveBack(address) }
         return .tenant
       }
@@ -60,7 +60,7 @@ final class CreationLimits: Sendable {
   func giveBack(_ creator: Creator) {
     state.withLock { state in
       if let address = creator.address { state.byAddress?.giveBack(address) }
-      if let tenant = creator.tenant { state.byTenant?.giveBack(tenant) }
+      if let tenant = creator.tenant { state.byTenant?.giveBack(tenant.value) }
     }
   }
 }

@@ -46,7 +46,7 @@ extension Room {
   }
 
   /// The tenant of a room that begins with this request, whose settings must be loaded. Nil if the room does not begin.
-  private func tenant(begunBy mail: Mail, on machine: Machine, in turn: Turn<Logic>) -> String? {
+  private func tenant(begunBy mail: Mail, on machine: Machine, in turn: Turn<Logic>) -> TenantID? {
     guard machine.head == .zero, let (operation, address) = beginning(mail),
       let context = environment.contexts.known(nil),
       case .accepted(let records) = machine.decide(operation, context: context, now: turn.now)

@@ -36,7 +36,7 @@ public actor Room<Encoder: RoomEncoder> {
   private var machine: Machine
   private var undo: Undo?
   /// The tenant that the room is about to get.
-  var nextTenant: String?
+  var nextTenant: TenantID?
   /// The room's timer in the store.
   private var armed: Timestamp?
   private var snapshotAt: SequenceNumber = .zero
@@ -50,7 +50,7 @@ public actor Room<Encoder: RoomEncoder> {
   /// When to announce who is connected, in milliseconds since 1970; 0 if that is done.
   nonisolated let presenceDue = Atomic<Int64>(0)
   /// The order's tenant, once it is known.
-  nonisolated let tenant = Mutex<String?>(nil)
+  nonisolated let tenant = Mutex<TenantID?>(nil)
   private var isTenantKnown = false
   /// Set when the room is asked to leave memory early, until it has decided to stay.
   nonisolated let isAskedToLeave = Atomic<Bool>(false)
@@ -147,7 +147,7 @@ public actor Room<Encoder: RoomEncoder> {
   // MARK: - Deciding
 
   /// The tenant whose settings the next turn needs.
-  private var tenantAtHand: String? { Logic.tenant(of: machine.state) ?? nextTenant }
+  private var tenantAtHand: TenantID? { Logic.tenant(of: machine.state) ?? nextTenant }
 
   private var needsSettings: Bool {
     @inline(never) get { environment.contexts.known(tenantAtHand) == nil }

@@ -247,10 +247,10 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   }
 
   /// The tenants of rooms with clients.
-  public var busyTenants: Set<String> { Set(busyRooms.compactMap { room in room.tenant.withLock { $0 } }) }
+  public var busyTenants: Set<TenantID> { Set(busyRooms.compactMap { room in room.tenant.withLock { $0 } }) }
 
   /// Tells clients of a tenant's rooms that its settings have changed.
-  public func announceSettings(of tenant: String) {
+  public func announceSettings(of tenant: TenantID) {
     for room in busyRooms where room.tenant.withLock({ $0 == tenant }) {
       _ = room.mailbox.offer(.settings, now: time.now())
     }

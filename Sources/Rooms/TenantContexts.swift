@@ -1,13 +1,15 @@
+public import RoomCore
+
 /// Provides tenants' present settings to rooms.
 public struct TenantContexts<Context: Sendable>: Sendable {
   /// Returns nil if the settings must be loaded first. A room without a tenant has general settings.
-  let known: @Sendable (_ tenant: String?) -> Context?
+  let known: @Sendable (_ tenant: TenantID?) -> Context?
   /// Loads a tenant's settings. They stay unknown if that fails.
-  let fetch: @Sendable (_ tenant: String?) async -> Void
+  let fetch: @Sendable (_ tenant: TenantID?) async -> Void
 
   public init(
-    known: @escaping @Sendable (_ tenant: String?) -> Context?,
-    fetch: @escaping @Sendable (_ tenant: String?) async -> Void
+    known: @escaping @Sendable (_ tenant: TenantID?) -> Context?,
+    fetch: @escaping @Sendable (_ tenant: TenantID?) async -> Void
   ) {
     self.known = known
     self.fetch = fetch

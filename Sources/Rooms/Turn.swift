@@ -9,7 +9,7 @@ struct Turn<Logic: RoomLogic> {
 
   let now: Timestamp
   /// The tenant whose settings were loaded before the turn.
-  let tenant: String?
+  let tenant: TenantID?
   /// The tenant's settings for the current operation.
   var context: Logic.Context?
   /// Set if this turn repeats a failed one without changing anything. The timer is left for the next search. Operations
@@ -52,7 +52,7 @@ struct Turn<Logic: RoomLogic> {
     let operations: Set<OperationID>
   }
 
-  init(now: Timestamp, tenant: String? = nil, lost: Lost? = nil) {
+  init(now: Timestamp, tenant: TenantID? = nil, lost: Lost? = nil) {
     self.now = now
     self.tenant = tenant
     self.lost = lost

@@ -90,7 +90,8 @@ package enum MessageType: String, CaseIterable, FieldValue {
         try data.optional("circleId", emptyIsAbsent: true)
       )
       let phone: PhoneText? = try data.optional("phone", emptyIsAbsent: true)
-      return .operation(.join(OrderCommand.Join(name: "", tenant: tenant, circle: circle, phone: phone?.text)))
+      return .operation(
+        .join(OrderCommand.Join(name: "", tenant: tenant.map { TenantID($0) }, circle: circle, phone: phone?.text)))
     case .leave: return .operation(.leave(removeItems: try data.optional("removeItems") ?? false))
     case .addItem: return .operation(.addItem(try OrderCommand.NewItem(from: &data)))
     case .removeItem: return .operation(.removeItem(id: try data.required("itemId")))

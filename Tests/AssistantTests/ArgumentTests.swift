@@ -290,7 +290,7 @@ struct ArgumentTests {
     for number in 0..<2000 {
       var request = requests[number % requests.count]
       Self.damage(&request.body, &random)
-      let answer = await harness.mcp.answer(request, AssistantHarness.tenant)
+      let answer = await harness.mcp.answer(AssistantHarness.tenant, request)
       statuses[answer.status, default: 0] += 1
       #expect([200, 202, 400, 404].contains(answer.status), "\(String(decoding: request.body, as: UTF8.self))")
       if let body = answer.body {
@@ -300,7 +300,7 @@ struct ArgumentTests {
       var text = Array(messages[number % 2].utf8)
       Self.damage(&text, &random)
       guard let tree = try? JSONTree(parsing: text), let message = try? ToolMessage(tree) else { continue }
-      _ = try JSONTree(parsing: try await harness.assistant.answer(message, AssistantHarness.tenant, session: session))
+      _ = try JSONTree(parsing: try await harness.assistant.answer(AssistantHarness.tenant, message, session: session))
     }
     #expect(statuses.count >= 3, "\(statuses)")
     await harness.close()
@@ -334,13 +334,13 @@ struct ArgumentTests {
       let request = Assistant.Request(id: named ? "chance-\(number)" : nil, tool: tool.name, arguments: arguments)
       let inSession = Int.random(in: 0..<5, using: &random) > 0
       let result = try await harness.assistant.run(
-        request, AssistantHarness.tenant, session: inSession ? session : nil)
+        AssistantHarness.tenant, request, session: inSession ? session : nil)
       let tree = try JSONTree(parsing: result.json)
       #expect(tree.isDone == result.isSuccess && !tree.message.isEmpty && !tree.status.isEmpty, "seed \(seed): \(tree)")
       #expect(tree["retryable"] == .bool(false), "seed \(seed): \(request) \(tree)")
       #expect(tree.status != "internal_error" && tree.status != "store_unavailable", "seed \(seed): \(request) \(tree)")
       if named, inSession {
-        let again = try await harness.assistant.run(request, AssistantHarness.tenant, session: session)
+        let again = try await harness.assistant.run(AssistantHarness.tenant, request, session: session)
         #expect(again == result, "seed \(seed): \(request)")
       }
       if result.isSuccess { done += 1 } else { codes.insert(tree.status) }

@@ -16,7 +16,7 @@ import Testing
 /// An assistant with its own rooms and records, and a clock that advances by a millisecond at each reading.
 final class AssistantHarness: Sendable {
   static let secret = "a secret of at least 32 bytes, as it must be"
-  static let tenant = "t"
+  static let tenant: TenantID = "t"
 
   let assistant: Assistant
   let mcp: MCPEndpoint
@@ -107,7 +107,7 @@ final class AssistantHarness: Sendable {
   ) async throws -> JSONTree {
     let request = Assistant.Request(
       id: id, tool: tool, arguments: try JSONTree(parsing: Array(arguments.utf8)))
-    return try JSONTree(parsing: try await assistant.run(request, Self.tenant, session: session).json)
+    return try JSONTree(parsing: try await assistant.run(Self.tenant, request, session: session).json)
   }
 
   static func phone(_ number: Int) -> PhoneNumber {

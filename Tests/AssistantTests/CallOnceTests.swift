@@ -45,14 +45,14 @@ struct CallOnceTests {
     let assistant = try harness.another(counter.registry)
     let session = try await assistant.begin(AssistantHarness.tenant).record.id
     let request = Assistant.Request(id: "a", tool: "count", arguments: .object([:]))
-    let first = try await assistant.run(request, AssistantHarness.tenant, session: session)
-    #expect(try await assistant.run(request, AssistantHarness.tenant, session: session) == first)
+    let first = try await assistant.run(AssistantHarness.tenant, request, session: session)
+    #expect(try await assistant.run(AssistantHarness.tenant, request, session: session) == first)
     #expect(counter.count == 1)
 
     let together = Assistant.Request(id: "b", tool: "count", arguments: .object([:]))
     let results = try await withThrowingTaskGroup(of: ToolResult.self) { group in
       for _ in 0..<32 {
-        group.addTask { try await assistant.run(together, AssistantHarness.tenant, session: session) }
+        group.addTask { try await assistant.run(AssistantHarness.tenant, together, session: session) }
       }
       return try await group.reduce(into: [ToolResult]()) { $0.append($1) }
     }
@@ -60,9 +60,9 @@ struct CallOnceTests {
     #expect(counter.count == 2)
     // The same call id in another conversation is another call. A call without an id is always new.
     let other = try await assistant.begin(AssistantHarness.tenant).record.id
-    _ = try await assistant.run(request, AssistantHarness.tenant, session: other)
+    _ = try await assistant.run(AssistantHarness.tenant, request, session: other)
     let nameless = Assistant.Request(id: nil, tool: "count", arguments: .object([:]))
-    for _ in 0..<2 { _ = try await assistant.run(nameless, AssistantHarness.tenant, session: session) }
+    for _ in 0..<2 { _ = try await assistant.run(AssistantHarness.tenant, nameless, session: session) }
     #expect(counter.count == 5)
     await harness.close()
   }
@@ -83,7 +83,7 @@ struct CallOnceTests {
         id: "call-\(number)", tool: tool, arguments: try JSONTree(parsing: Array(arguments.utf8)))
       let results = try await withThrowingTaskGroup(of: ToolResult.self) { group in
         for assistant in assistants {
-          group.addTask { try await assistant.run(request, AssistantHarness.tenant, session: session) }
+          group.addTask { try await assistant.run(AssistantHarness.tenant, request, session: session) }
         }
         return try await group.reduce(into: [ToolResult]()) { $0.append($1) }
       }
@@ -110,22 +110,22 @@ struct CallOnceTests {
     func call(_ tool: String, _ arguments: String, writes: Int, id: String) async throws -> JSONTree {
       let request = Assistant.Request(id: id, tool: tool, arguments: try JSONTree(parsing: Array(arguments.utf8)))
       records.fail(after: writes)
-      let lost = try await assistant.run(request, AssistantHarness.tenant, session: session)
+      let lost = try await assistant.run(AssistantHarness.tenant, request, session: session)
       #expect(!lost.isSuccess && lost.isRetryable, "\(tool)")
-      let made = try await assistant.run(request, AssistantHarness.tenant, session: session)
+      let made = try await assistant.run(AssistantHarness.tenant, request, session: session)
       #expect(made.isSuccess, "\(tool)")
-      #expect(try await assistant.run(request, AssistantHarness.tenant, session: session) == made)
+      #expect(try await assistant.run(AssistantHarness.tenant, request, session: session) == made)
       return try JSONTree(parsing: made.json)
     }
 
     let circle = try await call("create_circle", #"{"name":"Work","type":"friends"}"#, writes: 1, id: "a")
     _ = try await call("invite_to_circle", #"{"phone":"9876543211","name":"Ravi"}"#, writes: 1, id: "b")
-    let circles = try await harness.directory.circles(of: asha, AssistantHarness.tenant).entries
+    let circles = try await harness.directory.circles(AssistantHarness.tenant, of: asha).entries
     #expect(circles.count == 2 && circles.first { $0.id == circle["circleId"]?.text }?.members.count == 2)
     let added = try await call("add_item", #"{"dishName":"Naan","quantity":5}"#, writes: 0, id: "c")
     #expect(added["order"]?["items"]?.elements?.count == 3 && added["item"]?["quantity"]?.number == 5)
     _ = try await call("reorder", "{}", writes: 1, id: "d")
-    #expect(try await harness.directory.orders(of: asha, AssistantHarness.tenant).entries.count == 2)
+    #expect(try await harness.directory.orders(AssistantHarness.tenant, of: asha).entries.count == 2)
     let token = try #require(
       try await harness.call("finalize_collaborative_order", in: session)["confirmationToken"]?.text)
     let done = try await call(
@@ -141,11 +141,11 @@ struct CallOnceTests {
     let assistant = try harness.another(counter.registry)
     let session = try await assistant.begin(AssistantHarness.tenant).record.id
     let request = Assistant.Request(id: "a", tool: "count", arguments: .object(["fails": .bool(true)]))
-    let first = try await assistant.run(request, AssistantHarness.tenant, session: session)
+    let first = try await assistant.run(AssistantHarness.tenant, request, session: session)
     #expect(!first.isSuccess && first.isRetryable)
-    let second = try await assistant.run(request, AssistantHarness.tenant, session: session)
+    let second = try await assistant.run(AssistantHarness.tenant, request, session: session)
     #expect(second.isSuccess && counter.count == 2)
-    #expect(try await assistant.run(request, AssistantHarness.tenant, session: session) == second)
+    #expect(try await assistant.run(AssistantHarness.tenant, request, session: session) == second)
     #expect(counter.count == 2)
     await harness.close()
   }
@@ -192,7 +192,7 @@ struct CallOnceTests {
     struct Accident: Error {}
     await #expect(throws: Accident.self) {
       _ = try await harness.directory.answer(
-        AnsweredCall(id: "a", fingerprint: "f", result: "{}"), in: session, AssistantHarness.tenant
+        AssistantHarness.tenant, AnsweredCall(id: "a", fingerprint: "f", result: "{}"), in: session
       ) { _, _ in throw Accident() }
     }
     let (record, known) = try await harness.directory.session(AssistantHarness.tenant, session, answering: "a")
@@ -200,7 +200,7 @@ struct CallOnceTests {
     // The first answer stays, and a second one changes nothing.
     for result in ["1", "2"] {
       let kept = try await harness.directory.answer(
-        AnsweredCall(id: "a", fingerprint: "f", result: result), in: session, AssistantHarness.tenant
+        AssistantHarness.tenant, AnsweredCall(id: "a", fingerprint: "f", result: result), in: session
       ) { _, _ in ("{\"circle\":{\"id\":\"\(result)\"}}", nil) }
       #expect(kept?.result == "1")
     }
@@ -216,12 +216,12 @@ struct CallOnceTests {
     let session = try await assistant.begin(AssistantHarness.tenant).record.id
     func run(_ number: Int) async throws {
       _ = try await assistant.run(
-        Assistant.Request(id: "call-\(number)", tool: "count", arguments: .object([:])), AssistantHarness.tenant,
+        AssistantHarness.tenant, Assistant.Request(id: "call-\(number)", tool: "count", arguments: .object([:])),
         session: session)
     }
     for number in 0..<105 { try await run(number) }
     let kept = try await harness.store.readRecords { records in
-      try records.run("SELECT call FROM assistant_calls WHERE session = $1", .text(session)).count
+      try records.run("SELECT call FROM assistant_calls WHERE session = $1", session).count
     }
     #expect(kept == Directory.rememberedCalls)
     try await run(5)
@@ -260,7 +260,7 @@ struct CallOnceTests {
     await #expect(throws: RecordRejection.self) { try await harness.assistant.disconnect("u", session) }
     await #expect(throws: RecordRejection.self) {
       _ = try await harness.assistant.run(
-        Assistant.Request(id: nil, tool: "get_order", arguments: .object([:])), "u", session: session)
+        "u", Assistant.Request(id: nil, tool: "get_order", arguments: .object([:])), session: session)
     }
     #expect(try await harness.assistant.session(AssistantHarness.tenant, session).record.phone?.text == "9876543210")
     await harness.close()
@@ -279,7 +279,7 @@ struct CallOnceTests {
       try await harness.call("capture_customer_info", #"{"name":"Ravi","phone":"9876543211"}"#, in: session).isDone)
     #expect(try await harness.call("get_order", in: session).status == "no_order")
     #expect(try await harness.call("get_circle_members", in: session).status == "no_circle")
-    let circle = try await harness.directory.circles(of: PhoneNumber("9876543210"), AssistantHarness.tenant).entries[0]
+    let circle = try await harness.directory.circles(AssistantHarness.tenant, of: PhoneNumber("9876543210")).entries[0]
     #expect(
       try await harness.call("get_circle_members", "{\"circleId\":\"\(circle.id)\"}", in: session).status
         == "not_member")

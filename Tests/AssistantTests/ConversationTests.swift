@@ -31,7 +31,7 @@ struct GeminiPlatform: Platform {
     let text =
       "{\"toolCall\":{\"functionCalls\":[{\"id\":\"call-\(number)\",\"name\":\"\(tool)\",\"args\":\(arguments)}]}}"
     let message = try ToolMessage(try JSONTree(parsing: Array(text.utf8)))
-    let answer = try await harness.assistant.answer(message, AssistantHarness.tenant, session: session)
+    let answer = try await harness.assistant.answer(AssistantHarness.tenant, message, session: session)
     let tree = try JSONTree(parsing: answer)
     let response = tree["toolResponse"]?["functionResponses"]?.elements?.first
     #expect(response?["id"] == .string("call-\(number)") && response?["name"] == .string(tool))
@@ -55,7 +55,7 @@ struct OpenAIPlatform: Platform {
       "{\"type\":\"function_call\",\"call_id\":\"call_\(number)\",\"name\":\"\(tool)\",\"arguments\":\"\(quoted)\"}"
     let text = "{\"type\":\"response.output_item.done\",\"item\":\(item)}"
     let message = try ToolMessage(try JSONTree(parsing: Array(text.utf8)))
-    let answer = try await harness.assistant.answer(message, AssistantHarness.tenant, session: session)
+    let answer = try await harness.assistant.answer(AssistantHarness.tenant, message, session: session)
     let tree = try JSONTree(parsing: answer)
     #expect(tree["type"] == .string("conversation.item.create"))
     #expect(tree["item"]?["type"] == .string("function_call_output"))
@@ -127,7 +127,7 @@ struct MCPPlatform: Platform {
     number += 1
     let request = Self.request(
       kind, id: number, "tools/call", "\"name\":\"\(tool)\",\"arguments\":\(arguments)", name: tool, session: session)
-    let answer = await harness.mcp.answer(request, AssistantHarness.tenant)
+    let answer = await harness.mcp.answer(AssistantHarness.tenant, request)
     let tree = try JSONTree(parsing: answer.body ?? [])
     guard let result = tree["result"] else { return (Self.lines(request, answer), nil) }
     let structured = try #require(result["structuredContent"])
@@ -342,7 +342,7 @@ struct ConversationTests {
             {"id":"c","name":"do_magic"}]}}
           """#.utf8)))
     let answer = try JSONTree(
-      parsing: try await harness.assistant.answer(gemini, AssistantHarness.tenant, session: session))
+      parsing: try await harness.assistant.answer(AssistantHarness.tenant, gemini, session: session))
     let responses = try #require(answer["toolResponse"]?["functionResponses"]?.elements)
     #expect(responses.map { $0["response"]?.status } == ["saved", "created", "unknown_tool"])
     #expect(responses.map { $0["id"]?.text } == ["a", nil, "c"])
@@ -357,7 +357,7 @@ struct ConversationTests {
             {"type":"function_call","call_id":"f","name":"create_circle","arguments":{"name":"W","type":"friends"}}]}}
           """#.utf8)))
     let events = try JSONTree(
-      parsing: try await harness.assistant.answer(openAI, AssistantHarness.tenant, session: session))
+      parsing: try await harness.assistant.answer(AssistantHarness.tenant, openAI, session: session))
     let outputs = try #require(events.elements).map {
       try JSONTree(parsing: Array(($0["item"]?["output"]?.text ?? "").utf8))
     }

@@ -22,7 +22,7 @@ struct MCPTests {
     let harness = try await AssistantHarness(.sqlite)
     var transcript = Transcript()
     func ask(_ title: String, _ request: MCPRequest, _ status: Int) async throws -> JSONTree {
-      let answer = await harness.mcp.answer(request, AssistantHarness.tenant)
+      let answer = await harness.mcp.answer(AssistantHarness.tenant, request)
       transcript.add(title, Client.lines(request, answer).joined(separator: "\n"))
       #expect(answer.status == status, "\(title)")
       return try answer.body.map { try JSONTree(parsing: $0) } ?? .null
@@ -31,7 +31,7 @@ struct MCPTests {
     let hello = Client.request(
       .sessions, id: 1, "initialize",
       #""protocolVersion":"2025-11-25","capabilities":{},"clientInfo":{"name":"test","version":"1"}"#)
-    let session = try #require(await harness.mcp.answer(hello, AssistantHarness.tenant).session)
+    let session = try #require(await harness.mcp.answer(AssistantHarness.tenant, hello).session)
     func within(_ id: Int, _ method: String, _ params: String = "") -> MCPRequest {
       Client.request(.sessions, id: id, method, params, session: session)
     }
@@ -45,7 +45,7 @@ struct MCPTests {
     for (conversation, status, begun) in [(known, 200, Optional(known)), ("nobody's", 404, nil)] {
       var request = hello
       request.conversation = conversation
-      let answer = await harness.mcp.answer(request, AssistantHarness.tenant)
+      let answer = await harness.mcp.answer(AssistantHarness.tenant, request)
       #expect(answer.status == status && answer.session == begun)
     }
     _ = try await ask(
@@ -88,10 +88,10 @@ struct MCPTests {
     _ = try await ask("once more", end, 404)
     try transcript.compare(with: "mcp-2025-11-25-protocol")
     await harness.close()
-    let gone = await harness.mcp.answer(hello, AssistantHarness.tenant)
+    let gone = await harness.mcp.answer(AssistantHarness.tenant, hello)
     #expect(gone.status >= 500 && gone.session == nil)
     #expect(try JSONTree(parsing: gone.body ?? [])["error"]?["code"]?.number == -32603)
-    let called = await harness.mcp.answer(within(17, "tools/call", #""name":"get_menu""#), AssistantHarness.tenant)
+    let called = await harness.mcp.answer(AssistantHarness.tenant, within(17, "tools/call", #""name":"get_menu""#))
     let result = try JSONTree(parsing: called.body ?? [])["result"]?["structuredContent"]
     #expect(result?.status == "store_unavailable" && result?["retryable"] == .bool(true))
   }
@@ -101,7 +101,7 @@ struct MCPTests {
     let harness = try await AssistantHarness(.sqlite)
     var transcript = Transcript()
     func ask(_ title: String, _ request: MCPRequest, _ status: Int) async throws -> JSONTree {
-      let answer = await harness.mcp.answer(request, AssistantHarness.tenant)
+      let answer = await harness.mcp.answer(AssistantHarness.tenant, request)
       transcript.add(title, Client.lines(request, answer).joined(separator: "\n"))
       #expect(answer.status == status && answer.session == nil, "\(title)")
       return try answer.body.map { try JSONTree(parsing: $0) } ?? .null
@@ -210,12 +210,12 @@ struct MCPTests {
         .sessions, id: 1, "initialize",
         #""protocolVersion":"2025-11-25","capabilities":{},"clientInfo":{"name":"test","version":"1"}"#)
       if joins { hello.conversation = conversation }
-      return try #require(await harness.mcp.answer(hello, tenant).session)
+      return try #require(await harness.mcp.answer(tenant, hello).session)
     }
     func call(_ tool: String, _ arguments: String, id: Int, in session: String) async throws -> JSONTree? {
       let fields = #""name":"\#(tool)","arguments":{\#(arguments)"conversationId":"\#(conversation)"}"#
       let request = Client.request(.sessions, id: id, "tools/call", fields, session: session)
-      return try JSONTree(parsing: await harness.mcp.answer(request, tenant).body ?? [])["result"]?["structuredContent"]
+      return try JSONTree(parsing: await harness.mcp.answer(tenant, request).body ?? [])["result"]?["structuredContent"]
     }
     func circles(afterCreating name: String, id: Int, in session: String) async throws -> Int? {
       let created = try await call("create_circle", #""name":"\#(name)","type":"family","#, id: id, in: session)
@@ -252,7 +252,7 @@ struct MCPTests {
         $0.name = tool
         $0.conversation = session
       }
-      let answer = await harness.mcp.answer(request, AssistantHarness.tenant)
+      let answer = await harness.mcp.answer(AssistantHarness.tenant, request)
       return try #require(try JSONTree(parsing: answer.body ?? [])["result"]?["structuredContent"])
     }
 

@@ -51,7 +51,7 @@ struct NamedConversationTests {
     }
 
     private func result(_ request: MCPRequest) async throws -> JSONTree {
-      let answer = await harness.mcp.answer(request, tenant)
+      let answer = await harness.mcp.answer(tenant, request)
       return try #require(try JSONTree(parsing: answer.body ?? [])["result"]?["structuredContent"], "\(answer)")
     }
 
@@ -59,7 +59,7 @@ struct NamedConversationTests {
     private mutating func open() async throws {
       var hello = MCPPlatform.request(.sessions, id: 0, "initialize", #""protocolVersion":"2025-11-25""#)
       hello.conversation = chosen
-      let begun = await harness.mcp.answer(hello, tenant)
+      let begun = await harness.mcp.answer(tenant, hello)
       session = begun.session
       #expect(begun.status == 200 && session != nil)
       number = 0
@@ -68,7 +68,7 @@ struct NamedConversationTests {
     mutating func close() async throws {
       var end = MCPRequest(.delete)
       end.session = session
-      #expect(await harness.mcp.answer(end, tenant).status == 204)
+      #expect(await harness.mcp.answer(tenant, end).status == 204)
       session = nil
     }
   }

@@ -90,7 +90,7 @@ struct ToolMessageTests {
     let session = try await harness.scene()
     func send(_ item: String) async throws -> JSONTree {
       let message = try ToolMessage(try JSONTree(parsing: Array(item.utf8)))
-      let answer = try await harness.assistant.answer(message, AssistantHarness.tenant, session: session)
+      let answer = try await harness.assistant.answer(AssistantHarness.tenant, message, session: session)
       let output = try #require(try JSONTree(parsing: answer)["item"]?["output"]?.text)
       return try JSONTree(parsing: Array(output.utf8))
     }

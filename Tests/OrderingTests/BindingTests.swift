@@ -104,7 +104,7 @@ struct BindingTests {
     charges.discount.amount = rupees(5)
     let scene = try table(Self.menu(charges: charges))
     // A room does not know whether the order is delivered, so it adds no delivery charge.
-    #expect(scene.order.bill.tax == rupees(20) && scene.order.bill.delivery == .zero)
+    #expect(scene.order.totals.tax == rupees(20) && scene.order.totals.delivery == .zero)
     #expect(scene.order.total == rupees(25))
     guard case .chargesSet(let told) = scene.records[2].event else {
       Issue.record("who counts by the events is not told of charges: \(scene.records[2].event)")

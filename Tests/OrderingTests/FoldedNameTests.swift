@@ -1,4 +1,5 @@
 import Ordering
+import RoomCore
 import Testing
 
 @Suite("Comparing and checking names")

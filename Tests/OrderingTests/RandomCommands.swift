@@ -54,7 +54,7 @@ struct RandomCommands {
 
   private mutating func join() -> OrderCommand.Join {
     OrderCommand.Join(
-      name: text(["Ana", "Ben", "Cal"]), tenant: maybe("stonepot", rarely: "other"),
+      name: text(["Ana", "Ben", "Cal"]), tenant: maybe("stonepot", rarely: "other").map { TenantID($0) },
       circle: maybe("family", rarely: "other"),
       phone: generator.chance(1, in: 2) ? generator.pick(["9876543210", "0123456789", "12345", "98765x3210"]) : nil)
   }

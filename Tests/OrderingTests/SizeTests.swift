@@ -14,7 +14,8 @@ struct SizeTests {
   }
 
   static let texts: [OrderCommand] = [
-    .join(.init(name: long)), .join(.init(name: "Asha", tenant: long)), .join(.init(name: "Asha", circle: long)),
+    .join(.init(name: long)), .join(.init(name: "Asha", tenant: TenantID(long))),
+    .join(.init(name: "Asha", circle: long)),
     .join(.init(name: "Asha", phone: long)), item(id: long), item(name: long), item(note: long), .removeItem(id: long),
     .updateQuantity(id: long, quantity: one), .updateItem(id: long, .init()),
     .updateItem(id: "dal", .init(dishName: long)), .updateItem(id: "dal", .init(customization: long)),

@@ -38,7 +38,7 @@ struct TaxTests {
     "is rounded half up to a minor unit",
     arguments: [
       (2500, 29900, 748), (2500, 100, 3), (2500, 20, 1), (2500, 19, 0), (2500, 0, 0), (0, 29900, 0), (100_000, 7, 7),
-      (1, 50_000, 1), (1, 49_999, 0), (99_999, Bill.ceiling.minorUnits, 999_990_000_000_000),
+      (1, 50_000, 1), (1, 49_999, 0), (99_999, Totals.ceiling.minorUnits, 999_990_000_000_000),
     ] as [(Int64, Int64, Int64)])
   func rounding(rate: Int64, amount: Int64, tax: Int64) {
     #expect(TaxRate(name: "VAT", milliPercent: rate).tax(on: Money(minorUnits: amount)).minorUnits == tax)

@@ -17,10 +17,10 @@ struct AssistantSessionTests {
           """
           INSERT INTO assistant_sessions (id, tenant, order_state, created_at, updated_at, version)
           VALUES ($1, 't', '{}', $2, $2, 1)
-          """, [.text("s-\(number)"), RecordValue(number)])
+          """, "s-\(number)", number)
         try records.run(
           "INSERT INTO assistant_calls (session, call, number, fingerprint, result) VALUES ($1, $2, $3, 'f', '{}')",
-          [.text("s-\(number % 50)"), .text("c-\(number)"), RecordValue(number)])
+          "s-\(number % 50)", "c-\(number)", number)
       }
       if engine == .postgres {
         for table in ["assistant_sessions", "assistant_calls"] { try records.run("ANALYZE \(table)") }
@@ -34,7 +34,7 @@ struct AssistantSessionTests {
       for (place, value) in values.enumerated() { sql = sql.replacing("$\(place + 1)", with: value) }
       let explained = (engine == .sqlite ? "EXPLAIN QUERY PLAN " : "EXPLAIN ") + sql
       let plan = try await harness.store.readRecords { records in
-        try records.run(explained, []).map { $0.values.compactMap(\.text).joined() }.joined(separator: "\n")
+        try records.run(explained).map { $0.values.compactMap(\.text).joined() }.joined(separator: "\n")
       }
       #expect(plan.contains(index), "\(plan)")
       #expect(!plan.lowercased().contains("temp b-tree") && !plan.contains("Seq Scan"), "\(plan)")
@@ -51,11 +51,11 @@ struct AssistantSessionTests {
     #expect(try await directory.session("t", made.id) == made && made.version == 1)
     #expect(try await DirectoryHarness.refusal { _ = try await directory.session("u", made.id) } == .sessionNotFound)
     let call = AnsweredCall(id: "c", fingerprint: "f", result: "{}")
-    #expect(try await directory.answer(call, in: made.id, "t") { ($0, $1) } == call)
+    #expect(try await directory.answer("t", call, in: made.id) { ($0, $1) } == call)
     let (session, answered) = try await directory.session("t", made.id, answering: "c")
     #expect(answered == call && session.version == 2 && session.updatedAt > made.updatedAt && session.phone == phone)
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.answer(call, in: made.id, "u") { ($0, $1) } }
+      try await DirectoryHarness.refusal { _ = try await directory.answer("u", call, in: made.id) { ($0, $1) } }
         == .sessionNotFound)
     for _ in 0..<2 { _ = try await directory.beginSession("t", phone: nil, orderState: "{}") }
     #expect(try await directory.deleteSessions(unusedFor: .zero, atMost: 2) == 2)
@@ -86,8 +86,8 @@ struct AssistantSessionTests {
     let first = try await directory.useConnection("t", used, orderState: "{}")
     let call = AnsweredCall(id: "c", fingerprint: "f", result: "{}")
     let phone = DirectoryHarness.phone(1)
-    #expect(try await directory.answer(call, in: first, "t") { state, _ in (state, phone) } == call)
-    let second = try await directory.renewConversation(of: used, "t", orderState: "{}")
+    #expect(try await directory.answer("t", call, in: first) { state, _ in (state, phone) } == call)
+    let second = try await directory.renewConversation("t", of: used, orderState: "{}")
     #expect(try await directory.useConnection("t", used, orderState: "{}") == second)
     // A conversation may be erased or expire while its connection is still in use.
     try await harness.store.writeRecords { try $0.deleteSession(second) }

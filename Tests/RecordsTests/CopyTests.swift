@@ -43,7 +43,7 @@ struct CopyTests {
     return try await store.writeRecords { records in
       var columns: [String: [(name: String, isInteger: Bool)]] = [:]
       for row in try records.run(records.catalog) {
-        columns[try row.text(0), default: []].append((try row.text(1), try row.integer(2) == 1))
+        columns[try row["table_name"] as String, default: []].append(try (row["column_name"], row["is_integer"]))
       }
       for (table, columns) in columns where !parts.contains(table) {
         let columns = columns.filter { (table, $0.name) != ("outbox", "id") }
@@ -52,7 +52,7 @@ struct CopyTests {
         for number in 0..<(table == Self.largeTable ? Self.manyRows : 2) {
           try records.run(
             "INSERT INTO \(table) (\(names)) VALUES (\(places))",
-            columns.map { $0.isInteger ? RecordValue(number) : .text("\($0.name) 'ढोकला' \"\(number)\"") })
+            with: columns.map { $0.isInteger ? number.stored : .text("\($0.name) 'ढोकला' \"\(number)\"") })
         }
       }
       return Set(columns.keys).subtracting(parts)
@@ -115,7 +115,7 @@ struct CopyTests {
     let place = try await Place(engine)
     let store = place.store
     let left = Mutex(3)
-    let row = StoredRow(table: "secrets", values: ["name": "a", "value": "b"])
+    let row = StoredRow(table: "secrets", values: ["name": .text("a"), "value": .text("b")])
     await #expect(throws: CutOff.self) {
       try await store.fill {
         let number = left.withLock { left in
@@ -129,7 +129,7 @@ struct CopyTests {
     }
     #expect(try await all(of: store) == [])
     await #expect(throws: StoreError.self) {
-      try await store.fill { .row(StoredRow(table: "recipes", values: ["name": "a"])) }
+      try await store.fill { .row(StoredRow(table: "recipes", values: ["name": .text("a")])) }
     }
     await place.store.close()
   }

@@ -13,7 +13,7 @@ struct DeskTests {
   private let meera = DirectoryHarness.phone(3)
 
   private static func place(
-    _ directory: Directory, _ phone: PhoneNumber, _ tenant: String = "t", price: Int64 = 100, dish: String = "Dal",
+    _ directory: Directory, _ phone: PhoneNumber, _ tenant: TenantID = "t", price: Int64 = 100, dish: String = "Dal",
     session: String? = nil
   ) async throws -> PlacedOrder {
     let item = PlacedOrder.Item(dishName: dish, quantity: 2, price: Money(minorUnits: price))
@@ -24,7 +24,7 @@ struct DeskTests {
   private func withCustomers(_ engine: Engine, _ body: (Directory) async throws -> Void) async throws {
     let harness = try await DirectoryHarness(engine)
     for (phone, name) in [(asha, "Asha Rao"), (ravi, "Ravi"), (meera, "100%_Meera")] {
-      for tenant in ["t", "u"] {
+      for tenant: TenantID in ["t", "u"] {
         _ = try await harness.directory.upsertCustomer(tenant, phone, CustomerChange(name: name))
       }
     }
@@ -105,8 +105,8 @@ struct DeskTests {
       }
       let new = DirectoryHarness.phone(9)
       #expect(try await directory.changeNumber("t", from: ravi, to: new).name == "Ravi")
-      #expect(try await directory.circles(of: new, "t").entries.count == 2)
-      #expect(try await directory.orders(of: new, "t").entries.map(\.id) == [order.id])
+      #expect(try await directory.circles("t", of: new).entries.count == 2)
+      #expect(try await directory.orders("t", of: new).entries.map(\.id) == [order.id])
       // Other tenants have their own customers.
       #expect(try await directory.customer("u", asha).name == "Asha Rao")
       #expect(
@@ -116,7 +116,7 @@ struct DeskTests {
   }
 
   @Test("figures add up what was sold, without cancelled orders", arguments: Engine.allCases)
-  func figures(engine: Engine) async throws {
+  func sales(engine: Engine) async throws {
     try await withCustomers(engine) { directory in
       let first = try await Self.place(directory, asha, price: 100)
       _ = try await Self.place(directory, asha, price: 250, dish: "Naan")
@@ -126,16 +126,16 @@ struct DeskTests {
       _ = try await Self.place(directory, ravi, "u", price: 999)
       let start = Timestamp(millis: first.createdAt.millis - 60_000)
       let end = Timestamp(millis: first.createdAt.millis + 60_000)
-      let figures = try await directory.figures(of: "t", from: start, to: end, stepMillis: 60_000, in: .inr)
-      #expect(figures.steps.map(\.orders) == [0, 3] && figures.steps.map(\.cancelled) == [0, 1])
-      #expect(figures.steps[1].total == Money(minorUnits: 800) && figures.currency == .inr)
-      #expect(figures.dishes.map(\.name) == ["Dal", "Naan"] && figures.dishes.map(\.quantity) == [4, 2])
+      let sales = try await directory.sales(of: "t", from: start, to: end, stepMillis: 60_000, in: .inr)
+      #expect(sales.steps.map(\.orders) == [0, 3] && sales.steps.map(\.cancelled) == [0, 1])
+      #expect(sales.steps[1].total == Money(minorUnits: 800) && sales.currency == .inr)
+      #expect(sales.dishes.map(\.name) == ["Dal", "Naan"] && sales.dishes.map(\.quantity) == [4, 2])
       let late = Timestamp(millis: 401 * 60_000)
       for (from, to, step) in [(start, start, Int64(60_000)), (start, end, 1000), (Timestamp(millis: 0), late, 60_000)]
       {
         #expect(
           try await DirectoryHarness.refusal {
-            _ = try await directory.figures(of: "t", from: from, to: to, stepMillis: step, in: .inr)
+            _ = try await directory.sales(of: "t", from: from, to: to, stepMillis: step, in: .inr)
           } == .invalidField)
       }
     }

@@ -131,7 +131,7 @@ struct DirectoryModelTests {
         guard try await directory.circle("t", directory.collaborativeOrder("t", order).circle)[guest] != nil else {
           continue
         }
-        #expect(try await directory.admission("t", order, guest).guest.phone == guest)
+        #expect(try await directory.admission("t", order, guest).participant.phone == guest)
       }
     }
     for (id, statuses) in told.orders {

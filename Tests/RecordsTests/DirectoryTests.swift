@@ -48,13 +48,13 @@ struct DirectoryTests {
       DirectoryHarness.refusal { _ = try await directory.order("u", order.id) },
       DirectoryHarness.refusal { _ = try await directory.updateOrderStatus("u", order.id, to: .confirmed) },
       DirectoryHarness.refusal { _ = try await directory.inviteToCircle("u", circle.id, ravi, name: nil, by: asha) },
-      DirectoryHarness.refusal { _ = try await directory.orders(of: asha, "u") },
+      DirectoryHarness.refusal { _ = try await directory.orders("u", of: asha) },
     ]
     #expect(
       refusals == [
         .customerNotFound, .circleNotFound, .orderNotFound, .orderNotFound, .circleNotFound, .customerNotFound,
       ])
-    #expect(try await directory.orders(in: .pending, "u").entries.isEmpty)
+    #expect(try await directory.orders("u", in: .pending).entries.isEmpty)
     await harness.store.close()
   }
 
@@ -79,14 +79,14 @@ struct DirectoryTests {
     let handedOver = try await directory.transferCircle("t", circle.id, to: ravi, by: asha)
     #expect(accepted[ravi]?.status == .accepted && handedOver.owner == ravi)
     let second = try await directory.createCircle("t", name: "Friends", kind: .friends, owner: ravi)
-    let first = try await directory.circles(of: ravi, "t", size: 1)
+    let first = try await directory.circles("t", of: ravi, size: 1)
     #expect(first.entries.map(\.id) == [second.id])
-    let rest = try await directory.circles(of: ravi, "t", size: 1, after: first.next)
+    let rest = try await directory.circles("t", of: ravi, size: 1, after: first.next)
     #expect(rest.entries == [handedOver] && rest.next == nil)
     let left = try await directory.removeFromCircle("t", circle.id, asha, by: asha)
     #expect(left.members.map(\.phone) == [ravi])
     #expect(try await directory.circle("t", circle.id) == left)
-    #expect(try await directory.circles(of: asha, "t").entries.isEmpty)
+    #expect(try await directory.circles("t", of: asha).entries.isEmpty)
     await harness.store.close()
   }
 
@@ -105,7 +105,7 @@ struct DirectoryTests {
     var seen: [PlacedOrder] = []
     var token: PageToken?
     repeat {
-      let page = try await directory.orders(of: asha, "t", size: 3, after: token)
+      let page = try await directory.orders("t", of: asha, size: 3, after: token)
       seen += page.entries
       token = try page.next.map { try PageToken(text: $0.text) }
       _ = try await directory.createOrder("t", asha, OrderDraft(kind: .delivery, items: dal), currency: .inr)
@@ -113,12 +113,12 @@ struct DirectoryTests {
     #expect(seen == made.reversed())
     let confirmed = try await directory.updateOrderStatus("t", made[0].id, to: .confirmed, if: .isAt(1))
     #expect(confirmed.timeline.map(\.status) == [.pending, .confirmed])
-    #expect(try await directory.orders(in: .confirmed, "t").entries == [confirmed])
+    #expect(try await directory.orders("t", in: .confirmed).entries == [confirmed])
     #expect(
       try await DirectoryHarness.refusal { _ = try await directory.updateOrderStatus("t", made[0].id, to: .delivered) }
         == .invalidTransition)
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.orders(of: asha, "t", size: 201) } == .invalidField)
+      try await DirectoryHarness.refusal { _ = try await directory.orders("t", of: asha, size: 201) } == .invalidField)
     await harness.store.close()
   }
 
@@ -197,27 +197,27 @@ struct DirectoryTests {
             id, tenant, phone, order_type, currency, items, total, status, status_updated_at, timeline, created_at,
             updated_at, version)
           VALUES ($1, 't', $2, 'delivery', 'INR/2', '[]', 0, 'pending', $3, '[]', $3, $3, 1)
-          """, [.text("id-\(number)"), .text(phone), RecordValue(number)])
+          """, "id-\(number)", phone, number)
         try records.run(
           """
           INSERT INTO circle_members (circle, phone, tenant, role, status, joined_at)
           VALUES ($1, $2, 't', 'member', 'accepted', $3)
-          """, [.text("c-\(number)"), .text(phone), RecordValue(number)])
+          """, "c-\(number)", phone, number)
       }
       for number in 0..<2000 {
         try records.run(
           "INSERT INTO tenants (id, name, created_at, updated_at, version) VALUES ($1, $1, $2, $2, 1)",
-          [.text("t-\(number)"), RecordValue(number)])
+          "t-\(number)", number)
         try records.run(
           "INSERT INTO api_keys (id, tenant, label, hash, created_at) VALUES ($1, 't', $1, $1, $2)",
-          [.text("k-\(number)"), RecordValue(number)])
+          "k-\(number)", number)
         try records.run(
           """
           INSERT INTO collaborative_orders (
             id, tenant, circle, session_id, initiated_by, order_type, for_members, is_open, status, created_at,
             updated_at, version)
           VALUES ($1, 't', 'c', $1, 'p', 'delivery', 1, 1, 'finalized', $2, $2, 1)
-          """, [.text("o-\(number)"), RecordValue(number)])
+          """, "o-\(number)", number)
       }
       if engine == .postgres {
         for table in ["orders", "circle_members", "tenants", "api_keys", "collaborative_orders"] {
@@ -226,9 +226,9 @@ struct DirectoryTests {
       }
     }
     let lists = [
-      DirectoryQueries.ordersOfCustomer, DirectoryQueries.ordersInStatus, DirectoryQueries.circlesOfCustomer,
-      DirectoryQueries.tenants, DirectoryQueries.keysOfTenant, DirectoryQueries.collaborativeOrdersOfCircle,
-    ]
+      OrderQueries.ofCustomer, OrderQueries.inStatus, Circle.ofCustomer, Tenant.newest, KeyRow.ofTenant,
+      CollaborativeOrderRecord.ofCircle,
+    ].map(\.sql)
     let indexes = [
       "orders_by_customer", "orders_by_status", "circle_members_by_customer", "tenants_by_creation",
       "api_keys_by_tenant", "collaborative_orders_by_circle",
@@ -241,13 +241,13 @@ struct DirectoryTests {
       }
       let explained = (engine == .sqlite ? "EXPLAIN QUERY PLAN " : "EXPLAIN ") + sql
       let plan = try await harness.store.readRecords { records in
-        try records.run(explained, []).map { $0.values.compactMap(\.text).joined() }.joined(separator: "\n")
+        try records.run(explained).map { $0.values.compactMap(\.text).joined() }.joined(separator: "\n")
       }
       #expect(plan.contains(index), "\(plan)")
       #expect(!plan.lowercased().contains("temp b-tree") && !plan.contains("Sort"), "\(plan)")
       #expect(!plan.contains("Seq Scan") && !plan.contains("Bitmap"), "\(plan)")
     }
-    let first = try await harness.directory.orders(in: .pending, "t", size: 5)
+    let first = try await harness.directory.orders("t", in: .pending, size: 5)
     #expect(first.entries.map(\.id) == (9995..<10_000).reversed().map { "id-\($0)" })
     await harness.store.close()
   }

@@ -12,14 +12,14 @@ struct EventFeedTests {
   private static let asha = DirectoryHarness.phone(1)
   private static let dal = PlacedOrder.Item(dishName: "Dal", quantity: 1, price: Money(minorUnits: 100))
 
-  private static func place(_ directory: Directory, _ tenant: String = "t") async throws -> PlacedOrder {
+  private static func place(_ directory: Directory, _ tenant: TenantID = "t") async throws -> PlacedOrder {
     let draft = OrderDraft(kind: .takeaway, items: [Self.dal])
     return try await directory.createOrder(tenant, Self.asha, draft, currency: .inr)
   }
 
   private func withFeed(_ engine: Engine, _ body: (Directory, EventFeed) async throws -> Void) async throws {
     let harness = try await DirectoryHarness(engine)
-    for tenant in ["t", "u"] {
+    for tenant: TenantID in ["t", "u"] {
       _ = try await harness.directory.upsertCustomer(tenant, Self.asha, CustomerChange(name: "Asha"))
     }
     let feed = EventFeed(
@@ -57,7 +57,7 @@ struct EventFeedTests {
       #expect(seen.count == 30 && Set(seen.map(\.id)).count == 30 && seen.allSatisfy { $0.tenant == "t" })
       for id in placed { #expect(seen.contains { $0.data.contains(id) }) }
       // The same events from the store, as after a restart.
-      let again = try await directory.events(after: beginning.number, of: "t", limit: 100)
+      let again = try await directory.events(of: "t", after: beginning.number, limit: 100)
       #expect(again.events.map(\.event) == seen && again.end >= number)
     }
   }

@@ -93,7 +93,7 @@ struct InvitationTests {
     let elsewhere = try await directory.inviteToTable("u", "12").invitation
     _ = try await directory.seat(old, after: nil)
     let manager = try await directory.addStaff("t", name: "Meera", role: .manager).member
-    let new = try await directory.replaceCode(ofTable: "12", "t", by: manager)
+    let new = try await directory.replaceCode("t", ofTable: "12", by: manager)
     #expect(
       try await DirectoryHarness.refusal { _ = try await directory.invitation(withCode: old.code) } == .invitationEnded)
     #expect(try await directory.invitation(withCode: new.code).room == nil)
@@ -101,7 +101,7 @@ struct InvitationTests {
     #expect(try await directory.tableInvitations(of: "u") == [elsewhere])
     #expect(try await directory.staffActions(of: "t").entries.map(\.action.kind) == [.tableCodeReplaced])
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.replaceCode(ofTable: "13", "t") }
+      try await DirectoryHarness.refusal { _ = try await directory.replaceCode("t", ofTable: "13") }
         == .invitationNotFound)
     await harness.store.close()
   }

@@ -26,7 +26,7 @@ struct ReleasedRecordsTests {
     let place = try await RecordPlace(engine, records: DirectorySchema.migrations)
     let old = try await place.open(Array(DirectorySchema.migrations.prefix(5)))
     try await old.writeRecords { records in
-      for statement in Self.rows.split(separator: ";") { try records.run(String(statement), []) }
+      for statement in Self.rows.split(separator: ";") { try records.run(String(statement)) }
     }
     await old.close()
 

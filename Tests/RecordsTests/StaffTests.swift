@@ -88,4 +88,30 @@ struct StaffTests {
     #expect(try await directory.staffActions(of: "u").entries.isEmpty)
     await harness.store.close()
   }
+
+  @Test("a change by staff does not happen if it cannot be written down", arguments: Engine.allCases)
+  func oneTransaction(engine: Engine) async throws {
+    let harness = try await DirectoryHarness(engine)
+    let directory = harness.directory
+    let meera = try await directory.addStaff("t", name: "Meera", role: .manager).member
+    let (asha, ravi, mia) = (DirectoryHarness.phone(1), DirectoryHarness.phone(2), DirectoryHarness.phone(3))
+    _ = try await directory.upsertCustomer("t", asha, CustomerChange(name: "Asha"))
+    let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: asha).id
+    _ = try await directory.inviteToCircle("t", circle, ravi, name: "Ravi", by: asha)
+    _ = try await directory.seat(try await directory.inviteToTable("t", "4").invitation, after: nil)
+    try await harness.store.writeRecords { _ = try $0.run("DROP TABLE staff_actions") }
+    let before = try await harness.everything().map(\.row)
+    let changes: [() async throws -> Void] = [
+      { _ = try await directory.upsertCustomer("t", asha, CustomerChange(name: "A"), by: meera) },
+      { _ = try await directory.createCircle("t", name: "Work", kind: .friends, owner: asha, staff: meera) },
+      { _ = try await directory.inviteToCircle("t", circle, mia, name: "Mia", by: asha, staff: meera) },
+      { _ = try await directory.acceptInvitation("t", circle, ravi, staff: meera) },
+      { _ = try await directory.removeFromCircle("t", circle, ravi, by: asha, staff: meera) },
+      { try await directory.clearTable("t", "4", by: meera) },
+      { try await directory.eraseCustomer("t", asha, by: meera) },
+    ]
+    for change in changes { await #expect(throws: StoreError.self) { try await change() } }
+    #expect(try await harness.everything().map(\.row) == before)
+    await harness.store.close()
+  }
 }

@@ -34,7 +34,7 @@ struct TenantTests {
   func firstSettings(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    func save(_ text: String, _ id: String, if condition: Precondition) async throws -> Tenant {
+    func save(_ text: String, _ id: TenantID, if condition: Precondition) async throws -> Tenant {
       try await directory.changeSettings(of: id, try SettingsRequest(Array(text.utf8)), if: condition)
     }
     for (id, text) in [("t", #"{"name":"Inn"}"#), (Tenant.sample, #"{"phone":"080 1"}"#)] {
@@ -91,7 +91,7 @@ struct TenantTests {
   func life(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    for tenant in ["t", "u"] { _ = try await directory.putTenant(tenant, name: tenant) }
+    for tenant: TenantID in ["t", "u"] { _ = try await directory.putTenant(tenant, name: tenant.value) }
     let expiry = Timestamp(millis: 2_000_000)
     let key = try await directory.issueKey("t", label: "a", expiresAt: expiry).key
     #expect(key.isGood(at: Timestamp(millis: 1_999_999)) && !key.isGood(at: expiry))

@@ -108,7 +108,7 @@ enum Counter: RoomLogic {
 
   static func timerDue(_ state: State) -> Timestamp? { state.hasEnded ? nil : state.due }
   static func hasEnded(_ state: State) -> Bool { state.hasEnded }
-  static func tenant(of state: State) -> String? { "tenant" }
+  static func tenant(of state: State) -> TenantID? { "tenant" }
   static func weightBytes(of state: State) -> Int { 1000 }
   static func changesNothing(_ event: Event) -> Bool { false }
   static func participants(in state: State) -> [ParticipantID] { [] }

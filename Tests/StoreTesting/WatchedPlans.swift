@@ -60,7 +60,7 @@ private struct Watched: RecordTransaction {
     "phone LIKE $2 LIMIT 2", "items LIKE $3", "state LIKE $3", "order_state LIKE $4", "data LIKE $4", "result LIKE $3",
     "UNION SELECT room FROM outbox", "FROM push_subscriptions WHERE participant = $1",
     // Commands of operators, and checks at the start: no request causes them.
-    "THEN 1 END) FROM customers", "FROM customers AS other",
+    "AS found FROM customers", "FROM customers AS other",
     "count(*) FROM orders WHERE collaborative_order IS NOT NULL",
     // Once an hour.
     "DELETE FROM staff_sessions WHERE ended_at < $1", "DELETE FROM erased_participants WHERE erased_at < $1",
@@ -83,16 +83,16 @@ private struct Watched: RecordTransaction {
 
   var catalog: String { records.catalog }
 
-  func run(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
+  func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
     if catalog.contains("sqlite_schema"), sql != catalog, Self.seen.withLock({ $0.insert(sql).inserted }),
       !Self.searches.contains(where: { sql.contains($0) })
     {
-      let plan = try records.run("EXPLAIN QUERY PLAN \(sql)", parameters).map { try $0.text(3) }
+      let plan = try records.execute("EXPLAIN QUERY PLAN \(sql)", parameters).map { try $0["detail"] as String }
       for step in plan where try readsMuch(step, of: plan, sql) {
         findings.all.withLock { $0.append("this reads too many rows (\(step)): \(sql)") }
       }
     }
-    return try records.run(sql, parameters)
+    return try records.execute(sql, parameters)
   }
 
   /// - Parameter step: such as `SEARCH orders USING INDEX orders_by_status (tenant=? AND status=?)`.
@@ -113,9 +113,9 @@ private struct Watched: RecordTransaction {
     }
     let index = words[place + 1]
     let about = try records.run(
-      "SELECT tbl_name, coalesce(sql LIKE '%WHERE%', 0) FROM sqlite_schema WHERE name = $1", .text(index))[0]
-    if Self.shortTables.contains(try about.text(0)) { return false }
-    if try about.integer(1) == 1, !Self.longIndexes.contains(index) { return false }
+      "SELECT tbl_name, coalesce(sql LIKE '%WHERE%', 0) AS is_partial FROM sqlite_schema WHERE name = $1", index)[0]
+    if Self.shortTables.contains(try about["tbl_name"]) { return false }
+    if try about["is_partial"] as Bool, !Self.longIndexes.contains(index) { return false }
     return !stopsEarly
   }
 }

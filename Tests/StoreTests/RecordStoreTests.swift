@@ -44,9 +44,9 @@ struct RecordStoreTests {
     let texts = ["", "a", "😀'\"\\", String(repeating: "x", count: 100_000)]
     try await store.writeRecords { records in
       for (number, text) in texts.enumerated() {
-        try records.run("INSERT INTO things VALUES ($1, $2, $3)", RecordValue(number), .text(text), .null)
+        try records.run("INSERT INTO things VALUES ($1, $2, $3)", number, text, RecordValue.null)
       }
-      try records.run("INSERT INTO things VALUES ($1, $2, $3)", 9, nil, .integer(.min))
+      try records.run("INSERT INTO things VALUES ($1, $2, $3)", 9, nil as String?, Int64.min)
     }
     await #expect(throws: Mine.self) {
       try await store.writeRecords { records in
@@ -62,14 +62,20 @@ struct RecordStoreTests {
     }
     await #expect(throws: StoreError.self) { _ = try await store.writeRecords { try $0.run("nonsense") } }
     let rows = try await store.readRecords { try $0.run("SELECT id, name, count FROM things ORDER BY id") }
-    let expected = texts.enumerated().map { RecordRow([RecordValue($0), .text($1), .null]) }
-    #expect(rows == expected + [RecordRow([9, nil, .integer(.min)])])
+    let expected = texts.enumerated().map { [$0.stored, .text($1), .null] }
+    #expect(rows.map(\.values) == expected + [[.integer(9), .null, .integer(.min)]])
+    let last = try #require(rows.last)
+    let (count, name): (Int64, String?) = try (last["count"], last["name"])
+    #expect(count == .min && name == nil)
+    #expect(throws: StoreError.corrupt("the column name holds no String")) { try last["name"] as String }
+    #expect(throws: StoreError.self) { try last["count"] as String? }
+    #expect(throws: StoreError.corrupt("a result has no column title")) { try last["title"] as String? }
     let many = (1...12).map { "$\($0)" }.joined(separator: ", ")
     let twelfth = try await store.readRecords { records in
       try records.run(
-        "SELECT id FROM things WHERE id IN (\(many))", (1...11).map { _ in RecordValue(-1) } + [9])
+        "SELECT id FROM things WHERE id IN (\(many))", with: Array(repeating: -1, count: 11) + [9])
     }
-    #expect(twelfth == [RecordRow([9])])
+    #expect(twelfth.map(\.values) == [[.integer(9)]])
     await store.close()
   }
 
@@ -98,9 +104,9 @@ struct RecordStoreTests {
     // The connections can still be used, and each state is complete.
     for _ in 0..<10 {
       try await store.writeRecords { _ = try $0.run("UPDATE things SET count = count + 1 WHERE id = 1") }
-      #expect(try await store.readWithOneStatement { try $0.run("SELECT id FROM things") } == [RecordRow([1])])
+      #expect(try await store.readWithOneStatement { try $0.values(Int.self, "SELECT id FROM things") } == [1])
     }
-    #expect(try await store.readRecords { try $0.run("SELECT count FROM things") } == [RecordRow([10])])
+    #expect(try await store.readRecords { try $0.values(Int.self, "SELECT count FROM things") } == [10])
     await store.close()
   }
 
@@ -114,15 +120,15 @@ struct RecordStoreTests {
         group.addTask {
           for _ in 0..<25 {
             try await store.writeRecords { records in
-              let count = try records.run("SELECT count FROM things WHERE id = 1")[0].integer(0)
-              try records.run("UPDATE things SET count = $1 WHERE id = 1", .integer(count + 1))
+              let count = try records.values(Int.self, "SELECT count FROM things WHERE id = 1")[0]
+              try records.run("UPDATE things SET count = $1 WHERE id = 1", count + 1)
             }
           }
         }
       }
       try await group.waitForAll()
     }
-    #expect(try await store.readRecords { try $0.run("SELECT count FROM things")[0].integer(0) } == 200)
+    #expect(try await store.readRecords { try $0.first(Int.self, "SELECT count FROM things") } == 200)
     await store.close()
   }
 

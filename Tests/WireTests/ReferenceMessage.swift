@@ -88,7 +88,8 @@ enum ReferenceMessage {
       return .operation(
         .join(
           OrderCommand.Join(
-            name: name, tenant: filled(join?.tenantId), circle: filled(join?.circleId), phone: filled(join?.phone))))
+            name: name, tenant: filled(join?.tenantId).map { TenantID($0) }, circle: filled(join?.circleId),
+            phone: filled(join?.phone))))
     case "leave":
       let leave = try decoder.decode(OptionalCarrier<Leave>.self, from: text).data
       return .operation(.leave(removeItems: leave?.removeItems ?? false))

@@ -189,7 +189,7 @@ extension SplitMix64 {
 
   mutating func order() -> CollaborativeOrder {
     CollaborativeOrder(
-      tenant: text(), circle: text(),
+      tenant: TenantID(text()), circle: text(),
       currency: pick([.inr, Currency(code: "JPY", minorDigits: 0), Currency(code: "KWD", minorDigits: 3)]),
       initiatedBy: participantID(), isForMembers: once(in: 2), isUnreported: once(in: 2), owner: participantID(),
       participants: (0..<below(6)).map { _ in

@@ -148,7 +148,7 @@ import Testing
     var order = CollaborativeOrder.sample
     order.items = (0..<10).map { number in
       OrderItem(
-        id: "\(number)", dishName: "Dal", dishType: .veg, quantity: 1000, price: Bill.ceiling, addedBy: asha,
+        id: "\(number)", dishName: "Dal", dishType: .veg, quantity: 1000, price: Totals.ceiling, addedBy: asha,
         addedByName: "Asha", addedAt: moment(0))
     }
     let bytes = text(OrderRoom(room: .sample, order: order))
@@ -157,7 +157,7 @@ import Testing
     // The highest allowed total, with a discount on the amount above it.
     order.items = [OrderItem.biryani, .naan]
     order.items[0].quantity = 1
-    order.items[0].price = Bill.ceiling
+    order.items[0].price = Totals.ceiling
     order.items[1].quantity = 1
     order.items[1].price = Money(minorUnits: 5)
     order.charges.discount.amount = Money(minorUnits: 5)

@@ -1,4 +1,5 @@
 import Records
+package import RoomCore
 import Store
 
 /// Executes the steps of the protocol for all clients of a tenant.
@@ -14,10 +15,10 @@ package struct MCPEndpoint: Sendable {
     mcp = MCPProtocol(registry: self.assistant.registry, server: server)
   }
 
-  package func answer(_ request: MCPRequest, _ tenant: String) async -> MCPAnswer {
+  package func answer(_ tenant: TenantID, _ request: MCPRequest) async -> MCPAnswer {
     let step = mcp.step(for: request)
     do {
-      return try await carryOut(step, tenant)
+      return try await carryOut(tenant, step)
     } catch {
       return Self.answer(to: error, reply(to: step))
     }
@@ -41,7 +42,7 @@ package struct MCPEndpoint: Sendable {
     }
   }
 
-  private func carryOut(_ step: MCPStep, _ tenant: String) async throws -> MCPAnswer {
+  private func carryOut(_ tenant: TenantID, _ step: MCPStep) async throws -> MCPAnswer {
     switch step {
     case .answer(let answer): return answer
     case .begin(var answer, let conversation, _):
@@ -59,7 +60,7 @@ package struct MCPEndpoint: Sendable {
       return MCPAnswer(status: 204)
     case .call(let request, let client, let reply):
       do {
-        return reply.called(try await run(request, reply.id, tenant, for: client))
+        return reply.called(try await run(tenant, request, reply.id, for: client))
       } catch let error as StoreError {
         // The model gets the error as a result, with whether to retry.
         guard let failure = ToolFailure(error) else { throw error }
@@ -71,7 +72,7 @@ package struct MCPEndpoint: Sendable {
   /// Within one session of the protocol, a request with the same id and arguments is a retry. Many clients restart
   /// counting in each session, so in another one it is "one more, please".
   private func identified(
-    _ request: Assistant.Request, by id: MCPRequestID?, in session: String, _ tenant: String
+    _ tenant: TenantID, _ request: Assistant.Request, by id: MCPRequestID?, in session: String
   ) async throws -> Assistant.Request {
     guard request.id == nil, let id, assistant.registry[request.tool]?.effect != .reads else { return request }
     // All sessions that join one conversation have its id.
@@ -82,7 +83,7 @@ package struct MCPEndpoint: Sendable {
 
   /// Runs a call in the conversation that the client or, failing that, the agent has named.
   private func run(
-    _ request: Assistant.Request, _ id: MCPRequestID?, _ tenant: String, for client: MCPStep.Conversation
+    _ tenant: TenantID, _ request: Assistant.Request, _ id: MCPRequestID?, for client: MCPStep.Conversation
   ) async throws -> ToolResult {
     let wrong = ToolResult(
       ToolFailure("wrong_conversation", "This call belongs to another conversation. Leave conversationId out."))
@@ -91,19 +92,19 @@ package struct MCPEndpoint: Sendable {
     case .session(let session):
       let own = try await assistant.conversation(tenant, of: session)
       let isConnection = Directory.isConnection(session)
-      let request = try await identified(request, by: id, in: session, tenant)
+      let request = try await identified(tenant, request, by: id, in: session)
       guard let named else {
         return isConnection
-          ? try await assistant.run(request, tenant, over: session)
-          : try await assistant.run(request, tenant, session: own)
+          ? try await assistant.run(tenant, request, over: session)
+          : try await assistant.run(tenant, request, session: own)
       }
       // A connection only says where a call came from: it may serve several customers, or last for one call.
       guard isConnection || named == own else { return wrong }
-      return try await run(request, id, tenant, for: .named(nil))
+      return try await run(tenant, request, id, for: .named(nil))
     case .named(let session):
       do {
         if let session, let named, try await assistant.conversation(tenant, of: session) != named { return wrong }
-        return try await assistant.run(request, tenant, session: session ?? named)
+        return try await assistant.run(tenant, request, session: session ?? named)
       } catch let rejection as RecordRejection where rejection.code == .sessionNotFound {
         let advice =
           session == nil

@@ -58,7 +58,7 @@ extension Tool {
 extension OrderState.OrderNote {
   init(_ seat: OrderSeat) {
     self.init(
-      id: seat.order.id, circle: seat.order.circle, participant: seat.guest.participant,
+      id: seat.order.id, circle: seat.order.circle, participant: seat.participant.id,
       status: seat.view.state.status.rawValue)
   }
 }
@@ -67,7 +67,7 @@ extension JSONWriter {
   fileprivate mutating func seat(_ seat: OrderSeat, _ url: String) {
     field("orderId", seat.order.id)
     field("circleId", seat.order.circle)
-    field("participantId", seat.guest.participant.value)
+    field("participantId", seat.participant.id.value)
     field("orderStatus", seat.view.state.status.rawValue)
     field("roomUrl", url)
   }
@@ -159,7 +159,7 @@ extension ToolCall {
   func perform(
     _ command: OrderCommand, in order: String, by phone: PhoneNumber, step: String = ""
   ) async throws -> CollaborativeOrderView {
-    try await orders.perform(command, tenant, order, by: phone, operation: id(of: "operation\(step)"))
+    try await orders.perform(tenant, command, order, by: phone, operation: id(of: "operation\(step)"))
   }
 
   /// The item to add: price and name are the menu's, or the arguments' if there is no menu.

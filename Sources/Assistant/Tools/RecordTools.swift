@@ -12,7 +12,7 @@ extension Tool {
     answers: [Parameter("orders", .list(of: .object([])))], effect: .reads
   ) { call in
     let limit = Int(call.number("limit")?.integer ?? 5)
-    let orders = try await call.directory.orders(of: try call.customer(), call.tenant, size: limit).entries
+    let orders = try await call.directory.orders(call.tenant, of: try call.customer(), size: limit).entries
     return ToolOutcome(
       .done("ok", orders.first.map { "Your last order was \($0.spoken)." } ?? "You have not ordered yet.") { writer in
         writer.array("orders", orders) { writer, order in writer.order(order) }
@@ -102,7 +102,7 @@ extension ToolCall {
   /// The customer's earlier order that is ordered again.
   fileprivate func placedOrder(of phone: PhoneNumber) async throws -> PlacedOrder {
     guard let id = text("orderId") else {
-      guard let last = try await directory.orders(of: phone, tenant, size: 1).entries.first else {
+      guard let last = try await directory.orders(tenant, of: phone, size: 1).entries.first else {
         throw ToolFailure("order_not_found", "The customer has not ordered before.")
       }
       return last

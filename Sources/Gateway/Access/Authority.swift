@@ -29,7 +29,7 @@ enum Caller: Sendable, Equatable {
   /// The member of staff who sends the request; nil for other callers.
   var member: StaffMember? { if case .staff(let session) = self { session.member } else { nil } }
 
-  func mayAct(for tenant: String) -> Bool {
+  func mayAct(for tenant: TenantID) -> Bool {
     switch self {
     case .anybody, .operator: true
     case .key(let key): key.tenant == tenant
@@ -74,7 +74,7 @@ final class Authority: Sendable {
   /// - Parameters:
   ///   - tenant: nil for what only operators may do.
   ///   - rateLimitKey: the client address's key for limits.
-  func admit(_ request: Request, to tenant: String?, from rateLimitKey: String?) async -> Admission {
+  func admit(_ request: Request, to tenant: TenantID?, from rateLimitKey: String?) async -> Admission {
     var count = Count(rates: rates, metrics: metrics)
     do throws(Problem) {
       let caller = try await identify(request, rateLimitKey, &count)
@@ -245,7 +245,7 @@ struct TenantGate: RouterMiddleware {
       return try await next(request, context)
     }
     let admission = await authority.admit(
-      request, to: context.parameter("tenant"), from: context.rateLimitKey)
+      request, to: context.parameter("tenant").map { TenantID($0) }, from: context.rateLimitKey)
     var response: Response
     do {
       var context = context

@@ -11,7 +11,7 @@ struct RoomCaller: Sendable {
   /// Nil if the server uses no tokens.
   let participant: ParticipantID?
   /// The only tenant whose orders the token is for; nil: any.
-  let tenant: String?
+  let tenant: TenantID?
   /// Nil if nobody has joined yet.
   let order: CollaborativeOrder?
 
@@ -53,7 +53,7 @@ struct RoomCaller: Sendable {
   }
 }
 
-extension Router<GatewayContext> {
+extension RouterMethods<GatewayContext> {
   /// Adds a route for those without a key. `body` also gets the request's body.
   func answerGuest(
     _ method: HTTPRequest.Method, _ path: RouterPath, _ authority: Authority,

@@ -8,7 +8,7 @@ package import RoomCore
 /// The identity in a token.
 package struct TokenIdentity: Sendable, Equatable {
   package let participant: ParticipantID
-  package let tenant: String?
+  package let tenant: TenantID?
   /// The start of 1970 if the token does not say.
   package let issuedAt: Timestamp
 
@@ -131,12 +131,12 @@ package struct RoomTokens: Sendable {
   ///
   /// - Throws: `NoSigner`.
   package func sign(
-    participant: ParticipantID, room: RoomID, tenant: String?, expiresAt: Timestamp
+    participant: ParticipantID, room: RoomID, tenant: TenantID?, expiresAt: Timestamp
   ) async throws -> String {
     let claims = Claims(
       sub: SubjectClaim(value: participant.value), room: room.name,
       exp: ExpirationClaim(value: Date(timeIntervalSince1970: Double(expiresAt.millis / 1000))),
-      iat: (now().timeIntervalSince1970 * 1000).rounded(.up) / 1000, aud: audience, tenant: tenant)
+      iat: (now().timeIntervalSince1970 * 1000).rounded(.up) / 1000, aud: audience, tenant: tenant?.value)
     if let key = keyFile?.value.signer {
       return try await key.collection().sign(claims, kid: JWKIdentifier(string: key.name))
     }

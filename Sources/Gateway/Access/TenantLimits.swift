@@ -9,11 +9,11 @@ import Synchronization
 final class TenantLimits: Sendable {
   /// Shared by a tenant's connections.
   final class TenantUsage: Sendable {
-    fileprivate let tenant: String
+    fileprivate let tenant: TenantID
     /// Nil: no limit.
     private let messages: Mutex<TokenBucket?>
 
-    fileprivate init(tenant: String, messagesPerSecond: Int?, now: NIODeadline) {
+    fileprivate init(tenant: TenantID, messagesPerSecond: Int?, now: NIODeadline) {
       self.tenant = tenant
       messages = Mutex(
         messagesPerSecond.map { rate in
@@ -35,7 +35,7 @@ final class TenantLimits: Sendable {
 
   private let maxConnections: Int?
   private let messagesPerSecond: Int?
-  private let entries = Mutex<[String: Entry]>([:])
+  private let entries = Mutex<[TenantID: Entry]>([:])
 
   /// - Returns: nil if there are no limits.
   init?(settings: GatewaySettings) {
@@ -45,13 +45,13 @@ final class TenantLimits: Sendable {
   }
 
   /// Whether the tenant may have one more connection. Handshakes in progress are not counted yet.
-  func hasPlace(for tenant: String) -> Bool {
+  func hasPlace(for tenant: TenantID) -> Bool {
     guard let maxConnections else { return true }
     return entries.withLock { $0[tenant]?.connections ?? 0 } < maxConnections
   }
 
   /// Counts a tenant's connection until it leaves; nil if there are too many.
-  func enter(_ tenant: String, now: NIODeadline) -> TenantUsage? {
+  func enter(_ tenant: TenantID, now: NIODeadline) -> TenantUsage? {
     entries.withLock { entries in
       var entry =
         entries[tenant]

@@ -7,7 +7,7 @@ struct TokenClaims: Sendable {
   /// `sub`.
   let participant: ParticipantID
   let room: String
-  let tenant: String?
+  let tenant: TenantID?
   /// `exp` and `nbf`, in seconds since 1970.
   private let expiresAt: Double
   private let beginsAt: Double?
@@ -29,7 +29,7 @@ struct TokenClaims: Sendable {
     let subject = try Self.text("sub", claims["sub"])
     let room = try Self.text("room", claims["room"])
     let expiry = try Self.seconds("exp", claims["exp"])
-    tenant = try Self.text("tenant", claims["tenant"])
+    tenant = try Self.text("tenant", claims["tenant"]).map { TenantID($0) }
     beginsAt = try Self.seconds("nbf", claims["nbf"])
     issued = claims["iat"].flatMap(Self.number)
     let audience = claims["aud"] ?? .array([])

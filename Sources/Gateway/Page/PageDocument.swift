@@ -6,7 +6,7 @@ import RoomCore
 
 /// A restaurant as shown on its pages.
 struct Restaurant: Sendable {
-  let tenant: String
+  let tenant: TenantID
   let name: String
   /// The order page's path, ending with a slash.
   let path: String

@@ -81,25 +81,25 @@ struct PageRoutes: Sendable {
   /// The page's path as the client has it.
   private static func path(_ context: GatewayContext) -> String { "/at/\(context.parameters.get("tenant") ?? "")/" }
 
-  private static func tenant(_ context: GatewayContext) throws(Problem) -> String {
+  private static func tenant(_ context: GatewayContext) throws(Problem) -> TenantID {
     try RecordCall.requireTenantName(context.parameter("tenant") ?? "")
   }
 
   /// The restaurant at `/`; nil if there are several. The sample is not one of them, even with a menu of its own.
-  private func presentTenant() async throws -> String? {
+  private func presentTenant() async throws -> TenantID? {
     if let tenant = settings.restaurant { return tenant }
     let tenants = (try await directory?.tenantsWithMenu(atMost: 3) ?? []).filter { $0 != Tenant.sample }
     return tenants.count < 2 ? tenants.first ?? Tenant.sample : nil
   }
 
-  private func profile(_ tenant: String, path: String, _ known: Tenant? = nil) async throws -> Restaurant {
+  private func profile(_ tenant: TenantID, path: String, _ known: Tenant? = nil) async throws -> Restaurant {
     let known = if let known { known } else { try await directory?.tenantIfAny(tenant) }
     return Restaurant(
       tenant: tenant, name: known?.name ?? Tenant.nameWithoutRecord(tenant), path: path,
       settings: known?.settings ?? .none)
   }
 
-  private func storefront(_ tenant: String, path: String) async throws -> Storefront {
+  private func storefront(_ tenant: TenantID, path: String) async throws -> Storefront {
     let stored = try await directory?.menuIfAny(tenant)
     let known = try await directory?.tenantIfAny(tenant)
     guard let menu = stored ?? (tenant == Tenant.sample ? page.sample : nil) else {

@@ -20,7 +20,7 @@ struct ProviderRoutes: Sendable {
         request.headers.map { ($0.name.canonicalName, $0.value) }, uniquingKeysWith: { first, _ in first })
       var outcome = Payments.Outcome.failed
       defer { counts[outcome]?.increment() }
-      outcome = try await payments.take(body, headers, from: provider, of: tenant)
+      outcome = try await payments.take(tenant, body, headers, from: provider)
       guard outcome != .forged else {
         throw Problem(status: 401, code: "unauthorized", title: "The message has no valid signature")
       }

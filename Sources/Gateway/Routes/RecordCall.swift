@@ -1,14 +1,19 @@
 import HTTPTypes
 import Hummingbird
-import JSONText
 import NIOCore
 import Ordering
 import Records
 import RoomCore
-import Store
-import Wire
+
+/// The routes below a path.
+typealias RouteGroup = RouterGroup<GatewayContext>
 
 extension Router<GatewayContext> {
+  /// The routes behind `TenantGate`.
+  var ofTenant: RouteGroup { group("\(TenantGate.root)/{tenant}") }
+}
+
+extension RouterMethods<GatewayContext> {
   /// Adds a route for authorized requests for records.
   ///
   /// - Parameter staff: the lowest role of staff who may use it; nil if it is not for staff.
@@ -27,62 +32,9 @@ extension Router<GatewayContext> {
   }
 }
 
-extension Problem {
-  /// Turns errors of records and rooms into HTTP problems.
-  static func translating(_ body: () async throws -> Response) async throws -> Response {
-    do {
-      return try await body()
-    } catch let rejection as RecordRejection {
-      throw Problem(rejection)
-    } catch let error as WireError {
-      throw Problem(
-        status: error.code == .invalidJSON ? 400 : 422,
-        code: error.code == .invalidJSON ? "invalid_json" : "invalid_field",
-        title: "The request's body is not valid", detail: error.message)
-    } catch let rejection as OrderRejection {
-      throw Problem(RefusalNotice(code: rejection.code, message: rejection.message))
-    } catch let notice as RefusalNotice {
-      throw Problem(notice)
-    } catch let error as StoreError {
-      throw Problem(error)
-    }
-  }
-}
-
-extension Response {
-  /// A JSON response without a version.
-  static func document(status: HTTPResponse.Status = .ok, _ write: (inout JSONWriter) -> Void) -> Response {
-    var writer = JSONWriter()
-    write(&writer)
-    return Response(json: writer.bytes, status: status)
-  }
-
-  /// A JSON object without a version.
-  static func object(status: HTTPResponse.Status = .ok, _ fields: (inout JSONWriter) -> Void) -> Response {
-    Response(json: JSONWriter.object(fields), status: status)
-  }
-
-  static func entity(
-    _ version: Int64, status: HTTPResponse.Status = .ok, _ write: (inout JSONWriter) -> Void
-  ) -> Response {
-    var response = document(status: status, write)
-    response.headers[.eTag] = EntityTag.text(of: version)
-    return response
-  }
-
-  static func list<Entry>(
-    _ name: StaticString, _ page: Page<Entry>, _ write: (inout JSONWriter, Entry) -> Void
-  ) -> Response {
-    object { writer in
-      writer.array(name, page.entries, write)
-      writer.field("nextPageToken", page.next?.text)
-    }
-  }
-}
-
 /// A request for records, with access to its parameters.
 struct RecordCall {
-  let tenant: String
+  let tenant: TenantID
   /// Nil if another check has authorized the request, as for customers' links.
   let caller: Caller?
   let request: Request
@@ -106,23 +58,23 @@ struct RecordCall {
     self.context = context
     // The list of all tenants has no tenant in its path.
     let name = context.parameter("tenant") ?? ""
-    tenant = context.endpointPath == TenantGate.root ? name : try Self.requireTenantName(name)
+    tenant = context.endpointPath == TenantGate.root ? TenantID(name) : try Self.requireTenantName(name)
   }
 
-  init(_ request: Request, _ context: GatewayContext, of tenant: String) {
+  init(_ request: Request, _ context: GatewayContext, of tenant: TenantID) {
     caller = nil
     self.request = request
     self.context = context
     self.tenant = tenant
   }
 
-  static func requireTenantName(_ text: String) throws(Problem) -> String {
+  static func requireTenantName(_ text: String) throws(Problem) -> TenantID {
     guard isTenantName(text) else {
       throw Problem(
         status: 404, code: "not_found", title: "There is no such tenant",
         detail: "a tenant's id has 1 to 64 of the characters A-Z a-z 0-9 _ . ~ -")
     }
-    return text
+    return TenantID(text)
   }
 
   /// Not a regular expression, which takes twelve times as long.
@@ -231,66 +183,6 @@ extension TenantContext {
       return try SpokenPhone.read(text, rule: phoneRule)
     } catch {
       throw RecordRejection(.invalidField, "\(field) \(error.message)")
-    }
-  }
-}
-
-extension Problem {
-  init(_ error: StoreError) {
-    switch error {
-    case .unavailable, .closed:
-      self.init(
-        status: 503, code: "store_unavailable", title: "The records cannot be reached now", detail: error.message)
-    case .corrupt, .refused:
-      self.init(status: 500, code: "internal_error", title: "The records have an error", detail: error.message)
-    }
-  }
-
-  /// For an operation that a room refused.
-  init(_ notice: RefusalNotice) {
-    let forbidden = [Refusal<OrderRejection>.identityMismatch.code, RefusalNotice.removed.code]
-    let own: UInt = forbidden.contains(notice.code) ? 403 : 409
-    self.init(
-      status: notice.isRetryable ? 503 : OrderRejection.Kind(rawValue: notice.code)?.status ?? own, code: notice.code,
-      title: "The order has refused this; nothing has changed",
-      detail: notice.message)
-  }
-
-  init(_ rejection: RecordRejection) {
-    let status: UInt =
-      switch rejection.code {
-      case .invalidField, .idempotencyConflict: 422
-      case .invalidPageToken: 400
-      case .customerNotFound, .circleNotFound, .orderNotFound, .menuNotFound, .tenantNotFound, .keyNotFound,
-        .webhookNotFound, .deliveryNotFound, .sessionNotFound, .invitationNotFound, .staffNotFound,
-        .billNotFound, .paymentNotFound, .refundNotFound:
-        404
-      case .wrongCode: 401
-      case .notMember, .notJoined, .notOwner, .noGuests, .forbidden: 403
-      case .ownerStays, .orderEnded, .circleClosed, .dishUnavailable, .limitExceeded, .invalidTransition,
-        .webhookDisabled, .invitationEnded, .nothingOwed, .amountChanged, .providerRefused:
-        409
-      case .tooManyOrders, .tooManyCircles, .tooManyInvitations: 409
-      case .providerUnavailable: 503
-      case .versionMismatch: 412
-      }
-    self.init(
-      status: status, code: rejection.code.rawValue, title: "The request was refused; nothing has changed",
-      detail: rejection.message)
-  }
-}
-
-extension OrderRejection.Kind {
-  fileprivate var status: UInt {
-    switch self {
-    case .invalidJSON, .invalidMessage, .unknownType, .invalidJoin, .invalidItem, .invalidQuantity, .invalidPrice,
-      .invalidSplit, .invalidCharge, .invalidLimit, .invalidDeadline, .wrongTenant:
-      422
-    case .itemNotFound, .participantNotFound, .orderNotFound: 404
-    case .notJoined, .notOwner, .notMember, .notYourItem: 403
-    case .dishUnavailable, .emptyOrder, .nothingToUndo, .orderChanged, .orderLocked, .orderFinalized,
-      .orderCancelled, .orderExpired, .limitExceeded:
-      409
     }
   }
 }

@@ -16,11 +16,11 @@ struct RoomURLs: Sendable {
   ///
   /// - Throws: `Problem` if there is no key to sign with.
   func url(of seat: OrderSeat, asked request: Request) async throws -> String {
-    try await url(of: seat.order.room, seat.guest.participant, tenant: seat.order.tenant, asked: request)
+    try await url(of: seat.order.room, seat.participant.id, tenant: seat.order.tenant, asked: request)
   }
 
   func url(
-    of room: RoomID, _ participant: ParticipantID, tenant: String, asked request: Request
+    of room: RoomID, _ participant: ParticipantID, tenant: TenantID, asked request: Request
   ) async throws -> String {
     let url = "\(base(of: request))/parties/collaborative_order/\(room.name)"
     guard let tokens = settings.tokens else { return url }

@@ -69,7 +69,7 @@ final class RoomSession: WebSocketApplication {
   }
 
   /// - Returns: false if the tenant has too many connections.
-  private func enter(_ tenant: String) -> Bool {
+  private func enter(_ tenant: TenantID) -> Bool {
     guard let tenants = hub.tenants else { return true }
     usage = usage ?? tenants.enter(tenant, now: .now())
     if usage == nil { hub.metrics.refusedTenantConnections.increment() }

@@ -80,7 +80,7 @@ extension OrderCommand {
     switch self {
     case .join(let join):
       writer.write(join.name)
-      writer.write(optional: join.tenant) { $0.write($1) }
+      writer.write(optional: join.tenant?.value) { $0.write($1) }
       writer.write(optional: join.circle) { $0.write($1) }
       writer.write(optional: join.phone) { $0.write($1) }
       writer.write(join.authority.rawValue)
@@ -144,7 +144,7 @@ extension OrderCommand {
     case .join:
       return try .join(
         Join(
-          name: reader.text(), tenant: reader.optionalText(), circle: reader.optionalText(),
+          name: reader.text(), tenant: reader.optionalText().map { TenantID($0) }, circle: reader.optionalText(),
           phone: reader.optionalText(), authority: reader.word(JoinAuthority.self)))
     case .leave: return .leave(removeItems: try reader.flag())
     case .addItem, .addChosenItem:

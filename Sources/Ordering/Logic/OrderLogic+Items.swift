@@ -155,8 +155,8 @@ extension Decision {
 
   /// The total may grow up to the limit. If it is above already, it may only shrink.
   func requireTotal(items: Money, charges: Charges) throws(OrderRejection) {
-    let total = Bill(items: items, charges: charges.taxed(on: items)).total
-    let limit = order.limits.maxTotal.map { min($0, Bill.ceiling) } ?? Bill.ceiling
+    let total = Totals(items: items, charges: charges.taxed(on: items)).total
+    let limit = order.limits.maxTotal.map { min($0, Totals.ceiling) } ?? Totals.ceiling
     guard total <= limit || total <= order.total else {
       throw OrderRejection(
         .limitExceeded, "the order's total may not exceed \(order.currency.text(of: limit))")

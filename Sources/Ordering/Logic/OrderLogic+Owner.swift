@@ -67,7 +67,7 @@ extension Decision {
     }
     if let number = request.maxTotal { limits.maxTotal = try maxTotal(number) }
     if let number = request.maxPerPerson {
-      let amount = try order.currency.amount(number, "data.maxPerPerson", atMost: Bill.ceiling, else: .invalidLimit)
+      let amount = try order.currency.amount(number, "data.maxPerPerson", atMost: Totals.ceiling, else: .invalidLimit)
       // This limit may be below what somebody has: they can remove items, or the owner can raise it again.
       limits.maxPerPerson = amount > .zero ? amount : context.limits.maxPerPerson
     }
@@ -88,7 +88,7 @@ extension Decision {
   /// 0 removes the owner's limit and restores the tenant's.
   private func maxTotal(_ number: DecimalNumber) throws(OrderRejection) -> Money? {
     let tenants = context.limits.maxTotal
-    let limit = min(tenants ?? Bill.ceiling, Bill.ceiling)
+    let limit = min(tenants ?? Totals.ceiling, Totals.ceiling)
     let amount = try order.currency.amount(number, "data.maxTotal", atMost: limit, else: .invalidLimit)
     guard amount > .zero else { return tenants }
     guard amount >= order.total else {

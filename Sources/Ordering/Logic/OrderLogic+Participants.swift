@@ -59,7 +59,7 @@ extension OrderLogic {
     guard let circle = join.circle else {
       throw OrderRejection(.invalidJoin, "data.circleId is required to start an order")
     }
-    try TextRule.name.require(tenant, "data.tenantId", else: .invalidJoin)
+    try TextRule.name.require(tenant.value, "data.tenantId", else: .invalidJoin)
     try TextRule.name.require(circle, "data.circleId", else: .invalidJoin)
     guard context.limits.maxParticipants > 0 else {
       throw OrderRejection(.limitExceeded, "the tenant allows no participants")

@@ -82,7 +82,7 @@ public enum OrderLogic: RoomLogic {
 
   public static func participants(in state: OrderRoom) -> [ParticipantID] { state.order?.participants.map(\.id) ?? [] }
 
-  public static func tenant(of state: OrderRoom) -> String? { state.order?.tenant }
+  public static func tenant(of state: OrderRoom) -> TenantID? { state.order?.tenant }
 
   public static func hasEnded(_ state: OrderRoom) -> Bool { state.order?.status.isTerminal ?? false }
 

@@ -7,7 +7,7 @@ public struct Menu: Equatable, Sendable {
   package static let maxSizes = 20
   package static let maxGroups = 20
 
-  public let tenant: String
+  public let tenant: TenantID
   public let currency: Currency
   /// In display order.
   public let dishes: [Dish]
@@ -20,7 +20,7 @@ public struct Menu: Equatable, Sendable {
   private let places: [String: Int]
 
   public init(
-    tenant: String, currency: Currency, dishes: [Dish], charges: Charges = Charges(), updatedAt: Timestamp,
+    tenant: TenantID, currency: Currency, dishes: [Dish], charges: Charges = Charges(), updatedAt: Timestamp,
     version: Int64
   ) {
     self.tenant = tenant

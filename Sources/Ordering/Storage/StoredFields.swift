@@ -20,7 +20,7 @@ extension Money: Storable {
   /// Stored amounts are never negative or above the ceiling. Others would cause an overflow later.
   public static func read(from reader: inout JSONReader) throws(JSONError) -> Money {
     let amount = Money(minorUnits: try reader.integer())
-    guard (.zero...Bill.ceiling).contains(amount) else { throw reader.failure("an amount is out of range") }
+    guard (.zero...Totals.ceiling).contains(amount) else { throw reader.failure("an amount is out of range") }
     return amount
   }
 }

@@ -70,9 +70,9 @@ extension CollaborativeOrder: StorableObject {
     for item in items {
       sum += item.total
       // A discount can bring the total back below the ceiling.
-      guard sum <= Bill.ceiling + charges.discount.amount else { return false }
+      guard sum <= Totals.ceiling + charges.discount.amount else { return false }
     }
-    return total <= Bill.ceiling
+    return total <= Totals.ceiling
   }
 }
 

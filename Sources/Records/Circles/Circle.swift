@@ -21,7 +21,7 @@ package struct Circle: Versioned, Equatable, Sendable {
   package static let maxPerCustomer = 100
 
   package let id: String
-  package let tenant: String
+  package let tenant: TenantID
   package var name: String
   package let kind: Kind
   package internal(set) var createdBy: Person
@@ -37,7 +37,7 @@ package struct Circle: Versioned, Equatable, Sendable {
 
   /// A new circle with its owner.
   package static func make(
-    id: String, tenant: String, name: String, kind: Kind, owner: PhoneNumber, at now: Timestamp
+    id: String, tenant: TenantID, name: String, kind: Kind, owner: PhoneNumber, at now: Timestamp
   ) throws(RecordRejection) -> Circle {
     try TextRule.name.require(name, "name")
     return Circle(

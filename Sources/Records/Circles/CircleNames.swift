@@ -1,4 +1,5 @@
 package import Ordering
+package import RoomCore
 import Store
 
 extension Directory {
@@ -6,7 +7,7 @@ extension Directory {
   ///
   /// - Throws: `circle_not_found`.
   package func namedMembers(
-    of circle: String, _ tenant: String
+    _ tenant: TenantID, of circle: String
   ) async throws -> (circle: Circle, names: [PhoneNumber: String]) {
     try await store.readRecords { records in
       let found = try records.requireCircle(tenant, circle)
@@ -14,24 +15,24 @@ extension Directory {
         """
         SELECT m.phone, c.name FROM circle_members m JOIN customers c ON c.tenant = m.tenant AND c.phone = m.phone
         WHERE m.circle = $1
-        """, [.text(circle)])
+        """, circle)
       return (found, try Self.names(rows))
     }
   }
 
   /// The names of everybody who shares a circle with a customer.
-  package func namesInCircles(of phone: PhoneNumber, _ tenant: String) async throws -> [PhoneNumber: String] {
+  package func namesInCircles(_ tenant: TenantID, of phone: PhoneNumber) async throws -> [PhoneNumber: String] {
     try await store.readRecords { records in
       try Self.names(
         records.run(
           """
           SELECT DISTINCT m.phone, c.name FROM circle_members own JOIN circle_members m ON m.circle = own.circle
           JOIN customers c ON c.tenant = m.tenant AND c.phone = m.phone WHERE own.tenant = $1 AND own.phone = $2
-          """, [.text(tenant), .text(phone.text)]))
+          """, tenant, phone))
     }
   }
 
   private static func names(_ rows: [RecordRow]) throws -> [PhoneNumber: String] {
-    try rows.reduce(into: [:]) { names, row in names[try row.phone(0)] = try row.text(1) }
+    try rows.reduce(into: [:]) { names, row in names[try row["phone"] as PhoneNumber] = try row["name"] as String }
   }
 }

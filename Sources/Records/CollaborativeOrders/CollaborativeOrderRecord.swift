@@ -4,22 +4,17 @@ package import RoomCore
 /// What the records know of a collaborative order: its circle, its participants and its outcome. While it runs, only
 /// its room knows the cart.
 package struct CollaborativeOrderRecord: Versioned, Equatable, Sendable {
-  /// A participant that the records have confirmed.
-  package struct Guest: Equatable, Sendable {
-    package let phone: PhoneNumber
-    /// The id in the room, which contains no personal data.
-    package let participant: ParticipantID
-    package let name: String
-    package let joinedAt: Timestamp
-  }
-
   package let id: String
-  package let tenant: String
+  package let tenant: TenantID
   package let circle: String
   package let room: RoomID
   package let initiatedBy: ParticipantID
   /// The type of the placed orders.
   package let kind: PlacedOrder.Kind
+  /// Whether it is the order of a circle in the records. Those of guests have the room's name as circle.
+  let isForMembers: Bool
+  /// Whether its room exists.
+  let isOpen: Bool
   package internal(set) var status: OrderStatus = .active
   /// The room's last reported state; nil: none yet.
   package internal(set) var state: CollaborativeOrder?
@@ -41,7 +36,8 @@ extension CollaborativeOrderRecord {
   package init(room: RoomID, _ state: CollaborativeOrder) {
     self.init(
       id: state.isForMembers ? room.name : "\(room)~\(state.createdAt.millis)", tenant: state.tenant,
-      circle: state.circle, room: room, initiatedBy: state.initiatedBy, kind: .dineIn, status: state.status,
+      circle: state.circle, room: room, initiatedBy: state.initiatedBy, kind: .dineIn, isForMembers: state.isForMembers,
+      isOpen: true, status: state.status,
       state: state, createdAt: state.createdAt, updatedAt: state.updatedAt)
   }
 }
@@ -86,7 +82,7 @@ extension PlacedOrder {
         updatedAt: at, version: 1)
     }
     switch state.placement {
-    case .group: return [place(0, state.owner, state.items, state.charges.taken(in: state.bill), state.total)]
+    case .group: return [place(0, state.owner, state.items, state.charges.taken(in: state.totals), state.total)]
     case .individual:
       let present = Set(shares.map(\.participant))
       let charges = Dictionary(

@@ -32,7 +32,7 @@ package struct CollaborativeOrders: Sendable {
   ///
   /// - Throws: `RecordRejection`, `RefusalNotice`, `StoreError`.
   package func start(
-    _ tenant: String, circle: String, by phone: PhoneNumber, kind: PlacedOrder.Kind = .dineIn, isLimited: Bool = false
+    _ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: PlacedOrder.Kind = .dineIn, isLimited: Bool = false
   ) async throws -> OrderSeat {
     func admit() async throws -> OrderAdmission {
       try await directory.startOrder(tenant, circle: circle, by: phone, kind: kind, isLimited: isLimited)
@@ -47,26 +47,26 @@ package struct CollaborativeOrders: Sendable {
     }
   }
 
-  package func join(_ tenant: String, _ order: String, by phone: PhoneNumber) async throws -> OrderSeat {
+  package func join(_ tenant: TenantID, _ order: String, by phone: PhoneNumber) async throws -> OrderSeat {
     try await enter(try await directory.joinOrder(tenant, order, phone))
   }
 
   private func enter(_ admission: OrderAdmission) async throws -> OrderSeat {
-    if !admission.isOpen { try await open(admission) }
-    let view = try await ask(join(admission.guest, .membership, of: admission.order), admission.order)
+    if !admission.order.isOpen { try await open(admission) }
+    let view = try await ask(join(admission.participant, .membership, of: admission.order), admission.order)
     // A room accepts a join after its end, but nobody is added.
     if let ended = RefusalNotice(endOf: view.state) { throw ended }
     try await checkMembership(of: admission)
-    return OrderSeat(order: admission.order, guest: admission.guest, isNew: admission.isNew, view: view)
+    return OrderSeat(order: admission.order, participant: admission.participant, isNew: admission.isNew, view: view)
   }
 
   /// Removes somebody from the room who left the circle while joining.
   private func checkMembership(of admission: OrderAdmission) async throws {
-    let (order, guest) = (admission.order, admission.guest)
+    let (order, participant) = (admission.order, admission.participant)
     do {
-      _ = try await directory.admission(order.tenant, order.id, guest.phone)
+      _ = try await directory.admission(order.tenant, order.id, participant.phone)
     } catch let rejection as RecordRejection where rejection.code == .notMember || rejection.code == .notJoined {
-      try await dismiss(guest, from: order)
+      try await dismiss(participant, from: order)
       throw rejection
     }
   }
@@ -86,7 +86,7 @@ package struct CollaborativeOrders: Sendable {
     let charges = OrderCommand.ChargesRequest(
       delivery: OrderCommand.ChargesRequest.Charge(menu.charges.delivery, in: menu.currency), isTenants: true)
     // A fixed id, so that a later change by the tenant is not undone when the room is opened again.
-    let id = OperationID(participant: admission.initiator.participant, value: "records:delivery")
+    let id = OperationID(participant: admission.initiator.id, value: "records:delivery")
     _ = try await ask(Operation(id: id, after: nil, command: .setCharges(charges)), admission.order)
   }
 
@@ -114,10 +114,11 @@ package struct CollaborativeOrders: Sendable {
   private static let patience = Duration.seconds(10)
 
   private func join(
-    _ guest: CollaborativeOrderRecord.Guest, _ authority: OrderCommand.JoinAuthority, of order: CollaborativeOrderRecord
+    _ participant: KnownParticipant, _ authority: OrderCommand.JoinAuthority, of order: CollaborativeOrderRecord
   ) -> Operation<OrderCommand> {
-    let join = OrderCommand.Join(name: guest.name, tenant: order.tenant, circle: order.circle, authority: authority)
-    return operation(.join(join), by: guest.participant)
+    let join = OrderCommand.Join(
+      name: participant.name, tenant: order.tenant, circle: order.circle, authority: authority)
+    return operation(.join(join), by: participant.id)
   }
 
   /// An operation with an id that is not used again.
@@ -128,18 +129,18 @@ package struct CollaborativeOrders: Sendable {
   // MARK: Taking part
 
   /// The state of an order, for a participant.
-  package func view(_ tenant: String, _ order: String, by phone: PhoneNumber) async throws -> CollaborativeOrderView {
+  package func view(_ tenant: TenantID, _ order: String, by phone: PhoneNumber) async throws -> CollaborativeOrderView {
     try await view(of: try await directory.admission(tenant, order, phone).order)
   }
 
   /// The same for the tenant.
-  package func view(_ tenant: String, _ order: String) async throws -> CollaborativeOrderView {
+  package func view(_ tenant: TenantID, _ order: String) async throws -> CollaborativeOrderView {
     try await view(of: try await directory.collaborativeOrder(tenant, order))
   }
 
   /// A tenant's running orders, newest first. Those whose rooms cannot be reached now are as last reported.
   package func running(
-    _ tenant: String, size: Int, after: PageToken?
+    _ tenant: TenantID, size: Int, after: PageToken?
   ) async throws -> Page<(order: CollaborativeOrderRecord, view: CollaborativeOrderView?)> {
     let page = try await directory.runningOrders(tenant, size: size, after: after)
     let views = await withTaskGroup { group in
@@ -165,15 +166,15 @@ package struct CollaborativeOrders: Sendable {
   ///
   /// - Parameter operation: an id chosen by the caller; a retry with the same id is applied once.
   package func perform(
-    _ command: OrderCommand, _ tenant: String, _ order: String, by phone: PhoneNumber, operation: String
+    _ tenant: TenantID, _ command: OrderCommand, _ order: String, by phone: PhoneNumber, operation: String
   ) async throws -> CollaborativeOrderView {
     let admission = try await directory.admission(tenant, order, phone)
-    return try await perform(command, admission.order, as: admission.guest.participant, operation: operation)
+    return try await perform(command, admission.order, as: admission.participant.id, operation: operation)
   }
 
   /// The same for the tenant's staff, who may act for any participant.
   package func perform(
-    _ command: OrderCommand, _ tenant: String, _ order: String, as participant: ParticipantID, operation: String
+    _ tenant: TenantID, _ command: OrderCommand, _ order: String, as participant: ParticipantID, operation: String
   ) async throws -> CollaborativeOrderView {
     let record = try await view(tenant, order).order
     return try await perform(command, record, as: participant, operation: operation)
@@ -195,7 +196,7 @@ package struct CollaborativeOrders: Sendable {
   ///
   /// - Parameter operation: as in `perform`.
   package func setCharges(
-    _ request: OrderCommand.ChargesRequest, _ tenant: String, _ order: String, operation: String
+    _ tenant: TenantID, _ request: OrderCommand.ChargesRequest, _ order: String, operation: String
   ) async throws -> CollaborativeOrderView {
     let view = try await view(tenant, order)
     let id = OperationID(participant: view.state.owner, value: "http:\(operation)")
@@ -209,16 +210,16 @@ package struct CollaborativeOrders: Sendable {
 
   /// Removes somebody from a circle and from its running order. Must be repeated until it succeeds.
   package func removeFromCircle(
-    _ tenant: String, _ circle: String, _ phone: PhoneNumber, by remover: PhoneNumber,
-    if condition: Precondition = .none
+    _ tenant: TenantID, _ circle: String, _ phone: PhoneNumber, by remover: PhoneNumber,
+    staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Circle {
     try await dismissing(tenant, phone, from: circle, isOwnWish: remover == phone) {
-      try await directory.removeFromCircle(tenant, circle, phone, by: remover, if: condition)
+      try await directory.removeFromCircle(tenant, circle, phone, by: remover, staff: staff, if: condition)
     }
   }
 
   /// Removes somebody who leaves by themselves. The owner may leave, too.
-  package func leaveCircle(_ tenant: String, _ circle: String, _ phone: PhoneNumber) async throws {
+  package func leaveCircle(_ tenant: TenantID, _ circle: String, _ phone: PhoneNumber) async throws {
     _ = try await dismissing(tenant, phone, from: circle, isOwnWish: true) {
       try await directory.leaveCircle(tenant, circle, phone)
     }
@@ -226,7 +227,7 @@ package struct CollaborativeOrders: Sendable {
 
   /// Removes somebody from a circle, and then from its running order.
   private func dismissing(
-    _ tenant: String, _ phone: PhoneNumber, from id: String, isOwnWish: Bool, _ remove: () async throws -> Circle
+    _ tenant: TenantID, _ phone: PhoneNumber, from id: String, isOwnWish: Bool, _ remove: () async throws -> Circle
   ) async throws -> Circle {
     do {
       let circle = try await remove()
@@ -243,23 +244,23 @@ package struct CollaborativeOrders: Sendable {
   ///
   /// - Throws: `customer_not_found`, `version_mismatch`.
   package func eraseCustomer(
-    _ tenant: String, _ phone: PhoneNumber, if condition: Precondition = .none
+    _ tenant: TenantID, _ phone: PhoneNumber, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws {
     try condition.check(try await directory.customer(tenant, phone).version)
     try await dismiss(tenant, phone)
-    try await directory.eraseCustomer(tenant, phone, if: condition)
+    try await directory.eraseCustomer(tenant, phone, by: staff, if: condition)
   }
 
   /// Removes somebody from their circles' running orders.
-  package func dismiss(_ tenant: String, _ phone: PhoneNumber, from circle: String? = nil) async throws {
-    for (order, guest) in try await directory.runningSeats(of: phone, in: circle, tenant) {
-      try await dismiss(guest, from: order)
+  package func dismiss(_ tenant: TenantID, _ phone: PhoneNumber, from circle: String? = nil) async throws {
+    for (order, participant) in try await directory.runningSeats(tenant, of: phone, in: circle) {
+      try await dismiss(participant, from: order)
     }
   }
 
-  private func dismiss(_ guest: CollaborativeOrderRecord.Guest, from order: CollaborativeOrderRecord) async throws {
+  private func dismiss(_ participant: KnownParticipant, from order: CollaborativeOrderRecord) async throws {
     do {
-      _ = try await ask(operation(.dismiss, by: guest.participant), order)
+      _ = try await ask(operation(.dismiss, by: participant.id), order)
     } catch let notice as RefusalNotice
       where notice.code == OrderRejection.Kind.notJoined.rawValue || notice.isEndOfOrder
     {
@@ -275,7 +276,7 @@ package struct CollaborativeOrders: Sendable {
     let (sequence, state) = try await ask(operation, order.room)
     guard let state else { throw RecordRejection(.orderNotFound, "the order has not begun") }
     // The room of a guests' order may have been deleted, and its name used again.
-    guard order.id == order.room.name || order.id == CollaborativeOrderRecord(room: order.room, state).id else {
+    guard order.isForMembers || order.id == CollaborativeOrderRecord(room: order.room, state).id else {
       throw RecordRejection(.orderEnded, "the order has ended")
     }
     return CollaborativeOrderView(order: order, sequence: sequence, state: state)
@@ -303,7 +304,7 @@ package struct CollaborativeOrderView: Sendable {
 /// A participant's place in an order.
 package struct OrderSeat: Sendable {
   package let order: CollaborativeOrderRecord
-  package let guest: CollaborativeOrderRecord.Guest
+  package let participant: KnownParticipant
   /// Whether this request has started the order.
   package let isNew: Bool
   package let view: CollaborativeOrderView

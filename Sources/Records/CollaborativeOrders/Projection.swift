@@ -37,18 +37,17 @@ extension RecordTransaction {
     var reported = try withoutErased(whole, in: room, isLast: RecordEventType(event) != nil)
     let first = CollaborativeOrderRecord(room: room, reported)
     let known = try collaborativeOrder(reported.tenant, first.id)
-    if known == nil { try insert(first, isForMembers: reported.isForMembers, isOpen: true) }
     if !reported.isForMembers { try takeOverGuests(of: room, into: first) }
     var order = known ?? first
     let people = try people(of: reported, in: order)
     // Members whom an earlier version has erased were not noted.
     if reported.isForMembers { reported.redact { people[$0] == nil && !Entry.isGuest($0) } }
     order.become(reported)
-    try update(order, reported)
+    if known == nil { try insert(order) } else { try update(order) }
     // The kitchen may wait until the guests have paid.
     if case .finalized = event, let now = reported.finalizedAt, try !beginBill(of: order, reported, at: now) {
       try placeOrders(of: order, reported, at: now)
-      try notify(.placed, of: order, to: reported.surprisedParticipants, at: order.updatedAt)
+      try notify(.placed, of: order, to: reported.participantsWhoDidNotPlaceIt, at: order.updatedAt)
     }
     if !reported.leftOut.isEmpty {
       let hungry = reported.participants.map(\.id).filter { id in reported.leftOut.contains { $0.addedBy == id } }
@@ -78,10 +77,10 @@ extension RecordTransaction {
       SELECT $1, phone, tenant, participant, name, joined_at FROM order_participants
       WHERE collaborative_order = $2 AND tenant || '' = $3
       ON CONFLICT (collaborative_order, phone) DO NOTHING
-      """, .text(order.id), .text(room.name), .text(order.tenant))
+      """, order.id, room, order.tenant)
     try run(
-      "DELETE FROM order_participants WHERE collaborative_order = $1 AND tenant || '' = $2", .text(room.name),
-      .text(order.tenant))
+      "DELETE FROM order_participants WHERE collaborative_order = $1 AND tenant || '' = $2", room,
+      order.tenant)
   }
 
   private func read(_ report: StoredReport, of room: RoomID) throws(StoreError) -> (event: OrderEvent, state: OrderRoom)
@@ -97,8 +96,7 @@ extension RecordTransaction {
   private func people(
     of state: CollaborativeOrder, in order: CollaborativeOrderRecord
   ) throws -> [ParticipantID: PhoneNumber] {
-    var phones = Dictionary(
-      try guests(of: order).map { ($0.participant, $0.phone) }, uniquingKeysWith: { first, _ in first })
+    var phones = try phones(in: order)
     if state.isForMembers { return phones }
     for participant in Set(state.participants.map(\.id) + [state.owner]) {
       guard let phone = PhoneNumber(customer: participant.value, of: state.tenant) else { continue }
@@ -113,14 +111,10 @@ extension RecordTransaction {
 
 extension PhoneNumber {
   /// A phone number from a customer's id, `{tenant}_{phone}`; nil if it is none.
-  init?(customer id: String, of tenant: String) {
-    guard id.hasPrefix("\(tenant)_") else { return nil }
-    let text = String(id.dropFirst(tenant.count + 1))
-    do throws(PhoneNumberFault) {
-      self = try PhoneNumber(text, rule: text.hasPrefix("+") ? .e164 : .tenDigits)
-    } catch {
-      return nil
-    }
+  init?(customer id: String, of tenant: TenantID) {
+    let prefix = "\(tenant)_"
+    guard id.hasPrefix(prefix) else { return nil }
+    self.init(storedText: String(id.dropFirst(prefix.count)))
   }
 }
 

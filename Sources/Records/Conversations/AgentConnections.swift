@@ -1,5 +1,5 @@
 import Ordering
-import RoomCore
+package import RoomCore
 import Store
 
 /// Connections of agents' clients, such as sessions of the Model Context Protocol. They have their own ids, because a
@@ -16,7 +16,7 @@ extension Directory {
   /// Opens a connection and starts a conversation in it.
   ///
   /// - Returns: the connection's id, which cannot be guessed.
-  package func beginConnection(_ tenant: String, orderState: String) async throws -> String {
+  package func beginConnection(_ tenant: TenantID, orderState: String) async throws -> String {
     let (now, id, conversation) = (now(), Self.prefix + makeID(), makeID())
     return try await store.writeRecords { records in
       try records.insert(AssistantSession(id: conversation, tenant: tenant, orderState: orderState, at: now))
@@ -29,38 +29,37 @@ extension Directory {
   ///
   /// - Returns: the conversation's id.
   /// - Throws: `session_not_found`.
-  package func joinConversation(_ tenant: String, _ id: String) async throws -> String {
+  package func joinConversation(_ tenant: TenantID, _ id: String) async throws -> String {
     try await store.writeRecords { records in
       let conversation = try records.requireSession(tenant, id).id
-      try records.run("UPDATE assistant_sessions SET joins = joins + 1 WHERE id = $1", [.text(conversation)])
+      try records.run("UPDATE assistant_sessions SET joins = joins + 1 WHERE id = $1", conversation)
       return conversation
     }
   }
 
   /// How often `joinConversation` was called.
-  package func joins(_ tenant: String, of conversation: String) async throws -> Int64 {
+  package func joins(_ tenant: TenantID, of conversation: String) async throws -> Int64 {
     try await store.readRecords { records in
-      try records.run(
-        "SELECT joins FROM assistant_sessions WHERE id = $1 AND tenant = $2", [.text(conversation), .text(tenant)]
-      ).first?.integer(0) ?? 0
+      try records.first(
+        Int64.self, "SELECT joins FROM assistant_sessions WHERE id = $1 AND tenant = $2", conversation, tenant) ?? 0
     }
   }
 
   /// - Parameter orderState: for a new conversation, if the last one was erased or has expired.
   /// - Returns: the id of the connection's conversation.
   /// - Throws: `session_not_found`.
-  package func useConnection(_ tenant: String, _ id: String, orderState: String) async throws -> String {
+  package func useConnection(_ tenant: TenantID, _ id: String, orderState: String) async throws -> String {
     let (connection, isThere) = try await store.readRecords { records in
       let connection = try records.requireStored(tenant, id)
       return (connection, try records.isStored(connection.linked))
     }
-    guard isThere else { return try await renewConversation(of: id, tenant, orderState: orderState) }
+    guard isThere else { return try await renewConversation(tenant, of: id, orderState: orderState) }
     // Updated often enough that the connection does not expire.
     let now = now()
     if connection.updatedAt < now.advanced(by: .seconds(-24 * 3600)) {
       try await store.writeRecords { records in
         _ = try records.run(
-          "UPDATE assistant_sessions SET updated_at = $1 WHERE id = $2", [.integer(now.millis), .text(id)])
+          "UPDATE assistant_sessions SET updated_at = $1 WHERE id = $2", now, id)
       }
     }
     return connection.linked
@@ -69,14 +68,14 @@ extension Directory {
   /// Starts a new conversation in a connection. The previous one stays available under its id.
   ///
   /// - Returns: the new conversation's id.
-  package func renewConversation(of connection: String, _ tenant: String, orderState: String) async throws -> String {
+  package func renewConversation(_ tenant: TenantID, of connection: String, orderState: String) async throws -> String {
     let (now, id) = (now(), makeID())
     return try await store.writeRecords { records in
       _ = try records.requireStored(tenant, connection)
       try records.insert(AssistantSession(id: id, tenant: tenant, orderState: orderState, at: now))
       try records.run(
         "UPDATE assistant_sessions SET order_state = $1, updated_at = $2 WHERE id = $3",
-        [.text("\"\(id)\""), .integer(now.millis), .text(connection)])
+        "\"\(id)\"", now, connection)
       return id
     }
   }
@@ -85,7 +84,7 @@ extension Directory {
   ///
   /// - Parameter id: ignored if it is not a connection's.
   /// - Throws: `session_not_found`.
-  package func endConnection(_ tenant: String, _ id: String) async throws {
+  package func endConnection(_ tenant: TenantID, _ id: String) async throws {
     try await store.writeRecords { records in
       let stored = try records.requireStored(tenant, id)
       guard Self.isConnection(id) else { return }
@@ -97,7 +96,7 @@ extension Directory {
 }
 
 extension AssistantSession {
-  init(id: String, tenant: String, phone: PhoneNumber? = nil, orderState: String, at time: Timestamp) {
+  init(id: String, tenant: TenantID, phone: PhoneNumber? = nil, orderState: String, at time: Timestamp) {
     self.init(
       id: id, tenant: tenant, phone: phone, orderState: orderState, createdAt: time, updatedAt: time, version: 1)
   }
@@ -109,12 +108,12 @@ extension AssistantSession {
 extension RecordTransaction {
   /// - Parameter id: a conversation's, or a connection's, which returns its conversation.
   /// - Throws: `session_not_found`.
-  func requireSession(_ tenant: String, _ id: String) throws -> AssistantSession {
+  func requireSession(_ tenant: TenantID, _ id: String) throws -> AssistantSession {
     let stored = try requireStored(tenant, id)
     return Directory.isConnection(id) ? try requireStored(tenant, stored.linked) : stored
   }
 
   fileprivate func isStored(_ id: String) throws -> Bool {
-    try !run("SELECT 1 FROM assistant_sessions WHERE id = $1", [.text(id)]).isEmpty
+    try !run("SELECT 1 FROM assistant_sessions WHERE id = $1", id).isEmpty
   }
 }

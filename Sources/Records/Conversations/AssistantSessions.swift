@@ -5,7 +5,7 @@ import Store
 /// A voice agent's conversation with a customer.
 package struct AssistantSession: Equatable, Sendable {
   package let id: String
-  package let tenant: String
+  package let tenant: TenantID
   /// Nil until it is known.
   package let phone: PhoneNumber?
   /// What the assistant knows of the order, as JSON.
@@ -37,7 +37,7 @@ extension Directory {
 
   /// Creates a session with an id that cannot be guessed.
   package func beginSession(
-    _ tenant: String, phone: PhoneNumber?, orderState: String
+    _ tenant: TenantID, phone: PhoneNumber?, orderState: String
   ) async throws -> AssistantSession {
     let session = AssistantSession(id: makeID(), tenant: tenant, phone: phone, orderState: orderState, at: now())
     return try await store.writeRecords { records in
@@ -47,7 +47,7 @@ extension Directory {
   }
 
   /// - Throws: `session_not_found`.
-  package func session(_ tenant: String, _ id: String) async throws -> AssistantSession {
+  package func session(_ tenant: TenantID, _ id: String) async throws -> AssistantSession {
     try await store.readRecords { try $0.requireSession(tenant, id) }
   }
 
@@ -55,7 +55,7 @@ extension Directory {
   ///
   /// - Throws: `session_not_found`.
   package func session(
-    _ tenant: String, _ id: String, answering call: String?
+    _ tenant: TenantID, _ id: String, answering call: String?
   ) async throws -> (session: AssistantSession, answered: AnsweredCall?) {
     try await store.readRecords { records in
       let session = try records.requireSession(tenant, id)
@@ -71,7 +71,7 @@ extension Directory {
   /// - Returns: the stored result.
   /// - Throws: `session_not_found`.
   package func answer(
-    _ call: AnsweredCall?, in id: String, _ tenant: String,
+    _ tenant: TenantID, _ call: AnsweredCall?, in id: String,
     changing change: @escaping @Sendable (String, PhoneNumber?) throws -> (orderState: String, phone: PhoneNumber?)
   ) async throws -> AnsweredCall? {
     let now = now()
@@ -82,16 +82,13 @@ extension Directory {
       let version = session.version + 1
       try records.run(
         "UPDATE assistant_sessions SET phone = $1, order_state = $2, updated_at = $3, version = $4 WHERE id = $5",
-        [
-          RecordValue(phone?.text), .text(orderState), .integer(max(session.updatedAt, now).millis), .integer(version),
-          .text(session.id),
-        ])
+        phone, orderState, max(session.updatedAt, now), version, session.id)
       guard let call else { return nil }
       try records.run(
         "INSERT INTO assistant_calls (session, call, number, fingerprint, result) VALUES ($1, $2, $3, $4, $5)",
-        [.text(session.id), .text(call.id), .integer(version), .text(call.fingerprint), .text(call.result)])
+        session.id, call.id, version, call.fingerprint, call.result)
       try records.run(
-        SessionQueries.forgotten, [.text(session.id), .integer(version - Int64(Directory.rememberedCalls))])
+        SessionQueries.forgotten, session.id, version - Int64(Directory.rememberedCalls))
       return call
     }
   }
@@ -107,8 +104,8 @@ extension Directory {
   {
     let limit = now().advanced(by: .zero - age)
     return try await store.writeRecords { records in
-      let old = try records.run(SessionQueries.unused, [.integer(limit.millis), RecordValue(count)])
-      for row in old { try records.deleteSession(try row.text(0)) }
+      let old = try records.values(String.self, SessionQueries.unused, limit, count)
+      for id in old { try records.deleteSession(id) }
       return old.count
     }
   }
@@ -121,42 +118,52 @@ enum SessionQueries {
 }
 
 extension RecordTransaction {
-  func insert(_ session: AssistantSession) throws {
-    try run(
-      """
-      INSERT INTO assistant_sessions (id, tenant, phone, order_state, created_at, updated_at, version)
-      VALUES ($1, $2, $3, $4, $5, $6, $7)
-      """,
-      [
-        .text(session.id), .text(session.tenant), RecordValue(session.phone?.text), .text(session.orderState),
-        .integer(session.createdAt.millis), .integer(session.updatedAt.millis), .integer(session.version),
-      ])
-  }
-
   /// - Throws: `session_not_found`.
-  func requireStored(_ tenant: String, _ id: String) throws -> AssistantSession {
-    let rows = try run(
-      """
-      SELECT phone, order_state, created_at, updated_at, version FROM assistant_sessions WHERE id = $1 AND tenant = $2
-      """, [.text(id), .text(tenant)])
-    guard let row = rows.first else {
+  func requireStored(_ tenant: TenantID, _ id: String) throws -> AssistantSession {
+    guard let session = try select(AssistantSession.self, "WHERE tenant = $1 AND id = $2", tenant, id).first else {
       throw RecordRejection(.sessionNotFound, "there is no such session, or it has expired")
     }
-    return AssistantSession(
-      id: id, tenant: tenant, phone: row[0].text == nil ? nil : try row.phone(0),
-      orderState: try row.text(1), createdAt: try row.time(2), updatedAt: try row.time(3),
-      version: try row.integer(4))
+    return session
   }
 
   fileprivate func answeredCall(_ call: String, in session: String) throws -> AnsweredCall? {
     try run(
       "SELECT fingerprint, result FROM assistant_calls WHERE session = $1 AND call = $2",
-      [.text(session), .text(call)]
-    ).first.map { row in AnsweredCall(id: call, fingerprint: try row.text(0), result: try row.text(1)) }
+      session, call
+    ).first.map { try AnsweredCall(id: call, fingerprint: $0["fingerprint"], result: $0["result"]) }
   }
 
   func deleteSession(_ id: String) throws {
-    try run("DELETE FROM assistant_calls WHERE session = $1", [.text(id)])
-    try run("DELETE FROM assistant_sessions WHERE id = $1", [.text(id)])
+    try run("DELETE FROM assistant_calls WHERE session = $1", id)
+    try run("DELETE FROM assistant_sessions WHERE id = $1", id)
+  }
+}
+
+extension AssistantSession: StoredRecord {
+  enum Column: String, TableColumn {
+    case id, tenant, phone, version
+    case orderState = "order_state"
+    case createdAt = "created_at"
+    case updatedAt = "updated_at"
+  }
+
+  static let table = Table<Column>("assistant_sessions", key: [.id])
+
+  func value(of column: Column) -> any ColumnValue {
+    switch column {
+    case .id: id
+    case .tenant: tenant
+    case .phone: phone
+    case .version: version
+    case .orderState: orderState
+    case .createdAt: createdAt
+    case .updatedAt: updatedAt
+    }
+  }
+
+  init(_ row: Row<Column>) throws {
+    try self.init(
+      id: row[.id], tenant: row[.tenant], phone: row[.phone], orderState: row[.orderState], createdAt: row[.createdAt],
+      updatedAt: row[.updatedAt], version: row[.version])
   }
 }

@@ -5,7 +5,7 @@ package import RoomCore
 package struct Customer: Versioned, Equatable, Sendable {
   package static let maxAddresses = 20
 
-  package let tenant: String
+  package let tenant: TenantID
   package let phone: PhoneNumber
   package var name: String
   package var email: String?

@@ -1,5 +1,6 @@
 package import JSONText
 import Ordering
+import RoomCore
 package import Wire
 
 /// `{phone, name?, email?, language?, deliveryAddress?, addressLabel?}`

@@ -9,7 +9,7 @@ import Store
 package struct CustomerLinks: Sendable {
   /// What a code says. `Directory.owner(of:)` tells whether it is still true.
   package struct Claim: Equatable, Sendable {
-    let tenant: String
+    let tenant: TenantID
     let phone: PhoneNumber
     let issuedAt: Timestamp
     /// Nil in codes of a version that could not revoke them.
@@ -35,7 +35,7 @@ package struct CustomerLinks: Sendable {
     to customer: Customer, on pages: String, page: String = "me", now: Timestamp
   ) -> (text: String, end: Timestamp) {
     let end = now.advanced(by: Self.lifetime)
-    let fields = ["\(end.millis)", customer.phone.text, customer.tenant, "\(customer.linksBeginAt.millis)"]
+    let fields = ["\(end.millis)", customer.phone.text, customer.tenant.value, "\(customer.linksBeginAt.millis)"]
     let code = "\(Base64URL.text(of: fields.joined(separator: "\n").utf8)).\(signer.signature(of: fields))"
     return ("\(pages)/at/\(customer.tenant)/\(page)#\(code)", end)
   }
@@ -48,7 +48,7 @@ package struct CustomerLinks: Sendable {
     else { return nil }
     do throws(PhoneNumberFault) {
       return Claim(
-        tenant: fields[2], phone: try PhoneNumber(fields[1], rule: rule),
+        tenant: TenantID(fields[2]), phone: try PhoneNumber(fields[1], rule: rule),
         issuedAt: Timestamp(millis: end).advanced(by: .zero - Self.lifetime),
         linksBeginAt: fields.dropFirst(3).first.flatMap { Int64($0) }.map { Timestamp(millis: $0) })
     } catch {
@@ -90,15 +90,15 @@ extension Directory {
   /// Ends all links that were created for a customer, and the notifications of browsers that have opened one.
   ///
   /// - Throws: `customer_not_found`.
-  package func revokeLinks(_ tenant: String, _ phone: PhoneNumber, by author: StaffMember? = nil) async throws {
+  package func revokeLinks(_ tenant: TenantID, _ phone: PhoneNumber, by author: StaffMember? = nil) async throws {
     let now = now()
     try await store.writeRecords { records in
       // A time that no link has, whatever this node's clock says.
       let millis = max(now.millis, try records.requireCustomer(tenant, phone).linksBeginAt.millis + 1)
       try records.run(
-        "UPDATE customers SET links_revoked_at = $1 WHERE tenant = $2 AND phone = $3", .integer(millis), .text(tenant),
-        .text(phone.text))
-      try records.unsubscribeBrowsers(of: phone, tenant)
+        "UPDATE customers SET links_revoked_at = $1 WHERE tenant = $2 AND phone = $3", millis, tenant,
+        phone)
+      try records.unsubscribeBrowsers(tenant, of: phone)
       try records.log(StaffAction(.customerLinksRevoked), by: author, at: now)
     }
   }
@@ -109,12 +109,12 @@ extension Directory {
 
 extension RecordTransaction {
   /// Ends the subscriptions that were made with a customer's links, and forgets browsers that have no other.
-  func unsubscribeBrowsers(of phone: PhoneNumber, _ tenant: String) throws {
-    let rows = try run(
-      "DELETE FROM push_subscriptions WHERE tenant = $1 AND phone = $2 AND phone <> '' RETURNING browser",
-      .text(tenant), .text(phone.text))
-    for browser in try rows.map({ try $0.text(0) }) {
-      let others = try run("SELECT browser FROM push_subscriptions WHERE browser = $1 LIMIT 1", .text(browser))
+  func unsubscribeBrowsers(_ tenant: TenantID, of phone: PhoneNumber) throws {
+    let browsers = try values(
+      String.self, "DELETE FROM push_subscriptions WHERE tenant = $1 AND phone = $2 AND phone <> '' RETURNING browser",
+      tenant, phone)
+    for browser in browsers {
+      let others = try run("SELECT browser FROM push_subscriptions WHERE browser = $1 LIMIT 1", browser)
       if others.isEmpty { try forget(browser: browser) }
     }
   }

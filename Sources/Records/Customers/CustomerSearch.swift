@@ -1,4 +1,5 @@
 import Ordering
+package import RoomCore
 import Store
 
 extension Directory {
@@ -8,7 +9,7 @@ extension Directory {
   /// Customers whose name or number contains a text, last changed first.
   ///
   /// Reads all customers of the tenant, at about a million per second.
-  package func findCustomers(_ tenant: String, _ text: String, atMost limit: Int = 50) async throws -> [Customer] {
+  package func findCustomers(_ tenant: TenantID, _ text: String, atMost limit: Int = 50) async throws -> [Customer] {
     guard text.unicodeScalars.count <= Self.longestSearch else {
       throw RecordRejection(.invalidField, "text must have at most \(Self.longestSearch) characters")
     }
@@ -16,15 +17,13 @@ extension Directory {
     let digits = text.filter { $0.isASCII && $0.isNumber }
     let isNumber = !digits.isEmpty && text.allSatisfy { $0.isNumber || $0.isWhitespace || "+-().".contains($0) }
     return try await store.readRecords { records in
-      try records.run(
+      try records.select(
+        Customer.self,
         """
-        SELECT \(DirectoryQueries.customerColumns) FROM customers
         WHERE tenant = $1 AND (lower(name) LIKE $2 ESCAPE '\\' OR phone LIKE $3)
         ORDER BY updated_at DESC, phone LIMIT $4
         """,
-        .text(tenant), .text("%\(text.trimmed.lowercased().escapedForLike)%"), .text(isNumber ? "%\(digits)%" : ""),
-        RecordValue(limit)
-      ).map { try Customer($0, tenant: tenant) }
+        tenant, "%\(text.trimmed.lowercased().escapedForLike)%", isNumber ? "%\(digits)%" : "", limit)
     }
   }
 }

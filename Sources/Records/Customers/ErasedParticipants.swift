@@ -17,8 +17,8 @@ extension RecordTransaction {
     let tenant = redaction.tenant
     let seats = try run(
       "DELETE FROM order_participants WHERE tenant = $1 AND phone = $2 RETURNING collaborative_order, participant",
-      .text(tenant), .text(phone.text)
-    ).map { (order: try orderID(notedAs: try $0.text(0)), participant: ParticipantID(try $0.text(1))) }
+      tenant, phone
+    ).map { try (order: orderID(notedAs: $0["collaborative_order"]), participant: $0["participant"] as ParticipantID) }
     // A tenant's own clients may join any room with the customer's id.
     let customerIDs = Set(redaction.numbers.map { ParticipantID("\(tenant)_\($0)") })
     for room in try roomsThatWillReport(tenant) {
@@ -36,13 +36,13 @@ extension RecordTransaction {
           """
           UPDATE collaborative_orders SET status = 'cancelled', is_open = 1 WHERE id = $1 AND is_open = 0
             AND initiated_by = $2
-          """, .text(id), .text(seat.participant.value))
+          """, id, seat.participant)
       }
       let order = try collaborativeOrder(tenant, id)
       for seat in seatsByOrder[id] ?? [] {
         // Until an order has a record, its guests are noted under the room's name.
         let room = order?.room.name ?? id
-        try forgetBrowsers("room = $1 AND participant = $2", room, seat.participant.value)
+        try forgetBrowsers("room = $1 AND participant = $2", room, seat.participant)
         guard order?.status.isTerminal != true else { continue }
         try noteErased(seat.participant, in: room, as: own.pseudonym, at: now)
       }
@@ -55,16 +55,16 @@ extension RecordTransaction {
 
   /// Guests are noted under the room's name until its next report, and an order that has ended makes none.
   private func orderID(notedAs name: String) throws -> String {
-    let rows = try run(
+    try first(
+      String.self,
       "SELECT id FROM collaborative_orders WHERE id > $2 AND id < $3 AND session_id = $1 ORDER BY id DESC LIMIT 1",
-      .text(name), .text("\(name)~0"), .text("\(name)~\(Int64.max)"))
-    return try rows.first?.text(0) ?? name
+      name, "\(name)~0", "\(name)~\(Int64.max)") ?? name
   }
 
   /// Erases from one order, its placed orders, its bill, and their events.
   private func erase(from order: CollaborativeOrderRecord, with redaction: inout Redaction) throws -> [String] {
-    let placed = try ordersPlaced(by: order.id, order.tenant)
-    let bill = try self.bill(order.id, order.tenant)
+    let placed = try ordersPlaced(order.tenant, by: order.id)
+    let bill = try self.bill(order.tenant, order.id)
     let open = placed.filter { !$0.status.isEnd }.map(\.id)
     let isWaiting = !order.status.isTerminal || bill.map { $0.placedAt == nil && $0.status != .cancelled } == true
     if isWaiting || !open.isEmpty { redaction.openOrders.formUnion(open + [order.id]) }
@@ -72,34 +72,36 @@ extension RecordTransaction {
     if let state = order.state {
       names = state.names(of: redaction.participants)
       redaction.names.formUnion(names)
-      try update(order, try state.erasing(redaction, keepsNotes: redaction.openOrders.contains(order.id)))
+      var erased = order
+      erased.state = try state.erasing(redaction, keepsNotes: redaction.openOrders.contains(order.id))
+      try update(erased)
     }
     for number in redaction.numbers {
       try run(
-        "UPDATE collaborative_orders SET initiated_by = replace(initiated_by, $2, $3) WHERE id = $1", .text(order.id),
-        .text(number), .text(redaction.pseudonym.text))
+        "UPDATE collaborative_orders SET initiated_by = replace(initiated_by, $2, $3) WHERE id = $1", order.id,
+        number, redaction.pseudonym.text)
       try rewriteBill(order.id, from: number, to: redaction.pseudonym.text)
     }
     for var one in placed {
       one.erase(guestCalled: names, with: redaction)
-      try replace(one)
+      try update(one)
     }
     let last = (placed.map(\.updatedAt) + [bill?.updatedAt ?? order.updatedAt]).reduce(order.updatedAt) { max($0, $1) }
     let copies = try self.copies(
-      saying: order.room.name, order.tenant, from: order.createdAt.advanced(by: .zero - Directory.clockSkew),
+      order.tenant, saying: order.room.name, from: order.createdAt.advanced(by: .zero - Directory.clockSkew),
       to: last.advanced(by: Directory.clockSkew))
     try redact(copies, with: redaction)
     return placed.map(\.id)
   }
 
   /// The rooms of running orders that anybody may join, and those whose first report may still wait.
-  private func roomsThatWillReport(_ tenant: String) throws -> [String] {
-    try run(
+  private func roomsThatWillReport(_ tenant: TenantID) throws -> [String] {
+    try values(
+      String.self,
       """
       SELECT session_id FROM collaborative_orders WHERE tenant = $1 AND status IN ('active', 'locked') AND for_members = 0
       UNION SELECT room FROM outbox
-      """, .text(tenant)
-    ).map { try $0.text(0) }
+      """, tenant)
   }
 
   private func noteErased(_ id: ParticipantID, in room: String, as pseudonym: Pseudonym, at now: Timestamp) throws {
@@ -107,17 +109,17 @@ extension RecordTransaction {
       """
       INSERT INTO erased_participants (room, digest, pseudonym, erased_at) VALUES ($1, $2, $3, $4)
       ON CONFLICT (room, digest) DO NOTHING
-      """, .text(room), .text(id.digest(in: room)), .text(pseudonym.text), .integer(now.millis))
+      """, room, id.digest(in: room), pseudonym.text, now)
   }
 
   /// A reported state without those who were erased while the order was running.
   ///
   /// - Parameter isLast: whether the room will report nothing more.
   func withoutErased(_ reported: CollaborativeOrder, in room: RoomID, isLast: Bool) throws -> CollaborativeOrder {
-    let rows = try run("SELECT digest, pseudonym FROM erased_participants WHERE room = $1", .text(room.name))
+    let rows = try run("SELECT digest, pseudonym FROM erased_participants WHERE room = $1", room)
     guard !rows.isEmpty else { return reported }
-    if isLast { try run("DELETE FROM erased_participants WHERE room = $1", .text(room.name)) }
-    let noted = Dictionary(uniqueKeysWithValues: try rows.map { (try $0.text(0), try $0.text(1)) })
+    if isLast { try run("DELETE FROM erased_participants WHERE room = $1", room) }
+    let noted = [String: String](uniqueKeysWithValues: try rows.map { try ($0["digest"], $0["pseudonym"]) })
     var state = reported
     let items = reported.items + reported.leftOut
     let ids = reported.participants.map(\.id) + items.map(\.addedBy) + [reported.initiatedBy] + reported.removals.keys
@@ -137,7 +139,7 @@ extension RecordTransaction {
   /// Deletes what was noted for rooms that never reported their end, because their order never began.
   func deleteErasedParticipants(at now: Timestamp) throws {
     let limit = now.advanced(by: .seconds(-60 * 24 * 3600))
-    try run("DELETE FROM erased_participants WHERE erased_at < $1", .integer(limit.millis))
+    try run("DELETE FROM erased_participants WHERE erased_at < $1", limit)
   }
 }
 
@@ -170,7 +172,7 @@ extension CollaborativeOrder {
     for (index, item) in items.enumerated() { state.items[index].customization = note(item, isNeeded: keepsNotes) }
     for (index, item) in leftOut.enumerated() { state.leftOut[index].customization = note(item, isNeeded: false) }
     // Ids may contain the number, and are in many places.
-    return try StoredParts.value(try redaction.withoutNumbers(in: StoredParts.text(state)))
+    return try CollaborativeOrder(storedText: redaction.withoutNumbers(in: state.storedText))
   }
 }
 

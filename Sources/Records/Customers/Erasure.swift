@@ -42,13 +42,13 @@ extension Directory {
   /// Everything is read at one moment.
   ///
   /// - Throws: `customer_not_found`.
-  package func exportCustomer(_ tenant: String, _ phone: PhoneNumber) async throws -> CustomerExport {
+  package func exportCustomer(_ tenant: TenantID, _ phone: PhoneNumber) async throws -> CustomerExport {
     let now = now()
     return try await store.readRecords { records in
       let customer = try records.requireCustomer(tenant, phone)
-      let circles = try records.allCircles(of: phone, tenant)
+      let circles = try records.allCircles(tenant, of: phone)
       return CustomerExport(
-        customer: customer, circles: circles, orders: try records.allOrders(of: phone, tenant), exportedAt: now)
+        customer: customer, circles: circles, orders: try records.allOrders(tenant, of: phone), exportedAt: now)
     }
   }
 
@@ -56,13 +56,13 @@ extension Directory {
   ///
   /// - Throws: `customer_not_found`, `version_mismatch`.
   package func eraseCustomer(
-    _ tenant: String, _ phone: PhoneNumber, if condition: Precondition = .none
+    _ tenant: TenantID, _ phone: PhoneNumber, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws {
     let (now, pseudonym) = (now(), Pseudonym(makeID()))
     // The slow search runs before the write transaction, which then only looks at newer records.
     let (forms, earlier) = try await store.readRecords { records in
       let customer = try records.requireCustomer(tenant, phone)
-      let forms = try records.formsOnceWritten(of: phone, tenant)
+      let forms = try records.formsOnceWritten(tenant, of: phone)
       return (forms, try records.search(for: customer, forms, since: Timestamp(millis: 0)))
     }
     let since = now.advanced(by: .zero - Self.clockSkew)
@@ -75,6 +75,7 @@ extension Directory {
       let redaction = Redaction(
         tenant: tenant, numbers: forms.map(\.text), pseudonym: pseudonym, names: try records.names(of: customer))
       try records.erase(customer, findings, with: redaction, at: now)
+      try records.log(StaffAction(.customerErased), by: staff, at: now)
     }
   }
 }
@@ -82,26 +83,27 @@ extension Directory {
 extension RecordTransaction {
   /// The customer's name, and those under which they have ordered.
   fileprivate func names(of customer: Customer) throws -> Set<String> {
-    let rows = try run(
+    let used = try values(
+      String?.self,
       """
       SELECT name FROM order_participants WHERE tenant = $1 AND phone = $2
       UNION SELECT customer_name FROM orders WHERE tenant = $1 AND phone = $2 AND collaborative_order IS NULL
-      """, .text(customer.tenant), .text(customer.phone.text))
+      """, customer.tenant, customer.phone)
     // Somebody who was only invited may have no name of their own.
-    return Set(rows.compactMap { $0[0].text } + [customer.name]).subtracting([Redaction.guest])
+    return Set(used.compactMap(\.self) + [customer.name]).subtracting([Redaction.guest])
   }
 
   fileprivate func search(for customer: Customer, _ forms: [PhoneNumber], since: Timestamp) throws -> Findings {
     Findings(
-      traces: try forms.map { (form: $0, found: try traces(of: $0, customer.tenant, since: since)) },
-      calls: try calls(naming: try names(of: customer), customer.tenant, since: since))
+      traces: try forms.map { (form: $0, found: try traces(customer.tenant, of: $0, since: since)) },
+      calls: try calls(customer.tenant, naming: try names(of: customer), since: since))
   }
 
   fileprivate func erase(
     _ customer: Customer, _ findings: Findings, with redaction: Redaction, at now: Timestamp
   ) throws {
     let (tenant, phone, pseudonym) = (customer.tenant, customer.phone, redaction.pseudonym)
-    for before in try allCircles(of: phone, tenant) {
+    for before in try allCircles(tenant, of: phone) {
       var circle = before
       circle.erase(phone, as: pseudonym, at: now)
       try update(circle, from: before)
@@ -109,16 +111,16 @@ extension RecordTransaction {
     var redaction = redaction
     let mentions = findings.traces.flatMap(\.found.collaborativeOrders)
     var changed = try eraseParticipant(phone, mentions: mentions, with: &redaction, at: now)
-    for var order in try allOrders(of: phone, tenant) {
+    for var order in try allOrders(tenant, of: phone) {
       order.erase(customer, as: pseudonym, at: now)
-      try replace(order)
+      try update(order)
       changed.append(order.id)
     }
     for (form, found) in findings.traces {
       for id in found.orders {
         guard var order = try order(tenant, id) else { continue }
         order.erase(participant: form, as: pseudonym, at: now)
-        try replace(order)
+        try update(order)
       }
       changed += found.orders
     }
@@ -132,29 +134,22 @@ extension RecordTransaction {
     try redact(findings.calls, with: redaction)
     // So that desks forget the name.
     for order in open { try publish(RecordEvent(.orderStatusUpdated, of: order), toWebhooks: false) }
-    try forgetBrowsers("tenant = $1 AND phone = $2 AND phone <> ''", tenant, phone.text)
+    try forgetBrowsers("tenant = $1 AND phone = $2 AND phone <> ''", tenant, phone)
     for number in redaction.numbers { try forgetBrowsers("participant = $1", "\(tenant)_\(number)") }
-    for sql in Erasure.renaming { try run(sql, .text(tenant), .text(phone.text), .text(pseudonym.text)) }
-    for sql in Erasure.deleting { try run(sql, .text(tenant), .text(phone.text)) }
+    for sql in Erasure.renaming { try run(sql, tenant, phone, pseudonym.text) }
+    for sql in Erasure.deleting { try run(sql, tenant, phone) }
     try deleteErasedParticipants(at: now)
   }
 }
 
 extension RecordTransaction {
-  func allCircles(of phone: PhoneNumber, _ tenant: String) throws -> [Circle] {
-    try all { token in
-      let rows = try run(
-        DirectoryQueries.circlesOfCustomer, DirectoryQueries.page(of: Self.pageSize, token, tenant, phone.text))
-      let found = try rows.map { row in PageToken(time: try row.integer(1), id: try row.text(0)) }
-      let page = Page(found, size: Self.pageSize) { $0 }
-      return Page(entries: try page.entries.map { try requireCircle(tenant, $0.id) }, next: page.next)
-    }
+  func allCircles(_ tenant: TenantID, of phone: PhoneNumber) throws -> [Circle] {
+    try all { try circles(tenant, of: phone, size: Self.pageSize, after: $0) }
   }
 
-  fileprivate func allOrders(of phone: PhoneNumber, _ tenant: String) throws -> [PlacedOrder] {
-    try all { token in
-      try orders(DirectoryQueries.ordersOfCustomer, tenant, phone.text, Self.pageSize, token)
-    }
+  fileprivate func allOrders(_ tenant: TenantID, of phone: PhoneNumber) throws -> [PlacedOrder] {
+    try all { try page(OrderQueries.ofCustomer, tenant, phone, size: Self.pageSize, after: $0) }.map(
+      PlacedOrder.init(row:))
   }
 
   /// Each statement has its own timeout, so long lists are read in pages.

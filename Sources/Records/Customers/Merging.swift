@@ -1,5 +1,5 @@
 package import Ordering
-import RoomCore
+package import RoomCore
 import Store
 
 extension Directory {
@@ -8,13 +8,13 @@ extension Directory {
   ///
   /// - Throws: `customer_not_found`, `invalid_field`, `version_mismatch`.
   package func changeNumber(
-    _ tenant: String, from old: PhoneNumber, to new: PhoneNumber, by author: StaffMember? = nil,
+    _ tenant: TenantID, from old: PhoneNumber, to new: PhoneNumber, by author: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> Customer {
     guard old != new else { throw RecordRejection(.invalidField, "the customer has this number already") }
     let now = now()
     // The slow search runs before the write transaction, which then only looks at newer records.
-    let earlier = try await store.readRecords { try $0.traces(of: old, tenant, since: Timestamp(millis: 0)) }
+    let earlier = try await store.readRecords { try $0.traces(tenant, of: old, since: Timestamp(millis: 0)) }
     let since = now.advanced(by: .zero - Self.clockSkew)
     return try await store.writeRecords { records in
       let before = try records.requireCustomer(tenant, old)
@@ -22,17 +22,17 @@ extension Directory {
       let other = try records.customer(tenant, new)
       let customer = other?.adding(before, at: now) ?? before.with(new, at: now)
       if other == nil { try records.insert(customer) } else { try records.update(customer) }
-      for before in try records.allCircles(of: old, tenant) {
+      for before in try records.allCircles(tenant, of: old) {
         var circle = before
         circle.changeNumber(from: old, to: new, at: now)
         try records.update(circle, from: before)
       }
       // Whoever has the browser may not be who has the new number.
-      try records.unsubscribeBrowsers(of: old, tenant)
+      try records.unsubscribeBrowsers(tenant, of: old)
       for sql in NumberChange.statements {
-        try records.run(sql, .text(tenant), .text(old.text), .text(new.text))
+        try records.run(sql, tenant, old, new)
       }
-      for traces in [earlier, try records.traces(of: old, tenant, since: since)] {
+      for traces in [earlier, try records.traces(tenant, of: old, since: since)] {
         try records.rewrite(traces, from: old, to: new)
       }
       try records.log(StaffAction(.customerMerged), by: author, at: now)
@@ -63,21 +63,20 @@ private enum NumberChange {
 extension RecordTransaction {
   /// Replaces the old number in texts, so that a later erasure finds them by the new one.
   fileprivate func rewrite(_ traces: Traces, from old: PhoneNumber, to new: PhoneNumber) throws {
-    let numbers: [RecordValue] = [.text(old.text), .text(new.text)]
     for id in traces.orders {
       try run(
         """
         UPDATE orders SET items = replace(items, $1, $2), session_id = replace(session_id, $1, $2),
           version = version + 1
         WHERE id = $3
-        """, numbers + [.text(id)])
+        """, old, new, id)
     }
     for id in traces.collaborativeOrders {
       try run(
         """
         UPDATE collaborative_orders SET state = replace(state, $1, $2), initiated_by = replace(initiated_by, $1, $2)
         WHERE id = $3
-        """, numbers + [.text(id)])
+        """, old, new, id)
       try rewriteBill(id, from: old.text, to: new.text)
     }
     for delivery in traces.copies.deliveries {
@@ -85,19 +84,19 @@ extension RecordTransaction {
         """
         UPDATE webhook_deliveries SET data = replace(data, $1, $2), attempts = replace(attempts, $1, $2)
         WHERE endpoint = $3 AND event = $4
-        """, numbers + [.text(delivery.endpoint), .text(delivery.event)])
+        """, old, new, delivery.endpoint, delivery.event)
     }
     for id in traces.copies.events {
-      try run("UPDATE events SET data = replace(data, $1, $2) WHERE id = $3", numbers + [.text(id)])
+      try run("UPDATE events SET data = replace(data, $1, $2) WHERE id = $3", old, new, id)
     }
     for id in traces.sessions {
       try run(
-        "UPDATE assistant_sessions SET order_state = replace(order_state, $1, $2) WHERE id = $3", numbers + [.text(id)])
+        "UPDATE assistant_sessions SET order_state = replace(order_state, $1, $2) WHERE id = $3", old, new, id)
     }
     for call in traces.calls {
       try run(
         "UPDATE assistant_calls SET result = replace(result, $1, $2) WHERE session = $3 AND call = $4",
-        numbers + [.text(call.session), .text(call.call)])
+        old, new, call.session, call.call)
     }
     // These links have ended.
     try delete(traces.links)

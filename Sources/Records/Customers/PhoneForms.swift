@@ -8,8 +8,8 @@ extension Directory {
   package func reach(of rule: PhoneRule) async throws -> (found: Int, lost: Int) {
     try await store.readRecords { records in
       let row = try records.run(
-        "SELECT count(*), count(CASE WHEN \(rule.condition) THEN 1 END) FROM customers")[0]
-      let (all, found) = (Int(try row.integer(0)), Int(try row.integer(1)))
+        "SELECT count(*) AS total, count(CASE WHEN \(rule.condition) THEN 1 END) AS found FROM customers")[0]
+      let (all, found): (Int, Int) = try (row["total"], row["found"])
       return (found, all - found)
     }
   }

@@ -8,7 +8,7 @@ import Store
 /// It goes by the names of fields, which all documents share, and so needs no rule for each kind of event. Everything
 /// else stays as it was written, because a delivery may still be sent.
 struct Redaction: Sendable {
-  let tenant: String
+  let tenant: TenantID
   /// The forms of the phone number, the longest first.
   let numbers: [String]
   let pseudonym: Pseudonym

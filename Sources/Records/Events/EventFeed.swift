@@ -1,6 +1,6 @@
 import Link
 package import Logging
-import RoomCore
+package import RoomCore
 import Synchronization
 
 /// Passes events on to the streams of this process, in order.
@@ -32,7 +32,7 @@ package final class EventFeed: Sendable {
     var start: Int64 = 0
     /// Nil until the first look.
     var end: Int64?
-    var waiting: [String: Latch<Wake>] = [:]
+    var waiting: [TenantID: Latch<Wake>] = [:]
     var isOver = false
   }
 
@@ -89,14 +89,14 @@ package final class EventFeed: Sendable {
   /// Waits for a tenant's next events.
   ///
   /// - Returns: nil if the stream must end, because the process stops.
-  package func next(of tenant: String, after number: Int64) async throws -> Batch? {
+  package func next(of tenant: TenantID, after number: Int64) async throws -> Batch? {
     var isPause = false
     while true {
       switch state.withLock({ $0.step(tenant, number, isPause: isPause) }) {
       case .over: return nil
       case .ready(let batch): return batch
       case .behind:
-        let (found, end) = try await directory.events(after: number, of: tenant, limit: Self.mostAtOnce)
+        let (found, end) = try await directory.events(of: tenant, after: number, limit: Self.mostAtOnce)
         return Batch(events: found.map(\.event), end: end)
       case .wait(let latch):
         guard let wake = await latch.wait() else { return nil }
@@ -177,7 +177,7 @@ package final class EventFeed: Sendable {
 }
 
 extension EventFeed.State {
-  fileprivate mutating func step(_ tenant: String, _ number: Int64, isPause: Bool) -> EventFeed.Step {
+  fileprivate mutating func step(_ tenant: TenantID, _ number: Int64, isPause: Bool) -> EventFeed.Step {
     if isOver { return .over }
     if let end, number < end {
       guard number >= start else { return .behind }

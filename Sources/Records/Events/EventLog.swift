@@ -16,19 +16,19 @@ extension Directory {
   ///
   /// - Parameter tenant: nil for all tenants.
   func events(
-    after number: Int64, of tenant: String? = nil, limit: Int
+    of tenant: TenantID? = nil, after number: Int64, limit: Int
   ) async throws -> (events: [NumberedEvent], end: Int64) {
     try await numberEvents()
     return try await store.readRecords { records in
-      let end = try records.run("SELECT coalesce((\(EventQueries.lastNumber)), 0)").first?.integer(0) ?? 0
+      let end = try records.first(Int64.self, EventQueries.lastNumber) ?? 0
       let rows =
         if let tenant {
-          try records.run(EventQueries.ofTenant, .integer(number), RecordValue(limit), .text(tenant))
+          try records.run(EventQueries.ofTenant, number, limit, tenant)
         } else {
-          try records.run(EventQueries.ofAll, .integer(number), RecordValue(limit))
+          try records.run(EventQueries.ofAll, number, limit)
         }
       let events = try rows.compactMap { try NumberedEvent($0) }
-      return (events, rows.count == limit ? try rows.last?.integer(0) ?? end : end)
+      return (events, rows.count == limit ? try rows.last.map { try $0["number"] as Int64 } ?? end : end)
     }
   }
 
@@ -37,23 +37,21 @@ extension Directory {
     try await numberEvents()
     return try await store.readRecords { records in
       try records.run("SELECT number, id FROM events WHERE number IS NOT NULL ORDER BY number DESC LIMIT 1").first
-        .map { (try $0.integer(0), try $0.text(1)) }
+        .map { try ($0["number"], $0["id"]) }
     }
   }
 
   /// Whether no event has been deleted yet.
   func hasAllEvents() async throws -> Bool {
     try await store.readRecords { records in
-      try records.run("SELECT number FROM events WHERE number IS NOT NULL ORDER BY number LIMIT 1").first
-        .map { try $0.integer(0) == 1 } ?? true
+      try records.first(Int64.self, "SELECT number FROM events WHERE number IS NOT NULL ORDER BY number LIMIT 1") ?? 1
+        == 1
     }
   }
 
   /// - Returns: nil if the event is unknown or was deleted.
   func number(ofEvent id: String) async throws -> Int64? {
-    try await store.readRecords { records in
-      try records.run("SELECT number FROM events WHERE id = $1", .text(id)).first?[0].integer
-    }
+    try await store.readRecords { try $0.first(Int64.self, "SELECT number FROM events WHERE id = $1", id) }
   }
 
   /// Events that have waited for a stream are numbered in parts, so that others need not wait.
@@ -79,20 +77,17 @@ extension Directory {
           SELECT id FROM events
           WHERE at < $1 AND (number IS NULL OR number < (\(EventQueries.lastNumber))) ORDER BY at LIMIT $2)
         RETURNING id
-        """, .integer(limit.millis), RecordValue(count)
+        """, limit, count
       ).count
     }
   }
 }
 
 enum EventQueries {
-  static let ofAll = """
-    SELECT number, id, tenant, type, at, data FROM events WHERE number > $1 ORDER BY number LIMIT $2
-    """
+  private static let select = "SELECT number, \(RecordEvent.table.columns) FROM events"
 
-  static let ofTenant = """
-    SELECT number, id, tenant, type, at, data FROM events WHERE tenant = $3 AND number > $1 ORDER BY number LIMIT $2
-    """
+  static let ofAll = "\(select) WHERE number > $1 ORDER BY number LIMIT $2"
+  static let ofTenant = "\(select) WHERE tenant = $3 AND number > $1 ORDER BY number LIMIT $2"
 
   /// The index only serves a query that has its condition.
   static let lastNumber = "SELECT max(number) FROM events WHERE number IS NOT NULL"
@@ -110,10 +105,7 @@ enum EventQueries {
 extension NumberedEvent {
   /// - Returns: nil for a type of a later version.
   fileprivate init?(_ row: RecordRow) throws {
-    guard let type = RecordEventType(rawValue: try row.text(3)) else { return nil }
-    self.init(
-      number: try row.integer(0),
-      event: RecordEvent(
-        id: try row.text(1), tenant: try row.text(2), type: type, at: try row.time(4), data: try row.text(5)))
+    guard RecordEventType(rawValue: try row["type"]) != nil else { return nil }
+    try self.init(number: row["number"], event: RecordEvent(row: row))
   }
 }

@@ -27,7 +27,7 @@ package enum RecordEventType: String, Sendable, CaseIterable {
 
 /// Something that has happened in a tenant's records.
 package struct RecordEvent: Equatable, Sendable {
-  package let tenant: String
+  package let tenant: TenantID
   package let type: RecordEventType
   /// The same for all streams, webhooks and attempts. It contains no full stop, which separates the signed parts of a
   /// webhook.
@@ -38,20 +38,34 @@ package struct RecordEvent: Equatable, Sendable {
 
   /// - Parameter key: identifies the event among those of its type: a room with `seq` and index, or a record's id and
   ///   version.
-  package init(_ type: RecordEventType, tenant: String, key: String, at: Timestamp, data: [UInt8]) {
+  package init(_ type: RecordEventType, tenant: TenantID, key: String, at: Timestamp, data: [UInt8]) {
     self.tenant = tenant
     self.type = type
     self.at = at
     self.data = String(decoding: data, as: UTF8.self)
     id = "evt_" + shortDigest("\(tenant)\n\(type.rawValue)\n\(key)")
   }
+}
 
-  init(id: String, tenant: String, type: RecordEventType, at: Timestamp, data: String) {
-    self.id = id
-    self.tenant = tenant
-    self.type = type
-    self.at = at
-    self.data = data
+extension RecordEvent: StoredRecord {
+  enum Column: String, TableColumn {
+    case id, tenant, type, at, data
+  }
+
+  static let table = Table<Column>("events", key: [.id])
+
+  func value(of column: Column) -> any ColumnValue {
+    switch column {
+    case .id: id
+    case .tenant: tenant
+    case .type: type
+    case .at: at
+    case .data: data
+    }
+  }
+
+  init(_ row: Row<Column>) throws {
+    (id, tenant, type, at, data) = try (row[.id], row[.tenant], row[.type], row[.at], row[.data])
   }
 }
 
@@ -59,30 +73,23 @@ extension RecordTransaction {
   /// Adds an event for the tenant's streams, and for each webhook that subscribes to it. Call this in the transaction
   /// that causes the event, so that it is sent if and only if that transaction commits. An event is added once.
   package func publish(_ event: RecordEvent, toWebhooks: Bool = true) throws {
-    try run(
-      "INSERT INTO events (id, tenant, type, at, data) VALUES ($1, $2, $3, $4, $5) ON CONFLICT (id) DO NOTHING",
-      [.text(event.id), .text(event.tenant), .text(event.type.rawValue), .integer(event.at.millis), .text(event.data)])
+    try insert(event, onConflict: .ignore)
     if toWebhooks { try deliver(event) }
   }
 
   /// Whether one of the tenant's webhooks gets events of this type.
-  func isEventWanted(_ type: RecordEventType, by tenant: String) throws -> Bool {
+  func isEventWanted(_ tenant: TenantID, _ type: RecordEventType) throws -> Bool {
     try webhooks(of: tenant).contains { $0.isEnabled && $0.wants(type) }
   }
 
   /// Adds an event for each webhook that subscribes to it, and not for streams.
   func deliver(_ event: RecordEvent) throws {
     for endpoint in try webhooks(of: event.tenant) where endpoint.isEnabled && endpoint.wants(event.type) {
-      try run(
-        """
-        INSERT INTO webhook_deliveries (
-          endpoint, event, type, at, data, status, due_at, tries, attempt_count, attempts)
-        VALUES ($1, $2, $3, $4, $5, 'waiting', $4, 0, 0, '[]')
-        ON CONFLICT (endpoint, event) DO NOTHING
-        """,
-        [
-          .text(endpoint.id), .text(event.id), .text(event.type.rawValue), .integer(event.at.millis), .text(event.data),
-        ])
+      let delivery = WebhookDelivery(
+        endpoint: endpoint.id, event: event.id, type: event.type.rawValue, at: event.at, data: event.data,
+        status: .waiting,
+        nextAttemptAt: event.at, attemptCount: 0, attempts: [])
+      try insert(delivery, onConflict: .ignore)
     }
   }
 }

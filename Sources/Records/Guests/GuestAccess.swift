@@ -22,7 +22,7 @@ package struct GuestAccess: Sendable {
   /// - Parameter tenant: nil if it has no record.
   package func rule(of tenant: Tenant?) -> GuestRule { tenant?.guests ?? rule }
 
-  private func rule(of tenant: String) async throws -> GuestRule { rule(of: try await directory.tenantIfAny(tenant)) }
+  private func rule(of tenant: TenantID) async throws -> GuestRule { rule(of: try await directory.tenantIfAny(tenant)) }
 
   /// Starts an order for a visitor of the tenant's page, with an invitation for others.
   ///
@@ -31,7 +31,7 @@ package struct GuestAccess: Sendable {
   ///   - isCustomer: whether they are a customer, who may always start an order.
   /// - Throws: `no_guests`.
   package func begin(
-    _ tenant: String, key: String, isCustomer: Bool
+    _ tenant: TenantID, key: String, isCustomer: Bool
   ) async throws -> (entry: Entry, invitation: Invitation) {
     guard isCustomer ? true : try await rule(of: tenant) == .anybody else {
       throw RecordRejection(.noGuests, "only the restaurant and its customers may start an order")
@@ -104,7 +104,7 @@ package struct GuestAccess: Sendable {
   package func placed(in room: RoomID, _ state: CollaborativeOrder?) async throws -> [PlacedOrder] {
     guard let state, state.status == .finalized else { return [] }
     do {
-      return try await directory.orders(placedBy: CollaborativeOrderRecord(room: room, state).id, state.tenant)
+      return try await directory.orders(state.tenant, placedBy: CollaborativeOrderRecord(room: room, state).id)
     } catch let rejection as RecordRejection where rejection.code == .orderNotFound {
       // The records do not know the order yet.
       return []

@@ -1,5 +1,6 @@
 package import JSONText
 import Ordering
+package import RoomCore
 package import Wire
 
 /// `{guest, code?, tenantId?, sessionId?, name?}`: a guest, by a secret of their browser, who comes by invitation,
@@ -7,7 +8,7 @@ package import Wire
 package struct GuestRequest: RecordRequest, Equatable {
   package enum Way: Equatable, Sendable {
     case invitation(code: String)
-    case tenant(String)
+    case tenant(TenantID)
     case room(String)
   }
 
@@ -27,7 +28,7 @@ package struct GuestRequest: RecordRequest, Equatable {
     let room: String? = try body.optional("sessionId", emptyIsAbsent: true)
     switch (code, tenant, room) {
     case (let code?, nil, nil): way = .invitation(code: code)
-    case (nil, let tenant?, nil): way = .tenant(tenant)
+    case (nil, let tenant?, nil): way = .tenant(TenantID(tenant))
     case (nil, nil, let room?): way = .room(room)
     default: throw WireError(.invalidMessage, "exactly one of code, tenantId and sessionId must be given")
     }

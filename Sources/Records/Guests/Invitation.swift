@@ -19,7 +19,7 @@ package struct Invitation: Equatable, Sendable {
   package let id: String
   /// The secret in the link.
   package let code: String
-  package let tenant: String
+  package let tenant: TenantID
   package let place: Place
   package let createdAt: Timestamp
   /// Nil: never.

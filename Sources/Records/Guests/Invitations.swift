@@ -4,13 +4,13 @@ import Store
 
 /// A guest who was let into a room.
 package struct Entry: Equatable, Sendable {
-  package let tenant: String
+  package let tenant: TenantID
   package let room: RoomID
   /// The id in the room, the same for each visit of the same browser.
   package let participant: ParticipantID
 
   /// - Parameter key: a secret of the guest's browser.
-  package init(tenant: String, room: RoomID, key: String) {
+  package init(tenant: TenantID, room: RoomID, key: String) {
     self.tenant = tenant
     self.room = room
     participant = ParticipantID("\(Self.prefix)\(shortDigest("guest\n\(room.name)\n\(key)"))")
@@ -28,31 +28,32 @@ extension Directory {
   /// - Parameter most: how many the order may have.
   /// - Throws: `too_many_invitations`.
   package func invite(
-    _ tenant: String, to room: RoomID, _ terms: Invitation.Terms = .none, atMost most: Int = Invitation.maxOfHost
+    _ tenant: TenantID, to room: RoomID, _ terms: Invitation.Terms = .none, atMost most: Int = Invitation.maxOfHost
   ) async throws -> Invitation {
     let invitation = try make(tenant, .order(room), terms)
     try await store.writeRecords { records in
       let made = try records.run(
-        "SELECT id FROM invitations WHERE session_id = $1 AND table_name IS NULL LIMIT $2", .text(room.name),
-        RecordValue(most))
+        "SELECT id FROM invitations WHERE session_id = $1 AND table_name IS NULL LIMIT $2", room,
+        most)
       guard made.count < most else {
         throw RecordRejection(
           .tooManyInvitations, "an order has at most \(most) invitations: several guests can share one")
       }
-      try records.insert(invitation, room: room)
+      try records.insert(InvitationRow(invitation: invitation, room: room))
     }
     return invitation
   }
 
   /// The invitation at a table, which stays the same.
-  package func inviteToTable(_ tenant: String, _ table: String) async throws -> (invitation: Invitation, isNew: Bool) {
+  package func inviteToTable(_ tenant: TenantID, _ table: String) async throws -> (invitation: Invitation, isNew: Bool)
+  {
     guard table.isName(maxBytes: 64) else {
       throw RecordRejection(.invalidField, "a table's name has 1 to 64 bytes without control characters")
     }
     let new = try make(tenant, .table(table), .none)
     return try await store.writeRecords { records in
-      if let known = try records.invitation(atTable: table, tenant) { return (known, false) }
-      try records.insert(new, room: nil)
+      if let known = try records.invitation(tenant, atTable: table) { return (known, false) }
+      try records.insert(InvitationRow(invitation: new))
       return (new, true)
     }
   }
@@ -62,12 +63,12 @@ extension Directory {
   ///
   /// - Throws: `invitation_not_found` if the table has no code.
   package func replaceCode(
-    ofTable table: String, _ tenant: String, by author: StaffMember? = nil
+    _ tenant: TenantID, ofTable table: String, by author: StaffMember? = nil
   ) async throws -> Invitation {
     let new = try make(tenant, .table(table), .none)
     try await store.writeRecords { records in
-      try records.withdrawInvitation(try records.requireInvitation(atTable: table, tenant).id, at: new.createdAt)
-      try records.insert(new, room: nil)
+      try records.withdrawInvitation(try records.requireInvitation(tenant, atTable: table).id, at: new.createdAt)
+      try records.insert(InvitationRow(invitation: new))
       try records.log(StaffAction(.tableCodeReplaced, table, table), by: author, at: new.createdAt)
     }
     return new
@@ -76,14 +77,16 @@ extension Directory {
   /// Makes the next guests at a table start a new order. The present one continues without it.
   ///
   /// - Throws: `invitation_not_found` if the table has no code.
-  package func clearTable(_ tenant: String, _ table: String) async throws {
+  package func clearTable(_ tenant: TenantID, _ table: String, by author: StaffMember? = nil) async throws {
+    let now = now()
     try await store.writeRecords { records in
-      let id = try records.requireInvitation(atTable: table, tenant).id
-      try records.run("UPDATE invitations SET session_id = NULL WHERE id = $1", [.text(id)])
+      let id = try records.requireInvitation(tenant, atTable: table).id
+      try records.run("UPDATE invitations SET session_id = NULL WHERE id = $1", id)
+      try records.log(StaffAction(.tableCleared, table), by: author, at: now)
     }
   }
 
-  private func make(_ tenant: String, _ place: Invitation.Place, _ terms: Invitation.Terms) throws -> Invitation {
+  private func make(_ tenant: TenantID, _ place: Invitation.Place, _ terms: Invitation.Terms) throws -> Invitation {
     let now = now()
     try terms.check(at: now)
     return Invitation(
@@ -94,12 +97,12 @@ extension Directory {
   /// The invitations to an order, oldest first, expired ones included.
   package func invitations(to room: RoomID) async throws -> [Invitation] {
     try await store.readRecords {
-      try $0.invitations("session_id = $1 AND table_name IS NULL", room.name).map(\.invitation)
+      try $0.invitations("session_id = $1 AND table_name IS NULL", room).map(\.invitation)
     }
   }
 
   /// The invitations at a tenant's tables.
-  package func tableInvitations(of tenant: String) async throws -> [Invitation] {
+  package func tableInvitations(of tenant: TenantID) async throws -> [Invitation] {
     try await store.readRecords { records in
       try records.invitations("tenant = $1 AND table_name IS NOT NULL AND withdrawn_at IS NULL", tenant)
         .map(\.invitation)
@@ -135,7 +138,7 @@ extension Directory {
         throw RecordRejection(.invitationNotFound, "there is no such invitation: ask for a new link")
       }
       try found.invitation.requireGood(at: now)
-      return found
+      return (found.invitation, found.room)
     }
   }
 
@@ -161,7 +164,7 @@ extension Directory {
       let known = try records.invitations("id = $1", invitation.id).first?.room
       if let known, known != last { return known }
       if known != nil, let perHour { try records.use(.orders(atTable: invitation, perHour: perHour), at: now) }
-      try records.run("UPDATE invitations SET session_id = $1 WHERE id = $2", .text(new.name), .text(invitation.id))
+      try records.run("UPDATE invitations SET session_id = $1 WHERE id = $2", new, invitation.id)
       return new
     }
   }
@@ -174,16 +177,15 @@ extension Directory {
     let (now, entry) = (now(), Entry(tenant: invitation.tenant, room: room, key: key))
     guard let most = invitation.mostGuests.map({ min($0, Invitation.maxCounted) }) else { return entry }
     try await store.writeRecords { records in
-      let guests = try records.run(
-        "SELECT participant FROM invitation_guests WHERE invitation = $1", .text(invitation.id)
-      ).map { try $0.text(0) }
-      if guests.contains(entry.participant.value) { return }
+      let guests = try records.values(
+        ParticipantID.self, "SELECT participant FROM invitation_guests WHERE invitation = $1", invitation.id)
+      if guests.contains(entry.participant) { return }
       guard guests.count < most else {
         throw RecordRejection(.limitExceeded, "this invitation was for \(most) people, who have all used it")
       }
       try records.run(
-        "INSERT INTO invitation_guests (invitation, participant, came_at) VALUES ($1, $2, $3)", .text(invitation.id),
-        .text(entry.participant.value), .integer(now.millis))
+        "INSERT INTO invitation_guests (invitation, participant, came_at) VALUES ($1, $2, $3)", invitation.id,
+        entry.participant, now)
     }
     return entry
   }
@@ -198,13 +200,13 @@ extension Directory {
   ) async throws -> Int {
     let limit = now().advanced(by: .zero - age)
     return try await store.writeRecords { records in
-      let old = try records.run(
+      let old = try records.values(
+        String.self,
         "SELECT id FROM invitations WHERE table_name IS NULL AND created_at < $1 ORDER BY created_at LIMIT $2",
-        .integer(limit.millis), RecordValue(count))
-      for row in old {
-        let id = try row.text(0)
-        try records.run("DELETE FROM invitation_guests WHERE invitation = $1", .text(id))
-        try records.run("DELETE FROM invitations WHERE id = $1", .text(id))
+        limit, count)
+      for id in old {
+        try records.run("DELETE FROM invitation_guests WHERE invitation = $1", id)
+        try records.run("DELETE FROM invitations WHERE id = $1", id)
       }
       return old.count
     }
@@ -214,83 +216,33 @@ extension Directory {
   package func note(_ entry: Entry, is phone: PhoneNumber) async throws {
     let now = now()
     try await store.writeRecords { records in
-      let customer = try records.requireCustomer(entry.tenant, phone)
-      try records.run(
-        """
-        INSERT INTO order_participants (collaborative_order, phone, tenant, participant, name, joined_at)
-        VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT (collaborative_order, phone) DO NOTHING
-        """,
-        [
-          .text(entry.room.name), .text(phone.text), .text(entry.tenant), .text(entry.participant.value),
-          .text(customer.name), .integer(now.millis),
-        ])
-      return
+      let name = try records.requireCustomer(entry.tenant, phone).name
+      let known = KnownParticipant(
+        order: entry.room.name, tenant: entry.tenant, phone: phone, id: entry.participant, name: name, joinedAt: now)
+      try records.insert(known, onConflict: .ignore)
     }
   }
 
   /// A place in a new room for somebody who starts an order.
-  package func beginOrder(_ tenant: String, key: String) -> Entry {
+  package func beginOrder(_ tenant: TenantID, key: String) -> Entry {
     guard let room = RoomID(makeID()) else { preconditionFailure("an id that is not a room's name") }
     return Entry(tenant: tenant, room: room, key: key)
   }
 }
 
 extension RecordTransaction {
-  /// - Parameter condition: SQL whose parameters follow.
-  fileprivate func invitations(
-    _ condition: String, _ texts: String...
-  ) throws -> [(invitation: Invitation, room: RoomID?)] {
-    try run(
-      """
-      SELECT id, code, tenant, table_name, session_id, created_at, expires_at, most_guests, withdrawn_at,
-        (SELECT count(*) FROM invitation_guests g WHERE g.invitation = invitations.id)
-      FROM invitations WHERE \(condition) ORDER BY created_at, id
-      """, texts.map { .text($0) }
-    ).map { row in
-      let room = row[4].text.flatMap { RoomID($0) }
-      let place: Invitation.Place
-      if let table = row[3].text {
-        place = .table(table)
-      } else if let room {
-        place = .order(room)
-      } else {
-        throw StoreError.corrupt("the invitation \(try row.text(0)) leads nowhere")
-      }
-      let invitation = Invitation(
-        id: try row.text(0), code: try row.text(1), tenant: try row.text(2), place: place,
-        createdAt: try row.time(5), expiresAt: row[6].time, mostGuests: row[7].integer.map { Int($0) },
-        guests: Int(try row.integer(9)), withdrawnAt: row[8].time)
-      return (invitation, room)
-    }
-  }
-
-  fileprivate func invitation(atTable table: String, _ tenant: String) throws -> Invitation? {
+  fileprivate func invitation(_ tenant: TenantID, atTable table: String) throws -> Invitation? {
     try invitations("tenant = $1 AND table_name = $2 AND withdrawn_at IS NULL", tenant, table).first?.invitation
   }
 
-  fileprivate func requireInvitation(atTable table: String, _ tenant: String) throws -> Invitation {
-    guard let invitation = try invitation(atTable: table, tenant) else {
+  fileprivate func requireInvitation(_ tenant: TenantID, atTable table: String) throws -> Invitation {
+    guard let invitation = try invitation(tenant, atTable: table) else {
       throw RecordRejection(.invitationNotFound, "this table has no code")
     }
     return invitation
   }
 
   fileprivate func withdrawInvitation(_ id: String, at now: Timestamp) throws {
-    try run("UPDATE invitations SET withdrawn_at = $1 WHERE id = $2", .integer(now.millis), .text(id))
-  }
-
-  fileprivate func insert(_ invitation: Invitation, room: RoomID?) throws {
-    var table: String?
-    if case .table(let name) = invitation.place { table = name }
-    try run(
-      """
-      INSERT INTO invitations (id, code, tenant, table_name, session_id, created_at, expires_at, most_guests)
-      VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
-      """,
-      [
-        .text(invitation.id), .text(invitation.code), .text(invitation.tenant), RecordValue(table),
-        RecordValue(room?.name), .integer(invitation.createdAt.millis), RecordValue(invitation.expiresAt?.millis),
-        RecordValue(invitation.mostGuests.map { Int64($0) }),
-      ])
+    try run("UPDATE invitations SET withdrawn_at = $1 WHERE id = $2", now, id)
   }
 }

@@ -1,6 +1,6 @@
 package import JSONText
 package import Ordering
-import RoomCore
+package import RoomCore
 import Store
 package import Wire
 
@@ -72,7 +72,7 @@ extension Directory {
   /// - Returns: nil if the menu has no dish with this id.
   /// - Throws: `menu_not_found`, `version_mismatch`, `invalid_field`.
   package func changeDish(
-    _ tenant: String, _ id: String, _ change: DishChange, by author: StaffMember? = nil,
+    _ tenant: TenantID, _ id: String, _ change: DishChange, by author: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> (dish: Menu.Dish, menu: Menu)? {
     let now = now()

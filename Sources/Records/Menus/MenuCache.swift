@@ -1,6 +1,6 @@
 package import Logging
 package import Ordering
-import RoomCore
+package import RoomCore
 package import Rooms
 import Synchronization
 
@@ -21,10 +21,10 @@ package final class MenuCache: Sendable {
   private let directory: Directory
   private let base: TenantContext
   private let logger: Logger
-  private let entries = Mutex<[String: Entry]>([:])
+  private let entries = Mutex<[TenantID: Entry]>([:])
   /// Tenants whose menu has changed.
-  package let changes: AsyncStream<String>
-  private let change: AsyncStream<String>.Continuation
+  package let changes: AsyncStream<TenantID>
+  private let change: AsyncStream<TenantID>.Continuation
 
   /// - Parameter base: the settings shared by all tenants.
   package init(directory: Directory, base: TenantContext, logger: Logger) {
@@ -35,7 +35,7 @@ package final class MenuCache: Sendable {
   }
 
   /// - Returns: nil if it must be loaded with `fetch` first. A room without a tenant has no menu.
-  package func context(of tenant: String?) -> TenantContext? {
+  package func context(of tenant: TenantID?) -> TenantContext? {
     guard let tenant else { return base }
     return entries.withLock { entries in
       guard let entry = entries[tenant] else { return nil }
@@ -45,7 +45,7 @@ package final class MenuCache: Sendable {
   }
 
   /// Loads a tenant. It stays unknown if the records cannot be read.
-  package func fetch(_ tenant: String?) async {
+  package func fetch(_ tenant: TenantID?) async {
     guard let tenant else { return }
     do {
       var context = base
@@ -58,14 +58,14 @@ package final class MenuCache: Sendable {
   }
 
   /// Lets a change that this process has made apply in its rooms at once, without waiting for the next look.
-  package func refresh(_ tenant: String) async {
+  package func refresh(_ tenant: TenantID) async {
     guard entries.withLock({ $0[tenant] != nil }) else { return }
     await fetch(tenant)
     change.yield(tenant)
   }
 
   /// Keeps tenants whose guests only look at the menu, so that they hear of changes.
-  package func keep(_ tenants: Set<String>) {
+  package func keep(_ tenants: Set<TenantID>) {
     entries.withLock { entries in for tenant in tenants { entries[tenant]?.idleLooks = 0 } }
   }
 

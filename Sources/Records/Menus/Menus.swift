@@ -1,6 +1,6 @@
 import JSONText
 package import Ordering
-import RoomCore
+package import RoomCore
 import Store
 
 extension Directory {
@@ -8,7 +8,7 @@ extension Directory {
   ///
   /// - Throws: `version_mismatch`, or `invalid_field` if guests could not pay in a new currency.
   package func putMenu(
-    _ tenant: String, _ dishes: [Menu.Dish], currency: Currency, by author: StaffMember? = nil,
+    _ tenant: TenantID, _ dishes: [Menu.Dish], currency: Currency, by author: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> Menu {
     let now = now()
@@ -34,7 +34,7 @@ extension Directory {
   ///
   /// - Throws: `menu_not_found`, `version_mismatch`, `invalid_field`.
   package func putMenuCharges(
-    _ tenant: String, _ request: OrderCommand.ChargesRequest, taxRates: [TaxRate] = [],
+    _ tenant: TenantID, _ request: OrderCommand.ChargesRequest, taxRates: [TaxRate] = [],
     by author: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Menu {
     let now = now()
@@ -51,10 +51,9 @@ extension Directory {
   }
 
   /// The currency of a tenant's menu; nil if it has none.
-  package func currency(of tenant: String) async throws -> Currency? {
-    try await store.readWithOneStatement { records in
-      try records.run("SELECT currency FROM menus WHERE tenant = $1", [.text(tenant)]).first
-        .map { try StoredParts.currency(try $0.text(0)) }
+  package func currency(of tenant: TenantID) async throws -> Currency? {
+    try await store.readWithOneStatement {
+      try $0.first(Currency.self, "SELECT currency FROM menus WHERE tenant = $1", tenant)
     }
   }
 
@@ -62,22 +61,22 @@ extension Directory {
   package func menus(inOthersThan currency: Currency) async throws -> [(currency: String, count: Int)] {
     try await store.readRecords { records in
       try records.run(
-        "SELECT currency, count(*) FROM menus WHERE currency <> $1 GROUP BY currency ORDER BY currency",
-        [.text(StoredParts.text(currency))]
-      ).map { (try $0.text(0), Int(try $0.integer(1))) }
+        "SELECT currency, count(*) AS count FROM menus WHERE currency <> $1 GROUP BY currency ORDER BY currency",
+        currency
+      ).map { try ($0["currency"], $0["count"]) }
     }
   }
 
   /// The versions of these tenants' menus.
-  package func menuVersions(of tenants: [String]) async throws -> [String: Int64] {
+  package func menuVersions(of tenants: [TenantID]) async throws -> [TenantID: Int64] {
     try await store.readRecords { records in
-      var versions: [String: Int64] = [:]
+      var versions: [TenantID: Int64] = [:]
       if let sampleMenu, tenants.contains(sampleMenu.tenant) { versions[sampleMenu.tenant] = sampleMenu.version }
-      for start in stride(from: 0, to: tenants.count, by: DirectoryQueries.menusPerLook) {
-        var some = Array(tenants[start...].prefix(DirectoryQueries.menusPerLook))
-        while let last = some.last, some.count < DirectoryQueries.menusPerLook { some.append(last) }
-        for row in try records.run(DirectoryQueries.menuVersions, some.map { .text($0) }) {
-          versions[try row.text(0)] = try row.integer(1)
+      for start in stride(from: 0, to: tenants.count, by: Menu.versionsAtOnce) {
+        var some = Array(tenants[start...].prefix(Menu.versionsAtOnce))
+        while let last = some.last, some.count < Menu.versionsAtOnce { some.append(last) }
+        for row in try records.run(Menu.versions, with: some) {
+          versions[try row["tenant"] as TenantID] = try row["version"] as Int64
         }
       }
       return versions
@@ -85,47 +84,66 @@ extension Directory {
   }
 
   /// - Throws: `menu_not_found` if the tenant has none.
-  package func menu(_ tenant: String) async throws -> Menu {
+  package func menu(_ tenant: TenantID) async throws -> Menu {
     try await store.readRecords { try $0.requireMenu(tenant) }
   }
 
   /// Nil if the tenant has none.
-  package func storedMenu(_ tenant: String) async throws -> Menu? {
+  package func storedMenu(_ tenant: TenantID) async throws -> Menu? {
     try await store.readRecords { try $0.menu(tenant) }
   }
 
   /// The sample menu, if its tenant has none of its own.
-  package func menuIfAny(_ tenant: String) async throws -> Menu? {
+  package func menuIfAny(_ tenant: TenantID) async throws -> Menu? {
     try await storedMenu(tenant) ?? (tenant == sampleMenu?.tenant ? sampleMenu : nil)
   }
 
-  package func tenantsWithMenu(atMost limit: Int) async throws -> [String] {
-    try await store.readRecords { records in
-      try records.run("SELECT tenant FROM menus ORDER BY tenant LIMIT $1", [.integer(Int64(limit))])
-        .map { try $0.text(0) }
+  package func tenantsWithMenu(atMost limit: Int) async throws -> [TenantID] {
+    try await store.readRecords {
+      try $0.values(TenantID.self, "SELECT tenant FROM menus ORDER BY tenant LIMIT $1", limit)
     }
   }
 }
 
-extension DirectoryQueries {
-  fileprivate static let menusPerLook = 20
-  fileprivate static let menuVersions = """
+extension Menu: StoredRecord {
+  enum Column: String, TableColumn {
+    case tenant, currency, dishes, charges, version
+    case updatedAt = "updated_at"
+  }
+
+  static let table = Table<Column>("menus", key: [.tenant])
+
+  func value(of column: Column) -> any ColumnValue {
+    switch column {
+    case .tenant: tenant
+    case .currency: currency
+    case .dishes: dishes
+    case .charges: charges
+    case .version: version
+    case .updatedAt: updatedAt
+    }
+  }
+
+  init(_ row: Row<Column>) throws {
+    try self.init(
+      tenant: row[.tenant], currency: row[.currency], dishes: row[.dishes], charges: row[.charges] ?? Charges(),
+      updatedAt: row[.updatedAt], version: row[.version])
+  }
+}
+
+extension Menu {
+  fileprivate static let withoutDishes = table.select.replacing("dishes", with: "'[]' AS dishes")
+  fileprivate static let versionsAtOnce = 20
+  fileprivate static let versions = """
     SELECT tenant, version FROM menus
-    WHERE tenant IN (\((1...menusPerLook).map { "$\($0)" }.joined(separator: ", ")))
+    WHERE tenant IN (\((1...versionsAtOnce).map { "$\($0)" }.joined(separator: ", ")))
     """
 }
 
 extension RecordTransaction {
   /// Stores a menu's next version, tells streams of it, and writes down who has made it.
   func save(_ menu: Menu, by author: StaffMember?, _ detail: String? = nil) throws {
-    try run(
-      """
-      INSERT INTO menus (tenant, currency, dishes, charges, updated_at, version) VALUES ($1, $2, $3, $4, $5, $6)
-      ON CONFLICT (tenant) DO UPDATE SET currency = excluded.currency, dishes = excluded.dishes,
-        charges = excluded.charges, updated_at = excluded.updated_at, version = excluded.version
-      """,
-      .text(menu.tenant), .text(StoredParts.text(menu.currency)), .text(StoredParts.text(menu.dishes)),
-      .text(StoredParts.text(menu.charges)), .integer(menu.updatedAt.millis), .integer(menu.version))
+    try insert(menu, onConflict: .update)
     let data = JSONWriter.object { writer in
       writer.field("tenantId", menu.tenant)
       writer.field("version", menu.version)
@@ -136,20 +154,12 @@ extension RecordTransaction {
   }
 
   /// - Parameter withDishes: false to leave them out, which is fast for any size.
-  func menu(_ tenant: String, withDishes: Bool = true) throws -> Menu? {
-    let dishes = withDishes ? "dishes" : "'[]'"
-    let rows = try run(
-      "SELECT currency, \(dishes), updated_at, version, charges FROM menus WHERE tenant = $1", [.text(tenant)])
-    return try rows.first.map { row in
-      Menu(
-        tenant: tenant, currency: try StoredParts.currency(try row.text(0)),
-        dishes: try StoredParts.value(try row.text(1)),
-        charges: try row[4].text.map { try StoredParts.value($0) } ?? Charges(),
-        updatedAt: try row.time(2), version: try row.integer(3))
-    }
+  func menu(_ tenant: TenantID, withDishes: Bool = true) throws -> Menu? {
+    try run("\(withDishes ? Menu.table.select : Menu.withoutDishes) WHERE tenant = $1", tenant).first.map(
+      Menu.init(row:))
   }
 
-  func requireMenu(_ tenant: String) throws -> Menu {
+  func requireMenu(_ tenant: TenantID) throws -> Menu {
     guard let menu = try menu(tenant) else { throw RecordRejection(.menuNotFound, "this tenant has no menu") }
     return menu
   }

@@ -39,14 +39,13 @@ extension Directory {
   func ordersEnding(within time: Duration, atMost limit: Int = 100) async throws -> [CollaborativeOrderRecord] {
     let now = now()
     return try await store.readRecords { records in
-      try records.run(
+      try records.select(
+        CollaborativeOrderRecord.self,
         """
-        SELECT tenant, id FROM collaborative_orders
         WHERE deadline > $1 AND deadline <= $2 AND status IN ('active', 'locked')
           AND (deadline_told IS NULL OR deadline_told <> deadline)
         ORDER BY deadline LIMIT $3
-        """, .integer(now.millis), .integer(now.advanced(by: time).millis), RecordValue(limit)
-      ).compactMap { try records.collaborativeOrder(try $0.text(0), try $0.text(1)) }
+        """, now, now.advanced(by: time), limit)
     }
   }
 
@@ -54,15 +53,14 @@ extension Directory {
   func tellOfDeadline(_ order: CollaborativeOrderRecord, _ state: CollaborativeOrder?) async throws {
     let now = now()
     try await store.writeRecords { records in
-      let isFirst = try records.run(
+      let told = try records.first(
+        Timestamp.self,
         """
         UPDATE collaborative_orders SET deadline_told = deadline
         WHERE id = $1 AND deadline IS NOT NULL AND (deadline_told IS NULL OR deadline_told <> deadline) RETURNING deadline
-        """, .text(order.id))
+        """, order.id)
       // If the host has just moved the deadline, the room's next report has the new one.
-      guard let state, !state.status.isTerminal, let told = isFirst.first?[0].time, told == state.deadline else {
-        return
-      }
+      guard let state, !state.status.isTerminal, let told, told == state.deadline else { return }
       try records.notify(.deadline, of: order, to: state.participants.filter { !$0.isReady }.map(\.id), at: now)
     }
   }

@@ -5,7 +5,7 @@ package import Store
 /// Something that one person is told, by their browsers and by the tenant's servers.
 struct Notice: Sendable {
   let kind: NoticeKind
-  let tenant: String
+  let tenant: TenantID
   /// The order or circle. A newer notice replaces the older ones of the same subject.
   let subject: String
   /// Their place in a room; nil if they take part in none.
@@ -51,13 +51,12 @@ extension RecordTransaction {
     _ kind: NoticeKind, of order: CollaborativeOrderRecord, to participants: some Sequence<ParticipantID>,
     at now: Timestamp
   ) throws {
-    let phones = Dictionary(
-      try guests(of: order).map { ($0.participant, $0.phone) }, uniquingKeysWith: { first, _ in first })
+    let phones = try phones(in: order)
     for participant in participants {
       try add(
         Notice(
           kind: kind, tenant: order.tenant, subject: order.id, participant: (order.room, participant),
-          phone: phones[participant], circle: order.isOfCircle ? order.circle : nil, at: now))
+          phone: phones[participant], circle: order.isForMembers ? order.circle : nil, at: now))
     }
   }
 
@@ -65,10 +64,10 @@ extension RecordTransaction {
   ///
   /// - Parameter order: nil if it is only about the circle.
   func notify(
-    _ kind: NoticeKind, of circle: String, _ tenant: String, order: String?, to members: some Sequence<PhoneNumber>,
+    _ tenant: TenantID, _ kind: NoticeKind, of circle: String, order: String?, to members: some Sequence<PhoneNumber>,
     at now: Timestamp
   ) throws {
-    for phone in members where try count(.notices(to: phone, tenant), at: now) == nil {
+    for phone in members where try count(.notices(tenant, to: phone), at: now) == nil {
       try add(
         Notice(
           kind: kind, tenant: tenant, subject: order ?? circle, participant: nil, phone: phone, circle: circle, at: now)
@@ -87,50 +86,56 @@ extension RecordTransaction {
         kind: kind, tenant: placed.tenant, subject: placed.id, participant: nil, phone: phone, circle: nil, at: now))
   }
 
-  private func add(_ notice: Notice) throws {
-    try run(
-      """
-      INSERT INTO notices (id, tenant, kind, subject, room, participant, phone, circle, at)
-      VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) ON CONFLICT (id) DO NOTHING
-      """,
-      [
-        .text(notice.id), .text(notice.tenant), .text(notice.kind.rawValue), .text(notice.subject),
-        RecordValue(notice.participant?.room.name), RecordValue(notice.participant?.id.value),
-        RecordValue(notice.phone?.text), RecordValue(notice.circle), .integer(notice.at.millis),
-      ])
-  }
+  private func add(_ notice: Notice) throws { try insert(notice, onConflict: .ignore) }
 
-  func remove(_ notice: Notice) throws { try run("DELETE FROM notices WHERE id = $1", .text(notice.id)) }
+  func remove(_ notice: Notice) throws { try run("DELETE FROM notices WHERE id = $1", notice.id) }
 
   /// Notices that nobody has passed on yet, oldest first. Those of a later version wait for its nodes.
   func notices(atMost limit: Int) throws -> [Notice] {
-    try run(
-      """
-      SELECT tenant, kind, subject, room, participant, phone, circle, at FROM notices
-      WHERE kind IN (\(NoticeKind.allCases.map { "'\($0.rawValue)'" }.joined(separator: ", "))) ORDER BY at, id LIMIT $1
-      """, RecordValue(limit)
-    ).map { row in
-      var participant: (RoomID, ParticipantID)?
-      if let room = row[3].text.flatMap({ RoomID($0) }) { participant = (room, ParticipantID(try row.text(4))) }
-      return Notice(
-        kind: try row.value(1), tenant: try row.text(0), subject: try row.text(2), participant: participant,
-        phone: try row[5] == .null ? nil : row.phone(5), circle: row[6].text, at: try row.time(7))
+    let kinds = NoticeKind.allCases.map { "'\($0.rawValue)'" }.joined(separator: ", ")
+    return try select(Notice.self, "WHERE kind IN (\(kinds)) ORDER BY at, id LIMIT $1", limit)
+  }
+}
+
+extension Notice: StoredRecord {
+  enum Column: String, TableColumn {
+    case id, tenant, kind, subject, room, participant, phone, circle, at
+  }
+
+  static let table = Table<Column>("notices", key: [.id])
+
+  func value(of column: Column) -> any ColumnValue {
+    switch column {
+    case .id: id
+    case .tenant: tenant
+    case .kind: kind
+    case .subject: subject
+    case .room: participant?.room
+    case .participant: participant?.id
+    case .phone: phone
+    case .circle: circle
+    case .at: at
     }
+  }
+
+  init(_ row: Row<Column>) throws {
+    let room: RoomID? = try row[.room]
+    try self.init(
+      kind: row[.kind], tenant: row[.tenant], subject: row[.subject],
+      participant: room.map { ($0, try row[.participant]) },
+      phone: row[.phone], circle: row[.circle], at: row[.at])
   }
 }
 
 extension CollaborativeOrder {
-  /// Who has not placed the order themselves. At its deadline nobody has.
-  var surprisedParticipants: [ParticipantID] {
-    let isByItself = deadline.map { $0 <= finalizedAt ?? updatedAt } ?? false
-    return participants.map(\.id).filter { isByItself || $0 != owner }
+  /// All but the owner; and the owner, too, if the deadline has placed the order.
+  var participantsWhoDidNotPlaceIt: [ParticipantID] {
+    let isByDeadline = deadline.map { $0 <= finalizedAt ?? updatedAt } ?? false
+    return participants.map(\.id).filter { isByDeadline || $0 != owner }
   }
 }
 
 extension CollaborativeOrderRecord {
-  /// Whether the order is that of a circle in the records. Those of guests have the room's name as circle.
-  var isOfCircle: Bool { id == room.name }
-
   /// Who gets something from one of the order's placed orders.
   fileprivate func eaters(of placed: PlacedOrder) -> [ParticipantID] {
     guard let state else { return [] }

@@ -43,7 +43,7 @@ package struct Notices: Sendable {
         for subscription in subscriptions where subscription.kinds.contains(notice.kind.topic) {
           try records.add(notice, to: subscription, from: restaurant, at: now)
         }
-        guard try records.isEventWanted(.guestNotified, by: notice.tenant) else { continue }
+        guard try records.isEventWanted(notice.tenant, .guestNotified) else { continue }
         let customer = try notice.phone.flatMap { try records.customer(notice.tenant, $0) }
         let language = customer?.language ?? subscriptions.first?.language ?? .en
         try records.deliver(event(for: notice, customer, from: restaurant, in: language, at: now))

@@ -31,13 +31,13 @@ extension Notices {
         """
         UPDATE collaborative_orders SET reminded_at = $2 WHERE id = $1 AND (reminded_at IS NULL OR reminded_at <= $3)
         RETURNING id
-        """, .text(id), .integer(now.millis), .integer(now.advanced(by: .zero - Self.reminderPause).millis))
+        """, id, now, now.advanced(by: .zero - Self.reminderPause))
       guard !isFirst.isEmpty else {
         throw RecordRejection(.limitExceeded, "they were reminded less than two minutes ago")
       }
       let waiting = state.undecided
       try records.notify(.choose, of: order, to: waiting, at: now)
-      if order.isOfCircle { try records.notifyAbsent(.choose, from: order, at: now) }
+      if order.isForMembers { try records.notifyAbsent(.choose, from: order, at: now) }
       let told = try waiting.filter { try records.canReach($0, of: order, about: .choose) }
       return Reminder(told: told, missed: waiting.filter { !told.contains($0) })
     }
@@ -55,10 +55,10 @@ extension CollaborativeOrder {
 extension RecordTransaction {
   /// Tells members of an order's circle who do not take part.
   func notifyAbsent(_ kind: NoticeKind, from order: CollaborativeOrderRecord, at now: Timestamp) throws {
-    let present = Set(try guests(of: order).map(\.phone))
+    let present = Set(try participants(of: order).map(\.phone))
     let members = try requireCircle(order.tenant, order.circle).members.map(\.phone)
     try notify(
-      kind, of: order.circle, order.tenant, order: order.id, to: members.filter { !present.contains($0) }, at: now)
+      order.tenant, kind, of: order.circle, order: order.id, to: members.filter { !present.contains($0) }, at: now)
   }
 
   /// Whether a browser of theirs gets notices of this kind, or the tenant's servers may send a message.
@@ -66,8 +66,8 @@ extension RecordTransaction {
     _ participant: ParticipantID, of order: CollaborativeOrderRecord, about kind: NoticeKind
   ) throws -> Bool {
     var subscriptions = try subscriptions(of: .participant(participant, in: order.room))
-    if let phone = try guest(participant, of: order)?.phone {
-      if try isEventWanted(.guestNotified, by: order.tenant) { return true }
+    if let phone = try self.participant(participant, of: order)?.phone {
+      if try isEventWanted(order.tenant, .guestNotified) { return true }
       subscriptions += try self.subscriptions(of: .customer(phone, of: order.tenant))
     }
     return subscriptions.contains { $0.kinds.contains(kind) }

@@ -62,20 +62,20 @@ extension PlacedOrder.Item {
 }
 
 extension JSONWriter {
-  package mutating func figures(_ figures: Figures) {
+  package mutating func sales(_ sales: Sales) {
     beginObject()
-    field("currency", figures.currency.code)
-    objects("steps", figures.steps) { writer, step in
+    field("currency", sales.currency.code)
+    objects("steps", sales.steps) { writer, step in
       writer.field("from", step.from.millis)
       writer.field("orders", step.orders)
-      writer.money("total", step.total, figures.currency)
-      writer.money("refunded", step.refunded, figures.currency)
+      writer.money("total", step.total, sales.currency)
+      writer.money("refunded", step.refunded, sales.currency)
       writer.field("cancelled", step.cancelled)
     }
-    objects("dishes", figures.dishes) { writer, dish in
+    objects("dishes", sales.dishes) { writer, dish in
       writer.field("dishName", dish.name)
       writer.field("quantity", dish.quantity)
-      writer.money("total", dish.total, figures.currency)
+      writer.money("total", dish.total, sales.currency)
     }
     endObject()
   }

@@ -52,7 +52,7 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
   static let maxNumber = 9999
 
   package let id: String
-  package let tenant: String
+  package let tenant: TenantID
   /// A short number for people, unique among the tenant's present orders. Nil for orders of a version without numbers.
   package internal(set) var number: Int64?
   package internal(set) var orderer: Person
@@ -94,7 +94,7 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
 
   /// Creates an order.
   package static func place(
-    id: String, tenant: String, phone: PhoneNumber, session: String?, repeating earlier: String? = nil, kind: Kind,
+    id: String, tenant: TenantID, phone: PhoneNumber, session: String?, repeating earlier: String? = nil, kind: Kind,
     currency: Currency, items: [Item], charges: Charges = Charges(), at now: Timestamp
   ) throws(RecordRejection) -> PlacedOrder {
     guard (1...maxItems).contains(items.count) else {
@@ -110,10 +110,10 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
     // At most 500 × 99 × ten million major units, which cannot overflow.
     let cost = items.reduce(0) { $0 + $1.price.minorUnits * Int64($1.quantity) }
     let charges = charges.taxed(on: Money(minorUnits: cost))
-    let bill = Bill(items: Money(minorUnits: cost), charges: charges)
+    let totals = Totals(items: Money(minorUnits: cost), charges: charges)
     return PlacedOrder(
       id: id, tenant: tenant, orderer: .customer(phone), session: session, repeats: earlier, kind: kind,
-      currency: currency, items: items, charges: charges.taken(in: bill), total: bill.total, status: .pending,
+      currency: currency, items: items, charges: charges.taken(in: totals), total: totals.total, status: .pending,
       timeline: [Moment(status: .pending, at: now)], createdAt: now, updatedAt: now, version: 1)
   }
 

@@ -1,6 +1,55 @@
 package import JSONText
 import Ordering
 import RoomCore
+import Store
+
+extension PlacedOrder: StoredRecord {
+  enum Column: String, TableColumn {
+    case id, tenant, number, phone, currency, items, charges, total, status, timeline, repeats, version
+    case customerName = "customer_name"
+    case sessionID = "session_id"
+    case collaborativeOrder = "collaborative_order"
+    case orderType = "order_type"
+    case statusUpdatedAt = "status_updated_at"
+    case createdAt = "created_at"
+    case updatedAt = "updated_at"
+  }
+
+  static let table = Table<Column>("orders", key: [.id], fixed: [.tenant, .collaborativeOrder, .createdAt])
+
+  func value(of column: Column) -> any ColumnValue {
+    switch column {
+    case .id: id
+    case .tenant: tenant
+    case .number: number
+    case .phone: orderer
+    case .currency: currency
+    case .items: items
+    case .charges: charges
+    case .total: total
+    case .status: status
+    case .timeline: timeline
+    case .repeats: repeats
+    case .version: version
+    case .customerName: customerName
+    case .sessionID: session
+    case .collaborativeOrder: collaborativeOrder
+    case .orderType: kind
+    case .statusUpdatedAt: timeline.last?.at ?? createdAt
+    case .createdAt: createdAt
+    case .updatedAt: updatedAt
+    }
+  }
+
+  init(_ row: Row<Column>) throws {
+    try self.init(
+      id: row[.id], tenant: row[.tenant], number: row[.number], orderer: row[.phone], customerName: row[.customerName],
+      session: row[.sessionID], collaborativeOrder: row[.collaborativeOrder], repeats: row[.repeats],
+      kind: row[.orderType],
+      currency: row[.currency], items: row[.items], charges: row[.charges], total: row[.total], status: row[.status],
+      timeline: row[.timeline], createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
+  }
+}
 
 extension PlacedOrder.Status: Storable {}
 

@@ -17,25 +17,25 @@ extension Directory {
   /// - Parameter change: also gets the time. It may run more than once.
   /// - Throws: `bill_not_found`, and what `change` throws.
   package func changeBill(
-    _ id: String, _ tenant: String, by staff: StaffMember? = nil, as action: StaffAction? = nil,
+    _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil, as action: StaffAction? = nil,
     refundDelay: Duration = .zero,
     _ change: @escaping @Sendable (inout OrderBill, Timestamp) throws -> Void
   ) async throws -> ShownBill {
     let now = now()
     return try await store.writeRecords { records in
       if let action { try records.log(action, by: staff, at: now) }
-      let old = try records.requireBill(id, tenant)
+      let old = try records.requireBill(tenant, id)
       return try records.shown(try records.change(old, at: now, refundDelay: refundDelay) { try change(&$0, now) })
     }
   }
 
   /// - Throws: `bill_not_found`.
-  package func bill(_ id: String, _ tenant: String) async throws -> ShownBill {
-    try await store.readRecords { try $0.shown(try $0.requireBill(id, tenant)) }
+  package func bill(_ tenant: TenantID, _ id: String) async throws -> ShownBill {
+    try await store.readRecords { try $0.shown(try $0.requireBill(tenant, id)) }
   }
 
-  package func billIfAny(_ id: String, _ tenant: String) async throws -> OrderBill? {
-    try await store.readRecords { try $0.bill(id, tenant) }
+  package func billIfAny(_ tenant: TenantID, _ id: String) async throws -> OrderBill? {
+    try await store.readRecords { try $0.bill(tenant, id) }
   }
 
   /// The bill of a room's order.
@@ -44,42 +44,41 @@ extension Directory {
   /// - Throws: `bill_not_found`.
   package func bill(in room: RoomID, _ state: CollaborativeOrder?) async throws -> ShownBill {
     guard let state else { throw RecordRejection.noBill }
-    return try await bill(CollaborativeOrderRecord(room: room, state).id, state.tenant)
+    return try await bill(state.tenant, CollaborativeOrderRecord(room: room, state).id)
   }
 
   /// A tenant's bills, newest first.
   ///
   /// - Parameter status: nil for those in which staff must do something.
   package func bills(
-    _ tenant: String, in status: OrderBill.Status?, size: Int = 20, after: PageToken? = nil
+    _ tenant: TenantID, in status: OrderBill.Status?, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<ShownBill> {
     let size = try Page<ShownBill>.checked(size)
     return try await store.readRecords { records in
-      let rows =
+      let page =
         if let status {
-          try records.run(BillQueries.inStatus, DirectoryQueries.page(of: size, after, tenant, status.rawValue))
+          try records.page(OrderBill.inStatus, tenant, status, size: size, after: after)
         } else {
-          try records.run(BillQueries.forStaff, DirectoryQueries.page(of: size, after, tenant))
+          try records.page(OrderBill.forStaff, tenant, size: size, after: after)
         }
-      let bills = try rows.map { try records.shown(try records.bill($0)) }
-      return Page(bills, size: size) { PageToken(time: $0.bill.createdAt.millis, id: $0.bill.id) }
+      return try page.map { try records.shown(records.withParts(OrderBill(row: $0))) }
     }
   }
 
   /// Cancels an order with its bill, for the restaurant.
   ///
   /// - Throws: `invalid_transition` if a part of it is ready.
-  package func cancelBill(_ id: String, _ tenant: String, by staff: StaffMember? = nil) async throws -> ShownBill {
+  package func cancelBill(_ tenant: TenantID, _ id: String, by staff: StaffMember? = nil) async throws -> ShownBill {
     let now = now()
     return try await store.writeRecords { records in
-      var placed = try records.ordersPlaced(by: id, tenant)
+      var placed = try records.ordersPlaced(tenant, by: id)
       for index in placed.indices where try placed[index].become(.cancelled, at: now) {
-        try records.update(placed[index])
+        try records.updateStatus(of: placed[index])
         try records.publish(RecordEvent(.orderStatusUpdated, of: placed[index]))
       }
       try records.log(StaffAction(.billCancelled, id), by: staff, at: now)
       let state = try records.collaborativeOrder(tenant, id)?.state
-      let bill = try records.change(try records.requireBill(id, tenant), at: now) { bill in
+      let bill = try records.change(try records.requireBill(tenant, id), at: now) { bill in
         // Each order can be taken back by itself.
         for order in placed { bill.waive(order: order, of: state?.share(of: order)?.participant, at: now) }
         bill.cancel(at: now)
@@ -89,9 +88,9 @@ extension Directory {
   }
 
   /// - Throws: `payment_not_found`.
-  package func bill(ofPayment id: String, _ tenant: String) async throws -> String {
+  package func bill(_ tenant: TenantID, ofPayment id: String) async throws -> String {
     try await store.readRecords { records in
-      guard let bill = try records.bill(of: id, in: "payments", tenant) else {
+      guard let bill = try records.bill(tenant, of: id, in: "payments") else {
         throw RecordRejection(.paymentNotFound, "there is no such payment")
       }
       return bill
@@ -99,9 +98,9 @@ extension Directory {
   }
 
   /// - Throws: `refund_not_found`.
-  package func bill(ofRefund id: String, _ tenant: String) async throws -> String {
+  package func bill(_ tenant: TenantID, ofRefund id: String) async throws -> String {
     try await store.readRecords { records in
-      guard let bill = try records.bill(of: id, in: "refunds", tenant) else {
+      guard let bill = try records.bill(tenant, of: id, in: "refunds") else {
         throw RecordRejection(.refundNotFound, "there is no such refund")
       }
       return bill
@@ -112,20 +111,18 @@ extension Directory {
   func lateBills(atMost count: Int = 50) async throws -> [OrderBill] {
     let now = now()
     return try await store.readRecords { records in
-      try records.run(
-        "SELECT \(BillQueries.columns) FROM bills WHERE due_at <= $1 ORDER BY due_at LIMIT $2", .integer(now.millis),
-        RecordValue(count)
-      ).map { try records.bill($0) }
+      try records.select(OrderBill.self, "WHERE due_at <= $1 ORDER BY due_at LIMIT $2", now, count).map(
+        records.withParts)
     }
   }
 
   /// Decides about shares that were not paid in time.
   ///
   /// - Parameter isCertain: whether the providers have told about all open payments.
-  func expireBill(_ id: String, _ tenant: String, isCertain: Bool) async throws {
+  func expireBill(_ tenant: TenantID, _ id: String, isCertain: Bool) async throws {
     let now = now()
     try await store.writeRecords { records in
-      let old = try records.requireBill(id, tenant)
+      let old = try records.requireBill(tenant, id)
       let bill = try records.change(old, at: now) { $0.expire(at: now, isCertain: isCertain) }
       guard bill.owed(by: bill.host) > old.owed(by: bill.host) else { return }
       try records.notify(.due, of: try records.shown(bill).order, to: [bill.host], at: now)
@@ -139,13 +136,13 @@ extension RecordTransaction {
   /// - Returns: whether the kitchen waits for payments.
   func beginBill(of order: CollaborativeOrderRecord, _ state: CollaborativeOrder, at now: Timestamp) throws -> Bool {
     let settings = try paymentSettings(of: order.tenant)
-    guard !settings.ways.isEmpty, try bill(order.id, order.tenant) == nil,
+    guard !settings.ways.isEmpty, try bill(order.tenant, order.id) == nil,
       let bill = OrderBill(
         of: order, state.shares ?? [], in: state.currency, host: state.owner, terms: settings.terms, at: now)
     else { return false }
     let waits = try settle(bill, insteadOf: nil, at: now, placesOrders: false).placedAt == nil
-    let surprised = state.surprisedParticipants.filter { bill.owed(by: $0) > .zero }
-    try notify(.due, of: order, to: surprised, at: order.updatedAt)
+    let owing = state.participantsWhoDidNotPlaceIt.filter { bill.owed(by: $0) > .zero }
+    try notify(.due, of: order, to: owing, at: order.updatedAt)
     return waits
   }
 
@@ -191,7 +188,7 @@ extension RecordTransaction {
   /// Changes the bill when the restaurant cancels a placed order, or takes that back.
   func placedOrderChanged(_ placed: PlacedOrder, from before: PlacedOrder.Status, at now: Timestamp) throws {
     guard let id = placed.collaborativeOrder, placed.status == .cancelled || before == .cancelled,
-      let old = try bill(id, placed.tenant), let state = try collaborativeOrder(placed.tenant, id)?.state
+      let old = try bill(placed.tenant, id), let state = try collaborativeOrder(placed.tenant, id)?.state
     else { return }
     // A slip of the finger costs nothing: staff can take it back before the money is on its way.
     try change(old, at: now, refundDelay: .seconds(60)) { bill in

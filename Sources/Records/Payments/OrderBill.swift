@@ -15,7 +15,7 @@ package struct OrderBill: Versioned, Equatable, Sendable {
 
   /// The collaborative order's id.
   package let id: String
-  package let tenant: String
+  package let tenant: TenantID
   package let room: RoomID
   package let currency: Currency
   package let host: ParticipantID

@@ -1,6 +1,6 @@
 package import JSONText
 import Ordering
-import RoomCore
+package import RoomCore
 import Store
 import Wire
 
@@ -90,26 +90,26 @@ extension PaymentSettings: StorableObject {
 }
 
 extension Directory {
-  package func paymentSettings(of tenant: String) async throws -> PaymentSettings {
+  package func paymentSettings(of tenant: TenantID) async throws -> PaymentSettings {
     try await store.readRecords { try $0.paymentSettings(of: tenant) }
   }
 }
 
 extension RecordTransaction {
-  func paymentSettings(of tenant: String) throws -> PaymentSettings {
+  func paymentSettings(of tenant: TenantID) throws -> PaymentSettings {
     guard
-      let row = try run("SELECT settings, version FROM payment_settings WHERE tenant = $1", .text(tenant)).first
+      let row = try run("SELECT settings, version FROM payment_settings WHERE tenant = $1", tenant).first
     else { return PaymentSettings() }
-    var settings: PaymentSettings = try StoredParts.value(try row.text(0))
-    settings.version = try row.integer(1)
+    var settings: PaymentSettings = try row["settings"]
+    settings.version = try row["version"]
     return settings
   }
 
-  func write(_ settings: PaymentSettings, of tenant: String, at now: Timestamp) throws {
+  func write(_ tenant: TenantID, _ settings: PaymentSettings, at now: Timestamp) throws {
     try run(
       """
       INSERT INTO payment_settings (tenant, settings, updated_at, version) VALUES ($1, $2, $3, $4)
       ON CONFLICT (tenant) DO UPDATE SET settings = $2, updated_at = $3, version = $4
-      """, .text(tenant), .text(StoredParts.text(settings)), .integer(now.millis), .integer(settings.version))
+      """, tenant, settings, now, settings.version)
   }
 }

@@ -55,15 +55,15 @@ package struct PaymentWorker: Sendable {
   /// A payment or refund whose time has come.
   private struct Due: Sendable {
     let bill: String
-    let tenant: String
+    let tenant: TenantID
     let id: String
   }
 
   private func due(_ query: String) async throws -> [Due] {
     let now = directory.now()
     return try await directory.store.readRecords { records in
-      try records.run(query, .integer(now.millis), RecordValue(Self.mostAtOnce))
-        .map { Due(bill: try $0.text(0), tenant: try $0.text(1), id: try $0.text(2)) }
+      try records.run(query, now, Self.mostAtOnce)
+        .map { try Due(bill: $0["bill"], tenant: $0["tenant"], id: $0["id"]) }
     }
   }
 
@@ -77,13 +77,13 @@ package struct PaymentWorker: Sendable {
         try await payments.all(bill.payments.filter { $0.status == .open }) { payment in
           guard let checkout = payment.checkout else { return }
           try await payments.ask(
-            payment.method.rawValue, of: bill.tenant, about: checkout, within: Self.deadlinePatience)
+            bill.tenant, payment.method.rawValue, about: checkout, within: Self.deadlinePatience)
         }
       } catch is RecordRejection {
         failures.increment()
         isCertain = false
       }
-      try await directory.expireBill(bill.id, bill.tenant, isCertain: isCertain)
+      try await directory.expireBill(bill.tenant, bill.id, isCertain: isCertain)
     }
   }
 
@@ -110,7 +110,7 @@ package struct PaymentWorker: Sendable {
   private func claim(_ refund: Due) async throws -> Payment? {
     let now = directory.now()
     return try await directory.store.writeRecords { records -> Payment? in
-      let old = try records.requireBill(refund.bill, refund.tenant)
+      let old = try records.requireBill(refund.tenant, refund.bill)
       let bill = try records.change(old, at: now) { $0.claimRefund(refund.id, at: now, lease: Self.lease) }
       guard let claimed = bill.refunds.first(where: { $0.id == refund.id }), !old.refunds.contains(claimed) else {
         return nil
@@ -122,10 +122,10 @@ package struct PaymentWorker: Sendable {
   private func send(_ refund: Due, of payment: Payment) async throws {
     guard let reference = payment.reference else { return }
     let name = payment.method.rawValue
-    let provider = try await payments.provider(name, of: refund.tenant)
+    let provider = try await payments.provider(refund.tenant, name)
     // An earlier attempt may have arrived, or somebody has refunded in the dashboard and its message was lost.
     let listed = try await provider.refunds(of: reference)
-    try await payments.apply(listed, from: name, of: refund.tenant)
+    try await payments.apply(refund.tenant, listed, from: name)
     guard let request = try await begin(refund, of: reference, unlessIn: listed) else { return }
     let facts: [PaymentFact]
     do throws(ProviderFailure) {
@@ -138,14 +138,14 @@ package struct PaymentWorker: Sendable {
       }
     }
     refunds.increment()
-    try await payments.apply(facts, from: name, of: refund.tenant)
+    try await payments.apply(refund.tenant, facts, from: name)
   }
 
   /// - Returns: nil if nothing is to be sent.
   private func begin(_ due: Due, of payment: String, unlessIn listed: [PaymentFact]) async throws -> RefundRequest? {
     let now = directory.now()
     return try await directory.store.writeRecords { records -> RefundRequest? in
-      let old = try records.requireBill(due.bill, due.tenant)
+      let old = try records.requireBill(due.tenant, due.bill)
       let reference = old.refunds.first { $0.id == due.id }?.reference
       for case .refund(let told) in listed where told.request == due.id || told.id == reference { return nil }
       var refund: Refund?
@@ -157,7 +157,7 @@ package struct PaymentWorker: Sendable {
   private func refuse(_ refund: Due, _ failure: ProviderFailure, isDisputed: Bool) async throws {
     failures.increment()
     let reason = failure == .tooSmall ? "the amount is too small" : RecordRejection(failure).message
-    _ = try await directory.changeBill(refund.bill, refund.tenant) { bill, now in
+    _ = try await directory.changeBill(refund.tenant, refund.bill) { bill, now in
       bill.refundRefused(refund.id, reason, isDisputed: isDisputed, at: now)
     }
   }
@@ -167,7 +167,7 @@ package struct PaymentWorker: Sendable {
     failures.increment()
     logger.warning(
       "a refund cannot be sent yet", metadata: ["refund": "\(refund.id)", "reason": "\(rejection.message)"])
-    _ = try await directory.changeBill(refund.bill, refund.tenant) { bill, now in
+    _ = try await directory.changeBill(refund.tenant, refund.bill) { bill, now in
       bill.refundDelayed(refund.id, rejection.message, at: now)
     }
   }
@@ -178,7 +178,7 @@ package struct PaymentWorker: Sendable {
   package func askForPayments() async throws {
     let query = "SELECT bill, tenant, id FROM payments WHERE ask_at <= $1 ORDER BY ask_at LIMIT $2"
     try await payments.all(try await due(query)) { open in
-      let bill = try await directory.changeBill(open.bill, open.tenant) { bill, now in
+      let bill = try await directory.changeBill(open.tenant, open.bill) { bill, now in
         try bill.postponeQuestion(open.id, at: now, until: Self.pagesLast)
       }.bill
       try await ask(about: try bill.payment(open.id), of: bill)
@@ -190,9 +190,9 @@ package struct PaymentWorker: Sendable {
     let name = payment.method.rawValue
     do {
       if payment.status == .open, !bill.needsMoney(from: payment.participant) {
-        await close(checkout, at: try await payments.provider(name, of: bill.tenant))
+        await close(checkout, at: try await payments.provider(bill.tenant, name))
       }
-      try await payments.ask(name, of: bill.tenant, about: checkout)
+      try await payments.ask(bill.tenant, name, about: checkout)
     } catch let rejection as RecordRejection {
       failures.increment()
       logger.warning(

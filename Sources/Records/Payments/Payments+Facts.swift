@@ -1,5 +1,5 @@
 import Ordering
-import RoomCore
+package import RoomCore
 import Store
 
 extension Payments {
@@ -22,10 +22,10 @@ extension Payments {
   /// - Parameter headers: by name in lower case.
   /// - Throws: if the provider must send it again later.
   package func take(
-    _ body: [UInt8], _ headers: [String: String], from name: String, of tenant: String
+    _ tenant: TenantID, _ body: [UInt8], _ headers: [String: String], from name: String
   ) async throws -> Outcome {
     // Without keys there is no secret that can have signed it.
-    guard let provider = try await providerIfAny(name, of: tenant) else { return .forged }
+    guard let provider = try await providerIfAny(tenant, name) else { return .forged }
     let facts: [PaymentFact]
     do throws(ProviderFailure) {
       facts = try provider.read(ProviderMessage(headers: headers, body: body), at: directory.now())
@@ -33,16 +33,16 @@ extension Payments {
       if case .forged = error { return .forged }
       throw RecordRejection(error)
     }
-    let outcome = try await apply(facts, from: name, of: tenant, isAnswer: false)
+    let outcome = try await apply(tenant, facts, from: name, isAnswer: false)
     if outcome == .unknown, case .dispute? = facts.first {
-      return try await apply(earlyDispute: facts, from: name, of: tenant)
+      return try await apply(tenant, earlyDispute: facts, from: name)
     }
     // A message may lack the fee, and refunds that were heard of before it could not be placed.
     guard case .paid(let checkout, _, _, _, let fee)? = facts.first,
       outcome == .applied || outcome == .repeated && fee == nil
     else { return outcome }
     do {
-      try await ask(name, of: tenant, about: checkout, within: Self.messagePatience)
+      try await ask(tenant, name, about: checkout, within: Self.messagePatience)
     } catch is RecordRejection {
       // The payment is booked, and a worker asks again.
     }
@@ -57,23 +57,24 @@ extension Payments {
   /// A dispute can be heard of before its payment, and no later answer repeats it. So open payments are asked about first.
   ///
   /// - Throws: if it may be about a payment of which the provider does not tell now.
-  private func apply(earlyDispute facts: [PaymentFact], from name: String, of tenant: String) async throws -> Outcome {
+  private func apply(_ tenant: TenantID, earlyDispute facts: [PaymentFact], from name: String) async throws -> Outcome {
     let checkouts = try await directory.store.readRecords { records in
       // With the index of tenants, it would read all of a tenant's payments.
-      try records.run(
+      try records.values(
+        String?.self,
         """
         SELECT checkout FROM payments WHERE ask_at IS NOT NULL AND tenant || '' = $1 AND way = $2 AND status = 'open'
         ORDER BY ask_at LIMIT $3
-        """, .text(tenant), .text(name), RecordValue(Self.mostQuestionsAtOnce)
-      ).compactMap { $0[0].text }
+        """, tenant, name, Self.mostQuestionsAtOnce
+      ).compactMap(\.self)
     }
     var failure: RecordRejection?
     do {
-      try await all(checkouts) { try await self.ask(name, of: tenant, about: $0, within: Self.messagePatience) }
+      try await all(checkouts) { try await self.ask(tenant, name, about: $0, within: Self.messagePatience) }
     } catch let rejection as RecordRejection {
       failure = rejection
     }
-    let outcome = try await apply(facts, from: name, of: tenant, isAnswer: false)
+    let outcome = try await apply(tenant, facts, from: name, isAnswer: false)
     if outcome == .unknown, let failure { throw failure }
     return outcome
   }
@@ -94,9 +95,9 @@ extension Payments {
   ///
   /// - Parameter limit: how long its answer may take; nil: as long as any request.
   package func ask(
-    _ name: String, of tenant: String, about checkout: String, within limit: Duration? = nil
+    _ tenant: TenantID, _ name: String, about checkout: String, within limit: Duration? = nil
   ) async throws {
-    let (provider, clock) = (try await self.provider(name, of: tenant), self.clock)
+    let (provider, clock) = (try await self.provider(tenant, name), self.clock)
     let facts: [PaymentFact]
     do {
       facts = try await withThrowingTaskGroup(of: [PaymentFact].self) { group in
@@ -113,7 +114,7 @@ extension Payments {
     } catch let failure as ProviderFailure {
       throw RecordRejection(failure)
     }
-    try await apply(facts, from: name, of: tenant)
+    try await apply(tenant, facts, from: name)
   }
 
   /// Each fact takes effect once, however it was heard of.
@@ -121,24 +122,24 @@ extension Payments {
   /// - Parameter isAnswer: false for a message.
   @discardableResult
   func apply(
-    _ facts: [PaymentFact], from name: String, of tenant: String, isAnswer: Bool = true
+    _ tenant: TenantID, _ facts: [PaymentFact], from name: String, isAnswer: Bool = true
   ) async throws -> Outcome {
     var outcome = Outcome.unknown
     for fact in facts {
-      let next = try await apply(fact, from: name, of: tenant, isAnswer: isAnswer)
+      let next = try await apply(tenant, fact, from: name, isAnswer: isAnswer)
       if outcome == .unknown || next == .applied { outcome = next }
     }
     return outcome
   }
 
-  private func apply(_ fact: PaymentFact, from name: String, of tenant: String, isAnswer: Bool) async throws -> Outcome
+  private func apply(_ tenant: TenantID, _ fact: PaymentFact, from name: String, isAnswer: Bool) async throws -> Outcome
   {
     guard
-      let id = try await directory.store.readRecords({ try $0.bill(ofFact: fact, from: name, of: tenant) })
+      let id = try await directory.store.readRecords({ try $0.bill(tenant, ofFact: fact, from: name) })
     else { return .unknown }
     let now = directory.now()
     return try await directory.store.writeRecords { records in
-      let old = try records.requireBill(id, tenant)
+      let old = try records.requireBill(tenant, id)
       guard let fact = fact.converted(to: old.currency) else {
         try records.change(old, at: now) { try $0.learn(inOtherCurrency: fact, at: now) }
         return .otherCurrency
@@ -219,16 +220,14 @@ extension OrderBill {
 
 extension RecordTransaction {
   /// The bill that a provider speaks of.
-  fileprivate func bill(ofFact fact: PaymentFact, from name: String, of tenant: String) throws -> String? {
+  fileprivate func bill(_ tenant: TenantID, ofFact fact: PaymentFact, from name: String) throws -> String? {
     let (column, value): (String, String)
     switch fact {
     case .paid(let checkout, _, _, _, _), .ended(let checkout): (column, value) = ("checkout", checkout)
     case .refund(let refund): (column, value) = ("reference", refund.payment)
     case .dispute(let dispute): (column, value) = ("reference", dispute.payment)
     }
-    return try run(
-      "SELECT bill FROM payments WHERE tenant = $1 AND way = $2 AND \(column) = $3", .text(tenant), .text(name),
-      .text(value)
-    ).first?.text(0)
+    return try first(
+      String.self, "SELECT bill FROM payments WHERE tenant = $1 AND way = $2 AND \(column) = $3", tenant, name, value)
   }
 }

@@ -19,8 +19,8 @@ extension Payments {
     let method = way.method ?? .cash
     // They may have paid already, and the message was lost.
     for open in bill.bill.payments where open.participant == person { try await askIfOpen(open, of: bill.bill) }
-    let provider = method.hasProvider ? try await self.provider(method.rawValue, of: tenant) : nil
-    var shown = try await directory.changeBill(id, tenant) { bill, now in
+    let provider = method.hasProvider ? try await self.provider(tenant, method.rawValue) : nil
+    var shown = try await directory.changeBill(tenant, id) { bill, now in
       let payment = try bill.beginPayment(by: person, with: method, id: new, isTest: provider?.isTest == true, at: now)
       guard method == .upi, payment.url == nil, let account = settings.upi else { return }
       let link = try UPILink.text(
@@ -41,12 +41,12 @@ extension Payments {
       checkout = try await provider.begin(request)
     } catch {
       // Providers repeat their first answer to a request with the same id.
-      _ = try await directory.changeBill(id, tenant) { [payment] bill, now in
+      _ = try await directory.changeBill(tenant, id) { [payment] bill, now in
         try bill.changePayment(payment.id, at: now) { if $0.checkout == nil { $0.status = .ended } }
       }
       throw RecordRejection(error)
     }
-    shown = try await directory.changeBill(id, tenant) { [payment] bill, now in
+    shown = try await directory.changeBill(tenant, id) { [payment] bill, now in
       try bill.changePayment(payment.id, at: now) { payment in
         // A second request may have been quicker.
         guard payment.checkout == nil else { return }
@@ -62,7 +62,7 @@ extension Payments {
   private func askIfOpen(_ payment: Payment, of bill: OrderBill) async throws {
     guard payment.status == .open, let checkout = payment.checkout else { return }
     do {
-      try await ask(payment.method.rawValue, of: bill.tenant, about: checkout)
+      try await ask(bill.tenant, payment.method.rawValue, about: checkout)
     } catch is RecordRejection {
       // The guest can pay in another way. If that is twice, it goes back.
     }

@@ -1,6 +1,6 @@
 import JSONText
 package import Ordering
-import RoomCore
+package import RoomCore
 import Store
 
 /// A tenant's settings, with what may be shown of their keys.
@@ -39,15 +39,15 @@ package struct Payments: Sendable {
 
   // MARK: Settings
 
-  package func settings(of tenant: String) async throws -> ShownPaymentSettings {
-    try await withModes(try await directory.store.readRecords { try $0.shownPaymentSettings(of: tenant) }, of: tenant)
+  package func settings(of tenant: TenantID) async throws -> ShownPaymentSettings {
+    try await withModes(tenant, try await directory.store.readRecords { try $0.shownPaymentSettings(of: tenant) })
   }
 
-  private func withModes(_ settings: ShownPaymentSettings, of tenant: String) async throws -> ShownPaymentSettings {
+  private func withModes(_ tenant: TenantID, _ settings: ShownPaymentSettings) async throws -> ShownPaymentSettings {
     var settings = settings
     for name in settings.hints.keys {
       do {
-        if try await providerIfAny(name, of: tenant)?.isTest == true { settings.inTestMode.insert(name) }
+        if try await providerIfAny(tenant, name)?.isTest == true { settings.inTestMode.insert(name) }
       } catch is RecordRejection {
         // Keys that cannot be decrypted have no mode. The settings must open, so that new ones can be entered.
       }
@@ -59,7 +59,7 @@ package struct Payments: Sendable {
   ///
   /// - Throws: `invalid_field`, `provider_refused`, `provider_unavailable`.
   package func change(
-    _ tenant: String, _ request: PaymentSettingsRequest, by staff: StaffMember? = nil,
+    _ tenant: TenantID, _ request: PaymentSettingsRequest, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> ShownPaymentSettings {
     var sealed: [(name: String, keys: String, hint: String)] = []
@@ -75,7 +75,7 @@ package struct Payments: Sendable {
       } catch {
         throw RecordRejection(error)
       }
-      let text = StoredParts.text(StoredKeys(fields: keys))
+      let text = StoredKeys(fields: keys).storedText
       sealed.append((name, try box.seal(text, of: "\(tenant)/\(name)"), StoredKeys.hint(of: keys)))
     }
     let (now, stored) = (directory.now(), sealed)
@@ -92,7 +92,7 @@ package struct Payments: Sendable {
           """
           INSERT INTO payment_keys (tenant, provider, keys, hint) VALUES ($1, $2, $3, $4)
           ON CONFLICT (tenant, provider) DO UPDATE SET keys = $3, hint = $4
-          """, .text(tenant), .text(entry.name), .text(entry.keys), .text(entry.hint))
+          """, tenant, entry.name, entry.keys, entry.hint)
       }
       let shown = try records.shownPaymentSettings(of: tenant, settings)
       for way in settings.ways where way.method?.hasProvider == true {
@@ -100,11 +100,11 @@ package struct Payments: Sendable {
           throw RecordRejection(.invalidField, "\(way.rawValue) needs its keys")
         }
       }
-      try records.write(settings, of: tenant, at: now)
+      try records.write(tenant, settings, at: now)
       try records.log(StaffAction(.settingsChanged, nil, "payments"), by: staff, at: now)
       return shown
     }
-    return try await withModes(changed, of: tenant)
+    return try await withModes(tenant, changed)
   }
 
   private func provider(_ name: String, _ keys: [String: String]) throws(RecordRejection) -> any PaymentProvider {
@@ -112,17 +112,16 @@ package struct Payments: Sendable {
   }
 
   /// - Throws: `provider_refused` if the tenant has no keys for it.
-  func provider(_ name: String, of tenant: String) async throws -> any PaymentProvider {
-    guard let provider = try await providerIfAny(name, of: tenant) else {
+  func provider(_ tenant: TenantID, _ name: String) async throws -> any PaymentProvider {
+    guard let provider = try await providerIfAny(tenant, name) else {
       throw RecordRejection(.providerRefused, "the restaurant has no keys for \(name)")
     }
     return provider
   }
 
-  func providerIfAny(_ name: String, of tenant: String) async throws -> (any PaymentProvider)? {
+  func providerIfAny(_ tenant: TenantID, _ name: String) async throws -> (any PaymentProvider)? {
     let row = try await directory.store.readRecords { records in
-      try records.run("SELECT keys FROM payment_keys WHERE tenant = $1 AND provider = $2", .text(tenant), .text(name))
-        .first?.text(0)
+      try records.first(String.self, "SELECT keys FROM payment_keys WHERE tenant = $1 AND provider = $2", tenant, name)
     }
     guard let text = row else { return nil }
     guard let keys = try box()?.open(text, of: "\(tenant)/\(name)") else {
@@ -131,16 +130,16 @@ package struct Payments: Sendable {
         "the keys for \(name) cannot be decrypted: they were stored with another --payment-secret or --payment-key-file"
       )
     }
-    return try provider(name, (try StoredParts.value(keys) as StoredKeys).fields)
+    return try provider(name, StoredKeys(storedText: keys).fields)
   }
 }
 
 extension RecordTransaction {
   fileprivate func shownPaymentSettings(
-    of tenant: String, _ settings: PaymentSettings? = nil
+    of tenant: TenantID, _ settings: PaymentSettings? = nil
   ) throws -> ShownPaymentSettings {
-    let rows = try run("SELECT provider, hint FROM payment_keys WHERE tenant = $1", .text(tenant))
-    let hints = Dictionary(uniqueKeysWithValues: try rows.map { (try $0.text(0), try $0.text(1)) })
+    let rows = try run("SELECT provider, hint FROM payment_keys WHERE tenant = $1", tenant)
+    let hints = [String: String](uniqueKeysWithValues: try rows.map { try ($0["provider"], $0["hint"]) })
     return ShownPaymentSettings(settings: try settings ?? paymentSettings(of: tenant), hints: hints)
   }
 }
@@ -160,7 +159,7 @@ extension RecordRejection {
 }
 
 /// A provider's keys by name.
-private struct StoredKeys: Storable {
+private struct StoredKeys: JSONColumn {
   let fields: [String: String]
 
   /// The end of the first key, by which its owner recognizes it.

@@ -21,15 +21,14 @@ extension Directory {
         ON CONFLICT (name) DO UPDATE SET node = excluded.node, written_at = excluded.written_at,
           figures = excluded.figures
         """,
-        .text(name), .text(node.name), .integer(now.millis), .text(text))
+        name, node.name, now, text)
     }
   }
 
   package func processFigures() async throws -> [ProcessFigures] {
     try await store.readRecords { records in
       try records.run("SELECT node, written_at, figures FROM processes ORDER BY name").map { row in
-        ProcessFigures(
-          node: NodeID(try row.text(0)), writtenAt: Timestamp(millis: try row.integer(1)), text: try row.text(2))
+        try ProcessFigures(node: NodeID(row["node"]), writtenAt: row["written_at"], text: row["figures"])
       }
     }
   }
@@ -38,7 +37,7 @@ extension Directory {
   package func deleteOldFigures() async throws {
     let time = now().advanced(by: .seconds(-86400))
     try await store.writeRecords { records -> Void in
-      try records.run("DELETE FROM processes WHERE written_at < $1", .integer(time.millis))
+      try records.run("DELETE FROM processes WHERE written_at < $1", time)
     }
   }
 }

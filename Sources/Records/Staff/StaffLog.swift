@@ -49,6 +49,7 @@ package struct StaffAction: Equatable, Sendable {
 /// An entry in the log of a tenant's staff.
 package struct LoggedAction: Equatable, Sendable {
   package let id: String
+  let tenant: TenantID
   /// The member's id and their name at that time.
   package let staff: String
   package let name: String
@@ -63,18 +64,14 @@ extension RecordTransaction {
   func log(_ action: StaffAction, by staff: StaffMember?, at now: Timestamp) throws {
     guard let staff else { return }
     let parts = ["\(now.millis)", staff.id, action.kind.rawValue, action.subject ?? "", action.detail ?? ""]
-    try run(
-      """
-      INSERT INTO staff_actions (id, tenant, staff, name, action, subject, detail, at)
-      VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (id) DO NOTHING
-      """,
-      .text(shortDigest(parts.joined(separator: "\n"))), .text(staff.tenant), .text(staff.id), .text(staff.name),
-      .text(action.kind.rawValue), RecordValue(action.subject), RecordValue(action.detail), .integer(now.millis))
+    let id = shortDigest(parts.joined(separator: "\n"))
+    let entry = LoggedAction(id: id, tenant: staff.tenant, staff: staff.id, name: staff.name, action: action, at: now)
+    try insert(entry, onConflict: .ignore)
   }
 }
 
 extension Directory {
-  /// Writes down an action of another transaction, or of a room.
+  /// Writes down an action that changes no record, before it takes effect: a reading, or an operation in a room.
   package func log(_ action: StaffAction, by staff: StaffMember?) async throws {
     guard staff != nil else { return }
     let now = now()
@@ -83,16 +80,12 @@ extension Directory {
 
   /// What a tenant's staff have done, newest first.
   package func staffActions(
-    of tenant: String, size: Int = 20, after: PageToken? = nil
+    of tenant: TenantID, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<LoggedAction> {
     let size = try Page<LoggedAction>.checked(size)
     return try await store.readRecords { records in
-      let rows = try records.run(
-        """
-        SELECT id, staff, name, action, subject, detail, at FROM staff_actions
-        WHERE tenant = $1 AND (at, id) < ($2, $3) ORDER BY at DESC, id DESC LIMIT $4
-        """, DirectoryQueries.page(of: size, after, tenant))
-      return Page(try rows.map { try LoggedAction($0) }, size: size) { PageToken(time: $0.at.millis, id: $0.id) }
+      let query = PageQuery(LoggedAction.table.select, where: "tenant = $1", by: "at")
+      return try records.page(query, tenant, size: size, after: after).map(LoggedAction.init(row:))
     }
   }
 
@@ -102,22 +95,41 @@ extension Directory {
   package func deleteStaffActions(atMost count: Int = 200) async throws -> Int {
     let limit = now().advanced(by: .seconds(-365 * 24 * 3600))
     return try await store.writeRecords { records in
-      try records.run("DELETE FROM staff_sessions WHERE ended_at < $1", .integer(limit.millis))
-      try records.run("DELETE FROM staff WHERE removed_at < $1", .integer(limit.millis))
+      try records.run("DELETE FROM staff_sessions WHERE ended_at < $1", limit)
+      try records.run("DELETE FROM staff WHERE removed_at < $1", limit)
       return try records.run(
         """
         DELETE FROM staff_actions WHERE id IN (SELECT id FROM staff_actions WHERE at < $1 ORDER BY at LIMIT $2)
         RETURNING id
-        """, .integer(limit.millis), RecordValue(count)
+        """, limit, count
       ).count
     }
   }
 }
 
-extension LoggedAction {
-  fileprivate init(_ row: RecordRow) throws {
-    self.init(
-      id: try row.text(0), staff: try row.text(1), name: try row.text(2),
-      action: StaffAction(try row.value(3), row[4].text, row[5].text), at: try row.time(6))
+extension LoggedAction: StoredRecord {
+  enum Column: String, TableColumn {
+    case id, tenant, staff, name, action, subject, detail, at
+  }
+
+  static let table = Table<Column>("staff_actions", key: [.id])
+
+  func value(of column: Column) -> any ColumnValue {
+    switch column {
+    case .id: id
+    case .tenant: tenant
+    case .staff: staff
+    case .name: name
+    case .action: action.kind
+    case .subject: action.subject
+    case .detail: action.detail
+    case .at: at
+    }
+  }
+
+  init(_ row: Row<Column>) throws {
+    try self.init(
+      id: row[.id], tenant: row[.tenant], staff: row[.staff], name: row[.name],
+      action: StaffAction(row[.action], row[.subject], row[.detail]), at: row[.at])
   }
 }

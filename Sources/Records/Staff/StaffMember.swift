@@ -18,7 +18,7 @@ package enum StaffRole: String, Sendable, CaseIterable, Comparable {
 /// Somebody who works for a tenant and signs in with a code.
 package struct StaffMember: Versioned, Equatable, Sendable {
   package let id: String
-  package let tenant: String
+  package let tenant: TenantID
   package private(set) var name: String
   package private(set) var role: StaffRole
   package let createdAt: Timestamp
@@ -29,7 +29,7 @@ package struct StaffMember: Versioned, Equatable, Sendable {
   package internal(set) var removedAt: Timestamp?
 
   static func make(
-    id: String, tenant: String, name: String, role: StaffRole, at now: Timestamp
+    id: String, tenant: TenantID, name: String, role: StaffRole, at now: Timestamp
   ) throws(RecordRejection) -> StaffMember {
     try TextRule.name.require(name, "name")
     return StaffMember(id: id, tenant: tenant, name: name, role: role, createdAt: now, updatedAt: now)

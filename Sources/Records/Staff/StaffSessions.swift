@@ -1,6 +1,6 @@
 import Crypto
 import Ordering
-import RoomCore
+package import RoomCore
 import Store
 
 extension Directory {
@@ -20,15 +20,15 @@ extension Directory {
         """
         UPDATE staff SET code = NULL, code_expires_at = NULL
         WHERE code = $1 AND code_expires_at > $2 AND removed_at IS NULL
-        RETURNING id, tenant, name, role, created_at, updated_at, version, removed_at
-        """, .text(code.digest), .integer(now.millis))
-      guard let member = try rows.first.map({ try StaffMember($0) }) else { throw RecordRejection.wrongCode }
+        RETURNING \(StaffMember.table.columns)
+        """, code.digest, now)
+      guard let member = try rows.first.map(StaffMember.init(row:)) else { throw RecordRejection.wrongCode }
       try records.run(
         """
         INSERT INTO staff_sessions (id, staff, hash, device, created_at, last_used_at) VALUES ($1, $2, $3, $4, $5, $5)
         """,
-        .text(token.id), .text(member.id), .text(Base64URL.text(of: token.digest)), .text(device),
-        .integer(now.millis))
+        token.id, member.id, Base64URL.text(of: token.digest), device,
+        now)
       try records.log(StaffAction(.signedIn, member.id, device), by: member, at: now)
       return StaffSession(id: token.id, member: member, device: device, createdAt: now, lastUsedAt: now)
     }
@@ -38,14 +38,14 @@ extension Directory {
   /// Ends a session. Doing it again changes nothing.
   ///
   /// - Throws: `staff_not_found`.
-  package func endSession(_ tenant: String, _ id: String, by author: StaffMember? = nil) async throws {
+  package func endSession(_ tenant: TenantID, _ id: String, by author: StaffMember? = nil) async throws {
     let now = now()
     try await store.writeRecords { records in
       guard let session = try records.sessions("s.id = $1", id).first?.session, session.member.tenant == tenant else {
         throw RecordRejection(.staffNotFound, "there is no such session")
       }
       guard session.endedAt == nil else { return }
-      try records.run("UPDATE staff_sessions SET ended_at = $1 WHERE id = $2", .integer(now.millis), .text(id))
+      try records.run("UPDATE staff_sessions SET ended_at = $1 WHERE id = $2", now, id)
       try records.log(StaffAction(.sessionEnded, session.member.id, session.device), by: author, at: now)
     }
   }
@@ -61,18 +61,18 @@ extension RecordTransaction {
   /// Sessions, last used first, each with the digest of its secret.
   ///
   /// - Parameter condition: SQL about the sessions `s` and the members `m`, whose parameter is `value`.
-  func sessions(_ condition: String, _ value: String) throws -> [(session: StaffSession, digest: String)] {
+  func sessions(_ condition: String, _ value: any ColumnValue) throws -> [(session: StaffSession, digest: String)] {
     try run(
       """
-      SELECT s.id, s.hash, s.device, s.created_at, s.last_used_at, s.ended_at,
-        m.id, m.tenant, m.name, m.role, m.created_at, m.updated_at, m.version, m.removed_at
+      SELECT \(StaffMember.table.columns(of: "m")),
+        s.id AS session, s.hash, s.device, s.created_at AS signed_in_at, s.last_used_at, s.ended_at
       FROM staff_sessions s JOIN staff m ON m.id = s.staff WHERE \(condition) ORDER BY s.last_used_at DESC, s.id
-      """, .text(value)
+      """, value
     ).map { row in
-      let session = StaffSession(
-        id: try row.text(0), member: try StaffMember(row, at: 6), device: try row.text(2),
-        createdAt: try row.time(3), lastUsedAt: try row.time(4), endedAt: row[5].time)
-      return (session, try row.text(1))
+      let session = try StaffSession(
+        id: row["session"], member: StaffMember(row: row), device: row["device"], createdAt: row["signed_in_at"],
+        lastUsedAt: row["last_used_at"], endedAt: row["ended_at"])
+      return (session, try row["hash"])
     }
   }
 }

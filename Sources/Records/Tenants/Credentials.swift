@@ -123,7 +123,7 @@ extension Directory {
       }
     _ = try await store.writeRecords { records in
       try records.run(
-        "UPDATE \(table) SET last_used_at = $1 WHERE id = $2", .integer(now.millis), .text(holder.id))
+        "UPDATE \(table) SET last_used_at = $1 WHERE id = $2", now, holder.id)
     }
   }
 }

@@ -1,4 +1,5 @@
 package import JSONText
+import RoomCore
 package import Wire
 
 /// The body of a change to a tenant's settings. Missing fields stay unchanged, empty ones are removed.

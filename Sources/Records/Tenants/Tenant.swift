@@ -3,7 +3,7 @@ package import RoomCore
 
 /// A restaurant.
 package struct Tenant: Versioned, Equatable, Sendable {
-  package let id: String
+  package let id: TenantID
   package var name: String
   /// Nil if it is not set.
   package var guests: GuestRule?
@@ -14,13 +14,13 @@ package struct Tenant: Versioned, Equatable, Sendable {
   package var version: Int64
 
   /// The tenant of the sample menu. No other tenant can have this name.
-  package static let sample = "~sample"
+  package static let sample: TenantID = "~sample"
 
   /// What people call a tenant that has no record.
-  package static func nameWithoutRecord(_ id: String) -> String { id == sample ? "Stonepot Kitchen" : id }
+  package static func nameWithoutRecord(_ id: TenantID) -> String { id == sample ? "Stonepot Kitchen" : id.value }
 
   package static func make(
-    id: String, name: String, guests: GuestRule? = nil, at now: Timestamp
+    id: TenantID, name: String, guests: GuestRule? = nil, at now: Timestamp
   ) throws(RecordRejection) -> Tenant {
     try TextRule.name.require(name, "name")
     return Tenant(id: id, name: name, guests: guests, createdAt: now, updatedAt: now, version: 1)
@@ -49,7 +49,7 @@ package struct Tenant: Versioned, Equatable, Sendable {
 /// Identifies a tenant's servers. Only they have the secret.
 package struct ApiKey: Equatable, Sendable {
   package let id: String
-  package let tenant: String
+  package let tenant: TenantID
   /// Says where the key is used.
   package let label: String
   package let createdAt: Timestamp
@@ -60,7 +60,7 @@ package struct ApiKey: Equatable, Sendable {
   package internal(set) var lastUsedAt: Timestamp?
 
   package static func make(
-    id: String, tenant: String, label: String, expiresAt: Timestamp?, at now: Timestamp
+    id: String, tenant: TenantID, label: String, expiresAt: Timestamp?, at now: Timestamp
   ) throws(RecordRejection) -> ApiKey {
     try TextRule.name.require(label, "label")
     try expiresAt?.requireToCome(at: now)

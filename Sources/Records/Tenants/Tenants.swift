@@ -1,5 +1,5 @@
 import JSONText
-import RoomCore
+package import RoomCore
 import Store
 
 extension Directory {
@@ -7,7 +7,7 @@ extension Directory {
   ///
   /// - Throws: `version_mismatch`.
   package func putTenant(
-    _ id: String, name: String, guests: GuestRule? = nil, if condition: Precondition = .none
+    _ id: TenantID, name: String, guests: GuestRule? = nil, if condition: Precondition = .none
   ) async throws -> (tenant: Tenant, isNew: Bool) {
     let new = try Tenant.make(id: id, name: name, guests: guests, at: now())
     return try await store.writeRecords { records in
@@ -26,7 +26,7 @@ extension Directory {
   ///
   /// - Throws: `invalid_field`, `version_mismatch`.
   package func changeSettings(
-    of id: String, _ request: SettingsRequest, by author: StaffMember? = nil, if condition: Precondition = .none
+    of id: TenantID, _ request: SettingsRequest, by author: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Tenant {
     let new = try unsavedTenant(id)
     return try await store.writeRecords { records in
@@ -48,61 +48,42 @@ extension Directory {
   }
 
   /// - Throws: `tenant_not_found`.
-  package func tenant(_ id: String) async throws -> Tenant {
+  package func tenant(_ id: TenantID) async throws -> Tenant {
     try await store.readRecords { try $0.requireTenant(id) }
   }
 
   /// The tenant, or what it has before anything is stored of it.
-  package func tenantOrNew(_ id: String) async throws -> Tenant {
+  package func tenantOrNew(_ id: TenantID) async throws -> Tenant {
     let new = try unsavedTenant(id)
     return try await store.readRecords { try $0.tenant(id) } ?? new
   }
 
-  private func unsavedTenant(_ id: String) throws -> Tenant {
+  private func unsavedTenant(_ id: TenantID) throws -> Tenant {
     try Tenant.make(id: id, name: Tenant.nameWithoutRecord(id), at: now())
   }
 
-  package func tenantIfAny(_ id: String) async throws -> Tenant? {
+  package func tenantIfAny(_ id: TenantID) async throws -> Tenant? {
     try await store.readRecords { try $0.tenant(id) }
   }
 
   /// Newest first.
   package func tenants(size: Int = 20, after: PageToken? = nil) async throws -> Page<Tenant> {
     let size = try Page<Tenant>.checked(size)
-    return try await store.readRecords { records in
-      let rows = try records.run(
-        DirectoryQueries.tenants, DirectoryQueries.page(of: size, after))
-      return Page(try rows.map { try Tenant($0) }, size: size) { PageToken(time: $0.createdAt.millis, id: $0.id) }
-    }
+    return try await store.readRecords { try $0.page(Tenant.newest, size: size, after: after).map(Tenant.init(row:)) }
   }
 }
 
 extension RecordTransaction {
-  func requireTenant(_ id: String) throws -> Tenant {
+  func requireTenant(_ id: TenantID) throws -> Tenant {
     guard let tenant = try tenant(id) else { throw RecordRejection(.tenantNotFound, "there is no such tenant") }
     return tenant
   }
 
   /// The name for people.
-  func name(ofTenant id: String) throws -> String { try tenant(id)?.name ?? Tenant.nameWithoutRecord(id) }
+  func name(ofTenant id: TenantID) throws -> String { try tenant(id)?.name ?? Tenant.nameWithoutRecord(id) }
 
-  fileprivate func tenant(_ id: String) throws -> Tenant? {
-    try run("SELECT id, name, created_at, updated_at, version, guests, settings FROM tenants WHERE id = $1", .text(id))
-      .first.map { try Tenant($0) }
-  }
-
-  fileprivate func insert(_ tenant: Tenant) throws {
-    try run(
-      """
-      INSERT INTO tenants (name, updated_at, version, guests, settings, id, created_at)
-      VALUES ($1, $2, $3, $4, $5, $6, $7)
-      """, tenant.columns + [.integer(tenant.createdAt.millis)])
-  }
-
-  fileprivate func update(_ tenant: Tenant) throws {
-    try run(
-      "UPDATE tenants SET name = $1, updated_at = $2, version = $3, guests = $4, settings = $5 WHERE id = $6",
-      tenant.columns)
+  fileprivate func tenant(_ id: TenantID) throws -> Tenant? {
+    try select(Tenant.self, "WHERE id = $1", id).first
   }
 }
 
@@ -115,18 +96,31 @@ extension RecordEvent {
   }
 }
 
-extension Tenant {
-  fileprivate var columns: [RecordValue] {
-    [
-      .text(name), .integer(updatedAt.millis), .integer(version), RecordValue(guests?.rawValue),
-      .text(StoredParts.text(settings)), .text(id),
-    ]
+extension Tenant: StoredRecord {
+  enum Column: String, TableColumn {
+    case id, name, guests, settings, version
+    case createdAt = "created_at"
+    case updatedAt = "updated_at"
   }
 
-  fileprivate init(_ row: RecordRow) throws {
-    self.init(
-      id: try row.text(0), name: try row.text(1), guests: try row[5] == .null ? nil : row.value(5),
-      settings: try row[6].text.map { try StoredParts.value($0) } ?? TenantSettings(),
-      createdAt: try row.time(2), updatedAt: try row.time(3), version: try row.integer(4))
+  static let table = Table<Column>("tenants", key: [.id], fixed: [.createdAt])
+  static let newest = PageQuery(table.select)
+
+  func value(of column: Column) -> any ColumnValue {
+    switch column {
+    case .id: id
+    case .name: name
+    case .guests: guests
+    case .settings: settings
+    case .version: version
+    case .createdAt: createdAt
+    case .updatedAt: updatedAt
+    }
+  }
+
+  init(_ row: Row<Column>) throws {
+    try self.init(
+      id: row[.id], name: row[.name], guests: row[.guests], settings: row[.settings] ?? TenantSettings(),
+      createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
   }
 }

@@ -15,7 +15,7 @@ package struct WebhookEndpoint: Versioned, Equatable, Sendable {
   static let maxOldSecrets = 4
 
   package let id: String
-  package let tenant: String
+  package let tenant: TenantID
   package private(set) var url: OutgoingURL
   /// Empty: all events of orders. Stored by name, because a later version may know more.
   package private(set) var events: [String]

@@ -1,4 +1,4 @@
-import RoomCore
+package import RoomCore
 import Store
 
 extension Webhooks {
@@ -7,27 +7,24 @@ extension Webhooks {
   /// - Parameter status: nil for all.
   /// - Throws: `webhook_not_found`.
   package func deliveries(
-    _ tenant: String, _ endpoint: String, in status: WebhookDelivery.Status? = nil, size: Int = 20,
+    _ tenant: TenantID, _ endpoint: String, in status: WebhookDelivery.Status? = nil, size: Int = 20,
     after: PageToken? = nil
   ) async throws -> Page<WebhookDelivery> {
     let size = try Page<WebhookDelivery>.checked(size)
     return try await directory.store.readRecords { records in
       _ = try records.requireWebhook(tenant, endpoint)
-      let place = DirectoryQueries.page(of: size, after, endpoint)
-      let rows =
+      let page =
         if let status {
-          try records.run(WebhookQueries.deliveriesInStatus, place + [.text(status.rawValue)])
+          try records.page(WebhookQueries.deliveriesInStatus, endpoint, status, size: size, after: after)
         } else {
-          try records.run(WebhookQueries.deliveries, place)
+          try records.page(WebhookQueries.deliveries, endpoint, size: size, after: after)
         }
-      return Page(try rows.map { try WebhookDelivery($0) }, size: size) {
-        PageToken(time: $0.at.millis, id: $0.event)
-      }
+      return try page.map(WebhookDelivery.init(row:))
     }
   }
 
   /// - Throws: `webhook_not_found`, `delivery_not_found`.
-  package func delivery(_ tenant: String, _ endpoint: String, _ event: String) async throws -> WebhookDelivery {
+  package func delivery(_ tenant: TenantID, _ endpoint: String, _ event: String) async throws -> WebhookDelivery {
     try await directory.store.readRecords { records in
       _ = try records.requireWebhook(tenant, endpoint)
       return try records.requireDelivery(endpoint, event)
@@ -38,7 +35,7 @@ extension Webhooks {
   /// changed.
   ///
   /// - Throws: `webhook_not_found`, `delivery_not_found`, `webhook_disabled`.
-  package func redeliver(_ tenant: String, _ endpoint: String, _ event: String) async throws -> WebhookDelivery {
+  package func redeliver(_ tenant: TenantID, _ endpoint: String, _ event: String) async throws -> WebhookDelivery {
     let now = directory.now()
     return try await directory.store.writeRecords { records in
       guard try records.requireWebhook(tenant, endpoint).isEnabled else {
@@ -49,7 +46,7 @@ extension Webhooks {
         """
         UPDATE webhook_deliveries SET status = 'waiting', due_at = $3, owner = NULL, tries = 0, ended_at = NULL
         WHERE endpoint = $1 AND event = $2 AND (owner IS NULL OR due_at <= $3)
-        """, [.text(endpoint), .text(event), .integer(now.millis)])
+        """, endpoint, event, now)
       return try records.requireDelivery(endpoint, event)
     }
   }
@@ -57,18 +54,46 @@ extension Webhooks {
 
 extension RecordTransaction {
   fileprivate func requireDelivery(_ endpoint: String, _ event: String) throws -> WebhookDelivery {
-    guard let row = try run(WebhookQueries.delivery, [.text(endpoint), .text(event)]).first else {
+    guard let delivery = try select(WebhookDelivery.self, "WHERE endpoint = $1 AND event = $2", endpoint, event).first
+    else {
       throw RecordRejection(.deliveryNotFound, "there is no such delivery")
     }
-    return try WebhookDelivery(row)
+    return delivery
   }
 }
 
-extension WebhookDelivery {
-  fileprivate init(_ row: RecordRow) throws {
-    self.init(
-      endpoint: try row.text(0), event: try row.text(1), type: try row.text(2), at: try row.time(3),
-      data: try row.text(4), status: try row.value(5), nextAttemptAt: row[7] == .null ? row[6].time : nil,
-      attemptCount: Int(try row.integer(8)), attempts: try StoredParts.value(try row.text(9)))
+/// Only a new one is written whole. `owner` and `tries` belong to the workers.
+extension WebhookDelivery: StoredRecord {
+  enum Column: String, TableColumn {
+    case endpoint, event, type, at, data, status, attempts, owner, tries
+    case attemptCount = "attempt_count"
+    case dueAt = "due_at"
+  }
+
+  static let table = Table<Column>("webhook_deliveries", key: [.endpoint, .event])
+
+  func value(of column: Column) -> any ColumnValue {
+    switch column {
+    case .endpoint: endpoint
+    case .event: event
+    case .type: type
+    case .at: at
+    case .data: data
+    case .status: status
+    case .attempts: attempts
+    case .owner: RecordValue.null
+    case .tries: 0
+    case .attemptCount: attemptCount
+    case .dueAt: nextAttemptAt
+    }
+  }
+
+  init(_ row: Row<Column>) throws {
+    let worker: String? = try row[.owner]
+    try self.init(
+      endpoint: row[.endpoint], event: row[.event], type: row[.type], at: row[.at], data: row[.data],
+      status: row[.status],
+      nextAttemptAt: worker == nil ? row[.dueAt] as Timestamp? : nil, attemptCount: row[.attemptCount],
+      attempts: row[.attempts])
   }
 }

@@ -43,12 +43,12 @@ extension Webhooks: DeliveryQueue {
     let now = directory.now()
     return try await directory.store.writeRecords { records in
       guard
-        let row = try records.run(
+        let earlier = try records.first(
+          [DeliveryAttempt].self,
           "SELECT attempts FROM webhook_deliveries WHERE endpoint = $1 AND event = $2 AND owner = $3",
-          [.text(claim.endpoint.id), .text(claim.event), .text(claim.owner)]
-        ).first
+          claim.endpoint.id, claim.event, claim.owner)
       else { return false }
-      let attempts = (try StoredParts.value(try row.text(0)) + [attempt]).suffix(DeliveryAttempt.maxKept)
+      let attempts = (earlier + [attempt]).suffix(DeliveryAttempt.maxKept)
       var endpoint = try records.webhook(claim.endpoint.id)
       let status: WebhookDelivery.Status
       var due: Timestamp?
@@ -71,10 +71,7 @@ extension Webhooks: DeliveryQueue {
         UPDATE webhook_deliveries SET status = $3, due_at = $4, owner = NULL, attempts = $5, ended_at = $6
         WHERE endpoint = $1 AND event = $2
         """,
-        [
-          .text(claim.endpoint.id), .text(claim.event), .text(status.rawValue), RecordValue(due?.millis),
-          .text(StoredParts.text(Array(attempts))), due == nil ? .integer(now.millis) : .null,
-        ])
+        claim.endpoint.id, claim.event, status, due, Array(attempts), due == nil ? now.stored : RecordValue.null)
       return true
     }
   }
@@ -91,17 +88,18 @@ extension Webhooks: DeliveryQueue {
           SELECT event FROM webhook_deliveries WHERE endpoint = $1 AND status = 'waiting' AND owner IS NULL
           ORDER BY at, event LIMIT \(Directory.partSize))
         RETURNING event
-        """, [.text(endpoint), .integer(now.millis)]
+        """, endpoint, now
       ).count
     }
   }
 
   package func deleteEnded(before time: Timestamp) async throws {
     try await directory.inParts { records in
-      let rows = try records.run(WebhookQueries.ended, [.integer(time.millis), RecordValue(Directory.partSize)])
+      let rows = try records.run(WebhookQueries.ended, time, Directory.partSize)
       for row in rows {
         try records.run(
-          "DELETE FROM webhook_deliveries WHERE endpoint = $1 AND event = $2", [.text(row.text(0)), .text(row.text(1))])
+          "DELETE FROM webhook_deliveries WHERE endpoint = $1 AND event = $2", row["endpoint"] as String,
+          row["event"] as String)
       }
       return rows.count
     }
@@ -144,7 +142,7 @@ private struct WebhookClaiming {
     let endpoint = try endpoints[id] ?? records.webhook(id)
     endpoints[id] = .some(endpoint)
     guard let endpoint else {
-      try records.run("DELETE FROM webhook_deliveries WHERE endpoint = $1 AND event = $2", [.text(id), .text(event)])
+      try records.run("DELETE FROM webhook_deliveries WHERE endpoint = $1 AND event = $2", id, event)
       return nil
     }
     guard endpoint.isEnabled else {
@@ -152,18 +150,18 @@ private struct WebhookClaiming {
         """
         UPDATE webhook_deliveries SET status = 'cancelled', due_at = NULL, owner = NULL, ended_at = $3
         WHERE endpoint = $1 AND event = $2
-        """, [.text(id), .text(event), .integer(now.millis)])
+        """, id, event, now)
       return nil
     }
     let rows = try records.run(
       """
       UPDATE webhook_deliveries SET owner = $3, due_at = $4, tries = tries + 1, attempt_count = attempt_count + 1
       WHERE endpoint = $1 AND event = $2 RETURNING type, at, data, tries
-      """, [.text(id), .text(event), .text(owner), .integer(until.millis)])
+      """, id, event, owner, until)
     return try rows.first.map { row in
-      WebhookClaim(
-        endpoint: endpoint, event: event, type: try row.text(0), at: try row.time(1),
-        data: try row.text(2), number: Int(try row.integer(3)), owner: owner)
+      try WebhookClaim(
+        endpoint: endpoint, event: event, type: row["type"], at: row["at"], data: row["data"], number: row["tries"],
+        owner: owner)
     }
   }
 }
@@ -172,9 +170,7 @@ extension RecordTransaction {
   fileprivate func due(
     at now: Timestamp, passingOver endpoints: some Collection<String>, _ limit: Int
   ) throws -> [(endpoint: String, event: String)] {
-    return try run(
-      WebhookQueries.due,
-      [.integer(now.millis), RecordValue(limit)] + endpoints.parameters(WebhookQueries.maxPassedOver)
-    ).map { (try $0.text(0), try $0.text(1)) }
+    try run(WebhookQueries.due, with: [now, limit] + endpoints.parameters(WebhookQueries.maxPassedOver))
+      .map { try ($0["endpoint"], $0["event"]) }
   }
 }

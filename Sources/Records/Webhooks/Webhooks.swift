@@ -1,4 +1,4 @@
-import RoomCore
+package import RoomCore
 import Store
 
 /// Tenants' webhooks and the deliveries to them.
@@ -17,7 +17,7 @@ package struct Webhooks: Sendable {
   /// - Parameter id: the webhook's id, derived from the idempotency key so that a retry creates nothing; nil: a new
   ///   one.
   /// - Throws: `invalid_field`, `limit_exceeded`, `idempotency_conflict`.
-  package func create(_ tenant: String, _ draft: WebhookDraft, id: String? = nil) async throws -> WebhookEndpoint {
+  package func create(_ tenant: TenantID, _ draft: WebhookDraft, id: String? = nil) async throws -> WebhookEndpoint {
     try require(draft.url)
     let now = directory.now()
     let endpoint = WebhookEndpoint(
@@ -42,19 +42,17 @@ package struct Webhooks: Sendable {
 
   /// A tenant's webhooks, newest first.
   package func endpoints(
-    _ tenant: String, size: Int = 20, after: PageToken? = nil
+    _ tenant: TenantID, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<WebhookEndpoint> {
     let size = try Page<WebhookEndpoint>.checked(size)
     return try await directory.store.readRecords { records in
-      let rows = try records.run(WebhookQueries.endpointsOfTenant, DirectoryQueries.page(of: size, after, tenant))
-      return Page(try rows.map { try WebhookEndpoint($0) }, size: size) {
-        PageToken(time: $0.createdAt.millis, id: $0.id)
-      }
+      try records.page(WebhookQueries.endpointsOfTenant, tenant, size: size, after: after).map(
+        WebhookEndpoint.init(row:))
     }
   }
 
   /// - Throws: `webhook_not_found`.
-  package func endpoint(_ tenant: String, _ id: String) async throws -> WebhookEndpoint {
+  package func endpoint(_ tenant: TenantID, _ id: String) async throws -> WebhookEndpoint {
     try await directory.store.readRecords { try $0.requireWebhook(tenant, id) }
   }
 
@@ -62,7 +60,7 @@ package struct Webhooks: Sendable {
   ///
   /// - Throws: `webhook_not_found`, `invalid_field`, `version_mismatch`.
   package func change(
-    _ tenant: String, _ id: String, _ change: WebhookChange, if condition: Precondition = .none
+    _ tenant: TenantID, _ id: String, _ change: WebhookChange, if condition: Precondition = .none
   ) async throws -> WebhookEndpoint {
     if let url = change.url { try require(url) }
     let now = directory.now()
@@ -79,7 +77,7 @@ package struct Webhooks: Sendable {
   /// Creates a new secret. The previous one also signs for a day.
   ///
   /// - Throws: `webhook_not_found`, `version_mismatch`.
-  package func rotate(_ tenant: String, _ id: String, if condition: Precondition = .none) async throws
+  package func rotate(_ tenant: TenantID, _ id: String, if condition: Precondition = .none) async throws
     -> WebhookEndpoint
   {
     let (now, secret) = (directory.now(), WebhookSecret(random: directory.makeSecret()))
@@ -95,10 +93,10 @@ package struct Webhooks: Sendable {
   /// Deletes a webhook and its deliveries. If it is interrupted, the worker removes the remaining ones later.
   ///
   /// - Throws: `webhook_not_found`, `version_mismatch`.
-  package func delete(_ tenant: String, _ id: String, if condition: Precondition = .none) async throws {
+  package func delete(_ tenant: TenantID, _ id: String, if condition: Precondition = .none) async throws {
     try await directory.store.writeRecords { records in
       try condition.check(try records.requireWebhook(tenant, id).version)
-      try records.run("DELETE FROM webhook_endpoints WHERE id = $1", [.text(id)])
+      try records.run("DELETE FROM webhook_endpoints WHERE id = $1", id)
     }
     try await directory.inParts { records in
       try records.run(
@@ -106,7 +104,7 @@ package struct Webhooks: Sendable {
         DELETE FROM webhook_deliveries WHERE endpoint = $1 AND event IN (
           SELECT event FROM webhook_deliveries WHERE endpoint = $1 ORDER BY at, event LIMIT \(Directory.partSize))
         RETURNING event
-        """, [.text(id)]
+        """, id
       ).count
     }
   }
@@ -120,31 +118,10 @@ package struct Webhooks: Sendable {
 }
 
 enum WebhookQueries {
-  static let endpointColumns =
-    "id, tenant, url, events, secret, old_secrets, disabled_reason, created_at, updated_at, version"
-
-  static let endpointsOfTenant = """
-    SELECT \(endpointColumns) FROM webhook_endpoints WHERE tenant = $1 AND (created_at, id) < ($2, $3)
-    ORDER BY created_at DESC, id DESC LIMIT $4
-    """
-
-  private static let deliveryColumns = """
-    endpoint, event, type, at, data, status, due_at, owner, attempt_count, attempts
-    """
-
-  static let delivery = """
-    SELECT \(deliveryColumns) FROM webhook_deliveries WHERE endpoint = $1 AND event = $2
-    """
-
-  static let deliveries = """
-    SELECT \(deliveryColumns) FROM webhook_deliveries WHERE endpoint = $1 AND (at, event) < ($2, $3)
-    ORDER BY at DESC, event DESC LIMIT $4
-    """
-
-  static let deliveriesInStatus = """
-    SELECT \(deliveryColumns) FROM webhook_deliveries WHERE endpoint = $1 AND status = $5 AND (at, event) < ($2, $3)
-    ORDER BY at DESC, event DESC LIMIT $4
-    """
+  static let endpointsOfTenant = PageQuery(WebhookEndpoint.table.select, where: "tenant = $1")
+  static let deliveries = PageQuery(WebhookDelivery.table.select, where: "endpoint = $1", by: "at", "event")
+  static let deliveriesInStatus = PageQuery(
+    WebhookDelivery.table.select, where: "endpoint = $1 AND status = $2", by: "at", "event")
 
   /// Due deliveries, longest due first, without those of webhooks at their limit, which are skipped in the index.
   static let due = """
@@ -160,7 +137,7 @@ enum WebhookQueries {
 }
 
 extension RecordTransaction {
-  func requireWebhook(_ tenant: String, _ id: String) throws -> WebhookEndpoint {
+  func requireWebhook(_ tenant: TenantID, _ id: String) throws -> WebhookEndpoint {
     guard let endpoint = try webhook(id), endpoint.tenant == tenant else {
       throw RecordRejection(.webhookNotFound, "there is no such webhook")
     }
@@ -168,52 +145,50 @@ extension RecordTransaction {
   }
 
   func webhook(_ id: String) throws -> WebhookEndpoint? {
-    try run("SELECT \(WebhookQueries.endpointColumns) FROM webhook_endpoints WHERE id = $1", [.text(id)]).first.map {
-      try WebhookEndpoint($0)
-    }
+    try select(WebhookEndpoint.self, "WHERE id = $1", id).first
   }
 
   /// All of them, as there are few.
-  func webhooks(of tenant: String) throws -> [WebhookEndpoint] {
-    let all: [RecordValue] = [.text(tenant), .integer(.max), "", RecordValue(WebhookEndpoint.maxPerTenant)]
-    return try run(WebhookQueries.endpointsOfTenant, all).map { try WebhookEndpoint($0) }
-  }
-
-  fileprivate func insert(_ endpoint: WebhookEndpoint) throws {
-    try run(
-      """
-      INSERT INTO webhook_endpoints (
-        url, events, secret, old_secrets, disabled_reason, updated_at, version, id, tenant, created_at)
-      VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
-      """, endpoint.columns + [.text(endpoint.tenant), .integer(endpoint.createdAt.millis)])
-  }
-
-  func update(_ endpoint: WebhookEndpoint) throws {
-    try run(
-      """
-      UPDATE webhook_endpoints SET url = $1, events = $2, secret = $3, old_secrets = $4, disabled_reason = $5,
-        updated_at = $6, version = $7
-      WHERE id = $8
-      """, endpoint.columns)
+  func webhooks(of tenant: TenantID) throws -> [WebhookEndpoint] {
+    try page(WebhookQueries.endpointsOfTenant, tenant, size: WebhookEndpoint.maxPerTenant).entries.map(
+      WebhookEndpoint.init(row:))
   }
 }
 
-extension WebhookEndpoint {
-  fileprivate var columns: [RecordValue] {
-    [
-      .text(url.text), .text(StoredParts.text(events)), .text(secret.text), .text(StoredParts.text(oldSecrets)),
-      RecordValue(disabledReason), .integer(updatedAt.millis), .integer(version), .text(id),
-    ]
+extension WebhookEndpoint: StoredRecord {
+  enum Column: String, TableColumn {
+    case id, tenant, url, events, secret, version
+    case oldSecrets = "old_secrets"
+    case disabledReason = "disabled_reason"
+    case createdAt = "created_at"
+    case updatedAt = "updated_at"
   }
 
-  fileprivate init(_ row: RecordRow) throws {
-    let id = try row.text(0)
+  static let table = Table<Column>("webhook_endpoints", key: [.id], fixed: [.tenant, .createdAt])
+
+  func value(of column: Column) -> any ColumnValue {
+    switch column {
+    case .id: id
+    case .tenant: tenant
+    case .url: url.text
+    case .events: events
+    case .secret: secret.text
+    case .version: version
+    case .oldSecrets: oldSecrets
+    case .disabledReason: disabledReason
+    case .createdAt: createdAt
+    case .updatedAt: updatedAt
+    }
+  }
+
+  init(_ row: Row<Column>) throws {
+    let id: String = try row[.id]
     do {
-      self.init(
-        id: id, tenant: try row.text(1), url: try OutgoingURL(try row.text(2)),
-        events: try StoredParts.value(try row.text(3)), secret: try WebhookSecret(try row.text(4)),
-        oldSecrets: try StoredParts.value(try row.text(5)), disabledReason: row[6].text,
-        createdAt: try row.time(7), updatedAt: try row.time(8), version: try row.integer(9))
+      try self.init(
+        id: id, tenant: row[.tenant], url: OutgoingURL(row[.url]), events: row[.events],
+        secret: WebhookSecret(row[.secret]),
+        oldSecrets: row[.oldSecrets], disabledReason: row[.disabledReason], createdAt: row[.createdAt],
+        updatedAt: row[.updatedAt], version: row[.version])
     } catch let rejection as RecordRejection {
       throw StoreError.corrupt("the stored webhook \(id) is none: \(rejection.message)")
     }

@@ -58,35 +58,34 @@ private struct RowWriter {
   }
 
   mutating func add(_ room: RoomID, _ content: StoredRoom, _ snapshotAt: Timestamp?) throws {
-    let slot = RecordValue(Slot(of: room).number)
-    let made = try records.run(
-      "INSERT INTO rooms (name, slot) VALUES ($1, CAST($2 AS int8)) RETURNING id", .text(room.name), slot)
-    guard let number = made.first?[0] else { throw StoreError.corrupt("room \(room) has no number") }
+    let slot = Slot(of: room).number
+    let sql = "INSERT INTO rooms (name, slot) VALUES ($1, CAST($2 AS int8)) RETURNING id"
+    guard let number = try records.first(Int64.self, sql, room, slot) else {
+      throw StoreError.corrupt("room \(room) has no number")
+    }
     for row in content.journal {
       try add(
         [
-          "room": number, "slot": slot, "first": .integer(row.first.number), "count": RecordValue(row.count),
+          "room": number, "slot": slot, "first": row.first.number, "count": row.count,
           // A new store has no claims, so its epochs start again.
-          "epoch": 0, "at": .integer(row.at.millis), "text": .text(String(decoding: row.text, as: UTF8.self)),
+          "epoch": 0, "at": row.at, "text": String(decoding: row.text, as: UTF8.self),
         ], toCore: "journal")
     }
     if let snapshot = content.snapshot {
-      let covered = content.journal.first.flatMap { $0.last <= snapshot.sequence ? $0.at.millis : nil }
+      let covered = content.journal.first.flatMap { $0.last <= snapshot.sequence ? $0.at : nil }
       let at = snapshotAt ?? content.journal.last { $0.first <= snapshot.sequence }?.at
       try add(
         [
-          "room": number, "sequence": .integer(snapshot.sequence.number), "at": .integer(at?.millis ?? 0),
-          "oldest": RecordValue(covered), "text": .text(String(decoding: snapshot.text, as: UTF8.self)),
+          "room": number, "sequence": snapshot.sequence.number, "at": at ?? Timestamp(millis: 0), "oldest": covered,
+          "text": String(decoding: snapshot.text, as: UTF8.self),
         ], toCore: "snapshots")
     }
-    if let timer = content.timer {
-      try add(["room": number, "slot": slot, "due": .integer(timer.millis)], toCore: "timers")
-    }
+    if let timer = content.timer { try add(["room": number, "slot": slot, "due": timer], toCore: "timers") }
   }
 
-  private mutating func add(_ values: [String: RecordValue], toCore name: String) throws {
+  private mutating func add(_ values: [String: any ColumnValue], toCore name: String) throws {
     guard let table = tables[name] else { throw StoreError.corrupt("there is no table \(name)") }
-    try add(values, to: table)
+    try add(values.mapValues(\.stored), to: table)
   }
 
   private mutating func add(_ values: [String: RecordValue], to table: StoredTable) throws {
@@ -124,6 +123,6 @@ private struct RowWriter {
     }
     let columns = table.columns.map(\.quoted).joined(separator: ", ")
     try records.run(
-      "INSERT INTO \(table.name) (\(columns)) VALUES \(places.joined(separator: ", "))", rows.flatMap { $0 })
+      "INSERT INTO \(table.name) (\(columns)) VALUES \(places.joined(separator: ", "))", with: rows.flatMap { $0 })
   }
 }

@@ -8,7 +8,7 @@ extension RecordStore {
   /// Gives the store a new history after it was restored, because clients may have seen later positions. No server may
   /// be using it.
   public func renewHistory(_ name: String) async throws {
-    _ = try await writeRecords { try $0.run("UPDATE meta SET value = $1 WHERE key = 'history'", .text(name)) }
+    _ = try await writeRecords { try $0.run("UPDATE meta SET value = $1 WHERE key = 'history'", name) }
   }
 
   /// Reads the whole store at one moment, while others may write.
@@ -35,8 +35,7 @@ extension RecordStore {
 
 extension RecordTransaction {
   fileprivate func version() throws -> Int {
-    let rows = try run("SELECT value FROM meta WHERE key = 'records_version'")
-    return try rows.first.flatMap { Int(try $0.text(0)) } ?? 0
+    try first(String.self, "SELECT value FROM meta WHERE key = 'records_version'").flatMap { Int($0) } ?? 0
   }
 
   private static var rowsAtOnce: Int { 200 }
@@ -53,33 +52,25 @@ extension RecordTransaction {
         SELECT r.id, r.name, s.sequence, s.text, s.at, t.due FROM rooms r
         LEFT JOIN snapshots s ON s.room = r.id LEFT JOIN timers t ON t.room = r.id
         WHERE r.id > $1 ORDER BY r.id LIMIT \(Self.roomsAtOnce)
-        """, .integer(last))
+        """, last)
       for row in rooms {
-        last = try row.integer(0)
-        let name = try row.text(1)
-        guard let room = RoomID(name) else { throw StoreError.corrupt("\"\(name)\" is not a room's name") }
-        let snapshot =
-          row[2] == .null
-          ? nil
-          : RoomSnapshot(
-            room: room, sequence: SequenceNumber(try row.integer(2)), text: Array(try row.text(3).utf8))
-        let content = StoredRoom(
-          snapshot: snapshot, journal: try journal(ofNumber: last), timer: try time(row, 5))
-        try entry(.room(room, content, snapshotAt: try time(row, 4)))
+        last = try row["id"]
+        let room: RoomID = try row["name"]
+        let snapshot = try (row["text"] as String?).map {
+          RoomSnapshot(room: room, sequence: SequenceNumber(try row["sequence"]), text: Array($0.utf8))
+        }
+        let content = try StoredRoom(snapshot: snapshot, journal: journal(ofNumber: last), timer: row["due"])
+        try entry(.room(room, content, snapshotAt: try row["at"]))
       }
       if rooms.count < Self.roomsAtOnce { return }
     }
   }
 
-  private func time(_ row: RecordRow, _ column: Int) throws -> Timestamp? {
-    row[column] == .null ? nil : Timestamp(millis: try row.integer(column))
-  }
-
   private func journal(ofNumber room: Int64) throws -> [JournalRow] {
-    try run("SELECT first, count, epoch, at, text FROM journal WHERE room = $1 ORDER BY first", .integer(room)).map {
-      JournalRow(
-        first: SequenceNumber(try $0.integer(0)), count: Int(try $0.integer(1)), epoch: Epoch(try $0.integer(2)),
-        at: Timestamp(millis: try $0.integer(3)), text: Array(try $0.text(4).utf8))
+    try run("SELECT first, count, epoch, at, text FROM journal WHERE room = $1 ORDER BY first", room).map {
+      try JournalRow(
+        first: SequenceNumber($0["first"]), count: $0["count"], epoch: Epoch($0["epoch"]), at: $0["at"],
+        text: Array(($0["text"] as String).utf8))
     }
   }
 
@@ -105,7 +96,7 @@ extension RecordTransaction {
         try entry(.row(StoredRow(table: table.name, values: values)))
       }
       guard rows.count == Self.rowsAtOnce, let last = rows.last else { return }
-      rows = try run("\(chosen) WHERE (\(order)) > (\(parameters)) \(end)", Array(last.values.suffix(key.count)))
+      rows = try execute("\(chosen) WHERE (\(order)) > (\(parameters)) \(end)", Array(last.values.suffix(key.count)))
     }
   }
 }

@@ -19,10 +19,10 @@ extension RecordTransaction {
   func tables() throws -> [StoredTable] {
     var tables: [StoredTable] = []
     for row in try run(catalog) {
-      let name = try row.text(0)
+      let name: String = try row["table_name"]
       if tables.last?.name != name { tables.append(StoredTable(name: name, columns: [])) }
-      let column = StoredTable.Column(
-        name: try row.text(1), isInteger: try row.integer(2) == 1, keyPlace: try row.integer(3))
+      let column = try StoredTable.Column(
+        name: row["column_name"], isInteger: row["is_integer"], keyPlace: row["key_place"])
       tables[tables.count - 1].columns.append(column)
     }
     return tables

@@ -17,6 +17,8 @@ final class PostgresResult {
 
   var columns: Int32 { PQnfields(pointer) }
 
+  func name(_ column: Int32) -> String { PQfname(pointer, column).map { String(cString: $0) } ?? "" }
+
   /// - Throws: if the column is neither an integer nor text.
   func value(_ row: Int32, _ column: Int32) throws(StoreError) -> RecordValue {
     if isNull(row, column) { return .null }

@@ -78,14 +78,14 @@ private final class PostgresRecords: RecordTransaction {
   }
 
   let catalog = """
-    SELECT t.relname, c.attname, (c.atttypid IN (20, 21, 23))::int,
-      coalesce(array_position(string_to_array(k.indkey::text, ' '), c.attnum::text), 0)
+    SELECT t.relname AS table_name, c.attname AS column_name, (c.atttypid IN (20, 21, 23))::int AS is_integer,
+      coalesce(array_position(string_to_array(k.indkey::text, ' '), c.attnum::text), 0) AS key_place
     FROM pg_class t JOIN pg_attribute c ON c.attrelid = t.oid AND c.attnum > 0 AND NOT c.attisdropped
     LEFT JOIN pg_index k ON k.indrelid = t.oid AND k.indisprimary
     WHERE t.relnamespace = '\(PostgresSchema.name)'::regnamespace AND t.relkind = 'r' ORDER BY t.relname, c.attnum
     """
 
-  func run(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
+  func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
     let (statement, parameters) = (connection.statement(for: sql, isWriting: isWriting), PostgresParameters(parameters))
     assert(isPipelined || !hasRun, "a second statement would see another state: \(sql)")
     hasRun = true
@@ -97,8 +97,9 @@ private final class PostgresRecords: RecordTransaction {
     } else {
       result = try connection.run(statement, parameters)
     }
+    let names = result.rows.isEmpty ? [] : (0..<result.columns).map { result.name($0) }
     return try result.rows.map { row in
-      RecordRow(try (0..<result.columns).map { try result.value(row, $0) })
+      RecordRow(names: names, values: try (0..<result.columns).map { try result.value(row, $0) })
     }
   }
 }

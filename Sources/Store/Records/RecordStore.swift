@@ -37,57 +37,33 @@ extension RecordStore {
 /// A transaction, valid during its body only.
 public protocol RecordTransaction {
   /// - Returns: the resulting rows.
-  @discardableResult
-  func run(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow]
+  func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow]
 
-  /// A query for the columns of all tables: table, column, 1 for an integer column, and the position in the primary key
-  /// or 0.
+  /// A query for the columns of all tables: `table_name`, `column_name`, `is_integer`, and `key_place`, which is the
+  /// position in the primary key or 0.
   var catalog: String { get }
 }
 
 extension RecordTransaction {
   @discardableResult
-  public func run(_ sql: String, _ parameters: RecordValue...) throws -> [RecordRow] { try run(sql, parameters) }
-}
-
-public enum RecordValue: Sendable, Hashable {
-  case null
-  case integer(Int64)
-  case text(String)
-}
-
-extension RecordValue: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral, ExpressibleByNilLiteral {
-  public init(stringLiteral value: String) { self = .text(value) }
-  public init(integerLiteral value: Int64) { self = .integer(value) }
-  public init(nilLiteral: ()) { self = .null }
-  public init(_ value: String?) { self = value.map { .text($0) } ?? .null }
-  public init(_ value: Int64?) { self = value.map { .integer($0) } ?? .null }
-  public init(_ value: Int) { self = .integer(Int64(value)) }
-}
-
-/// A row, whose columns are accessed by index.
-public struct RecordRow: Sendable, Hashable {
-  public let values: [RecordValue]
-
-  public init(_ values: [RecordValue]) { self.values = values }
-
-  public subscript(_ column: Int) -> RecordValue { values[column] }
-
-  /// - Throws: `.corrupt` if it is not text.
-  public func text(_ column: Int) throws(StoreError) -> String {
-    guard case .text(let text) = values[column] else {
-      throw .corrupt("column \(column) is no text: \(values[column])")
-    }
-    return text
+  package func run(_ sql: String, _ parameters: any ColumnValue...) throws -> [RecordRow] {
+    try run(sql, with: parameters)
   }
 
-  /// - Throws: `.corrupt` if it is not an integer.
-  public func integer(_ column: Int) throws(StoreError) -> Int64 {
-    guard case .integer(let number) = values[column] else {
-      throw .corrupt("column \(column) is no number: \(values[column])")
-    }
-    return number
+  @discardableResult
+  package func run(_ sql: String, with parameters: [any ColumnValue]) throws -> [RecordRow] {
+    try execute(sql, parameters.map(\.stored))
   }
+
+  /// The result of a statement with one column.
+  package func values<Value: ColumnValue>(
+    _: Value.Type, _ sql: String, _ parameters: any ColumnValue...
+  ) throws -> [Value] { try run(sql, with: parameters).map { try $0.only() } }
+
+  /// The same for its first row; nil if there is none, or for NULL.
+  package func first<Value: ColumnValue>(
+    _: Value.Type, _ sql: String, _ parameters: any ColumnValue...
+  ) throws -> Value? { try run(sql, with: parameters).first.flatMap { try $0.only() as Value? } }
 }
 
 /// A step of the records' schema for both engines, numbered from 1. Released steps are never changed; add a new one.

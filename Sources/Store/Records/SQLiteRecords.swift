@@ -32,11 +32,12 @@ struct SQLiteRecords: RecordTransaction {
   let database: SQLiteConnection
 
   let catalog = """
-    SELECT t.name, c.name, c.type LIKE '%int%', c.pk FROM sqlite_schema t JOIN pragma_table_info(t.name) c
+    SELECT t.name AS table_name, c.name AS column_name, c.type LIKE '%int%' AS is_integer, c.pk AS key_place
+    FROM sqlite_schema t JOIN pragma_table_info(t.name) c
     WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite%' ORDER BY t.name, c.cid
     """
 
-  func run(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
+  func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
     let statement = try database.cached(sql)
     defer { statement.reset() }
     return try bind(parameters[...], of: parameters.count, to: statement)
@@ -47,7 +48,9 @@ struct SQLiteRecords: RecordTransaction {
     _ parameters: ArraySlice<RecordValue>, of count: Int, to statement: SQLiteStatement
   ) throws(SQLiteFailure) -> [RecordRow] {
     guard let value = parameters.first else {
-      return try statement.rows { RecordRow((0..<statement.columns).map { statement.value($0) }) }
+      let rows = try statement.rows { (0..<statement.columns).map { statement.value($0) } }
+      let names = rows.isEmpty ? [] : (0..<statement.columns).map { statement.name($0) }
+      return rows.map { RecordRow(names: names, values: $0) }
     }
     let place = Int32(count - parameters.count + 1)
     let rest = parameters.dropFirst()

@@ -110,6 +110,8 @@ struct SQLiteStatement {
 
   var columns: Int32 { sqlite3_column_count(pointer) }
 
+  func name(_ column: Int32) -> String { sqlite3_column_name(pointer, column).map { String(cString: $0) } ?? "" }
+
   func value(_ column: Int32) -> RecordValue {
     switch sqlite3_column_type(pointer, column) {
     case SQLITE_NULL: .null

@@ -2,6 +2,7 @@ import ArgumentParser
 import Foundation
 import Ordering
 import Records
+import RoomCore
 import Store
 
 struct AuditMoney: AsyncParsableCommand {
@@ -41,7 +42,8 @@ struct AuditMoney: AsyncParsableCommand {
           throw StartFailure(
             message: "the store has no records yet, or an earlier program's: start a server on it once to upgrade it")
         }
-        try await audit.run(Directory(store: store, now: WallClock().now, makeID: randomName), tenant)
+        try await audit.run(
+          Directory(store: store, now: WallClock().now, makeID: randomName), tenant.map { TenantID($0) })
       }
       for line in audit.summary { print(line) }
       return audit.findings
@@ -73,7 +75,7 @@ private struct MoneyCheck {
     comparisons.append((method, ReportComparison(reports, of: method)))
   }
 
-  mutating func run(_ directory: Directory, _ tenant: String?) async throws {
+  mutating func run(_ directory: Directory, _ tenant: TenantID?) async throws {
     var last = ""
     while true {
       let page = try await directory.billsToAudit(of: tenant, after: last)

@@ -58,9 +58,9 @@ private struct RecordAudit {
     let order = CollaborativeOrderRecord(room: room, state)
     do {
       // The kitchen may wait for payments, and get nothing if the guests do not pay.
-      if let bill = try await directory.billIfAny(order.id, order.tenant), bill.placedAt == nil { return }
+      if let bill = try await directory.billIfAny(order.tenant, order.id), bill.placedAt == nil { return }
       let expected = PlacedOrder.placed(of: order, state, at: state.updatedAt) { _ in .unknown }
-      let found = try await directory.orders(placedBy: order.id, order.tenant)
+      let found = try await directory.orders(order.tenant, placedBy: order.id)
       placed += found.count
       let isSame = Set(found.map { "\($0.id) \($0.total)" }) == Set(expected.map { "\($0.id) \($0.total)" })
       if !isSame || found.count != expected.count {

@@ -92,7 +92,8 @@ private func checkClaims(_ claims: [UInt8]) {
   guard let read = try? JSONSerialization.jsonObject(with: Data(claims)) as? [String: Any] else { return }
   promise(read["room"] as? String == room.name, "a token for \(read["room"] ?? "no room") opens \(room)")
   promise(read["sub"] as? String == identity.participant.value, "a token opens for \(identity.participant)")
-  promise(read["tenant"] as? String == identity.tenant, "a token is for the tenant \(identity.tenant ?? "nobody")")
+  promise(
+    read["tenant"] as? String == identity.tenant?.value, "a token is for the tenant \(identity.tenant ?? "nobody")")
   promise((read["exp"] as? Double ?? 0) > 1_700_000_000, "a token without an end opens \(room)")
 }
 

@@ -46,7 +46,7 @@ struct AuthorityTests {
       configure(&$0)
     } _: { server async throws in
       let records = server.directory
-      for tenant in ["a", "b"] { _ = try await records.putTenant(tenant, name: "Tenant \(tenant)") }
+      for tenant: TenantID in ["a", "b"] { _ = try await records.putTenant(tenant, name: "Tenant \(tenant)") }
       let phone = try PhoneNumber(Self.phone)
       _ = try await records.upsertCustomer("a", phone, CustomerChange(name: "Asha", email: "asha@example.com"))
       let circle = try await records.createCircle("a", name: "Ashas", kind: .family, owner: phone)

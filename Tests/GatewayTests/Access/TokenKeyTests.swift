@@ -13,7 +13,7 @@ struct TokenKeyTests {
   private static let path = RoomClient.path + "room"
   private static let later = Timestamp(millis: 4_102_444_800_000)
 
-  private func sign(_ tokens: RoomTokens, tenant: String? = nil) async throws -> String {
+  private func sign(_ tokens: RoomTokens, tenant: TenantID? = nil) async throws -> String {
     try await tokens.sign(
       participant: ParticipantID("asha"), room: try #require(RoomID("room")), tenant: tenant, expiresAt: Self.later)
   }

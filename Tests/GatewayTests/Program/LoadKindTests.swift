@@ -2,6 +2,7 @@ import Gateway
 import Load
 import Ordering
 import Records
+import RoomCore
 import StoreTesting
 import TestSupport
 import Testing
@@ -111,10 +112,10 @@ struct LoadKindTests {
       #expect(counts.allSatisfy { $0 > 0 }, "\(counts)")
       #expect(counts.reduce(0, +) == report[.response].count)
       let first = try PhoneNumber("9000000000")
-      #expect(try await server.directory.orders(of: first, "load").entries.count >= 2)
+      #expect(try await server.directory.orders("load", of: first).entries.count >= 2)
       #expect(try await server.directory.customer("load", first).version > 1)
-      #expect(try await server.directory.circles(of: first, "load").entries.contains { $0.members.count >= 4 })
-      #expect(try await !server.directory.orders(in: .confirmed, "load").entries.isEmpty)
+      #expect(try await server.directory.circles("load", of: first).entries.contains { $0.members.count >= 4 })
+      #expect(try await !server.directory.orders("load", in: .confirmed).entries.isEmpty)
     }
   }
 
@@ -128,7 +129,7 @@ struct LoadKindTests {
       // Runs as long as the load does, because on a busy machine the load may reach the orders late.
       let meddler = Task {
         while !Task.isCancelled {
-          for order in try await server.directory.orders(in: .confirmed, "load").entries {
+          for order in try await server.directory.orders("load", in: .confirmed).entries {
             do {
               _ = try await server.directory.updateOrderStatus("load", order.id, to: .cancelled)
             } catch is RecordRejection {

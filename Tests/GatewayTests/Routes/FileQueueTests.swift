@@ -1,4 +1,5 @@
 import Dispatch
+import RoomCore
 import Synchronization
 import Testing
 
@@ -11,7 +12,7 @@ struct FileQueueTests {
     let queue = FileQueue()
     var places = try (0..<FileQueue.mostOfTenant).map { _ in try queue.place(for: "a") }
     #expect(#expect(throws: Problem.self) { try queue.place(for: "a") }?.code == "overloaded")
-    places += try (places.count..<FileQueue.mostFiles).map { try queue.place(for: "t\($0)") }
+    places += try (places.count..<FileQueue.mostFiles).map { try queue.place(for: TenantID("t\($0)")) }
     #expect(throws: Problem.self) { try queue.place(for: "b") }
     places.removeFirst()
     places.append(try queue.place(for: "a"))
@@ -27,7 +28,7 @@ struct FileQueueTests {
     let (begun, beginning) = AsyncStream<Void>.makeStream()
     try await withThrowingTaskGroup(of: Int.self) { group in
       for number in 0..<FileQueue.mostFiles {
-        let place = try queue.place(for: "t\(number)")
+        let place = try queue.place(for: TenantID("t\(number)"))
         group.addTask {
           try await place.run {
             counts.begun.withLock { $0 += 1 }

@@ -94,6 +94,26 @@ struct StaffRouteTests {
     }
   }
 
+  @Test("the log says who has changed a customer, a circle or a table")
+  func log() async throws {
+    try await withTokens { server, stranger in
+      let code = try await server.directory.addStaff("t", name: "Meera", role: .manager).code
+      let meera = stranger.bearing(try await server.directory.signIn(with: code.text, on: "x").token.text)
+      let (asha, ravi) = ("9876543210", "9876543211")
+      _ = try await meera("POST /v1/tenants/t/customers", #"{"phone":"\#(asha)","name":"Asha"}"#, status: 201)
+      let body = #"{"name":"Home","type":"family","owner":"\#(asha)"}"#
+      let circle = try #require(try await meera("POST /v1/tenants/t/circles", body, status: 201)["id"].string)
+      _ = try await meera("POST /v1/tenants/t/circles/\(circle)/members", #"{"phone":"\#(ravi)","by":"\#(asha)"}"#)
+      _ = try await meera("PUT /v1/tenants/t/tables/4", status: 201)
+      _ = try await meera("POST /v1/tenants/t/tables/4/clear", status: 204)
+      _ = try await meera("DELETE /v1/tenants/t/customers/\(ravi)", status: 204)
+      let logged = try await server.directory.staffActions(of: "t").entries
+      #expect(logged.allSatisfy { $0.name == "Meera" })
+      #expect(
+        Set(logged.map(\.action.kind)) == [.signedIn, .customerChanged, .circleChanged, .tableCleared, .customerErased])
+    }
+  }
+
   @Test("the kitchen's stream has no phone numbers, continues after its last event, and ends with the session")
   func stream() async throws {
     try await withTokens { server, stranger in

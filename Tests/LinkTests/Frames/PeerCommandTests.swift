@@ -91,7 +91,8 @@ extension SplitMix64 {
     case 0:
       .join(
         .init(
-          name: text(), tenant: optional { $0.text() }, circle: optional { $0.text() }, phone: optional { $0.text() },
+          name: text(), tenant: optional { TenantID($0.text()) }, circle: optional { $0.text() },
+          phone: optional { $0.text() },
           authority: pick([.none, .room, .membership, .initiative])))
     case 1: .leave(removeItems: once(in: 2))
     case 2:

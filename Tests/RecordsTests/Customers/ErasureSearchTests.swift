@@ -90,13 +90,13 @@ struct ErasureSearchTests {
       _ = try await directory.inviteToCircle("t", circle.id, zeb, name: nil, by: asha)
       for placement in Placement.allCases {
         let host = try await orders.start("t", circle: circle.id, by: asha)
-        let (room, him) = (host.order.room, try await orders.join("t", host.order.id, by: zeb).guest.participant)
+        let (room, him) = (host.order.room, try await orders.join("t", host.order.id, by: zeb).participant.id)
         _ = try await day.scene.subscribe(.participant(him, in: room), "/his-browser/\(room.name)")
-        _ = try await day.scene.subscribe(.participant(host.guest.participant, in: room), "/her-browser")
+        _ = try await day.scene.subscribe(.participant(host.participant.id, in: room), "/her-browser")
         try await day.act(him, in: room, Self.dish("coeliac"))
-        try await day.act(host.guest.participant, in: room, Self.dish("mild, as for Zebulon"), .finalize(placement))
+        try await day.act(host.participant.id, in: room, Self.dish("mild, as for Zebulon"), .finalize(placement))
         try await day.catchUp()
-        for placed in try await directory.orders(placedBy: host.order.id, "t") { try await day.serve(placed) }
+        for placed in try await directory.orders("t", placedBy: host.order.id) { try await day.serve(placed) }
       }
       let (table, own) = (try #require(RoomID("table-7.x")), try #require(RoomID("own-client")))
       for (room, him) in [(table, try await day.enter(table)), (own, ParticipantID(customer.id))] {
@@ -106,13 +106,13 @@ struct ErasureSearchTests {
         try await day.act(ParticipantID("host"), in: room, .finalize())
       }
       try await day.catchUp()
-      for placed in try await directory.orders(in: .pending, "t").entries { try await day.serve(placed) }
+      for placed in try await directory.orders("t", in: .pending).entries { try await day.serve(placed) }
       try await day.catchUp()
       // A conversation that has gone on with somebody else.
       let session = try await directory.beginSession("t", phone: asha, orderState: "{}")
       let link = CustomerLinks(secret: "secret", rule: .tenDigits).url(to: customer, on: "", now: directory.now()).text
       for (id, result) in [("link", #"{"url":"\#(link)"}"#), ("who", #"{"message":"Zebulon has a Dal."}"#)] {
-        _ = try await directory.answer(AnsweredCall(id: id, fingerprint: "", result: result), in: session.id, "t") {
+        _ = try await directory.answer("t", AnsweredCall(id: id, fingerprint: "", result: result), in: session.id) {
           ($0, $1)
         }
       }
@@ -148,7 +148,7 @@ struct ErasureSearchTests {
       let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: asha)
       _ = try await directory.inviteToCircle("t", circle.id, zeb, name: nil, by: asha)
       let host = try await orders.start("t", circle: circle.id, by: asha)
-      let member = try await orders.join("t", host.order.id, by: zeb).guest.participant
+      let member = try await orders.join("t", host.order.id, by: zeb).participant.id
       try await day.act(member, in: host.order.room, Self.dish("no nuts for Zebulon, \(zeb.text)"))
       let (table, own) = (try #require(RoomID("table-7.x")), try #require(RoomID("own-client")))
       let places = [(table, try await day.enter(table)), (own, ParticipantID(customer.id))]
@@ -158,12 +158,12 @@ struct ErasureSearchTests {
       if isKnown { try await day.catchUp() }
 
       try await orders.eraseCustomer("t", zeb)
-      for (room, him) in places + [(host.order.room, host.guest.participant)] {
+      for (room, him) in places + [(host.order.room, host.participant.id)] {
         try await day.act(him, in: room, .finalize())
       }
       try await day.catchUp()
       for trace in Self.traces { #expect(try await day.tables(with: trace) == [], "\(trace)") }
-      let notes = try await directory.orders(in: .pending, "t").entries.flatMap(\.items).compactMap(\.customization)
+      let notes = try await directory.orders("t", in: .pending).entries.flatMap(\.items).compactMap(\.customization)
       #expect(notes.count == 3 && notes.allSatisfy { $0.hasPrefix("no nuts for erased_") })
       let rows = try await DirectoryHarness.everything(in: day.scene.node.store, engine)
       #expect(!rows.contains { $0.table == "erased_participants" })

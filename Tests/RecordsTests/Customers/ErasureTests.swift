@@ -135,7 +135,7 @@ struct ErasureTests {
       try await DirectoryHarness.refusal { try await directory.eraseCustomer("t", asha) } == .customerNotFound)
     // If the number is used again, it is a new customer.
     _ = try await directory.upsertCustomer("t", asha, CustomerChange(name: "Asha"))
-    #expect(try await directory.orders(of: asha, "t").entries.isEmpty)
+    #expect(try await directory.orders("t", of: asha).entries.isEmpty)
     await scene.harness.store.close()
   }
 
@@ -150,7 +150,7 @@ struct ErasureTests {
         "CREATE FUNCTION keep() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE EXCEPTION ''kept''; END'",
         "CREATE TRIGGER keep BEFORE DELETE ON customers FOR EACH ROW EXECUTE FUNCTION keep()",
       ]
-    try await scene.harness.store.writeRecords { records in for sql in obstacles { try records.run(sql, []) } }
+    try await scene.harness.store.writeRecords { records in for sql in obstacles { try records.run(sql) } }
     let before = try await scene.harness.everything().map(\.row).sorted()
     await #expect(throws: (any Error).self) { try await scene.harness.directory.eraseCustomer("t", asha) }
     #expect(try await scene.harness.everything().map(\.row).sorted() == before)

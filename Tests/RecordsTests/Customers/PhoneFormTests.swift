@@ -39,8 +39,8 @@ struct PhoneFormTests {
     #expect(old.isEmpty, "the old number still stands in \(old)")
     let new = try PhoneNumber("+91" + asha.text, rule: .e164)
     #expect(try await directory.customer("t", new).name == "Somebody")
-    #expect(try await directory.circles(of: new, "t").entries.map(\.owner) == [new])
-    #expect(try await directory.orders(of: new, "t").entries.map(\.id) == [order.id])
+    #expect(try await directory.circles("t", of: new).entries.map(\.owner) == [new])
+    #expect(try await directory.orders("t", of: new).entries.map(\.id) == [order.id])
 
     #expect(
       try await directory.rewritePhones(to: .tenDigits, countryCode: "1") == (0, 2), "they are of another country")

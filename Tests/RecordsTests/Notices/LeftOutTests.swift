@@ -29,11 +29,11 @@ struct LeftOutTests {
       _ = try await node.orders.join("t", order.id, by: ravi)
       try await scene.choose(asha, order.id)
       let mutton = OrderCommand.NewItem(dishName: "Mutton", dishType: nil, quantity: 1, price: nil)
-      _ = try await node.orders.perform(.addItem(mutton), "t", order.id, by: ravi, operation: "m")
+      _ = try await node.orders.perform("t", .addItem(mutton), order.id, by: ravi, operation: "m")
       _ = try await node.orders.perform(
-        .setLimits(.init(atDeadline: .finalize)), "t", order.id, by: asha, operation: "l")
+        "t", .setLimits(.init(atDeadline: .finalize)), order.id, by: asha, operation: "l")
       let end = scene.clock.now.advanced(by: .seconds(60))
-      _ = try await node.orders.perform(.setDeadline(end), "t", order.id, by: asha, operation: "d")
+      _ = try await node.orders.perform("t", .setDeadline(end), order.id, by: asha, operation: "d")
       let ashas = try await scene.subscribe(.customer(asha, of: "t"), "/asha", [.placed])
       let ravis = try await scene.subscribe(.customer(ravi, of: "t"), "/ravi", [.placed])
 
@@ -45,7 +45,7 @@ struct LeftOutTests {
       }
       try await node.projector.project(order.room)
       try await scene.sendAll()
-      #expect(try await node.directory.orders(placedBy: order.id, "t").flatMap(\.items).map(\.dishName) == ["Dal"])
+      #expect(try await node.directory.orders("t", placedBy: order.id).flatMap(\.items).map(\.dishName) == ["Dal"])
       #expect(try scene.texts(ashas, "/asha") == ["The order is placed."])
       #expect(try scene.texts(ravis, "/ravi") == [NoticeTexts.text(of: .leftOut, isOfCircle: false, in: .en)])
     }

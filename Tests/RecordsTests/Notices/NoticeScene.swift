@@ -63,7 +63,7 @@ final class NoticeScene: Sendable {
   func choose(_ phone: PhoneNumber, _ order: String) async throws {
     let dal = OrderCommand.NewItem(
       dishName: "Dal", dishType: .veg, quantity: 1, price: DecimalNumber(significand: 120))
-    _ = try await node.orders.perform(.addItem(dal), "t", order, by: phone, operation: "dish")
+    _ = try await node.orders.perform("t", .addItem(dal), order, by: phone, operation: "dish")
   }
 
   /// Subscribes a browser, whose pushes arrive at `path`.
@@ -92,7 +92,7 @@ final class NoticeScene: Sendable {
         try await self.node.store.readRecords { [clock] records in
           try records.notices(atMost: 1).isEmpty
             && records.run(
-              "SELECT browser FROM pushes WHERE due_at <= $1 OR owner IS NOT NULL", .integer(clock.now.millis)
+              "SELECT browser FROM pushes WHERE due_at <= $1 OR owner IS NOT NULL", clock.now
             )
             .isEmpty
         }

@@ -32,22 +32,22 @@ struct NoticeTests {
       #expect(try scene.messages(home, "/home")[0]["path"] as? String == "/at/t/me?circle=\(circle.id)")
 
       let seat = try await orders.join("t", id, by: ravi)
-      let phone = try await scene.subscribe(.participant(seat.guest.participant, in: seat.order.room), "/phone")
-      let host = try await scene.subscribe(.participant(start.guest.participant, in: seat.order.room), "/host")
+      let phone = try await scene.subscribe(.participant(seat.participant.id, in: seat.order.room), "/phone")
+      let host = try await scene.subscribe(.participant(start.participant.id, in: seat.order.room), "/host")
       let quiet = try await scene.subscribe(
-        .participant(seat.guest.participant, in: seat.order.room), "/quiet", [.ready])
+        .participant(seat.participant.id, in: seat.order.room), "/quiet", [.ready])
       scene.clock.advance(by: .seconds(1))
       let reminder = try await scene.notices.remind(
         try #require(try await orders.ask(nil, seat.order.room).state), in: seat.order.room)
-      #expect(reminder == Reminder(told: [seat.guest.participant], missed: []))
+      #expect(reminder == Reminder(told: [seat.participant.id], missed: []))
       try await scene.sendAll()
       #expect(try scene.texts(phone, "/phone") == ["The others are waiting. What would you like?"])
       #expect(try scene.texts(home, "/home").count == 2)
 
       try await scene.choose(ravi, id)
       scene.clock.advance(by: .seconds(1))
-      _ = try await orders.perform(.finalize(), "t", id, by: asha, operation: "f")
-      let placed = try #require(try await directory.orders(placedBy: id, "t").first)
+      _ = try await orders.perform("t", .finalize(), id, by: asha, operation: "f")
+      let placed = try #require(try await directory.orders("t", placedBy: id).first)
       try await scene.sendAll()
       for status in [PlacedOrder.Status.confirmed, .preparing, .ready] {
         scene.clock.advance(by: .seconds(1))
@@ -192,9 +192,9 @@ struct NoticeTests {
           """)
       }
       let told = try rows.map {
-        try #require(JSONSerialization.jsonObject(with: Data(try $0.text(0).utf8)) as? [String: String])
+        try #require(JSONSerialization.jsonObject(with: Data(try ($0["data"] as String).utf8)) as? [String: String])
       }
-      #expect(try rows.allSatisfy { try $0.text(1).hasSuffix("/sms") })
+      #expect(try rows.allSatisfy { try ($0["url"] as String).hasSuffix("/sms") })
       // Ravi and Mina were invited to the circle, and then to its order.
       #expect(told.count == 4 && Set(told.compactMap { $0["kind"] }) == ["invited"])
       let last = try #require(told.last { $0["phone"] == mina.text })
@@ -212,9 +212,9 @@ struct NoticeTests {
       let start = try await orders.start("t", circle: circle.id, by: asha)
       let seat = try await orders.join("t", start.order.id, by: ravi)
       _ = try await orders.join("t", start.order.id, by: mina)
-      _ = try await orders.perform(.ready(true), "t", start.order.id, by: mina, operation: "r")
+      _ = try await orders.perform("t", .ready(true), start.order.id, by: mina, operation: "r")
       let end = scene.clock.now.advanced(by: .seconds(900))
-      _ = try await orders.perform(.setDeadline(end), "t", start.order.id, by: asha, operation: "d")
+      _ = try await orders.perform("t", .setDeadline(end), start.order.id, by: asha, operation: "d")
       try await scene.node.projector.project(start.order.room)
       try await scene.sendAll()
       func told() async throws -> [String] {
@@ -230,7 +230,7 @@ struct NoticeTests {
         try await orders.tellOfDeadlines(logger: Logger(label: "test"))
         scene.clock.advance(by: .seconds(1))
       }
-      #expect(try await told() == [start.guest.participant.value, seat.guest.participant.value].sorted())
+      #expect(try await told() == [start.participant.id.value, seat.participant.id.value].sorted())
     }
   }
 
@@ -244,7 +244,7 @@ struct NoticeTests {
         try await scene.notices.remind(
           try #require(try await scene.node.orders.ask(nil, seat.order.room).state), in: seat.order.room)
       }
-      #expect(try await remind() == Reminder(told: [], missed: [seat.guest.participant]))
+      #expect(try await remind() == Reminder(told: [], missed: [seat.participant.id]))
       scene.clock.advance(by: .seconds(119))
       #expect(try await DirectoryHarness.refusal { _ = try await remind() } == .limitExceeded)
       scene.clock.advance(by: .seconds(1))
@@ -286,7 +286,7 @@ extension NoticeScene {
     let order = CollaborativeOrderRecord(
       id: "table-1.x~1", tenant: "t", circle: "table-1.x", room: try #require(Self.room),
       initiatedBy: ParticipantID("guest_2"),
-      kind: .dineIn, createdAt: clock.now, updatedAt: clock.now)
+      kind: .dineIn, isForMembers: false, isOpen: true, createdAt: clock.now, updatedAt: clock.now)
     return (order, try await subscribe(reader, "/phone"))
   }
 

@@ -51,36 +51,36 @@ struct CollaborativeOrderTests {
     let (orders, directory) = (node.orders, node.directory)
     let circle = try await Self.circle(directory)
     let asha = try await orders.start("t", circle: circle.id, by: try Self.phone(0), kind: .delivery)
-    #expect(asha.isNew && asha.view.state.owner == asha.guest.participant)
+    #expect(asha.isNew && asha.view.state.owner == asha.participant.id)
     let id = asha.order.id
     #expect(try await directory.circle("t", circle.id).activeOrders == [id])
     // Starting again returns the running order and admits the member who asked.
     let ravi = try await orders.start("t", circle: circle.id, by: try Self.phone(1))
     #expect(!ravi.isNew && ravi.order.id == id && ravi.view.state.participants.map(\.name) == ["Asha", "Ravi"])
     let again = try await orders.join("t", id, by: try Self.phone(1))
-    #expect(again.guest == ravi.guest && again.view.state.participants.count == 2)
+    #expect(again.participant == ravi.participant && again.view.state.participants.count == 2)
     // The ids of participants contain no personal data.
     #expect(!"\(again.view.state)".contains("98765432"))
 
     for _ in 0..<2 {
       let view = try await orders.perform(
-        Self.dish("Dal", 120, count: 2), "t", id, by: try Self.phone(1), operation: "one")
+        "t", Self.dish("Dal", 120, count: 2), id, by: try Self.phone(1), operation: "one")
       #expect(view.state.items.map(\.total.minorUnits) == [24_000])
     }
-    _ = try await orders.perform(Self.dish("Roti", 30), "t", id, by: try Self.phone(0), operation: "one")
+    _ = try await orders.perform("t", Self.dish("Roti", 30), id, by: try Self.phone(0), operation: "one")
     #expect(
-      try await code { _ = try await orders.perform(.finalize(), "t", id, by: try Self.phone(1), operation: "f") }
+      try await code { _ = try await orders.perform("t", .finalize(), id, by: try Self.phone(1), operation: "f") }
         == "not_owner")
     let final = try await orders.perform(
-      .finalize(.individual), "t", id, by: try Self.phone(0), operation: "f")
+      "t", .finalize(.individual), id, by: try Self.phone(0), operation: "f")
     #expect(final.order.status == .finalized && final.state.total.minorUnits == 27_000)
-    let placed = try await directory.orders(placedBy: id, "t")
+    let placed = try await directory.orders("t", placedBy: id)
     #expect(placed.map(\.orderer) == [.customer(try Self.phone(0)), .customer(try Self.phone(1))])
     #expect(placed.map(\.total.minorUnits) == [13_500, 13_500] && placed.allSatisfy { $0.kind == .delivery })
     #expect(placed.map { $0.items.map(\.dishName) } == [["Roti"], ["Dal"]])
-    #expect(try await directory.orders(of: try Self.phone(1), "t").entries == [placed[1]])
+    #expect(try await directory.orders("t", of: try Self.phone(1)).entries == [placed[1]])
     #expect(try await directory.circle("t", circle.id).activeOrders == [])
-    #expect(try await directory.collaborativeOrders(of: circle.id, in: .finalized, "t").entries.map(\.id) == [id])
+    #expect(try await directory.collaborativeOrders("t", of: circle.id, in: .finalized).entries.map(\.id) == [id])
     // After the end, a new order is started.
     let next = try await orders.start("t", circle: circle.id, by: try Self.phone(2))
     #expect(next.isNew && next.order.id != id)
@@ -102,7 +102,7 @@ struct CollaborativeOrderTests {
       try await code { _ = try await orders.join("u", seat.order.id, by: try Self.phone(1)) } == "order_not_found")
     #expect(
       try await code {
-        _ = try await orders.perform(Self.dish("Dal", 1), "t", seat.order.id, by: try Self.phone(1), operation: "x")
+        _ = try await orders.perform("t", Self.dish("Dal", 1), seat.order.id, by: try Self.phone(1), operation: "x")
       } == "not_joined")
     // The room itself refuses a client that was not admitted, and tells it nothing about the order.
     let client = Operation(
@@ -131,7 +131,7 @@ struct CollaborativeOrderTests {
     let first = try await TestNode(place, projects: false)
     let circle = try await Self.circle(first.directory)
     let seat = try await first.orders.start("t", circle: circle.id, by: try Self.phone(0))
-    let id = OperationID(participant: seat.guest.participant, value: "a")
+    let id = OperationID(participant: seat.participant.id, value: "a")
     for (name, command) in [("a", Self.dish("Dal", 10)), ("f", OrderCommand.finalize())] {
       let operation = Operation(
         id: OperationID(participant: id.participant, value: name), after: nil, command: command)
@@ -143,10 +143,10 @@ struct CollaborativeOrderTests {
 
     let nodes = [try await TestNode(place), try await TestNode(place)]
     try await eventually("the order to be placed") {
-      try await !nodes[0].directory.orders(placedBy: seat.order.id, "t").isEmpty
+      try await !nodes[0].directory.orders("t", placedBy: seat.order.id).isEmpty
     }
     for node in nodes { try await node.projector.project(seat.order.room) }
-    #expect(try await nodes[0].directory.orders(placedBy: seat.order.id, "t").count == 1)
+    #expect(try await nodes[0].directory.orders("t", placedBy: seat.order.id).count == 1)
     #expect(try await nodes[1].directory.collaborativeOrder("t", seat.order.id).status == .finalized)
     for node in nodes { await node.stop() }
   }
@@ -159,7 +159,7 @@ struct CollaborativeOrderTests {
     #expect(try await node.directory.unopenedOrders(before: Timestamp(millis: .max)).map(\.order.id) == [left.order.id])
     let seat = try await node.orders.join("t", left.order.id, by: try Self.phone(1))
     #expect(seat.view.state.participants.map(\.name) == ["Asha", "Ravi"])
-    #expect(seat.view.state.owner == left.guest.participant)
+    #expect(seat.view.state.owner == left.participant.id)
     #expect(try await node.directory.unopenedOrders(before: Timestamp(millis: .max)).isEmpty)
     await node.stop()
   }
@@ -189,10 +189,10 @@ struct CollaborativeOrderTests {
       command: OrderCommand.finalize(.individual))
     _ = await node.registry.ask(RoomQuestion(end), of: room)
     try await eventually("the orders to be placed") {
-      try await node.directory.orders(in: .pending, "t").entries.count == 2
+      try await node.directory.orders("t", in: .pending).entries.count == 2
     }
     // Only one of them is a customer.
-    let placed = try await node.directory.orders(in: .pending, "t").entries
+    let placed = try await node.directory.orders("t", in: .pending).entries
     #expect(Set(placed.map(\.orderer)) == [.customer(asha), .unknown])
     await node.stop()
   }
@@ -209,7 +209,7 @@ struct CollaborativeOrderTests {
     let id = try await orders.start("t", circle: circle.id, by: try Self.phone(0)).order.id
     func add(_ item: OrderCommand.NewItem) async throws -> String? {
       try await code {
-        _ = try await orders.perform(.addItem(item), "t", id, by: try Self.phone(0), operation: "\(item)")
+        _ = try await orders.perform("t", .addItem(item), id, by: try Self.phone(0), operation: "\(item)")
       }
     }
     #expect(try await add(OrderCommand.NewItem(dishName: "dal", dishType: nil, quantity: 1, price: nil)) == nil)

@@ -68,7 +68,7 @@ struct UnprojectedOrderTests {
     let seat = try await node.orders.start("t", circle: circle.id, by: asha)
     // More reports than are processed at once come before the end.
     let turns = (0..<60).flatMap { _ in [OrderCommand.lock, .unlock] }
-    try await act(seat.guest.participant, [Self.dal] + turns + [.finalize()], in: seat.order.room, of: node)
+    try await act(seat.participant.id, [Self.dal] + turns + [.finalize()], in: seat.order.room, of: node)
     #expect(try await node.directory.collaborativeOrder("t", seat.order.id).status == .active)
 
     #expect(try await code { _ = try await node.orders.join("t", seat.order.id, by: ravi) } == "order_finalized")
@@ -76,7 +76,7 @@ struct UnprojectedOrderTests {
     #expect(next.isNew && next.order.id != seat.order.id)
     #expect(next.view.state.participants.map(\.name) == ["Ravi"])
     #expect(try await node.directory.collaborativeOrder("t", seat.order.id).status == .finalized)
-    #expect(try await node.directory.orders(placedBy: seat.order.id, "t").count == 1)
+    #expect(try await node.directory.orders("t", placedBy: seat.order.id).count == 1)
     await node.stop()
   }
 
@@ -135,17 +135,17 @@ struct UnprojectedOrderTests {
     let join = OrderCommand.join(.init(name: "Asha Rao", tenant: "t", circle: "c"))
     try await act(ParticipantID("t_9876543210"), [join, Self.dal, .finalize()], in: room, of: node)
     try await eventually("the order to be placed") {
-      try await !node.directory.orders(in: .pending, "t").entries.isEmpty
+      try await !node.directory.orders("t", in: .pending).entries.isEmpty
     }
-    let id = try #require(try await node.directory.orders(in: .pending, "t").entries.first?.collaborativeOrder)
+    let id = try #require(try await node.directory.orders("t", in: .pending).entries.first?.collaborativeOrder)
     #expect("\(try await node.directory.collaborativeOrder("t", id))".contains("Asha Rao"))
-    #expect("\(try await node.directory.bill(id, "t").bill)".contains("9876543210"))
+    #expect("\(try await node.directory.bill("t", id).bill)".contains("9876543210"))
     try await node.directory.eraseCustomer("t", asha)
     let order = "\(try await node.directory.collaborativeOrder("t", id))"
     #expect(!order.contains("Asha Rao") && !order.contains("9876543210"))
-    let placed = "\(try await node.directory.orders(placedBy: id, "t"))"
+    let placed = "\(try await node.directory.orders("t", placedBy: id))"
     #expect(!placed.contains("Asha Rao") && !placed.contains("9876543210"))
-    #expect(!"\(try await node.directory.bill(id, "t"))".contains("9876543210"))
+    #expect(!"\(try await node.directory.bill("t", id))".contains("9876543210"))
     await node.stop()
   }
 }

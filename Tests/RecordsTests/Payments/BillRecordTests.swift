@@ -56,14 +56,14 @@ struct BillRecordTests {
     var id = ""
     for (phone, price) in zip(phones, [100, 250]) {
       let seat = try await scene.node.orders.start("t", circle: circle.id, by: phone)
-      people.append(seat.guest.participant)
+      people.append(seat.participant.id)
       id = seat.order.id
       let dish = OrderCommand.NewItem(
         dishName: "Dal", dishType: .veg, quantity: 1, price: DecimalNumber(significand: Int64(price)))
-      _ = try await scene.node.orders.perform(.addItem(dish), "t", id, by: phone, operation: "dish")
+      _ = try await scene.node.orders.perform("t", .addItem(dish), id, by: phone, operation: "dish")
     }
-    _ = try await scene.node.orders.perform(.updateSplit(.itemized), "t", id, by: phones[0], operation: "split")
-    _ = try await scene.node.orders.perform(.finalize(placement), "t", id, by: phones[0], operation: "end")
+    _ = try await scene.node.orders.perform("t", .updateSplit(.itemized), id, by: phones[0], operation: "split")
+    _ = try await scene.node.orders.perform("t", .finalize(placement), id, by: phones[0], operation: "end")
     return (id, people)
   }
 
@@ -76,16 +76,16 @@ struct BillRecordTests {
     let scene = try await Scene(engine, #"{"ways": ["till"], "kitchenBegins": "paid"}"#)
     let (id, people) = try await order(scene)
     let directory = scene.directory
-    #expect(owed(try await directory.bill(id, "t").bill, people) == [100, 250])
-    #expect(try await directory.orders(placedBy: id, "t").isEmpty)
+    #expect(owed(try await directory.bill("t", id).bill, people) == [100, 250])
+    #expect(try await directory.orders("t", placedBy: id).isEmpty)
     for (number, person) in people.enumerated() {
-      _ = try await directory.changeBill(id, "t") { bill, now in
+      _ = try await directory.changeBill("t", id) { bill, now in
         try bill.take(from: person, in: .cash, id: "payment-\(number)", at: now)
       }
     }
-    let shown = try await directory.bill(id, "t")
+    let shown = try await directory.bill("t", id)
     #expect(shown.bill.status == .settled && shown.bill.placedAt != nil)
-    let placed = try await directory.orders(placedBy: id, "t")
+    let placed = try await directory.orders("t", placedBy: id)
     #expect(placed.map(\.total.minorUnits) == [35_000] && placed[0].createdAt == shown.bill.placedAt)
     #expect(try await directory.bills("t", in: .settled).entries.map(\.bill) == [shown.bill])
     #expect(try await directory.bills("t", in: .open).entries.isEmpty)
@@ -97,7 +97,7 @@ struct BillRecordTests {
     let scene = try await Scene(
       engine, #"{"ways": ["till"], "kitchenBegins": "paid", "unpaid": "cancel", "minutes": 20}"#)
     let (id, people) = try await order(scene)
-    _ = try await scene.directory.changeBill(id, "t") { bill, now in
+    _ = try await scene.directory.changeBill("t", id) { bill, now in
       try bill.take(from: people[1], in: .card, id: "payment", at: now)
     }
     let worker = PaymentWorker(
@@ -108,14 +108,14 @@ struct BillRecordTests {
     scene.seconds.withLock { $0 = 20 * 60 + 30 }
     try await worker.expireBills()
     #expect(try await scene.directory.lateBills().isEmpty)
-    let bill = try await scene.directory.bill(id, "t").bill
+    let bill = try await scene.directory.bill("t", id).bill
     #expect(bill.status == .cancelled && bill.refunds.map(\.amount.minorUnits) == [25_000])
     #expect(try await scene.directory.bills("t", in: nil).entries.map(\.bill.id) == [id])
     let refund = try #require(bill.refunds.first?.id)
-    #expect(try await scene.directory.bill(ofRefund: refund, "t") == id)
-    _ = try await scene.directory.changeBill(id, "t") { bill, now in try bill.refundedByHand(refund, at: now) }
+    #expect(try await scene.directory.bill("t", ofRefund: refund) == id)
+    _ = try await scene.directory.changeBill("t", id) { bill, now in try bill.refundedByHand(refund, at: now) }
     #expect(try await scene.directory.bills("t", in: nil).entries.isEmpty)
-    #expect(try await scene.directory.orders(placedBy: id, "t").isEmpty)
+    #expect(try await scene.directory.orders("t", placedBy: id).isEmpty)
     await scene.node.stop()
   }
 
@@ -123,21 +123,21 @@ struct BillRecordTests {
   func oneOrder() async throws {
     let scene = try await Scene(.sqlite, #"{"ways": ["till"]}"#)
     let (id, people) = try await order(scene, placement: .individual)
-    _ = try await scene.directory.changeBill(id, "t") { bill, now in
+    _ = try await scene.directory.changeBill("t", id) { bill, now in
       try bill.take(from: people[1], in: .cash, id: "payment", at: now)
     }
     let ravis = "\(id)-1"
     _ = try await scene.directory.updateOrderStatus("t", ravis, to: .cancelled)
-    var bill = try await scene.directory.bill(id, "t").bill
+    var bill = try await scene.directory.bill("t", id).bill
     #expect(owed(bill, people) == [100, 0] && bill.refunds.map(\.participant) == [people[1]])
     _ = try await scene.directory.updateOrderStatus("t", ravis, to: .pending, takesBack: true)
-    bill = try await scene.directory.bill(id, "t").bill
+    bill = try await scene.directory.bill("t", id).bill
     #expect(owed(bill, people) == [100, 0] && bill.refunds.isEmpty && bill.share(of: people[1]).minorUnits == 25_000)
-    let cancelled = try await scene.directory.cancelBill(id, "t").bill
+    let cancelled = try await scene.directory.cancelBill("t", id).bill
     #expect(cancelled.status == .cancelled && cancelled.refunds.count == 1)
-    #expect(try await scene.directory.orders(placedBy: id, "t").allSatisfy { $0.status == .cancelled })
+    #expect(try await scene.directory.orders("t", placedBy: id).allSatisfy { $0.status == .cancelled })
     _ = try await scene.directory.updateOrderStatus("t", ravis, to: .pending, takesBack: true)
-    bill = try await scene.directory.bill(id, "t").bill
+    bill = try await scene.directory.bill("t", id).bill
     #expect(bill.status == .settled && bill.share(of: people[1]).minorUnits == 25_000 && bill.refunds.isEmpty)
     await scene.node.stop()
   }

@@ -16,7 +16,8 @@ extension BillTesting {
   static func bill(_ shares: [Int64], _ terms: PaymentTerms = PaymentTerms()) throws -> OrderBill {
     let room = try #require(RoomID("room"))
     let order = CollaborativeOrderRecord(
-      id: "order", tenant: "t", circle: "c", room: room, initiatedBy: asha, kind: .dineIn, createdAt: at(0),
+      id: "order", tenant: "t", circle: "c", room: room, initiatedBy: asha, kind: .dineIn, isForMembers: false,
+      isOpen: true, createdAt: at(0),
       updatedAt: at(0))
     let dues = zip(people, shares).map { Share(participant: $0, name: "", amount: Money(minorUnits: $1)) }
     return try #require(OrderBill(of: order, dues, in: .inr, host: asha, terms: terms, at: at(0)))

@@ -244,7 +244,7 @@ struct BillTaskTests: BillTesting {
     #expect(
       scene.troubles == ["payment p of 0.03 USD is in another currency than the bill: refund it in the dashboard"])
     #expect(owed(scene.bill) == [250, 250, 0] && scene.atStripe == 0)
-    #expect(try StoredParts.value(StoredParts.text(scene.bill.incidents)) as [Incident] == scene.bill.incidents)
+    #expect(try [Incident](storedText: scene.bill.incidents.storedText) == scene.bill.incidents)
   }
 
   @Test("live keys do not lead to the page of a test")

@@ -55,38 +55,38 @@ struct BillTests {
     let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: phones[0])
     _ = try await directory.inviteToCircle("t", circle.id, phones[1], name: nil, by: phones[0])
     let host = try await orders.start("t", circle: circle.id, by: phones[0])
-    let guest = try await orders.join("t", host.order.id, by: phones[1]).guest.participant
+    let guest = try await orders.join("t", host.order.id, by: phones[1]).participant.id
     for phone in phones {
       let dish = OrderCommand.NewItem(
         dishName: "Dal", dishType: .veg, quantity: 1, price: DecimalNumber(significand: 120))
-      _ = try await orders.perform(.addItem(dish), "t", host.order.id, by: phone, operation: "dish")
+      _ = try await orders.perform("t", .addItem(dish), host.order.id, by: phone, operation: "dish")
     }
-    _ = try await orders.perform(.finalize(), "t", host.order.id, by: phones[0], operation: "end")
+    _ = try await orders.perform("t", .finalize(), host.order.id, by: phones[0], operation: "end")
 
-    let shown = try await directory.bill(host.order.id, "t")
+    let shown = try await directory.bill("t", host.order.id)
     let id = shown.bill.id
     #expect(shown.bill.owed.minorUnits == 24_000 && shown.bill.placedAt != nil)
     let begun = try await payments.begin(shown, .stripe, by: guest, title: "Dal", returnURL: "https://orders.example")
     #expect(begun.payment.url == "https://pay.example/cs_1")
     try await worker.askForPayments()
-    #expect(try await directory.bill(id, "t").bill.owed.minorUnits == 24_000)
+    #expect(try await directory.bill("t", id).bill.owed.minorUnits == 24_000)
     clock.advance(by: .seconds(61))
     try await worker.askForPayments()
-    #expect(try await directory.bill(id, "t").bill.paid(by: guest).minorUnits == 12_000)
+    #expect(try await directory.bill("t", id).bill.paid(by: guest).minorUnits == 12_000)
 
-    _ = try await directory.changeBill(id, "t") { bill, now in
-      try bill.take(from: host.guest.participant, in: .cash, id: "till", at: now)
+    _ = try await directory.changeBill("t", id) { bill, now in
+      try bill.take(from: host.participant.id, in: .cash, id: "till", at: now)
     }
     #expect(try await directory.bills("t", in: .settled).entries.map(\.bill.id) == [id])
     #expect(try await faults(directory) == [])
-    let cancelled = try await directory.cancelBill(id, "t").bill
+    let cancelled = try await directory.cancelBill("t", id).bill
     let sent = try #require(cancelled.refunds.first { !$0.isByHand })
     let mock = ProviderMock(.answer(#"{"data":[]}"#), .answer(Self.refunded(sent)))
     for _ in 1...2 { try await self.worker(directory, mock).worker.sendRefunds() }
     #expect(mock.requests.count == 2)
     let byHand = try #require(cancelled.refunds.first { $0.isByHand })
     #expect(try await directory.bills("t", in: nil).entries.map(\.bill.id) == [id])
-    _ = try await directory.changeBill(id, "t") { bill, now in try bill.refundedByHand(byHand.id, at: now) }
+    _ = try await directory.changeBill("t", id) { bill, now in try bill.refundedByHand(byHand.id, at: now) }
     #expect(try await directory.bills("t", in: nil).entries.isEmpty)
     #expect(try await faults(directory) == [])
     #expect(try await directory.billsToAudit(of: "other", after: "").isEmpty)

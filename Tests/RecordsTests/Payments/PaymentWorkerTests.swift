@@ -59,22 +59,22 @@ struct PaymentWorkerTests {
       let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: phones[0])
       _ = try await directory.inviteToCircle("t", circle.id, phones[1], name: nil, by: phones[0])
       let id = try await node.orders.start("t", circle: circle.id, by: phones[0]).order.id
-      let guest = try await node.orders.join("t", id, by: phones[1]).guest.participant
+      let guest = try await node.orders.join("t", id, by: phones[1]).participant.id
       for phone in phones {
         let dish = OrderCommand.NewItem(
           dishName: "Dal", dishType: .veg, quantity: 1, price: DecimalNumber(significand: 120))
-        _ = try await node.orders.perform(.addItem(dish), "t", id, by: phone, operation: "dish")
+        _ = try await node.orders.perform("t", .addItem(dish), id, by: phone, operation: "dish")
       }
-      _ = try await node.orders.perform(.finalize(placement), "t", id, by: phones[0], operation: "end")
+      _ = try await node.orders.perform("t", .finalize(placement), id, by: phones[0], operation: "end")
       let page = ProviderMock(.answer(#"{"id":"cs_\#(number)","url":"https://pay.example"}"#))
       let begun = try await payments(page.send)
-        .begin(try await directory.bill(id, "t"), .stripe, by: guest, title: "Dal", returnURL: "https://orders.example")
+        .begin(try await directory.bill("t", id), .stripe, by: guest, title: "Dal", returnURL: "https://orders.example")
       #expect(begun.payment.isTest)
       return id
     }
 
     func hear(_ fact: PaymentFact) async throws {
-      try await payments(ProviderMock().send).apply([fact], from: "stripe", of: "t")
+      try await payments(ProviderMock().send).apply("t", [fact], from: "stripe")
     }
 
     /// A message that Stripe has signed.
@@ -84,7 +84,7 @@ struct PaymentWorkerTests {
         for: Array("\(time).\(body)".utf8), using: SymmetricKey(data: Array("whsec_1".utf8)))
       let signature = code.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
       return try await payments.take(
-        Array(body.utf8), ["stripe-signature": "t=\(time),v1=\(signature)"], from: "stripe", of: "t")
+        "t", Array(body.utf8), ["stripe-signature": "t=\(time),v1=\(signature)"], from: "stripe")
     }
 
     func pay() async throws {
@@ -96,7 +96,7 @@ struct PaymentWorkerTests {
     func cancelled() async throws -> (id: String, refund: String) {
       let id = try await order()
       try await pay()
-      return (id, try #require(try await directory.cancelBill(id, "t").bill.refunds.first?.id))
+      return (id, try #require(try await directory.cancelBill("t", id).bill.refunds.first?.id))
     }
 
     /// - Returns: the methods of the requests.
@@ -107,7 +107,7 @@ struct PaymentWorkerTests {
       return mock.requests.map(\.method.rawValue)
     }
 
-    func bill(_ id: String) async throws -> OrderBill { try await directory.bill(id, "t").bill }
+    func bill(_ id: String) async throws -> OrderBill { try await directory.bill("t", id).bill }
 
     /// Of the bills that the desk lists.
     func tasks() async throws -> [BillTask.Kind] {
@@ -192,7 +192,7 @@ struct PaymentWorkerTests {
   func closed() async throws {
     let scene = try await Scene()
     let id = try await scene.order()
-    _ = try await scene.directory.cancelBill(id, "t")
+    _ = try await scene.directory.cancelBill("t", id)
     let mock = ProviderMock(.answer("{}"), .answer(#"{"id":"cs_1","status":"expired"}"#))
     try await scene.worker(mock.send).askForPayments()
     #expect(mock.requests.first?.line == "POST https://api.stripe.com/v1/checkout/sessions/cs_1/expire")
@@ -260,7 +260,7 @@ struct PaymentWorkerTests {
     _ = try await scene.order(1, placement)
     try await scene.pay()
     try await scene.hear(.refund("re_1", of: "pi_1", for: nil, 5000))
-    let steps = try await scene.directory.figures(
+    let steps = try await scene.directory.sales(
       of: "t", from: start, to: start.advanced(by: .seconds(60)), stepMillis: 60_000, in: .inr
     ).steps
     #expect(steps.map(\.total.minorUnits) == [19000] && steps.map(\.refunded.minorUnits) == [5000])
@@ -272,7 +272,7 @@ struct PaymentWorkerTests {
     let scene = try await Scene()
     let id = try await scene.order(1, .individual)
     if isCovered {
-      _ = try await scene.directory.changeBill(id, "t") { $0.cover(at: $1) }
+      _ = try await scene.directory.changeBill("t", id) { $0.cover(at: $1) }
     } else {
       try await scene.pay()
       try await scene.hear(.refund("re_1", of: "pi_1", for: nil, 12000))

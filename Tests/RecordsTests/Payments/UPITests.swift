@@ -59,7 +59,7 @@ struct UPITests {
       try PaymentSettingsRequest(Array(#"{"upi":{"name":"Shop",\#(fields)}}"#.utf8)).apply(to: &settings)
     }
     let refusal = refusal { [settings] () throws(RecordRejection) in try settings.check() }
-    let stored: PaymentSettings = try StoredParts.value(StoredParts.text(settings))
+    let stored = try PaymentSettings(storedText: settings.storedText)
     return refusal ?? "\(stored.upi?.address ?? "") \(stored.upi?.merchantCode ?? "person")"
   }
 

@@ -44,14 +44,14 @@ struct DirectoryHarness: Sendable {
 
   static func everything(in store: any RecordStore, _ engine: Engine) async throws -> [(table: String, row: String)] {
     try await store.readRecords { records in
-      let names = try records.run(
+      let names = try records.values(
+        String.self,
         engine == .sqlite
           ? "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"
-          : "SELECT CAST(tablename AS text) FROM pg_tables WHERE schemaname = current_schema()", []
-      ).map { try $0.text(0) }
+          : "SELECT CAST(tablename AS text) FROM pg_tables WHERE schemaname = current_schema()")
       return try names.flatMap { name in
         let sql = engine == .sqlite ? "SELECT * FROM \"\(name)\"" : "SELECT CAST(t AS text) FROM \"\(name)\" AS t"
-        return try records.run(sql, []).map { (name, "\($0.values)") }
+        return try records.run(sql).map { (name, "\($0.values)") }
       }
     }
   }

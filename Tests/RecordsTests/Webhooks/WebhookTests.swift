@@ -40,12 +40,12 @@ struct WebhookTests {
       self.time = time
     }
 
-    func endpoint(_ tenant: String = "t", _ events: [RecordEventType] = []) async throws -> WebhookEndpoint {
+    func endpoint(_ tenant: TenantID = "t", _ events: [RecordEventType] = []) async throws -> WebhookEndpoint {
       try await webhooks.create(
         tenant, WebhookDraft(url: try OutgoingURL("https://example.com/hook"), events: events))
     }
 
-    func enqueue(_ key: String, _ type: RecordEventType = .orderCreated, tenant: String = "t") async throws {
+    func enqueue(_ key: String, _ type: RecordEventType = .orderCreated, tenant: TenantID = "t") async throws {
       let event = RecordEvent(type, tenant: tenant, key: key, at: time.now, data: Array("{}".utf8))
       try await harness.store.writeRecords { try $0.publish(event) }
     }
@@ -264,8 +264,8 @@ struct WebhookTests {
     let (disabled, deleted) = try await (scene.endpoint(), scene.endpoint())
     for number in 0..<20 { try await scene.enqueue("\(number)") }
     try await scene.harness.store.writeRecords { records in
-      try records.run("UPDATE webhook_endpoints SET disabled_reason = 'x' WHERE id = $1", [.text(disabled.id)])
-      try records.run("DELETE FROM webhook_endpoints WHERE id = $1", [.text(deleted.id)])
+      try records.run("UPDATE webhook_endpoints SET disabled_reason = 'x' WHERE id = $1", disabled.id)
+      try records.run("DELETE FROM webhook_endpoints WHERE id = $1", deleted.id)
     }
     #expect(try await webhooks.claim(16, perEndpoint: 4, busy: [:], lease: .seconds(60)).isEmpty)
     #expect(try await webhooks.backlog().waiting == 0)
@@ -286,34 +286,28 @@ struct WebhookTests {
             endpoint, event, type, at, data, status, due_at, tries, attempt_count, attempts, ended_at)
           VALUES ($1, $2, 'order.created', $3, '{}', $4, $5, 0, 0, '[]', $6)
           """,
-          [
-            .text("e-\(number % 10)"), .text("evt-\(number)"), RecordValue(number),
-            number % 2 == 0 ? "waiting" : "delivered", number % 2 == 0 ? RecordValue(number) : .null,
-            number % 2 == 0 ? .null : RecordValue(number),
-          ])
+          "e-\(number % 10)", "evt-\(number)", number, number % 2 == 0 ? "waiting" : "delivered",
+          number % 2 == 0 ? number as Int? : nil, number % 2 == 0 ? nil : number as Int?)
       }
-      if engine == .postgres { try records.run("ANALYZE webhook_deliveries", []) }
+      if engine == .postgres { try records.run("ANALYZE webhook_deliveries") }
     }
     let none = Array(repeating: "'e-1'", count: 8)
     let plans: [(String, String, [String])] = [
-      (WebhookQueries.deliveries, "webhook_deliveries_by_time", ["'e-3'", "5000", "'evt-5000'", "21"]),
+      (WebhookQueries.deliveries.sql, "webhook_deliveries_by_time", ["'e-3'", "5000", "'evt-5000'", "21"]),
       (
-        WebhookQueries.deliveriesInStatus, "webhook_deliveries_by_status",
-        ["'e-3'", "5000", "'evt-5000'", "21", "'delivered'"]
+        WebhookQueries.deliveriesInStatus.sql, "webhook_deliveries_by_status",
+        ["'e-3'", "'delivered'", "5000", "'evt-5000'", "21"]
       ), (WebhookQueries.due, "webhook_deliveries_by_due", ["5000", "16"] + none),
       (WebhookQueries.ended, "webhook_deliveries_by_end", ["5000", "200"]),
-      (WebhookQueries.delivery, "webhook_deliveries_pkey", ["'e-3'", "'evt-3'"]),
     ]
     for (query, index, values) in plans {
       var sql = query
       for (place, value) in values.enumerated().reversed() { sql = sql.replacing("$\(place + 1)", with: value) }
       let explained = (engine == .sqlite ? "EXPLAIN QUERY PLAN " : "EXPLAIN ") + sql
       let plan = try await scene.harness.store.readRecords { records in
-        try records.run(explained, []).map { $0.values.compactMap(\.text).joined() }.joined(separator: "\n")
+        try records.run(explained).map { $0.values.compactMap(\.text).joined() }.joined(separator: "\n")
       }
-      let isIndexed =
-        plan.contains(index) || index.hasSuffix("pkey") && plan.contains("sqlite_autoindex_webhook_deliveries_1")
-      #expect(isIndexed, "\(plan)")
+      #expect(plan.contains(index), "\(plan)")
       #expect(!plan.lowercased().contains("temp b-tree") && !plan.contains("Sort"), "\(plan)")
       #expect(!plan.contains("Seq Scan") && !plan.contains("Bitmap"), "\(plan)")
     }

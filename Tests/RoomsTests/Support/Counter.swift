@@ -103,7 +103,7 @@ enum Counter: RoomLogic {
   }
 
   static func hasEnded(_ state: State) -> Bool { state.hasEnded }
-  static func tenant(of state: State) -> String? { "tenant" }
+  static func tenant(of state: State) -> TenantID? { "tenant" }
   static func weightBytes(of state: State) -> Int { 1000 }
   static func changesNothing(_ event: Event) -> Bool { if case .idleSet = event { true } else { false } }
   static func participants(in state: State) -> [ParticipantID] { state.members.sorted() }

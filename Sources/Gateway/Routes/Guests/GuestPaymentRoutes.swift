@@ -14,18 +14,18 @@ struct GuestPaymentRoutes: Sendable {
   private var directory: Directory { payments.directory }
 
   func add(to router: Router<GatewayContext>) {
-    let base = "v1/rooms/{room}"
-    payers(router, base)
-    host(router, base)
+    let room = router.group("v1/rooms/{room}")
+    payers(room)
+    host(room)
   }
 
-  private func payers(_ router: Router<GatewayContext>, _ base: String) {
-    router.answerGuest(.get, "\(base)/bill", authority) { request, context, _ in
+  private func payers(_ router: RouteGroup) {
+    router.answerGuest(.get, "bill", authority) { request, context, _ in
       let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       let said = request.query("participantId").map { ParticipantID(String($0)) }
       return answer(try await bill(of: caller), to: caller.participant ?? said)
     }
-    asPayer(router, "\(base)/payments") { asked in
+    asPayer(router, "payments") { asked in
       guard let way = asked.body.way else { throw RecordRejection(.invalidField, "way is missing") }
       try await count(asked)
       let (shown, payment) = try await payments.begin(
@@ -33,7 +33,7 @@ struct GuestPaymentRoutes: Sendable {
         returnURL: orderURL(of: asked.bill, asked.request))
       return .object(status: .created) { $0.payment(payment, in: shown.bill, qr: QRCode.svg) }
     }
-    asPayer(router, "\(base)/payments/{payment}/reference") { asked in
+    asPayer(router, "payments/{payment}/reference") { asked in
       guard let text = asked.body.reference else { throw RecordRejection(.invalidField, "reference is missing") }
       let (payment, person, reference) = (asked.payment, asked.participant, try UPIReference.read(text))
       return try await change(asked) { bill, now in
@@ -42,31 +42,31 @@ struct GuestPaymentRoutes: Sendable {
       }
     }
     // For guests who return from the provider's page before its message has come.
-    asPayer(router, "\(base)/payments/{payment}/check") { asked in
+    asPayer(router, "payments/{payment}/check") { asked in
       let (bill, payment) = (asked.bill.bill, try asked.bill.bill.requireOwner(asked.participant, of: asked.payment))
       if payment.status == .open, let checkout = payment.checkout {
-        try await payments.ask(payment.method.rawValue, of: asked.bill.bill.tenant, about: checkout)
+        try await payments.ask(asked.bill.bill.tenant, payment.method.rawValue, about: checkout)
       }
-      return answer(try await directory.bill(bill.id, bill.tenant), to: asked.participant)
+      return answer(try await directory.bill(bill.tenant, bill.id), to: asked.participant)
     }
   }
 
-  private func host(_ router: Router<GatewayContext>, _ base: String) {
-    asPayer(router, "\(base)/bill/cover") { asked in
+  private func host(_ router: RouteGroup) {
+    asPayer(router, "bill/cover") { asked in
       let (host, covered) = (asked.participant, asked.body.covers)
       return try await change(asked) { bill, now in
         try bill.requireHost(host)
         bill.cover(covered, at: now)
       }
     }
-    asPayer(router, "\(base)/bill/vouch") { asked in
+    asPayer(router, "bill/vouch") { asked in
       let host = asked.participant
       return try await change(asked) { bill, now in
         try bill.requireHost(host)
         try bill.vouch(at: now)
       }
     }
-    asPayer(router, "\(base)/bill/cancel") { asked in
+    asPayer(router, "bill/cancel") { asked in
       let host = asked.participant
       return try await change(asked) { bill, now in
         try bill.requireHost(host)
@@ -89,9 +89,9 @@ struct GuestPaymentRoutes: Sendable {
   }
 
   private func asPayer(
-    _ router: Router<GatewayContext>, _ path: String, _ body: @escaping @Sendable (Asked) async throws -> Response
+    _ router: RouteGroup, _ path: RouterPath, _ body: @escaping @Sendable (Asked) async throws -> Response
   ) {
-    router.answerGuest(.post, RouterPath(path), authority) { request, context, bytes in
+    router.answerGuest(.post, path, authority) { request, context, bytes in
       let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       let asked = try BillRequest(bytes.isEmpty ? Array("{}".utf8) : bytes)
       return try await body(
@@ -106,7 +106,7 @@ struct GuestPaymentRoutes: Sendable {
     _ asked: Asked, _ change: @escaping @Sendable (inout OrderBill, Timestamp) throws -> Void
   ) async throws -> Response {
     try await count(asked)
-    let shown = try await directory.changeBill(asked.bill.bill.id, asked.bill.bill.tenant, change)
+    let shown = try await directory.changeBill(asked.bill.bill.tenant, asked.bill.bill.id, change)
     return answer(shown, to: asked.participant)
   }
 
@@ -126,7 +126,7 @@ struct GuestPaymentRoutes: Sendable {
   }
 
   private func title(of shown: ShownBill) async throws -> String {
-    try await directory.tenantIfAny(shown.bill.tenant)?.name ?? shown.bill.tenant
+    try await directory.tenantIfAny(shown.bill.tenant)?.name ?? shown.bill.tenant.value
   }
 
   private func orderURL(of shown: ShownBill, _ request: Request) -> String {

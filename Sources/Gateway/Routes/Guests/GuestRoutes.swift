@@ -40,8 +40,8 @@ struct GuestRoutes: Sendable {
       }
     }
     afterwards(router)
-    ofRooms(router, "v1/rooms/{room}/invitations")
-    ofTenants(router, "v1/tenants/{tenant}")
+    ofRooms(router.group("v1/rooms/{room}/invitations"))
+    ofTenants(router.ofTenant)
   }
 
   private func enter(
@@ -53,7 +53,7 @@ struct GuestRoutes: Sendable {
       return (found.entry, found.invitation)
     case .tenant(let tenant):
       let begun = try await guests.begin(
-        try RecordCall.requireTenantName(tenant), key: asked.key, isCustomer: customer?.tenant == tenant)
+        try RecordCall.requireTenantName(tenant.value), key: asked.key, isCustomer: customer?.tenant == tenant)
       return (begun.entry, begun.invitation)
     case .room(let name):
       guard let room = RoomID(name) else { throw Problem.misnamedRoom }
@@ -79,20 +79,20 @@ struct GuestRoutes: Sendable {
     }
   }
 
-  private func ofRooms(_ router: Router<GatewayContext>, _ base: String) {
-    router.answerGuest(.get, "\(base)", authority) { request, context, _ in
+  private func ofRooms(_ router: RouteGroup) {
+    router.answerGuest(.get, "", authority) { request, context, _ in
       let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       _ = try caller.hostedOrder()
       return list(try await services.directory.invitations(to: caller.room), request)
     }
-    router.answerGuest(.post, "\(base)", authority) { request, context, body in
+    router.answerGuest(.post, "", authority) { request, context, body in
       let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       let order = try caller.hostedOrder()
       let invitation = try await services.directory.invite(
         order.tenant, to: caller.room, try InvitationRequest(body).terms)
       return answer(invitation, request, status: .created)
     }
-    router.answerGuest(.delete, "\(base)/{invitation}", authority) { request, context, _ in
+    router.answerGuest(.delete, "{invitation}", authority) { request, context, _ in
       let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       _ = try caller.hostedOrder()
       let invitation = try await services.directory.withdraw(context.parameter("invitation") ?? "") {
@@ -104,33 +104,31 @@ struct GuestRoutes: Sendable {
 
   // MARK: For tenants
 
-  private func ofTenants(_ router: Router<GatewayContext>, _ base: String) {
-    router.answer(.post, "\(base)/collaborative-orders/{order}/invitations") { call in
+  private func ofTenants(_ router: RouteGroup) {
+    router.answer(.post, "collaborative-orders/{order}/invitations") { call in
       let order = try await services.directory.collaborativeOrder(call.tenant, call.parameter("order"))
       let invitation = try await services.directory.invite(
         call.tenant, to: order.room, try InvitationRequest(try await call.body()).terms,
         atMost: Invitation.maxOfTenant)
       return answer(invitation, call.request, status: .created)
     }
-    router.answer(.delete, "\(base)/invitations/{invitation}", staff: .manager) { call in
+    router.answer(.delete, "invitations/{invitation}", staff: .manager) { call in
       let (id, tenant) = (call.parameter("invitation"), call.tenant)
       return answer(try await services.directory.withdraw(id, by: call.member) { $0.tenant == tenant }, call.request)
     }
-    router.answer(.get, "\(base)/tables", staff: .till) { call in
+    router.answer(.get, "tables", staff: .till) { call in
       list(try await services.directory.tableInvitations(of: call.tenant), call.request)
     }
-    router.answer(.put, "\(base)/tables/{table}", staff: .manager) { call in
+    router.answer(.put, "tables/{table}", staff: .manager) { call in
       let (invitation, isNew) = try await services.directory.inviteToTable(call.tenant, call.parameter("table"))
       return answer(invitation, call.request, status: isNew ? .created : .ok)
     }
-    router.answer(.post, "\(base)/tables/{table}/replace", staff: .manager) { call in
-      let new = try await services.directory.replaceCode(ofTable: call.parameter("table"), call.tenant, by: call.member)
+    router.answer(.post, "tables/{table}/replace", staff: .manager) { call in
+      let new = try await services.directory.replaceCode(call.tenant, ofTable: call.parameter("table"), by: call.member)
       return answer(new, call.request, status: .created)
     }
-    router.answer(.post, "\(base)/tables/{table}/clear", staff: .till) { call in
-      let table = call.parameter("table")
-      try await services.directory.clearTable(call.tenant, table)
-      try await services.directory.log(StaffAction(.tableCleared, table), by: call.member)
+    router.answer(.post, "tables/{table}/clear", staff: .till) { call in
+      try await services.directory.clearTable(call.tenant, call.parameter("table"), by: call.member)
       return Response(status: .noContent)
     }
   }

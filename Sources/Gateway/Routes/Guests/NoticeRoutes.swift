@@ -13,20 +13,20 @@ struct NoticeRoutes: Sendable {
   private var urls: RoomURLs { own.urls }
 
   func add(to router: Router<GatewayContext>) {
-    let base = "v1/rooms/{room}/notices"
-    router.answerGuest(.get, "\(base)", own.authority) { request, context, _ in
+    let ofRoom = router.group("v1/rooms/{room}/notices")
+    ofRoom.answerGuest(.get, "", own.authority) { request, context, _ in
       try await list(try await RoomCaller(request, context, urls.settings.tokens, guests).reader(request.participant))
     }
-    router.answerGuest(.put, "\(base)", own.authority) { request, context, body in
+    ofRoom.answerGuest(.put, "", own.authority) { request, context, body in
       let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       let asked = try PushRequest(body)
       return try await subscribe(try caller.reader(asked.participant ?? request.participant), asked, request)
     }
-    router.answerGuest(.delete, "\(base)/{browser}", own.authority) { request, context, _ in
+    ofRoom.answerGuest(.delete, "{browser}", own.authority) { request, context, _ in
       let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       return try await unsubscribe(try caller.reader(request.participant), context.parameter("browser"))
     }
-    router.answerGuest(.post, "\(base)/reminders", own.authority) { request, context, _ in
+    ofRoom.answerGuest(.post, "reminders", own.authority) { request, context, _ in
       let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       let reminder = try await notices.remind(try caller.hostedOrder(), in: caller.room)
       return .object { writer in
@@ -34,17 +34,17 @@ struct NoticeRoutes: Sendable {
         writer.array("missed", reminder.missed) { writer, id in writer.string(id.value) }
       }
     }
-    ofCustomers(router, "v1/me/notices")
+    ofCustomers(router.group("v1/me/notices"))
   }
 
-  private func ofCustomers(_ router: Router<GatewayContext>, _ base: String) {
-    own.asCustomer(.get, "\(base)", router) { call, phone in
+  private func ofCustomers(_ router: RouteGroup) {
+    own.asCustomer(.get, "", router) { call, phone in
       try await list(.customer(phone, of: call.tenant))
     }
-    own.asCustomer(.put, "\(base)", router) { call, phone in
+    own.asCustomer(.put, "", router) { call, phone in
       try await subscribe(.customer(phone, of: call.tenant), try PushRequest(try await call.body()), call.request)
     }
-    own.asCustomer(.delete, "\(base)/{browser}", router) { call, phone in
+    own.asCustomer(.delete, "{browser}", router) { call, phone in
       try await unsubscribe(.customer(phone, of: call.tenant), call.parameter("browser"))
     }
   }

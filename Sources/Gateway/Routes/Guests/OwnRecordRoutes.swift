@@ -15,80 +15,65 @@ struct OwnRecordRoutes: Sendable {
 
   private var directory: Directory { services.directory }
 
-  func add(to router: Router<GatewayContext>) {
-    router.answer(.delete, "v1/tenants/{tenant}/customers/{phone}/links", staff: .till) { call in
-      let phone = try services.tenant.phone(call.parameter("phone"), "phone")
-      try await directory.revokeLinks(call.tenant, phone, by: call.member)
-      return Response(status: .noContent)
-    }
-    router.answer(.post, "v1/tenants/{tenant}/customers/{phone}/links", staff: .till) { call in
-      let phone = try services.tenant.phone(call.parameter("phone"), "phone")
-      let customer = try await directory.customer(call.tenant, phone)
-      let link = services.assistant.links.url(to: customer, on: urls.pages(of: call.request), now: urls.time.now())
-      try await directory.log(StaffAction(.customerLinked), by: call.member)
-      return .object(status: .created) { writer in
-        writer.field("url", link.text)
-        writer.field("expiresAt", link.end.millis)
-      }
-    }
-    asCustomer(.get, "v1/me", router) { call, phone in
+  func add(to router: RouteGroup) {
+    asCustomer(.get, "", router) { call, phone in
       let customer = try await directory.customer(call.tenant, phone)
       return .document { $0.customer(customer) }
     }
-    asCustomer(.get, "v1/me/orders", router) { call, phone in
+    asCustomer(.get, "orders", router) { call, phone in
       let page = try await directory.ordersWithPart(
-        of: phone, call.tenant, size: try call.pageSize(), after: try call.pageToken())
+        call.tenant, of: phone, size: try call.pageSize(), after: try call.pageToken())
       return .list("orders", page) { $0.order($1) }
     }
-    asCustomer(.get, "v1/me/collaborative-orders/{order}", router) { call, phone in
+    asCustomer(.get, "collaborative-orders/{order}", router) { call, phone in
       let admission = try await directory.admission(call.tenant, call.parameter("order"), phone)
-      return try await place(admission.order, admission.guest, call.request)
+      return try await place(admission.order, admission.participant, call.request)
     }
-    circles(router, "v1/me/circles")
+    circles(router.group("circles"))
   }
 
-  private func circles(_ router: Router<GatewayContext>, _ base: String) {
-    asCustomer(.get, "\(base)", router) { call, phone in
+  private func circles(_ router: RouteGroup) {
+    asCustomer(.get, "", router) { call, phone in
       let page = try await directory.circles(
-        of: phone, call.tenant, size: try call.pageSize(), after: try call.pageToken())
-      let names = try await directory.namesInCircles(of: phone, call.tenant)
+        call.tenant, of: phone, size: try call.pageSize(), after: try call.pageToken())
+      let names = try await directory.namesInCircles(call.tenant, of: phone)
       return .list("circles", page) { $0.circle($1, with: names, seenBy: phone) }
     }
-    asCustomer(.post, "\(base)", router) { call, phone in
+    asCustomer(.post, "", router) { call, phone in
       let asked = try CircleRequest(try await call.body(), by: phone)
       let circle = try await directory.createCircle(
         call.tenant, name: asked.name, kind: asked.kind, owner: phone, id: try call.repeatable("circle"),
         isLimited: true)
       return try await answer(circle, phone, status: .created)
     }
-    asCustomer(.post, "\(base)/{circle}/members", router) { call, phone in
+    asCustomer(.post, "{circle}/members", router) { call, phone in
       let asked = try MemberRequest(try await call.body(), by: phone)
       let guest = try services.tenant.phone(asked.phone, "phone")
       let circle = try await directory.inviteToCircle(
         call.tenant, call.parameter("circle"), guest, name: asked.name, by: phone, isLimited: true)
       return try await answer(circle, phone)
     }
-    asCustomer(.post, "\(base)/{circle}/accept", router) { call, phone in
+    asCustomer(.post, "{circle}/accept", router) { call, phone in
       let circle = try await directory.acceptInvitation(call.tenant, call.parameter("circle"), phone)
       return try await answer(circle, phone)
     }
-    asCustomer(.delete, "\(base)/{circle}", router) { call, phone in
+    asCustomer(.delete, "{circle}", router) { call, phone in
       try await services.orders.leaveCircle(call.tenant, call.parameter("circle"), phone)
       return Response(status: .noContent)
     }
-    asCustomer(.post, "\(base)/{circle}/order", router) { call, phone in
+    asCustomer(.post, "{circle}/order", router) { call, phone in
       let seat = try await services.orders.start(
         call.tenant, circle: call.parameter("circle"), by: phone, isLimited: true)
-      return try await place(seat.order, seat.guest, call.request, isNew: seat.isNew)
+      return try await place(seat.order, seat.participant, call.request, isNew: seat.isNew)
     }
   }
 
   private func place(
-    _ order: CollaborativeOrderRecord, _ guest: CollaborativeOrderRecord.Guest, _ request: Request, isNew: Bool = false
+    _ order: CollaborativeOrderRecord, _ known: KnownParticipant, _ request: Request, isNew: Bool = false
   ) async throws -> Response {
-    let url = try await urls.url(of: order.room, guest.participant, tenant: order.tenant, asked: request)
+    let url = try await urls.url(of: order.room, known.id, tenant: order.tenant, asked: request)
     return .object { writer in
-      writer.place(order.tenant, order.room, guest.participant, url)
+      writer.place(order.tenant, order.room, known.id, url)
       if isNew { writer.field("isNew", true) }
     }
   }
@@ -96,13 +81,13 @@ struct OwnRecordRoutes: Sendable {
   private func answer(
     _ circle: Circle, _ phone: PhoneNumber, status: HTTPResponse.Status = .ok
   ) async throws -> Response {
-    let names = try await directory.namedMembers(of: circle.id, circle.tenant).names
+    let names = try await directory.namedMembers(circle.tenant, of: circle.id).names
     return .document(status: status) { $0.circle(circle, with: names, seenBy: phone) }
   }
 
   /// Adds a route for customers, who have their link's code as bearer token.
   func asCustomer(
-    _ method: HTTPRequest.Method, _ path: RouterPath, _ router: Router<GatewayContext>,
+    _ method: HTTPRequest.Method, _ path: RouterPath, _ router: RouteGroup,
     _ body: @escaping @Sendable (RecordCall, PhoneNumber) async throws -> Response
   ) {
     router.on(path, method: method) { request, context in
@@ -123,7 +108,7 @@ struct OwnRecordRoutes: Sendable {
 
 extension JSONWriter {
   /// A participant's place in an order, with the URL of the room.
-  mutating func place(_ tenant: String, _ room: RoomID, _ participant: ParticipantID, _ url: String) {
+  mutating func place(_ tenant: TenantID, _ room: RoomID, _ participant: ParticipantID, _ url: String) {
     field("tenantId", tenant)
     field("sessionId", room.name)
     field("participantId", participant.value)

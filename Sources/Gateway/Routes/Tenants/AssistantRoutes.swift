@@ -13,15 +13,14 @@ struct AssistantRoutes: Sendable {
 
   private var registry: ToolRegistry { services.assistant.registry }
 
-  func add(to router: Router<GatewayContext>) {
-    let base = "v1/tenants/{tenant}/assistant"
-    router.answer(.get, "\(base)/tools") { call in
+  func add(to router: RouteGroup) {
+    router.answer(.get, "assistant/tools") { call in
       Response(json: registry.declarations(try call.dialect() ?? .gemini))
     }
-    router.answer(.get, "\(base)/instructions") { _ in
+    router.answer(.get, "assistant/instructions") { _ in
       .object { $0.field("instructions", registry.instructions) }
     }
-    router.answer(.post, "\(base)/sessions") { call in
+    router.answer(.post, "assistant/sessions") { call in
       let dialect = try call.dialect() ?? .gemini
       let session = try await services.assistant.begin(call.tenant, phone: try Self.phone(in: try await call.body()))
       return .object(status: .created) { writer in
@@ -31,14 +30,14 @@ struct AssistantRoutes: Sendable {
         writer.verbatim(registry.declarations(dialect))
       }
     }
-    router.answer(.get, "\(base)/sessions/{session}") { call in
+    router.answer(.get, "assistant/sessions/{session}") { call in
       let session = try await services.assistant.session(call.tenant, call.parameter("session"))
       return .object { $0.session(session) }
     }
-    router.answer(.post, "\(base)/sessions/{session}/tool-calls") { call in
+    router.answer(.post, "assistant/sessions/{session}/tool-calls") { call in
       let message = try Self.message(try Self.json(try await call.body()), try call.dialect())
       let assistant = services.assistant(for: call, urls)
-      return Response(json: try await assistant.answer(message, call.tenant, session: call.parameter("session")))
+      return Response(json: try await assistant.answer(call.tenant, message, session: call.parameter("session")))
     }
     MCPRoutes(services: services, urls: urls).add(to: router)
   }

@@ -10,24 +10,24 @@ struct BillRoutes: Sendable {
 
   private var directory: Directory { payments.directory }
 
-  func add(to router: Router<GatewayContext>) {
-    bills(router, "v1/tenants/{tenant}")
-    settings(router, "v1/tenants/{tenant}/payment-settings")
+  func add(to router: RouteGroup) {
+    bills(router)
+    settings(router.group("payment-settings"))
   }
 
-  private func bills(_ router: Router<GatewayContext>, _ base: String) {
-    router.answer(.get, "\(base)/bills", staff: .till) { call in
+  private func bills(_ router: RouteGroup) {
+    router.answer(.get, "bills", staff: .till) { call in
       let word = call.query("status") ?? "open"
       let status = word == "attention" ? nil : try OrderBill.Status(word, of: "status")
       let page = try await directory.bills(
         call.tenant, in: status, size: try call.pageSize(), after: try call.pageToken())
       return .list("bills", page) { $0.bill($1, for: .staff) }
     }
-    router.answer(.get, "\(base)/bills/{order}", staff: .till) { call in
-      let shown = try await directory.bill(call.parameter("order"), call.tenant)
+    router.answer(.get, "bills/{order}", staff: .till) { call in
+      let shown = try await directory.bill(call.tenant, call.parameter("order"))
       return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
     }
-    router.answer(.post, "\(base)/bills/{order}/payments", staff: .till) { call in
+    router.answer(.post, "bills/{order}/payments", staff: .till) { call in
       let (order, asked) = (call.parameter("order"), try TakenMoney(try await call.body()))
       // Each bill has its own idempotency keys.
       let id = try call.repeatable("payment for \(order)") ?? directory.makeID()
@@ -35,34 +35,34 @@ struct BillRoutes: Sendable {
         try bill.take(asked.amount, from: asked.participant, in: asked.method, id: id, at: now)
       }
     }
-    router.answer(.post, "\(base)/bills/{order}/cancel", staff: .till) { call in
-      let shown = try await directory.cancelBill(call.parameter("order"), call.tenant, by: call.member)
+    router.answer(.post, "bills/{order}/cancel", staff: .till) { call in
+      let shown = try await directory.cancelBill(call.tenant, call.parameter("order"), by: call.member)
       return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
     }
-    router.answer(.post, "\(base)/payments/{payment}/confirm", staff: .till) { call in
+    router.answer(.post, "payments/{payment}/confirm", staff: .till) { call in
       let payment = call.parameter("payment")
-      let order = try await directory.bill(ofPayment: payment, call.tenant)
+      let order = try await directory.bill(call.tenant, ofPayment: payment)
       return try await change(call, order, .paymentTaken, "upi") { bill, now in try bill.confirm(payment, at: now) }
     }
-    router.answer(.post, "\(base)/payments/{payment}/reject", staff: .till) { call in
+    router.answer(.post, "payments/{payment}/reject", staff: .till) { call in
       let payment = call.parameter("payment")
-      let order = try await directory.bill(ofPayment: payment, call.tenant)
+      let order = try await directory.bill(call.tenant, ofPayment: payment)
       return try await change(call, order, .paymentRejected) { bill, now in try bill.reject(payment, at: now) }
     }
-    router.answer(.post, "\(base)/refunds/{refund}/done", staff: .till) { call in
+    router.answer(.post, "refunds/{refund}/done", staff: .till) { call in
       let (refund, body) = (call.parameter("refund"), try await call.body())
       let amount = body.isEmpty ? nil : try PaidRefund(body).amount
-      let order = try await directory.bill(ofRefund: refund, call.tenant)
+      let order = try await directory.bill(call.tenant, ofRefund: refund)
       return try await change(call, order, .refundPaid) { bill, now in
         try bill.refundedByHand(refund, amount, at: now)
       }
     }
-    router.answer(.post, "\(base)/refunds/{refund}/retry", staff: .till) { call in
+    router.answer(.post, "refunds/{refund}/retry", staff: .till) { call in
       let refund = call.parameter("refund")
-      let order = try await directory.bill(ofRefund: refund, call.tenant)
+      let order = try await directory.bill(call.tenant, ofRefund: refund)
       return try await change(call, order, .refundRetried) { bill, now in try bill.retryRefund(refund, at: now) }
     }
-    router.answer(.post, "\(base)/bills/{order}/tasks/{task}", staff: .till) { call in
+    router.answer(.post, "bills/{order}/tasks/{task}", staff: .till) { call in
       let (task, asked) = (call.parameter("task"), try EndedTask(try await call.body()))
       return try await change(call, call.parameter("order"), .taskEnded, asked.outcome.rawValue) { bill, now in
         try bill.endTask(task, asked.outcome, asked.amount, at: now)
@@ -75,16 +75,16 @@ struct BillRoutes: Sendable {
     _ change: @escaping @Sendable (inout OrderBill, Timestamp) throws -> Void
   ) async throws -> Response {
     let shown = try await directory.changeBill(
-      order, call.tenant, by: call.member, as: StaffAction(action, order, detail), change)
+      call.tenant, order, by: call.member, as: StaffAction(action, order, detail), change)
     return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
   }
 
-  private func settings(_ router: Router<GatewayContext>, _ path: String) {
-    router.answer(.get, "\(path)", staff: .manager) { call in
+  private func settings(_ router: RouteGroup) {
+    router.answer(.get, "", staff: .manager) { call in
       let settings = try await payments.settings(of: call.tenant)
       return .entity(settings.settings.version) { write(settings, call, to: &$0) }
     }
-    router.answer(.patch, "\(path)", staff: .manager) { call in
+    router.answer(.patch, "", staff: .manager) { call in
       let asked = try PaymentSettingsRequest(try await call.body())
       let settings = try await payments.change(call.tenant, asked, by: call.member, if: call.condition)
       return .entity(settings.settings.version) { write(settings, call, to: &$0) }

@@ -15,36 +15,36 @@ struct CollaborativeOrderRoutes: Sendable {
   private var directory: Directory { services.directory }
   private var orders: CollaborativeOrders { services.orders }
 
-  func add(to router: Router<GatewayContext>) {
-    let base = "v1/tenants/{tenant}"
-    starting(router, base)
-    running(router, base)
-    takingPart(router, "\(base)/collaborative-orders/{order}")
-    reading(router, "\(base)/collaborative-orders/{order}")
+  func add(to router: RouteGroup) {
+    starting(router)
+    running(router)
+    let order = router.group("collaborative-orders/{order}")
+    takingPart(order)
+    reading(order)
   }
 
-  private func starting(_ router: Router<GatewayContext>, _ base: String) {
-    router.answer(.post, "\(base)/circles/{circle}/collaborative-orders") { call in
+  private func starting(_ router: RouteGroup) {
+    router.answer(.post, "circles/{circle}/collaborative-orders") { call in
       let asked = try StartRequest(try await call.body())
       let seat = try await orders.start(
         call.tenant, circle: call.parameter("circle"), by: try services.tenant.phone(asked.phone, "phone"),
         kind: asked.kind)
       return try await answer(seat, call.request, status: seat.isNew ? .created : .ok)
     }
-    router.answer(.get, "\(base)/circles/{circle}/collaborative-orders", staff: .till) { call in
+    router.answer(.get, "circles/{circle}/collaborative-orders", staff: .till) { call in
       guard let status = OrderStatus(rawValue: call.query("status") ?? "active") else {
         throw RecordRejection(
           .invalidField, "status must be one of active, locked, finalized, cancelled, expired")
       }
       let page = try await directory.collaborativeOrders(
-        of: call.parameter("circle"), in: status, call.tenant, size: try call.pageSize(), after: try call.pageToken())
+        call.tenant, of: call.parameter("circle"), in: status, size: try call.pageSize(), after: try call.pageToken())
       return .list("collaborativeOrders", page) { $0.collaborativeOrder($1, $1.state, at: nil) }
     }
   }
 
   /// A tenant's running orders, for those who help the guests.
-  private func running(_ router: Router<GatewayContext>, _ base: String) {
-    router.answer(.get, "\(base)/collaborative-orders", staff: .till) { call in
+  private func running(_ router: RouteGroup) {
+    router.answer(.get, "collaborative-orders", staff: .till) { call in
       let page = try await orders.running(call.tenant, size: try call.pageSize(), after: try call.pageToken())
       return .list("collaborativeOrders", page) { writer, entry in
         writer.collaborativeOrder(entry.order, entry.view?.state ?? entry.order.state, at: entry.view?.sequence)
@@ -52,25 +52,25 @@ struct CollaborativeOrderRoutes: Sendable {
     }
   }
 
-  private func takingPart(_ router: Router<GatewayContext>, _ order: String) {
-    router.answer(.post, "\(order)/participants") { call in
+  private func takingPart(_ router: RouteGroup) {
+    router.answer(.post, "participants") { call in
       let asked = try StartRequest(try await call.body())
       let seat = try await orders.join(
         call.tenant, call.parameter("order"), by: try services.tenant.phone(asked.phone, "phone"))
       return try await answer(seat, call.request)
     }
-    router.answer(.post, "\(order)/items") { call in
+    router.answer(.post, "items") { call in
       let asked = try DishRequest(try await call.body())
       var item = asked.item
       // Derived from the idempotency key, so that a late retry adds the same item.
       item.id = try item.id ?? call.repeatable("item").map { "item_\($0)" }
       return try await perform(.addItem(item), call, by: .phone(asked.phone))
     }
-    router.answer(.post, "\(order)/finalize") { call in
+    router.answer(.post, "finalize") { call in
       let asked = try MemberOperation(try await call.body(), as: "finalize")
       return try await perform(asked.command, call, by: asked.participant)
     }
-    router.answer(.post, "\(order)/operations", staff: .till) { call in
+    router.answer(.post, "operations", staff: .till) { call in
       let asked = try MemberOperation(try await call.body())
       // Charges are the manager's.
       let hasTenantsRights = call.member.map { $0.role >= .manager } ?? true
@@ -79,26 +79,26 @@ struct CollaborativeOrderRoutes: Sendable {
       return try await perform(
         hasTenantsRights ? asked.command.saidByTenant : asked.command, call, by: asked.participant)
     }
-    router.answer(.post, "\(order)/charges") { call in
+    router.answer(.post, "charges") { call in
       let asked = try TenantsCharges(try await call.body())
       return answer(
         try await orders.setCharges(
-          asked.request, call.tenant, call.parameter("order"),
+          call.tenant, asked.request, call.parameter("order"),
           operation: try call.operation(otherwise: services.makeName())))
     }
   }
 
-  private func reading(_ router: Router<GatewayContext>, _ order: String) {
-    router.answer(.get, "\(order)", staff: .till) { call in
+  private func reading(_ router: RouteGroup) {
+    router.answer(.get, "", staff: .till) { call in
       answer(try await orders.view(call.tenant, call.parameter("order")))
     }
-    router.answer(.get, "\(order)/split", staff: .till) { call in
+    router.answer(.get, "split", staff: .till) { call in
       let view = try await orders.view(call.tenant, call.parameter("order"))
       let shares = try OrderLogic.previewShares(of: view.state)
       return .document { $0.preview(shares, of: view.state) }
     }
-    router.answer(.get, "\(order)/orders", staff: .till) { call in
-      let placed = try await directory.orders(placedBy: call.parameter("order"), call.tenant)
+    router.answer(.get, "orders", staff: .till) { call in
+      let placed = try await directory.orders(call.tenant, placedBy: call.parameter("order"))
       return .list("orders", Page(entries: placed)) { $0.order($1) }
     }
   }
@@ -110,9 +110,9 @@ struct CollaborativeOrderRoutes: Sendable {
     switch participant {
     case .phone(let text):
       let phone = try services.tenant.phone(text, "phone")
-      return answer(try await orders.perform(command, call.tenant, order, by: phone, operation: operation))
+      return answer(try await orders.perform(call.tenant, command, order, by: phone, operation: operation))
     case .id(let id):
-      return answer(try await orders.perform(command, call.tenant, order, as: id, operation: operation))
+      return answer(try await orders.perform(call.tenant, command, order, as: id, operation: operation))
     }
   }
 
@@ -128,8 +128,8 @@ struct CollaborativeOrderRoutes: Sendable {
     return .object(status: status) { writer in
       writer.field("id", seat.order.id)
       writer.field("sessionId", seat.order.room.name)
-      writer.field("participantId", seat.guest.participant.value)
-      writer.field("participantName", seat.guest.name)
+      writer.field("participantId", seat.participant.id.value)
+      writer.field("participantName", seat.participant.name)
       writer.field("roomUrl", url)
       writer.key("order")
       writer.collaborativeOrder(seat.view.order, seat.view.state, at: seat.view.sequence)

@@ -9,8 +9,8 @@ struct EventRoutes: Sendable {
   let feed: EventFeed
   let authority: Authority
 
-  func add(to router: Router<GatewayContext>) {
-    router.answer(.get, "v1/tenants/{tenant}/events", staff: .kitchen) { call in
+  func add(to router: RouteGroup) {
+    router.answer(.get, "events", staff: .kitchen) { call in
       let beginning = try await feed.begin(after: call.request.headers[.lastEventID] ?? call.query("last_event_id"))
       call.allowLongResponse()
       return Response(

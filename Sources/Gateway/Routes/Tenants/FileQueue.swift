@@ -1,4 +1,5 @@
 import Dispatch
+import RoomCore
 import Synchronization
 
 /// Reads and writes menu files, one at a time and on a thread of its own. A large file takes seconds, in which the
@@ -7,9 +8,9 @@ final class FileQueue: Sendable {
   /// The right to keep one file in memory. It ends when it is no longer used.
   final class Place: Sendable {
     private let queue: FileQueue
-    private let tenant: String
+    private let tenant: TenantID
 
-    fileprivate init(_ queue: FileQueue, _ tenant: String) {
+    fileprivate init(_ queue: FileQueue, _ tenant: TenantID) {
       self.queue = queue
       self.tenant = tenant
     }
@@ -42,12 +43,12 @@ final class FileQueue: Sendable {
 
   private let thread = DispatchQueue(label: "stonepot.files")
   /// The tenant of each place.
-  private let tenants = Mutex<[String]>([])
+  private let tenants = Mutex<[TenantID]>([])
 
   /// Take it before the file's bytes.
   ///
   /// - Throws: `overloaded` if too many files are waiting.
-  func place(for tenant: String) throws(Problem) -> Place {
+  func place(for tenant: TenantID) throws(Problem) -> Place {
     let isFree = tenants.withLock { tenants in
       guard tenants.count < Self.mostFiles, tenants.count(where: { $0 == tenant }) < Self.mostOfTenant else {
         return false

@@ -8,12 +8,10 @@ struct MCPRoutes: Sendable {
   let services: RecordServices
   let urls: RoomURLs
 
-  private static let path: RouterPath = "v1/tenants/{tenant}/mcp"
-
-  func add(to router: Router<GatewayContext>) {
-    router.post(Self.path) { request, context in try await answer(.post, request, context) }
-    router.get(Self.path) { request, context in try await answer(.get, request, context) }
-    router.delete(Self.path) { request, context in try await answer(.delete, request, context) }
+  func add(to router: RouteGroup) {
+    router.post("mcp") { request, context in try await answer(.post, request, context) }
+    router.get("mcp") { request, context in try await answer(.get, request, context) }
+    router.delete("mcp") { request, context in try await answer(.delete, request, context) }
   }
 
   private func answer(
@@ -28,7 +26,7 @@ struct MCPRoutes: Sendable {
     asked.name = request.headers[.mcpName]
     asked.conversation = request.headers[.conversation]
     let endpoint = MCPEndpoint(services.assistant(for: call, urls), server: MCPServerInfo(version: serverVersion))
-    return Response(await endpoint.answer(asked, call.tenant))
+    return Response(await endpoint.answer(call.tenant, asked))
   }
 
   /// Refuses web pages whose host name was pointed at this server (DNS rebinding). Requests without an `Origin` do not

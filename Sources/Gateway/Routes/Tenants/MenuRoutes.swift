@@ -13,17 +13,17 @@ struct MenuRoutes: Sendable {
   private var directory: Directory { services.directory }
   private var tenant: TenantContext { services.tenant }
 
-  func add(to router: Router<GatewayContext>) {
-    let base = "v1/tenants/{tenant}/menu"
-    dishes(router, base)
-    files(router, base)
-    charges(router, base)
+  func add(to router: RouteGroup) {
+    let menu = router.group("menu")
+    dishes(menu)
+    files(menu)
+    charges(menu)
   }
 
   // MARK: Dishes
 
-  private func dishes(_ router: Router<GatewayContext>, _ base: String) {
-    router.answer(.put, "\(base)", staff: .manager) { call in
+  private func dishes(_ router: RouteGroup) {
+    router.answer(.put, "", staff: .manager) { call in
       let asked = try MenuRequest(
         try await call.body(), present: try await directory.currency(of: call.tenant), new: tenant.currency)
       let menu = try await directory.putMenu(
@@ -31,11 +31,11 @@ struct MenuRoutes: Sendable {
       await services.menuCache.refresh(call.tenant)
       return .entity(menu.version, status: menu.version == 1 ? .created : .ok) { $0.menu(menu) }
     }
-    router.answer(.get, "\(base)", staff: .kitchen) { call in
+    router.answer(.get, "", staff: .kitchen) { call in
       let menu = try await directory.menu(call.tenant)
       return .entity(menu.version) { $0.menu(menu) }
     }
-    router.answer(.patch, "\(base)/dishes/{dish}", staff: .kitchen) { call in
+    router.answer(.patch, "dishes/{dish}", staff: .kitchen) { call in
       let change = try DishChange(try await call.body())
       // Who cooks knows what is sold out. Prices are the manager's.
       if change.changesPrices, let member = call.member, member.role < .manager { throw Problem.forbidden }
@@ -58,8 +58,8 @@ struct MenuRoutes: Sendable {
 
   // MARK: Files
 
-  private func files(_ router: Router<GatewayContext>, _ base: String) {
-    router.answer(.post, "\(base)/import", staff: .manager) { call in
+  private func files(_ router: RouteGroup) {
+    router.answer(.post, "import", staff: .manager) { call in
       let present = try await directory.storedMenu(call.tenant)
       let currency = present?.currency ?? tenant.currency
       let query = call.request.uri.queryParameters
@@ -81,7 +81,7 @@ struct MenuRoutes: Sendable {
       await services.menuCache.refresh(call.tenant)
       return .object { $0.menuFile(file, version: menu.version, isApplied: true) }
     }
-    router.answer(.get, "\(base)/export", staff: .manager) { call in
+    router.answer(.get, "export", staff: .manager) { call in
       let format = try Self.format(of: call)
       let menu = try await directory.menu(call.tenant)
       let file = try await queue.place(for: call.tenant).run { try MenuExport(menu).file(format) }
@@ -89,7 +89,7 @@ struct MenuRoutes: Sendable {
       response.headers[.eTag] = EntityTag.text(of: menu.version)
       return response
     }
-    router.answer(.get, "\(base)/template", staff: .manager) { call in
+    router.answer(.get, "template", staff: .manager) { call in
       let format = try Self.format(of: call)
       return Self.download(MenuExport.template.file(format), format, name: "menu-template")
     }
@@ -111,15 +111,15 @@ struct MenuRoutes: Sendable {
 
   // MARK: Charges
 
-  private func charges(_ router: Router<GatewayContext>, _ base: String) {
-    router.answer(.put, "\(base)/charges", staff: .manager) { call in
+  private func charges(_ router: RouteGroup) {
+    router.answer(.put, "charges", staff: .manager) { call in
       let asked = try MenuChargesRequest(try await call.body())
       let menu = try await directory.putMenuCharges(
         call.tenant, asked.amounts, taxRates: asked.taxRates, by: call.member, if: call.condition)
       await services.menuCache.refresh(call.tenant)
       return .entity(menu.version) { $0.charges(of: menu) }
     }
-    router.answer(.get, "\(base)/charges", staff: .kitchen) { call in
+    router.answer(.get, "charges", staff: .kitchen) { call in
       let menu = try await directory.menu(call.tenant)
       return .entity(menu.version) { $0.charges(of: menu) }
     }

@@ -13,10 +13,10 @@ struct StaffRoutes: Sendable {
 
   func add(to router: Router<GatewayContext>) {
     signingIn(router)
-    let base = "v1/tenants/{tenant}/staff"
-    members(router, base)
-    sessions(router, base)
-    managers(router, .get, "v1/tenants/{tenant}/staff-actions") { call in
+    let staff = router.ofTenant.group("staff")
+    members(staff)
+    sessions(staff)
+    managers(router.ofTenant, .get, "staff-actions") { call in
       let page = try await directory.staffActions(
         of: call.tenant, size: try call.pageSize(), after: try call.pageToken())
       return .list("actions", page) { $0.action($1) }
@@ -40,14 +40,14 @@ struct StaffRoutes: Sendable {
       }
     }
     // In open mode everybody has the rights of a manager, without a name.
-    router.answer(.get, "v1/tenants/{tenant}/session", staff: .kitchen) { call in
+    router.ofTenant.answer(.get, "session", staff: .kitchen) { call in
       guard let member = call.member else {
         try call.requireOperator()
         return .object { $0.field("role", StaffRole.manager.rawValue) }
       }
       return .document { $0.staff(member) }
     }
-    router.answer(.delete, "v1/tenants/{tenant}/session", staff: .kitchen) { call in
+    router.ofTenant.answer(.delete, "session", staff: .kitchen) { call in
       if case .staff(let session) = call.caller {
         try await directory.endSession(call.tenant, session.id, by: session.member)
         authority.forget(.session, session.id)
@@ -58,23 +58,23 @@ struct StaffRoutes: Sendable {
 
   // MARK: For managers
 
-  private func members(_ router: Router<GatewayContext>, _ base: String) {
-    managers(router, .get, "\(base)") { call in
+  private func members(_ router: RouteGroup) {
+    managers(router, .get, "") { call in
       let staff = try await directory.staff(of: call.tenant)
       return .list("staff", Page(entries: staff)) { $0.staff($1.member, $1.sessions) }
     }
-    managers(router, .post, "\(base)") { call in
+    managers(router, .post, "") { call in
       let asked = try StaffRequest(try await call.body())
       let added = try await directory.addStaff(call.tenant, name: asked.name, role: asked.role, by: call.member)
       return answer(added, call, status: .created)
     }
-    managers(router, .patch, "\(base)/{member}") { call in
+    managers(router, .patch, "{member}") { call in
       let asked = try StaffChangeRequest(try await call.body())
       let member = try await directory.changeStaff(
         call.tenant, call.parameter("member"), name: asked.name, role: asked.role, by: call.member, if: call.condition)
       return .entity(member.version) { $0.staff(member) }
     }
-    managers(router, .delete, "\(base)/{member}") { call in
+    managers(router, .delete, "{member}") { call in
       let ended = try await directory.removeStaff(
         call.tenant, call.parameter("member"), by: call.member, if: call.condition)
       for session in ended { authority.forget(.session, session) }
@@ -82,12 +82,12 @@ struct StaffRoutes: Sendable {
     }
   }
 
-  private func sessions(_ router: Router<GatewayContext>, _ base: String) {
-    managers(router, .post, "\(base)/{member}/codes") { call in
+  private func sessions(_ router: RouteGroup) {
+    managers(router, .post, "{member}/codes") { call in
       let created = try await directory.createCode(call.tenant, call.parameter("member"), by: call.member)
       return answer(created, call, status: .created)
     }
-    managers(router, .delete, "\(base)/{member}/sessions/{session}") { call in
+    managers(router, .delete, "{member}/sessions/{session}") { call in
       let session = call.parameter("session")
       try await directory.endSession(call.tenant, session, by: call.member)
       authority.forget(.session, session)
@@ -111,7 +111,7 @@ struct StaffRoutes: Sendable {
 
   /// Adds a route for managers and operators.
   private func managers(
-    _ router: Router<GatewayContext>, _ method: HTTPRequest.Method, _ path: RouterPath,
+    _ router: RouteGroup, _ method: HTTPRequest.Method, _ path: RouterPath,
     _ body: @escaping @Sendable (RecordCall) async throws -> Response
   ) {
     router.answer(method, path, staff: .manager) { call in

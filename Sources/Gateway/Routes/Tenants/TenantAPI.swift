@@ -2,7 +2,7 @@ import Hummingbird
 import Records
 import Rooms
 
-/// All routes under `/v1/tenants`.
+/// All routes that need the records.
 struct TenantAPI: Sendable {
   let services: RecordServices
   let settings: GatewaySettings
@@ -16,23 +16,26 @@ struct TenantAPI: Sendable {
   }
 
   func add(to router: Router<GatewayContext>) {
+    let (tenant, urls, payments) = (router.ofTenant, RoomURLs(settings: settings, time: time), services.payments)
     TenantRoutes(directory: services.directory, authority: authority).add(to: router)
-    DirectoryRoutes(services: services).add(to: router)
-    WebhookRoutes(webhooks: services.webhooks).add(to: router)
-    EventRoutes(feed: services.feed, authority: authority).add(to: router)
-    let urls = RoomURLs(settings: settings, time: time)
+    CustomerRoutes(services: services, urls: urls).add(to: tenant)
+    CircleRoutes(services: services).add(to: tenant)
+    OrderRoutes(services: services).add(to: tenant)
+    MenuRoutes(services: services).add(to: tenant)
+    WebhookRoutes(webhooks: services.webhooks).add(to: tenant)
+    EventRoutes(feed: services.feed, authority: authority).add(to: tenant)
     StaffRoutes(directory: services.directory, urls: urls, authority: authority).add(to: router)
-    CollaborativeOrderRoutes(services: services, urls: urls).add(to: router)
+    CollaborativeOrderRoutes(services: services, urls: urls).add(to: tenant)
+    BillRoutes(payments: payments, urls: urls).add(to: tenant)
+    AssistantRoutes(services: services, urls: urls).add(to: tenant)
+
     let starts = settings.ordersPerAddress.map { OrderStarts(perHour: $0, time: time) }
     GuestRoutes(services: services, guests: guests, urls: urls, authority: authority, starts: starts).add(to: router)
     let own = OwnRecordRoutes(services: services, urls: urls, authority: authority)
-    own.add(to: router)
+    own.add(to: router.group("v1/me"))
     NoticeRoutes(notices: services.notices, guests: guests, own: own).add(to: router)
-    let payments = services.payments
     GuestPaymentRoutes(payments: payments, orders: services.orders, guests: guests, urls: urls, authority: authority)
       .add(to: router)
-    BillRoutes(payments: payments, urls: urls).add(to: router)
     ProviderRoutes(payments: payments, authority: authority).add(to: router)
-    AssistantRoutes(services: services, urls: urls).add(to: router)
   }
 }

@@ -12,48 +12,47 @@ struct TenantRoutes: Sendable {
       let page = try await directory.tenants(size: try call.pageSize(), after: try call.pageToken())
       return .list("tenants", page) { $0.tenant($1) }
     }
-    let base = "v1/tenants/{tenant}"
-    router.answer(.get, "\(base)") { call in
+    router.ofTenant.answer(.get, "") { call in
       try call.requireOperator()
       let tenant = try await directory.tenant(call.tenant)
       return .entity(tenant.version) { $0.tenant(tenant) }
     }
-    router.answer(.put, "\(base)") { call in
+    router.ofTenant.answer(.put, "") { call in
       try call.requireOperator()
       let asked = try TenantRequest(try await call.body())
       let (tenant, isNew) = try await directory.putTenant(
         call.tenant, name: asked.name, guests: asked.guests, if: call.condition)
       return .entity(tenant.version, status: isNew ? .created : .ok) { $0.tenant(tenant) }
     }
-    keys(router, "\(base)/keys")
-    settings(router, "\(base)/settings")
+    keys(router.ofTenant.group("keys"))
+    settings(router.ofTenant.group("settings"))
   }
 
-  private func settings(_ router: Router<GatewayContext>, _ path: String) {
-    router.answer(.get, "\(path)", staff: .kitchen) { call in
+  private func settings(_ router: RouteGroup) {
+    router.answer(.get, "", staff: .kitchen) { call in
       let tenant = try await directory.tenantOrNew(call.tenant)
       return .entity(tenant.version) { $0.settings(of: tenant) }
     }
-    router.answer(.patch, "\(path)", staff: .manager) { call in
+    router.answer(.patch, "", staff: .manager) { call in
       let tenant = try await directory.changeSettings(
         of: call.tenant, try SettingsRequest(try await call.body()), by: call.member, if: call.condition)
       return .entity(tenant.version) { $0.settings(of: tenant) }
     }
   }
 
-  private func keys(_ router: Router<GatewayContext>, _ base: String) {
-    router.answer(.post, "\(base)") { call in
+  private func keys(_ router: RouteGroup) {
+    router.answer(.post, "") { call in
       try call.requireOperator()
       let asked = try KeyRequest(try await call.body())
       let (key, text) = try await directory.issueKey(call.tenant, label: asked.label, expiresAt: asked.expiresAt)
       return .document(status: .created) { $0.apiKey(key, text: text.text) }
     }
-    router.answer(.get, "\(base)") { call in
+    router.answer(.get, "") { call in
       try call.requireOperator()
       let page = try await directory.keys(of: call.tenant, size: try call.pageSize(), after: try call.pageToken())
       return .list("keys", page) { $0.apiKey($1) }
     }
-    router.answer(.delete, "\(base)/{key}") { call in
+    router.answer(.delete, "{key}") { call in
       try call.requireOperator()
       let key = try await directory.revokeKey(call.tenant, call.parameter("key"))
       authority.forget(.apiKey, key.id)

@@ -69,17 +69,17 @@ extension Notices: DeliveryQueue {
   package func settle(_ claim: PushClaim, _: DeliveryAttempt, as verdict: DeliveryVerdict) async throws -> Bool {
     try await directory.store.writeRecords { records in
       if verdict == .gone { try records.forget(browser: claim.browser) }
-      let own: [RecordValue] = [.text(claim.browser), .text(claim.subject), .text(claim.owner)]
       if case .retry(let time) = verdict, time < claim.end {
         let rows = try records.run(
           """
           UPDATE pushes SET due_at = $4, owner = NULL WHERE browser = $1 AND subject = $2 AND owner = $3
           RETURNING browser
-          """, own + [.integer(time.millis)])
+          """, claim.browser, claim.subject, claim.owner, time)
         return !rows.isEmpty
       }
       let rows = try records.run(
-        "DELETE FROM pushes WHERE browser = $1 AND subject = $2 AND owner = $3 RETURNING browser", own)
+        "DELETE FROM pushes WHERE browser = $1 AND subject = $2 AND owner = $3 RETURNING browser", claim.browser,
+        claim.subject, claim.owner)
       return !rows.isEmpty || verdict == .gone
     }
   }
@@ -91,11 +91,11 @@ extension Notices: DeliveryQueue {
   /// Forgets browsers that have not opened the page since `time`. Sent pushes are deleted at once.
   package func deleteEnded(before time: Timestamp) async throws {
     try await directory.inParts { records in
-      let rows = try records.run(
-        "SELECT id FROM push_browsers WHERE renewed_at < $1 ORDER BY renewed_at LIMIT $2", .integer(time.millis),
-        RecordValue(Directory.partSize))
-      for row in rows { try records.forget(browser: try row.text(0)) }
-      return rows.count
+      let old = try records.values(
+        String.self, "SELECT id FROM push_browsers WHERE renewed_at < $1 ORDER BY renewed_at LIMIT $2", time,
+        Directory.partSize)
+      for id in old { try records.forget(browser: id) }
+      return old.count
     }
     try await directory.inParts { records in
       try records.run(
@@ -104,7 +104,7 @@ extension Notices: DeliveryQueue {
           SELECT browser FROM push_subscriptions WHERE renewed_at < $1 ORDER BY renewed_at LIMIT $2)
           AND renewed_at < $1
         RETURNING browser
-        """, .integer(time.millis), RecordValue(Directory.partSize)
+        """, time, Directory.partSize
       ).count
     }
   }
@@ -134,11 +134,9 @@ extension RecordTransaction {
       ON CONFLICT (browser, subject) DO UPDATE SET notice = excluded.notice, text = excluded.text,
         is_urgent = excluded.is_urgent, ends_at = excluded.ends_at, due_at = excluded.due_at, owner = NULL, tries = 0
       """,
-      [
-        .text(subscription.browser), .text(notice.subject), .text(notice.id), .text(subscription.host),
-        .text(String(decoding: notice.message(to: subscription, from: restaurant), as: UTF8.self)),
-        .integer(notice.kind.isUrgent ? 1 : 0), .integer(notice.end.millis), .integer(now.millis),
-      ])
+      subscription.browser, notice.subject, notice.id, subscription.host,
+      String(decoding: notice.message(to: subscription, from: restaurant), as: UTF8.self), notice.kind.isUrgent,
+      notice.end, now)
   }
 
   fileprivate func duePushes(
@@ -148,8 +146,8 @@ extension RecordTransaction {
       """
       SELECT browser, subject, host FROM pushes WHERE due_at <= $1 AND host NOT IN ($3, $4, $5, $6)
       ORDER BY due_at, browser, subject LIMIT $2
-      """, [.integer(now.millis), RecordValue(limit)] + hosts.parameters(4)
-    ).map { (try $0.text(0), try $0.text(1), try $0.text(2)) }
+      """, with: [now, limit] + hosts.parameters(4)
+    ).map { try ($0["browser"], $0["subject"], $0["host"]) }
   }
 
   /// - Returns: nil if it is too late, or the browser was forgotten.
@@ -160,16 +158,15 @@ extension RecordTransaction {
       """
       UPDATE pushes SET owner = $3, due_at = $4, tries = tries + 1 WHERE browser = $1 AND subject = $2
       RETURNING notice, text, is_urgent, ends_at, tries
-      """, .text(browser), .text(subject), .text(owner), .integer(lease.millis))
-    let known = try run("SELECT url, key, secret, pages FROM push_browsers WHERE id = $1", .text(browser))
-    guard let push = rows.first, let known = known.first, try now < push.time(3) else {
-      try run("DELETE FROM pushes WHERE browser = $1 AND subject = $2", .text(browser), .text(subject))
+      """, browser, subject, owner, lease)
+    let known = try run("SELECT url, key, secret, pages FROM push_browsers WHERE id = $1", browser)
+    guard let push = rows.first, let known = known.first, try now < push["ends_at"] as Timestamp else {
+      try run("DELETE FROM pushes WHERE browser = $1 AND subject = $2", browser, subject)
       return nil
     }
-    return PushClaim(
-      browser: browser, subject: subject, event: try push.text(0), number: Int(try push.integer(4)),
-      url: try OutgoingURL(try known.text(0)), keys: try PushKeys(key: try known.text(1), secret: try known.text(2)),
-      contact: try known.text(3), end: try push.time(3), isUrgent: try push.integer(2) != 0,
-      text: Array(try push.text(1).utf8), owner: owner)
+    return try PushClaim(
+      browser: browser, subject: subject, event: push["notice"], number: push["tries"], url: OutgoingURL(known["url"]),
+      keys: PushKeys(key: known["key"], secret: known["secret"]), contact: known["pages"], end: push["ends_at"],
+      isUrgent: push["is_urgent"], text: Array((push["text"] as String).utf8), owner: owner)
   }
 }

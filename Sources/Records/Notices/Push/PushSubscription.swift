@@ -7,13 +7,13 @@ package import Wire
 /// For whom a browser gets notices.
 package enum PushReader: Equatable, Sendable {
   case participant(ParticipantID, in: RoomID)
-  case customer(PhoneNumber, of: String)
+  case customer(PhoneNumber, of: TenantID)
 
   /// Room, participant, tenant and phone.
-  var columns: [RecordValue] {
+  var columns: [any ColumnValue] {
     switch self {
-    case .participant(let id, let room): [.text(room.name), .text(id.value), "", ""]
-    case .customer(let phone, let tenant): ["", "", .text(tenant), .text(phone.text)]
+    case .participant(let id, let room): [room, id, "", ""]
+    case .customer(let phone, let tenant): ["", "", tenant, phone]
     }
   }
 }
@@ -82,7 +82,7 @@ extension Notices {
       if case .participant(_, let room) = reader, others.count == known.count {
         let most = PushSubscription.maxPerRoom
         let all = try records.run(
-          "SELECT browser FROM push_subscriptions WHERE room = $1 LIMIT $2", .text(room.name), RecordValue(most))
+          "SELECT browser FROM push_subscriptions WHERE room = $1 LIMIT $2", room, most)
         guard all.count < most else {
           throw RecordRejection(.limitExceeded, "at most \(most) browsers get an order's notices")
         }
@@ -97,17 +97,14 @@ extension Notices {
         ON CONFLICT (id) DO UPDATE SET key = excluded.key, secret = excluded.secret, language = excluded.language,
           pages = excluded.pages, renewed_at = excluded.renewed_at
         """,
-        [
-          .text(id), .text(url.text), .text(keys.key), .text(keys.secret), .text(asked.language.rawValue), .text(pages),
-          .integer(now.millis),
-        ])
+        id, url.text, keys.key, keys.secret, asked.language, pages, now)
       try records.run(
         """
         INSERT INTO push_subscriptions (room, participant, tenant, phone, browser, kinds, renewed_at)
         VALUES ($1, $2, $3, $4, $5, $6, $7)
         ON CONFLICT (room, participant, tenant, phone, browser) DO UPDATE SET kinds = excluded.kinds,
           renewed_at = excluded.renewed_at
-        """, reader.columns + [.text(id), .text(StoredParts.text(asked.kinds.map(\.rawValue))), .integer(now.millis)])
+        """, with: reader.columns + [id, asked.kinds.map(\.rawValue), now])
       return PushSubscription(
         browser: id, kinds: asked.kinds, language: asked.language, host: url.host, isCustomers: reader.isCustomer)
     }
@@ -123,8 +120,8 @@ extension Notices {
       try records.run(
         """
         DELETE FROM push_subscriptions WHERE room = $1 AND participant = $2 AND tenant = $3 AND phone = $4 AND browser = $5
-        """, reader.columns + [.text(browser)])
-      if try records.run("SELECT browser FROM push_subscriptions WHERE browser = $1 LIMIT 1", .text(browser)).isEmpty {
+        """, with: reader.columns + [browser])
+      if try records.run("SELECT browser FROM push_subscriptions WHERE browser = $1 LIMIT 1", browser).isEmpty {
         try records.forget(browser: browser)
       }
     }
@@ -141,21 +138,21 @@ extension RecordTransaction {
       """
       SELECT s.browser, s.kinds, b.language, b.url FROM push_subscriptions s JOIN push_browsers b ON b.id = s.browser
       WHERE s.room = $1 AND s.participant = $2 AND s.tenant = $3 AND s.phone = $4 ORDER BY s.browser
-      """, reader.columns
+      """, with: reader.columns
     ).map { row in
       // A later version may know more kinds.
-      let kinds: [String] = try StoredParts.value(try row.text(1))
-      return PushSubscription(
-        browser: try row.text(0), kinds: kinds.compactMap { NoticeKind(rawValue: $0) },
-        language: NoticeLanguage(tag: try row.text(2)), host: try OutgoingURL(try row.text(3)).host,
+      let kinds: [String] = try row["kinds"]
+      return try PushSubscription(
+        browser: row["browser"], kinds: kinds.compactMap { NoticeKind(rawValue: $0) },
+        language: row["language"], host: OutgoingURL(row["url"]).host,
         isCustomers: reader.isCustomer)
     }
   }
 
   /// Forgets a browser whose subscription has ended.
   func forget(browser id: String) throws {
-    for table in ["pushes", "push_subscriptions"] { try run("DELETE FROM \(table) WHERE browser = $1", .text(id)) }
-    try run("DELETE FROM push_browsers WHERE id = $1", .text(id))
+    for table in ["pushes", "push_subscriptions"] { try run("DELETE FROM \(table) WHERE browser = $1", id) }
+    try run("DELETE FROM push_browsers WHERE id = $1", id)
   }
 }
 

@@ -1,5 +1,5 @@
 import Ordering
-import RoomCore
+package import RoomCore
 import Store
 
 /// A bill, with what it must agree with.
@@ -17,20 +17,20 @@ extension Directory {
   ///   - tenant: nil for all.
   ///   - last: the last bill of the page before.
   package func billsToAudit(
-    of tenant: String?, after last: String, atMost count: Int = 100
+    of tenant: TenantID?, after last: String, atMost count: Int = 100
   ) async throws -> [AuditedBill] {
     try await store.readRecords { records in
       // With the index of tenants, each page would sort all of a tenant's bills.
       let rows = try records.run(
         """
-        SELECT \(BillQueries.columns) FROM bills WHERE id > $1 \(tenant == nil ? "" : "AND tenant || '' = $3")
+        SELECT \(OrderBill.table.columns) FROM bills WHERE id > $1 \(tenant == nil ? "" : "AND tenant || '' = $3")
         ORDER BY id LIMIT $2
-        """, [.text(last), RecordValue(count)] + (tenant.map { [.text($0)] } ?? []))
+        """, with: tenant == nil ? [last, count] : [last, count, tenant])
       return try rows.map { row in
-        let bill = try records.bill(row)
+        let bill = try records.withParts(OrderBill(row: row))
         return AuditedBill(
           bill: bill, order: try records.collaborativeOrder(bill.tenant, bill.id),
-          placed: try records.ordersPlaced(by: bill.id, bill.tenant))
+          placed: try records.ordersPlaced(bill.tenant, by: bill.id))
       }
     }
   }

@@ -110,7 +110,7 @@ struct ServeSettings {
         secret: secret, keys: try keys.map { try TokenKeyFile(keySet: $0) }, audience: audience)
     }
     gateway.publicURL = try sources.optionalString("public.url", options.publicURL).map(SettingForms.publicURL)
-    gateway.restaurant = try sources.optionalString("restaurant", options.restaurant)
+    gateway.restaurant = try sources.optionalString("restaurant", options.restaurant).map { TenantID($0) }
     gateway.page = try sources.optionalString("page", options.page).map(SettingForms.page)
     gateway.adminToken = try Self.adminToken(&sources, options)
     let insists = try sources.flag("open.beyond.loopback", options.openBeyondLoopback)

@@ -3,7 +3,7 @@ package import RoomCore
 import Store
 
 /// What a tenant has sold in a time.
-package struct Figures: Equatable, Sendable {
+package struct Sales: Equatable, Sendable {
   /// A part of the time, such as an hour.
   package struct Step: Equatable, Sendable {
     package let from: Timestamp
@@ -37,9 +37,9 @@ extension Directory {
   /// What was ordered from `start` until before `end` in a currency.
   ///
   /// - Throws: `invalid_field`.
-  package func figures(
-    of tenant: String, from start: Timestamp, to end: Timestamp, stepMillis: Int64, in currency: Currency
-  ) async throws -> Figures {
+  package func sales(
+    of tenant: TenantID, from start: Timestamp, to end: Timestamp, stepMillis: Int64, in currency: Currency
+  ) async throws -> Sales {
     let length = end.millis - start.millis
     guard (60_000...Self.longestStepMillis).contains(stepMillis), length > 0,
       length <= stepMillis * Int64(Self.mostSteps)
@@ -50,10 +50,10 @@ extension Directory {
       )
     }
     let count = Int((length + stepMillis - 1) / stepMillis)
-    var figures = Figures(
+    var sales = Sales(
       currency: currency,
-      steps: (0..<count).map { Figures.Step(from: Timestamp(millis: start.millis + Int64($0) * stepMillis)) })
-    var dishes: [String: Figures.Dish] = [:]
+      steps: (0..<count).map { Sales.Step(from: Timestamp(millis: start.millis + Int64($0) * stepMillis)) })
+    var dishes: [String: Sales.Dish] = [:]
     // What the earlier orders of a bill have left of its earnings.
     var left: [String: Money] = [:]
     for status in PlacedOrder.Status.allCases {
@@ -64,20 +64,20 @@ extension Directory {
         for sale in page.entries where sale.currency == currency {
           let step = Int((sale.at.millis - start.millis) / stepMillis)
           if status == .cancelled {
-            figures.steps[step].cancelled += 1
+            sales.steps[step].cancelled += 1
             continue
           }
-          figures.steps[step].orders += 1
+          sales.steps[step].orders += 1
           var total = sale.total
           if let bill = sale.reducedBill {
             let earned = max(.zero, left[bill.id] ?? bill.earned)
             total = min(total, earned)
             left[bill.id] = earned - total
           }
-          figures.steps[step].total += total
-          figures.steps[step].refunded += sale.total - total
+          sales.steps[step].total += total
+          sales.steps[step].refunded += sale.total - total
           for item in sale.items {
-            dishes[item.dishName, default: Figures.Dish(name: item.dishName)].quantity += item.quantity
+            dishes[item.dishName, default: Sales.Dish(name: item.dishName)].quantity += item.quantity
             dishes[item.dishName]?.total += Money(minorUnits: item.price.minorUnits * Int64(item.quantity))
           }
         }
@@ -85,12 +85,12 @@ extension Directory {
       }
     }
     let sold = dishes.values.sorted { ($0.quantity, $1.name) > ($1.quantity, $0.name) }
-    figures.dishes = Array(sold.prefix(Self.mostDishes))
-    return figures
+    sales.dishes = Array(sold.prefix(Self.mostDishes))
+    return sales
   }
 }
 
-/// What the figures need of an order.
+/// What the sums need of an order.
 private struct Sale: Sendable {
   let at: Timestamp
   let currency: Currency
@@ -98,32 +98,25 @@ private struct Sale: Sendable {
   let items: [PlacedOrder.Item]
   /// Its bill, if that may have earned less than its dues.
   let reducedBill: OrderBill?
+
+  static let query = PageQuery(
+    """
+    SELECT created_at, id, currency, total, items, (
+      SELECT bill FROM ledger WHERE bill = orders.collaborative_order AND account = 'sales' AND kind <> 'due' LIMIT 1
+    ) AS reduced_bill FROM orders
+    """, where: "tenant = $1 AND status = $2 AND created_at >= $3")
 }
 
 extension RecordTransaction {
-  private static var salesAtOnce: Int { 1000 }
-
   /// Newest first.
   fileprivate func sales(
-    of tenant: String, in status: PlacedOrder.Status, from start: Timestamp, before token: PageToken
+    of tenant: TenantID, in status: PlacedOrder.Status, from start: Timestamp, before token: PageToken
   ) throws -> Page<Sale> {
-    let rows = try run(
-      """
-      SELECT created_at, id, currency, total, items, (
-        SELECT bill FROM ledger WHERE bill = orders.collaborative_order AND account = 'sales' AND kind <> 'due' LIMIT 1
-      ) FROM orders
-      WHERE tenant = $1 AND status = $6 AND created_at >= $2 AND (created_at, id) < ($3, $4)
-      ORDER BY created_at DESC, id DESC LIMIT $5
-      """,
-      .text(tenant), .integer(start.millis), .integer(token.time), .text(token.id), RecordValue(Self.salesAtOnce),
-      .text(status.rawValue))
-    let sales = try rows.map { row in
-      Sale(
-        at: try row.time(0), currency: try StoredParts.currency(try row.text(2)),
-        total: Money(minorUnits: try row.integer(3)), items: try StoredParts.value(try row.text(4)),
-        reducedBill: status == .cancelled ? nil : try row[5].text.flatMap { try bill($0, tenant) })
+    try page(Sale.query, tenant, status, start, size: 1000, after: token).map { row in
+      let reduced: String? = try row["reduced_bill"]
+      return try Sale(
+        at: row["created_at"], currency: row["currency"], total: row["total"], items: row["items"],
+        reducedBill: status == .cancelled ? nil : reduced.flatMap { try bill(tenant, $0) })
     }
-    let last = rows.count == Self.salesAtOnce ? rows.last : nil
-    return Page(entries: sales, next: try last.map { PageToken(time: try $0.integer(0), id: try $0.text(1)) })
   }
 }

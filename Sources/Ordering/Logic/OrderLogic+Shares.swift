@@ -1,47 +1,5 @@
 import RoomCore
 
-/// The bill of an order: `total = items + tax + delivery + tip − discount`.
-public struct Bill: Sendable, Equatable {
-  /// The maximum total of any order, whatever its limits: 10^15 minor units. Sums of lines cannot overflow, and it is
-  /// below 2^53, so that clients' floating-point numbers represent it exactly.
-  public static let ceiling = Money(minorUnits: 1_000_000_000_000_000)
-
-  public let items: Money
-  public let tax: Money
-  public let delivery: Money
-  public let tip: Money
-  /// The applied discount, which is at most the price of the items, so that neither the total nor a share is negative.
-  /// If items are added later, more of the discount applies.
-  public let discount: Money
-
-  public init(items: Money, charges: Charges) {
-    self.items = items
-    tax = charges.tax.amount
-    delivery = charges.delivery.amount
-    tip = charges.tip.amount
-    discount = min(charges.discount.amount, items)
-  }
-
-  public var total: Money { items + tax + delivery + tip - discount }
-}
-
-extension Charges {
-  /// The charges with the applied discount.
-  package func taken(in bill: Bill) -> Charges {
-    var taken = self
-    taken.discount.amount = bill.discount
-    return taken
-  }
-}
-
-extension CollaborativeOrder {
-  public var itemsTotal: Money { items.reduce(.zero) { $0 + $1.total } }
-  public var bill: Bill { Bill(items: itemsTotal, charges: charges) }
-  public var total: Money { bill.total }
-}
-
-// MARK: - Shares
-
 extension OrderLogic {
   /// What each participant owes now, in joining order; the frozen shares if the order is finalized.
   ///
@@ -64,7 +22,7 @@ extension OrderLogic {
       try order.requireTotal(ofCustom: parts)
       amounts = order.participants.map { parts[$0.id] ?? .zero }
     } else {
-      amounts = divide(order.bill, among: order.weights, charges: order.charges)
+      amounts = divide(order.totals, among: order.weights, charges: order.charges)
     }
     return zip(order.participants, order.paid(amounts)).map { participant, amount in
       Share(participant: participant.id, name: participant.name, amount: amount)
@@ -73,7 +31,7 @@ extension OrderLogic {
 
   /// Each participant's part of the charges, in joining order. The parts of a charge add up to it.
   package static func dividedCharges(of order: CollaborativeOrder) -> [Charges] {
-    let (bill, weights, charges) = (order.bill, order.weights, order.charges)
+    let (totals, weights, charges) = (order.totals, order.weights, order.charges)
     func parts(_ amount: Money, _ charge: Charge) -> [Money] {
       Apportionment.divide(amount, by: charge.allocation == .equal ? weights.map { _ in 1 } : weights)
     }
@@ -81,12 +39,12 @@ extension OrderLogic {
     undiscounted.discount.amount = .zero
     let discounts =
       charges.discount.allocation == .proportional
-      ? parts(bill.discount, charges.discount)
+      ? parts(totals.discount, charges.discount)
       : Apportionment.take(
-        bill.discount,
-        equallyFrom: divide(Bill(items: bill.items, charges: undiscounted), among: weights, charges: undiscounted))
-    let (taxes, deliveries) = (parts(bill.tax, charges.tax), parts(bill.delivery, charges.delivery))
-    let tips = parts(bill.tip, charges.tip)
+        totals.discount,
+        equallyFrom: divide(Totals(items: totals.items, charges: undiscounted), among: weights, charges: undiscounted))
+    let (taxes, deliveries) = (parts(totals.tax, charges.tax), parts(totals.delivery, charges.delivery))
+    let tips = parts(totals.tip, charges.tip)
     return order.participants.indices.map { index in
       var part = charges
       part.tax.amount = taxes[index]
@@ -97,21 +55,22 @@ extension OrderLogic {
     }
   }
 
-  private static func divide(_ bill: Bill, among weights: [Int64], charges: Charges) -> [Money] {
-    guard weights.contains(where: { $0 != weights[0] }) else { return Apportionment.divide(bill.total, by: weights) }
-    var following = bill.items
+  private static func divide(_ totals: Totals, among weights: [Int64], charges: Charges) -> [Money] {
+    guard weights.contains(where: { $0 != weights[0] }) else { return Apportionment.divide(totals.total, by: weights) }
+    var following = totals.items
     var equal = Money.zero
-    for (amount, charge) in [(bill.tax, charges.tax), (bill.delivery, charges.delivery), (bill.tip, charges.tip)] {
+    for (amount, charge) in [(totals.tax, charges.tax), (totals.delivery, charges.delivery), (totals.tip, charges.tip)]
+    {
       switch charge.allocation {
       case .proportional: following += amount
       case .equal: equal += amount
       }
     }
-    if charges.discount.allocation == .proportional { following -= bill.discount }
+    if charges.discount.allocation == .proportional { following -= totals.discount }
     var amounts = Apportionment.divide(following, by: weights)
     amounts = zip(amounts, Apportionment.divide(equal, by: weights.map { _ in 1 })).map { $0 + $1 }
     if charges.discount.allocation == .equal {
-      amounts = zip(amounts, Apportionment.take(bill.discount, equallyFrom: amounts)).map { $0 - $1 }
+      amounts = zip(amounts, Apportionment.take(totals.discount, equallyFrom: amounts)).map { $0 - $1 }
     }
     return amounts
   }

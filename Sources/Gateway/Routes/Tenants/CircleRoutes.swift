@@ -1,0 +1,62 @@
+import HTTPTypes
+import Hummingbird
+import JSONText
+import Ordering
+import Records
+
+/// The circles of a tenant's customers.
+struct CircleRoutes: Sendable {
+  let services: RecordServices
+
+  private var directory: Directory { services.directory }
+  private var tenant: TenantContext { services.tenant }
+
+  func add(to router: RouteGroup) {
+    router.answer(.post, "circles", staff: .till) { call in
+      let asked = try CircleRequest(try await call.body())
+      let circle = try await directory.createCircle(
+        call.tenant, name: asked.name, kind: asked.kind, owner: try tenant.phone(asked.owner, "owner"),
+        id: try call.repeatable("circle"), staff: call.member)
+      return .entity(circle.version, status: .created) { $0.circle(circle) }
+    }
+    router.answer(.get, "circles/{circle}", staff: .till) { call in
+      let circle = try await directory.circle(call.tenant, call.parameter("circle"))
+      return .entity(circle.version) { $0.circle(circle) }
+    }
+    router.answer(.get, "circles/{circle}/members", staff: .till) { call in
+      let circle = try await directory.circle(call.tenant, call.parameter("circle"))
+      return .entity(circle.version) { writer in
+        writer.beginObject()
+        writer.members(of: circle)
+        writer.endObject()
+      }
+    }
+    router.answer(.post, "circles/{circle}/members", staff: .till) { call in
+      let asked = try MemberRequest(try await call.body())
+      let circle = try await directory.inviteToCircle(
+        call.tenant, call.parameter("circle"), try tenant.phone(asked.phone, "phone"), name: asked.name,
+        by: try tenant.phone(asked.by, "by"), staff: call.member, if: call.condition)
+      return .entity(circle.version) { $0.circle(circle) }
+    }
+    router.answer(.post, "circles/{circle}/members/{phone}/accept", staff: .till) { call in
+      let circle = try await directory.acceptInvitation(
+        call.tenant, call.parameter("circle"), try tenant.phone(call.parameter("phone"), "phone"),
+        staff: call.member, if: call.condition)
+      return .entity(circle.version) { $0.circle(circle) }
+    }
+    router.answer(.delete, "circles/{circle}/members/{phone}", staff: .till) { call in
+      let phone = try tenant.phone(call.parameter("phone"), "phone")
+      let circle = try await services.orders.removeFromCircle(
+        call.tenant, call.parameter("circle"), phone, by: try tenant.phone(call.phoneQuery("by"), "by"),
+        staff: call.member, if: call.condition)
+      return .entity(circle.version) { $0.circle(circle) }
+    }
+    router.answer(.post, "circles/{circle}/transfer", staff: .till) { call in
+      let asked = try MemberRequest(try await call.body())
+      let circle = try await directory.transferCircle(
+        call.tenant, call.parameter("circle"), to: try tenant.phone(asked.phone, "phone"),
+        by: try tenant.phone(asked.by, "by"), staff: call.member, if: call.condition)
+      return .entity(circle.version) { $0.circle(circle) }
+    }
+  }
+}

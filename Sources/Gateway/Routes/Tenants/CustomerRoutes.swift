@@ -1,0 +1,108 @@
+import Assistant
+import HTTPTypes
+import Hummingbird
+import JSONText
+import Ordering
+import Records
+import RoomCore
+import Rooms
+
+/// A tenant's customers, with their personal data and their links.
+struct CustomerRoutes: Sendable {
+  let services: RecordServices
+  let urls: RoomURLs
+
+  private var directory: Directory { services.directory }
+  private var tenant: TenantContext { services.tenant }
+
+  func add(to router: RouteGroup) {
+    let group = router.group("customers")
+    customers(group)
+    personalData(group)
+    links(group)
+  }
+
+  private func customers(_ router: RouteGroup) {
+    router.answer(.post, "", staff: .till) { call in
+      let asked = try CustomerRequest(try await call.body())
+      let (customer, isNew) = try await directory.upsertCustomer(
+        call.tenant, try tenant.phone(asked.phone, "phone"), asked.change, by: call.member, if: call.condition)
+      return .entity(customer.version, status: isNew ? .created : .ok) { writer in
+        writer.beginObject()
+        writer.field("customerId", customer.id)
+        writer.field("isNew", isNew)
+        writer.key("customer")
+        writer.customer(customer)
+        writer.endObject()
+      }
+    }
+    router.answer(.get, "{phone}", staff: .till) { call in
+      let customer = try await directory.customer(call.tenant, try tenant.phone(call.parameter("phone"), "phone"))
+      return .entity(customer.version) { $0.customer(customer) }
+    }
+    // In a body, because addresses are logged.
+    router.answer(.post, "search", staff: .till) { call in
+      let asked = try CustomerSearch(try await call.body())
+      let found = try await directory.findCustomers(call.tenant, asked.text)
+      return .list("customers", Page(entries: found)) { $0.customer($1) }
+    }
+    router.answer(.put, "{phone}/phone", staff: .manager) { call in
+      let asked = try NumberRequest(try await call.body())
+      let customer = try await directory.changeNumber(
+        call.tenant, from: try tenant.phone(call.parameter("phone"), "phone"),
+        to: try tenant.phone(asked.phone, "phone"),
+        by: call.member, if: call.condition)
+      return .entity(customer.version) { $0.customer(customer) }
+    }
+    router.answer(.get, "{phone}/orders", staff: .till) { call in
+      let page = try await directory.orders(
+        call.tenant, of: try tenant.phone(call.parameter("phone"), "phone"), size: try call.pageSize(),
+        after: try call.pageToken())
+      return .list("orders", page) { $0.order($1) }
+    }
+    router.answer(.get, "{phone}/circles", staff: .till) { call in
+      let page = try await directory.circles(
+        call.tenant, of: try tenant.phone(call.parameter("phone"), "phone"), size: try call.pageSize(),
+        after: try call.pageToken())
+      return .list("circles", page) { $0.circle($1) }
+    }
+  }
+
+  private func personalData(_ router: RouteGroup) {
+    router.answer(.get, "{phone}/export", staff: .manager) { call in
+      let phone = try tenant.phone(call.parameter("phone"), "phone")
+      let export = try await directory.exportCustomer(call.tenant, phone)
+      try await directory.log(StaffAction(.customerExported), by: call.member)
+      return .object { writer in
+        writer.field("exportedAt", export.exportedAt.millis)
+        writer.key("customer")
+        writer.customer(export.customer)
+        writer.array("circles", export.circles) { writer, circle in writer.membership(circle, of: phone) }
+        writer.array("orders", export.orders) { writer, order in writer.order(order) }
+      }
+    }
+    router.answer(.delete, "{phone}", staff: .manager) { call in
+      let phone = try tenant.phone(call.parameter("phone"), "phone")
+      try await services.orders.eraseCustomer(call.tenant, phone, by: call.member, if: call.condition)
+      return Response(status: .noContent)
+    }
+  }
+
+  private func links(_ router: RouteGroup) {
+    router.answer(.delete, "{phone}/links", staff: .till) { call in
+      let phone = try tenant.phone(call.parameter("phone"), "phone")
+      try await directory.revokeLinks(call.tenant, phone, by: call.member)
+      return Response(status: .noContent)
+    }
+    router.answer(.post, "{phone}/links", staff: .till) { call in
+      let phone = try tenant.phone(call.parameter("phone"), "phone")
+      let customer = try await directory.customer(call.tenant, phone)
+      let link = services.assistant.links.url(to: customer, on: urls.pages(of: call.request), now: urls.time.now())
+      try await directory.log(StaffAction(.customerLinked), by: call.member)
+      return .object(status: .created) { writer in
+        writer.field("url", link.text)
+        writer.field("expiresAt", link.end.millis)
+      }
+    }
+  }
+}

@@ -1,0 +1,55 @@
+import HTTPTypes
+import Hummingbird
+import JSONText
+import Ordering
+import Records
+import RoomCore
+
+/// A tenant's placed orders, and the sums of its sales.
+struct OrderRoutes: Sendable {
+  let services: RecordServices
+
+  private var directory: Directory { services.directory }
+  private var tenant: TenantContext { services.tenant }
+
+  func add(to router: RouteGroup) {
+    router.answer(.post, "orders", staff: .till) { call in
+      let currency = try await directory.currency(of: call.tenant) ?? tenant.currency
+      let asked = try OrderRequest(try await call.body(), currency: currency)
+      let order = try await directory.createOrder(
+        call.tenant, try tenant.phone(asked.phone, "phone"),
+        OrderDraft(session: asked.session, kind: asked.kind, items: asked.items), currency: currency,
+        id: try call.repeatable("order"), by: call.member)
+      return .entity(order.version, status: .created) { $0.order(order, showsCustomer: call.showsCustomers) }
+    }
+    router.answer(.get, "orders", staff: .kitchen) { call in
+      let status = try PlacedOrder.Status(call.query("status") ?? "", of: "status")
+      let page = try await directory.orders(
+        call.tenant, in: status, size: try call.pageSize(), after: try call.pageToken())
+      return .list("orders", page) { $0.order($1, showsCustomer: call.showsCustomers) }
+    }
+    router.answer(.get, "figures", staff: .manager) { call in
+      let currency = try await directory.currency(of: call.tenant) ?? tenant.currency
+      let sales = try await directory.sales(
+        of: call.tenant, from: Timestamp(millis: try call.number("from")), to: Timestamp(millis: try call.number("to")),
+        stepMillis: try call.number("step"), in: currency)
+      return .document { $0.sales(sales) }
+    }
+    router.answer(.get, "orders/{order}", staff: .kitchen) { call in
+      let order = try await directory.order(call.tenant, call.parameter("order"))
+      return .entity(order.version) { $0.order(order, showsCustomer: call.showsCustomers) }
+    }
+    router.answer(.post, "orders/{order}/reorder", staff: .till) { call in
+      let order = try await directory.reorder(
+        call.tenant, call.parameter("order"), id: try call.repeatable("order"), by: call.member)
+      return .entity(order.version, status: .created) { $0.order(order, showsCustomer: call.showsCustomers) }
+    }
+    router.answer(.put, "orders/{order}/status", staff: .kitchen) { call in
+      let asked = try StatusRequest(try await call.body())
+      let order = try await directory.updateOrderStatus(
+        call.tenant, call.parameter("order"), to: asked.status, takesBack: asked.takesBack, by: call.member,
+        if: call.condition)
+      return .entity(order.version) { $0.order(order, showsCustomer: call.showsCustomers) }
+    }
+  }
+}

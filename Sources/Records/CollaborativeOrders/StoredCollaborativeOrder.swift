@@ -1,0 +1,52 @@
+import Ordering
+import RoomCore
+import Store
+
+extension CollaborativeOrderRecord: StoredRecord {
+  enum Column: String, TableColumn {
+    case id, tenant, circle, status, state, total, deadline, version
+    case sessionID = "session_id"
+    case initiatedBy = "initiated_by"
+    case orderType = "order_type"
+    case forMembers = "for_members"
+    case isOpen = "is_open"
+    case splitType = "split_type"
+    case finalizedAt = "finalized_at"
+    case createdAt = "created_at"
+    case updatedAt = "updated_at"
+  }
+
+  static let table = Table<Column>(
+    "collaborative_orders", key: [.id],
+    fixed: [.tenant, .circle, .sessionID, .initiatedBy, .orderType, .forMembers, .isOpen, .createdAt])
+
+  func value(of column: Column) -> any ColumnValue {
+    switch column {
+    case .id: id
+    case .tenant: tenant
+    case .circle: circle
+    case .status: status
+    case .state: state
+    case .total: state?.total
+    case .deadline: state?.deadline
+    case .version: version
+    case .sessionID: room
+    case .initiatedBy: initiatedBy
+    case .orderType: kind
+    case .forMembers: isForMembers
+    case .isOpen: isOpen
+    case .splitType: state.map { "\($0.split.word)" }
+    case .finalizedAt: state?.finalizedAt
+    case .createdAt: createdAt
+    case .updatedAt: updatedAt
+    }
+  }
+
+  init(_ row: Row<Column>) throws {
+    try self.init(
+      id: row[.id], tenant: row[.tenant], circle: row[.circle], room: row[.sessionID], initiatedBy: row[.initiatedBy],
+      kind: row[.orderType], isForMembers: row[.forMembers], isOpen: row[.isOpen], status: row[.status],
+      state: row[.state],
+      createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
+  }
+}

@@ -1,0 +1,93 @@
+import JSONText
+package import Ordering
+package import RoomCore
+package import Store
+
+/// A value that is stored as JSON. Optional fields may be missing.
+package protocol JSONColumn: TextColumn, Storable {}
+
+extension JSONColumn {
+  package var storedText: String {
+    var writer = JSONWriter()
+    write(to: &writer)
+    return String(decoding: writer.bytes, as: UTF8.self)
+  }
+
+  package init(storedText: String) throws(StoreError) {
+    do throws(JSONError) {
+      self = try JSONReader.read(Array(storedText.utf8)) { reader throws(JSONError) in try Self.read(from: &reader) }
+    } catch {
+      throw .corrupt("a stored column is not valid: \(error.reason) at \(error.offset)")
+    }
+  }
+}
+
+extension Array: ColumnValue, TextColumn, JSONColumn where Element: Storable {}
+extension Charges: JSONColumn {}
+extension CollaborativeOrder: JSONColumn {}
+extension PaymentSettings: JSONColumn {}
+extension PaymentTerms: JSONColumn {}
+extension TenantSettings: JSONColumn {}
+
+extension Circle.Kind: TextColumn {}
+extension Circle.Membership: TextColumn {}
+extension Circle.Role: TextColumn {}
+extension Circle.Status: TextColumn {}
+extension GuestRule: TextColumn {}
+extension LedgerEntry.Kind: TextColumn {}
+extension NoticeKind: TextColumn {}
+extension OrderBill.Status: TextColumn {}
+extension OrderStatus: TextColumn {}
+extension Payment.Status: TextColumn {}
+extension PaymentMethod: TextColumn {}
+extension PlacedOrder.Kind: TextColumn {}
+extension PlacedOrder.Status: TextColumn {}
+extension RecordEventType: TextColumn {}
+extension Refund.Status: TextColumn {}
+extension StaffAction.Kind: TextColumn {}
+extension StaffRole: TextColumn {}
+extension WebhookDelivery.Status: TextColumn {}
+
+extension NoticeLanguage: TextColumn {
+  /// A later version may know more languages.
+  package init(storedText: String) { self.init(tag: storedText) }
+}
+
+extension Money: IntegerColumn {
+  package var storedInteger: Int64 { minorUnits }
+  package init(storedInteger: Int64) { self.init(minorUnits: storedInteger) }
+}
+
+extension Currency: TextColumn {
+  /// `INR/2`
+  package var storedText: String { "\(code)/\(minorDigits)" }
+
+  package init?(storedText: String) {
+    let parts = storedText.split(separator: "/")
+    guard parts.count == 2, let digits = Int(parts[1]), (0...4).contains(digits) else { return nil }
+    self.init(code: String(parts[0]), minorDigits: digits)
+  }
+}
+
+extension PhoneNumber: TextColumn {
+  package var storedText: String { text }
+
+  /// In either form, because the rule may have changed since it was stored.
+  package init?(storedText: String) {
+    do throws(PhoneNumberFault) {
+      self = try PhoneNumber(storedText, rule: storedText.hasPrefix("+") ? .e164 : .tenDigits)
+    } catch {
+      return nil
+    }
+  }
+}
+
+extension Person: TextColumn {
+  package var storedText: String { text }
+
+  package init?(storedText text: String) {
+    let known = Pseudonym(stored: text).map(Person.erased) ?? PhoneNumber(storedText: text).map(Person.customer)
+    guard let person = text.isEmpty ? .unknown : known else { return nil }
+    self = person
+  }
+}

@@ -1,0 +1,76 @@
+import RoomCore
+import Store
+
+/// A page of a list, and where the next one begins.
+package struct Page<Entry: Sendable>: Sendable {
+  package let entries: [Entry]
+  /// Nil on the last page.
+  package let next: PageToken?
+
+  package init(entries: [Entry], next: PageToken? = nil) {
+    self.entries = entries
+    self.next = next
+  }
+}
+
+/// The position of a page: after the entry with this time and id.
+package struct PageToken: Equatable, Sendable {
+  let time: Int64
+  let id: String
+
+  package var text: String { "\(time).\(id)" }
+}
+
+extension PageToken {
+  /// - Throws: if the text was not created by `text`.
+  package init(text: String) throws(RecordRejection) {
+    let parts = text.split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
+    guard parts.count == 2, let time = Int64(parts[0]), time >= 0, String(parts[1]).isName(maxBytes: 200) else {
+      throw RecordRejection(.invalidPageToken, "page_token must come from a previous page")
+    }
+    self.init(time: time, id: String(parts[1]))
+  }
+}
+
+extension Page {
+  static var sizes: ClosedRange<Int> { 1...200 }
+
+  static func checked(_ size: Int) throws(RecordRejection) -> Int {
+    guard sizes.contains(size) else {
+      throw RecordRejection(.invalidField, "page_size must be from \(sizes.lowerBound) to \(sizes.upperBound)")
+    }
+    return size
+  }
+
+  func map<Other>(_ transform: (Entry) throws -> Other) rethrows -> Page<Other> {
+    Page<Other>(entries: try entries.map(transform), next: next)
+  }
+}
+
+/// A query for a page of a list, newest first. It needs an index that ends with the time and the id.
+struct PageQuery {
+  let sql: String
+  fileprivate let time, id: String
+
+  /// - Parameter condition: SQL with `$1`, `$2`, …
+  init(_ select: String, where condition: String? = nil, by time: String = "created_at", _ id: String = "id") {
+    let last = (1...9).last { condition?.contains("$\($0)") == true } ?? 0
+    sql = """
+      \(select) WHERE \(condition.map { "\($0) AND " } ?? "")(\(time), \(id)) < ($\(last + 1), $\(last + 2))
+      ORDER BY \(time) DESC, \(id) DESC LIMIT $\(last + 3)
+      """
+    (self.time, self.id) = (time, id)
+  }
+}
+
+extension RecordTransaction {
+  func page(
+    _ query: PageQuery, _ parameters: any ColumnValue..., size: Int, after: PageToken? = nil
+  ) throws -> Page<RecordRow> {
+    // One more row shows whether there is a next page.
+    let rows = try run(query.sql, with: parameters + [after?.time ?? Int64.max, after?.id ?? "", size + 1])
+    let last = rows.count > size ? rows[size - 1] : nil
+    return Page(
+      entries: Array(rows.prefix(size)), next: try last.map { try PageToken(time: $0[query.time], id: $0[query.id]) })
+  }
+}

@@ -1,0 +1,132 @@
+package import RoomCore
+
+/// What a column holds.
+public enum RecordValue: Sendable, Hashable {
+  case null
+  case integer(Int64)
+  case text(String)
+}
+
+/// A row of a result, whose columns are read by name: `let due: Timestamp? = try row["due_at"]`.
+public struct RecordRow: Sendable, Hashable {
+  let names: [String]
+  public let values: [RecordValue]
+
+  /// - Throws: `.corrupt` if there is no such column, or if it holds something else.
+  package subscript<Value: ColumnValue>(_ name: String) -> Value {
+    get throws(StoreError) {
+      guard let place = names.firstIndex(of: name) else { throw .corrupt("a result has no column \(name)") }
+      guard let value = try Value(stored: values[place]) else {
+        throw .corrupt("the column \(name) holds no \(Value.self)")
+      }
+      return value
+    }
+  }
+
+  func only<Value: ColumnValue>() throws(StoreError) -> Value {
+    guard names.count == 1 else { throw .corrupt("a result has several columns: \(names)") }
+    return try self[names[0]]
+  }
+}
+
+/// A value that can be a parameter of a statement, and be read from a column.
+package protocol ColumnValue {
+  var stored: RecordValue { get }
+
+  /// - Returns: nil if the column holds something else.
+  init?(stored: RecordValue) throws(StoreError)
+}
+
+extension RecordValue: ColumnValue {
+  package var stored: RecordValue { self }
+  package init(stored: RecordValue) { self = stored }
+
+  package var text: String? { if case .text(let text) = self { text } else { nil } }
+  package var integer: Int64? { if case .integer(let integer) = self { integer } else { nil } }
+}
+
+extension Optional: ColumnValue where Wrapped: ColumnValue {
+  package var stored: RecordValue { self?.stored ?? .null }
+
+  package init?(stored: RecordValue) throws(StoreError) {
+    self = .none
+    if stored == .null { return }
+    guard let value = try Wrapped(stored: stored) else { return nil }
+    self = .some(value)
+  }
+}
+
+/// A value that is stored as text. Enumerations are stored as their raw values.
+package protocol TextColumn: ColumnValue {
+  var storedText: String { get }
+  init?(storedText: String) throws(StoreError)
+}
+
+extension TextColumn {
+  package var stored: RecordValue { .text(storedText) }
+
+  package init?(stored: RecordValue) throws(StoreError) {
+    guard let text = stored.text else { return nil }
+    try self.init(storedText: text)
+  }
+}
+
+extension TextColumn where Self: RawRepresentable<String> {
+  package var storedText: String { rawValue }
+  package init?(storedText: String) { self.init(rawValue: storedText) }
+}
+
+/// A value that is stored as an integer.
+package protocol IntegerColumn: ColumnValue {
+  var storedInteger: Int64 { get }
+  init(storedInteger: Int64)
+}
+
+extension IntegerColumn {
+  package var stored: RecordValue { .integer(storedInteger) }
+
+  package init?(stored: RecordValue) {
+    guard let integer = stored.integer else { return nil }
+    self.init(storedInteger: integer)
+  }
+}
+
+extension String: TextColumn {
+  package var storedText: String { self }
+  package init(storedText: String) { self = storedText }
+}
+
+extension TenantID: TextColumn {
+  package var storedText: String { value }
+  package init(storedText: String) { self.init(storedText) }
+}
+
+extension ParticipantID: TextColumn {
+  package var storedText: String { value }
+  package init(storedText: String) { self.init(storedText) }
+}
+
+extension RoomID: TextColumn {
+  package var storedText: String { name }
+  package init?(storedText: String) { self.init(storedText) }
+}
+
+extension Int64: IntegerColumn {
+  package var storedInteger: Int64 { self }
+  package init(storedInteger: Int64) { self = storedInteger }
+}
+
+extension Int: IntegerColumn {
+  package var storedInteger: Int64 { Int64(self) }
+  package init(storedInteger: Int64) { self.init(storedInteger) }
+}
+
+extension Bool: IntegerColumn {
+  package var storedInteger: Int64 { self ? 1 : 0 }
+  package init(storedInteger: Int64) { self = storedInteger != 0 }
+}
+
+extension Timestamp: IntegerColumn {
+  package var storedInteger: Int64 { millis }
+  package init(storedInteger: Int64) { self.init(millis: storedInteger) }
+}
