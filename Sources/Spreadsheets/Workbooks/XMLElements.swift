@@ -59,9 +59,7 @@ extension ZipArchive {
       if let fault = reader.fault { throw fault }
       target.pendingBytes += piece.count
       guard status == XML_STATUS_OK, target.pendingBytes <= Target.maxPendingBytes else {
-        throw SpreadsheetError(
-          "the workbook is damaged (\(name), line \(XML_GetCurrentLineNumber(parser))): open it in a spreadsheet and save it again"
-        )
+        throw Self.damaged("\(name), line \(XML_GetCurrentLineNumber(parser))")
       }
     }
     try read(name) { piece throws(SpreadsheetError) in try parse(piece, isLast: false) }

@@ -74,7 +74,7 @@ final class ZipArchive {
     }
   }
 
-  private static func damaged(_ reason: String) -> SpreadsheetError {
+  static func damaged(_ reason: String) -> SpreadsheetError {
     SpreadsheetError("the workbook is damaged (\(reason)): open it in a spreadsheet and save it again")
   }
 }
