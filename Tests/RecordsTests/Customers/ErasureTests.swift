@@ -152,7 +152,8 @@ struct ErasureTests {
       ]
     try await scene.harness.store.writeRecords { records in for sql in obstacles { try records.run(sql) } }
     let before = try await scene.harness.everything().map(\.row).sorted()
-    await #expect(throws: (any Error).self) { try await scene.harness.directory.eraseCustomer("t", asha) }
+    let error = await #expect(throws: StoreError.self) { try await scene.harness.directory.eraseCustomer("t", asha) }
+    #expect(error?.message.contains("kept") == true, "\(String(describing: error))")
     #expect(try await scene.harness.everything().map(\.row).sorted() == before)
     await scene.harness.store.close()
   }
