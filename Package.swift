@@ -78,12 +78,22 @@ let package = Package(
     // Floor 0: rooms without food, and JSON.
     .target(name: "JSONText", swiftSettings: quick),
     .target(name: "RoomCore", dependencies: ["JSONText"], swiftSettings: quick),
-    // Floor 1: membership of the cluster; the rules of orders; tables in files.
+    // Floor 1: membership of the cluster; the rules of orders; tables in files; requests to other servers.
     .target(name: "Membership", dependencies: ["RoomCore"], swiftSettings: quick),
     .target(name: "Ordering", dependencies: ["RoomCore", "JSONText"], swiftSettings: quick),
     .systemLibrary(name: "CExpat", pkgConfig: "expat", providers: [.apt(["libexpat1-dev"])]),
     .systemLibrary(name: "CZip", pkgConfig: "libzip", providers: [.apt(["libzip-dev"])]),
     .target(name: "Spreadsheets", dependencies: ["CExpat", "CZip", "JSONText"], swiftSettings: settings),
+    .target(
+      name: "Outgoing",
+      dependencies: [
+        "RoomCore", logging, metrics,
+        .product(name: "NIOCore", package: "swift-nio"),
+        .product(name: "NIOHTTP1", package: "swift-nio"),
+        .product(name: "NIOPosix", package: "swift-nio"),
+        .product(name: "NIOSSL", package: "swift-nio-ssl"),
+      ],
+      swiftSettings: settings),
     // Floor 2: messages; storage.
     .target(name: "Wire", dependencies: ["Ordering", "RoomCore", "JSONText"], swiftSettings: quick),
     .systemLibrary(name: "CPostgres", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
@@ -111,12 +121,8 @@ let package = Package(
     .target(
       name: "Records",
       dependencies: [
-        "Spreadsheets", "RoomCore", "JSONText", "Ordering", "Wire", "Store", "Rooms", "Link", logging, metrics,
-        .product(name: "Crypto", package: "swift-crypto"),
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"),
-        .product(name: "NIOSSL", package: "swift-nio-ssl"),
+        "RoomCore", "JSONText", "Ordering", "Spreadsheets", "Outgoing", "Wire", "Store", "Rooms", "Link", logging,
+        metrics, .product(name: "Crypto", package: "swift-crypto"),
       ],
       swiftSettings: settings),
     .target(
@@ -134,7 +140,7 @@ let package = Package(
       name: "Gateway",
       dependencies: [
         "CQREncode", "CServedFiles", "CZlib", "JSONText", "RoomCore", "Ordering", "Wire", "Store",
-        "Rooms", "Link", "Records", "Assistant",
+        "Rooms", "Link", "Outgoing", "Records", "Assistant",
         collections, logging, metrics, coreMetrics,
         .product(name: "Hummingbird", package: "hummingbird"),
         .product(name: "HummingbirdCore", package: "hummingbird"),
@@ -173,7 +179,7 @@ let package = Package(
       name: "stonepot",
       dependencies: [
         "JSONText", "RoomCore", "Membership", "Ordering", "Wire", "Store", "Rooms", "Link", "Records", "Assistant",
-        "Gateway", logging, metrics, .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        "Outgoing", "Gateway", logging, metrics, .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
         .product(name: "UnixSignals", package: "swift-service-lifecycle"),
         .product(name: "Configuration", package: "swift-configuration"),
@@ -208,6 +214,9 @@ let package = Package(
       name: "OrderingTests", dependencies: ["Ordering", "RoomCore", "JSONText", "TestSupport"],
       swiftSettings: settings),
     .testTarget(name: "SpreadsheetsTests", dependencies: ["Spreadsheets"], swiftSettings: settings),
+    .testTarget(
+      name: "OutgoingTests", dependencies: ["Outgoing", "RoomCore", .product(name: "NIOCore", package: "swift-nio")],
+      swiftSettings: settings),
     .testTarget(
       name: "WireTests", dependencies: ["Wire", "Ordering", "RoomCore", "JSONText", "TestSupport"],
       exclude: ["Golden"], swiftSettings: settings),
@@ -244,7 +253,7 @@ let package = Package(
       name: "RecordsTests",
       dependencies: [
         "Records", "RecordsTesting", "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting", "RoomCore",
-        "JSONText", "Spreadsheets", "TestSupport", logging,
+        "JSONText", "Spreadsheets", "Outgoing", "TestSupport", logging,
         .product(name: "Crypto", package: "swift-crypto"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -273,7 +282,7 @@ let package = Package(
       name: "GatewayTests",
       dependencies: [
         "Gateway", "Assistant", "Records", "RecordsTesting", "Load", "Link", "Rooms", "Wire", "Store", "StoreTesting",
-        "Ordering", "Membership", "RoomCore", "JSONText", "TestSupport", logging, coreMetrics, "stonepot",
+        "Ordering", "Membership", "RoomCore", "JSONText", "TestSupport", logging, coreMetrics, "Outgoing", "stonepot",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "Crypto", package: "swift-crypto"),
         .product(name: "Hummingbird", package: "hummingbird"),

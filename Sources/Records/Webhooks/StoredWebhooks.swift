@@ -1,4 +1,5 @@
 package import JSONText
+package import Outgoing
 import RoomCore
 
 extension WebhookEndpoint.OldSecret: Storable {

@@ -1,3 +1,4 @@
+package import Outgoing
 package import RoomCore
 
 /// The delivery of one event to one webhook.

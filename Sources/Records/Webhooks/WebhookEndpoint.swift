@@ -1,3 +1,4 @@
+package import Outgoing
 package import RoomCore
 
 /// A URL to which a tenant's events are sent.

@@ -1,5 +1,6 @@
 package import JSONText
 import Ordering
+import Outgoing
 import RoomCore
 package import Wire
 

@@ -1,3 +1,4 @@
+package import Outgoing
 package import RoomCore
 import Store
 

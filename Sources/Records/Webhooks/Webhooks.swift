@@ -1,3 +1,4 @@
+import Outgoing
 package import RoomCore
 import Store
 

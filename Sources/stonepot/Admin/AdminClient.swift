@@ -4,7 +4,7 @@ import NIOCore
 import NIOHTTP1
 import NIOPosix
 import NIOSSL
-import Records
+import Outgoing
 
 /// An HTTP/1.1 client for one process of a cluster, with a connection per request.
 struct AdminClient {

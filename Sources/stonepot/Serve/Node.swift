@@ -7,6 +7,7 @@ import Membership
 import Metrics
 import NIOCore
 import NIOPosix
+import Outgoing
 import Records
 import RoomCore
 import Rooms

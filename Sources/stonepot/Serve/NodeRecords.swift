@@ -4,6 +4,7 @@ import Link
 import Logging
 import NIOCore
 import Ordering
+import Outgoing
 import Records
 import RoomCore
 import Rooms
@@ -37,7 +38,10 @@ struct NodeRecords: Sendable {
     projector = Projector(directory: directory, logger: logger)
     menuCache = MenuCache(directory: directory, base: settings.tenant, logger: logger)
     webhooks = Webhooks(directory, allowsPrivateAddresses: settings.outgoing.allowsPrivateAddresses)
-    client = try .make(settings.outgoing.forPayments, group)
+    var requests = settings.outgoing
+    // Payment providers get few requests, and guests wait for them.
+    requests.concurrency = 4
+    client = try .make(requests, group)
     let (keys, servers) = (
       try PaymentKeyFile(settings.paymentKeyFile, secret: settings.paymentSecret, settings.store, logger: logger),
       settings.paymentServers

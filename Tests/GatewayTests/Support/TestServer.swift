@@ -8,6 +8,7 @@ import Logging
 import NIOCore
 import NIOPosix
 import Ordering
+import Outgoing
 import Records
 import RoomCore
 import Rooms

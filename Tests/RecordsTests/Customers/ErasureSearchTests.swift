@@ -1,6 +1,7 @@
 import Foundation
 import JSONText
 import Ordering
+import Outgoing
 import RecordsTesting
 import RoomCore
 import Rooms

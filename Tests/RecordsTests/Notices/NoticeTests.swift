@@ -1,6 +1,7 @@
 import Foundation
 import Logging
 import Ordering
+import Outgoing
 import RecordsTesting
 import RoomCore
 import Store

@@ -1,5 +1,6 @@
 import Crypto
 import Foundation
+import Outgoing
 import RoomCore
 import Testing
 

@@ -1,7 +1,6 @@
 import Crypto
 import JSONText
 import Logging
-import NIOHTTP1
 import Ordering
 import RecordsTesting
 import RoomCore
@@ -12,6 +11,7 @@ import Synchronization
 import TestSupport
 import Testing
 
+@testable import Outgoing
 @testable import Records
 
 @Suite("Bills, their worker and a provider that fails", .timeLimit(.minutes(10)))

@@ -1,8 +1,8 @@
 import Foundation
-import NIOHTTP1
 import RoomCore
 import Synchronization
 
+@testable import Outgoing
 @testable import Records
 
 /// Answers the requests of a provider's adapter, and remembers them.

@@ -1,9 +1,9 @@
 import JSONText
-import NIOHTTP1
 import Ordering
 import RoomCore
 import Testing
 
+@testable import Outgoing
 @testable import Records
 
 @Suite("Razorpay")

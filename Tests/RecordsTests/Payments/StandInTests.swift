@@ -1,8 +1,8 @@
 import Foundation
 import NIOCore
-import NIOHTTP1
 import NIOPosix
 import Ordering
+import Outgoing
 import RoomCore
 import TestSupport
 import Testing
@@ -72,7 +72,7 @@ struct StandInTests {
     #expect(try await provider.facts(of: checkout.id) == [])
 
     let page = try OutgoingURL(String(checkout.url.prefix { $0 != "#" }))
-    let click = OutgoingRequest(.POST, page, headers: [], body: Array("do=pay".utf8))
+    let click = OutgoingRequest(.post, page, headers: [], body: Array("do=pay".utf8))
     #expect(try await client.send(click).get().status == 303)
     let paid = try await provider.facts(of: checkout.id)
     guard case .paid(checkout.id, let id, payment.amount, .inr, Money(minorUnits: fee))? = paid.first, paid.count == 1

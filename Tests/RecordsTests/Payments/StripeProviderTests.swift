@@ -2,6 +2,7 @@ import Ordering
 import RoomCore
 import Testing
 
+@testable import Outgoing
 @testable import Records
 
 @Suite("Requests to Stripe")

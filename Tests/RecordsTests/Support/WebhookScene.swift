@@ -3,6 +3,7 @@ import Logging
 import NIOCore
 import NIOPosix
 import Ordering
+import Outgoing
 import Records
 import RoomCore
 import Store
@@ -137,7 +138,7 @@ final class WebhookScene: Sendable {
 
   /// Runs a worker during `body`.
   static func running(_ worker: DeliveryWorker<some DeliveryQueue>, _ body: () async throws -> Void) async throws {
-    async let running: Void = worker.run()
+    async let running: Void = worker.run(clock: ContinuousClock())
     let result: Result<Void, any Error>
     do { result = .success(try await body()) } catch { result = .failure(error) }
     worker.stop()

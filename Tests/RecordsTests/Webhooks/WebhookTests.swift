@@ -1,4 +1,5 @@
 import Ordering
+import Outgoing
 import RoomCore
 import Store
 import StoreTesting

@@ -9,6 +9,7 @@ import Synchronization
 import TestSupport
 import Testing
 
+@testable import Outgoing
 @testable import Records
 
 @Suite("Sending webhooks, in each store", .timeLimit(.minutes(10)))
@@ -313,7 +314,7 @@ struct WebhookWorkerTests {
       let endpoint = try await scene.endpoint(receiver.url("/hook"))
       let event = try await scene.happen()[0]
       let client = try OutgoingClient(settings: WebhookScene.settings.requests, group: WebhookScene.loops)
-      let dying = Task { await scene.worker(client, WebhookScene.settings).run() }
+      let dying = Task { await scene.worker(client, WebhookScene.settings).run(clock: ContinuousClock()) }
       try await eventually("the first attempt") { receiver.stalledCount == 1 }
       dying.cancel()
       await dying.value
@@ -543,7 +544,7 @@ struct WebhookWorkerTests {
         settings.pollInterval = .seconds(3600)
         let client = try OutgoingClient(settings: settings.requests, group: WebhookScene.loops)
         let worker = scene.worker(client, settings)
-        async let running: Void = worker.run()
+        async let running: Void = worker.run(clock: ContinuousClock())
         try await eventually("the attempt") { receiver.stalledCount == 1 }
         worker.stop()
         let next = try await scene.happen()[0]

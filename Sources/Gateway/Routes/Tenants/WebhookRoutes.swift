@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import Outgoing
 import Records
 
 /// A tenant's webhooks and their deliveries.

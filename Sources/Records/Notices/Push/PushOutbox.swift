@@ -1,5 +1,5 @@
 import JSONText
-import NIOHTTP1
+package import Outgoing
 package import RoomCore
 import Store
 
@@ -55,7 +55,7 @@ extension Notices: DeliveryQueue {
   package func request(for claim: PushClaim, at now: Timestamp) throws -> OutgoingRequest {
     let seconds = max(0, (claim.end.millis - now.millis) / 1000)
     return OutgoingRequest(
-      .POST, claim.url,
+      .post, claim.url,
       headers: [
         ("Content-Type", "application/octet-stream"), ("Content-Encoding", "aes128gcm"), ("TTL", "\(seconds)"),
         ("Urgency", claim.isUrgent ? "high" : "normal"),

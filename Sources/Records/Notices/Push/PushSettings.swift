@@ -1,3 +1,5 @@
+package import Outgoing
+
 extension DeliverySettings {
   /// The settings for pushes: nearly all go to a few push services, which answer fast.
   package var forPushes: DeliverySettings {

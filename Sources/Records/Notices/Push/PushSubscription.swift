@@ -1,5 +1,6 @@
 package import JSONText
 package import Ordering
+import Outgoing
 package import RoomCore
 import Store
 package import Wire

@@ -1,5 +1,6 @@
 import Crypto
 import JSONText
+import Outgoing
 import RoomCore
 import Synchronization
 

@@ -1,5 +1,5 @@
 import JSONText
-import NIOHTTP1
+package import Outgoing
 import RoomCore
 
 /// A provider's API: sends requests, and sorts out the answers.
@@ -23,7 +23,8 @@ package struct ProviderServer: Sendable {
   /// - Parameter target: path and query, encoded.
   /// - Returns: the answer's JSON.
   func ask(
-    _ method: HTTPMethod, _ target: String, headers: [(name: String, value: String)] = [], body: [UInt8] = []
+    _ method: OutgoingRequest.Method, _ target: String, headers: [(name: String, value: String)] = [],
+    body: [UInt8] = []
   ) async throws(ProviderFailure) -> JSONTree {
     let address: OutgoingURL
     do throws(RecordRejection) {

@@ -1,7 +1,7 @@
 import FoundationEssentials
 import JSONText
-import NIOHTTP1
 package import Ordering
+import Outgoing
 package import RoomCore
 
 /// Guests pay on Razorpay's page, a Payment Link (https://razorpay.com/docs/api/payments/payment-links/).
@@ -43,7 +43,7 @@ package struct RazorpayProvider: PaymentProvider {
 
   package func check() async throws(ProviderFailure) {
     do throws(ProviderFailure) {
-      _ = try await server.ask(.GET, "/v1/payments?count=1")
+      _ = try await server.ask(.get, "/v1/payments?count=1")
     } catch .refused(let reason) {
       // Razorpay also answers 400 to a wrong key.
       throw .unauthorized(reason)
@@ -73,7 +73,7 @@ package struct RazorpayProvider: PaymentProvider {
     } catch .refused(let reason) {
       // A link's reference is unique, so an earlier attempt may have created it.
       let query = FormFields.text([("reference_id", payment.id)])
-      let known = try await server.ask(.GET, "/v1/payment_links?\(query)")["payment_links"]?.elements
+      let known = try await server.ask(.get, "/v1/payment_links?\(query)")["payment_links"]?.elements
       guard let earlier = known?.first(where: { $0["reference_id"]?.text == payment.id }) else {
         throw .refused(reason)
       }
@@ -83,11 +83,11 @@ package struct RazorpayProvider: PaymentProvider {
   }
 
   package func facts(of checkout: String) async throws(ProviderFailure) -> [PaymentFact] {
-    let link = try await server.ask(.GET, "/v1/payment_links/\(FormFields.escaped(checkout))")
+    let link = try await server.ask(.get, "/v1/payment_links/\(FormFields.escaped(checkout))")
     var facts: [PaymentFact] = []
     for attempt in link["payments"]?.elements ?? [] where attempt["status"]?.text != "failed" {
       let id = try attempt.requiredText("payment_id")
-      let payment = RazorpayObject(try await server.ask(.GET, Self.path(ofPayment: id)))
+      let payment = RazorpayObject(try await server.ask(.get, Self.path(ofPayment: id)))
       facts += try payment.factsOfPayment(checkout: checkout, link: link)
       if payment.hasRefunds { facts += try await refunds(of: id) }
     }
@@ -101,7 +101,7 @@ package struct RazorpayProvider: PaymentProvider {
 
   package func refunds(of payment: String) async throws(ProviderFailure) -> [PaymentFact] {
     // 100 is Razorpay's limit for a list.
-    let list = try await server.ask(.GET, "\(Self.path(ofPayment: payment))/refunds?count=100")
+    let list = try await server.ask(.get, "\(Self.path(ofPayment: payment))/refunds?count=100")
     var facts: [PaymentFact] = []
     for refund in list["items"]?.elements ?? [] { facts += try RazorpayObject(refund).factsOfRefund() }
     return facts
@@ -127,7 +127,7 @@ package struct RazorpayProvider: PaymentProvider {
     fields(&body)
     body.endObject()
     let bytes = body.bytes
-    return try await server.ask(.POST, path, headers: [("Content-Type", "application/json")] + headers, body: bytes)
+    return try await server.ask(.post, path, headers: [("Content-Type", "application/json")] + headers, body: bytes)
   }
 
   /// Signed as in https://razorpay.com/docs/webhooks/validate-test/. There is no time in it, but an old message only

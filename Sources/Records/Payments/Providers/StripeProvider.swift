@@ -1,6 +1,6 @@
 import JSONText
-import NIOHTTP1
 import Ordering
+import Outgoing
 import RoomCore
 
 /// Guests pay on Stripe's page, a Checkout Session (https://docs.stripe.com/api/checkout/sessions).
@@ -37,9 +37,9 @@ package struct StripeProvider: PaymentProvider {
   }
 
   package func check() async throws(ProviderFailure) {
-    _ = try await server.ask(.GET, "/v1/checkout/sessions?limit=1")
+    _ = try await server.ask(.get, "/v1/checkout/sessions?limit=1")
     // A restricted key may have no rights for them.
-    _ = try await server.ask(.GET, "/v1/refunds?limit=1")
+    _ = try await server.ask(.get, "/v1/refunds?limit=1")
   }
 
   package func begin(_ payment: CheckoutRequest) async throws(ProviderFailure) -> Checkout {
@@ -69,17 +69,17 @@ package struct StripeProvider: PaymentProvider {
   package func facts(of checkout: String) async throws(ProviderFailure) -> [PaymentFact] {
     let charge = "payment_intent.latest_charge"
     let parts = FormFields.text([("expand[]", "\(charge).balance_transaction"), ("expand[]", "\(charge).refunds")])
-    let session = try await server.ask(.GET, "/v1/checkout/sessions/\(FormFields.escaped(checkout))?\(parts)")
+    let session = try await server.ask(.get, "/v1/checkout/sessions/\(FormFields.escaped(checkout))?\(parts)")
     return try StripeObject(session).factsOfSession()
   }
 
   package func close(_ checkout: String) async throws(ProviderFailure) {
-    _ = try await server.ask(.POST, "/v1/checkout/sessions/\(FormFields.escaped(checkout))/expire")
+    _ = try await server.ask(.post, "/v1/checkout/sessions/\(FormFields.escaped(checkout))/expire")
   }
 
   package func refunds(of payment: String) async throws(ProviderFailure) -> [PaymentFact] {
     let query = FormFields.text([("payment_intent", payment), ("limit", "\(Self.maxRefunds)")])
-    return try StripeObject(try await server.ask(.GET, "/v1/refunds?\(query)")).factsOfRefunds()
+    return try StripeObject(try await server.ask(.get, "/v1/refunds?\(query)")).factsOfRefunds()
   }
 
   package func refund(_ refund: RefundRequest) async throws(ProviderFailure) -> [PaymentFact] {
@@ -96,7 +96,7 @@ package struct StripeProvider: PaymentProvider {
     _ path: String, key: String, _ fields: [(name: String, value: String)]
   ) async throws(ProviderFailure) -> JSONTree {
     try await server.ask(
-      .POST, path, headers: [("Content-Type", "application/x-www-form-urlencoded"), ("Idempotency-Key", key)],
+      .post, path, headers: [("Content-Type", "application/x-www-form-urlencoded"), ("Idempotency-Key", key)],
       body: Array(FormFields.text(fields).utf8))
   }
 }

@@ -1,25 +1,23 @@
 import Logging
 import NIOCore
-import Records
+import Outgoing
 import ServiceLifecycle
 
 /// Sends webhooks or pushes while the node runs. Attempts in progress have a few seconds to finish.
 struct DeliveryService<Queue: DeliveryQueue>: ServiceLifecycle.Service {
   private let worker: DeliveryWorker<Queue>
-  private let client: OutgoingClient
 
   init(
     _ queue: Queue, _ settings: DeliverySettings, time: WallClock, group: any EventLoopGroup, logger: Logger
   ) throws {
-    client = try .make(settings.requests, group)
     worker = DeliveryWorker(
-      queue, client: client, settings: settings, now: { time.now() },
+      queue, client: try .make(settings.requests, group), settings: settings, now: { time.now() },
       chance: { Double.random(in: 0...1) }, logger: logger)
   }
 
   func run() async throws {
     await withGracefulShutdownHandler {
-      await worker.run()
+      await worker.run(clock: ContinuousClock())
     } onGracefulShutdown: {
       worker.stop()
     }

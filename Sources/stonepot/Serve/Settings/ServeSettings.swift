@@ -6,6 +6,7 @@ import Link
 import Logging
 import Membership
 import Ordering
+import Outgoing
 import Records
 import RoomCore
 import Rooms

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Records
+@testable import Outgoing
 
 @Suite("Host names in certificates")
 struct NamedPeerTests {

@@ -1,9 +1,9 @@
 import Foundation
-package import NIOCore
+import NIOCore
 
 /// Resolves host names. Blocks.
-package enum HostLookup {
-  package static func addresses(of host: String, port: Int) throws(AttemptFailure) -> [SocketAddress] {
+enum HostLookup {
+  static func addresses(of host: String, port: Int) throws(AttemptFailure) -> [SocketAddress] {
     var hints = addrinfo()
     hints.ai_socktype = Int32(SOCK_STREAM.rawValue)
     hints.ai_flags = AI_NUMERICSERV
@@ -28,7 +28,7 @@ package enum HostLookup {
 
 extension SocketAddress {
   /// 4 or 16 bytes in network order; nil if it is not an IP address.
-  package var addressBytes: [UInt8]? {
+  var addressBytes: [UInt8]? {
     switch self {
     case .v4(let address): withUnsafeBytes(of: address.address.sin_addr) { Array($0) }
     case .v6(let address): withUnsafeBytes(of: address.address.sin6_addr) { Array($0) }

@@ -1,9 +1,9 @@
-package import RoomCore
+import RoomCore
 
 /// When a failed delivery is repeated: the schedule of Standard Webhooks, from some seconds after the first attempt to
 /// a day before the last. So a receiver may be offline for three days.
 package struct RetrySchedule: Sendable, Equatable {
-  package enum Outcome: Sendable, Equatable {
+  enum Outcome: Sendable, Equatable {
     /// - Parameter retryAfter: the receiver's `Retry-After`, if it sent one.
     case answered(status: Int, retryAfter: Duration?)
     case noAnswer
@@ -15,23 +15,19 @@ package struct RetrySchedule: Sendable, Equatable {
     .seconds(14 * 3600), .seconds(20 * 3600), .seconds(24 * 3600),
   ]
   /// How much a delay varies at most, as a fraction, so that failed deliveries are not repeated all at once.
-  package var jitter = 0.2
+  var jitter = 0.2
   /// The answers of receivers that want nothing more.
   package var endings: Set<Int> = [410]
   /// The longest `Retry-After` that is respected.
-  package var longestWish: Duration = .seconds(24 * 3600)
+  var longestWish: Duration = .seconds(24 * 3600)
 
-  package init() {}
-
-  package var attempts: Int { delays.count + 1 }
+  var attempts: Int { delays.count + 1 }
 
   /// - Parameters:
   ///   - number: of the attempt, from 1.
   ///   - now: when the attempt ended.
   ///   - chance: random, 0 to 1.
-  package func verdict(
-    after number: Int, _ outcome: Outcome, at now: Timestamp, chance: Double
-  ) -> DeliveryVerdict {
+  func verdict(after number: Int, _ outcome: Outcome, at now: Timestamp, chance: Double) -> DeliveryVerdict {
     var wish: Duration?
     if case .answered(let status, let retryAfter) = outcome {
       if 200..<300 ~= status { return .delivered }

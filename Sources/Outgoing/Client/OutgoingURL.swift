@@ -1,29 +1,33 @@
-/// A webhook's URL, parsed once, so that the checked host is the one that is connected to.
+/// A receiver's URL, parsed once, so that the checked host is the one that is connected to.
 ///
 /// Stricter than RFC 3986, so that all parsers agree: `http` or `https`, an ASCII host name, an IPv4 address or an IPv6
 /// address in brackets; no user, no fragment.
 package struct OutgoingURL: Equatable, Sendable {
-  package static let maxBytes = 2000
+  package struct Invalid: Error {
+    /// What a URL must be like: `must have a host`.
+    package let rule: String
+  }
+
+  private static let maxBytes = 2000
 
   package let text: String
   package let isSecure: Bool
   /// Without the brackets of an IPv6 address.
   package let host: String
-  package let port: Int
+  let port: Int
   /// Path and query.
-  package let target: String
+  let target: String
 
-  /// - Throws: `invalid_field`.
-  package init(_ text: String) throws(RecordRejection) {
+  package init(parsing text: String) throws(Invalid) {
     guard (1...Self.maxBytes).contains(text.utf8.count), text.utf8.allSatisfy({ 0x21...0x7E ~= $0 }) else {
-      throw Self.rejection("must have 1 to \(Self.maxBytes) characters of ASCII without spaces")
+      throw Invalid(rule: "must have 1 to \(Self.maxBytes) characters of ASCII without spaces")
     }
     let isSecure = text.hasPrefix("https://")
-    guard isSecure || text.hasPrefix("http://") else { throw Self.rejection("must begin with https://") }
+    guard isSecure || text.hasPrefix("http://") else { throw Invalid(rule: "must begin with https://") }
     let rest = text.dropFirst(isSecure ? 8 : 7)
-    guard !rest.contains("#"), !rest.contains("\\") else { throw Self.rejection("must not have # or \\") }
+    guard !rest.contains("#"), !rest.contains("\\") else { throw Invalid(rule: "must not have # or \\") }
     let authority = rest.prefix { $0 != "/" && $0 != "?" }
-    guard !authority.contains("@") else { throw Self.rejection("must not have a user or a password") }
+    guard !authority.contains("@") else { throw Invalid(rule: "must not have a user or a password") }
     let tail = rest.dropFirst(authority.count)
     self.text = text
     self.isSecure = isSecure
@@ -37,7 +41,7 @@ package struct OutgoingURL: Equatable, Sendable {
     return port == (isSecure ? 443 : 80) ? name : "\(name):\(port)"
   }
 
-  private static func split(_ authority: Substring, _ usual: Int) throws(RecordRejection) -> (String, Int) {
+  private static func split(_ authority: Substring, _ usual: Int) throws(Invalid) -> (String, Int) {
     let host: Substring
     let rest: Substring
     if authority.hasPrefix("[") {
@@ -45,21 +49,19 @@ package struct OutgoingURL: Equatable, Sendable {
       rest = authority.dropFirst(host.count + 2)
       guard authority.dropFirst(host.count + 1).first == "]", host.contains(":"),
         host.allSatisfy({ $0.isHexDigit || $0 == ":" || $0 == "." })
-      else { throw rejection("must have an IPv6 address in its brackets") }
+      else { throw Invalid(rule: "must have an IPv6 address in its brackets") }
     } else {
       host = authority.prefix { $0 != ":" }
       rest = authority.dropFirst(host.count)
       guard (1...253).contains(host.count), !host.hasPrefix("."),
         host.allSatisfy({ $0.isLetter || $0.isNumber || $0 == "-" || $0 == "." || $0 == "_" })
-      else { throw rejection("must have a host") }
+      else { throw Invalid(rule: "must have a host") }
     }
     if rest.isEmpty { return (String(host), usual) }
     let digits = rest.dropFirst()
     guard rest.first == ":", digits.count <= 5, digits.allSatisfy(\.isNumber), let port = Int(digits),
       (1...65535).contains(port)
-    else { throw rejection("must have a port from 1 to 65535, or none") }
+    else { throw Invalid(rule: "must have a port from 1 to 65535, or none") }
     return (String(host), port)
   }
-
-  private static func rejection(_ rule: String) -> RecordRejection { RecordRejection(.invalidField, "url \(rule)") }
 }

@@ -1,6 +1,7 @@
 import NIOCore
-import Records
 import Testing
+
+@testable import Outgoing
 
 @Suite("Kinds of IP addresses for webhooks")
 struct AddressKindTests {

@@ -16,11 +16,4 @@ package struct OutgoingSettings: Sendable {
   package var authority: String?
 
   package init() {}
-
-  /// For requests to payment providers. There are few, and guests wait for them.
-  package var forPayments: OutgoingSettings {
-    var settings = self
-    settings.concurrency = 4
-    return settings
-  }
 }

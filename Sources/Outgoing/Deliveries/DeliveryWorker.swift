@@ -53,14 +53,11 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
 
   /// Runs until `stop` is called. Attempts that then take too long are cancelled, and their events are sent again after
   /// their leases have ended.
-  package func run() async {
+  package func run(clock: some Clock<Duration>) async {
     await withDiscardingTaskGroup { group in
-      group.addTask {
-        self.nudge.yield()
-        // Cancelled when the worker has finished.
-        while (try? await ContinuousClock().sleep(for: self.settings.pollInterval)) != nil { self.nudge.yield() }
-      }
-      group.addTask { await self.runHousekeeping() }
+      // Cancelled when the worker has finished.
+      group.addTask { await clock.repeatEvery(self.settings.pollInterval) { self.nudge.yield() } }
+      group.addTask { await self.runHousekeeping(clock) }
       var rounds = Rounds()
       for await _ in nudges {
         let state = state.withLock { $0 }
@@ -68,11 +65,11 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
           if state.busy.isEmpty || state.isLate { break }
           if !rounds.isEnding {
             rounds.isEnding = true
-            group.addTask { await self.stopWaiting() }
+            group.addTask { await self.stopWaiting(clock) }
           }
           continue
         }
-        for claim in await claims(&rounds) { group.addTask { await self.carryOut(claim) } }
+        for claim in await claims(&rounds) { group.addTask { await self.carryOut(claim, clock) } }
       }
       group.cancelAll()
     }
@@ -84,8 +81,8 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
     nudge.yield()
   }
 
-  private func stopWaiting() async {
-    guard (try? await ContinuousClock().sleep(for: settings.stopLimit)) != nil else { return }
+  private func stopWaiting(_ clock: some Clock<Duration>) async {
+    guard (try? await clock.sleep(for: settings.stopLimit)) != nil else { return }
     state.withLock { $0.isLate = true }
     nudge.yield()
   }
@@ -98,8 +95,7 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
   }
 
   private func claims(_ rounds: inout Rounds) async -> [Queue.Claim] {
-    let busy = state.withLock { $0.busy }
-    let free = settings.requests.concurrency - busy.values.reduce(0, +)
+    let (busy, free) = state.withLock { ($0.busy, settings.requests.concurrency - $0.count) }
     guard free > 0 else { return [] }
     do {
       let claims = try await queue.claim(
@@ -119,8 +115,8 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
     }
   }
 
-  private func carryOut(_ claim: Queue.Claim) async {
-    await attempt(claim)
+  private func carryOut(_ claim: Queue.Claim, _ clock: some Clock<Duration>) async {
+    await attempt(claim, clock)
     state.withLock { state in
       state.busy[claim.receiver] = state.busy[claim.receiver].flatMap { $0 > 1 ? $0 - 1 : nil }
       metrics.underWay(state.count)
@@ -129,8 +125,8 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
     nudge.yield()
   }
 
-  private func attempt(_ claim: Queue.Claim) async {
-    let (begin, start) = (now(), ContinuousClock.now)
+  private func attempt(_ claim: Queue.Claim, _ clock: some Clock<Duration>) async {
+    let (begin, start) = (now(), clock.now)
     let result: Result<HTTPAnswer, AttemptFailure>
     do {
       result = await client.send(try queue.request(for: claim, at: begin))
@@ -139,7 +135,7 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
     }
     if case .failure(.cancelled) = result { return }
     let end = now()
-    var attempt = DeliveryAttempt(at: begin, durationMillis: (ContinuousClock.now - start).clampedMillis)
+    var attempt = DeliveryAttempt(at: begin, durationMillis: start.duration(to: clock.now).clampedMillis)
     let outcome: RetrySchedule.Outcome
     switch result {
     case .success(let answer):
@@ -180,9 +176,9 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
   }
 
   /// Runs beside the sending.
-  private func runHousekeeping() async {
+  private func runHousekeeping(_ clock: some Clock<Duration>) async {
     var (countsNext, clearsNext) = (Timestamp(millis: 0), Timestamp(millis: 0))
-    repeat {
+    await clock.repeatEvery(settings.pollInterval) {
       let now = now()
       do {
         if countsNext <= now {
@@ -196,6 +192,6 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
       } catch {
         logger.debug("old deliveries cannot be deleted now", metadata: ["reason": "\(error)"])
       }
-    } while (try? await ContinuousClock().sleep(for: settings.pollInterval)) != nil
+    }
   }
 }

@@ -1,6 +1,7 @@
-import Records
 import RoomCore
 import Testing
+
+@testable import Outgoing
 
 @Suite("The Retry-After header")
 struct RetryAfterTests {

@@ -1,5 +1,6 @@
-import Records
 import Testing
+
+@testable import Outgoing
 
 @Suite("Default settings of deliveries")
 struct DeliverySettingsTests {

@@ -1,6 +1,7 @@
-import Records
 import RoomCore
 import Testing
+
+@testable import Outgoing
 
 @Suite("When a delivery is retried")
 struct RetryScheduleTests {

@@ -1,6 +1,6 @@
 import Crypto
 import FoundationEssentials
-import NIOHTTP1
+import Outgoing
 import RoomCore
 
 extension OutgoingRequest {
@@ -13,7 +13,7 @@ extension OutgoingRequest {
     let signed = Array("\(claim.event).\(seconds).".utf8) + body
     let signatures = claim.endpoint.signingSecrets(at: now).map { Self.signature(of: signed, $0) }
     self.init(
-      .POST, claim.endpoint.url,
+      .post, claim.endpoint.url,
       headers: [
         ("Content-Type", "application/json"), ("webhook-id", claim.event), ("webhook-timestamp", "\(seconds)"),
         ("webhook-signature", signatures.joined(separator: " ")),

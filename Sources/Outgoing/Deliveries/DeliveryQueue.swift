@@ -67,11 +67,18 @@ package struct DeliveryAttempt: Equatable, Sendable {
   package static let maxKept = 10
 
   package var at: Timestamp
-  package var durationMillis: Int64 = 0
+  package var durationMillis: Int64
   /// The HTTP status; nil if there was no answer.
   package var status: Int?
   /// Why there was no answer.
   package var error: String?
   /// The beginning of the answer's body.
   package var response: String?
+
+  package init(
+    at: Timestamp, durationMillis: Int64 = 0, status: Int? = nil, error: String? = nil, response: String? = nil
+  ) {
+    (self.at, self.durationMillis) = (at, durationMillis)
+    (self.status, self.error, self.response) = (status, error, response)
+  }
 }

@@ -1,30 +1,33 @@
-package import NIOHTTP1
+import NIOHTTP1
 
 /// A request to a server of somebody else.
 package struct OutgoingRequest: Sendable {
+  package enum Method: String, Sendable {
+    case get = "GET"
+    case post = "POST"
+  }
+
   package let url: OutgoingURL
-  let method: HTTPMethod
+  let method: Method
   let headers: [(name: String, value: String)]
-  package let body: [UInt8]
+  let body: [UInt8]
   /// How much of the answer's body is read and kept, in bytes; nil: as the client's settings say.
   let keptBytes: Int?
 
   /// - Parameter headers: besides those that each request has.
   package init(
-    _ method: HTTPMethod, _ url: OutgoingURL, headers: [(name: String, value: String)], body: [UInt8] = [],
+    _ method: Method, _ url: OutgoingURL, headers: [(name: String, value: String)], body: [UInt8] = [],
     keptBytes: Int? = nil
   ) {
-    self.url = url
-    self.method = method
-    self.headers = headers
-    self.body = body
-    self.keptBytes = keptBytes
+    (self.url, self.method, self.headers, self.body, self.keptBytes) = (url, method, headers, body, keptBytes)
   }
 
   var head: HTTPRequestHead {
     let usual = [
       ("Host", url.hostField), ("User-Agent", "stonepot"), ("Content-Length", "\(body.count)"), ("Connection", "close"),
     ]
-    return HTTPRequestHead(version: .http1_1, method: method, uri: url.target, headers: HTTPHeaders(usual + headers))
+    return HTTPRequestHead(
+      version: .http1_1, method: HTTPMethod(rawValue: method.rawValue), uri: url.target,
+      headers: HTTPHeaders(usual + headers))
   }
 }
