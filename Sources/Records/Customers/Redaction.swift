@@ -34,34 +34,35 @@ struct Redaction: Sendable {
 
   /// The data of an event.
   func event(_ json: String) throws(StoreError) -> String {
-    let root = try Node(json)
+    let root = try VerbatimJSON(json)
     let keepsNotes = root["id"].map { openOrders.contains($0) } ?? false
     return redact(root, inTheirOrder: false, keepsNotes: keepsNotes).json
   }
 
   /// A tool's result, in which any text may be a sentence with their name.
-  func result(_ json: String) throws(StoreError) -> String { try Node(json).changingTexts(words).json }
+  func result(_ json: String) throws(StoreError) -> String { try VerbatimJSON(json).changingTexts(words).json }
 
   /// Any JSON, without the number in its texts and keys.
   func withoutNumbers(in json: String) throws(StoreError) -> String {
-    try Node(json).changingTexts(withoutNumber, andKeys: true).json
+    try VerbatimJSON(json).changingTexts(withoutNumber, andKeys: true).json
   }
 
   private func isTheirs(_ id: String) -> Bool {
     participants.contains(ParticipantID(id)) || numbers.contains { id == $0 || id == "\(tenant)_\($0)" }
   }
 
-  private func redact(_ node: Node, inTheirOrder: Bool, keepsNotes: Bool) -> Node {
-    switch node {
-    case .other: return node
+  private func redact(_ json: VerbatimJSON, inTheirOrder: Bool, keepsNotes: Bool) -> VerbatimJSON {
+    switch json {
+    case .other: return json
     case .text(let text): return .text(withoutNumber(text))
-    case .list(let nodes): return .list(nodes.map { redact($0, inTheirOrder: inTheirOrder, keepsNotes: keepsNotes) })
+    case .list(let elements):
+      return .list(elements.map { redact($0, inTheirOrder: inTheirOrder, keepsNotes: keepsNotes) })
     case .object(let fields):
-      let isAboutThem = Self.idFields.contains { key in node[key].map { isTheirs($0) } ?? false }
-      let isTheirOrder = inTheirOrder || isAboutThem && node["customerId"] != nil
+      let isAboutThem = Self.idFields.contains { key in json[key].map { isTheirs($0) } ?? false }
+      let isTheirOrder = inTheirOrder || isAboutThem && json["customerId"] != nil
       // Placed orders know participants only by name.
-      let isTheirDish = node["addedByName"] == nil && node["addedBy"].map { names.contains($0) } == true
-      var redacted: [(key: String, value: Node)] = []
+      let isTheirDish = json["addedByName"] == nil && json["addedBy"].map { names.contains($0) } == true
+      var redacted: [(key: String, value: VerbatimJSON)] = []
       for (key, value) in fields {
         guard case .text(let text) = value else {
           redacted.append((key, redact(value, inTheirOrder: isTheirOrder, keepsNotes: keepsNotes)))
@@ -70,7 +71,7 @@ struct Redaction: Sendable {
         let new: String?
         switch key {
         case _ where isAboutThem && Self.nameFields.contains(key): new = Self.guest
-        case "customerName" where isAboutThem || node["customerId"] == nil && names.contains(text):
+        case "customerName" where isAboutThem || json["customerId"] == nil && names.contains(text):
           new = pseudonym.text
         case "addedBy" where isTheirDish: new = pseudonym.text
         case "customization": new = keepsNotes || !(isTheirOrder || isAboutThem || isTheirDish) ? words(text) : nil
@@ -88,31 +89,31 @@ struct Redaction: Sendable {
 }
 
 /// JSON that keeps the order of its fields and the form of its numbers, which `JSONTree` does not.
-private enum Node {
+private enum VerbatimJSON {
   case text(String)
-  case list([Node])
-  case object([(key: String, value: Node)])
+  case list([VerbatimJSON])
+  case object([(key: String, value: VerbatimJSON)])
   case other([UInt8])
 
   init(_ json: String) throws(StoreError) {
     do throws(JSONError) {
-      self = try JSONReader.read(Array(json.utf8)) { reader throws(JSONError) in try Node.read(from: &reader) }
+      self = try JSONReader.read(Array(json.utf8)) { reader throws(JSONError) in try Self.read(from: &reader) }
     } catch {
       throw .corrupt("a stored document is not JSON: \(error.reason)")
     }
   }
 
-  private static func read(from reader: inout JSONReader) throws(JSONError) -> Node {
+  private static func read(from reader: inout JSONReader) throws(JSONError) -> Self {
     switch try reader.peek() {
     case .string: return .text(try reader.string())
     case .number, .bool, .null: return .other(try reader.verbatim())
     case .array:
-      var nodes: [Node] = []
+      var elements: [VerbatimJSON] = []
       try reader.beginArray()
-      while try reader.nextElement() { nodes.append(try read(from: &reader)) }
-      return .list(nodes)
+      while try reader.nextElement() { elements.append(try read(from: &reader)) }
+      return .list(elements)
     case .object:
-      var fields: [(key: String, value: Node)] = []
+      var fields: [(key: String, value: VerbatimJSON)] = []
       try reader.beginObject()
       while let key = try reader.nextKey() {
         let name = try key.string()
@@ -130,11 +131,11 @@ private enum Node {
     return text
   }
 
-  func changingTexts(_ change: (String) -> String, andKeys: Bool = false) -> Node {
+  func changingTexts(_ change: (String) -> String, andKeys: Bool = false) -> Self {
     switch self {
     case .other: self
     case .text(let text): .text(change(text))
-    case .list(let nodes): .list(nodes.map { $0.changingTexts(change, andKeys: andKeys) })
+    case .list(let elements): .list(elements.map { $0.changingTexts(change, andKeys: andKeys) })
     case .object(let fields):
       .object(
         fields.map { (key: andKeys ? change($0.key) : $0.key, value: $0.value.changingTexts(change, andKeys: andKeys)) }
@@ -152,9 +153,9 @@ private enum Node {
     switch self {
     case .other(let bytes): writer.verbatim(bytes)
     case .text(let text): writer.string(text)
-    case .list(let nodes):
+    case .list(let elements):
       writer.beginArray()
-      for node in nodes { node.write(to: &writer) }
+      for element in elements { element.write(to: &writer) }
       writer.endArray()
     case .object(let fields):
       writer.beginObject()

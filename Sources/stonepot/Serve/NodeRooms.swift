@@ -20,7 +20,7 @@ struct NodeRooms: Sendable {
   let link: any RoomLink
 
   init(
-    in store: any RoomStore, _ settings: ServeSettings, records: NodeRecords, credentials: PeerCredentials,
+    in store: any RoomStore, _ settings: ServeSettings, records: ProcessRecords, credentials: PeerCredentials,
     group: any EventLoopGroup, time: WallClock, logger: Logger
   ) async throws {
     let lanes = group.makeIterator().map { EventLoopLane($0) }
@@ -62,9 +62,9 @@ struct NodeRooms: Sendable {
     }
   }
 
-  func control(_ figures: ClusterFigures, address: String) -> any ClusterControl {
-    if let member { return MemberControl(agent: member.agent, figures: figures) }
-    return SoleControl(claims: claims, registry: registry, figures: figures, address: address)
+  func control(_ stats: ClusterStats, address: String) -> any ClusterControl {
+    if let member { return MemberControl(agent: member.agent, stats: stats) }
+    return SoleControl(claims: claims, registry: registry, stats: stats, address: address)
   }
 
   /// Stops the process when another has taken its place. A file is locked instead.

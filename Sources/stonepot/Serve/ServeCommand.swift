@@ -252,5 +252,5 @@ struct ServeCommand: AsyncParsableCommand {
   @Option(help: ArgumentHelp("A JSON file with settings.", valueName: "file"))
   var config: String?
 
-  func run() async throws { try await Node(options: self).run() }
+  func run() async throws { try await ServerProcess(options: self).run() }
 }

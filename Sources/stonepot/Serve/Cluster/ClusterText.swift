@@ -8,7 +8,7 @@ extension ClusterReport {
   /// - Parameters:
   ///   - rooms: the number of rooms with clients of this process.
   ///   - sessions: the number of these clients.
-  func json(rooms: Int, sessions: Int, _ figures: ClusterFigures) -> [UInt8] {
+  func json(rooms: Int, sessions: Int, _ stats: ClusterStats) -> [UInt8] {
     JSONWriter.object { writer in
       writer.field("node", me.name)
       writer.objects("members", members) { writer, member in
@@ -21,8 +21,8 @@ extension ClusterReport {
         writer.field("slots", member.slots)
         if let ago = member.heardAgo { writer.field("heardMillisAgo", ago.clampedMillis) }
         if let ago = member.wroteAgo { writer.field("wroteMillisAgo", ago.clampedMillis) }
-        if let (text, storeAgo) = figures.of(member.node) {
-          // A node's heartbeat is written more often than its figures.
+        if let (text, storeAgo) = stats.of(member.node) {
+          // A node's heartbeat is written more often than its stats.
           if let ago = [storeAgo, member.wroteAgo].compactMap({ $0 }).min() {
             writer.field("storeMillisAgo", ago.clampedMillis)
           }
@@ -32,7 +32,7 @@ extension ClusterReport {
       }
       writer.field("unownedSlots", unowned)
       writer.field("claims", claimsMade)
-      if let waiting = figures.webhooksWaiting { writer.field("webhooksWaiting", waiting) }
+      if let waiting = stats.webhooksWaiting { writer.field("webhooksWaiting", waiting) }
       writer.field("rooms", rooms)
       writer.field("sessions", sessions)
       if let node {

@@ -5,10 +5,10 @@ import RoomCore
 /// What operators see and change at a member of a cluster.
 struct MemberControl: ClusterControl {
   let agent: ClusterAgent
-  let figures: ClusterFigures
+  let stats: ClusterStats
 
   func report(sessions: Int) -> [UInt8] {
-    agent.report.json(rooms: agent.link.routeCount, sessions: sessions, figures)
+    agent.report.json(rooms: agent.link.routeCount, sessions: sessions, stats)
   }
 
   func slots() -> [UInt8] { agent.report.json(of: agent.slots) }

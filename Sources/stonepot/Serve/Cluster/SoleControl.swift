@@ -10,11 +10,11 @@ struct SoleControl: ClusterControl {
 
   let claims: SoleClaims
   let registry: OrderRegistry
-  let figures: ClusterFigures
+  let stats: ClusterStats
   /// Where clients reach it.
   let address: String
 
-  func report(sessions: Int) -> [UInt8] { report.json(rooms: registry.busyCount, sessions: sessions, figures) }
+  func report(sessions: Int) -> [UInt8] { report.json(rooms: registry.busyCount, sessions: sessions, stats) }
 
   func slots() -> [UInt8] {
     report.json(of: claims.slots.map { ClusterReport.Ownership(record: $0, isPinned: false) })
@@ -23,7 +23,7 @@ struct SoleControl: ClusterControl {
   private var report: ClusterReport {
     ClusterReport(
       alone: claims.node, named: Self.name, at: address, warmRooms: registry.warmCount,
-      readAgo: figures.of(claims.node)?.storeAgo)
+      readAgo: stats.of(claims.node)?.storeAgo)
   }
 
   func owner(of slot: Slot) -> String? { Self.name }

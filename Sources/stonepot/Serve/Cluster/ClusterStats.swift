@@ -6,10 +6,10 @@ import Rooms
 import ServiceLifecycle
 import Synchronization
 
-/// The figures of this process, and those that the others have written into the store.
+/// The stats of this process, and those that the others have written into the store.
 ///
-/// Processes have different clocks. So the age of figures is measured here, from their arrival.
-final class ClusterFigures: Sendable {
+/// Processes have different clocks. So the age of stats is measured here, from their arrival.
+final class ClusterStats: Sendable {
   static let interval: Duration = .seconds(2)
   /// Rates and times are those of the last moments, long enough to be steady.
   private static let span = 3
@@ -20,11 +20,11 @@ final class ClusterFigures: Sendable {
   }
 
   private struct State {
-    var own: OwnFigures
+    var own: OwnStats
     var samples: [Sample] = []
     /// When the store last answered.
     var storeAt: MonotonicTime?
-    var others: [NodeID: (figures: ProcessFigures, seenAt: MonotonicTime)] = [:]
+    var others: [NodeID: (stats: ProcessStats, seenAt: MonotonicTime)] = [:]
     /// Deliveries of all processes.
     var webhooksWaiting: Int?
   }
@@ -33,12 +33,12 @@ final class ClusterFigures: Sendable {
   private let node: NodeID
   private let metrics: PrometheusRegistry
   /// Nil for a gateway without a store.
-  private let records: NodeRecords?
+  private let records: ProcessRecords?
   private let roomCount: @Sendable () -> Int
   private let state: Mutex<State>
 
   init(
-    name: String, node: NodeID, metrics: PrometheusRegistry, records: NodeRecords?,
+    name: String, node: NodeID, metrics: PrometheusRegistry, records: ProcessRecords?,
     startedAt: Timestamp, roomCount: @escaping @Sendable () -> Int = { 0 }
   ) {
     self.name = name
@@ -46,24 +46,24 @@ final class ClusterFigures: Sendable {
     self.metrics = metrics
     self.records = records
     self.roomCount = roomCount
-    state = Mutex(State(own: OwnFigures(startedAt: startedAt)))
+    state = Mutex(State(own: OwnStats(startedAt: startedAt)))
   }
 
   /// - Parameter sessions: the number of this process's clients.
   func run(sessions: @escaping @Sendable () -> Int) async {
-    await reachStore { try await $0.directory.deleteOldFigures() }
+    await reachStore { try await $0.directory.deleteOldProcessStats() }
     await ContinuousClock().repeatEvery(Self.interval) {
       let own = measure(sessions: sessions())
       await reachStore { records in
         let waiting = try await records.webhooks.backlog().waiting
         state.withLock { $0.webhooksWaiting = waiting }
-        try await records.directory.write(figures: own.text, of: node, named: name)
-        take(try await records.directory.processFigures())
+        try await records.directory.write(stats: own.text, of: node, named: name)
+        take(try await records.directory.processStats())
       }
     }
   }
 
-  private func measure(sessions: Int) -> OwnFigures {
+  private func measure(sessions: Int) -> OwnStats {
     let now = SteadyClock.now
     let counts = metrics.durations("stonepot_operation_seconds")
     return state.withLock { state in
@@ -84,7 +84,7 @@ final class ClusterFigures: Sendable {
   }
 
   /// Does something with the store, and notes that it answered.
-  private func reachStore(_ body: (NodeRecords) async throws -> Void) async {
+  private func reachStore(_ body: (ProcessRecords) async throws -> Void) async {
     guard let records else { return }
     do {
       try await body(records)
@@ -94,14 +94,14 @@ final class ClusterFigures: Sendable {
     }
   }
 
-  private func take(_ written: [ProcessFigures]) {
+  private func take(_ written: [ProcessStats]) {
     let now = SteadyClock.now
     state.withLock { state in
       let known = state.others
       state.others = [:]
-      for figures in written {
-        let earlier = known[figures.node]
-        state.others[figures.node] = earlier?.figures == figures ? earlier : (figures, now)
+      for stats in written {
+        let earlier = known[stats.node]
+        state.others[stats.node] = earlier?.stats == stats ? earlier : (stats, now)
       }
     }
   }
@@ -109,7 +109,7 @@ final class ClusterFigures: Sendable {
   /// The number of deliveries that wait, counted up to a limit; nil if the store has not been read.
   var webhooksWaiting: Int? { state.withLock { $0.webhooksWaiting } }
 
-  /// A process's figures as a JSON object, and how long ago it was known to reach the store.
+  /// A process's stats as a JSON object, and how long ago it was known to reach the store.
   func of(_ other: NodeID) -> (text: String, storeAgo: Duration?)? {
     let now = SteadyClock.now
     return state.withLock { state in
@@ -125,11 +125,11 @@ extension DurationCounts {
   fileprivate func micros(_ part: Double) -> Int64? { quantileMillis(part).map { Int64(($0 * 10).rounded()) * 100 } }
 }
 
-struct FiguresService: Service {
-  let figures: ClusterFigures
+struct ClusterStatsService: Service {
+  let stats: ClusterStats
   let gateway: Gateway
 
   func run() async throws {
-    await cancelWhenGracefulShutdown { await figures.run { gateway.sessionCount } }
+    await cancelWhenGracefulShutdown { await stats.run { gateway.sessionCount } }
   }
 }

@@ -16,7 +16,7 @@ import Store
 import UnixSignals
 
 /// A process that owns rooms, serves clients, or both.
-struct Node {
+struct ServerProcess {
   let settings: ServeSettings
   /// Created when the log settings are known.
   let logger: Logger
@@ -110,12 +110,12 @@ struct Node {
     async throws
   {
     let group = makeLoops()
-    let records = try await NodeRecords(in: store, settings, group: group, time: time, logger: logger)
+    let records = try await ProcessRecords(in: store, settings, group: group, time: time, logger: logger)
     let rooms = try await NodeRooms(
       in: store, settings, records: records, credentials: beginning.peers, group: group, time: time, logger: logger)
     rooms.follow(histories, logger)
     let senders = try records.senders(settings.outgoing, group: group)
-    let figures = ClusterFigures(
+    let stats = ClusterStats(
       name: settings.peers?.name ?? SoleControl.name, node: rooms.member?.agent.me ?? rooms.claims.node,
       metrics: beginning.metrics, records: records, startedAt: time.now()
     ) { rooms.registry.warmCount }
@@ -123,13 +123,13 @@ struct Node {
     let gateway = try await Gateway(
       settings: beginning.gateway, link: rooms.link, group: group, numbers: rooms.numbers,
       operationPrefix: randomName(), time: time, metrics: beginning.metrics, logger: logger,
-      isReady: { await readiness.isReady() }, cluster: rooms.control(figures, address: settings.gateway.address),
+      isReady: { await readiness.isReady() }, cluster: rooms.control(stats, address: settings.gateway.address),
       store: store, records: try records.services(link: rooms.link))
     let cluster: [any Service] = rooms.member.map { [ClusterService(member: $0)] } ?? []
     let own: [any Service] = [
       RecordsService(records: records, link: rooms.link),
       RoomsService(registry: rooms.registry, gateway: gateway, agent: rooms.member?.agent, logger: logger),
-      StatisticsService(store: store), FiguresService(figures: figures, gateway: gateway),
+      StoreMetricsService(store: store), ClusterStatsService(stats: stats, gateway: gateway),
     ]
     try await run(gateway, rooms.member, senders + cluster + own, rooms.succession(in: settings.store), beginning)
     records.client.stop()
@@ -162,16 +162,16 @@ struct Node {
     try await beginning.wait.value(saying: "waiting for a node") { _ in await member.agent.meetNode() }
     // Records are accessed here, and rooms at their owners.
     let store = settings.isStoreGiven ? try await openStore(telling: StoreHistories(), beginning) : nil
-    var records: NodeRecords?
-    if let store { records = try await NodeRecords(in: store, settings, group: group, time: time, logger: logger) }
-    let figures = ClusterFigures(
+    var records: ProcessRecords?
+    if let store { records = try await ProcessRecords(in: store, settings, group: group, time: time, logger: logger) }
+    let stats = ClusterStats(
       name: peers.name, node: member.agent.me, metrics: beginning.metrics, records: records, startedAt: time.now())
     let gateway = try await Gateway(
       settings: beginning.gateway, link: member.agent.link, group: group, operationPrefix: randomName(),
       time: time, metrics: beginning.metrics, logger: logger, isReady: { member.agent.knowsOwners },
-      cluster: MemberControl(agent: member.agent, figures: figures), store: store,
+      cluster: MemberControl(agent: member.agent, stats: stats), store: store,
       records: try records?.services(link: member.agent.link))
-    let own: [any Service] = [DrainService(gateway: gateway), FiguresService(figures: figures, gateway: gateway)]
+    let own: [any Service] = [DrainService(gateway: gateway), ClusterStatsService(stats: stats, gateway: gateway)]
     try await run(gateway, member, own, SuccessionService(member: member), beginning)
     records?.client.stop()
     await store?.close()

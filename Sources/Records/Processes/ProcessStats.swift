@@ -2,7 +2,7 @@ package import RoomCore
 import Store
 
 /// What a process of a cluster last wrote about itself.
-package struct ProcessFigures: Sendable, Equatable {
+package struct ProcessStats: Sendable, Equatable {
   package let node: NodeID
   /// By the clock of the process that wrote them, so only good for noticing new ones.
   package let writtenAt: Timestamp
@@ -11,8 +11,8 @@ package struct ProcessFigures: Sendable, Equatable {
 }
 
 extension Directory {
-  /// Replaces the figures of this process, or of an earlier one with its name.
-  package func write(figures text: String, of node: NodeID, named name: String) async throws {
+  /// Replaces the stats of this process, or of an earlier one with its name.
+  package func write(stats text: String, of node: NodeID, named name: String) async throws {
     let now = self.now()
     try await store.writeRecords { records -> Void in
       try records.run(
@@ -25,16 +25,16 @@ extension Directory {
     }
   }
 
-  package func processFigures() async throws -> [ProcessFigures] {
+  package func processStats() async throws -> [ProcessStats] {
     try await store.readRecords { records in
       try records.run("SELECT node, written_at, figures FROM processes ORDER BY name").map { row in
-        try ProcessFigures(node: NodeID(row["node"]), writtenAt: row["written_at"], text: row["figures"])
+        try ProcessStats(node: NodeID(row["node"]), writtenAt: row["written_at"], text: row["figures"])
       }
     }
   }
 
   /// Deletes what processes wrote that have not run for a day.
-  package func deleteOldFigures() async throws {
+  package func deleteOldProcessStats() async throws {
     let time = now().advanced(by: .seconds(-86400))
     try await store.writeRecords { records -> Void in
       try records.run("DELETE FROM processes WHERE written_at < $1", time)

@@ -4,7 +4,7 @@ import ServiceLifecycle
 import Store
 
 /// Copies the store's counters into the metrics every second.
-struct StatisticsService: Service {
+struct StoreMetricsService: Service {
   let store: any RoomStore
 
   func run() async throws {

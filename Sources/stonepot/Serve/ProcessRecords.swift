@@ -12,7 +12,7 @@ import ServiceLifecycle
 import Store
 
 /// A process's access to the records.
-struct NodeRecords: Sendable {
+struct ProcessRecords: Sendable {
   let directory: Directory
   let feed: EventFeed
   let webhooks: Webhooks
@@ -122,7 +122,7 @@ struct NodeRecords: Sendable {
 }
 
 struct RecordsService: Service {
-  let records: NodeRecords
+  let records: ProcessRecords
   let link: any RoomLink
 
   func run() async throws {

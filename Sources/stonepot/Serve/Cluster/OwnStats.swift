@@ -3,7 +3,7 @@ import JSONText
 import RoomCore
 
 /// What a process tells about itself every two seconds.
-struct OwnFigures {
+struct OwnStats {
   let startedAt: Timestamp
   /// Rooms in memory.
   var rooms = 0
