@@ -43,7 +43,7 @@ public struct CollaborativeOrder: Sendable, Equatable {
   public var updatedAt: Timestamp
   public var finalizedAt: Timestamp?
   /// What is placed with the kitchen; set when the order is finalized.
-  public var placement: Placement
+  public var kitchenOrders: KitchenOrders
   /// What each participant owes; set when the order is finalized, and constant from then on.
   public var shares: [Share]?
   /// Each participant's last change, if it can still be undone.
@@ -66,7 +66,7 @@ public enum OrderStatus: String, Sendable {
 }
 
 /// What is placed with the kitchen when an order is finalized.
-public enum Placement: String, Sendable, CaseIterable {
+public enum KitchenOrders: String, Sendable, CaseIterable {
   /// One order for all.
   case group
   /// One order for each participant with a share.

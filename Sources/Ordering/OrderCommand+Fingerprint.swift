@@ -49,9 +49,9 @@ extension OrderCommand: RoomCommand {
       hasher.combine("pay_for")
       hasher.combine(guest.value)
       hasher.combine(isPaying)
-    case .finalize(let placement, let seen):
+    case .finalize(let kitchenOrders, let seen):
       hasher.combine("finalize")
-      if placement != .group { hasher.combine(placement.rawValue) }
+      if kitchenOrders != .group { hasher.combine(kitchenOrders.rawValue) }
       if let seen { hasher.combine(seen.number) }
     case .lock: hasher.combine("lock")
     case .unlock: hasher.combine("unlock")

@@ -15,7 +15,7 @@ public enum OrderCommand: Sendable, Equatable {
   case payFor(ParticipantID, isPaying: Bool)
   /// - Parameter seen: the order's last position that the sender knows. If it is set, the order must not have changed
   ///   since.
-  case finalize(Placement = .group, seen: SequenceNumber? = nil)
+  case finalize(KitchenOrders = .group, seen: SequenceNumber? = nil)
   case lock
   case unlock
   case cancel

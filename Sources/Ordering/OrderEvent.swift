@@ -21,7 +21,7 @@ public enum OrderEvent: Sendable, Equatable {
   case unlocked
   case cancelled
   case expired(Expiry)
-  case finalized([Share], Placement)
+  case finalized([Share], KitchenOrders)
   case deadlineSet(Timestamp?)
   case limitsSet(OrderLimits, EditingRule)
   case chargesSet(Charges)

@@ -140,7 +140,7 @@ extension DishType: FieldValue {}
 extension EditingRule: FieldValue {}
 extension DeadlineRule: FieldValue {}
 extension Allocation: FieldValue {}
-extension Placement: FieldValue {}
+extension KitchenOrders: FieldValue {}
 
 extension JSONReader {
   /// Runs a step whose failure means that the text is not JSON.

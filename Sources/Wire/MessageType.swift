@@ -122,9 +122,9 @@ package enum MessageType: String, CaseIterable, FieldValue {
     case .setLimits: return .operation(.setLimits(try OrderCommand.LimitsRequest(from: &data)))
     case .setCharges: return .operation(.setCharges(try OrderCommand.ChargesRequest(from: &data)))
     case .finalize:
-      let placement: Placement? = try data.optional("orders", emptyIsAbsent: true)
+      let kitchenOrders: KitchenOrders? = try data.optional("orders", emptyIsAbsent: true)
       let seen: Int64? = try data.optional("seen")
-      return .operation(.finalize(placement ?? .group, seen: seen.map { SequenceNumber($0) }))
+      return .operation(.finalize(kitchenOrders ?? .group, seen: seen.map { SequenceNumber($0) }))
     case .lock, .unlock, .cancel, .undo: return try bodyWithoutData()
     }
   }

@@ -46,14 +46,14 @@ extension CollaborativeOrder {
     ],
     items: [.biryani, .naan], charges: Charges(), split: .equal, status: .active, deadline: nil,
     limits: OrderLimits(), idleLimitMillis: 86_400_000, editing: .everyone, createdAt: moment(0),
-    updatedAt: moment(20), finalizedAt: nil, placement: .group, shares: nil, undoable: [:])
+    updatedAt: moment(20), finalizedAt: nil, kitchenOrders: .group, shares: nil, undoable: [:])
 
   /// With every optional field.
   static let rich: CollaborativeOrder = {
     var order = sample
     order.owner = ravi
     order.isForMembers = true
-    order.placement = .individual
+    order.kitchenOrders = .individual
     order.charges = Charges(
       tax: Charge(amount: Money(minorUnits: 3675), allocation: .proportional),
       delivery: Charge(amount: Money(minorUnits: 4000), allocation: .equal),
@@ -203,7 +203,7 @@ extension SplitMix64 {
       limits: OrderLimits(maxItems: below(500), maxParticipants: below(200), maxTotal: optional { $0.money() }),
       idleLimitMillis: Int64(below(1_000_000)), editing: pick([.everyone, .own]), createdAt: timestamp(),
       updatedAt: timestamp(), finalizedAt: optional { $0.timestamp() },
-      placement: pick([.group, .individual]),
+      kitchenOrders: pick([.group, .individual]),
       shares: optional { generator in
         (0..<generator.below(4)).map { _ in
           Share(participant: generator.participantID(), name: generator.text(), amount: generator.money())

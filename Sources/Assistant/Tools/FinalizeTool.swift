@@ -18,7 +18,7 @@ extension Tool {
         "confirmationToken", .text(most: 500),
         "The token of the summary that the customer has agreed to; leave it out to get a summary"),
       Parameter(
-        "orders", .word(Placement.allCases.map(\.rawValue)),
+        "orders", .word(KitchenOrders.allCases.map(\.rawValue)),
         "group, if left out: one order for all; individual: one for each participant over their share"),
       ToolCall.orderID, ToolCall.customerPhone,
     ],
@@ -63,9 +63,9 @@ extension ToolCall {
 
   /// - Parameter seen: the state that the customer has confirmed.
   fileprivate func finalize(_ seen: CollaborativeOrderView, by phone: PhoneNumber) async throws -> ToolOutcome {
-    let placement = text("orders").flatMap { Placement(typed: $0) } ?? .group
+    let kitchenOrders = text("orders").flatMap { KitchenOrders(typed: $0) } ?? .group
     do {
-      return finalized(try await perform(.finalize(placement, seen: seen.sequence), in: seen.order.id, by: phone))
+      return finalized(try await perform(.finalize(kitchenOrders, seen: seen.sequence), in: seen.order.id, by: phone))
     } catch let notice as RefusalNotice where notice.code == OrderRejection.Kind.orderChanged.rawValue {
       let now = try await orders.view(tenant, seen.order.id, by: phone)
       return ToolOutcome(try summary(of: now, for: phone, because: .changed))

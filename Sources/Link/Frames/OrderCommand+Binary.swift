@@ -130,8 +130,8 @@ extension OrderCommand {
           writer.write(optional: charge.allocation) { $0.write($1.rawValue) }
         }
       }
-    case .finalize(let placement, let seen):
-      writer.write(placement.rawValue)
+    case .finalize(let kitchenOrders, let seen):
+      writer.write(kitchenOrders.rawValue)
       writer.write(optional: seen) { $0.write(signed: $1.number) }
     case .lock, .unlock, .cancel, .undo, .dismiss: break
     }
@@ -161,9 +161,9 @@ extension OrderCommand {
     case .updateSplit: return .updateSplit(try SplitRequest(from: &reader))
     case .payFor: return try .payFor(ParticipantID(reader.text()), isPaying: reader.flag())
     case .finalize:
-      let placement = try reader.word(Placement.self)
+      let kitchenOrders = try reader.word(KitchenOrders.self)
       let seen = try reader.optional { (reader) throws(BinaryError) in SequenceNumber(try reader.signed()) }
-      return .finalize(placement, seen: seen)
+      return .finalize(kitchenOrders, seen: seen)
     case .lock: return .lock
     case .unlock: return .unlock
     case .cancel: return .cancel

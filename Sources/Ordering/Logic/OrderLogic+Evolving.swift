@@ -18,7 +18,7 @@ extension CollaborativeOrder {
       items: [], charges: Charges(),
       split: .equal, status: .active,
       deadline: creation.deadline, limits: creation.limits, idleLimitMillis: creation.idleLimitMillis,
-      editing: creation.editing, createdAt: now, updatedAt: now, finalizedAt: nil, placement: .group, shares: nil,
+      editing: creation.editing, createdAt: now, updatedAt: now, finalizedAt: nil, kitchenOrders: .group, shares: nil,
       undoable: [:])
   }
 
@@ -61,9 +61,9 @@ extension CollaborativeOrder {
     case .unlocked: status = .active
     case .cancelled: end(as: .cancelled)
     case .expired: end(as: .expired)
-    case .finalized(let shares, let placement):
+    case .finalized(let shares, let kitchenOrders):
       end(as: .finalized)
-      self.placement = placement
+      self.kitchenOrders = kitchenOrders
       self.shares = shares
       finalizedAt = now
     }

@@ -3,14 +3,14 @@ import RoomCore
 
 extension Decision {
   /// Also fixes the shares.
-  func finalize(as placement: Placement, seen: SequenceNumber?) throws(OrderRejection) -> [OrderEvent] {
+  func finalize(as kitchenOrders: KitchenOrders, seen: SequenceNumber?) throws(OrderRejection) -> [OrderEvent] {
     try requireOwner(to: "finalize the order")
     guard seen.map({ $0.next == moment.sequence }) ?? true else {
       throw OrderRejection(.orderChanged, "the order has changed since it was seen")
     }
     guard !order.items.isEmpty else { throw OrderRejection(.emptyOrder, "an order without items cannot be finalized") }
     try context.menu?.requireAvailable(order.items)
-    return [.finalized(try OrderLogic.previewShares(of: order), placement)]
+    return [.finalized(try OrderLogic.previewShares(of: order), kitchenOrders)]
   }
 
   func lock() throws(OrderRejection) -> [OrderEvent] {

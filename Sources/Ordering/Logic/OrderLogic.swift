@@ -46,10 +46,10 @@ public enum OrderLogic: RoomLogic {
     case .updateSplit(let request): return try running().updateSplit(request)
     case .payFor(let guest, let isPaying): return try running().pay(for: guest, isPaying)
     case .ready(let isReady): return try running().setReady(isReady)
-    case .finalize(let placement, let seen):
+    case .finalize(let kitchenOrders, let seen):
       // The owner's second click is accepted, and nothing is announced again.
       if let order = state.order, order.status == .finalized, order.owner == participant { return [] }
-      return try running().finalize(as: placement, seen: seen)
+      return try running().finalize(as: kitchenOrders, seen: seen)
     case .lock: return try running().lock()
     case .unlock: return try running().unlock()
     case .cancel: return try running().cancel()

@@ -69,9 +69,9 @@ extension OrderEvent: StorableObject {
       writer.field("ready", isReady)
     case .locked, .unlocked, .cancelled, .unchanged: break
     case .expired(let expiry): writer.field("reason", expiry.rawValue)
-    case .finalized(let shares, let placement):
+    case .finalized(let shares, let kitchenOrders):
       writer.field("shares", shares)
-      if placement != .group { writer.field("orders", placement.rawValue) }
+      if kitchenOrders != .group { writer.field("orders", kitchenOrders.rawValue) }
     case .deadlineSet(let deadline): writer.field("deadline", deadline)
     case .limitsSet(let limits, let editing):
       writer.field("limits", limits)

@@ -41,6 +41,6 @@ extension Allocation: Storable {}
 extension OrderStatus: Storable {}
 extension EditingRule: Storable {}
 extension DeadlineRule: Storable {}
-extension Placement: Storable {}
+extension KitchenOrders: Storable {}
 extension OrderEvent.Departure: Storable {}
 extension OrderEvent.Expiry: Storable {}

@@ -37,7 +37,7 @@ extension CollaborativeOrder: StorableObject {
     writer.field("createdAt", createdAt)
     writer.field("updatedAt", updatedAt)
     writer.field("finalizedAt", finalizedAt)
-    if placement != .group { writer.field("orders", placement.rawValue) }
+    if kitchenOrders != .group { writer.field("orders", kitchenOrders.rawValue) }
     if let shares { writer.field("shares", shares) }
     writer.objects("undoable", undoable.sorted { $0.key < $1.key }) { writer, entry in
       writer.field("participant", entry.key)
@@ -58,7 +58,7 @@ extension CollaborativeOrder: StorableObject {
       status: object.required("status"), deadline: object.optional("deadline"), limits: object.required("limits"),
       idleLimitMillis: object.required("idleLimitMillis"), editing: object.required("editing"),
       createdAt: object.required("createdAt"), updatedAt: object.required("updatedAt"),
-      finalizedAt: object.optional("finalizedAt"), placement: object.optional("orders") ?? .group,
+      finalizedAt: object.optional("finalizedAt"), kitchenOrders: object.optional("orders") ?? .group,
       shares: object.optional("shares"), undoable: object.undoable(),
       removals: object.optional("removals") ?? [:], leftOut: object.optional("leftOut") ?? [])
     guard order.canBeAddedUp else { throw object.failure("an order costs more than any order may") }

@@ -81,7 +81,7 @@ extension PlacedOrder {
         charges: charges, total: total, status: .pending, timeline: [Moment(status: .pending, at: at)], createdAt: at,
         updatedAt: at, version: 1)
     }
-    switch state.placement {
+    switch state.kitchenOrders {
     case .group: return [place(0, state.owner, state.items, state.charges.taken(in: state.totals), state.total)]
     case .individual:
       let present = Set(shares.map(\.participant))
@@ -102,7 +102,8 @@ extension PlacedOrder {
 extension CollaborativeOrder {
   /// The share that one of its placed orders is for; nil if that is one order for all.
   func share(of placed: PlacedOrder) -> Share? {
-    guard placement == .individual, let index = placed.id.split(separator: "-").last.flatMap({ Int($0) }), let shares,
+    guard kitchenOrders == .individual, let index = placed.id.split(separator: "-").last.flatMap({ Int($0) }),
+      let shares,
       shares.indices.contains(index)
     else { return nil }
     return shares[index]

@@ -89,13 +89,13 @@ struct ErasureSearchTests {
       _ = try await day.scene.subscribe(.customer(zeb, of: "t"), "/his-browser/own")
       let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: asha)
       _ = try await directory.inviteToCircle("t", circle.id, zeb, name: nil, by: asha)
-      for placement in Placement.allCases {
+      for kitchenOrders in KitchenOrders.allCases {
         let host = try await orders.start("t", circle: circle.id, by: asha)
         let (room, him) = (host.order.room, try await orders.join("t", host.order.id, by: zeb).participant.id)
         _ = try await day.scene.subscribe(.participant(him, in: room), "/his-browser/\(room.name)")
         _ = try await day.scene.subscribe(.participant(host.participant.id, in: room), "/her-browser")
         try await day.act(him, in: room, Self.dish("coeliac"))
-        try await day.act(host.participant.id, in: room, Self.dish("mild, as for Zebulon"), .finalize(placement))
+        try await day.act(host.participant.id, in: room, Self.dish("mild, as for Zebulon"), .finalize(kitchenOrders))
         try await day.catchUp()
         for placed in try await directory.orders("t", placedBy: host.order.id) { try await day.serve(placed) }
       }

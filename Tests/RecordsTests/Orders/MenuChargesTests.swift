@@ -29,14 +29,14 @@ struct MenuChargesTests {
 
   @Test(
     "only delivered orders have a delivery charge, and the placed order lists all charges",
-    arguments: [(PlacedOrder.Kind.delivery, Int64(155)), (.takeaway, 115)], Placement.allCases)
-  func placed(kind: (PlacedOrder.Kind, Int64), placement: Placement) async throws {
+    arguments: [(PlacedOrder.Kind.delivery, Int64(155)), (.takeaway, 115)], KitchenOrders.allCases)
+  func placed(kind: (PlacedOrder.Kind, Int64), kitchenOrders: KitchenOrders) async throws {
     let node = try await TestNode(try await RecordPlace(.sqlite, records: DirectorySchema.migrations))
     let (phone, circle) = try await begin(node.directory)
     let order = try await node.orders.start("t", circle: circle, by: phone, kind: kind.0).order.id
     _ = try await node.orders.perform("t", dal, order, by: phone, operation: "dal")
     _ = try await node.orders.setCharges("t", .init(tip: .init(amount: 1), isTenants: true), order, operation: "tip")
-    _ = try await node.orders.perform("t", .finalize(placement), order, by: phone, operation: "end")
+    _ = try await node.orders.perform("t", .finalize(kitchenOrders), order, by: phone, operation: "end")
     let placed = try await node.directory.orders("t", placedBy: order)
     #expect(placed.map(\.total.minorUnits) == [(kind.1 + 1) * Self.rupee])
     let charges = try #require(placed.first?.charges)
@@ -52,8 +52,8 @@ struct MenuChargesTests {
     await node.stop()
   }
 
-  @Test("a tax in percent follows the dishes in every kind of order", arguments: Placement.allCases)
-  func rates(placement: Placement) async throws {
+  @Test("a tax in percent follows the dishes in every kind of order", arguments: KitchenOrders.allCases)
+  func rates(kitchenOrders: KitchenOrders) async throws {
     let node = try await TestNode(try await RecordPlace(.sqlite, records: DirectorySchema.migrations))
     let (phone, circle) = try await begin(node.directory)
     let rates = [TaxRate(name: "CGST", milliPercent: 2500), TaxRate(name: "SGST", milliPercent: 2500)]
@@ -62,7 +62,7 @@ struct MenuChargesTests {
     // 2.475 for each rate.
     let view = try await node.orders.perform("t", dal, order, by: phone, operation: "dal")
     #expect(view.state.total.minorUnits == 99_00 + 2 * 248)
-    _ = try await node.orders.perform("t", .finalize(placement), order, by: phone, operation: "end")
+    _ = try await node.orders.perform("t", .finalize(kitchenOrders), order, by: phone, operation: "end")
     let placed = try #require(try await node.directory.orders("t", placedBy: order).first)
     #expect(placed.total.minorUnits == 103_96)
     #expect(placed.charges?.tax == Charge(amount: Money(minorUnits: 496), allocation: .proportional, rates: rates))

@@ -1,5 +1,6 @@
 import JSONText
 import Ordering
+import Outgoing
 import Records
 import RecordsTesting
 import RoomCore

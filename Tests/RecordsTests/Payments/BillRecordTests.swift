@@ -1,6 +1,7 @@
 import JSONText
 import Logging
 import Ordering
+import Outgoing
 import RecordsTesting
 import RoomCore
 import Rooms
@@ -45,7 +46,7 @@ struct BillRecordTests {
 
   /// An order of two people, who owe 100 and 250.
   private func order(
-    _ scene: Scene, placement: Placement = .group
+    _ scene: Scene, kitchenOrders: KitchenOrders = .group
   ) async throws -> (id: String, people: [ParticipantID]) {
     for (phone, name) in zip(phones, ["Asha", "Ravi"]) {
       _ = try await scene.directory.upsertCustomer("t", phone, CustomerChange(name: name))
@@ -63,7 +64,7 @@ struct BillRecordTests {
       _ = try await scene.node.orders.perform("t", .addItem(dish), id, by: phone, operation: "dish")
     }
     _ = try await scene.node.orders.perform("t", .updateSplit(.itemized), id, by: phones[0], operation: "split")
-    _ = try await scene.node.orders.perform("t", .finalize(placement), id, by: phones[0], operation: "end")
+    _ = try await scene.node.orders.perform("t", .finalize(kitchenOrders), id, by: phones[0], operation: "end")
     return (id, people)
   }
 
@@ -122,7 +123,7 @@ struct BillRecordTests {
   @Test("a cancelled order of one person gives that person's money back, until staff take it back")
   func oneOrder() async throws {
     let scene = try await Scene(.sqlite, #"{"ways": ["till"]}"#)
-    let (id, people) = try await order(scene, placement: .individual)
+    let (id, people) = try await order(scene, kitchenOrders: .individual)
     _ = try await scene.directory.changeBill("t", id) { bill, now in
       try bill.take(from: people[1], in: .cash, id: "payment", at: now)
     }

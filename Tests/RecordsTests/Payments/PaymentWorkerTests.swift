@@ -53,7 +53,7 @@ struct PaymentWorkerTests {
     }
 
     /// The bill of two people who owe 120 each. The guest is on Stripe's page `cs_{number}`.
-    func order(_ number: Int = 1, _ placement: Placement = .group) async throws -> String {
+    func order(_ number: Int = 1, _ kitchenOrders: KitchenOrders = .group) async throws -> String {
       let phones = try [0, 1].map { try PhoneNumber("98765432\(number)\($0)") }
       for phone in phones { _ = try await directory.upsertCustomer("t", phone, CustomerChange(name: "Guest")) }
       let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: phones[0])
@@ -65,7 +65,7 @@ struct PaymentWorkerTests {
           dishName: "Dal", dishType: .veg, quantity: 1, price: DecimalNumber(significand: 120))
         _ = try await node.orders.perform("t", .addItem(dish), id, by: phone, operation: "dish")
       }
-      _ = try await node.orders.perform("t", .finalize(placement), id, by: phones[0], operation: "end")
+      _ = try await node.orders.perform("t", .finalize(kitchenOrders), id, by: phones[0], operation: "end")
       let page = ProviderMock(.answer(#"{"id":"cs_\#(number)","url":"https://pay.example"}"#))
       let begun = try await payments(page.send)
         .begin(try await directory.bill("t", id), .stripe, by: guest, title: "Dal", returnURL: "https://orders.example")
@@ -253,11 +253,11 @@ struct PaymentWorkerTests {
     await scene.node.stop()
   }
 
-  @Test("the figures do not count what went back", arguments: Engine.allCases, [Placement.group, .individual])
-  func figures(engine: Engine, placement: Placement) async throws {
+  @Test("the figures do not count what went back", arguments: Engine.allCases, [KitchenOrders.group, .individual])
+  func figures(engine: Engine, kitchenOrders: KitchenOrders) async throws {
     let scene = try await Scene(engine)
     let start = scene.clock.now
-    _ = try await scene.order(1, placement)
+    _ = try await scene.order(1, kitchenOrders)
     try await scene.pay()
     try await scene.hear(.refund("re_1", of: "pi_1", for: nil, 5000))
     let steps = try await scene.directory.sales(
