@@ -4,9 +4,10 @@
  * @module
  */
 
+import { keepTimeOf } from "../shared/days.js";
 import { button, icon, make, write } from "../shared/dom.js";
 import { loaded, sheet } from "../shared/sheet.js";
-import { clock, keepTimeOf } from "../shared/text.js";
+import { clock } from "../shared/text.js";
 import { ask, base, keepToken, may, restaurant, token } from "./data/api.js";
 import { Bills } from "./data/bills.js";
 import { SharedEvents } from "./data/events.js";

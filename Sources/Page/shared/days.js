@@ -68,3 +68,18 @@ export const midnight = (wall) => wall - wall % day;
 
 /** The midnight with which a wall time's week begins, on Monday. @param {number} wall */
 export const monday = (wall) => midnight(wall) - (new Date(wall).getUTCDay() + 6) % 7 * day;
+
+/** The device's time zone, and that of all times that are shown. @type {{ device?: string, shown?: string }} */
+export const zones = {};
+
+/** Shows times as on the restaurant's clock. @param {string} [name] Its time zone; without one, the device's. */
+export function keepTimeOf(name) {
+  zones.device = name && zoneNamed();
+  zones.shown = name && zoneNamed(name);
+}
+
+/** Whether two times are on the same day of the restaurant. @param {number} one @param {number} other */
+export function isSameDay(one, other) {
+  const zone = zones.shown || zoneNamed();
+  return midnight(wallTime(one, zone)) === midnight(wallTime(other, zone));
+}

@@ -5,7 +5,7 @@
  */
 
 import en from "../words/en.js";
-import { midnight, wallTime, zoneNamed } from "./days.js";
+import { wallTime, zones } from "./days.js";
 
 /** The available languages. English is part of the page. */
 const languages = ["en", "hi"];
@@ -95,15 +95,6 @@ export const names = (names) => new Intl.ListFormat(locale, { type: "conjunction
 export const wishes = ({ size, options = [], customization }) =>
   [size, ...options.map(({ name }) => name), customization].filter(Boolean).join(" · ");
 
-/** The device's time zone, and that of all times that are shown. @type {{ device?: string, shown?: string }} */
-const zones = {};
-
-/** Shows times as on the restaurant's clock. @param {string} [name] Its time zone; without one, the device's. */
-export function keepTimeOf(name) {
-  zones.device = name && zoneNamed();
-  zones.shown = name && zoneNamed(name);
-}
-
 /** @param {number} time */
 export const dayAndTime = (time) =>
   new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle: "short", timeZone: zones.shown || undefined })
@@ -117,12 +108,6 @@ export function clock(time) {
     timeZone: shown || undefined,
     ...isElsewhere ? { hour: "numeric", minute: "2-digit", timeZoneName: "short" } : { timeStyle: "short" },
   }).format(time);
-}
-
-/** Whether two times are on the same day of the restaurant. @param {number} one @param {number} other */
-export function isSameDay(one, other) {
-  const zone = zones.shown || zoneNamed();
-  return midnight(wallTime(one, zone)) === midnight(wallTime(other, zone));
 }
 
 /** The first number of a text, for a link that calls it. @param {string} phone Such as `(080) 4123-4567, 4123 4568`. */

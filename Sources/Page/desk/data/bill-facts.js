@@ -5,7 +5,8 @@
  */
 
 import { sum } from "../../client/money.js";
-import { clock, dayAndTime, isSameDay } from "../../shared/text.js";
+import { isSameDay } from "../../shared/days.js";
+import { clock, dayAndTime } from "../../shared/text.js";
 import { tableOf } from "./groups.js";
 import { nameOf } from "./orders.js";
 import { words } from "./words.js";

@@ -5,9 +5,10 @@
  */
 
 import { toMajor, toMinor } from "../../client/money.js";
+import { keepTimeOf } from "../../shared/days.js";
 import { make } from "../../shared/dom.js";
 import { linesOf } from "../../shared/lines.js";
-import { dayAndTime, keepTimeOf, money, wishes } from "../../shared/text.js";
+import { dayAndTime, money, wishes } from "../../shared/text.js";
 import { ask, restaurant } from "../data/api.js";
 import { missingFor } from "../data/bill-facts.js";
 import { nameOf } from "../data/orders.js";
