@@ -43,6 +43,8 @@ package struct OrderPage: Sendable {
   let version: String
   /// Shown for a restaurant without a menu.
   package let sample: Menu
+  /// About replacements that have no effect or cannot work.
+  package private(set) var warnings: [String] = []
 
   /// - Parameter folder: its files replace the built-in ones of the same name.
   package init(replacedBy folder: URL) throws(Unusable) {
@@ -52,6 +54,9 @@ package struct OrderPage: Sendable {
         description: "\(Self.styles) is made of all styles: call yours brand.css, or replace design/\(Self.styles)")
     }
     try self.init(Self.builtIn.merging(texts) { $1 })
+    let hidden = Self.others.map { "\($0).css" }.filter { texts[$0] != nil }
+    warnings = hidden.map { "--page: \($0) has no effect: call it brand.css" }
+    warnings += Replacements(own: texts, builtIn: Self.builtIn).warnings
   }
 
   private init(_ texts: [String: [UInt8]]) throws(Unusable) {

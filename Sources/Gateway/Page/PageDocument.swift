@@ -96,14 +96,20 @@ struct PageDocument: Sendable {
     var found = first
     var index = 0
     while index < found.count {
-      let folder = URL(filePath: "/\(found[index])").deletingLastPathComponent()
       for address in imports(in: files[found[index]] ?? []) {
-        let module = String(folder.appending(path: address).standardized.path.dropFirst())
+        let module = path(of: address[...], in: found[index])
         if !found.contains(module) { found.append(module) }
       }
       index += 1
     }
     return found
+  }
+
+  /// The file that another one names with this address.
+  static func path(of address: Substring, in file: String) -> String {
+    if address.hasPrefix("/") { return String(address.trimmingPrefix("/page/latest/")) }
+    let folder = URL(filePath: "/\(file)").deletingLastPathComponent()
+    return String(folder.appending(path: address).standardized.path.dropFirst())
   }
 
   /// The paths in `import … from`, as `deno fmt` formats them.

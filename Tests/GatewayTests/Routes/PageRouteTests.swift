@@ -24,7 +24,7 @@ struct PageRouteTests {
     for path in paths {
       let text = try Data(contentsOf: Self.folder.appending(path: path))
       let served = OrderPage.own[path].map { Data($0.bytes.readableBytesView) }
-      #expect(served == text, "Sources/CServedFiles/page.c lacks \(path)")
+      #expect(served == text, "the program lacks \(path): run make page-list")
     }
   }
 

@@ -113,6 +113,7 @@ struct ServeSettings {
     gateway.publicURL = try sources.optionalString("public.url", options.publicURL).map(SettingForms.publicURL)
     gateway.restaurant = try sources.optionalString("restaurant", options.restaurant).map { TenantID($0) }
     gateway.page = try sources.optionalString("page", options.page).map(SettingForms.page)
+    warnings += gateway.page?.warnings ?? []
     gateway.adminToken = try Self.adminToken(&sources, options)
     let insists = try sources.flag("open.beyond.loopback", options.openBeyondLoopback)
     if isOpen, !listening.isLoopback, !insists {
