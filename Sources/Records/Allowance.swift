@@ -62,9 +62,7 @@ extension RecordTransaction {
   ///
   /// - Returns: nil if it was counted, or else when there are new ones.
   func count(_ allowance: Allowance, at now: Timestamp) throws -> Timestamp? {
-    let row = try run(
-      "SELECT used, ends_at FROM allowances WHERE id = $1 AND ends_at > $2", allowance.id, now
-    ).first
+    let row = try run("SELECT used, ends_at FROM allowances WHERE id = $1 AND ends_at > $2", allowance.id, now).first
     let used: Int = try row.map { try $0["used"] } ?? 0
     let end: Timestamp = try row.map { try $0["ends_at"] } ?? now.advanced(by: allowance.period)
     guard used < allowance.most else { return end }

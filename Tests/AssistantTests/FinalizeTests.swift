@@ -80,11 +80,11 @@ struct FinalizeTests {
     let asha = try PhoneNumber("9876543210")
     let order = try #require(
       try await harness.assistant.session(AssistantHarness.tenant, session).state.order?.id)
-    _ = try await harness.orders.perform(AssistantHarness.tenant, .lock, order, by: asha, operation: "web-1")
+    _ = try await harness.orders.perform(AssistantHarness.tenant, order, .lock, by: asha, operation: "web-1")
     let token = try #require(try await harness.call(Self.tool, in: session)["confirmationToken"]?.text)
     harness.link.beforeNextOperation {
       _ = try await harness.orders.perform(
-        AssistantHarness.tenant, .ready(true), order, by: asha, operation: "web-2")
+        AssistantHarness.tenant, order, .ready(true), by: asha, operation: "web-2")
     }
     let changed = try await harness.call(Self.tool, Self.with(token), in: session)
     #expect(changed.status == "changed")

@@ -88,7 +88,7 @@ struct AllowanceTests {
         let order = try await node.orders.start("t", circle: circle, by: asha, isLimited: true).order
         // Joining is not counted.
         _ = try await node.orders.start("t", circle: circle, by: asha, isLimited: true)
-        _ = try await node.orders.perform("t", .cancel, order.id, by: asha, operation: "cancel")
+        _ = try await node.orders.perform("t", order.id, .cancel, by: asha, operation: "cancel")
       }
       #expect(started == (50, .tooManyOrders))
       let notices = try await node.store.readRecords { try $0.notices(atMost: 500) }

@@ -117,8 +117,6 @@ struct DirectoryTests {
     #expect(
       try await DirectoryHarness.refusal { _ = try await directory.updateOrderStatus("t", made[0].id, to: .delivered) }
         == .invalidTransition)
-    #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.orders("t", of: asha, size: 201) } == .invalidField)
     await harness.store.close()
   }
 
@@ -226,9 +224,10 @@ struct DirectoryTests {
       }
     }
     let lists = [
-      OrderQueries.ofCustomer, OrderQueries.inStatus, Circle.ofCustomer, Tenant.newest, KeyRow.ofTenant,
-      CollaborativeOrderRecord.ofCircle,
-    ].map(\.sql)
+      OrderQueries.ofCustomer.sql, OrderQueries.inStatus.sql, Circle.ofCustomer.sql, Tenant.newest.sql,
+      KeyRow.ofTenant.sql,
+      CollaborativeOrderRecord.ofCircle.sql,
+    ]
     let indexes = [
       "orders_by_customer", "orders_by_status", "circle_members_by_customer", "tenants_by_creation",
       "api_keys_by_tenant", "collaborative_orders_by_circle",

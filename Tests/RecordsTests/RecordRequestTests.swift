@@ -29,7 +29,7 @@ struct RecordRequestTests {
   func emptyItem() throws {
     let item = #"{"dishName":"Dal","dishType":"","quantity":1,"price":10,"customization":"","addedBy":""}"#
     let body = #"{"phone":"1","orderType":"Delivery","sessionId":"","items":[\#(item)]}"#
-    let request = try OrderRequest(Array(body.utf8), currency: .inr)
+    let request = try OrderRequest(Array(body.utf8), currency: .inr).draft
     #expect(request.items == [PlacedOrder.Item(dishName: "Dal", quantity: 1, price: Money(minorUnits: 1000))])
     #expect(request.session == nil && request.kind == .delivery)
   }

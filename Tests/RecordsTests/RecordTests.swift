@@ -155,11 +155,13 @@ struct RecordTests {
 
   private func order() throws -> PlacedOrder {
     try PlacedOrder.place(
-      id: "o", tenant: "t", phone: asha, session: nil, kind: .delivery, currency: .inr,
-      items: [
-        PlacedOrder.Item(dishName: "Dal", quantity: 2, price: Money(minorUnits: 29950)),
-        PlacedOrder.Item(dishName: "Roti", quantity: 3, price: Money(minorUnits: 1)),
-      ], at: start)
+      "t",
+      OrderDraft(
+        kind: .delivery,
+        items: [
+          PlacedOrder.Item(dishName: "Dal", quantity: 2, price: Money(minorUnits: 29950)),
+          PlacedOrder.Item(dishName: "Roti", quantity: 3, price: Money(minorUnits: 1)),
+        ]), id: "o", phone: asha, currency: .inr, at: start)
   }
 
   @Test(
@@ -209,7 +211,7 @@ struct RecordTests {
     #expect(
       refusal {
         _ = try PlacedOrder.place(
-          id: "o", tenant: "t", phone: asha, session: nil, kind: .takeaway, currency: .inr, items: items, at: start)
+          "t", OrderDraft(kind: .takeaway, items: items), id: "o", phone: asha, currency: .inr, at: start)
       } == .invalidField)
   }
 
@@ -242,7 +244,8 @@ struct RecordTests {
     let item = PlacedOrder.Item(
       dishName: "Asha's Dal", quantity: 2, price: Money(minorUnits: 100), customization: words, addedBy: "t_9876543210")
     var order = try PlacedOrder.place(
-      id: "o", tenant: "t", phone: asha, session: "voice", kind: .delivery, currency: .inr, items: [item], at: start)
+      "t", OrderDraft(session: "voice", kind: .delivery, items: [item]), id: "o", phone: asha, currency: .inr, at: start
+    )
     let total = order.total
     order.erase(customer, as: pseudonym, at: start)
     #expect(order.orderer == .erased(pseudonym) && order.session == nil && order.total == total && order.version == 2)

@@ -159,7 +159,7 @@ extension ToolCall {
   func perform(
     _ command: OrderCommand, in order: String, by phone: PhoneNumber, step: String = ""
   ) async throws -> CollaborativeOrderView {
-    try await orders.perform(tenant, command, order, by: phone, operation: id(of: "operation\(step)"))
+    try await orders.perform(tenant, order, command, by: phone, operation: id(of: "operation\(step)"))
   }
 
   /// The item to add: price and name are the menu's, or the arguments' if there is no menu.

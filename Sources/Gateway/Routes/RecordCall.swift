@@ -121,6 +121,7 @@ struct RecordCall {
   func pageSize() throws(RecordRejection) -> Int {
     guard let text = query("page_size") else { return 20 }
     guard let size = Int(text) else { throw RecordRejection(.invalidField, "page_size must be a number") }
+    guard (1...200).contains(size) else { throw RecordRejection(.invalidField, "page_size must be from 1 to 200") }
     return size
   }
 

@@ -98,8 +98,7 @@ extension Directory {
   package func circles(
     _ tenant: TenantID, of phone: PhoneNumber, size: Int = 50, after: PageToken? = nil
   ) async throws -> Page<Circle> {
-    let size = try Page<Circle>.checked(size)
-    return try await store.readRecords { records in
+    try await store.readRecords { records in
       _ = try records.requireCustomer(tenant, phone)
       return try records.circles(tenant, of: phone, size: size, after: after)
     }
@@ -128,7 +127,7 @@ extension RecordTransaction {
   }
 
   func circles(_ tenant: TenantID, of phone: PhoneNumber, size: Int, after: PageToken?) throws -> Page<Circle> {
-    try page(Circle.ofCustomer, tenant, phone, size: size, after: after).map { try requireCircle(tenant, $0["circle"]) }
+    try page(Circle.ofCustomer, tenant, phone, size: size, after: after).map { try requireCircle(tenant, $0) }
   }
 
   fileprivate func requirePlaceInCircles(_ tenant: TenantID, for phone: PhoneNumber) throws {
@@ -170,7 +169,8 @@ extension RecordTransaction {
 
 extension Circle {
   static let ofCustomer = PageQuery(
-    "SELECT circle, joined_at FROM circle_members", where: "tenant = $1 AND phone = $2", by: "joined_at", "circle")
+    "SELECT circle, joined_at FROM circle_members", where: "tenant = $1 AND phone = $2", by: "joined_at", "circle"
+  ) { try $0["circle"] as String }
 
   /// A row for each member, in joining order, with the circle's running order.
   fileprivate static let withMembers = """

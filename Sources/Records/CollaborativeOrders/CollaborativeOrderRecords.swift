@@ -79,11 +79,9 @@ extension Directory {
   package func collaborativeOrders(
     _ tenant: TenantID, of circle: String, in status: OrderStatus, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<CollaborativeOrderRecord> {
-    let size = try Page<CollaborativeOrderRecord>.checked(size)
-    return try await store.readRecords { records in
+    try await store.readRecords { records in
       _ = try records.requireCircle(tenant, circle)
       return try records.page(CollaborativeOrderRecord.ofCircle, tenant, circle, status, size: size, after: after)
-        .map(CollaborativeOrderRecord.init(row:))
     }
   }
 
@@ -91,10 +89,8 @@ extension Directory {
   package func runningOrders(
     _ tenant: TenantID, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<CollaborativeOrderRecord> {
-    let size = try Page<CollaborativeOrderRecord>.checked(size)
-    return try await store.readRecords { records in
+    try await store.readRecords { records in
       try records.page(CollaborativeOrderRecord.running, tenant, size: size, after: after)
-        .map(CollaborativeOrderRecord.init(row:))
     }
   }
 
@@ -157,8 +153,8 @@ extension Directory {
 }
 
 extension CollaborativeOrderRecord {
-  static let ofCircle = PageQuery(table.select, where: "tenant = $1 AND circle = $2 AND status = $3")
-  fileprivate static let running = PageQuery(table.select, where: "tenant = $1 AND status IN ('active', 'locked')")
+  static let ofCircle = pages(where: "tenant = $1 AND circle = $2 AND status = $3")
+  fileprivate static let running = pages(where: "tenant = $1 AND status IN ('active', 'locked')")
 }
 
 extension RecordTransaction {

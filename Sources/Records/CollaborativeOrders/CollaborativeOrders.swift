@@ -166,7 +166,7 @@ package struct CollaborativeOrders: Sendable {
   ///
   /// - Parameter operation: an id chosen by the caller; a retry with the same id is applied once.
   package func perform(
-    _ tenant: TenantID, _ command: OrderCommand, _ order: String, by phone: PhoneNumber, operation: String
+    _ tenant: TenantID, _ order: String, _ command: OrderCommand, by phone: PhoneNumber, operation: String
   ) async throws -> CollaborativeOrderView {
     let admission = try await directory.admission(tenant, order, phone)
     return try await perform(command, admission.order, as: admission.participant.id, operation: operation)
@@ -174,7 +174,7 @@ package struct CollaborativeOrders: Sendable {
 
   /// The same for the tenant's staff, who may act for any participant.
   package func perform(
-    _ tenant: TenantID, _ command: OrderCommand, _ order: String, as participant: ParticipantID, operation: String
+    _ tenant: TenantID, _ order: String, _ command: OrderCommand, as participant: ParticipantID, operation: String
   ) async throws -> CollaborativeOrderView {
     let record = try await view(tenant, order).order
     return try await perform(command, record, as: participant, operation: operation)
@@ -196,7 +196,7 @@ package struct CollaborativeOrders: Sendable {
   ///
   /// - Parameter operation: as in `perform`.
   package func setCharges(
-    _ tenant: TenantID, _ request: OrderCommand.ChargesRequest, _ order: String, operation: String
+    _ tenant: TenantID, _ order: String, _ request: OrderCommand.ChargesRequest, operation: String
   ) async throws -> CollaborativeOrderView {
     let view = try await view(tenant, order)
     let id = OperationID(participant: view.state.owner, value: "http:\(operation)")

@@ -37,8 +37,7 @@ extension KnownParticipant: StoredRecord {
   init(_ row: Row<Column>) throws {
     try self.init(
       order: row[.collaborativeOrder], tenant: row[.tenant], phone: row[.phone], id: row[.participant],
-      name: row[.name],
-      joinedAt: row[.joinedAt])
+      name: row[.name], joinedAt: row[.joinedAt])
   }
 }
 

@@ -78,9 +78,7 @@ extension RecordTransaction {
       WHERE collaborative_order = $2 AND tenant || '' = $3
       ON CONFLICT (collaborative_order, phone) DO NOTHING
       """, order.id, room, order.tenant)
-    try run(
-      "DELETE FROM order_participants WHERE collaborative_order = $1 AND tenant || '' = $2", room,
-      order.tenant)
+    try run("DELETE FROM order_participants WHERE collaborative_order = $1 AND tenant || '' = $2", room, order.tenant)
   }
 
   private func read(_ report: StoredReport, of room: RoomID) throws(StoreError) -> (event: OrderEvent, state: OrderRoom)

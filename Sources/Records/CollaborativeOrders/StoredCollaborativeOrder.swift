@@ -46,7 +46,6 @@ extension CollaborativeOrderRecord: StoredRecord {
     try self.init(
       id: row[.id], tenant: row[.tenant], circle: row[.circle], room: row[.sessionID], initiatedBy: row[.initiatedBy],
       kind: row[.orderType], isForMembers: row[.forMembers], isOpen: row[.isOpen], status: row[.status],
-      state: row[.state],
-      createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
+      state: row[.state], createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
   }
 }

@@ -58,8 +58,7 @@ extension Directory {
     let now = now()
     if connection.updatedAt < now.advanced(by: .seconds(-24 * 3600)) {
       try await store.writeRecords { records in
-        _ = try records.run(
-          "UPDATE assistant_sessions SET updated_at = $1 WHERE id = $2", now, id)
+        _ = try records.run("UPDATE assistant_sessions SET updated_at = $1 WHERE id = $2", now, id)
       }
     }
     return connection.linked
@@ -74,8 +73,7 @@ extension Directory {
       _ = try records.requireStored(tenant, connection)
       try records.insert(AssistantSession(id: id, tenant: tenant, orderState: orderState, at: now))
       try records.run(
-        "UPDATE assistant_sessions SET order_state = $1, updated_at = $2 WHERE id = $3",
-        "\"\(id)\"", now, connection)
+        "UPDATE assistant_sessions SET order_state = $1, updated_at = $2 WHERE id = $3", "\"\(id)\"", now, connection)
       return id
     }
   }

@@ -87,8 +87,7 @@ extension Directory {
       try records.run(
         "INSERT INTO assistant_calls (session, call, number, fingerprint, result) VALUES ($1, $2, $3, $4, $5)",
         session.id, call.id, version, call.fingerprint, call.result)
-      try records.run(
-        SessionQueries.forgotten, session.id, version - Int64(Directory.rememberedCalls))
+      try records.run(SessionQueries.forgotten, session.id, version - Int64(Directory.rememberedCalls))
       return call
     }
   }
@@ -127,10 +126,8 @@ extension RecordTransaction {
   }
 
   fileprivate func answeredCall(_ call: String, in session: String) throws -> AnsweredCall? {
-    try run(
-      "SELECT fingerprint, result FROM assistant_calls WHERE session = $1 AND call = $2",
-      session, call
-    ).first.map { try AnsweredCall(id: call, fingerprint: $0["fingerprint"], result: $0["result"]) }
+    try run("SELECT fingerprint, result FROM assistant_calls WHERE session = $1 AND call = $2", session, call).first.map
+    { try AnsweredCall(id: call, fingerprint: $0["fingerprint"], result: $0["result"]) }
   }
 
   func deleteSession(_ id: String) throws {

@@ -96,8 +96,7 @@ extension Directory {
       // A time that no link has, whatever this node's clock says.
       let millis = max(now.millis, try records.requireCustomer(tenant, phone).linksBeginAt.millis + 1)
       try records.run(
-        "UPDATE customers SET links_revoked_at = $1 WHERE tenant = $2 AND phone = $3", millis, tenant,
-        phone)
+        "UPDATE customers SET links_revoked_at = $1 WHERE tenant = $2 AND phone = $3", millis, tenant, phone)
       try records.unsubscribeBrowsers(tenant, of: phone)
       try records.log(StaffAction(.customerLinksRevoked), by: author, at: now)
     }

@@ -22,8 +22,7 @@ extension Directory {
         """
         WHERE tenant = $1 AND (lower(name) LIKE $2 ESCAPE '\\' OR phone LIKE $3)
         ORDER BY updated_at DESC, phone LIMIT $4
-        """,
-        tenant, "%\(text.trimmed.lowercased().escapedForLike)%", isNumber ? "%\(digits)%" : "", limit)
+        """, tenant, "%\(text.trimmed.lowercased().escapedForLike)%", isNumber ? "%\(digits)%" : "", limit)
     }
   }
 }

@@ -78,8 +78,8 @@ extension RecordTransaction {
     }
     for number in redaction.numbers {
       try run(
-        "UPDATE collaborative_orders SET initiated_by = replace(initiated_by, $2, $3) WHERE id = $1", order.id,
-        number, redaction.pseudonym.text)
+        "UPDATE collaborative_orders SET initiated_by = replace(initiated_by, $2, $3) WHERE id = $1", order.id, number,
+        redaction.pseudonym.text)
       try rewriteBill(order.id, from: number, to: redaction.pseudonym.text)
     }
     for var one in placed {

@@ -148,8 +148,7 @@ extension RecordTransaction {
   }
 
   fileprivate func allOrders(_ tenant: TenantID, of phone: PhoneNumber) throws -> [PlacedOrder] {
-    try all { try page(OrderQueries.ofCustomer, tenant, phone, size: Self.pageSize, after: $0) }.map(
-      PlacedOrder.init(row:))
+    try all { try page(OrderQueries.ofCustomer, tenant, phone, size: Self.pageSize, after: $0) }
   }
 
   /// Each statement has its own timeout, so long lists are read in pages.

@@ -90,13 +90,12 @@ extension RecordTransaction {
       try run("UPDATE events SET data = replace(data, $1, $2) WHERE id = $3", old, new, id)
     }
     for id in traces.sessions {
-      try run(
-        "UPDATE assistant_sessions SET order_state = replace(order_state, $1, $2) WHERE id = $3", old, new, id)
+      try run("UPDATE assistant_sessions SET order_state = replace(order_state, $1, $2) WHERE id = $3", old, new, id)
     }
     for call in traces.calls {
       try run(
-        "UPDATE assistant_calls SET result = replace(result, $1, $2) WHERE session = $3 AND call = $4",
-        old, new, call.session, call.call)
+        "UPDATE assistant_calls SET result = replace(result, $1, $2) WHERE session = $3 AND call = $4", old, new,
+        call.session, call.call)
     }
     // These links have ended.
     try delete(traces.links)

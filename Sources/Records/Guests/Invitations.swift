@@ -33,8 +33,7 @@ extension Directory {
     let invitation = try make(tenant, .order(room), terms)
     try await store.writeRecords { records in
       let made = try records.run(
-        "SELECT id FROM invitations WHERE session_id = $1 AND table_name IS NULL LIMIT $2", room,
-        most)
+        "SELECT id FROM invitations WHERE session_id = $1 AND table_name IS NULL LIMIT $2", room, most)
       guard made.count < most else {
         throw RecordRejection(
           .tooManyInvitations, "an order has at most \(most) invitations: several guests can share one")
@@ -202,8 +201,8 @@ extension Directory {
     return try await store.writeRecords { records in
       let old = try records.values(
         String.self,
-        "SELECT id FROM invitations WHERE table_name IS NULL AND created_at < $1 ORDER BY created_at LIMIT $2",
-        limit, count)
+        "SELECT id FROM invitations WHERE table_name IS NULL AND created_at < $1 ORDER BY created_at LIMIT $2", limit,
+        count)
       for id in old {
         try records.run("DELETE FROM invitation_guests WHERE invitation = $1", id)
         try records.run("DELETE FROM invitations WHERE id = $1", id)

@@ -122,8 +122,7 @@ extension Notice: StoredRecord {
     let room: RoomID? = try row[.room]
     try self.init(
       kind: row[.kind], tenant: row[.tenant], subject: row[.subject],
-      participant: room.map { ($0, try row[.participant]) },
-      phone: row[.phone], circle: row[.circle], at: row[.at])
+      participant: room.map { ($0, try row[.participant]) }, phone: row[.phone], circle: row[.circle], at: row[.at])
   }
 }
 

@@ -7,9 +7,7 @@ package import Wire
 /// addedBy?}` with its price in major units.
 package struct OrderRequest: Equatable, Sendable {
   package let phone: String
-  package let kind: PlacedOrder.Kind
-  package let items: [PlacedOrder.Item]
-  package let session: String?
+  package let draft: OrderDraft
 }
 
 extension OrderRequest {
@@ -27,8 +25,8 @@ extension OrderRequest {
         try PlacedOrder.Item(from: &item, currency)
       }
       guard let items else { throw WireError(.invalidMessage, "items is missing") }
-      return OrderRequest(
-        phone: phone, kind: kind, items: items, session: try body.optional("sessionId", emptyIsAbsent: true))
+      let session: String? = try body.optional("sessionId", emptyIsAbsent: true)
+      return OrderRequest(phone: phone, draft: OrderDraft(session: session, kind: kind, items: items))
     }
   }
 }

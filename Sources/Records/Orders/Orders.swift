@@ -3,19 +3,6 @@ package import Ordering
 package import RoomCore
 import Store
 
-/// The data of a new order.
-package struct OrderDraft: Sendable {
-  package var session: String?
-  package var kind: PlacedOrder.Kind
-  package var items: [PlacedOrder.Item]
-
-  package init(session: String? = nil, kind: PlacedOrder.Kind, items: [PlacedOrder.Item]) {
-    self.session = session
-    self.kind = kind
-    self.items = items
-  }
-}
-
 extension Directory {
   /// - Parameter id: the order's id, derived from the idempotency key so that a retry places nothing; nil: a new one.
   /// - Throws: `customer_not_found`, `idempotency_conflict`; for staff also `forbidden`, `dish_unavailable`.
@@ -26,11 +13,12 @@ extension Directory {
     let (number, now) = (id ?? makeID(), now())
     return try await store.writeRecords { records in
       var order = try PlacedOrder.place(
-        id: number, tenant: tenant, phone: phone, session: draft.session, kind: draft.kind, currency: currency,
-        items: draft.items, charges: try records.menu(tenant, withDishes: false)?.charges(of: draft.kind) ?? Charges(),
-        at: now)
+        tenant, draft, id: number, phone: phone, currency: currency,
+        charges: try records.menu(tenant, withDishes: false)?.charges(of: draft.kind) ?? Charges(), at: now)
       if id != nil, let known = try records.order(tenant, order.id) {
-        guard known.isSame(as: order) else { throw RecordRejection(otherRequest: "an order") }
+        guard (known.orderer, known.currency, known.draft) == (order.orderer, currency, draft) else {
+          throw RecordRejection(otherRequest: "an order")
+        }
         return known
       }
       try records.requireMayPrice(order, by: staff, sample: sampleMenu)
@@ -63,17 +51,17 @@ extension Directory {
       }
       let customer = try records.requireCustomer(tenant, phone)
       let menu = try records.menu(tenant)
-      let items = try before.items.map { item in
+      var draft = before.draft
+      (draft.session, draft.kind) = (session, kind ?? before.kind)
+      draft.items = try before.items.map { item in
         var item = item
         // The new order has a single customer.
         item.addedBy = nil
         return try menu?.renewed(item) ?? item
       }
-      let kind = kind ?? before.kind
       var order = try PlacedOrder.place(
-        id: number, tenant: tenant, phone: phone, session: session, repeating: earlier, kind: kind,
-        currency: menu?.currency ?? before.currency, items: items, charges: menu?.charges(of: kind) ?? Charges(),
-        at: now)
+        tenant, draft, id: number, phone: phone, repeating: earlier, currency: menu?.currency ?? before.currency,
+        charges: menu?.charges(of: draft.kind) ?? Charges(), at: now)
       order.customerName = customer.name
       try records.log(StaffAction(.orderCreated, order.id), by: staff, at: now)
       return try records.place(order)
@@ -113,10 +101,8 @@ extension Directory {
   package func orders(
     _ tenant: TenantID, of phone: PhoneNumber, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<PlacedOrder> {
-    let size = try Page<PlacedOrder>.checked(size)
     let page = try await store.readWithOneStatement { records in
-      try records.page(OrderQueries.ofKnownCustomer, tenant, phone, size: size, after: after).map(
-        PlacedOrder.init(row:))
+      try records.page(OrderQueries.ofKnownCustomer, tenant, phone, size: size, after: after)
     }
     if page.entries.isEmpty { _ = try await customer(tenant, phone) }
     return page
@@ -126,11 +112,9 @@ extension Directory {
   package func ordersWithPart(
     _ tenant: TenantID, of phone: PhoneNumber, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<PlacedOrder> {
-    let size = try Page<PlacedOrder>.checked(size)
-    return try await store.readRecords { records in
+    try await store.readRecords { records in
       _ = try records.requireCustomer(tenant, phone)
-      let own = try records.page(OrderQueries.ofCustomer, tenant, phone, size: size, after: after).map(
-        PlacedOrder.init(row:))
+      let own = try records.page(OrderQueries.ofCustomer, tenant, phone, size: size, after: after)
       let all = (own.entries + (try records.ordersOfOthers(tenant, with: phone, after)))
         .sorted { ($0.createdAt, $0.id) > ($1.createdAt, $1.id) }
       let entries = Array(all.prefix(size))
@@ -144,22 +128,19 @@ extension Directory {
   package func orders(
     _ tenant: TenantID, in status: PlacedOrder.Status, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<PlacedOrder> {
-    let size = try Page<PlacedOrder>.checked(size)
-    return try await store.readWithOneStatement { records in
-      try records.page(OrderQueries.inStatus, tenant, status, size: size, after: after).map(PlacedOrder.init(row:))
+    try await store.readWithOneStatement { records in
+      try records.page(OrderQueries.inStatus, tenant, status, size: size, after: after)
     }
   }
 }
 
 enum OrderQueries {
-  private static let select = PlacedOrder.table.select
-
-  static let inStatus = PageQuery(select, where: "tenant = $1 AND status = $2")
-  static let ofCustomer = PageQuery(select, where: "tenant = $1 AND phone = $2")
+  static let inStatus = PlacedOrder.pages(where: "tenant = $1 AND status = $2")
+  static let ofCustomer = PlacedOrder.pages(where: "tenant = $1 AND phone = $2")
 
   /// None if there is no such customer.
-  static let ofKnownCustomer = PageQuery(
-    select, where: "tenant = $1 AND phone = $2 AND EXISTS (SELECT 1 FROM customers WHERE tenant = $1 AND phone = $2)")
+  static let ofKnownCustomer = PlacedOrder.pages(
+    where: "tenant = $1 AND phone = $2 AND EXISTS (SELECT 1 FROM customers WHERE tenant = $1 AND phone = $2)")
 
   /// With the customer's name in the order. Reads all orders that they shared with others, not only a page.
   ///
@@ -228,13 +209,5 @@ extension RecordEvent {
     writer.order(order)
     self.init(
       type, tenant: order.tenant, key: "\(order.id)/\(order.version)", at: order.updatedAt, data: writer.bytes)
-  }
-}
-
-extension PlacedOrder {
-  /// Whether both orders were created by the same request.
-  fileprivate func isSame(as other: PlacedOrder) -> Bool {
-    (orderer, session, kind, currency) == (other.orderer, other.session, other.kind, other.currency)
-      && items == other.items
   }
 }

@@ -1,6 +1,19 @@
 package import Ordering
 package import RoomCore
 
+/// What a customer asks for in a new order.
+package struct OrderDraft: Equatable, Sendable {
+  package var session: String?
+  package var kind: PlacedOrder.Kind
+  package var items: [PlacedOrder.Item]
+
+  package init(session: String? = nil, kind: PlacedOrder.Kind, items: [PlacedOrder.Item]) {
+    self.session = session
+    self.kind = kind
+    self.items = items
+  }
+}
+
 /// An order for the kitchen.
 package struct PlacedOrder: Versioned, Equatable, Sendable {
   package enum Kind: String, Sendable, CaseIterable {
@@ -92,11 +105,15 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
   /// Counts changes, from 1.
   package internal(set) var version: Int64
 
+  /// What was asked for. A retry must ask for the same, and ordering again begins with it.
+  var draft: OrderDraft { OrderDraft(session: session, kind: kind, items: items) }
+
   /// Creates an order.
   package static func place(
-    id: String, tenant: TenantID, phone: PhoneNumber, session: String?, repeating earlier: String? = nil, kind: Kind,
-    currency: Currency, items: [Item], charges: Charges = Charges(), at now: Timestamp
+    _ tenant: TenantID, _ draft: OrderDraft, id: String, phone: PhoneNumber, repeating earlier: String? = nil,
+    currency: Currency, charges: Charges = Charges(), at now: Timestamp
   ) throws(RecordRejection) -> PlacedOrder {
+    let items = draft.items
     guard (1...maxItems).contains(items.count) else {
       throw RecordRejection(.invalidField, "items must have 1 to \(maxItems) entries")
     }
@@ -106,13 +123,13 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
       // A repeated order may contain names that are not allowed any more.
       if earlier == nil { try item.checkWords(field) }
     }
-    if let session { try TextRule.identifier.require(session, "sessionId") }
+    if let session = draft.session { try TextRule.identifier.require(session, "sessionId") }
     // At most 500 × 99 × ten million major units, which cannot overflow.
     let cost = items.reduce(0) { $0 + $1.price.minorUnits * Int64($1.quantity) }
     let charges = charges.taxed(on: Money(minorUnits: cost))
     let totals = Totals(items: Money(minorUnits: cost), charges: charges)
     return PlacedOrder(
-      id: id, tenant: tenant, orderer: .customer(phone), session: session, repeats: earlier, kind: kind,
+      id: id, tenant: tenant, orderer: .customer(phone), session: draft.session, repeats: earlier, kind: draft.kind,
       currency: currency, items: items, charges: charges.taken(in: totals), total: totals.total, status: .pending,
       timeline: [Moment(status: .pending, at: now)], createdAt: now, updatedAt: now, version: 1)
   }

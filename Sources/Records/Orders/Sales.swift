@@ -104,7 +104,8 @@ private struct Sale: Sendable {
     SELECT created_at, id, currency, total, items, (
       SELECT bill FROM ledger WHERE bill = orders.collaborative_order AND account = 'sales' AND kind <> 'due' LIMIT 1
     ) AS reduced_bill FROM orders
-    """, where: "tenant = $1 AND status = $2 AND created_at >= $3")
+    """, where: "tenant = $1 AND status = $2 AND created_at >= $3", by: "created_at", "id"
+  ) { $0 }
 }
 
 extension RecordTransaction {

@@ -45,17 +45,16 @@ extension PlacedOrder: StoredRecord {
     try self.init(
       id: row[.id], tenant: row[.tenant], number: row[.number], orderer: row[.phone], customerName: row[.customerName],
       session: row[.sessionID], collaborativeOrder: row[.collaborativeOrder], repeats: row[.repeats],
-      kind: row[.orderType],
-      currency: row[.currency], items: row[.items], charges: row[.charges], total: row[.total], status: row[.status],
-      timeline: row[.timeline], createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
+      kind: row[.orderType], currency: row[.currency], items: row[.items], charges: row[.charges], total: row[.total],
+      status: row[.status], timeline: row[.timeline], createdAt: row[.createdAt], updatedAt: row[.updatedAt],
+      version: row[.version])
   }
 }
 
 extension PlacedOrder.Status: Storable {}
 
-extension PlacedOrder.Item: Storable {
-  package func write(to writer: inout JSONWriter) {
-    writer.beginObject()
+extension PlacedOrder.Item: StorableObject {
+  package func writeFields(to writer: inout JSONWriter) {
     writer.field("dishName", dishName)
     writer.field("dishType", dishType?.rawValue)
     writer.field("quantity", quantity)
@@ -63,31 +62,24 @@ extension PlacedOrder.Item: Storable {
     writer.field("customization", customization)
     writer.field("choice", choice)
     writer.field("addedBy", addedBy)
-    writer.endObject()
   }
 
-  package static func read(from reader: inout JSONReader) throws(JSONError) -> PlacedOrder.Item {
-    try reader.storedObject { object throws(JSONError) in
-      try PlacedOrder.Item(
-        dishName: object.required("dishName"), dishType: object.optional("dishType"),
-        quantity: object.required("quantity"), price: object.required("price"),
-        customization: object.optional("customization"), choice: object.optional("choice"),
-        addedBy: object.optional("addedBy"))
-    }
+  package static func read(from object: inout StoredObject) throws(JSONError) -> PlacedOrder.Item {
+    try PlacedOrder.Item(
+      dishName: object.required("dishName"), dishType: object.optional("dishType"),
+      quantity: object.required("quantity"), price: object.required("price"),
+      customization: object.optional("customization"), choice: object.optional("choice"),
+      addedBy: object.optional("addedBy"))
   }
 }
 
-extension PlacedOrder.Moment: Storable {
-  package func write(to writer: inout JSONWriter) {
-    writer.beginObject()
+extension PlacedOrder.Moment: StorableObject {
+  package func writeFields(to writer: inout JSONWriter) {
     writer.field("status", status.rawValue)
     writer.field("at", at)
-    writer.endObject()
   }
 
-  package static func read(from reader: inout JSONReader) throws(JSONError) -> PlacedOrder.Moment {
-    try reader.storedObject { object throws(JSONError) in
-      try PlacedOrder.Moment(status: object.required("status"), at: object.required("at"))
-    }
+  package static func read(from object: inout StoredObject) throws(JSONError) -> PlacedOrder.Moment {
+    try PlacedOrder.Moment(status: object.required("status"), at: object.required("at"))
   }
 }

@@ -75,8 +75,8 @@ extension RecordTransaction {
 }
 
 extension OrderBill {
-  static let inStatus = PageQuery(table.select, where: "tenant = $1 AND status = $2")
-  static let forStaff = PageQuery(table.select, where: "tenant = $1 AND needs_staff = 1")
+  static let inStatus = pages(where: "tenant = $1 AND status = $2")
+  static let forStaff = pages(where: "tenant = $1 AND needs_staff = 1")
 }
 
 extension RecordRejection {

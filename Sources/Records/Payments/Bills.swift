@@ -53,15 +53,14 @@ extension Directory {
   package func bills(
     _ tenant: TenantID, in status: OrderBill.Status?, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<ShownBill> {
-    let size = try Page<ShownBill>.checked(size)
-    return try await store.readRecords { records in
+    try await store.readRecords { records in
       let page =
         if let status {
           try records.page(OrderBill.inStatus, tenant, status, size: size, after: after)
         } else {
           try records.page(OrderBill.forStaff, tenant, size: size, after: after)
         }
-      return try page.map { try records.shown(records.withParts(OrderBill(row: $0))) }
+      return try page.map { try records.shown(records.withParts($0)) }
     }
   }
 

@@ -39,9 +39,8 @@ extension OrderBill: StoredRecord {
   init(_ row: Row<Column>) throws {
     try self.init(
       id: row[.id], tenant: row[.tenant], room: row[.room], currency: row[.currency], host: row[.host],
-      terms: row[.terms],
-      status: row[.status], vouchedAt: row[.vouchedAt], placedAt: row[.placedAt], dueAt: row[.dueAt],
-      createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
+      terms: row[.terms], status: row[.status], vouchedAt: row[.vouchedAt], placedAt: row[.placedAt],
+      dueAt: row[.dueAt], createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
     incidents = try row[.incidents] ?? []
   }
 }

@@ -82,10 +82,9 @@ extension Directory {
   package func staffActions(
     of tenant: TenantID, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<LoggedAction> {
-    let size = try Page<LoggedAction>.checked(size)
-    return try await store.readRecords { records in
-      let query = PageQuery(LoggedAction.table.select, where: "tenant = $1", by: "at")
-      return try records.page(query, tenant, size: size, after: after).map(LoggedAction.init(row:))
+    try await store.readRecords { records in
+      let query = LoggedAction.pages(where: "tenant = $1", by: "at")
+      return try records.page(query, tenant, size: size, after: after)
     }
   }
 

@@ -26,9 +26,7 @@ extension Directory {
       try records.run(
         """
         INSERT INTO staff_sessions (id, staff, hash, device, created_at, last_used_at) VALUES ($1, $2, $3, $4, $5, $5)
-        """,
-        token.id, member.id, Base64URL.text(of: token.digest), device,
-        now)
+        """, token.id, member.id, Base64URL.text(of: token.digest), device, now)
       try records.log(StaffAction(.signedIn, member.id, device), by: member, at: now)
       return StaffSession(id: token.id, member: member, device: device, createdAt: now, lastUsedAt: now)
     }

@@ -33,44 +33,47 @@ extension PageToken {
 }
 
 extension Page {
-  static var sizes: ClosedRange<Int> { 1...200 }
-
-  static func checked(_ size: Int) throws(RecordRejection) -> Int {
-    guard sizes.contains(size) else {
-      throw RecordRejection(.invalidField, "page_size must be from \(sizes.lowerBound) to \(sizes.upperBound)")
-    }
-    return size
-  }
-
   func map<Other>(_ transform: (Entry) throws -> Other) rethrows -> Page<Other> {
     Page<Other>(entries: try entries.map(transform), next: next)
   }
 }
 
 /// A query for a page of a list, newest first. It needs an index that ends with the time and the id.
-struct PageQuery {
+struct PageQuery<Entry: Sendable>: Sendable {
   let sql: String
   fileprivate let time, id: String
+  fileprivate let read: @Sendable (RecordRow) throws -> Entry
 
   /// - Parameter condition: SQL with `$1`, `$2`, …
-  init(_ select: String, where condition: String? = nil, by time: String = "created_at", _ id: String = "id") {
+  init(
+    _ select: String, where condition: String?, by time: String, _ id: String,
+    read: @escaping @Sendable (RecordRow) throws -> Entry
+  ) {
     let last = (1...9).last { condition?.contains("$\($0)") == true } ?? 0
     sql = """
       \(select) WHERE \(condition.map { "\($0) AND " } ?? "")(\(time), \(id)) < ($\(last + 1), $\(last + 2))
       ORDER BY \(time) DESC, \(id) DESC LIMIT $\(last + 3)
       """
-    (self.time, self.id) = (time, id)
+    (self.time, self.id, self.read) = (time, id, read)
+  }
+}
+
+extension StoredRecord {
+  static func pages(
+    where condition: String? = nil, by time: String = "created_at", _ id: String = "id"
+  ) -> PageQuery<Self> {
+    PageQuery(table.select, where: condition, by: time, id) { try Self(row: $0) }
   }
 }
 
 extension RecordTransaction {
-  func page(
-    _ query: PageQuery, _ parameters: any ColumnValue..., size: Int, after: PageToken? = nil
-  ) throws -> Page<RecordRow> {
+  func page<Entry>(
+    _ query: PageQuery<Entry>, _ parameters: any ColumnValue..., size: Int, after: PageToken? = nil
+  ) throws -> Page<Entry> {
+    precondition(size > 0, "a page of \(size) entries")
     // One more row shows whether there is a next page.
     let rows = try run(query.sql, with: parameters + [after?.time ?? Int64.max, after?.id ?? "", size + 1])
-    let last = rows.count > size ? rows[size - 1] : nil
-    return Page(
-      entries: Array(rows.prefix(size)), next: try last.map { try PageToken(time: $0[query.time], id: $0[query.id]) })
+    let next = rows.count > size ? try PageToken(time: rows[size - 1][query.time], id: rows[size - 1][query.id]) : nil
+    return Page(entries: try rows.prefix(size).map(query.read), next: next)
   }
 }

@@ -5,7 +5,7 @@ import Store
 ///
 ///     try records.insert(order)
 ///     try records.select(PlacedOrder.self, "WHERE tenant = $1 AND id = $2", tenant, id).first
-protocol StoredRecord {
+protocol StoredRecord: Sendable {
   associatedtype Column: TableColumn
 
   static var table: Table<Column> { get }

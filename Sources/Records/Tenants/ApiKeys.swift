@@ -20,10 +20,9 @@ extension Directory {
 
   /// A tenant's keys, newest first, expired and revoked ones included.
   package func keys(of tenant: TenantID, size: Int = 20, after: PageToken? = nil) async throws -> Page<ApiKey> {
-    let size = try Page<ApiKey>.checked(size)
-    return try await store.readRecords { records in
+    try await store.readRecords { records in
       _ = try records.requireTenant(tenant)
-      return try records.page(KeyRow.ofTenant, tenant, size: size, after: after).map { try KeyRow(row: $0).key }
+      return try records.page(KeyRow.ofTenant, tenant, size: size, after: after).map(\.key)
     }
   }
 
@@ -52,7 +51,7 @@ struct KeyRow {
   let key: ApiKey
   let digest: String
 
-  static let ofTenant = PageQuery(table.select, where: "tenant = $1")
+  static let ofTenant = pages(where: "tenant = $1")
 }
 
 extension KeyRow: StoredRecord {

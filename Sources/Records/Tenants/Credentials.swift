@@ -122,8 +122,7 @@ extension Directory {
       case .staff: "staff_sessions"
       }
     _ = try await store.writeRecords { records in
-      try records.run(
-        "UPDATE \(table) SET last_used_at = $1 WHERE id = $2", now, holder.id)
+      try records.run("UPDATE \(table) SET last_used_at = $1 WHERE id = $2", now, holder.id)
     }
   }
 }

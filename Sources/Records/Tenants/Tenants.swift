@@ -68,8 +68,7 @@ extension Directory {
 
   /// Newest first.
   package func tenants(size: Int = 20, after: PageToken? = nil) async throws -> Page<Tenant> {
-    let size = try Page<Tenant>.checked(size)
-    return try await store.readRecords { try $0.page(Tenant.newest, size: size, after: after).map(Tenant.init(row:)) }
+    try await store.readRecords { try $0.page(Tenant.newest, size: size, after: after) }
   }
 }
 
@@ -104,7 +103,7 @@ extension Tenant: StoredRecord {
   }
 
   static let table = Table<Column>("tenants", key: [.id], fixed: [.createdAt])
-  static let newest = PageQuery(table.select)
+  static let newest = pages()
 
   func value(of column: Column) -> any ColumnValue {
     switch column {

@@ -10,16 +10,10 @@ extension Webhooks {
     _ tenant: TenantID, _ endpoint: String, in status: WebhookDelivery.Status? = nil, size: Int = 20,
     after: PageToken? = nil
   ) async throws -> Page<WebhookDelivery> {
-    let size = try Page<WebhookDelivery>.checked(size)
-    return try await directory.store.readRecords { records in
+    try await directory.store.readRecords { records in
       _ = try records.requireWebhook(tenant, endpoint)
-      let page =
-        if let status {
-          try records.page(WebhookQueries.deliveriesInStatus, endpoint, status, size: size, after: after)
-        } else {
-          try records.page(WebhookQueries.deliveries, endpoint, size: size, after: after)
-        }
-      return try page.map(WebhookDelivery.init(row:))
+      guard let status else { return try records.page(WebhookQueries.deliveries, endpoint, size: size, after: after) }
+      return try records.page(WebhookQueries.deliveriesInStatus, endpoint, status, size: size, after: after)
     }
   }
 
@@ -92,8 +86,7 @@ extension WebhookDelivery: StoredRecord {
     let worker: String? = try row[.owner]
     try self.init(
       endpoint: row[.endpoint], event: row[.event], type: row[.type], at: row[.at], data: row[.data],
-      status: row[.status],
-      nextAttemptAt: worker == nil ? row[.dueAt] as Timestamp? : nil, attemptCount: row[.attemptCount],
-      attempts: row[.attempts])
+      status: row[.status], nextAttemptAt: worker == nil ? row[.dueAt] as Timestamp? : nil,
+      attemptCount: row[.attemptCount], attempts: row[.attempts])
   }
 }

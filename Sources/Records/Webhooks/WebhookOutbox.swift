@@ -71,8 +71,7 @@ extension Webhooks: DeliveryQueue {
         """
         UPDATE webhook_deliveries SET status = $3, due_at = $4, owner = NULL, attempts = $5, ended_at = $6
         WHERE endpoint = $1 AND event = $2
-        """,
-        claim.endpoint.id, claim.event, status, due, Array(attempts), due == nil ? now.stored : RecordValue.null)
+        """, claim.endpoint.id, claim.event, status, due, Array(attempts), due == nil ? now.stored : RecordValue.null)
       return true
     }
   }

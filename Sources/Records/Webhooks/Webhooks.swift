@@ -45,10 +45,8 @@ package struct Webhooks: Sendable {
   package func endpoints(
     _ tenant: TenantID, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<WebhookEndpoint> {
-    let size = try Page<WebhookEndpoint>.checked(size)
-    return try await directory.store.readRecords { records in
-      try records.page(WebhookQueries.endpointsOfTenant, tenant, size: size, after: after).map(
-        WebhookEndpoint.init(row:))
+    try await directory.store.readRecords { records in
+      try records.page(WebhookQueries.endpointsOfTenant, tenant, size: size, after: after)
     }
   }
 
@@ -119,10 +117,9 @@ package struct Webhooks: Sendable {
 }
 
 enum WebhookQueries {
-  static let endpointsOfTenant = PageQuery(WebhookEndpoint.table.select, where: "tenant = $1")
-  static let deliveries = PageQuery(WebhookDelivery.table.select, where: "endpoint = $1", by: "at", "event")
-  static let deliveriesInStatus = PageQuery(
-    WebhookDelivery.table.select, where: "endpoint = $1 AND status = $2", by: "at", "event")
+  static let endpointsOfTenant = WebhookEndpoint.pages(where: "tenant = $1")
+  static let deliveries = WebhookDelivery.pages(where: "endpoint = $1", by: "at", "event")
+  static let deliveriesInStatus = WebhookDelivery.pages(where: "endpoint = $1 AND status = $2", by: "at", "event")
 
   /// Due deliveries, longest due first, without those of webhooks at their limit, which are skipped in the index.
   static let due = """
@@ -151,8 +148,7 @@ extension RecordTransaction {
 
   /// All of them, as there are few.
   func webhooks(of tenant: TenantID) throws -> [WebhookEndpoint] {
-    try page(WebhookQueries.endpointsOfTenant, tenant, size: WebhookEndpoint.maxPerTenant).entries.map(
-      WebhookEndpoint.init(row:))
+    try page(WebhookQueries.endpointsOfTenant, tenant, size: WebhookEndpoint.maxPerTenant).entries
   }
 }
 
@@ -187,9 +183,8 @@ extension WebhookEndpoint: StoredRecord {
     do {
       try self.init(
         id: id, tenant: row[.tenant], url: OutgoingURL(row[.url]), events: row[.events],
-        secret: WebhookSecret(row[.secret]),
-        oldSecrets: row[.oldSecrets], disabledReason: row[.disabledReason], createdAt: row[.createdAt],
-        updatedAt: row[.updatedAt], version: row[.version])
+        secret: WebhookSecret(row[.secret]), oldSecrets: row[.oldSecrets], disabledReason: row[.disabledReason],
+        createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
     } catch let rejection as RecordRejection {
       throw StoreError.corrupt("the stored webhook \(id) is none: \(rejection.message)")
     }

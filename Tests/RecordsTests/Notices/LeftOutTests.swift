@@ -29,11 +29,11 @@ struct LeftOutTests {
       _ = try await node.orders.join("t", order.id, by: ravi)
       try await scene.choose(asha, order.id)
       let mutton = OrderCommand.NewItem(dishName: "Mutton", dishType: nil, quantity: 1, price: nil)
-      _ = try await node.orders.perform("t", .addItem(mutton), order.id, by: ravi, operation: "m")
+      _ = try await node.orders.perform("t", order.id, .addItem(mutton), by: ravi, operation: "m")
       _ = try await node.orders.perform(
-        "t", .setLimits(.init(atDeadline: .finalize)), order.id, by: asha, operation: "l")
+        "t", order.id, .setLimits(.init(atDeadline: .finalize)), by: asha, operation: "l")
       let end = scene.clock.now.advanced(by: .seconds(60))
-      _ = try await node.orders.perform("t", .setDeadline(end), order.id, by: asha, operation: "d")
+      _ = try await node.orders.perform("t", order.id, .setDeadline(end), by: asha, operation: "d")
       let ashas = try await scene.subscribe(.customer(asha, of: "t"), "/asha", [.placed])
       let ravis = try await scene.subscribe(.customer(ravi, of: "t"), "/ravi", [.placed])
 

@@ -64,7 +64,7 @@ final class NoticeScene: Sendable {
   func choose(_ phone: PhoneNumber, _ order: String) async throws {
     let dal = OrderCommand.NewItem(
       dishName: "Dal", dishType: .veg, quantity: 1, price: DecimalNumber(significand: 120))
-    _ = try await node.orders.perform("t", .addItem(dal), order, by: phone, operation: "dish")
+    _ = try await node.orders.perform("t", order, .addItem(dal), by: phone, operation: "dish")
   }
 
   /// Subscribes a browser, whose pushes arrive at `path`.

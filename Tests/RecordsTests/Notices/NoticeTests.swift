@@ -47,7 +47,7 @@ struct NoticeTests {
 
       try await scene.choose(ravi, id)
       scene.clock.advance(by: .seconds(1))
-      _ = try await orders.perform("t", .finalize(), id, by: asha, operation: "f")
+      _ = try await orders.perform("t", id, .finalize(), by: asha, operation: "f")
       let placed = try #require(try await directory.orders("t", placedBy: id).first)
       try await scene.sendAll()
       for status in [PlacedOrder.Status.confirmed, .preparing, .ready] {
@@ -213,9 +213,9 @@ struct NoticeTests {
       let start = try await orders.start("t", circle: circle.id, by: asha)
       let seat = try await orders.join("t", start.order.id, by: ravi)
       _ = try await orders.join("t", start.order.id, by: mina)
-      _ = try await orders.perform("t", .ready(true), start.order.id, by: mina, operation: "r")
+      _ = try await orders.perform("t", start.order.id, .ready(true), by: mina, operation: "r")
       let end = scene.clock.now.advanced(by: .seconds(900))
-      _ = try await orders.perform("t", .setDeadline(end), start.order.id, by: asha, operation: "d")
+      _ = try await orders.perform("t", start.order.id, .setDeadline(end), by: asha, operation: "d")
       try await scene.node.projector.project(start.order.room)
       try await scene.sendAll()
       func told() async throws -> [String] {

@@ -64,15 +64,15 @@ struct CollaborativeOrderTests {
 
     for _ in 0..<2 {
       let view = try await orders.perform(
-        "t", Self.dish("Dal", 120, count: 2), id, by: try Self.phone(1), operation: "one")
+        "t", id, Self.dish("Dal", 120, count: 2), by: try Self.phone(1), operation: "one")
       #expect(view.state.items.map(\.total.minorUnits) == [24_000])
     }
-    _ = try await orders.perform("t", Self.dish("Roti", 30), id, by: try Self.phone(0), operation: "one")
+    _ = try await orders.perform("t", id, Self.dish("Roti", 30), by: try Self.phone(0), operation: "one")
     #expect(
-      try await code { _ = try await orders.perform("t", .finalize(), id, by: try Self.phone(1), operation: "f") }
+      try await code { _ = try await orders.perform("t", id, .finalize(), by: try Self.phone(1), operation: "f") }
         == "not_owner")
     let final = try await orders.perform(
-      "t", .finalize(.individual), id, by: try Self.phone(0), operation: "f")
+      "t", id, .finalize(.individual), by: try Self.phone(0), operation: "f")
     #expect(final.order.status == .finalized && final.state.total.minorUnits == 27_000)
     let placed = try await directory.orders("t", placedBy: id)
     #expect(placed.map(\.orderer) == [.customer(try Self.phone(0)), .customer(try Self.phone(1))])
@@ -102,7 +102,7 @@ struct CollaborativeOrderTests {
       try await code { _ = try await orders.join("u", seat.order.id, by: try Self.phone(1)) } == "order_not_found")
     #expect(
       try await code {
-        _ = try await orders.perform("t", Self.dish("Dal", 1), seat.order.id, by: try Self.phone(1), operation: "x")
+        _ = try await orders.perform("t", seat.order.id, Self.dish("Dal", 1), by: try Self.phone(1), operation: "x")
       } == "not_joined")
     // The room itself refuses a client that was not admitted, and tells it nothing about the order.
     let client = Operation(
@@ -209,7 +209,7 @@ struct CollaborativeOrderTests {
     let id = try await orders.start("t", circle: circle.id, by: try Self.phone(0)).order.id
     func add(_ item: OrderCommand.NewItem) async throws -> String? {
       try await code {
-        _ = try await orders.perform("t", .addItem(item), id, by: try Self.phone(0), operation: "\(item)")
+        _ = try await orders.perform("t", id, .addItem(item), by: try Self.phone(0), operation: "\(item)")
       }
     }
     #expect(try await add(OrderCommand.NewItem(dishName: "dal", dishType: nil, quantity: 1, price: nil)) == nil)

@@ -34,9 +34,9 @@ struct MenuChargesTests {
     let node = try await TestNode(try await RecordPlace(.sqlite, records: DirectorySchema.migrations))
     let (phone, circle) = try await begin(node.directory)
     let order = try await node.orders.start("t", circle: circle, by: phone, kind: kind.0).order.id
-    _ = try await node.orders.perform("t", dal, order, by: phone, operation: "dal")
-    _ = try await node.orders.setCharges("t", .init(tip: .init(amount: 1), isTenants: true), order, operation: "tip")
-    _ = try await node.orders.perform("t", .finalize(kitchenOrders), order, by: phone, operation: "end")
+    _ = try await node.orders.perform("t", order, dal, by: phone, operation: "dal")
+    _ = try await node.orders.setCharges("t", order, .init(tip: .init(amount: 1), isTenants: true), operation: "tip")
+    _ = try await node.orders.perform("t", order, .finalize(kitchenOrders), by: phone, operation: "end")
     let placed = try await node.directory.orders("t", placedBy: order)
     #expect(placed.map(\.total.minorUnits) == [(kind.1 + 1) * Self.rupee])
     let charges = try #require(placed.first?.charges)
@@ -60,9 +60,9 @@ struct MenuChargesTests {
     _ = try await node.directory.putMenuCharges("t", .init(discount: .init(amount: 1)), taxRates: rates)
     let order = try await node.orders.start("t", circle: circle, by: phone).order.id
     // 2.475 for each rate.
-    let view = try await node.orders.perform("t", dal, order, by: phone, operation: "dal")
+    let view = try await node.orders.perform("t", order, dal, by: phone, operation: "dal")
     #expect(view.state.total.minorUnits == 99_00 + 2 * 248)
-    _ = try await node.orders.perform("t", .finalize(kitchenOrders), order, by: phone, operation: "end")
+    _ = try await node.orders.perform("t", order, .finalize(kitchenOrders), by: phone, operation: "end")
     let placed = try #require(try await node.directory.orders("t", placedBy: order).first)
     #expect(placed.total.minorUnits == 103_96)
     #expect(placed.charges?.tax == Charge(amount: Money(minorUnits: 496), allocation: .proportional, rates: rates))
@@ -81,7 +81,7 @@ struct MenuChargesTests {
     let (phone, circle) = try await begin(node.directory)
     let seat = try await node.orders.start("t", circle: circle, by: phone)
     #expect(seat.view.state.currency == .inr)
-    let view = try await node.orders.perform("t", dal, seat.order.id, by: phone, operation: "dal")
+    let view = try await node.orders.perform("t", seat.order.id, dal, by: phone, operation: "dal")
     #expect(view.state.itemsTotal.minorUnits == 100 * Self.rupee)
     #expect(try await node.directory.menus(inOthersThan: yen).map(\.currency) == ["INR/2"])
     #expect(try await node.directory.menus(inOthersThan: .inr).isEmpty)

@@ -61,10 +61,10 @@ struct BillRecordTests {
       id = seat.order.id
       let dish = OrderCommand.NewItem(
         dishName: "Dal", dishType: .veg, quantity: 1, price: DecimalNumber(significand: Int64(price)))
-      _ = try await scene.node.orders.perform("t", .addItem(dish), id, by: phone, operation: "dish")
+      _ = try await scene.node.orders.perform("t", id, .addItem(dish), by: phone, operation: "dish")
     }
-    _ = try await scene.node.orders.perform("t", .updateSplit(.itemized), id, by: phones[0], operation: "split")
-    _ = try await scene.node.orders.perform("t", .finalize(kitchenOrders), id, by: phones[0], operation: "end")
+    _ = try await scene.node.orders.perform("t", id, .updateSplit(.itemized), by: phones[0], operation: "split")
+    _ = try await scene.node.orders.perform("t", id, .finalize(kitchenOrders), by: phones[0], operation: "end")
     return (id, people)
   }
 

@@ -59,9 +59,9 @@ struct BillTests {
     for phone in phones {
       let dish = OrderCommand.NewItem(
         dishName: "Dal", dishType: .veg, quantity: 1, price: DecimalNumber(significand: 120))
-      _ = try await orders.perform("t", .addItem(dish), host.order.id, by: phone, operation: "dish")
+      _ = try await orders.perform("t", host.order.id, .addItem(dish), by: phone, operation: "dish")
     }
-    _ = try await orders.perform("t", .finalize(), host.order.id, by: phones[0], operation: "end")
+    _ = try await orders.perform("t", host.order.id, .finalize(), by: phones[0], operation: "end")
 
     let shown = try await directory.bill("t", host.order.id)
     let id = shown.bill.id

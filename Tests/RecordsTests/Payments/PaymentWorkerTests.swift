@@ -63,9 +63,9 @@ struct PaymentWorkerTests {
       for phone in phones {
         let dish = OrderCommand.NewItem(
           dishName: "Dal", dishType: .veg, quantity: 1, price: DecimalNumber(significand: 120))
-        _ = try await node.orders.perform("t", .addItem(dish), id, by: phone, operation: "dish")
+        _ = try await node.orders.perform("t", id, .addItem(dish), by: phone, operation: "dish")
       }
-      _ = try await node.orders.perform("t", .finalize(kitchenOrders), id, by: phones[0], operation: "end")
+      _ = try await node.orders.perform("t", id, .finalize(kitchenOrders), by: phones[0], operation: "end")
       let page = ProviderMock(.answer(#"{"id":"cs_\#(number)","url":"https://pay.example"}"#))
       let begun = try await payments(page.send)
         .begin(try await directory.bill("t", id), .stripe, by: guest, title: "Dal", returnURL: "https://orders.example")

@@ -40,8 +40,8 @@ struct CircleRoutes: Sendable {
     }
     router.answer(.post, "circles/{circle}/members/{phone}/accept", staff: .till) { call in
       let circle = try await directory.acceptInvitation(
-        call.tenant, call.parameter("circle"), try tenant.phone(call.parameter("phone"), "phone"),
-        staff: call.member, if: call.condition)
+        call.tenant, call.parameter("circle"), try tenant.phone(call.parameter("phone"), "phone"), staff: call.member,
+        if: call.condition)
       return .entity(circle.version) { $0.circle(circle) }
     }
     router.answer(.delete, "circles/{circle}/members/{phone}", staff: .till) { call in

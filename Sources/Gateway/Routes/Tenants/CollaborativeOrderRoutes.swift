@@ -83,7 +83,7 @@ struct CollaborativeOrderRoutes: Sendable {
       let asked = try TenantsCharges(try await call.body())
       return answer(
         try await orders.setCharges(
-          call.tenant, asked.request, call.parameter("order"),
+          call.tenant, call.parameter("order"), asked.request,
           operation: try call.operation(otherwise: services.makeName())))
     }
   }
@@ -110,9 +110,9 @@ struct CollaborativeOrderRoutes: Sendable {
     switch participant {
     case .phone(let text):
       let phone = try services.tenant.phone(text, "phone")
-      return answer(try await orders.perform(call.tenant, command, order, by: phone, operation: operation))
+      return answer(try await orders.perform(call.tenant, order, command, by: phone, operation: operation))
     case .id(let id):
-      return answer(try await orders.perform(call.tenant, command, order, as: id, operation: operation))
+      return answer(try await orders.perform(call.tenant, order, command, as: id, operation: operation))
     }
   }
 

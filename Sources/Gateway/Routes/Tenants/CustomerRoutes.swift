@@ -50,8 +50,7 @@ struct CustomerRoutes: Sendable {
       let asked = try NumberRequest(try await call.body())
       let customer = try await directory.changeNumber(
         call.tenant, from: try tenant.phone(call.parameter("phone"), "phone"),
-        to: try tenant.phone(asked.phone, "phone"),
-        by: call.member, if: call.condition)
+        to: try tenant.phone(asked.phone, "phone"), by: call.member, if: call.condition)
       return .entity(customer.version) { $0.customer(customer) }
     }
     router.answer(.get, "{phone}/orders", staff: .till) { call in

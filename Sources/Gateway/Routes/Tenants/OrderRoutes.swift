@@ -17,8 +17,7 @@ struct OrderRoutes: Sendable {
       let currency = try await directory.currency(of: call.tenant) ?? tenant.currency
       let asked = try OrderRequest(try await call.body(), currency: currency)
       let order = try await directory.createOrder(
-        call.tenant, try tenant.phone(asked.phone, "phone"),
-        OrderDraft(session: asked.session, kind: asked.kind, items: asked.items), currency: currency,
+        call.tenant, try tenant.phone(asked.phone, "phone"), asked.draft, currency: currency,
         id: try call.repeatable("order"), by: call.member)
       return .entity(order.version, status: .created) { $0.order(order, showsCustomer: call.showsCustomers) }
     }

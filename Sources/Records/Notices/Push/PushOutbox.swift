@@ -133,8 +133,7 @@ extension RecordTransaction {
       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, 0)
       ON CONFLICT (browser, subject) DO UPDATE SET notice = excluded.notice, text = excluded.text,
         is_urgent = excluded.is_urgent, ends_at = excluded.ends_at, due_at = excluded.due_at, owner = NULL, tries = 0
-      """,
-      subscription.browser, notice.subject, notice.id, subscription.host,
+      """, subscription.browser, notice.subject, notice.id, subscription.host,
       String(decoding: notice.message(to: subscription, from: restaurant), as: UTF8.self), notice.kind.isUrgent,
       notice.end, now)
   }

@@ -82,8 +82,7 @@ extension Notices {
       let others = known.filter { $0.browser != id }
       if case .participant(_, let room) = reader, others.count == known.count {
         let most = PushSubscription.maxPerRoom
-        let all = try records.run(
-          "SELECT browser FROM push_subscriptions WHERE room = $1 LIMIT $2", room, most)
+        let all = try records.run("SELECT browser FROM push_subscriptions WHERE room = $1 LIMIT $2", room, most)
         guard all.count < most else {
           throw RecordRejection(.limitExceeded, "at most \(most) browsers get an order's notices")
         }
@@ -97,8 +96,7 @@ extension Notices {
         INSERT INTO push_browsers (id, url, key, secret, language, pages, renewed_at) VALUES ($1, $2, $3, $4, $5, $6, $7)
         ON CONFLICT (id) DO UPDATE SET key = excluded.key, secret = excluded.secret, language = excluded.language,
           pages = excluded.pages, renewed_at = excluded.renewed_at
-        """,
-        id, url.text, keys.key, keys.secret, asked.language, pages, now)
+        """, id, url.text, keys.key, keys.secret, asked.language, pages, now)
       try records.run(
         """
         INSERT INTO push_subscriptions (room, participant, tenant, phone, browser, kinds, renewed_at)
