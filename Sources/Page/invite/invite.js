@@ -1,7 +1,7 @@
 import { button, icon, make } from "../shared/dom.js";
 import { invitationTo, remindOthers, replaceInvitation } from "../shared/entry.js";
 import { reason } from "../shared/http.js";
-import { say, sheet } from "../shared/sheet.js";
+import { attempt, say, sheet } from "../shared/sheet.js";
 import { names, words } from "../shared/text.js";
 
 /** @import { Session } from "../shared/session.js" */
@@ -117,12 +117,10 @@ export async function invite(session) {
       ),
     ),
     mayReplace && button(words.newLink, async () => {
-      try {
+      await attempt(async () => {
         await replaceInvitation(entry);
         close(true);
-      } catch (error) {
-        say(reason(error));
-      }
+      });
     }, "quiet"),
   ]);
   if (isReplaced) await invite(session);

@@ -1,6 +1,5 @@
 import { button, make } from "../shared/dom.js";
-import { reason } from "../shared/http.js";
-import { say, sheet } from "../shared/sheet.js";
+import { attempt, sheet } from "../shared/sheet.js";
 import { names, words } from "../shared/text.js";
 
 /** @import { Customer } from "./customer.js" */
@@ -38,14 +37,7 @@ export async function circles({ ask }, order, wanted) {
    *
    * @param {() => Promise<unknown>} deed
    */
-  const act = (deed) => async () => {
-    try {
-      await deed();
-      await draw();
-    } catch (error) {
-      say(reason(error));
-    }
-  };
+  const act = (deed) => () => attempt(() => deed().then(draw));
 
   /** @param {Circle} circle */
   const row = ({ id, name, members, activeOrders }) => {

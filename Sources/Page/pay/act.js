@@ -1,6 +1,5 @@
 import { make } from "../shared/dom.js";
-import { reason } from "../shared/http.js";
-import { say } from "../shared/sheet.js";
+import { attempt } from "../shared/sheet.js";
 
 /**
  * @import { Bill } from "./bill.js"
@@ -23,14 +22,11 @@ export function actButton(kind, text, watch, act) {
   const button = make(kind, {
     type: "button",
     onclick: async () => {
-      if (isBusy || !watch.bill) return;
+      const { bill } = watch;
+      if (isBusy || !bill) return;
       isBusy = true;
       button.ariaBusy = "true";
-      try {
-        await act(watch.bill);
-      } catch (error) {
-        say(reason(error));
-      }
+      await attempt(() => act(bill));
       button.ariaBusy = "false";
       isBusy = false;
       watch.look();

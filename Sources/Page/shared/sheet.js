@@ -146,3 +146,12 @@ export function say(text, action) {
   // Long messages take longer to read.
   setTimeout(end, Math.max(action ? 8000 : 4000, text.length * 100));
 }
+
+/** Does something, and says why if it fails. @param {() => unknown} deed */
+export async function attempt(deed) {
+  try {
+    await deed();
+  } catch (error) {
+    say(reason(error));
+  }
+}

@@ -7,7 +7,7 @@
 import { copyButton, whatsApp } from "../../invite/invite.js";
 import { make } from "../../shared/dom.js";
 import { reason, Refused } from "../../shared/http.js";
-import { say, sheet } from "../../shared/sheet.js";
+import { attempt, say, sheet } from "../../shared/sheet.js";
 import { ask, restaurant } from "../data/api.js";
 import { addressParts, pathOf } from "../data/customers.js";
 import { words } from "../data/words.js";
@@ -123,12 +123,10 @@ export async function erase(customer) {
 
 /** Saves everything that is known of a customer as a file. @param {Customer} customer */
 export async function save(customer) {
-  try {
+  await attempt(async () => {
     const text = JSON.stringify(await ask(`${pathOf(customer)}/export`), null, 2);
     saveFile(new Blob([text], { type: "application/json" }), `${customer.phone}.json`);
-  } catch (error) {
-    say(reason(error));
-  }
+  });
 }
 
 /** WhatsApp needs the country code. Numbers of ten digits are Indian. @param {string} phone */
@@ -160,10 +158,8 @@ export async function link(customer) {
 /** Ends all links that a customer has got. @param {Customer} customer */
 export async function revoke(customer) {
   if (!await confirm(`${words.revokeLinks}: ${customer.name}`, [words.sureToRevoke], words.revokeLinks)) return;
-  try {
+  await attempt(async () => {
     await ask(`${pathOf(customer)}/links`, { method: "DELETE" });
     say(words.linksRevoked);
-  } catch (error) {
-    say(reason(error));
-  }
+  });
 }

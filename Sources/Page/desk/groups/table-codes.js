@@ -1,6 +1,6 @@
 import { button, list, make } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
-import { say, sheet } from "../../shared/sheet.js";
+import { attempt, say, sheet } from "../../shared/sheet.js";
 import { locale } from "../../shared/text.js";
 import { ask, may, restaurant } from "../data/api.js";
 import { words } from "../data/words.js";
@@ -41,13 +41,11 @@ export async function showCodes(member) {
     if (!await confirm(`${words.atTable(table)}: ${words.replaceCode}`, [words.sureToReplaceCode], words.replaceCode)) {
       return;
     }
-    try {
+    await attempt(async () => {
       const made = await ask(`/tables/${encodeURIComponent(table)}/replace`, { method: "POST" });
       showCode(made);
       await read();
-    } catch (error) {
-      say(reason(error));
-    }
+    });
   };
   try {
     await read();
@@ -62,14 +60,12 @@ export async function showCodes(member) {
       onsubmit: async (event) => {
         event.preventDefault();
         const table = name.value.trim();
-        try {
+        await attempt(async () => {
           const made = await ask(`/tables/${encodeURIComponent(table)}`, { method: "PUT" });
           form.reset();
           await read();
           showCode(made);
-        } catch (error) {
-          say(reason(error));
-        }
+        });
       },
     },
     make("label", null, words.tableName, name),
@@ -108,12 +104,10 @@ const showCode = (code) =>
 export async function clear(table) {
   const title = `${words.atTable(table)}: ${words.newGuestsShort}`;
   if (!await confirm(title, [words.sureToClear], words.newGuestsShort, "main")) return;
-  try {
+  await attempt(async () => {
     await ask(`/tables/${encodeURIComponent(table)}/clear`, { method: "POST" });
     say(`${words.atTable(table)}: ${words.cleared}`);
-  } catch (error) {
-    say(reason(error));
-  }
+  });
 }
 
 /** Prints codes to cut out. @param {Code[]} codes */

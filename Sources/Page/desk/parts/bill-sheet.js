@@ -1,7 +1,6 @@
 import { sum } from "../../client/money.js";
 import { button, make } from "../../shared/dom.js";
-import { reason } from "../../shared/http.js";
-import { say, sheet } from "../../shared/sheet.js";
+import { attempt, say, sheet } from "../../shared/sheet.js";
 import { money } from "../../shared/text.js";
 import { groupOf, paid } from "../data/bill-facts.js";
 import { words } from "../data/words.js";
@@ -50,12 +49,10 @@ export const billLink = (id, close) =>
 export async function cancelBill(bill, bills) {
   const lines = [words.sureToCancel, moneyBack(bill)];
   if (!await confirm(words.cancelOrder, lines, words.cancelOrder)) return;
-  try {
+  await attempt(async () => {
     await bills.change(`/bills/${encodeURIComponent(bill.orderId)}/cancel`);
     say(words.moved(groupOf(bill), words.status_cancelled));
-  } catch (error) {
-    say(reason(error));
-  }
+  });
 }
 
 /**

@@ -1,6 +1,6 @@
 import { button, icon, make, write } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
-import { say, sheet } from "../../shared/sheet.js";
+import { attempt, say, sheet } from "../../shared/sheet.js";
 import { dayAndTime } from "../../shared/text.js";
 import { ask } from "../data/api.js";
 import { words } from "../data/words.js";
@@ -84,11 +84,7 @@ export class Staff {
 
   /** Carries out a change and shows the result, or why it was refused. @param {() => Promise<unknown>} [change] */
   async #change(change) {
-    try {
-      await change?.();
-    } catch (error) {
-      say(reason(error));
-    }
+    await attempt(() => change?.());
     await this.load();
   }
 
