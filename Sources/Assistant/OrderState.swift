@@ -54,35 +54,20 @@ package struct OrderState: Sendable, Equatable {
 
   // MARK: As JSON
 
-  package var text: String {
-    var writer = JSONWriter()
-    write(to: &writer)
-    return String(decoding: writer.bytes, as: UTF8.self)
-  }
+  package var text: String { JSONWriter.text { write(to: &$0) } }
 
   package func write(to writer: inout JSONWriter) {
     writer.beginObject()
-    writer.key("customer")
-    if let customer { writer.customer(customer) } else { writer.null() }
-    writer.key("circle")
-    if let circle {
-      writer.beginObject()
+    writer.nullable("customer", customer) { writer, customer in writer.customer(customer) }
+    writer.nullable("circle", circle) { writer, circle in
       writer.field("id", circle.id)
       writer.field("name", circle.name)
-      writer.endObject()
-    } else {
-      writer.null()
     }
-    writer.key("order")
-    if let order {
-      writer.beginObject()
+    writer.nullable("order", order) { writer, order in
       writer.field("id", order.id)
       writer.field("circleId", order.circle)
       writer.field("participantId", order.participant.value)
       writer.field("status", order.status)
-      writer.endObject()
-    } else {
-      writer.null()
     }
     writer.endObject()
   }
@@ -126,21 +111,21 @@ extension Address {
 extension JSONWriter {
   /// Unknown fields are written as null.
   mutating func customer(_ customer: OrderState.Customer) {
-    beginObject()
     nullable("name", customer.name)
     field("phone", customer.phone.text)
     nullable("email", customer.email)
-    key("deliveryAddress")
-    if let address = customer.deliveryAddress {
-      beginObject()
-      for (name, value) in address.parts { field(name, value) }
-      endObject()
-    } else {
-      null()
+    nullable("deliveryAddress", customer.deliveryAddress) { writer, address in
+      for (name, value) in address.parts { writer.field(name, value) }
     }
     key("confirmedAt")
     if let confirmedAt = customer.confirmedAt { integer(confirmedAt.millis) } else { null() }
-    endObject()
+  }
+
+  fileprivate mutating func nullable<Value>(
+    _ key: StaticString, _ value: Value?, _ fields: (inout JSONWriter, Value) -> Void
+  ) {
+    guard let value else { return nullable(key, nil) }
+    object(key) { fields(&$0, value) }
   }
 
   private mutating func nullable(_ key: StaticString, _ value: String?) {

@@ -20,7 +20,7 @@ extension ToolRegistry {
       case .mcp:
         let registry = namingConversations
         writer.field("instructions", registry.instructions)
-        writer.array("tools", registry.tools) { writer, tool in writer.mcp(tool) }
+        writer.objects("tools", registry.tools) { writer, tool in writer.mcp(tool) }
       }
     }
   }
@@ -51,14 +51,6 @@ extension ToolRegistry {
 }
 
 extension JSONWriter {
-  /// A field with an object.
-  mutating func object(_ key: StaticString, _ fields: (inout JSONWriter) -> Void) {
-    self.key(key)
-    beginObject()
-    fields(&self)
-    endObject()
-  }
-
   fileprivate mutating func function(_ tool: Tool) {
     field("name", tool.name)
     field("description", tool.description)
@@ -70,7 +62,6 @@ extension JSONWriter {
 
   /// A tool in `tools/list`.
   mutating func mcp(_ tool: Tool) {
-    beginObject()
     field("name", tool.name)
     field("title", tool.title)
     field("description", tool.description)
@@ -84,6 +75,5 @@ extension JSONWriter {
       if tool.effect != .reads { writer.field("destructiveHint", tool.effect == .changes) }
       writer.field("openWorldHint", false)
     }
-    endObject()
   }
 }

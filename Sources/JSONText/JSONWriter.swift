@@ -240,6 +240,21 @@ public struct JSONWriter: ~Copyable {
     return writer.bytes
   }
 
+  /// What `write` writes, as a string.
+  public static func text(_ write: (inout JSONWriter) -> Void) -> String {
+    var writer = JSONWriter()
+    write(&writer)
+    return String(decoding: writer.bytes, as: UTF8.self)
+  }
+
+  /// A field with an object, whose fields `fields` writes.
+  public mutating func object(_ key: StaticString, _ fields: (inout JSONWriter) -> Void) {
+    self.key(key)
+    beginObject()
+    fields(&self)
+    endObject()
+  }
+
   /// A field with an array.
   @inlinable
   public mutating func array<Element>(

@@ -88,8 +88,7 @@ extension RecordTransaction {
 extension Directory {
   /// - Throws: the allowance's refusal if no use is left.
   package func use(_ allowance: Allowance) async throws {
-    let now = now()
-    try await store.writeRecords { try $0.use(allowance, at: now) }
+    try await writeNow { try $0.use(allowance, at: $1) }
   }
 
   /// Deletes the counts of periods that have ended.

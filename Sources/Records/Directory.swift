@@ -38,6 +38,14 @@ extension Directory {
   /// How many rows one transaction changes. A long transaction would delay the rooms in the same store.
   static let partSize = 200
 
+  /// Runs `body` in a transaction. It gets the same time if it is repeated.
+  func writeNow<Value: Sendable>(
+    _ body: @escaping @Sendable (any RecordTransaction, _ now: Timestamp) throws -> Value
+  ) async throws -> Value {
+    let now = now()
+    return try await store.writeRecords { try body($0, now) }
+  }
+
   /// Repeats a change in separate transactions until it finds fewer than `partSize` rows.
   func inParts(_ change: @escaping @Sendable (any RecordTransaction) throws -> Int) async throws {
     while try await store.writeRecords(change) == Self.partSize {}

@@ -106,7 +106,7 @@ extension InputObject {
 }
 
 /// Records in JSON use the field names that the first clients know, amounts in major units and times in milliseconds
-/// since 1970.
+/// since 1970. Their methods write only the fields; `object` and `objects` add the braces.
 extension JSONWriter {
   mutating func times(_ createdAt: Timestamp, _ updatedAt: Timestamp, _ version: Int64) {
     field("createdAt", createdAt.millis)

@@ -46,7 +46,7 @@ struct AllowanceTests {
     try await withNotices(engine) { scene in
       let (directory, room) = (scene.node.directory, StoreTesting.room("dinner"))
       let made = try await untilRefused { _ in
-        _ = try await directory.withdraw(try await directory.invite("t", to: room).id) { _ in true }
+        _ = try await directory.withdraw("t", try await directory.invite("t", to: room).id)
       }
       #expect(made == (Invitation.maxOfHost, .tooManyInvitations))
       _ = try await directory.invite("t", to: room, atMost: Invitation.maxOfTenant)

@@ -48,10 +48,10 @@ struct InvitationTests {
       } == .invitationEnded)
     let long = try await directory.invite("t", to: Self.room)
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.withdraw(long.id) { $0.tenant == "u" } }
+      try await DirectoryHarness.refusal { _ = try await directory.withdraw("u", long.id) }
         == .invitationNotFound)
-    let withdrawn = try await directory.withdraw(long.id) { $0.tenant == "t" }
-    #expect(try await directory.withdraw(long.id) { _ in true } == withdrawn)
+    let withdrawn = try await directory.withdraw("t", long.id)
+    #expect(try await directory.withdraw("t", long.id) == withdrawn)
     #expect(
       try await DirectoryHarness.refusal { _ = try await directory.invitation(withCode: long.code) } == .invitationEnded
     )
@@ -79,7 +79,7 @@ struct InvitationTests {
     #expect(second != first)
     #expect(try await directory.seat(table, after: first) == second)
     #expect(try await directory.invitation(withCode: table.code).room == second)
-    _ = try await directory.withdraw(table.id) { _ in true }
+    _ = try await directory.withdraw("t", table.id)
     #expect(try await directory.tableInvitations(of: "t").isEmpty)
     #expect(try await directory.inviteToTable("t", "12").invitation.code != table.code)
     await harness.store.close()

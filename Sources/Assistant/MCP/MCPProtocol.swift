@@ -206,7 +206,7 @@ struct MCPProtocol: Sendable {
       first = start
     }
     return reply.cacheable { writer in
-      writer.array("tools", registry.tools[first...]) { writer, tool in writer.mcp(tool) }
+      writer.objects("tools", registry.tools[first...]) { writer, tool in writer.mcp(tool) }
     }
   }
 

@@ -20,7 +20,7 @@ extension Tool {
       }
     return ToolOutcome(
       .done("ok", message) { writer in
-        writer.array("circles", circles) { writer, circle in writer.circle(circle, seenBy: phone) }
+        writer.objects("circles", circles) { writer, circle in writer.circle(circle, seenBy: phone) }
       })
   }
 
@@ -41,8 +41,7 @@ extension Tool {
       id: call.id(of: "circle"), isLimited: true)
     return ToolOutcome(
       .done("created", "The circle \(circle.name) is there. Whom would you like to invite?") { writer in
-        writer.key("circle")
-        writer.circle(circle, seenBy: phone)
+        writer.object("circle") { $0.circle(circle, seenBy: phone) }
         writer.field("circleId", circle.id)
       }, .circle(OrderState.CircleNote(circle)))
   }
@@ -100,14 +99,12 @@ extension OrderState.CircleNote {
 
 extension JSONWriter {
   fileprivate mutating func circle(_ circle: Circle, seenBy phone: PhoneNumber) {
-    beginObject()
     field("id", circle.id)
     field("name", circle.name)
     field("type", circle.kind.rawValue)
     field("memberCount", circle.members.count)
     field("role", circle[phone]?.role.rawValue)
     field("membership", circle[phone]?.status.rawValue)
-    endObject()
   }
 
   /// Of others' numbers only the last two digits are shown, as in rooms.

@@ -34,8 +34,7 @@ extension Tool {
       confirmedAt: call.services.now())
     return ToolOutcome(
       .done("saved", "Customer info saved: \(customer.name)") { writer in
-        writer.key("customer")
-        writer.customer(noted)
+        writer.object("customer") { $0.customer(noted) }
         writer.field("customerId", customer.id)
         writer.field("isNewCustomer", isNew)
         writer.field("phoneReadBack", phone.readBack)

@@ -249,31 +249,27 @@ extension JSONWriter {
   /// The fields of an order that an agent needs.
   mutating func order(_ view: CollaborativeOrderView) {
     let order = view.state
-    key("order")
-    beginObject()
-    field("id", view.order.id)
-    field("seq", (view.sequence ?? .zero).number)
-    field("status", order.status.rawValue)
-    field("currency", order.currency.code)
-    objects("participants", order.participants) { writer, participant in
-      writer.field("id", participant.id.value)
-      writer.field("name", participant.name)
-      writer.field("role", word: participant.id == order.owner ? "owner" : "member")
-      writer.field("ready", participant.isReady)
+    object("order") { writer in
+      writer.field("id", view.order.id)
+      writer.field("seq", (view.sequence ?? .zero).number)
+      writer.field("status", order.status.rawValue)
+      writer.field("currency", order.currency.code)
+      writer.objects("participants", order.participants) { writer, participant in
+        writer.field("id", participant.id.value)
+        writer.field("name", participant.name)
+        writer.field("role", word: participant.id == order.owner ? "owner" : "member")
+        writer.field("ready", participant.isReady)
+      }
+      writer.objects("items", order.items) { writer, item in writer.item(item, order.currency) }
+      writer.money("total", order.total, order.currency)
     }
-    array("items", order.items) { writer, item in writer.item(item, order.currency) }
-    money("total", order.total, order.currency)
-    endObject()
   }
 
   fileprivate mutating func item(_ item: OrderItem?, of view: CollaborativeOrderView) {
-    guard let item else { return }
-    key("item")
-    self.item(item, view.state.currency)
+    if let item { object("item") { $0.item(item, view.state.currency) } }
   }
 
   private mutating func item(_ item: OrderItem, _ currency: Currency) {
-    beginObject()
     field("id", item.id)
     field("dishName", item.dishName)
     field("dishType", item.dishType.rawValue)
@@ -286,6 +282,5 @@ extension JSONWriter {
     }
     field("customization", item.customization)
     field("addedByName", item.addedByName)
-    endObject()
   }
 }

@@ -15,7 +15,7 @@ extension Tool {
     let orders = try await call.directory.orders(call.tenant, of: try call.customer(), size: limit).entries
     return ToolOutcome(
       .done("ok", orders.first.map { "Your last order was \($0.spoken)." } ?? "You have not ordered yet.") { writer in
-        writer.array("orders", orders) { writer, order in writer.order(order) }
+        writer.objects("orders", orders) { writer, order in writer.order(order) }
       })
   }
 
@@ -33,8 +33,7 @@ extension Tool {
     let order = try await call.orderAgain(for: phone)
     return ToolOutcome(
       .done("placed", "I have ordered again: \(order.spoken).") { writer in
-        writer.key("order")
-        writer.order(order)
+        writer.object("order") { $0.order(order) }
       })
   }
 
@@ -80,7 +79,7 @@ extension Tool {
     return ToolOutcome(
       .done(dishes.isEmpty ? "nothing_found" : "ok", message) { writer in
         writer.field("currency", menu.currency.code)
-        writer.array("dishes", dishes) { writer, dish in writer.dish(dish, menu.currency) }
+        writer.objects("dishes", dishes) { writer, dish in writer.dish(dish, menu.currency) }
         writer.field("more", all.count > dishes.count)
       })
   }
@@ -123,7 +122,6 @@ extension PlacedOrder {
 
 extension JSONWriter {
   fileprivate mutating func dish(_ dish: Menu.Dish, _ currency: Currency) {
-    beginObject()
     field("name", dish.name)
     field("dishType", dish.type.rawValue)
     if dish.isUnmarked { field("unmarked", true) }
@@ -138,7 +136,6 @@ extension JSONWriter {
         writer.prices("options", group.options.filter(\.isAvailable).map { ($0.name, $0.price) }, currency)
       }
     }
-    endObject()
   }
 
   private mutating func prices(_ name: StaticString, _ entries: [(name: String, price: Money)], _ currency: Currency) {

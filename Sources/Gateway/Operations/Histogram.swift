@@ -28,11 +28,6 @@ package struct DurationCounts: Sendable, Equatable {
   private(set) var buckets: [Int64]
   private(set) var totalNanoseconds: Int64
 
-  init(buckets: [Int64], totalNanoseconds: Int64) {
-    self.buckets = buckets
-    self.totalNanoseconds = totalNanoseconds
-  }
-
   static func bucket(of nanoseconds: Int64) -> Int {
     boundsMillis.firstIndex { nanoseconds <= $0 * 1_000_000 } ?? boundsMillis.count
   }

@@ -104,13 +104,11 @@ package struct OrderPage: Sendable {
       writer.field("display", "standalone")
       writer.field("background_color", "#faf6f1")
       writer.field("theme_color", "#faf6f1")
-      writer.array("icons", [("icon.svg", "any"), ("icon.png", "512x512")]) { writer, icon in
-        writer.beginObject()
+      writer.objects("icons", [("icon.svg", "any"), ("icon.png", "512x512")]) { writer, icon in
         writer.field("src", "/page/\(version)/design/\(icon.0)")
         writer.field("type", Self.type(of: icon.0))
         writer.field("sizes", icon.1)
         writer.field("purpose", "any maskable")
-        writer.endObject()
       }
     }
   }

@@ -73,12 +73,8 @@ struct PageDocument: Sendable {
     html(for: front.restaurant) { writer in
       writer.field("isSample", front.isSample)
       writer.field("letsGuestsBegin", front.letsGuestsBegin)
-      if !front.payments.ways.isEmpty {
-        writer.key("payments")
-        writer.paymentRules(front.payments)
-      }
-      writer.key("menu")
-      writer.menu(front.menu)
+      if !front.payments.ways.isEmpty { writer.object("payments") { $0.paymentRules(front.payments) } }
+      writer.object("menu") { $0.menu(front.menu) }
     }
   }
 

@@ -53,16 +53,12 @@ struct Problem: Error, Sendable, Equatable {
   }
 
   var json: [UInt8] {
-    var writer = JSONWriter(reservingCapacity: 256)
-    writer.beginObject()
-    writer.field("type", "urn:stonepot:problem:\(code)")
-    writer.field("title", title)
-    writer.field("status", Int(status))
-    writer.field("code", code)
-    if let detail {
+    JSONWriter.object { writer in
+      writer.field("type", "urn:stonepot:problem:\(code)")
+      writer.field("title", title)
+      writer.field("status", Int(status))
+      writer.field("code", code)
       writer.field("detail", detail)
     }
-    writer.endObject()
-    return writer.bytes
   }
 }

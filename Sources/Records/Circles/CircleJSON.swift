@@ -40,7 +40,6 @@ extension Circle.Kind: FieldValue {}
 
 extension JSONWriter {
   package mutating func circle(_ circle: Circle) {
-    beginObject()
     field("id", circle.id)
     field("tenantId", circle.tenant)
     field("name", circle.name)
@@ -50,7 +49,6 @@ extension JSONWriter {
     members(of: circle)
     array("activeOrders", circle.activeOrders) { writer, order in writer.string(order) }
     times(circle.createdAt, circle.updatedAt, circle.version)
-    endObject()
   }
 
   package mutating func members(of circle: Circle) {
@@ -65,7 +63,6 @@ extension JSONWriter {
   /// A circle in a member's data export, without the others' numbers.
   package mutating func membership(_ circle: Circle, of phone: PhoneNumber) {
     guard let member = circle[phone] else { preconditionFailure("a circle of somebody who is not in it") }
-    beginObject()
     field("id", circle.id)
     field("name", circle.name)
     field("type", circle.kind.rawValue)
@@ -73,13 +70,11 @@ extension JSONWriter {
     field("status", member.status.rawValue)
     field("joinedAt", member.joinedAt.millis)
     if circle.createdBy == .customer(phone) { field("createdBy", phone.text) }
-    endObject()
   }
 
   /// A circle as a member sees it, with the others' names. Of invited people who have not accepted, only the last
   /// digits of the number are shown.
   package mutating func circle(_ circle: Circle, with names: [PhoneNumber: String], seenBy phone: PhoneNumber) {
-    beginObject()
     field("id", circle.id)
     field("name", circle.name)
     field("type", circle.kind.rawValue)
@@ -95,7 +90,6 @@ extension JSONWriter {
       if member.phone == phone { writer.field("isYou", true) }
     }
     array("activeOrders", circle.activeOrders) { writer, order in writer.string(order) }
-    endObject()
   }
 }
 

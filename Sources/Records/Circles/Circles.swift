@@ -108,8 +108,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, by staff: StaffMember?, if condition: Precondition,
     _ change: @escaping @Sendable (inout Circle, _ now: Timestamp, any RecordTransaction) throws -> Bool
   ) async throws -> Circle {
-    let now = now()
-    return try await store.writeRecords { records in
+    try await writeNow { records, now in
       let before = try records.requireCircle(tenant, id)
       try condition.check(before.version)
       var circle = before
@@ -186,10 +185,7 @@ extension Circle {
 /// Without its members and orders.
 extension Circle: StoredRecord {
   enum Column: String, TableColumn {
-    case id, tenant, name, type, status, version
-    case createdBy = "created_by"
-    case createdAt = "created_at"
-    case updatedAt = "updated_at"
+    case id, tenant, name, type, status, version, createdBy, createdAt, updatedAt
   }
 
   static let table = Table<Column>("circles", key: [.id], fixed: [.tenant, .createdAt])

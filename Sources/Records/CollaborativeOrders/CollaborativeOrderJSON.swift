@@ -5,6 +5,8 @@ package import Wire
 
 /// `{phone, orderType?}`: starts an order.
 package struct StartRequest: RecordRequest, Equatable {
+  package static let others = OtherFields.ignored(unlessLike: ["orderType"])
+
   package let phone: String
   package let kind: PlacedOrder.Kind
 
@@ -17,6 +19,9 @@ package struct StartRequest: RecordRequest, Equatable {
 /// `{phone, dishName, quantity?, dishType?, price?, size?, options?, customization?, id?}`: adds a dish for a
 /// participant.
 package struct DishRequest: RecordRequest, Equatable {
+  package static let others = OtherFields.ignored(
+    unlessLike: ["quantity", "qty", "price", "dishType", "size", "options", "customization", "note", "notes"])
+
   package let phone: String
   package let item: OrderCommand.NewItem
 
@@ -35,6 +40,9 @@ package struct DishRequest: RecordRequest, Equatable {
 
 /// An operation of a participant: a message as over a WebSocket, with `phone` or `participantId`.
 package struct MemberOperation: RecordRequest, Equatable {
+  /// As in a room's messages.
+  package static let others = OtherFields.ignored()
+
   package enum Participant: Equatable, Sendable {
     case phone(String)
     case id(ParticipantID)
@@ -92,7 +100,6 @@ extension JSONWriter {
   package mutating func collaborativeOrder(
     _ order: CollaborativeOrderRecord, _ state: CollaborativeOrder?, at sequence: SequenceNumber?
   ) {
-    beginObject()
     field("id", order.id)
     field("orderType", order.kind.rawValue)
     if let sequence { field("seq", sequence.number) }
@@ -107,16 +114,13 @@ extension JSONWriter {
       field("createdAt", order.createdAt.millis)
       field("updatedAt", order.updatedAt.millis)
     }
-    endObject()
   }
 
   /// What each participant would owe now.
   package mutating func preview(_ shares: [Share], of state: CollaborativeOrder) {
-    beginObject()
     money("total", state.total, state.currency)
     split(state.split, state.currency)
     payers(state.payers)
     self.shares(shares, state.currency)
-    endObject()
   }
 }

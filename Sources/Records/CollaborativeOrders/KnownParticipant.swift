@@ -16,9 +16,7 @@ package struct KnownParticipant: Equatable, Sendable {
 
 extension KnownParticipant: StoredRecord {
   enum Column: String, TableColumn {
-    case tenant, phone, participant, name
-    case collaborativeOrder = "collaborative_order"
-    case joinedAt = "joined_at"
+    case tenant, phone, participant, name, collaborativeOrder, joinedAt
   }
 
   static let table = Table<Column>("order_participants", key: [.collaborativeOrder, .phone])

@@ -136,10 +136,7 @@ extension RecordEvent {
     _ type: RecordEventType, of order: CollaborativeOrderRecord, _ state: CollaborativeOrder? = nil,
     at sequence: SequenceNumber? = nil
   ) {
-    var writer = JSONWriter()
-    writer.collaborativeOrder(order, state, at: sequence)
-    self.init(
-      type, tenant: order.tenant, key: "\(order.id)/\(sequence?.number ?? 0)", at: order.updatedAt,
-      data: writer.bytes)
+    let data = JSONWriter.object { $0.collaborativeOrder(order, state, at: sequence) }
+    self.init(type, tenant: order.tenant, key: "\(order.id)/\(sequence?.number ?? 0)", at: order.updatedAt, data: data)
   }
 }

@@ -4,16 +4,8 @@ import Store
 
 extension CollaborativeOrderRecord: StoredRecord {
   enum Column: String, TableColumn {
-    case id, tenant, circle, status, state, total, deadline, version
-    case sessionID = "session_id"
-    case initiatedBy = "initiated_by"
-    case orderType = "order_type"
-    case forMembers = "for_members"
-    case isOpen = "is_open"
-    case splitType = "split_type"
-    case finalizedAt = "finalized_at"
-    case createdAt = "created_at"
-    case updatedAt = "updated_at"
+    case id, tenant, circle, status, state, total, deadline, version, sessionID, initiatedBy, orderType, forMembers
+    case isOpen, splitType, finalizedAt, createdAt, updatedAt
   }
 
   static let table = Table<Column>(

@@ -74,8 +74,7 @@ extension Directory {
     _ tenant: TenantID, _ call: AnsweredCall?, in id: String,
     changing change: @escaping @Sendable (String, PhoneNumber?) throws -> (orderState: String, phone: PhoneNumber?)
   ) async throws -> AnsweredCall? {
-    let now = now()
-    return try await store.writeRecords { records in
+    try await writeNow { records, now in
       let session = try records.requireSession(tenant, id)
       if let call, let known = try records.answeredCall(call.id, in: session.id) { return known }
       let (orderState, phone) = try change(session.orderState, session.phone)
@@ -138,10 +137,7 @@ extension RecordTransaction {
 
 extension AssistantSession: StoredRecord {
   enum Column: String, TableColumn {
-    case id, tenant, phone, version
-    case orderState = "order_state"
-    case createdAt = "created_at"
-    case updatedAt = "updated_at"
+    case id, tenant, phone, version, orderState, createdAt, updatedAt
   }
 
   static let table = Table<Column>("assistant_sessions", key: [.id])

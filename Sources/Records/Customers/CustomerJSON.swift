@@ -5,6 +5,9 @@ package import Wire
 
 /// `{phone, name?, email?, language?, deliveryAddress?, addressLabel?}`
 package struct CustomerRequest: RecordRequest, Equatable {
+  package static let others = OtherFields.ignored(
+    unlessLike: ["name", "email", "language", "deliveryAddress", "address", "addressLabel"])
+
   package let phone: String
   package let change: CustomerChange
 
@@ -22,6 +25,8 @@ package struct CustomerRequest: RecordRequest, Equatable {
 
 /// `{text}`: a part of a name or a number.
 package struct CustomerSearch: RecordRequest, Equatable {
+  package static let others = OtherFields.ignored()
+
   package let text: String
 
   package init(from body: inout InputObject) throws(WireError) { text = try body.required("text") }
@@ -29,6 +34,8 @@ package struct CustomerSearch: RecordRequest, Equatable {
 
 /// `{phone}`: a customer's new number.
 package struct NumberRequest: RecordRequest, Equatable {
+  package static let others = OtherFields.ignored()
+
   package let phone: String
 
   package init(from body: inout InputObject) throws(WireError) { phone = try body.phone() }
@@ -62,31 +69,23 @@ extension Address: FieldValue {
 
 extension JSONWriter {
   package mutating func customer(_ customer: Customer) {
-    beginObject()
     field("id", customer.id)
     field("tenantId", customer.tenant)
     field("phone", customer.phone.text)
     field("name", customer.name)
     field("email", customer.email)
     field("language", customer.language?.rawValue)
-    if let address = customer.deliveryAddress {
-      key("deliveryAddress")
-      self.address(address)
-    }
+    if let address = customer.deliveryAddress { object("deliveryAddress") { $0.address(address) } }
     objects("addresses", customer.addresses) { writer, saved in
       writer.field("label", saved.label.rawValue)
       writer.field("isDefault", saved.isDefault)
-      writer.key("address")
-      writer.address(saved.address)
+      writer.object("address") { $0.address(saved.address) }
     }
     field("isVerified", customer.isVerified)
     times(customer.createdAt, customer.updatedAt, customer.version)
-    endObject()
   }
 
   private mutating func address(_ address: Address) {
-    beginObject()
     for (name, value) in address.parts { field(name, value) }
-    endObject()
   }
 }

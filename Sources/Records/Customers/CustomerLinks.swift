@@ -90,15 +90,14 @@ extension Directory {
   /// Ends all links that were created for a customer, and the notifications of browsers that have opened one.
   ///
   /// - Throws: `customer_not_found`.
-  package func revokeLinks(_ tenant: TenantID, _ phone: PhoneNumber, by author: StaffMember? = nil) async throws {
-    let now = now()
-    try await store.writeRecords { records in
+  package func revokeLinks(_ tenant: TenantID, _ phone: PhoneNumber, by staff: StaffMember? = nil) async throws {
+    try await writeNow { records, now in
       // A time that no link has, whatever this node's clock says.
       let millis = max(now.millis, try records.requireCustomer(tenant, phone).linksBeginAt.millis + 1)
       try records.run(
         "UPDATE customers SET links_revoked_at = $1 WHERE tenant = $2 AND phone = $3", millis, tenant, phone)
       try records.unsubscribeBrowsers(tenant, of: phone)
-      try records.log(StaffAction(.customerLinksRevoked), by: author, at: now)
+      try records.log(StaffAction(.customerLinksRevoked), by: staff, at: now)
     }
   }
 

@@ -11,8 +11,7 @@ extension Directory {
     if condition: Precondition = .none
   ) async throws -> (customer: Customer, isNew: Bool) {
     try change.check()
-    let now = now()
-    return try await store.writeRecords { records in
+    return try await writeNow { records, now in
       try records.log(StaffAction(.customerChanged), by: staff, at: now)
       guard var customer = try records.customer(tenant, phone) else {
         guard let name = change.name else { throw RecordRejection(.invalidField, "name must be given") }
@@ -51,12 +50,8 @@ extension RecordTransaction {
 
 extension Customer: StoredRecord {
   enum Column: String, TableColumn {
-    case tenant, phone, name, email, addresses, language, version
-    case isVerified = "is_verified"
-    case numberChangedAt = "number_changed_at"
-    case linksRevokedAt = "links_revoked_at"
-    case createdAt = "created_at"
-    case updatedAt = "updated_at"
+    case tenant, phone, name, email, addresses, language, version, isVerified, numberChangedAt, linksRevokedAt
+    case createdAt, updatedAt
   }
 
   static let table = Table<Column>("customers", key: [.tenant, .phone], fixed: [.createdAt])

@@ -8,7 +8,7 @@ extension Directory {
   ///
   /// - Throws: `customer_not_found`, `invalid_field`, `version_mismatch`.
   package func changeNumber(
-    _ tenant: TenantID, from old: PhoneNumber, to new: PhoneNumber, by author: StaffMember? = nil,
+    _ tenant: TenantID, from old: PhoneNumber, to new: PhoneNumber, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> Customer {
     guard old != new else { throw RecordRejection(.invalidField, "the customer has this number already") }
@@ -35,7 +35,7 @@ extension Directory {
       for traces in [earlier, try records.traces(tenant, of: old, since: since)] {
         try records.rewrite(traces, from: old, to: new)
       }
-      try records.log(StaffAction(.customerMerged), by: author, at: now)
+      try records.log(StaffAction(.customerMerged), by: staff, at: now)
       return customer
     }
   }

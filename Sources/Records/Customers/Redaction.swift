@@ -143,11 +143,7 @@ private enum VerbatimJSON {
     }
   }
 
-  var json: String {
-    var writer = JSONWriter()
-    write(to: &writer)
-    return String(decoding: writer.bytes, as: UTF8.self)
-  }
+  var json: String { JSONWriter.text { write(to: &$0) } }
 
   private func write(to writer: inout JSONWriter) {
     switch self {

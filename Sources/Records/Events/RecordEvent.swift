@@ -1,4 +1,3 @@
-import JSONText
 package import RoomCore
 package import Store
 

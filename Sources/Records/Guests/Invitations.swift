@@ -62,13 +62,13 @@ extension Directory {
   ///
   /// - Throws: `invitation_not_found` if the table has no code.
   package func replaceCode(
-    _ tenant: TenantID, ofTable table: String, by author: StaffMember? = nil
+    _ tenant: TenantID, ofTable table: String, by staff: StaffMember? = nil
   ) async throws -> Invitation {
     let new = try make(tenant, .table(table), .none)
     try await store.writeRecords { records in
       try records.withdrawInvitation(try records.requireInvitation(tenant, atTable: table).id, at: new.createdAt)
       try records.insert(InvitationRow(invitation: new))
-      try records.log(StaffAction(.tableCodeReplaced, table, table), by: author, at: new.createdAt)
+      try records.log(StaffAction(.tableCodeReplaced, table, table), by: staff, at: new.createdAt)
     }
     return new
   }
@@ -76,12 +76,11 @@ extension Directory {
   /// Makes the next guests at a table start a new order. The present one continues without it.
   ///
   /// - Throws: `invitation_not_found` if the table has no code.
-  package func clearTable(_ tenant: TenantID, _ table: String, by author: StaffMember? = nil) async throws {
-    let now = now()
-    try await store.writeRecords { records in
+  package func clearTable(_ tenant: TenantID, _ table: String, by staff: StaffMember? = nil) async throws {
+    try await writeNow { records, now in
       let id = try records.requireInvitation(tenant, atTable: table).id
       try records.run("UPDATE invitations SET session_id = NULL WHERE id = $1", id)
-      try records.log(StaffAction(.tableCleared, table), by: author, at: now)
+      try records.log(StaffAction(.tableCleared, table), by: staff, at: now)
     }
   }
 
@@ -112,17 +111,17 @@ extension Directory {
   ///
   /// - Throws: `invitation_not_found`.
   package func withdraw(
-    _ id: String, by author: StaffMember? = nil, if isIt: @escaping @Sendable (Invitation) -> Bool
+    _ tenant: TenantID, _ id: String, at place: Invitation.Place? = nil, by staff: StaffMember? = nil
   ) async throws -> Invitation {
-    let now = now()
-    return try await store.writeRecords { records in
-      guard var invitation = try records.invitations("id = $1", id).first?.invitation, isIt(invitation) else {
+    try await writeNow { records, now in
+      let found = try records.invitations("id = $1", id).first?.invitation
+      guard var invitation = found, invitation.tenant == tenant, place == nil || invitation.place == place else {
         throw RecordRejection(.invitationNotFound, "there is no such invitation")
       }
       guard invitation.withdrawnAt == nil else { return invitation }
       invitation.withdrawnAt = now
       try records.withdrawInvitation(id, at: now)
-      try records.log(StaffAction(.invitationWithdrawn, id), by: author, at: now)
+      try records.log(StaffAction(.invitationWithdrawn, id), by: staff, at: now)
       return invitation
     }
   }
@@ -213,8 +212,7 @@ extension Directory {
 
   /// Remembers that a guest is a customer, so that the order is among the customer's own.
   package func note(_ entry: Entry, is phone: PhoneNumber) async throws {
-    let now = now()
-    try await store.writeRecords { records in
+    try await writeNow { records, now in
       let name = try records.requireCustomer(entry.tenant, phone).name
       let known = KnownParticipant(
         order: entry.room.name, tenant: entry.tenant, phone: phone, id: entry.participant, name: name, joinedAt: now)

@@ -9,13 +9,7 @@ struct InvitationRow {
 
 extension InvitationRow: StoredRecord {
   enum Column: String, TableColumn {
-    case id, code, tenant
-    case tableName = "table_name"
-    case sessionID = "session_id"
-    case createdAt = "created_at"
-    case expiresAt = "expires_at"
-    case mostGuests = "most_guests"
-    case withdrawnAt = "withdrawn_at"
+    case id, code, tenant, tableName, sessionID, createdAt, expiresAt, mostGuests, withdrawnAt
   }
 
   static let table = Table<Column>("invitations", key: [.id])

@@ -7,6 +7,8 @@ package import Wire
 /// What changes about a dish during the day: `{available?, price?, sizes?}`. Missing fields stay unchanged, and so do
 /// sizes that are not in the list.
 package struct DishChange: RecordRequest {
+  package static let others = OtherFields.refused(besides: ["id"])
+
   private let isAvailable: Bool?
   private let price: DecimalNumber?
   private let sizes: [(name: String, price: DecimalNumber)]?
@@ -72,11 +74,10 @@ extension Directory {
   /// - Returns: nil if the menu has no dish with this id.
   /// - Throws: `menu_not_found`, `version_mismatch`, `invalid_field`.
   package func changeDish(
-    _ tenant: TenantID, _ id: String, _ change: DishChange, by author: StaffMember? = nil,
+    _ tenant: TenantID, _ id: String, _ change: DishChange, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> (dish: Menu.Dish, menu: Menu)? {
-    let now = now()
-    return try await store.writeRecords { records in
+    try await writeNow { records, now in
       let known = try records.requireMenu(tenant)
       try condition.check(known.version)
       var dishes = known.dishes
@@ -85,7 +86,7 @@ extension Directory {
       let menu = Menu(
         tenant: tenant, currency: known.currency, dishes: dishes, charges: known.charges,
         updatedAt: max(known.updatedAt, now), version: known.version + 1)
-      try records.save(menu, by: author, change.summary(of: dishes[place], menu.currency))
+      try records.save(menu, by: staff, change.summary(of: dishes[place], menu.currency))
       return (dishes[place], menu)
     }
   }
@@ -94,10 +95,7 @@ extension Directory {
 extension JSONWriter {
   /// A dish, beside its menu's version.
   package mutating func dish(_ dish: Menu.Dish, of menu: Menu) {
-    key("dish")
-    beginObject()
-    fields(of: dish, menu.currency)
-    endObject()
+    object("dish") { $0.fields(of: dish, menu.currency) }
     field("version", menu.version)
   }
 }

@@ -98,13 +98,11 @@ extension InputObject {
 
 extension JSONWriter {
   package mutating func menu(_ menu: Menu) {
-    beginObject()
     field("tenantId", menu.tenant)
     field("currency", menu.currency.code)
     dishes(menu.dishes, menu.currency)
     field("updatedAt", menu.updatedAt.millis)
     field("version", menu.version)
-    endObject()
   }
 
   mutating func dishes(_ dishes: [Menu.Dish], _ currency: Currency) {
@@ -154,11 +152,9 @@ extension JSONWriter {
 
   /// The charges for a menu's orders.
   package mutating func charges(of menu: Menu) {
-    beginObject()
     field("currency", menu.currency.code)
     charge("tax", menu.charges.tax, menu.currency)
     charge("delivery", menu.charges.delivery, menu.currency)
     charge("discount", menu.charges.discount, menu.currency)
-    endObject()
   }
 }

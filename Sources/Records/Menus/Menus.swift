@@ -8,7 +8,7 @@ extension Directory {
   ///
   /// - Throws: `version_mismatch`, or `invalid_field` if guests could not pay in a new currency.
   package func putMenu(
-    _ tenant: TenantID, _ dishes: [Menu.Dish], currency: Currency, by author: StaffMember? = nil,
+    _ tenant: TenantID, _ dishes: [Menu.Dish], currency: Currency, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> Menu {
     let now = now()
@@ -25,7 +25,7 @@ extension Directory {
           "the menu's charges are in \(known.currency.code): remove them before changing the menu to \(currency.code)")
       }
       if known?.currency != currency { try records.paymentSettings(of: tenant).requireWays(for: currency) }
-      try records.save(menu, by: author)
+      try records.save(menu, by: staff)
       return menu
     }
   }
@@ -35,17 +35,16 @@ extension Directory {
   /// - Throws: `menu_not_found`, `version_mismatch`, `invalid_field`.
   package func putMenuCharges(
     _ tenant: TenantID, _ request: OrderCommand.ChargesRequest, taxRates: [TaxRate] = [],
-    by author: StaffMember? = nil, if condition: Precondition = .none
+    by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Menu {
-    let now = now()
-    return try await store.writeRecords { records in
+    try await writeNow { records, now in
       let known = try records.requireMenu(tenant)
       try condition.check(known.version)
       let menu = Menu(
         tenant: tenant, currency: known.currency, dishes: known.dishes,
         charges: try Charges(ofMenu: request, taxRates, in: known.currency), updatedAt: max(known.updatedAt, now),
         version: known.version + 1)
-      try records.save(menu, by: author)
+      try records.save(menu, by: staff)
       return menu
     }
   }
@@ -107,8 +106,7 @@ extension Directory {
 
 extension Menu: StoredRecord {
   enum Column: String, TableColumn {
-    case tenant, currency, dishes, charges, version
-    case updatedAt = "updated_at"
+    case tenant, currency, dishes, charges, version, updatedAt
   }
 
   static let table = Table<Column>("menus", key: [.tenant])
@@ -142,7 +140,7 @@ extension Menu {
 
 extension RecordTransaction {
   /// Stores a menu's next version, tells streams of it, and writes down who has made it.
-  func save(_ menu: Menu, by author: StaffMember?, _ detail: String? = nil) throws {
+  func save(_ menu: Menu, by staff: StaffMember?, _ detail: String? = nil) throws {
     try insert(menu, onConflict: .update)
     let data = JSONWriter.object { writer in
       writer.field("tenantId", menu.tenant)
@@ -150,7 +148,7 @@ extension RecordTransaction {
     }
     try publish(
       RecordEvent(.menuUpdated, tenant: menu.tenant, key: "\(menu.version)", at: menu.updatedAt, data: data))
-    try log(StaffAction(.menuChanged, nil, detail), by: author, at: menu.updatedAt)
+    try log(StaffAction(.menuChanged, nil, detail), by: staff, at: menu.updatedAt)
   }
 
   /// - Parameter withDishes: false to leave them out, which is fast for any size.

@@ -51,8 +51,7 @@ extension Directory {
 
   /// - Parameter state: the room's present state.
   func tellOfDeadline(_ order: CollaborativeOrderRecord, _ state: CollaborativeOrder?) async throws {
-    let now = now()
-    try await store.writeRecords { records in
+    try await writeNow { records, now in
       let told = try records.first(
         Timestamp.self,
         """

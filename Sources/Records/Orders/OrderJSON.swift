@@ -33,6 +33,8 @@ extension OrderRequest {
 
 /// `{status, takeBack?}`
 package struct StatusRequest: RecordRequest, Equatable {
+  package static let others = OtherFields.ignored(unlessLike: ["takeBack"])
+
   package let status: PlacedOrder.Status
   /// Whether the last step was a mistake and the order returns to this status.
   package let takesBack: Bool
@@ -61,7 +63,6 @@ extension PlacedOrder.Item {
 
 extension JSONWriter {
   package mutating func sales(_ sales: Sales) {
-    beginObject()
     field("currency", sales.currency.code)
     objects("steps", sales.steps) { writer, step in
       writer.field("from", step.from.millis)
@@ -75,12 +76,10 @@ extension JSONWriter {
       writer.field("quantity", dish.quantity)
       writer.money("total", dish.total, sales.currency)
     }
-    endObject()
   }
 
   /// - Parameter showsCustomer: false to leave out the phone number.
   package mutating func order(_ order: PlacedOrder, showsCustomer: Bool = true) {
-    beginObject()
     field("id", order.id)
     field("tenantId", order.tenant)
     if let number = order.number { field("number", number) }
@@ -110,6 +109,5 @@ extension JSONWriter {
       writer.field("at", moment.at.millis)
     }
     times(order.createdAt, order.updatedAt, order.version)
-    endObject()
   }
 }

@@ -76,8 +76,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, to status: PlacedOrder.Status, takesBack: Bool = false,
     by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> PlacedOrder {
-    let now = now()
-    return try await store.writeRecords { records in
+    try await writeNow { records, now in
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
       let before = order.status
@@ -205,9 +204,7 @@ extension RecordTransaction {
 extension RecordEvent {
   /// An event of an order, identified by the order's version.
   init(_ type: RecordEventType, of order: PlacedOrder) {
-    var writer = JSONWriter()
-    writer.order(order)
-    self.init(
-      type, tenant: order.tenant, key: "\(order.id)/\(order.version)", at: order.updatedAt, data: writer.bytes)
+    let data = JSONWriter.object { $0.order(order) }
+    self.init(type, tenant: order.tenant, key: "\(order.id)/\(order.version)", at: order.updatedAt, data: data)
   }
 }

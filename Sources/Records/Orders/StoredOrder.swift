@@ -5,14 +5,8 @@ import Store
 
 extension PlacedOrder: StoredRecord {
   enum Column: String, TableColumn {
-    case id, tenant, number, phone, currency, items, charges, total, status, timeline, repeats, version
-    case customerName = "customer_name"
-    case sessionID = "session_id"
-    case collaborativeOrder = "collaborative_order"
-    case orderType = "order_type"
-    case statusUpdatedAt = "status_updated_at"
-    case createdAt = "created_at"
-    case updatedAt = "updated_at"
+    case id, tenant, number, phone, currency, items, charges, total, status, timeline, repeats, version, customerName
+    case sessionID, collaborativeOrder, orderType, statusUpdatedAt, createdAt, updatedAt
   }
 
   static let table = Table<Column>("orders", key: [.id], fixed: [.tenant, .collaborativeOrder, .createdAt])

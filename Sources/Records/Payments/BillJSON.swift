@@ -23,7 +23,6 @@ extension JSONWriter {
   /// - Parameter qr: returns the picture of a QR code; nil: pictures are left out.
   package mutating func bill(_ shown: ShownBill, for reader: BillReader, qr: ((String) -> String?)? = nil) {
     let (bill, currency) = (shown.bill, shown.bill.currency)
-    beginObject()
     field("orderId", bill.id)
     field("tenantId", bill.tenant)
     field("sessionId", bill.room.name)
@@ -73,7 +72,6 @@ extension JSONWriter {
       }
     }
     times(bill.createdAt, bill.updatedAt, bill.version)
-    endObject()
   }
 
   /// The fields about what needs staff, or has.
@@ -101,7 +99,6 @@ extension JSONWriter {
     }
   }
 
-  /// The fields of a payment.
   package mutating func payment(_ payment: Payment, in bill: OrderBill, qr: ((String) -> String?)?) {
     field("id", payment.id)
     field("participantId", payment.participant.value)

@@ -1,4 +1,3 @@
-import JSONText
 import Ordering
 import RoomCore
 import Store

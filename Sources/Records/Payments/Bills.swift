@@ -21,8 +21,7 @@ extension Directory {
     refundDelay: Duration = .zero,
     _ change: @escaping @Sendable (inout OrderBill, Timestamp) throws -> Void
   ) async throws -> ShownBill {
-    let now = now()
-    return try await store.writeRecords { records in
+    try await writeNow { records, now in
       if let action { try records.log(action, by: staff, at: now) }
       let old = try records.requireBill(tenant, id)
       return try records.shown(try records.change(old, at: now, refundDelay: refundDelay) { try change(&$0, now) })
@@ -68,8 +67,7 @@ extension Directory {
   ///
   /// - Throws: `invalid_transition` if a part of it is ready.
   package func cancelBill(_ tenant: TenantID, _ id: String, by staff: StaffMember? = nil) async throws -> ShownBill {
-    let now = now()
-    return try await store.writeRecords { records in
+    try await writeNow { records, now in
       var placed = try records.ordersPlaced(tenant, by: id)
       for index in placed.indices where try placed[index].become(.cancelled, at: now) {
         try records.updateStatus(of: placed[index])
@@ -119,8 +117,7 @@ extension Directory {
   ///
   /// - Parameter isCertain: whether the providers have told about all open payments.
   func expireBill(_ tenant: TenantID, _ id: String, isCertain: Bool) async throws {
-    let now = now()
-    try await store.writeRecords { records in
+    try await writeNow { records, now in
       let old = try records.requireBill(tenant, id)
       let bill = try records.change(old, at: now) { $0.expire(at: now, isCertain: isCertain) }
       guard bill.owed(by: bill.host) > old.owed(by: bill.host) else { return }
@@ -210,10 +207,9 @@ extension RecordTransaction {
 
 extension RecordEvent {
   fileprivate init(of shown: ShownBill) {
-    var writer = JSONWriter()
-    writer.bill(shown, for: .staff)
+    let data = JSONWriter.object { $0.bill(shown, for: .staff) }
     self.init(
       .billUpdated, tenant: shown.bill.tenant, key: "\(shown.bill.id)/\(shown.bill.version)", at: shown.bill.updatedAt,
-      data: writer.bytes)
+      data: data)
   }
 }

@@ -1,7 +1,5 @@
 import Crypto
 import Foundation
-import RoomCore
-import Store
 
 /// Encrypts tenants' keys for payment providers with AES-GCM, so that neither the store nor a backup of it reveals them.
 ///

@@ -4,6 +4,8 @@ package import Wire
 
 /// The body of a change to a tenant's payments. Missing fields stay unchanged.
 package struct PaymentSettingsRequest: RecordRequest, Equatable {
+  package static let others = OtherFields.refused(besides: OtherFields.ofRecords)
+
   private let ways: [PaymentWay]?
   private let start: PaymentTerms.Start?
   private let unpaid: PaymentTerms.Unpaid?
@@ -77,12 +79,6 @@ private struct Texts: FieldValue {
 extension JSONWriter {
   /// What guests may know before they order.
   package mutating func paymentRules(_ settings: PaymentSettings) {
-    beginObject()
-    paymentRuleFields(settings)
-    endObject()
-  }
-
-  private mutating func paymentRuleFields(_ settings: PaymentSettings) {
     array("ways", settings.ways) { $0.string($1.rawValue) }
     field("kitchenBegins", settings.terms.start.rawValue)
     field("unpaid", settings.terms.unpaid.rawValue)
@@ -92,28 +88,24 @@ extension JSONWriter {
   /// - Parameter messagesURL: where a provider sends its messages.
   package mutating func paymentSettings(_ shown: ShownPaymentSettings, messagesURL: (String) -> String) {
     let settings = shown.settings
-    beginObject()
-    paymentRuleFields(settings)
+    paymentRules(settings)
     if let upi = settings.upi {
-      key("upi")
-      beginObject()
-      field("address", upi.address)
-      field("name", upi.name)
-      field("merchantCode", upi.merchantCode)
-      endObject()
+      object("upi") { writer in
+        writer.field("address", upi.address)
+        writer.field("name", upi.name)
+        writer.field("merchantCode", upi.merchantCode)
+      }
     }
     for provider in PaymentProviders.all {
-      key(provider.field)
-      beginObject()
-      field("hint", shown.hints[provider.name])
-      if shown.hints[provider.name] != nil { field("isTest", shown.inTestMode.contains(provider.name)) }
-      field("messagesUrl", messagesURL(provider.name))
-      array("keys", provider.keys) { $0.string($1.name) }
-      array("messages", provider.messages) { $0.string($1) }
-      array("disputeMessages", provider.disputeMessages) { $0.string($1) }
-      endObject()
+      object(provider.field) { writer in
+        writer.field("hint", shown.hints[provider.name])
+        if shown.hints[provider.name] != nil { writer.field("isTest", shown.inTestMode.contains(provider.name)) }
+        writer.field("messagesUrl", messagesURL(provider.name))
+        writer.array("keys", provider.keys) { $0.string($1.name) }
+        writer.array("messages", provider.messages) { $0.string($1) }
+        writer.array("disputeMessages", provider.disputeMessages) { $0.string($1) }
+      }
     }
     field("version", settings.version)
-    endObject()
   }
 }

@@ -108,8 +108,7 @@ package struct PaymentWorker: Sendable {
   ///
   /// - Returns: its payment; nil if another worker was quicker.
   private func claim(_ refund: Due) async throws -> Payment? {
-    let now = directory.now()
-    return try await directory.store.writeRecords { records -> Payment? in
+    try await directory.writeNow { records, now -> Payment? in
       let old = try records.requireBill(refund.tenant, refund.bill)
       let bill = try records.change(old, at: now) { $0.claimRefund(refund.id, at: now, lease: Self.lease) }
       guard let claimed = bill.refunds.first(where: { $0.id == refund.id }), !old.refunds.contains(claimed) else {
@@ -143,8 +142,7 @@ package struct PaymentWorker: Sendable {
 
   /// - Returns: nil if nothing is to be sent.
   private func begin(_ due: Due, of payment: String, unlessIn listed: [PaymentFact]) async throws -> RefundRequest? {
-    let now = directory.now()
-    return try await directory.store.writeRecords { records -> RefundRequest? in
+    try await directory.writeNow { records, now -> RefundRequest? in
       let old = try records.requireBill(due.tenant, due.bill)
       let reference = old.refunds.first { $0.id == due.id }?.reference
       for case .refund(let told) in listed where told.request == due.id || told.id == reference { return nil }

@@ -137,8 +137,7 @@ extension Payments {
     guard
       let id = try await directory.store.readRecords({ try $0.bill(tenant, ofFact: fact, from: name) })
     else { return .unknown }
-    let now = directory.now()
-    return try await directory.store.writeRecords { records in
+    return try await directory.writeNow { records, now in
       let old = try records.requireBill(tenant, id)
       guard let fact = fact.converted(to: old.currency) else {
         try records.change(old, at: now) { try $0.learn(inOtherCurrency: fact, at: now) }

@@ -5,13 +5,8 @@ import Store
 /// Without its entries, payments and refunds.
 extension OrderBill: StoredRecord {
   enum Column: String, TableColumn {
-    case id, tenant, room, currency, host, terms, status, incidents, version
-    case needsStaff = "needs_staff"
-    case vouchedAt = "vouched_at"
-    case placedAt = "placed_at"
-    case dueAt = "due_at"
-    case createdAt = "created_at"
-    case updatedAt = "updated_at"
+    case id, tenant, room, currency, host, terms, status, incidents, version, needsStaff, vouchedAt, placedAt, dueAt
+    case createdAt, updatedAt
   }
 
   static let table = Table<Column>("bills", key: [.id], fixed: [.tenant, .room, .currency, .host, .terms, .createdAt])
@@ -86,11 +81,8 @@ struct PaymentRow {
 
 extension PaymentRow: StoredRecord {
   enum Column: String, TableColumn {
-    case id, bill, tenant, participant, way, amount, status, checkout, url, reference
-    case askAt = "ask_at"
-    case isTest = "is_test"
-    case createdAt = "created_at"
-    case updatedAt = "updated_at"
+    case id, bill, tenant, participant, way, amount, status, checkout, url, reference, askAt, isTest, createdAt
+    case updatedAt
   }
 
   static let table = Table<Column>("payments", key: [.id], fixed: [.bill, .tenant, .participant, .isTest, .createdAt])
@@ -131,10 +123,8 @@ struct RefundRow {
 
 extension RefundRow: StoredRecord {
   enum Column: String, TableColumn {
-    case id, bill, tenant, way, payment, participant, amount, status, reference, reason, tries, failures
-    case sendAt = "send_at"
-    case createdAt = "created_at"
-    case updatedAt = "updated_at"
+    case id, bill, tenant, way, payment, participant, amount, status, reference, reason, tries, failures, sendAt
+    case createdAt, updatedAt
   }
 
   static let table = Table<Column>(

@@ -6,6 +6,8 @@ extension StaffRole: FieldValue {}
 
 /// `{name, role}`
 package struct StaffRequest: RecordRequest, Equatable {
+  package static let others = OtherFields.refused(besides: OtherFields.ofRecords.union(["sessions"]))
+
   package let name: String
   package let role: StaffRole
 
@@ -17,6 +19,8 @@ package struct StaffRequest: RecordRequest, Equatable {
 
 /// `{name?, role?}`; missing fields stay unchanged.
 package struct StaffChangeRequest: RecordRequest, Equatable {
+  package static let others = StaffRequest.others
+
   package let name: String?
   package let role: StaffRole?
 
@@ -28,6 +32,8 @@ package struct StaffChangeRequest: RecordRequest, Equatable {
 
 /// `{code, device?}`
 package struct SignInRequest: RecordRequest, Equatable {
+  package static let others = OtherFields.ignored()
+
   package let code: String
   package let device: String
 
@@ -40,7 +46,6 @@ package struct SignInRequest: RecordRequest, Equatable {
 extension JSONWriter {
   /// - Parameter sessions: the devices on which they are signed in; nil to leave them out.
   package mutating func staff(_ member: StaffMember, _ sessions: [StaffSession]? = nil) {
-    beginObject()
     field("id", member.id)
     field("tenantId", member.tenant)
     field("name", member.name)
@@ -54,11 +59,9 @@ extension JSONWriter {
       }
     }
     times(member.createdAt, member.updatedAt, member.version)
-    endObject()
   }
 
   package mutating func action(_ entry: LoggedAction) {
-    beginObject()
     field("id", entry.id)
     field("staffId", entry.staff)
     field("name", entry.name)
@@ -66,6 +69,5 @@ extension JSONWriter {
     field("subject", entry.action.subject)
     field("detail", entry.action.detail)
     field("at", entry.at.millis)
-    endObject()
   }
 }

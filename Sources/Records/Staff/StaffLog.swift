@@ -74,8 +74,7 @@ extension Directory {
   /// Writes down an action that changes no record, before it takes effect: a reading, or an operation in a room.
   package func log(_ action: StaffAction, by staff: StaffMember?) async throws {
     guard staff != nil else { return }
-    let now = now()
-    try await store.writeRecords { try $0.log(action, by: staff, at: now) }
+    try await writeNow { try $0.log(action, by: staff, at: $1) }
   }
 
   /// What a tenant's staff have done, newest first.

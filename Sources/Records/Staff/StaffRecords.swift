@@ -44,8 +44,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, name: String?, role: StaffRole?, by author: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> StaffMember {
-    let now = now()
-    return try await store.writeRecords { records in
+    try await writeNow { records, now in
       var member = try records.requireStaff(tenant, id)
       try condition.check(member.version)
       try member.change(name: name, role: role, at: now)
@@ -62,8 +61,7 @@ extension Directory {
   package func removeStaff(
     _ tenant: TenantID, _ id: String, by author: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> [String] {
-    let now = now()
-    return try await store.writeRecords { records in
+    try await writeNow { records, now in
       var member = try records.requireStaff(tenant, id)
       try condition.check(member.version)
       member.removedAt = now
@@ -119,10 +117,7 @@ extension RecordTransaction {
 /// Without the code for signing in.
 extension StaffMember: StoredRecord {
   enum Column: String, TableColumn {
-    case id, tenant, name, role, version
-    case createdAt = "created_at"
-    case updatedAt = "updated_at"
-    case removedAt = "removed_at"
+    case id, tenant, name, role, version, createdAt, updatedAt, removedAt
   }
 
   static let table = Table<Column>("staff", key: [.id], fixed: [.tenant, .createdAt])

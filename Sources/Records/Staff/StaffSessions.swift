@@ -37,8 +37,7 @@ extension Directory {
   ///
   /// - Throws: `staff_not_found`.
   package func endSession(_ tenant: TenantID, _ id: String, by author: StaffMember? = nil) async throws {
-    let now = now()
-    try await store.writeRecords { records in
+    try await writeNow { records, now in
       guard let session = try records.sessions("s.id = $1", id).first?.session, session.member.tenant == tenant else {
         throw RecordRejection(.staffNotFound, "there is no such session")
       }

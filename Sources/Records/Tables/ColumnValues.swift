@@ -7,11 +7,7 @@ package import Store
 package protocol JSONColumn: TextColumn, Storable {}
 
 extension JSONColumn {
-  package var storedText: String {
-    var writer = JSONWriter()
-    write(to: &writer)
-    return String(decoding: writer.bytes, as: UTF8.self)
-  }
+  package var storedText: String { JSONWriter.text { write(to: &$0) } }
 
   package init(storedText: String) throws(StoreError) {
     do throws(JSONError) {

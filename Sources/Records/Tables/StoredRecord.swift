@@ -13,21 +13,35 @@ protocol StoredRecord: Sendable {
   init(_ row: Row<Column>) throws
 }
 
-/// An enumeration whose raw values are the names of columns.
-protocol TableColumn: RawRepresentable<String>, CaseIterable, Equatable, Sendable {}
+/// An enumeration of columns: `sessionID` is the column `session_id`.
+protocol TableColumn: RawRepresentable<String>, CaseIterable, Hashable, Sendable {}
+
+extension TableColumn {
+  fileprivate var sqlName: String {
+    var (bytes, wasCapital) = ([UInt8](), false)
+    for byte in rawValue.utf8 {
+      let isCapital = 0x41...0x5A ~= byte
+      if isCapital, !wasCapital { bytes.append(UInt8(ascii: "_")) }
+      bytes.append(isCapital ? byte + 0x20 : byte)
+      wasCapital = isCapital
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+}
 
 /// A row with all columns of a table.
 struct Row<Column: TableColumn> {
   fileprivate let row: RecordRow
+  fileprivate let names: [Column: String]
 
   subscript<Value: ColumnValue>(_ column: Column) -> Value {
-    get throws { try row[column.rawValue] }
+    get throws { try row[names[column] ?? column.sqlName] }
   }
 }
 
 extension StoredRecord {
   /// - Parameter row: has `table.columns`, and perhaps others.
-  init(row: RecordRow) throws { try self.init(Row(row: row)) }
+  init(row: RecordRow) throws { try self.init(Row(row: row, names: Self.table.names)) }
 }
 
 /// The parts of statements that follow from a table's columns.
@@ -37,6 +51,7 @@ struct Table<Column: TableColumn>: Sendable {
   let columns: String
   let select: String
   fileprivate let insert: String
+  fileprivate let names: [Column: String]
   fileprivate let key: [Column]
   fileprivate let changing: [Column]
 
@@ -44,6 +59,7 @@ struct Table<Column: TableColumn>: Sendable {
   init(_ name: String, key: [Column], fixed: [Column] = []) {
     self.name = name
     self.key = key
+    names = Dictionary(uniqueKeysWithValues: Column.allCases.map { ($0, $0.sqlName) })
     changing = Column.allCases.filter { !key.contains($0) && !fixed.contains($0) }
     columns = Column.allCases.list { column, _ in column }
     select = "SELECT \(columns) FROM \(name)"
@@ -57,7 +73,7 @@ struct Table<Column: TableColumn>: Sendable {
 extension Collection where Element: TableColumn {
   /// - Parameter part: gets a column's name and its place, from 1.
   fileprivate func list(by separator: String = ", ", _ part: (String, Int) -> String) -> String {
-    enumerated().map { part($1.rawValue, $0 + 1) }.joined(separator: separator)
+    enumerated().map { part($1.sqlName, $0 + 1) }.joined(separator: separator)
   }
 }
 

@@ -30,8 +30,7 @@ extension Directory {
   ///
   /// - Throws: `key_not_found`.
   package func revokeKey(_ tenant: TenantID, _ id: String) async throws -> ApiKey {
-    let now = now()
-    return try await store.writeRecords { records in
+    try await writeNow { records, now in
       guard var key = try records.key(id)?.key, key.tenant == tenant else {
         throw RecordRejection(.keyNotFound, "there is no such API key")
       }
@@ -56,11 +55,7 @@ struct KeyRow {
 
 extension KeyRow: StoredRecord {
   enum Column: String, TableColumn {
-    case hash, id, tenant, label
-    case createdAt = "created_at"
-    case expiresAt = "expires_at"
-    case revokedAt = "revoked_at"
-    case lastUsedAt = "last_used_at"
+    case hash, id, tenant, label, createdAt, expiresAt, revokedAt, lastUsedAt
   }
 
   static let table = Table<Column>("api_keys", key: [.id])

@@ -4,6 +4,8 @@ package import Wire
 
 /// The body of a change to a tenant's settings. Missing fields stay unchanged, empty ones are removed.
 package struct SettingsRequest: RecordRequest, Equatable {
+  package static let others = OtherFields.refused(besides: OtherFields.ofRecords)
+
   package let name: String?
   package let guests: GuestRule?
   private let address, phone, taxNumber, logo, colour, timeZone: String?
@@ -44,12 +46,10 @@ extension TenantSettings.Day: FieldValue {}
 extension JSONWriter {
   /// What a tenant's staff and servers see.
   package mutating func settings(of tenant: Tenant) {
-    beginObject()
     field("tenantId", tenant.id)
     field("name", tenant.name)
     field("guests", tenant.guests?.rawValue)
     tenant.settings.writeFields(to: &self)
     times(tenant.createdAt, tenant.updatedAt, tenant.version)
-    endObject()
   }
 }

@@ -4,6 +4,8 @@ package import Wire
 
 /// `{name, guests?}`
 package struct TenantRequest: RecordRequest, Equatable {
+  package static let others = OtherFields.refused(besides: OtherFields.ofRecords)
+
   package let name: String
   /// Nil leaves it unchanged.
   package let guests: GuestRule?
@@ -30,17 +32,14 @@ extension GuestRule: FieldValue {}
 
 extension JSONWriter {
   package mutating func tenant(_ tenant: Tenant) {
-    beginObject()
     field("id", tenant.id)
     field("name", tenant.name)
     field("guests", tenant.guests?.rawValue)
     times(tenant.createdAt, tenant.updatedAt, tenant.version)
-    endObject()
   }
 
   /// - Parameter text: the key itself, which is only returned when it is created.
   package mutating func apiKey(_ key: ApiKey, text: String? = nil) {
-    beginObject()
     field("id", key.id)
     field("tenantId", key.tenant)
     field("label", key.label)
@@ -49,6 +48,5 @@ extension JSONWriter {
     if let time = key.expiresAt { field("expiresAt", time.millis) }
     if let time = key.revokedAt { field("revokedAt", time.millis) }
     if let time = key.lastUsedAt { field("lastUsedAt", time.millis) }
-    endObject()
   }
 }

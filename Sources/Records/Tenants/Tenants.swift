@@ -26,7 +26,7 @@ extension Directory {
   ///
   /// - Throws: `invalid_field`, `version_mismatch`.
   package func changeSettings(
-    of id: TenantID, _ request: SettingsRequest, by author: StaffMember? = nil, if condition: Precondition = .none
+    of id: TenantID, _ request: SettingsRequest, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Tenant {
     let new = try unsavedTenant(id)
     return try await store.writeRecords { records in
@@ -41,7 +41,7 @@ extension Directory {
         name: request.name ?? tenant.name, guests: request.guests, settings: settings, at: new.createdAt)
       if known == nil { try records.insert(tenant) } else if hasChanged { try records.update(tenant) }
       guard hasChanged else { return tenant }
-      try records.log(StaffAction(.settingsChanged), by: author, at: tenant.updatedAt)
+      try records.log(StaffAction(.settingsChanged), by: staff, at: tenant.updatedAt)
       try records.publish(RecordEvent(settingsOf: tenant))
       return tenant
     }
@@ -88,18 +88,14 @@ extension RecordTransaction {
 
 extension RecordEvent {
   fileprivate init(settingsOf tenant: Tenant) {
-    var writer = JSONWriter()
-    writer.settings(of: tenant)
-    self.init(
-      .settingsUpdated, tenant: tenant.id, key: "\(tenant.version)", at: tenant.updatedAt, data: writer.bytes)
+    let data = JSONWriter.object { $0.settings(of: tenant) }
+    self.init(.settingsUpdated, tenant: tenant.id, key: "\(tenant.version)", at: tenant.updatedAt, data: data)
   }
 }
 
 extension Tenant: StoredRecord {
   enum Column: String, TableColumn {
-    case id, name, guests, settings, version
-    case createdAt = "created_at"
-    case updatedAt = "updated_at"
+    case id, name, guests, settings, version, createdAt, updatedAt
   }
 
   static let table = Table<Column>("tenants", key: [.id], fixed: [.createdAt])

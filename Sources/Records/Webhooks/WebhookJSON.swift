@@ -6,6 +6,8 @@ package import Wire
 
 /// `{url, events?, secret?}`; without `events`, all events of orders are sent.
 package struct WebhookRequest: RecordRequest, Equatable {
+  package static let others = OtherFields.refused(besides: OtherFields.ofRecords)
+
   package let url: String
   package let events: [RecordEventType]
   package let secret: String?
@@ -20,6 +22,9 @@ package struct WebhookRequest: RecordRequest, Equatable {
 
 /// `{url?, events?, enabled?}`; missing fields stay unchanged.
 package struct WebhookChangeRequest: RecordRequest, Equatable {
+  package static let others = OtherFields.refused(
+    besides: OtherFields.ofRecords.union(["disabledReason", "oldSecretUntil"]))
+
   package let url: String?
   package let events: [RecordEventType]?
   package let isEnabled: Bool?
@@ -35,7 +40,6 @@ package struct WebhookChangeRequest: RecordRequest, Equatable {
 extension JSONWriter {
   /// - Parameter showsSecret: only in the answer to the request that created the secret.
   package mutating func webhook(_ endpoint: WebhookEndpoint, showsSecret: Bool = false) {
-    beginObject()
     field("id", endpoint.id)
     field("tenantId", endpoint.tenant)
     field("url", endpoint.url.text)
@@ -45,12 +49,10 @@ extension JSONWriter {
     if showsSecret { field("secret", endpoint.secret.text) }
     if let until = endpoint.oldSecrets.first?.until { field("oldSecretUntil", until.millis) }
     times(endpoint.createdAt, endpoint.updatedAt, endpoint.version)
-    endObject()
   }
 
   /// - Parameter isWhole: with the event's data and the attempts.
   package mutating func delivery(_ delivery: WebhookDelivery, isWhole: Bool) {
-    beginObject()
     field("id", delivery.event)
     field("endpointId", delivery.endpoint)
     field("type", delivery.type)
@@ -64,6 +66,5 @@ extension JSONWriter {
       // The fields are those that are stored.
       field("attempts", delivery.attempts)
     }
-    endObject()
   }
 }

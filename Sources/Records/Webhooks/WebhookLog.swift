@@ -30,8 +30,7 @@ extension Webhooks {
   ///
   /// - Throws: `webhook_not_found`, `delivery_not_found`, `webhook_disabled`.
   package func redeliver(_ tenant: TenantID, _ endpoint: String, _ event: String) async throws -> WebhookDelivery {
-    let now = directory.now()
-    return try await directory.store.writeRecords { records in
+    try await directory.writeNow { records, now in
       guard try records.requireWebhook(tenant, endpoint).isEnabled else {
         throw RecordRejection(.webhookDisabled, "the webhook is disabled")
       }
@@ -59,9 +58,7 @@ extension RecordTransaction {
 /// Only a new one is written whole. `owner` and `tries` belong to the workers.
 extension WebhookDelivery: StoredRecord {
   enum Column: String, TableColumn {
-    case endpoint, event, type, at, data, status, attempts, owner, tries
-    case attemptCount = "attempt_count"
-    case dueAt = "due_at"
+    case endpoint, event, type, at, data, status, attempts, owner, tries, attemptCount, dueAt
   }
 
   static let table = Table<Column>("webhook_deliveries", key: [.endpoint, .event])

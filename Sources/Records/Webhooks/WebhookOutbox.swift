@@ -41,8 +41,7 @@ extension Webhooks: DeliveryQueue {
   package func settle(_ claim: WebhookClaim, _ attempt: DeliveryAttempt, as verdict: DeliveryVerdict) async throws
     -> Bool
   {
-    let now = directory.now()
-    return try await directory.store.writeRecords { records in
+    try await directory.writeNow { records, now in
       guard
         let earlier = try records.first(
           [DeliveryAttempt].self,

@@ -154,11 +154,7 @@ extension RecordTransaction {
 
 extension WebhookEndpoint: StoredRecord {
   enum Column: String, TableColumn {
-    case id, tenant, url, events, secret, version
-    case oldSecrets = "old_secrets"
-    case disabledReason = "disabled_reason"
-    case createdAt = "created_at"
-    case updatedAt = "updated_at"
+    case id, tenant, url, events, secret, version, oldSecrets, disabledReason, createdAt, updatedAt
   }
 
   static let table = Table<Column>("webhook_endpoints", key: [.id], fixed: [.tenant, .createdAt])

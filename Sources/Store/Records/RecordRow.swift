@@ -17,7 +17,8 @@ public struct RecordRow: Sendable, Hashable {
     get throws(StoreError) {
       guard let place = names.firstIndex(of: name) else { throw .corrupt("a result has no column \(name)") }
       guard let value = try Value(stored: values[place]) else {
-        throw .corrupt("the column \(name) holds no \(Value.self)")
+        // A phone number must not get into the log.
+        throw .corrupt("the column \(name) holds no \(Value.self)" + (name == "phone" ? "" : ": \(values[place])"))
       }
       return value
     }

@@ -46,6 +46,16 @@ struct AdminOptions: ParsableArguments {
   func client() throws -> AdminClient { try AdminClient(url: url, authority: authority, token: try token()) }
 }
 
+struct TenantOptions: ParsableArguments {
+  @OptionGroup var admin: AdminOptions
+
+  @Option(help: ArgumentHelp("The tenant's id.", valueName: "id"))
+  var tenant: String
+
+  @Flag(help: "Print the server's answer as JSON.")
+  var json = false
+}
+
 /// Reads a file that holds an admin token and nothing else.
 func readAdminToken(_ path: String) throws -> String {
   do {

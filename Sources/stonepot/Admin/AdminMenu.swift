@@ -22,24 +22,18 @@ private struct ImportMenu: AsyncParsableCommand {
       Example: stonepot admin menu import menu.xlsx --tenant spice-garden
       """)
 
-  @OptionGroup var options: AdminOptions
+  @OptionGroup var options: TenantOptions
 
   @Argument(help: ArgumentHelp("The file, with a row for each dish.", valueName: "file"))
   var file: String
-
-  @Option(help: ArgumentHelp("The tenant's id.", valueName: "id"))
-  var tenant: String
 
   @OptionGroup(title: "Corrections") var choices: ImportChoices
 
   @Flag(help: "Do not ask.")
   var yes = false
 
-  @Flag(help: "Print the server's answer as JSON.")
-  var json = false
-
   func run() async throws {
-    let (client, path) = (try options.client(), try path(of: tenant) + "/menu/import")
+    let (client, path) = (try options.admin.client(), try path(of: options.tenant) + "/menu/import")
     let contents: [UInt8]
     do {
       contents = Array(try Data(contentsOf: URL(fileURLWithPath: file)))
@@ -50,13 +44,13 @@ private struct ImportMenu: AsyncParsableCommand {
     let preview = try await client.send(
       .POST, "\(path)?apply=false\(query)", body: contents, type: "application/octet-stream")
     let answer = try JSONDecoder().decode(MenuImportAnswer.self, from: Data(preview))
-    if !json || !yes { for line in answer.lines { tell(line) } }
+    if !options.json || !yes { for line in answer.lines { tell(line) } }
     if let obstacle = answer.obstacle {
-      if json { print(String(decoding: preview, as: UTF8.self)) }
+      if options.json { print(String(decoding: preview, as: UTF8.self)) }
       throw StartFailure(message: obstacle)
     }
     guard answer.hasChanges else {
-      if json { print(String(decoding: preview, as: UTF8.self)) } else { print("Nothing changes.") }
+      if options.json { print(String(decoding: preview, as: UTF8.self)) } else { print("Nothing changes.") }
       return
     }
     if !yes {
@@ -70,12 +64,12 @@ private struct ImportMenu: AsyncParsableCommand {
     let condition: HTTPHeaders = answer.version.map { ["If-Match": "\"\($0)\""] } ?? ["If-None-Match": "*"]
     let done = try await client.send(
       .POST, "\(path)?apply=true\(query)", body: contents, type: "application/octet-stream", headers: condition)
-    print(json ? String(decoding: done, as: UTF8.self) : "The menu has \(answer.dishes.count) dishes.")
+    print(options.json ? String(decoding: done, as: UTF8.self) : "The menu has \(answer.dishes.count) dishes.")
   }
 
   /// For the person who is asked. With `--json` the standard output is for programs.
   private func tell(_ text: String, terminator: String = "\n") {
-    (json ? FileHandle.standardError : FileHandle.standardOutput).write(Data((text + terminator).utf8))
+    (options.json ? FileHandle.standardError : FileHandle.standardOutput).write(Data((text + terminator).utf8))
   }
 }
 

@@ -9,16 +9,8 @@ struct AdminStaff: AsyncParsableCommand {
     subcommands: [ListStaff.self, AddStaff.self, NewCode.self, RemoveStaff.self])
 }
 
-private struct StaffOptions: ParsableArguments {
-  @OptionGroup var admin: AdminOptions
-
-  @Option(help: ArgumentHelp("The tenant's id.", valueName: "id"))
-  var tenant: String
-
-  @Flag(help: "Print the server's answer as JSON.")
-  var json = false
-
-  func staffPath(_ rest: String = "") throws -> String { "\(try path(of: tenant))/staff\(rest)" }
+extension TenantOptions {
+  fileprivate func staffPath(_ rest: String = "") throws -> String { "\(try path(of: tenant))/staff\(rest)" }
 }
 
 private struct ListStaff: AsyncParsableCommand {
@@ -26,7 +18,7 @@ private struct ListStaff: AsyncParsableCommand {
     commandName: "list", abstract: "List a tenant's staff and where they are signed in.",
     discussion: "Example: stonepot admin staff list --tenant spice-garden")
 
-  @OptionGroup var options: StaffOptions
+  @OptionGroup var options: TenantOptions
 
   func run() async throws {
     let answer = try await options.admin.client().send(.GET, try options.staffPath())
@@ -49,7 +41,7 @@ private struct AddStaff: AsyncParsableCommand {
       Example: stonepot admin staff add Meera --role manager --tenant spice-garden
       """)
 
-  @OptionGroup var options: StaffOptions
+  @OptionGroup var options: TenantOptions
 
   @Argument(help: "The name.")
   var name: String
@@ -71,7 +63,7 @@ private struct NewCode: AsyncParsableCommand {
     commandName: "code", abstract: "Create a link and a code for another device.",
     discussion: "Example: stonepot admin staff code 2f6k1xq0v --tenant spice-garden")
 
-  @OptionGroup var options: StaffOptions
+  @OptionGroup var options: TenantOptions
 
   @Argument(help: ArgumentHelp("The member's id.", valueName: "member"))
   var member: String
@@ -87,7 +79,7 @@ private struct RemoveStaff: AsyncParsableCommand {
     commandName: "remove", abstract: "Remove a member of staff and end their sessions.",
     discussion: "Example: stonepot admin staff remove 2f6k1xq0v --tenant spice-garden")
 
-  @OptionGroup var options: StaffOptions
+  @OptionGroup var options: TenantOptions
 
   @Argument(help: ArgumentHelp("The member's id.", valueName: "member"))
   var member: String
@@ -98,7 +90,7 @@ private struct RemoveStaff: AsyncParsableCommand {
   }
 }
 
-private func show(_ answer: [UInt8], _ options: StaffOptions) throws {
+private func show(_ answer: [UInt8], _ options: TenantOptions) throws {
   if options.json { return print(String(decoding: answer, as: UTF8.self)) }
   let made = try JSONDecoder().decode(CodeAnswer.self, from: Data(answer))
   print(

@@ -97,19 +97,13 @@ private struct NewKey: AsyncParsableCommand {
     commandName: "new", abstract: "Create a key and print it. It cannot be shown again.",
     discussion: "Example: stonepot admin keys new --tenant spice-garden --label website --days 90")
 
-  @OptionGroup var options: AdminOptions
-
-  @Option(help: ArgumentHelp("The tenant's id.", valueName: "id"))
-  var tenant: String
+  @OptionGroup var options: TenantOptions
 
   @Option(help: "What the key is for.")
   var label: String
 
   @Option(help: ArgumentHelp("The key expires after this many days (default: never).", valueName: "n"))
   var days: Int?
-
-  @Flag(help: "Print the server's answer as JSON.")
-  var json = false
 
   func validate() throws {
     if let days, !(1...36_500).contains(days) { throw ValidationError("--days must be from 1 to 36500") }
@@ -120,8 +114,8 @@ private struct NewKey: AsyncParsableCommand {
       body.field("label", label)
       if let days { body.field("expiresAt", Int64(Date().timeIntervalSince1970 * 1000) + Int64(days) * 86_400_000) }
     }
-    let answer = try await options.client().send(.POST, try path(of: tenant) + "/keys", body: body)
-    if json { return print(String(decoding: answer, as: UTF8.self)) }
+    let answer = try await options.admin.client().send(.POST, try path(of: options.tenant) + "/keys", body: body)
+    if options.json { return print(String(decoding: answer, as: UTF8.self)) }
     print(try JSONDecoder().decode(NewKeyAnswer.self, from: Data(answer)).key)
   }
 }
@@ -131,21 +125,15 @@ private struct RevokeKey: AsyncParsableCommand {
     commandName: "revoke", abstract: "Revoke a key. All servers refuse it within 5 seconds.",
     discussion: "Example: stonepot admin keys revoke --tenant spice-garden 2f6k1xq0v")
 
-  @OptionGroup var options: AdminOptions
-
-  @Option(help: ArgumentHelp("The tenant's id.", valueName: "id"))
-  var tenant: String
+  @OptionGroup var options: TenantOptions
 
   @Argument(help: ArgumentHelp("The key's id: the part between its first two underscores.", valueName: "key"))
   var key: String
 
-  @Flag(help: "Print the server's answer as JSON.")
-  var json = false
-
   func run() async throws {
-    let path = "\(try path(of: tenant))/keys/\(try segment(key, "the key"))"
-    let answer = try await options.client().send(.DELETE, path)
-    print(json ? String(decoding: answer, as: UTF8.self) : "\(key) is revoked")
+    let path = "\(try path(of: options.tenant))/keys/\(try segment(key, "the key"))"
+    let answer = try await options.admin.client().send(.DELETE, path)
+    print(options.json ? String(decoding: answer, as: UTF8.self) : "\(key) is revoked")
   }
 }
 

@@ -12,13 +12,12 @@ enum RoomExport {
       writer.field("room", room.name)
       writer.field("timer", stored.timer)
       if let snapshot = stored.snapshot {
-        writer.key("snapshot")
-        writer.beginObject()
-        writer.field("seq", snapshot.sequence.number)
-        writer.field("at", snapshotAt)
-        writer.key("state")
-        writer.verbatim(snapshot.text)
-        writer.endObject()
+        writer.object("snapshot") { writer in
+          writer.field("seq", snapshot.sequence.number)
+          writer.field("at", snapshotAt)
+          writer.key("state")
+          writer.verbatim(snapshot.text)
+        }
       }
       writer.objects("journal", stored.journal) { writer, row in
         writer.field("first", row.first.number)

@@ -49,24 +49,22 @@ enum StoreText {
         writer.field("at", time.millis)
       case .entry(.row(let row)):
         writer.field("table", row.table)
-        writer.key("row")
-        writer.beginObject()
-        for (column, value) in row.values.sorted(by: { $0.key < $1.key }) {
-          writer.key(dynamic: column)
-          switch value {
-          case .null: writer.null()
-          case .integer(let number): writer.integer(number)
-          case .text(let text): writer.string(text)
+        writer.object("row") { writer in
+          for (column, value) in row.values.sorted(by: { $0.key < $1.key }) {
+            writer.key(dynamic: column)
+            switch value {
+            case .null: writer.null()
+            case .integer(let number): writer.integer(number)
+            case .text(let text): writer.string(text)
+            }
           }
         }
-        writer.endObject()
       case .entry(.room): break
       case .end(let count):
-        writer.key("end")
-        writer.beginObject()
-        writer.field("rooms", count.rooms)
-        writer.field("rows", count.rows)
-        writer.endObject()
+        writer.object("end") { writer in
+          writer.field("rooms", count.rooms)
+          writer.field("rows", count.rows)
+        }
       }
     }
   }

@@ -122,7 +122,7 @@ struct GuestPaymentRoutes: Sendable {
   }
 
   private func answer(_ shown: ShownBill, to participant: ParticipantID?) -> Response {
-    .document { $0.bill(shown, for: .guest(participant ?? ParticipantID("")), qr: QRCode.svg) }
+    .object { $0.bill(shown, for: .guest(participant ?? ParticipantID("")), qr: QRCode.svg) }
   }
 
   private func title(of shown: ShownBill) async throws -> String {

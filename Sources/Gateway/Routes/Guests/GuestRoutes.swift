@@ -34,8 +34,7 @@ struct GuestRoutes: Sendable {
       return .object { writer in
         writer.place(entry.tenant, entry.room, entry.participant, url)
         if let invitation {
-          writer.key("invitation")
-          writer.invitation(invitation, at: urls.link(to: invitation, asked: request))
+          writer.object("invitation") { $0.invitation(invitation, at: urls.link(to: invitation, asked: request)) }
         }
       }
     }
@@ -69,12 +68,10 @@ struct GuestRoutes: Sendable {
       let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       let placed = try await guests.placed(in: caller.room, caller.order)
       return .list("orders", Page(entries: placed)) { writer, order in
-        writer.beginObject()
         writer.field("id", order.id)
         if let number = order.number { writer.field("number", number) }
         writer.field("status", order.status.rawValue)
         writer.field("updatedAt", order.updatedAt.millis)
-        writer.endObject()
       }
     }
   }
@@ -94,10 +91,8 @@ struct GuestRoutes: Sendable {
     }
     router.answerGuest(.delete, "{invitation}", authority) { request, context, _ in
       let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
-      _ = try caller.hostedOrder()
-      let invitation = try await services.directory.withdraw(context.parameter("invitation") ?? "") {
-        $0.place == .order(caller.room)
-      }
+      let invitation = try await services.directory.withdraw(
+        try caller.hostedOrder().tenant, context.parameter("invitation") ?? "", at: .order(caller.room))
       return answer(invitation, request)
     }
   }
@@ -113,8 +108,8 @@ struct GuestRoutes: Sendable {
       return answer(invitation, call.request, status: .created)
     }
     router.answer(.delete, "invitations/{invitation}", staff: .manager) { call in
-      let (id, tenant) = (call.parameter("invitation"), call.tenant)
-      return answer(try await services.directory.withdraw(id, by: call.member) { $0.tenant == tenant }, call.request)
+      let invitation = try await services.directory.withdraw(call.tenant, call.parameter("invitation"), by: call.member)
+      return answer(invitation, call.request)
     }
     router.answer(.get, "tables", staff: .till) { call in
       list(try await services.directory.tableInvitations(of: call.tenant), call.request)
@@ -138,7 +133,7 @@ struct GuestRoutes: Sendable {
   private func answer(
     _ invitation: Invitation, _ request: Request, status: HTTPResponse.Status = .ok
   ) -> Response {
-    .document(status: status) { $0.invitation(invitation, at: urls.link(to: invitation, asked: request)) }
+    .object(status: status) { $0.invitation(invitation, at: urls.link(to: invitation, asked: request)) }
   }
 
   private func list(_ invitations: [Invitation], _ request: Request) -> Response {
@@ -158,7 +153,6 @@ extension RoomURLs {
 extension JSONWriter {
   /// - Parameter url: contains the code.
   fileprivate mutating func invitation(_ invitation: Invitation, at url: String) {
-    beginObject()
     field("id", invitation.id)
     field("tenantId", invitation.tenant)
     switch invitation.place {
@@ -176,6 +170,5 @@ extension JSONWriter {
       field("guests", invitation.guests)
     }
     if let time = invitation.withdrawnAt { field("withdrawnAt", time.millis) }
-    endObject()
   }
 }

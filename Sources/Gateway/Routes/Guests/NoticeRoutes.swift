@@ -53,13 +53,13 @@ struct NoticeRoutes: Sendable {
     let subscriptions = try await notices.subscriptions(of: reader)
     return .object { writer in
       writer.field("publicKey", notices.key.publicText)
-      writer.array("subscriptions", subscriptions) { $0.subscription($1) }
+      writer.objects("subscriptions", subscriptions) { $0.subscription($1) }
     }
   }
 
   private func subscribe(_ reader: PushReader, _ asked: PushRequest, _ request: Request) async throws -> Response {
     let subscription = try await notices.subscribe(reader, asked, pages: urls.pages(of: request))
-    return .document { $0.subscription(subscription) }
+    return .object { $0.subscription(subscription) }
   }
 
   private func unsubscribe(_ reader: PushReader, _ browser: String?) async throws -> Response {

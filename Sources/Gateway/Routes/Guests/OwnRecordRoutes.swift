@@ -18,7 +18,7 @@ struct OwnRecordRoutes: Sendable {
   func add(to router: RouteGroup) {
     asCustomer(.get, "", router) { call, phone in
       let customer = try await directory.customer(call.tenant, phone)
-      return .document { $0.customer(customer) }
+      return .object { $0.customer(customer) }
     }
     asCustomer(.get, "orders", router) { call, phone in
       let page = try await directory.ordersWithPart(
@@ -82,7 +82,7 @@ struct OwnRecordRoutes: Sendable {
     _ circle: Circle, _ phone: PhoneNumber, status: HTTPResponse.Status = .ok
   ) async throws -> Response {
     let names = try await directory.namedMembers(circle.tenant, of: circle.id).names
-    return .document(status: status) { $0.circle(circle, with: names, seenBy: phone) }
+    return .object(status: status) { $0.circle(circle, with: names, seenBy: phone) }
   }
 
   /// Adds a route for customers, who have their link's code as bearer token.

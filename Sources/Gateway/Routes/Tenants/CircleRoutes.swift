@@ -1,6 +1,5 @@
 import HTTPTypes
 import Hummingbird
-import JSONText
 import Ordering
 import Records
 
@@ -25,11 +24,7 @@ struct CircleRoutes: Sendable {
     }
     router.answer(.get, "circles/{circle}/members", staff: .till) { call in
       let circle = try await directory.circle(call.tenant, call.parameter("circle"))
-      return .entity(circle.version) { writer in
-        writer.beginObject()
-        writer.members(of: circle)
-        writer.endObject()
-      }
+      return .entity(circle.version) { $0.members(of: circle) }
     }
     router.answer(.post, "circles/{circle}/members", staff: .till) { call in
       let asked = try MemberRequest(try await call.body())

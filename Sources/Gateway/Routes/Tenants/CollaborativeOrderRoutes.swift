@@ -95,7 +95,7 @@ struct CollaborativeOrderRoutes: Sendable {
     router.answer(.get, "split", staff: .till) { call in
       let view = try await orders.view(call.tenant, call.parameter("order"))
       let shares = try OrderLogic.previewShares(of: view.state)
-      return .document { $0.preview(shares, of: view.state) }
+      return .object { $0.preview(shares, of: view.state) }
     }
     router.answer(.get, "orders", staff: .till) { call in
       let placed = try await directory.orders(call.tenant, placedBy: call.parameter("order"))
@@ -117,7 +117,7 @@ struct CollaborativeOrderRoutes: Sendable {
   }
 
   private func answer(_ view: CollaborativeOrderView) -> Response {
-    .document { $0.collaborativeOrder(view.order, view.state, at: view.sequence) }
+    .object { $0.collaborativeOrder(view.order, view.state, at: view.sequence) }
   }
 
   /// `{id, sessionId, participantId, participantName, roomUrl, order}`
@@ -131,8 +131,7 @@ struct CollaborativeOrderRoutes: Sendable {
       writer.field("participantId", seat.participant.id.value)
       writer.field("participantName", seat.participant.name)
       writer.field("roomUrl", url)
-      writer.key("order")
-      writer.collaborativeOrder(seat.view.order, seat.view.state, at: seat.view.sequence)
+      writer.object("order") { $0.collaborativeOrder(seat.view.order, seat.view.state, at: seat.view.sequence) }
     }
   }
 }

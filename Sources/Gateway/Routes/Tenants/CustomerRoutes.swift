@@ -28,12 +28,9 @@ struct CustomerRoutes: Sendable {
       let (customer, isNew) = try await directory.upsertCustomer(
         call.tenant, try tenant.phone(asked.phone, "phone"), asked.change, by: call.member, if: call.condition)
       return .entity(customer.version, status: isNew ? .created : .ok) { writer in
-        writer.beginObject()
         writer.field("customerId", customer.id)
         writer.field("isNew", isNew)
-        writer.key("customer")
-        writer.customer(customer)
-        writer.endObject()
+        writer.object("customer") { $0.customer(customer) }
       }
     }
     router.answer(.get, "{phone}", staff: .till) { call in
@@ -74,10 +71,9 @@ struct CustomerRoutes: Sendable {
       try await directory.log(StaffAction(.customerExported), by: call.member)
       return .object { writer in
         writer.field("exportedAt", export.exportedAt.millis)
-        writer.key("customer")
-        writer.customer(export.customer)
-        writer.array("circles", export.circles) { writer, circle in writer.membership(circle, of: phone) }
-        writer.array("orders", export.orders) { writer, order in writer.order(order) }
+        writer.object("customer") { $0.customer(export.customer) }
+        writer.objects("circles", export.circles) { writer, circle in writer.membership(circle, of: phone) }
+        writer.objects("orders", export.orders) { writer, order in writer.order(order) }
       }
     }
     router.answer(.delete, "{phone}", staff: .manager) { call in

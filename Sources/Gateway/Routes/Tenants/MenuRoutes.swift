@@ -1,6 +1,5 @@
 import HTTPTypes
 import Hummingbird
-import JSONText
 import NIOCore
 import Ordering
 import Records
@@ -48,11 +47,7 @@ struct MenuRoutes: Sendable {
           detail: "the menu has no dish with the id \(id)")
       }
       await services.menuCache.refresh(call.tenant)
-      return .entity(menu.version) { writer in
-        writer.beginObject()
-        writer.dish(dish, of: menu)
-        writer.endObject()
-      }
+      return .entity(menu.version) { $0.dish(dish, of: menu) }
     }
   }
 

@@ -1,6 +1,5 @@
 import HTTPTypes
 import Hummingbird
-import JSONText
 import Ordering
 import Records
 import RoomCore
@@ -32,7 +31,7 @@ struct OrderRoutes: Sendable {
       let sales = try await directory.sales(
         of: call.tenant, from: Timestamp(millis: try call.number("from")), to: Timestamp(millis: try call.number("to")),
         stepMillis: try call.number("step"), in: currency)
-      return .document { $0.sales(sales) }
+      return .object { $0.sales(sales) }
     }
     router.answer(.get, "orders/{order}", staff: .kitchen) { call in
       let order = try await directory.order(call.tenant, call.parameter("order"))

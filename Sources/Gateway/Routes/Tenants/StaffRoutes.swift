@@ -33,8 +33,7 @@ struct StaffRoutes: Sendable {
           let (session, token) = try await directory.signIn(with: asked.code, on: asked.device)
           return .object(status: .created) { writer in
             writer.field("token", token.text)
-            writer.key("staff")
-            writer.staff(session.member)
+            writer.object("staff") { $0.staff(session.member) }
           }
         }
       }
@@ -45,7 +44,7 @@ struct StaffRoutes: Sendable {
         try call.requireOperator()
         return .object { $0.field("role", StaffRole.manager.rawValue) }
       }
-      return .document { $0.staff(member) }
+      return .object { $0.staff(member) }
     }
     router.ofTenant.answer(.delete, "session", staff: .kitchen) { call in
       if case .staff(let session) = call.caller {
@@ -101,8 +100,7 @@ struct StaffRoutes: Sendable {
   ) -> Response {
     let url = "\(urls.pages(of: call.request))/at/\(call.tenant)/desk#\(created.code.text)"
     return .object(status: status) { writer in
-      writer.key("staff")
-      writer.staff(created.member)
+      writer.object("staff") { $0.staff(created.member) }
       writer.field("code", created.code.text)
       writer.field("url", url)
       writer.field("qr", QRCode.svg(of: url))

@@ -45,7 +45,7 @@ struct TenantRoutes: Sendable {
       try call.requireOperator()
       let asked = try KeyRequest(try await call.body())
       let (key, text) = try await directory.issueKey(call.tenant, label: asked.label, expiresAt: asked.expiresAt)
-      return .document(status: .created) { $0.apiKey(key, text: text.text) }
+      return .object(status: .created) { $0.apiKey(key, text: text.text) }
     }
     router.answer(.get, "") { call in
       try call.requireOperator()
@@ -56,7 +56,7 @@ struct TenantRoutes: Sendable {
       try call.requireOperator()
       let key = try await directory.revokeKey(call.tenant, call.parameter("key"))
       authority.forget(.apiKey, key.id)
-      return .document { $0.apiKey(key) }
+      return .object { $0.apiKey(key) }
     }
   }
 }

@@ -57,12 +57,12 @@ struct WebhookRoutes: Sendable {
     router.answer(.get, "{delivery}") { call in
       let delivery = try await webhooks.delivery(
         call.tenant, call.parameter("webhook"), call.parameter("delivery"))
-      return .document { $0.delivery(delivery, isWhole: true) }
+      return .object { $0.delivery(delivery, isWhole: true) }
     }
     router.answer(.post, "{delivery}/redeliver") { call in
       let delivery = try await webhooks.redeliver(
         call.tenant, call.parameter("webhook"), call.parameter("delivery"))
-      return .document(status: .accepted) { $0.delivery(delivery, isWhole: true) }
+      return .object(status: .accepted) { $0.delivery(delivery, isWhole: true) }
     }
   }
 }

@@ -36,19 +36,18 @@ extension JSONWriter {
   }
 
   private mutating func table(_ table: TablePreview) {
-    key("table")
-    beginObject()
-    field("headings", table.headings)
-    objects("columns", table.columns) { writer, column in
-      writer.field("letter", column.letter)
-      writer.field("role", column.role.rawValue)
-      writer.field("size", column.size)
-      writer.field("example", column.example)
+    object("table") { writer in
+      writer.field("headings", table.headings)
+      writer.objects("columns", table.columns) { writer, column in
+        writer.field("letter", column.letter)
+        writer.field("role", column.role.rawValue)
+        writer.field("size", column.size)
+        writer.field("example", column.example)
+      }
+      writer.objects("rows", table.rows) { writer, row in
+        writer.field("row", row.number)
+        writer.array("cells", row.cells) { $0.string($1) }
+      }
     }
-    objects("rows", table.rows) { writer, row in
-      writer.field("row", row.number)
-      writer.array("cells", row.cells) { $0.string($1) }
-    }
-    endObject()
   }
 }

@@ -36,6 +36,9 @@ package struct PushSubscription: Equatable, Sendable {
 /// `{endpoint, keys: {p256dh, auth}, kinds?, language?, participantId?}`: a browser's `PushSubscription` as JSON, and
 /// what it wants.
 package struct PushRequest: RecordRequest, Sendable {
+  /// Browsers add fields of their own.
+  package static let others = OtherFields.ignored(unlessLike: ["kinds", "kind", "language"])
+
   let endpoint, key, secret: String
   let kinds: [NoticeKind]
   let language: NoticeLanguage
@@ -157,10 +160,8 @@ extension RecordTransaction {
 
 extension JSONWriter {
   package mutating func subscription(_ subscription: PushSubscription) {
-    beginObject()
     field("id", subscription.browser)
     array("kinds", subscription.kinds) { writer, kind in writer.string(kind.rawValue) }
     field("language", subscription.language.rawValue)
-    endObject()
   }
 }

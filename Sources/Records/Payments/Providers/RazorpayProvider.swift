@@ -65,10 +65,7 @@ package struct RazorpayProvider: PaymentProvider {
         body.field("callback_method", "get")
         body.field("reminder_enable", false)
         // Razorpay's reports have them.
-        body.key("notes")
-        body.beginObject()
-        body.field("stonepot_payment", payment.id)
-        body.endObject()
+        body.object("notes") { $0.field("stonepot_payment", payment.id) }
       }
     } catch .refused(let reason) {
       // A link's reference is unique, so an earlier attempt may have created it.
@@ -122,11 +119,7 @@ package struct RazorpayProvider: PaymentProvider {
   private func post(
     _ path: String, headers: [(name: String, value: String)] = [], _ fields: (inout JSONWriter) -> Void
   ) async throws(ProviderFailure) -> JSONTree {
-    var body = JSONWriter()
-    body.beginObject()
-    fields(&body)
-    body.endObject()
-    let bytes = body.bytes
+    let bytes = JSONWriter.object(fields)
     return try await server.ask(.post, path, headers: [("Content-Type", "application/json")] + headers, body: bytes)
   }
 
