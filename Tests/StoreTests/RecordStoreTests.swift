@@ -67,7 +67,7 @@ struct RecordStoreTests {
     let last = try #require(rows.last)
     let (count, name): (Int64, String?) = try (last["count"], last["name"])
     #expect(count == .min && name == nil)
-    #expect(throws: StoreError.corrupt("the column name holds no String: null")) { try last["name"] as String }
+    #expect(throws: StoreError.corrupt("the column name holds no String")) { try last["name"] as String }
     #expect(throws: StoreError.self) { try last["count"] as String? }
     #expect(throws: StoreError.corrupt("a result has no column title")) { try last["title"] as String? }
     let many = (1...12).map { "$\($0)" }.joined(separator: ", ")

@@ -184,7 +184,7 @@ extension Circle {
 
 /// Without its members and orders.
 extension Circle: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, tenant, name, type, status, version, createdBy, createdAt, updatedAt
   }
 

@@ -15,7 +15,7 @@ package struct KnownParticipant: Equatable, Sendable {
 }
 
 extension KnownParticipant: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case tenant, phone, participant, name, collaborativeOrder, joinedAt
   }
 

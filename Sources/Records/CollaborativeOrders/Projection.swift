@@ -112,7 +112,7 @@ extension PhoneNumber {
   init?(customer id: String, of tenant: TenantID) {
     let prefix = "\(tenant)_"
     guard id.hasPrefix(prefix) else { return nil }
-    self.init(storedText: String(id.dropFirst(prefix.count)))
+    do { try self.init(storedText: String(id.dropFirst(prefix.count))) } catch { return nil }
   }
 }
 

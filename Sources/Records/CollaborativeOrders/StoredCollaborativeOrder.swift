@@ -3,7 +3,7 @@ import RoomCore
 import Store
 
 extension CollaborativeOrderRecord: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, tenant, circle, status, state, total, deadline, version, sessionID, initiatedBy, orderType, forMembers
     case isOpen, splitType, finalizedAt, createdAt, updatedAt
   }

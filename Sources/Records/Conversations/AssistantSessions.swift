@@ -136,7 +136,7 @@ extension RecordTransaction {
 }
 
 extension AssistantSession: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, tenant, phone, version, orderState, createdAt, updatedAt
   }
 

@@ -49,7 +49,7 @@ extension RecordTransaction {
 }
 
 extension Customer: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case tenant, phone, name, email, addresses, language, version, isVerified, numberChangedAt, linksRevokedAt
     case createdAt, updatedAt
   }

@@ -84,7 +84,7 @@ extension Directory {
 }
 
 enum EventQueries {
-  private static let select = "SELECT number, \(RecordEvent.table.columns) FROM events"
+  private static let select = "SELECT \(RecordEvent.table.columns), number FROM events"
 
   static let ofAll = "\(select) WHERE number > $1 ORDER BY number LIMIT $2"
   static let ofTenant = "\(select) WHERE tenant = $3 AND number > $1 ORDER BY number LIMIT $2"

@@ -47,7 +47,7 @@ package struct RecordEvent: Equatable, Sendable {
 }
 
 extension RecordEvent: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, tenant, type, at, data
   }
 

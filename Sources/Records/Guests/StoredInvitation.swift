@@ -8,7 +8,7 @@ struct InvitationRow {
 }
 
 extension InvitationRow: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, code, tenant, tableName, sessionID, createdAt, expiresAt, mostGuests, withdrawnAt
   }
 

@@ -105,7 +105,7 @@ extension Directory {
 }
 
 extension Menu: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case tenant, currency, dishes, charges, version, updatedAt
   }
 

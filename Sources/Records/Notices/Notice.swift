@@ -98,7 +98,7 @@ extension RecordTransaction {
 }
 
 extension Notice: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, tenant, kind, subject, room, participant, phone, circle, at
   }
 

@@ -197,7 +197,7 @@ extension RecordTransaction {
   func updateStatus(of order: PlacedOrder) throws {
     // The notes of an erased customer go when the order ends.
     let isErased = if case .erased = order.orderer { true } else { false }
-    try update(order, only: isErased ? nil : [.status, .statusUpdatedAt, .timeline, .updatedAt, .version])
+    try update(order, by: isErased ? nil : PlacedOrder.statusUpdate)
   }
 }
 

@@ -4,12 +4,13 @@ import RoomCore
 import Store
 
 extension PlacedOrder: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, tenant, number, phone, currency, items, charges, total, status, timeline, repeats, version, customerName
     case sessionID, collaborativeOrder, orderType, statusUpdatedAt, createdAt, updatedAt
   }
 
   static let table = Table<Column>("orders", key: [.id], fixed: [.tenant, .collaborativeOrder, .createdAt])
+  static let statusUpdate = table.update(of: [.status, .statusUpdatedAt, .timeline, .updatedAt, .version])
 
   func value(of column: Column) -> any ColumnValue {
     switch column {

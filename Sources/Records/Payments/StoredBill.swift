@@ -4,7 +4,7 @@ import Store
 
 /// Without its entries, payments and refunds.
 extension OrderBill: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, tenant, room, currency, host, terms, status, incidents, version, needsStaff, vouchedAt, placedAt, dueAt
     case createdAt, updatedAt
   }
@@ -47,7 +47,7 @@ struct LedgerRow {
 }
 
 extension LedgerRow: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case bill, number, cause, kind, account, amount, at
   }
 
@@ -80,7 +80,7 @@ struct PaymentRow {
 }
 
 extension PaymentRow: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, bill, tenant, participant, way, amount, status, checkout, url, reference, askAt, isTest, createdAt
     case updatedAt
   }
@@ -122,7 +122,7 @@ struct RefundRow {
 }
 
 extension RefundRow: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, bill, tenant, way, payment, participant, amount, status, reference, reason, tries, failures, sendAt
     case createdAt, updatedAt
   }

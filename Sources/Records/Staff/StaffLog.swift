@@ -81,10 +81,7 @@ extension Directory {
   package func staffActions(
     of tenant: TenantID, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<LoggedAction> {
-    try await store.readRecords { records in
-      let query = LoggedAction.pages(where: "tenant = $1", by: "at")
-      return try records.page(query, tenant, size: size, after: after)
-    }
+    try await store.readRecords { try $0.page(LoggedAction.ofTenant, tenant, size: size, after: after) }
   }
 
   /// Deletes what staff did, their ended sessions, and who has left, after a year.
@@ -106,11 +103,12 @@ extension Directory {
 }
 
 extension LoggedAction: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, tenant, staff, name, action, subject, detail, at
   }
 
   static let table = Table<Column>("staff_actions", key: [.id])
+  static let ofTenant = pages(where: "tenant = $1", by: "at")
 
   func value(of column: Column) -> any ColumnValue {
     switch column {

@@ -3,11 +3,11 @@ package import RoomCore
 import Store
 
 extension Directory {
-  /// - Parameter author: who adds them; nil for an operator.
+  /// - Parameter staff: who adds them; nil for an operator.
   /// - Returns: the member with their first code.
   /// - Throws: `invalid_field`, `limit_exceeded`.
   package func addStaff(
-    _ tenant: TenantID, name: String, role: StaffRole, by author: StaffMember? = nil
+    _ tenant: TenantID, name: String, role: StaffRole, by staff: StaffMember? = nil
   ) async throws -> (member: StaffMember, code: SignInCode) {
     let (now, code) = (now(), SignInCode(random: makeSecret()))
     let member = try StaffMember.make(id: makeID(), tenant: tenant, name: name, role: role, at: now)
@@ -17,7 +17,7 @@ extension Directory {
       }
       try records.insert(member)
       try records.set(code, of: member, at: now)
-      try records.log(StaffAction(.staffAdded, member.id, "\(name), \(role.rawValue)"), by: author, at: now)
+      try records.log(StaffAction(.staffAdded, member.id, "\(name), \(role.rawValue)"), by: staff, at: now)
     }
     return (member, code)
   }
@@ -41,7 +41,7 @@ extension Directory {
   ///
   /// - Throws: `staff_not_found`, `invalid_field`, `version_mismatch`.
   package func changeStaff(
-    _ tenant: TenantID, _ id: String, name: String?, role: StaffRole?, by author: StaffMember? = nil,
+    _ tenant: TenantID, _ id: String, name: String?, role: StaffRole?, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> StaffMember {
     try await writeNow { records, now in
@@ -49,7 +49,7 @@ extension Directory {
       try condition.check(member.version)
       try member.change(name: name, role: role, at: now)
       try records.update(member)
-      try records.log(StaffAction(.staffChanged, id, "\(member.name), \(member.role.rawValue)"), by: author, at: now)
+      try records.log(StaffAction(.staffChanged, id, "\(member.name), \(member.role.rawValue)"), by: staff, at: now)
       return member
     }
   }
@@ -59,7 +59,7 @@ extension Directory {
   /// - Returns: the ids of the sessions.
   /// - Throws: `staff_not_found`, `version_mismatch`.
   package func removeStaff(
-    _ tenant: TenantID, _ id: String, by author: StaffMember? = nil, if condition: Precondition = .none
+    _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> [String] {
     try await writeNow { records, now in
       var member = try records.requireStaff(tenant, id)
@@ -68,7 +68,7 @@ extension Directory {
       member.touch(at: now)
       try records.update(member)
       try records.run("UPDATE staff SET code = NULL, code_expires_at = NULL WHERE id = $1", id)
-      try records.log(StaffAction(.staffRemoved, id, member.name), by: author, at: now)
+      try records.log(StaffAction(.staffRemoved, id, member.name), by: staff, at: now)
       return try records.values(
         String.self, "UPDATE staff_sessions SET ended_at = $1 WHERE staff = $2 AND ended_at IS NULL RETURNING id", now,
         id)
@@ -79,13 +79,13 @@ extension Directory {
   ///
   /// - Throws: `staff_not_found`.
   package func createCode(
-    _ tenant: TenantID, _ id: String, by author: StaffMember? = nil
+    _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil
   ) async throws -> (member: StaffMember, code: SignInCode) {
     let (now, code) = (now(), SignInCode(random: makeSecret()))
     let member = try await store.writeRecords { records in
       let member = try records.requireStaff(tenant, id)
       try records.set(code, of: member, at: now)
-      try records.log(StaffAction(.codeCreated, id, member.name), by: author, at: now)
+      try records.log(StaffAction(.codeCreated, id, member.name), by: staff, at: now)
       return member
     }
     return (member, code)
@@ -116,7 +116,7 @@ extension RecordTransaction {
 
 /// Without the code for signing in.
 extension StaffMember: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, tenant, name, role, version, createdAt, updatedAt, removedAt
   }
 

@@ -36,14 +36,14 @@ extension Directory {
   /// Ends a session. Doing it again changes nothing.
   ///
   /// - Throws: `staff_not_found`.
-  package func endSession(_ tenant: TenantID, _ id: String, by author: StaffMember? = nil) async throws {
+  package func endSession(_ tenant: TenantID, _ id: String, by staff: StaffMember? = nil) async throws {
     try await writeNow { records, now in
       guard let session = try records.sessions("s.id = $1", id).first?.session, session.member.tenant == tenant else {
         throw RecordRejection(.staffNotFound, "there is no such session")
       }
       guard session.endedAt == nil else { return }
       try records.run("UPDATE staff_sessions SET ended_at = $1 WHERE id = $2", now, id)
-      try records.log(StaffAction(.sessionEnded, session.member.id, session.device), by: author, at: now)
+      try records.log(StaffAction(.sessionEnded, session.member.id, session.device), by: staff, at: now)
     }
   }
 }

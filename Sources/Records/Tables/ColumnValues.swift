@@ -13,7 +13,7 @@ extension JSONColumn {
     do throws(JSONError) {
       self = try JSONReader.read(Array(storedText.utf8)) { reader throws(JSONError) in try Self.read(from: &reader) }
     } catch {
-      throw .corrupt("a stored column is not valid: \(error.reason) at \(error.offset)")
+      throw .corrupt("is not valid: \(error.reason) at \(error.offset)")
     }
   }
 }
@@ -58,9 +58,9 @@ extension Currency: TextColumn {
   /// `INR/2`
   package var storedText: String { "\(code)/\(minorDigits)" }
 
-  package init?(storedText: String) {
+  package init(storedText: String) throws(StoreError) {
     let parts = storedText.split(separator: "/")
-    guard parts.count == 2, let digits = Int(parts[1]), (0...4).contains(digits) else { return nil }
+    guard parts.count == 2, let digits = Int(parts[1]), (0...4).contains(digits) else { throw Self.misfit }
     self.init(code: String(parts[0]), minorDigits: digits)
   }
 }
@@ -69,11 +69,11 @@ extension PhoneNumber: TextColumn {
   package var storedText: String { text }
 
   /// In either form, because the rule may have changed since it was stored.
-  package init?(storedText: String) {
+  package init(storedText: String) throws(StoreError) {
     do throws(PhoneNumberFault) {
       self = try PhoneNumber(storedText, rule: storedText.hasPrefix("+") ? .e164 : .tenDigits)
     } catch {
-      return nil
+      throw Self.misfit
     }
   }
 }
@@ -81,9 +81,8 @@ extension PhoneNumber: TextColumn {
 extension Person: TextColumn {
   package var storedText: String { text }
 
-  package init?(storedText text: String) {
-    let known = Pseudonym(stored: text).map(Person.erased) ?? PhoneNumber(storedText: text).map(Person.customer)
-    guard let person = text.isEmpty ? .unknown : known else { return nil }
-    self = person
+  package init(storedText text: String) throws(StoreError) {
+    let other = text.isEmpty ? .unknown : Pseudonym(stored: text).map(Person.erased)
+    self = if let other { other } else { .customer(try PhoneNumber(storedText: text)) }
   }
 }

@@ -14,12 +14,12 @@ protocol StoredRecord: Sendable {
 }
 
 /// An enumeration of columns: `sessionID` is the column `session_id`.
-protocol TableColumn: RawRepresentable<String>, CaseIterable, Hashable, Sendable {}
+protocol TableColumn: RawRepresentable<Int>, CaseIterable, Equatable, Sendable {}
 
 extension TableColumn {
   fileprivate var sqlName: String {
     var (bytes, wasCapital) = ([UInt8](), false)
-    for byte in rawValue.utf8 {
+    for byte in "\(self)".utf8 {
       let isCapital = 0x41...0x5A ~= byte
       if isCapital, !wasCapital { bytes.append(UInt8(ascii: "_")) }
       bytes.append(isCapital ? byte + 0x20 : byte)
@@ -29,19 +29,19 @@ extension TableColumn {
   }
 }
 
-/// A row with all columns of a table.
+/// A row that begins with all columns of a table.
 struct Row<Column: TableColumn> {
   fileprivate let row: RecordRow
-  fileprivate let names: [Column: String]
 
-  subscript<Value: ColumnValue>(_ column: Column) -> Value {
-    get throws { try row[names[column] ?? column.sqlName] }
-  }
+  subscript<Value: ColumnValue>(_ column: Column) -> Value { get throws { try row.value(at: column.rawValue) } }
 }
 
 extension StoredRecord {
-  /// - Parameter row: has `table.columns`, and perhaps others.
-  init(row: RecordRow) throws { try self.init(Row(row: row, names: Self.table.names)) }
+  /// - Parameter row: begins with `table.columns`.
+  init(row: RecordRow) throws {
+    assert(row.names.starts(with: Self.table.names), "\(row.names) does not begin with the columns of \(Self.self)")
+    try self.init(Row(row: row))
+  }
 }
 
 /// The parts of statements that follow from a table's columns.
@@ -50,24 +50,37 @@ struct Table<Column: TableColumn>: Sendable {
   /// All names, with commas.
   let columns: String
   let select: String
-  fileprivate let insert: String
-  fileprivate let names: [Column: String]
-  fileprivate let key: [Column]
-  fileprivate let changing: [Column]
+  fileprivate let names = Column.allCases.map(\.sqlName)
+  fileprivate let insert, insertOrIgnore, insertOrUpdate: String
+  fileprivate var whole = Update(sql: "", parameters: [])
+  private let key: [Column]
 
   /// - Parameter fixed: what an update leaves out beside the key, so that their indexes need not be written.
   init(_ name: String, key: [Column], fixed: [Column] = []) {
-    self.name = name
-    self.key = key
-    names = Dictionary(uniqueKeysWithValues: Column.allCases.map { ($0, $0.sqlName) })
-    changing = Column.allCases.filter { !key.contains($0) && !fixed.contains($0) }
-    columns = Column.allCases.list { column, _ in column }
+    (self.name, self.key, columns) = (name, key, names.joined(separator: ", "))
     select = "SELECT \(columns) FROM \(name)"
+    let changing = Column.allCases.filter { !key.contains($0) && !fixed.contains($0) }
     insert = "INSERT INTO \(name) (\(columns)) VALUES (\(Column.allCases.list { "$\($1)" }))"
+    let conflict = "\(insert) ON CONFLICT (\(key.list { column, _ in column })) DO"
+    let changes = changing.list { column, _ in "\(column) = excluded.\(column)" }
+    (insertOrIgnore, insertOrUpdate) = ("\(conflict) NOTHING", "\(conflict) UPDATE SET \(changes)")
+    whole = update(of: changing)
   }
 
   /// For a join.
-  func columns(of alias: String) -> String { Column.allCases.list { column, _ in "\(alias).\(column)" } }
+  func columns(of alias: String) -> String { names.map { "\(alias).\($0)" }.joined(separator: ", ") }
+
+  struct Update {
+    fileprivate let sql: String
+    fileprivate let parameters: [Column]
+  }
+
+  /// A statement that writes only some columns. Keep it in a constant.
+  func update(of columns: [Column]) -> Update {
+    let row = key.list(by: " AND ") { "\($0) = $\(columns.count + $1)" }
+    return Update(
+      sql: "UPDATE \(name) SET \(columns.list { "\($0) = $\($1)" }) WHERE \(row)", parameters: columns + key)
+  }
 }
 
 extension Collection where Element: TableColumn {
@@ -90,21 +103,13 @@ extension RecordTransaction {
 
   func insert<Record: StoredRecord>(_ record: Record, onConflict conflict: KeyConflict = .fail) throws {
     let table = Record.table
-    var sql = table.insert
-    if conflict != .fail { sql += " ON CONFLICT (\(table.key.list { column, _ in column })) DO " }
-    if conflict == .ignore { sql += "NOTHING" }
-    if conflict == .update {
-      sql += "UPDATE SET " + table.changing.list { column, _ in "\(column) = excluded.\(column)" }
-    }
-    try run(sql, with: Record.Column.allCases.map { record.value(of: $0) })
+    let sql = conflict == .fail ? table.insert : conflict == .ignore ? table.insertOrIgnore : table.insertOrUpdate
+    _ = try execute(sql, Record.Column.allCases.map { record.value(of: $0).stored })
   }
 
-  /// - Parameter columns: nil for all that may change.
-  func update<Record: StoredRecord>(_ record: Record, only columns: [Record.Column]? = nil) throws {
-    let (table, columns) = (Record.table, columns ?? Record.table.changing)
-    let key = table.key.list(by: " AND ") { "\($0) = $\(columns.count + $1)" }
-    try run(
-      "UPDATE \(table.name) SET \(columns.list { "\($0) = $\($1)" }) WHERE \(key)",
-      with: (columns + table.key).map { record.value(of: $0) })
+  /// - Parameter update: nil for all columns that may change.
+  func update<Record: StoredRecord>(_ record: Record, by update: Table<Record.Column>.Update? = nil) throws {
+    let update = update ?? Record.table.whole
+    _ = try execute(update.sql, update.parameters.map { record.value(of: $0).stored })
   }
 }

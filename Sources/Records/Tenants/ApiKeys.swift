@@ -54,7 +54,7 @@ struct KeyRow {
 }
 
 extension KeyRow: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case hash, id, tenant, label, createdAt, expiresAt, revokedAt, lastUsedAt
   }
 

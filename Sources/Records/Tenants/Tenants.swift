@@ -94,7 +94,7 @@ extension RecordEvent {
 }
 
 extension Tenant: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, name, guests, settings, version, createdAt, updatedAt
   }
 

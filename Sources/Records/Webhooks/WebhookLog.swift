@@ -57,7 +57,7 @@ extension RecordTransaction {
 
 /// Only a new one is written whole. `owner` and `tries` belong to the workers.
 extension WebhookDelivery: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case endpoint, event, type, at, data, status, attempts, owner, tries, attemptCount, dueAt
   }
 

@@ -153,7 +153,7 @@ extension RecordTransaction {
 }
 
 extension WebhookEndpoint: StoredRecord {
-  enum Column: String, TableColumn {
+  enum Column: Int, TableColumn {
     case id, tenant, url, events, secret, version, oldSecrets, disabledReason, createdAt, updatedAt
   }
 

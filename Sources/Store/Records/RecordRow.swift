@@ -9,24 +9,27 @@ public enum RecordValue: Sendable, Hashable {
 
 /// A row of a result, whose columns are read by name: `let due: Timestamp? = try row["due_at"]`.
 public struct RecordRow: Sendable, Hashable {
-  let names: [String]
+  package let names: [String]
   public let values: [RecordValue]
 
   /// - Throws: `.corrupt` if there is no such column, or if it holds something else.
   package subscript<Value: ColumnValue>(_ name: String) -> Value {
     get throws(StoreError) {
-      guard let place = names.firstIndex(of: name) else { throw .corrupt("a result has no column \(name)") }
-      guard let value = try Value(stored: values[place]) else {
-        // A phone number must not get into the log.
-        throw .corrupt("the column \(name) holds no \(Value.self)" + (name == "phone" ? "" : ": \(values[place])"))
-      }
-      return value
+      guard let place = names.lastIndex(of: name) else { throw .corrupt("a result has no column \(name)") }
+      return try value(at: place)
+    }
+  }
+
+  package func value<Value: ColumnValue>(at place: Int) throws(StoreError) -> Value {
+    do { return try Value(stored: values[place]) } catch {
+      guard case .corrupt(let reason) = error else { throw error }
+      throw .corrupt("the column \(names[place]) \(reason)")
     }
   }
 
   func only<Value: ColumnValue>() throws(StoreError) -> Value {
     guard names.count == 1 else { throw .corrupt("a result has several columns: \(names)") }
-    return try self[names[0]]
+    return try value(at: 0)
   }
 }
 
@@ -34,8 +37,13 @@ public struct RecordRow: Sendable, Hashable {
 package protocol ColumnValue {
   var stored: RecordValue { get }
 
-  /// - Returns: nil if the column holds something else.
-  init?(stored: RecordValue) throws(StoreError)
+  /// - Throws: `misfit` if the column holds something else.
+  init(stored: RecordValue) throws(StoreError)
+}
+
+extension ColumnValue {
+  /// Does not name the value, which may be a phone number.
+  package static var misfit: StoreError { .corrupt("holds no \(Self.self)") }
 }
 
 extension RecordValue: ColumnValue {
@@ -49,32 +57,33 @@ extension RecordValue: ColumnValue {
 extension Optional: ColumnValue where Wrapped: ColumnValue {
   package var stored: RecordValue { self?.stored ?? .null }
 
-  package init?(stored: RecordValue) throws(StoreError) {
-    self = .none
-    if stored == .null { return }
-    guard let value = try Wrapped(stored: stored) else { return nil }
-    self = .some(value)
+  package init(stored: RecordValue) throws(StoreError) {
+    if case .null = stored { self = .none } else { self = .some(try Wrapped(stored: stored)) }
   }
 }
 
 /// A value that is stored as text. Enumerations are stored as their raw values.
 package protocol TextColumn: ColumnValue {
   var storedText: String { get }
-  init?(storedText: String) throws(StoreError)
+  init(storedText: String) throws(StoreError)
 }
 
 extension TextColumn {
   package var stored: RecordValue { .text(storedText) }
 
-  package init?(stored: RecordValue) throws(StoreError) {
-    guard let text = stored.text else { return nil }
+  package init(stored: RecordValue) throws(StoreError) {
+    guard case .text(let text) = stored else { throw Self.misfit }
     try self.init(storedText: text)
   }
 }
 
 extension TextColumn where Self: RawRepresentable<String> {
   package var storedText: String { rawValue }
-  package init?(storedText: String) { self.init(rawValue: storedText) }
+
+  package init(storedText: String) throws(StoreError) {
+    guard let value = Self(rawValue: storedText) else { throw .corrupt("holds no \(Self.self): \(storedText)") }
+    self = value
+  }
 }
 
 /// A value that is stored as an integer.
@@ -86,8 +95,8 @@ package protocol IntegerColumn: ColumnValue {
 extension IntegerColumn {
   package var stored: RecordValue { .integer(storedInteger) }
 
-  package init?(stored: RecordValue) {
-    guard let integer = stored.integer else { return nil }
+  package init(stored: RecordValue) throws(StoreError) {
+    guard case .integer(let integer) = stored else { throw Self.misfit }
     self.init(storedInteger: integer)
   }
 }
@@ -109,7 +118,11 @@ extension ParticipantID: TextColumn {
 
 extension RoomID: TextColumn {
   package var storedText: String { name }
-  package init?(storedText: String) { self.init(storedText) }
+
+  package init(storedText: String) throws(StoreError) {
+    guard let room = RoomID(storedText) else { throw Self.misfit }
+    self = room
+  }
 }
 
 extension Int64: IntegerColumn {

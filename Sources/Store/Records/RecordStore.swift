@@ -52,7 +52,7 @@ extension RecordTransaction {
 
   @discardableResult
   package func run(_ sql: String, with parameters: [any ColumnValue]) throws -> [RecordRow] {
-    try execute(sql, parameters.map(\.stored))
+    try execute(sql, parameters.map { $0.stored })
   }
 
   /// The result of a statement with one column.
