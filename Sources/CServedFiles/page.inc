@@ -27,6 +27,8 @@
 #include "file.inc"
 #define FILE "../Page/client/prediction.js"
 #include "file.inc"
+#define FILE "../Page/client/requests.js"
+#include "file.inc"
 #define FILE "../Page/client/stonepot.js"
 #include "file.inc"
 #define FILE "../Page/design/icon.png"

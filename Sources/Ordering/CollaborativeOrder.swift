@@ -52,6 +52,8 @@ public struct CollaborativeOrder: Sendable, Equatable {
   public var removals: [ParticipantID: Timestamp] = [:]
   /// Items that could not be ordered any more when the deadline placed the order.
   public var leftOut: [OrderItem] = []
+  /// Nil until the host has chosen.
+  public var fulfilment: Fulfilment?
 }
 
 public enum OrderStatus: String, Sendable {

@@ -12,6 +12,8 @@ public struct TenantContext: Sendable, Equatable {
   public var phoneRule: PhoneRule
   /// Nil: no menu, so clients set names and prices.
   public var menu: Menu?
+  /// Nil while the restaurant takes orders.
+  public var closure: Closure?
 
   public init(
     currency: Currency = .inr, limits: OrderLimits = OrderLimits(), editing: EditingRule = .everyone,

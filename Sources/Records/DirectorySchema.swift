@@ -303,5 +303,10 @@ package enum DirectorySchema {
         CREATE INDEX assistant_sessions_by_customer ON assistant_sessions (phone, tenant) WHERE phone IS NOT NULL;
         """),
     ConversationSchema.migration,
+    OrderSchema.migration,
+    FulfilmentSchema.migration,
+    SittingSchema.migration,
+    InvoiceSchema.migration,
+    GuestCircleSchema.migration,
   ]
 }

@@ -64,6 +64,21 @@ package struct RecordRejection: Error, Equatable, Sendable {
     case providerRefused = "provider_refused"
     /// The provider cannot be reached now.
     case providerUnavailable = "provider_unavailable"
+    case typeNotOffered = "type_not_offered"
+    /// The restaurant does not deliver to this postal code.
+    case outsideArea = "outside_area"
+    /// The time is past, outside of the opening hours, or too far ahead.
+    case timeUnavailable = "time_unavailable"
+    /// The quarter of an hour has all its orders.
+    case timeFull = "time_full"
+    case restaurantClosed = "restaurant_closed"
+    case ordersPaused = "orders_paused"
+    case sittingNotFound = "sitting_not_found"
+    /// Staff must open the table first.
+    case tableClosed = "table_closed"
+    /// Somebody has paid, so the split cannot change any more.
+    case splitFixed = "split_fixed"
+    case invoiceNotFound = "invoice_not_found"
   }
 
   package let code: Code

@@ -100,14 +100,16 @@ extension JSONWriter {
     beginObject()
     money("amount", charge.amount, currency)
     field("allocation", charge.allocation.rawValue)
-    if !charge.rates.isEmpty {
-      objects("rates", charge.rates) { writer, rate in
-        writer.field("name", rate.name)
-        writer.key("rate")
-        writer.decimal(units: rate.milliPercent, digits: 3)
-      }
-    }
+    if !charge.rates.isEmpty { rates("rates", charge.rates) }
     endObject()
+  }
+
+  package mutating func rates(_ key: StaticString, _ rates: [TaxRate]) {
+    objects(key, rates) { writer, rate in
+      writer.field("name", rate.name)
+      writer.key("rate")
+      writer.decimal(units: rate.milliPercent, digits: 3)
+    }
   }
 
   /// `splitType`, and `splitDetails` if the type has any, sorted by participant.

@@ -25,7 +25,7 @@ extension Tool {
     parameters: [
       Parameter("orderId", .text(), "The order's id, as get_order_history has it; left out: the last order"),
       Parameter(
-        "orderType", .word(PlacedOrder.Kind.allCases.map(\.rawValue)), "How it is wanted; left out: as before"),
+        "orderType", .word(OrderType.allCases.map(\.rawValue)), "How it is wanted; left out: as before"),
       ToolCall.customerPhone,
     ], answers: [Parameter("order", .object([]))], effect: .adds
   ) { call in
@@ -93,7 +93,7 @@ extension ToolCall {
       return try await directory.order(tenant, name)
     } catch let rejection as RecordRejection where rejection.code == .orderNotFound {
       return try await directory.reorder(
-        tenant, try await placedOrder(of: phone).id, kind: text("orderType").flatMap { PlacedOrder.Kind(typed: $0) },
+        tenant, try await placedOrder(of: phone).id, kind: text("orderType").flatMap { OrderType(typed: $0) },
         session: session, id: name)
     }
   }

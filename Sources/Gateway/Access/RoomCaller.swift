@@ -31,6 +31,11 @@ struct RoomCaller: Sendable {
     try identity?.requireValid(in: order)
   }
 
+  /// Who calls. Without tokens the query says it.
+  func participant(of request: Request) throws(Problem) -> ParticipantID {
+    try participant(otherwise: request.query("participantId").map { ParticipantID(String($0)) })
+  }
+
   /// - Parameter said: who the caller says to be, which counts only without tokens.
   func participant(otherwise said: ParticipantID?) throws(Problem) -> ParticipantID {
     guard let participant = participant ?? said else {

@@ -53,7 +53,7 @@ extension Problem {
       case .invalidPageToken: 400
       case .customerNotFound, .circleNotFound, .orderNotFound, .menuNotFound, .tenantNotFound, .keyNotFound,
         .webhookNotFound, .deliveryNotFound, .sessionNotFound, .invitationNotFound, .staffNotFound,
-        .billNotFound, .paymentNotFound, .refundNotFound:
+        .billNotFound, .paymentNotFound, .refundNotFound, .sittingNotFound, .invoiceNotFound:
         404
       case .wrongCode: 401
       case .notMember, .notJoined, .notOwner, .noGuests, .forbidden: 403
@@ -61,6 +61,8 @@ extension Problem {
         .webhookDisabled, .invitationEnded, .nothingOwed, .amountChanged, .providerRefused:
         409
       case .tooManyOrders, .tooManyCircles, .tooManyInvitations: 409
+      case .typeNotOffered, .outsideArea, .timeUnavailable, .timeFull, .restaurantClosed, .ordersPaused: 409
+      case .tableClosed, .splitFixed: 409
       case .providerUnavailable: 503
       case .versionMismatch: 412
       }

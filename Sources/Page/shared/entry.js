@@ -78,10 +78,20 @@ export async function enter(asked, tenant) {
   /** @type {Entry} */
   let entry;
   try {
-    entry = { ...await call("/v1/guests", { guest: guest(), ...asked }, ownCode(tenant)), at: Date.now() };
+    entry = {
+      ...await call(
+        "/v1/guests",
+        { guest: guest(), ...asked },
+        ownCode(tenant),
+      ),
+      at: Date.now(),
+    };
   } catch (error) {
     // A gateway without records admits everybody to any room and has no invitations.
-    if (!("tenantId" in asked) || /** @type {Refused} */ (error).code !== "not_found") throw error;
+    if (
+      !("tenantId" in asked) || /** @type {Refused} */
+      (error).code !== "not_found"
+    ) throw error;
     return entryTo(randomName(), asked.tenantId);
   }
   // Members of a circle may open an invitation to its order and already take part.
@@ -95,7 +105,10 @@ export async function enter(asked, tenant) {
 function keep(entry) {
   // Keep the invitation of an earlier visit.
   const { invitation, circle } = entryTo(entry.sessionId, entry.tenantId);
-  localStorage.setItem(keys.entry(entry.sessionId), JSON.stringify({ invitation, circle, ...entry }));
+  localStorage.setItem(
+    keys.entry(entry.sessionId),
+    JSON.stringify({ invitation, circle, ...entry }),
+  );
 }
 
 /**
@@ -117,7 +130,8 @@ export function ownCode(tenant, code) {
  * @param {object | null} [body]
  * @param {string} [method]
  */
-export const askOwn = (tenant, path, body = null, method) => call(`/v1/me${path}`, body, ownCode(tenant), method);
+export const askOwn = (tenant, path, body = null, method) =>
+  call(`/v1/me${path}`, body, ownCode(tenant), method);
 
 /**
  * Joins a circle's order, or starts it.
@@ -127,7 +141,11 @@ export const askOwn = (tenant, path, body = null, method) => call(`/v1/me${path}
  * @returns {Promise<Entry & { isNew?: boolean }>}
  */
 export async function enterCircle(tenant, circle) {
-  const entry = { ...await askOwn(tenant, `/circles/${encodeURIComponent(circle)}/order`, {}), at: Date.now(), circle };
+  const entry = {
+    ...await askOwn(tenant, `/circles/${encodeURIComponent(circle)}/order`, {}),
+    at: Date.now(),
+    circle,
+  };
   keep(entry);
   return entry;
 }
@@ -148,7 +166,8 @@ export const entryTo = (room, tenantId) =>
   };
 
 /** @param {Entry} entry */
-const codeOf = ({ invitation }) => invitation && new URL(invitation.url).hash.slice(1);
+const codeOf = ({ invitation }) =>
+  invitation && new URL(invitation.url).hash.slice(1);
 
 /**
  * Requests the place again.
@@ -157,7 +176,9 @@ const codeOf = ({ invitation }) => invitation && new URL(invitation.url).hash.sl
  * @returns {Promise<Entry>}
  */
 const comeBack = ({ sessionId, tenantId, circle }) =>
-  circle ? returnToOrder(tenantId, circle, sessionId) : enter({ sessionId }, tenantId);
+  circle
+    ? returnToOrder(tenantId, circle, sessionId)
+    : enter({ sessionId }, tenantId);
 
 /**
  * A customer's place in an order of a circle, in which they have taken part before.
@@ -187,6 +208,24 @@ export async function token(entry) {
 }
 
 /**
+ * Sends a participant's requests below the room's path. The query says who they are if the server has no tokens.
+ *
+ * @param {Entry} entry
+ * @returns {import("../client/requests.js").Send}
+ */
+export const ofRoom = (entry) => async (path, { body, method } = {}) => {
+  const who = `${path.includes("?") ? "&" : "?"}participantId=${
+    encodeURIComponent(entry.participantId)
+  }`;
+  return call(
+    `/v1/rooms/${entry.sessionId}${path}${who}`,
+    body ?? null,
+    await token(entry),
+    method,
+  );
+};
+
+/**
  * Joins an order that only accepts participants whom the server confirms.
  *
  * @param {Entry} entry
@@ -203,9 +242,16 @@ export async function introduce(entry, name) {
  */
 export async function invitationTo(entry) {
   const { invitation } = entry;
-  if (invitation && !invitation.maxGuests && !(Number(invitation.expiresAt) < Date.now())) return invitation;
+  if (
+    invitation && !invitation.maxGuests &&
+    !(Number(invitation.expiresAt) < Date.now())
+  ) return invitation;
   try {
-    const made = await call(`/v1/rooms/${entry.sessionId}/invitations`, {}, await token(entry));
+    const made = await call(
+      `/v1/rooms/${entry.sessionId}/invitations`,
+      {},
+      await token(entry),
+    );
     entry.invitation = made;
     keep(entry);
     return made;
@@ -226,7 +272,9 @@ export async function replaceInvitation(entry) {
   /** @type {{ invitations: Invitation[] }} */
   const { invitations } = await call(path, null, await token(entry));
   for (const { id, url } of invitations) {
-    if (url && id !== made.id) await call(`${path}/${id}`, null, await token(entry), "DELETE");
+    if (url && id !== made.id) {
+      await call(`${path}/${id}`, null, await token(entry), "DELETE");
+    }
   }
   entry.invitation = made;
   keep(entry);
@@ -240,7 +288,11 @@ export async function replaceInvitation(entry) {
  */
 export async function remindOthers(entry) {
   try {
-    return await call(`/v1/rooms/${entry.sessionId}/notices/reminders`, {}, await token(entry));
+    return await call(
+      `/v1/rooms/${entry.sessionId}/notices/reminders`,
+      {},
+      await token(entry),
+    );
   } catch {
     // They were reminded a moment ago, or the server has no records of the order.
     return { told: [], missed: [] };
@@ -254,5 +306,9 @@ export async function remindOthers(entry) {
  * @returns {Promise<{ id: string, status: PlacedStatus }[]>}
  */
 export async function placedOrders(entry) {
-  return (await call(`/v1/rooms/${entry.sessionId}/orders`, null, await token(entry))).orders;
+  return (await call(
+    `/v1/rooms/${entry.sessionId}/orders`,
+    null,
+    await token(entry),
+  )).orders;
 }

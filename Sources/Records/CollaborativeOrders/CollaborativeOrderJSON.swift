@@ -8,7 +8,7 @@ package struct StartRequest: RecordRequest, Equatable {
   package static let others = OtherFields.ignored(unlessLike: ["orderType"])
 
   package let phone: String
-  package let kind: PlacedOrder.Kind
+  package let kind: OrderType
 
   package init(from body: inout InputObject) throws(WireError) {
     phone = try body.phone()

@@ -10,7 +10,7 @@ package struct CollaborativeOrderRecord: Versioned, Equatable, Sendable {
   package let room: RoomID
   package let initiatedBy: ParticipantID
   /// The type of the placed orders.
-  package let kind: PlacedOrder.Kind
+  package let kind: OrderType
   /// Whether it is the order of a circle in the records. Those of guests have the room's name as circle.
   let isForMembers: Bool
   /// Whether its room exists.

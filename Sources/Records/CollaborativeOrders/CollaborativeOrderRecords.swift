@@ -21,7 +21,7 @@ extension Directory {
   /// - Parameter isLimited: whether the member asks for it, and not the tenant.
   /// - Throws: `circle_not_found`, `circle_closed`, `not_member`, `customer_not_found`, `too_many_orders`.
   package func startOrder(
-    _ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: PlacedOrder.Kind, isLimited: Bool = false
+    _ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: OrderType, isLimited: Bool = false
   ) async throws -> OrderAdmission {
     let (now, id, participant) = (now(), makeID(), makeID())
     guard let room = RoomID(id) else { preconditionFailure("'\(id)' is not a room's name") }

@@ -32,7 +32,7 @@ package struct CollaborativeOrders: Sendable {
   ///
   /// - Throws: `RecordRejection`, `RefusalNotice`, `StoreError`.
   package func start(
-    _ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: PlacedOrder.Kind = .dineIn, isLimited: Bool = false
+    _ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: OrderType = .dineIn, isLimited: Bool = false
   ) async throws -> OrderSeat {
     func admit() async throws -> OrderAdmission {
       try await directory.startOrder(tenant, circle: circle, by: phone, kind: kind, isLimited: isLimited)

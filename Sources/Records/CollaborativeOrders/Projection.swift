@@ -61,13 +61,6 @@ extension RecordTransaction {
     }
   }
 
-  func placeOrders(of order: CollaborativeOrderRecord, _ state: CollaborativeOrder, at now: Timestamp) throws {
-    let people = try people(of: state, in: order)
-    for placed in PlacedOrder.placed(
-      of: order, state, at: now, person: { people[$0].map { .customer($0) } ?? .unknown })
-    { try place(placed) }
-  }
-
   /// Guests who are customers were noted under the room's name, because the order had no record yet.
   private func takeOverGuests(of room: RoomID, into order: CollaborativeOrderRecord) throws {
     // With a plain `tenant = $3` SQLite would use the index by tenant, and read all of its participants.
@@ -91,7 +84,7 @@ extension RecordTransaction {
   }
 
   /// The customers among the participants: confirmed ones, and in open mode those who joined under a customer's id.
-  private func people(
+  func people(
     of state: CollaborativeOrder, in order: CollaborativeOrderRecord
   ) throws -> [ParticipantID: PhoneNumber] {
     var phones = try phones(in: order)

@@ -75,17 +75,13 @@ extension JSONWriter {
     field("name", customer.name)
     field("email", customer.email)
     field("language", customer.language?.rawValue)
-    if let address = customer.deliveryAddress { object("deliveryAddress") { $0.address(address) } }
+    field("deliveryAddress", customer.deliveryAddress)
     objects("addresses", customer.addresses) { writer, saved in
       writer.field("label", saved.label.rawValue)
       writer.field("isDefault", saved.isDefault)
-      writer.object("address") { $0.address(saved.address) }
+      writer.field("address", saved.address)
     }
     field("isVerified", customer.isVerified)
     times(customer.createdAt, customer.updatedAt, customer.version)
-  }
-
-  private mutating func address(_ address: Address) {
-    for (name, value) in address.parts { field(name, value) }
   }
 }

@@ -14,14 +14,20 @@ package enum RecordEventType: String, Sendable, CaseIterable {
   case billUpdated = "bill.updated"
   /// Somebody should be told something. Only for webhooks that name it.
   case guestNotified = "guest.notified"
+  /// Anything but its status: a line, a tick, the estimate.
+  case orderUpdated = "order.updated"
+  case sittingUpdated = "sitting.updated"
+  case invoiceIssued = "invoice.issued"
 
   /// Whether those see it who only cook: no carts that are not ordered yet, no money, no numbers of customers.
   package var isForKitchen: Bool {
-    !rawValue.hasPrefix("collaborative_order.") && self != .billUpdated && self != .guestNotified
+    rawValue.hasPrefix("order.") || self == .menuUpdated || self == .settingsUpdated
   }
 
   /// Whether webhooks get it that have no list of events.
-  var isOfOrders: Bool { ![.menuUpdated, .settingsUpdated, .billUpdated, .guestNotified].contains(self) }
+  var isOfOrders: Bool {
+    self == .orderCreated || self == .orderStatusUpdated || rawValue.hasPrefix("collaborative_order.")
+  }
 }
 
 /// Something that has happened in a tenant's records.

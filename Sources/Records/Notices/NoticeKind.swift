@@ -13,13 +13,25 @@ package enum NoticeKind: String, Sendable, CaseIterable, FieldValue {
   case due
   /// The deadline has placed the order without one of their dishes.
   case leftOut = "left_out"
+  /// Somebody at their table has begun the next round.
+  case round
+  /// The restaurant has changed one of their dishes.
+  case changed
   case ready
+  /// The restaurant has refused or cancelled their order.
+  case cancelled
 
   /// The kinds that a browser can choose.
   package static let topics = allCases.filter { $0.topic == $0 }
 
   /// The kind that a browser must have chosen to get this one.
-  var topic: NoticeKind { self == .leftOut ? .placed : self }
+  var topic: NoticeKind {
+    switch self {
+    case .leftOut, .changed, .cancelled: .placed
+    case .round: .choose
+    default: self
+    }
+  }
 
   /// Later kinds replace earlier ones of the same moment.
   var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
@@ -28,15 +40,15 @@ package enum NoticeKind: String, Sendable, CaseIterable, FieldValue {
   var life: Duration {
     switch self {
     case .deadline: .seconds(5 * 60)
-    case .choose: .seconds(30 * 60)
-    case .invited, .placed, .due, .leftOut, .ready: .seconds(2 * 3600)
+    case .choose, .round: .seconds(30 * 60)
+    case .invited, .placed, .due, .leftOut, .changed, .ready, .cancelled: .seconds(2 * 3600)
     }
   }
 
   /// Whether it is worth waking a device that saves its battery (RFC 8030 section 5.3).
   var isUrgent: Bool {
     switch self {
-    case .choose, .deadline, .due, .leftOut, .ready: true
+    case .choose, .deadline, .due, .leftOut, .round, .changed, .ready, .cancelled: true
     case .invited, .placed: false
     }
   }

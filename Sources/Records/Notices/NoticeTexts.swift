@@ -11,6 +11,9 @@ enum NoticeTexts {
     case (.en, .due): "Your share is due."
     case (.en, .leftOut): "A dish that you chose is sold out and was left out. Please check your order."
     case (.en, .ready): "Your order is ready."
+    case (.en, .round): "Your table is ordering another round. Would you like anything?"
+    case (.en, .changed): "The restaurant has changed a dish. Please check your order."
+    case (.en, .cancelled): "Sorry, the restaurant has cancelled your order."
     case (.hi, .invited) where isOfCircle: "आपको साथ में ऑर्डर करने वाले एक ग्रुप में बुलाया गया है।"
     case (.hi, .invited): "आपका ग्रुप ऑर्डर कर रहा है। आपको क्या चाहिए?"
     case (.hi, .choose): "सब आपका इंतज़ार कर रहे हैं। आपको क्या चाहिए?"
@@ -19,6 +22,9 @@ enum NoticeTexts {
     case (.hi, .due): "आपका हिस्सा देना बाक़ी है।"
     case (.hi, .leftOut): "आपकी चुनी एक चीज़ ख़त्म हो गई, इसलिए ऑर्डर में नहीं है। कृपया अपना ऑर्डर देखें।"
     case (.hi, .ready): "आपका ऑर्डर तैयार है।"
+    case (.hi, .round): "आपकी टेबल पर अगला ऑर्डर हो रहा है। आपको कुछ चाहिए?"
+    case (.hi, .changed): "रेस्टोरेंट ने एक डिश बदली है। कृपया अपना ऑर्डर देखें।"
+    case (.hi, .cancelled): "माफ़ कीजिए, रेस्टोरेंट ने आपका ऑर्डर रद्द कर दिया है।"
     }
   }
 }

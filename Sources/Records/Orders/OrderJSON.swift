@@ -19,7 +19,7 @@ extension OrderRequest {
     ])
     self = try readRequest(body, others: others) { body throws(WireError) in
       let phone = try body.phone()
-      let kind: PlacedOrder.Kind = try body.required("orderType")
+      let kind: OrderType = try body.required("orderType")
       let items = try body.objects("items", atMost: PlacedOrder.maxItems, title: "dishName", others: ofItems) {
         item throws(WireError) in
         try PlacedOrder.Item(from: &item, currency)
@@ -45,7 +45,7 @@ package struct StatusRequest: RecordRequest, Equatable {
   }
 }
 
-extension PlacedOrder.Kind: FieldValue {}
+extension OrderType: FieldValue {}
 extension PlacedOrder.Status: FieldValue {}
 
 extension PlacedOrder.Item {
@@ -87,27 +87,46 @@ extension JSONWriter {
     field("customerName", order.customerName)
     field("sessionId", order.session)
     field("table", order.table)
+    field("sittingId", order.sitting)
+    if order.sitting != nil, let room = order.session.flatMap({ RoomID($0) }) { field("round", room.round) }
     field("collaborativeOrderId", order.collaborativeOrder)
     field("reorderOf", order.repeats)
     field("orderType", order.kind.rawValue)
+    field("contact", order.contact)
+    field("wantedAt", order.wantedAt)
+    field("startAt", order.startAt)
+    field("expectedAt", order.expectedAt)
     field("currency", order.currency.code)
-    objects("items", order.items) { writer, item in
-      writer.field("dishName", item.dishName)
-      writer.field("dishType", item.dishType?.rawValue)
-      writer.field("quantity", item.quantity)
-      writer.money("price", item.price, order.currency)
-      writer.choice(item.choice)
-      writer.field("customization", item.customization)
-      writer.field("addedBy", item.addedBy)
+    objects("items", order.items) { $0.line($1, order.currency) }
+    if !order.changes.isEmpty {
+      objects("changes", order.changes) { writer, change in
+        writer.field("at", change.at.millis)
+        writer.field("reason", change.reason)
+        writer.object("before") { $0.line(change.before, order.currency) }
+        if let after = change.after { writer.object("after") { $0.line(after, order.currency) } }
+      }
     }
+    if !order.includedTaxes.isEmpty { rates("includedTaxes", order.includedTaxes) }
     if let charges = order.charges { self.charges(charges, order.currency) }
     money("total", order.total, order.currency)
     field("status", order.status.rawValue)
+    field("reason", order.reason)
     field("statusUpdatedAt", (order.timeline.last?.at ?? order.createdAt).millis)
     objects("timeline", order.timeline) { writer, moment in
       writer.field("status", moment.status.rawValue)
       writer.field("at", moment.at.millis)
     }
     times(order.createdAt, order.updatedAt, order.version)
+  }
+
+  mutating func line(_ item: PlacedOrder.Item, _ currency: Currency) {
+    field("dishName", item.dishName)
+    field("dishType", item.dishType?.rawValue)
+    field("quantity", item.quantity)
+    money("price", item.price, currency)
+    choice(item.choice)
+    field("customization", item.customization)
+    field("addedBy", item.addedBy)
+    if item.isDone { field("isDone", true) }
   }
 }

@@ -36,7 +36,7 @@ extension Directory {
   ///   - id: as in `createOrder`.
   /// - Throws: `order_not_found`, `customer_not_found`, `dish_unavailable`, `idempotency_conflict`.
   package func reorder(
-    _ tenant: TenantID, _ earlier: String, kind: PlacedOrder.Kind? = nil, session: String? = nil, id: String? = nil,
+    _ tenant: TenantID, _ earlier: String, kind: OrderType? = nil, session: String? = nil, id: String? = nil,
     by staff: StaffMember? = nil
   ) async throws -> PlacedOrder {
     let (number, now) = (id ?? makeID(), now())
@@ -53,7 +53,7 @@ extension Directory {
       let menu = try records.menu(tenant)
       var draft = before.draft
       (draft.session, draft.kind) = (session, kind ?? before.kind)
-      draft.items = try before.items.map { item in
+      draft.items = try draft.items.map { item in
         var item = item
         // The new order has a single customer.
         item.addedBy = nil
@@ -65,30 +65,6 @@ extension Directory {
       order.customerName = customer.name
       try records.log(StaffAction(.orderCreated, order.id), by: staff, at: now)
       return try records.place(order)
-    }
-  }
-
-  /// - Parameters:
-  ///   - takesBack: whether the order returns to this status, because the last step was a mistake.
-  ///   - staff: who does it, if it is a member of the tenant's staff.
-  /// - Throws: `order_not_found`, `invalid_transition`, `version_mismatch`, `forbidden`.
-  package func updateOrderStatus(
-    _ tenant: TenantID, _ id: String, to status: PlacedOrder.Status, takesBack: Bool = false,
-    by staff: StaffMember? = nil, if condition: Precondition = .none
-  ) async throws -> PlacedOrder {
-    try await writeNow { records, now in
-      var order = try records.requireOrder(tenant, id)
-      try condition.check(order.version)
-      let before = order.status
-      if try takesBack ? order.goBack(to: status, at: now) : order.become(status, at: now) {
-        try records.requireMayMove(order, from: before, by: staff)
-        try records.updateStatus(of: order)
-        try records.placedOrderChanged(order, from: before, at: now)
-        try records.log(StaffAction(.orderStatus, order.id, order.status.rawValue), by: staff, at: now)
-        try records.publish(RecordEvent(.orderStatusUpdated, of: order))
-        if order.status == .ready, !takesBack { try records.notify(.ready, of: order, at: now) }
-      }
-      return order
     }
   }
 
@@ -169,35 +145,11 @@ extension RecordTransaction {
     try select(PlacedOrder.self, "WHERE tenant = $1 AND id = $2", tenant, id).first
   }
 
-  fileprivate func requireOrder(_ tenant: TenantID, _ id: String) throws -> PlacedOrder {
+  func requireOrder(_ tenant: TenantID, _ id: String) throws -> PlacedOrder {
     guard let order = try order(tenant, id) else {
       throw RecordRejection(.orderNotFound, "there is no such order")
     }
     return order
-  }
-
-  /// Gives an order its number, and stores and publishes it.
-  ///
-  /// - Returns: the order with its number.
-  @discardableResult
-  func place(_ order: PlacedOrder) throws -> PlacedOrder {
-    var order = order
-    order.number = try first(
-      Int64.self,
-      """
-      INSERT INTO order_numbers (tenant, last) VALUES ($1, 1)
-      ON CONFLICT (tenant) DO UPDATE SET last = order_numbers.last % \(PlacedOrder.maxNumber) + 1 RETURNING last
-      """, order.tenant)
-    try insert(order, onConflict: .ignore)
-    try publish(RecordEvent(.orderCreated, of: order))
-    return order
-  }
-
-  /// Stores an order's new status.
-  func updateStatus(of order: PlacedOrder) throws {
-    // The notes of an erased customer go when the order ends.
-    let isErased = if case .erased = order.orderer { true } else { false }
-    try update(order, by: isErased ? nil : PlacedOrder.statusUpdate)
   }
 }
 

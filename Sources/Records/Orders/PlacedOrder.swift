@@ -4,10 +4,10 @@ package import RoomCore
 /// What a customer asks for in a new order.
 package struct OrderDraft: Equatable, Sendable {
   package var session: String?
-  package var kind: PlacedOrder.Kind
+  package var kind: OrderType
   package var items: [PlacedOrder.Item]
 
-  package init(session: String? = nil, kind: PlacedOrder.Kind, items: [PlacedOrder.Item]) {
+  package init(session: String? = nil, kind: OrderType, items: [PlacedOrder.Item]) {
     self.session = session
     self.kind = kind
     self.items = items
@@ -16,11 +16,6 @@ package struct OrderDraft: Equatable, Sendable {
 
 /// An order for the kitchen.
 package struct PlacedOrder: Versioned, Equatable, Sendable {
-  package enum Kind: String, Sendable, CaseIterable {
-    case dineIn = "dine-in"
-    case takeaway, delivery
-  }
-
   package enum Status: String, Sendable, CaseIterable {
     case pending, confirmed, preparing, ready, delivered, cancelled
 
@@ -51,6 +46,8 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
     package var choice: DishChoice?
     /// Who added it to a shared order.
     package var addedBy: String?
+    /// Whether the kitchen has ticked it off.
+    package var isDone = false
   }
 
   /// When the order got a status.
@@ -77,26 +74,39 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
     var order = self
     order.orderer = .unknown
     order.customerName = nil
+    order.contact = nil
     return order
   }
 
   /// The voice session or room in which it was ordered.
   package internal(set) var session: String?
   /// The table at which it was ordered, as the room's name has it: `table-12.…`.
-  package var table: String? {
-    guard let session, session.hasPrefix("table-"), let end = session.lastIndex(of: ".") else { return nil }
-    return String(session[..<end].dropFirst("table-".count))
-  }
+  package var table: String? { session.flatMap { RoomID($0) }?.table }
+  /// The sitting that it is a round of, if any.
+  package internal(set) var sitting: String?
   /// The collaborative order that placed it, if any.
   package internal(set) var collaborativeOrder: String?
   /// The order that it repeats, if any.
   package internal(set) var repeats: String?
-  package let kind: Kind
+  package let kind: OrderType
   package let currency: Currency
   package internal(set) var items: [Item]
   /// Nil for orders of a version that did not store charges.
-  package let charges: Charges?
-  package let total: Money
+  package internal(set) var charges: Charges?
+  package internal(set) var total: Money
+  /// The taxes that its prices include.
+  package internal(set) var includedTaxes: [TaxRate] = []
+  /// What staff have changed since it was placed, oldest first.
+  package internal(set) var changes: [LineChange] = []
+  package internal(set) var contact: Contact?
+  /// When the guests want their food; nil: as soon as possible.
+  package internal(set) var wantedAt: Timestamp?
+  /// When the kitchen should begin; nil: at once.
+  package internal(set) var startAt: Timestamp?
+  /// When the guests are told to expect their food.
+  package internal(set) var expectedAt: Timestamp?
+  /// Why it was cancelled.
+  package internal(set) var reason: String?
   package internal(set) var status: Status
   /// The last entry is the present status.
   package internal(set) var timeline: [Moment]
@@ -106,7 +116,7 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
   package internal(set) var version: Int64
 
   /// What was asked for. A retry must ask for the same, and ordering again begins with it.
-  var draft: OrderDraft { OrderDraft(session: session, kind: kind, items: items) }
+  var draft: OrderDraft { OrderDraft(session: session, kind: kind, items: items.map(\.unticked)) }
 
   /// Creates an order.
   package static func place(
@@ -180,6 +190,7 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
     let names = [customer.name, customerName ?? customer.name].sorted { $0.count > $1.count }
     orderer = .erased(pseudonym)
     customerName = nil
+    contact = nil
     session = nil
     redact(customer.phone.text, as: pseudonym)
     if status.isEnd {
@@ -236,7 +247,7 @@ extension String {
 
 extension Menu {
   /// The charges for an order that is placed directly.
-  package func charges(of kind: PlacedOrder.Kind) -> Charges {
+  package func charges(of kind: OrderType) -> Charges {
     var charges = charges
     if kind != .delivery { charges.delivery.amount = .zero }
     return charges
@@ -262,6 +273,12 @@ extension Menu {
 }
 
 extension PlacedOrder.Item {
+  fileprivate var unticked: Self {
+    var item = self
+    item.isDone = false
+    return item
+  }
+
   fileprivate func checkAmounts(_ field: String, _ currency: Currency) throws(RecordRejection) {
     guard quantityRange.contains(Int64(quantity)) else {
       throw RecordRejection(

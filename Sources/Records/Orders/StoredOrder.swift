@@ -7,10 +7,11 @@ extension PlacedOrder: StoredRecord {
   enum Column: Int, TableColumn {
     case id, tenant, number, phone, currency, items, charges, total, status, timeline, repeats, version, customerName
     case sessionID, collaborativeOrder, orderType, statusUpdatedAt, createdAt, updatedAt
+    case sitting, includedTaxes, changes, contact, wantedAt, startAt, expectedAt, reason
   }
 
   static let table = Table<Column>("orders", key: [.id], fixed: [.tenant, .collaborativeOrder, .createdAt])
-  static let statusUpdate = table.update(of: [.status, .statusUpdatedAt, .timeline, .updatedAt, .version])
+  static let statusUpdate = table.update(of: [.status, .statusUpdatedAt, .timeline, .reason, .updatedAt, .version])
 
   func value(of column: Column) -> any ColumnValue {
     switch column {
@@ -33,15 +34,26 @@ extension PlacedOrder: StoredRecord {
     case .statusUpdatedAt: timeline.last?.at ?? createdAt
     case .createdAt: createdAt
     case .updatedAt: updatedAt
+    case .sitting: sitting
+    case .includedTaxes: includedTaxes
+    case .changes: changes
+    case .contact: contact
+    case .wantedAt: wantedAt
+    case .startAt: startAt
+    case .expectedAt: expectedAt
+    case .reason: reason
     }
   }
 
   init(_ row: Row<Column>) throws {
     try self.init(
       id: row[.id], tenant: row[.tenant], number: row[.number], orderer: row[.phone], customerName: row[.customerName],
-      session: row[.sessionID], collaborativeOrder: row[.collaborativeOrder], repeats: row[.repeats],
+      session: row[.sessionID], sitting: row[.sitting],
+      collaborativeOrder: row[.collaborativeOrder], repeats: row[.repeats],
       kind: row[.orderType], currency: row[.currency], items: row[.items], charges: row[.charges], total: row[.total],
-      status: row[.status], timeline: row[.timeline], createdAt: row[.createdAt], updatedAt: row[.updatedAt],
+      includedTaxes: row[.includedTaxes], changes: row[.changes], contact: row[.contact], wantedAt: row[.wantedAt],
+      startAt: row[.startAt], expectedAt: row[.expectedAt], reason: row[.reason], status: row[.status],
+      timeline: row[.timeline], createdAt: row[.createdAt], updatedAt: row[.updatedAt],
       version: row[.version])
   }
 }
@@ -57,6 +69,7 @@ extension PlacedOrder.Item: StorableObject {
     writer.field("customization", customization)
     writer.field("choice", choice)
     writer.field("addedBy", addedBy)
+    if isDone { writer.field("isDone", true) }
   }
 
   package static func read(from object: inout StoredObject) throws(JSONError) -> PlacedOrder.Item {
@@ -64,7 +77,7 @@ extension PlacedOrder.Item: StorableObject {
       dishName: object.required("dishName"), dishType: object.optional("dishType"),
       quantity: object.required("quantity"), price: object.required("price"),
       customization: object.optional("customization"), choice: object.optional("choice"),
-      addedBy: object.optional("addedBy"))
+      addedBy: object.optional("addedBy"), isDone: object.optional("isDone") ?? false)
   }
 }
 

@@ -6,6 +6,12 @@ package struct StaffAction: Equatable, Sendable {
   package enum Kind: String, Sendable, CaseIterable {
     case orderStatus = "order.status"
     case orderCreated = "order.created"
+    case orderChanged = "order.changed"
+    case ordersPaused = "orders.paused"
+    case ordersResumed = "orders.resumed"
+    case invoiceIssued = "invoice.issued"
+    case tableOpened = "table.opened"
+    case splitChanged = "split.changed"
     case cartChanged = "cart.changed"
     case customerChanged = "customer.changed"
     case customerLinked = "customer.linked"

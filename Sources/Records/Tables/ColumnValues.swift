@@ -36,7 +36,7 @@ extension OrderBill.Status: TextColumn {}
 extension OrderStatus: TextColumn {}
 extension Payment.Status: TextColumn {}
 extension PaymentMethod: TextColumn {}
-extension PlacedOrder.Kind: TextColumn {}
+extension OrderType: TextColumn {}
 extension PlacedOrder.Status: TextColumn {}
 extension RecordEventType: TextColumn {}
 extension Refund.Status: TextColumn {}

@@ -10,6 +10,8 @@ package struct SettingsRequest: RecordRequest, Equatable {
   package let guests: GuestRule?
   private let address, phone, taxNumber, logo, colour, timeZone: String?
   private let openingHours: [TenantSettings.OpeningHours]?
+  private let service: ServiceSettings?
+  private let invoices: InvoiceSettings?
 
   package init(from body: inout InputObject) throws(WireError) {
     name = try body.optional("name", emptyIsAbsent: true)
@@ -20,6 +22,8 @@ package struct SettingsRequest: RecordRequest, Equatable {
     logo = try body.optional("logo")
     colour = try body.optional("colour")
     timeZone = try body.optional("timeZone")
+    service = try body.optional("service")
+    invoices = try body.optional("invoices")
     openingHours = try body.objects("openingHours", atMost: 50, title: "opens") { hours throws(WireError) in
       let days: WordList<TenantSettings.Day> = try hours.required("days")
       return TenantSettings.OpeningHours(
@@ -38,6 +42,8 @@ package struct SettingsRequest: RecordRequest, Equatable {
     take(colour, \.colour)
     take(timeZone, \.timeZone)
     if let openingHours { settings.openingHours = openingHours }
+    if let service { settings.service = service }
+    if let invoices { settings.invoices = invoices }
   }
 }
 

@@ -17,6 +17,8 @@ package struct TenantSettings: Equatable, Sendable {
   package var timeZone: String?
   /// Empty: not set. They are shown, and do not stop anybody from ordering.
   package var openingHours: [OpeningHours] = []
+  package var service = ServiceSettings()
+  package var invoices = InvoiceSettings()
 
   package enum Day: String, Sendable, CaseIterable { case mon, tue, wed, thu, fri, sat, sun }
 
@@ -35,6 +37,7 @@ package struct TenantSettings: Equatable, Sendable {
   package var forGuests: TenantSettings {
     var settings = self
     settings.taxNumber = nil
+    settings.invoices = InvoiceSettings()
     return settings
   }
 
@@ -93,13 +96,16 @@ extension TenantSettings: StorableObject {
     writer.field("colour", colour)
     writer.field("timeZone", timeZone)
     if !openingHours.isEmpty { writer.field("openingHours", openingHours) }
+    if service != ServiceSettings() { writer.field("service", service) }
+    if invoices != InvoiceSettings() { writer.field("invoices", invoices) }
   }
 
   package static func read(from object: inout StoredObject) throws(JSONError) -> TenantSettings {
     try TenantSettings(
       address: object.optional("address"), phone: object.optional("phone"), taxNumber: object.optional("taxNumber"),
       logo: object.optional("logo"), colour: object.optional("colour"), timeZone: object.optional("timeZone"),
-      openingHours: object.optional("openingHours") ?? [])
+      openingHours: object.optional("openingHours") ?? [], service: object.optional("service") ?? ServiceSettings(),
+      invoices: object.optional("invoices") ?? InvoiceSettings())
   }
 }
 

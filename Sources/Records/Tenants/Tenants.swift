@@ -81,7 +81,9 @@ extension RecordTransaction {
   /// The name for people.
   func name(ofTenant id: TenantID) throws -> String { try tenant(id)?.name ?? Tenant.nameWithoutRecord(id) }
 
-  fileprivate func tenant(_ id: TenantID) throws -> Tenant? {
+  func settings(of id: TenantID) throws -> TenantSettings { try tenant(id)?.settings ?? .none }
+
+  func tenant(_ id: TenantID) throws -> Tenant? {
     try select(Tenant.self, "WHERE id = $1", id).first
   }
 }

@@ -29,8 +29,8 @@ struct MenuChargesTests {
 
   @Test(
     "only delivered orders have a delivery charge, and the placed order lists all charges",
-    arguments: [(PlacedOrder.Kind.delivery, Int64(155)), (.takeaway, 115)], KitchenOrders.allCases)
-  func placed(kind: (PlacedOrder.Kind, Int64), kitchenOrders: KitchenOrders) async throws {
+    arguments: [(OrderType.delivery, Int64(155)), (.takeaway, 115)], KitchenOrders.allCases)
+  func placed(kind: (OrderType, Int64), kitchenOrders: KitchenOrders) async throws {
     let node = try await TestNode(try await RecordPlace(.sqlite, records: DirectorySchema.migrations))
     let (phone, circle) = try await begin(node.directory)
     let order = try await node.orders.start("t", circle: circle, by: phone, kind: kind.0).order.id

@@ -36,6 +36,11 @@ struct TenantAPI: Sendable {
     NoticeRoutes(notices: services.notices, guests: guests, own: own).add(to: router)
     GuestPaymentRoutes(payments: payments, orders: services.orders, guests: guests, urls: urls, authority: authority)
       .add(to: router)
+    FulfilmentRoutes(services: services, guests: guests, urls: urls, authority: authority).add(
+      to: router, tenant: tenant)
+    SittingRoutes(services: services, guests: guests, urls: urls, authority: authority).add(to: router, tenant: tenant)
+    InvoiceRoutes(services: services, guests: guests, urls: urls, authority: authority).add(to: router, tenant: tenant)
+    VisitRoutes(services: services, guests: guests, urls: urls, authority: authority).add(to: router, tenant: tenant)
     ProviderRoutes(payments: payments, authority: authority).add(to: router)
   }
 }

@@ -26,7 +26,10 @@ import { request } from "../../shared/http.js";
  */
 
 /** @type {Restaurant} */
-export const restaurant = JSON.parse(/** @type {HTMLElement} */ (document.getElementById("restaurant")).textContent);
+export const restaurant = JSON.parse(
+  /** @type {HTMLElement} */ (document.getElementById("restaurant"))
+    .textContent,
+);
 
 const tokenKey = (tenant = restaurant.tenant) => `stonepot:staff:${tenant}`;
 const roles = /** @type {const} */ (["kitchen", "till", "manager"]);
@@ -47,29 +50,40 @@ export function keepToken(token, tenant) {
 export const base = `/v1/tenants/${encodeURIComponent(restaurant.tenant)}`;
 
 /** Whether a member has at least this role. @param {Member} member @param {Role} role */
-export const may = (member, role) => roles.indexOf(member.role) >= roles.indexOf(role);
+export const may = (member, role) =>
+  roles.indexOf(member.role) >= roles.indexOf(role);
 
 /**
  * Sends a request. The answer's version can be sent back with a change, so that nobody overwrites what they have not
  * seen. Version 0 is of a record that does not exist yet.
  *
  * @param {string} path The path below the tenant's, such as `/orders`.
- * @param {{ method?: string, body?: object | Blob, version?: number, patience?: number }} [options] `patience`: how long
+ * @param {{ method?: string, body?: object | Blob, version?: number, key?: string, patience?: number }} [options] `patience`: how long
  * the answer may take, in milliseconds.
  * @returns {Promise<any>}
  * @throws {import("../../shared/http.js").Refused | import("../../shared/http.js").Unanswered}
  */
-export function ask(path, { body, method = body ? "POST" : "GET", version, patience } = {}) {
+export function ask(
+  path,
+  { body, method = body ? "POST" : "GET", version, key, patience } = {},
+) {
   const headers = new Headers();
-  const key = token();
-  if (key) headers.set("authorization", `Bearer ${key}`);
+  const bearer = token();
+  if (bearer) headers.set("authorization", `Bearer ${bearer}`);
+  if (key) headers.set("idempotency-key", key);
   if (version === 0) headers.set("if-none-match", "*");
   else if (version !== undefined) headers.set("if-match", `"${version}"`);
   const isFile = body instanceof Blob;
   return request(
     `${base}${path}`,
-    { method, headers, body: isFile || body === undefined ? body : JSON.stringify(body), cache: "no-store" },
-    patience ?? (isFile ? waits.file : method === "GET" ? waits.reading : waits.change),
+    {
+      method,
+      headers,
+      body: isFile || body === undefined ? body : JSON.stringify(body),
+      cache: "no-store",
+    },
+    patience ??
+      (isFile ? waits.file : method === "GET" ? waits.reading : waits.change),
   );
 }
 
@@ -88,7 +102,9 @@ export async function askAll(path, name, most = Infinity) {
   do {
     const page = await ask(`${path}&page_size=${Math.min(most, 200)}${next}`);
     found.push(...page[name]);
-    next = page.nextPageToken ? `&page_token=${encodeURIComponent(page.nextPageToken)}` : "";
+    next = page.nextPageToken
+      ? `&page_token=${encodeURIComponent(page.nextPageToken)}`
+      : "";
   } while (next && found.length < most);
   return found;
 }

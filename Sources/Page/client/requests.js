@@ -1,0 +1,50 @@
+/**
+ * Requests over HTTP, for the parts of the library that need no connection to a room.
+ *
+ * @module
+ */
+
+/**
+ * Sends a request below a room's or a tenant's path, and returns the answer. With a body it is a POST unless `method`
+ * says otherwise. `version` is the one that the caller has seen of the record. A retry with the same `key` takes effect
+ * once.
+ *
+ * @typedef {(path: string, options?: { method?: string, body?: object, version?: number, key?: string }) => Promise<any>} Send
+ */
+
+/** The server has refused a request. `code` says why. */
+export class RequestError extends Error {
+  /** @param {number} status @param {{ code?: string, title?: string, detail?: string }} problem */
+  constructor(status, { code, title, detail }) {
+    super(detail ?? title ?? `HTTP ${status}`);
+    this.status = status;
+    this.code = code ?? "";
+  }
+}
+
+/**
+ * @param {string} base Such as `https://orders.example.com/v1/tenants/spice-garden` or `…/v1/rooms/{room}`.
+ * @param {string | (() => string | undefined | Promise<string | undefined>)} [token] A key, or the room's token.
+ * @returns {Send}
+ */
+export const requests =
+  (base, token) =>
+  async (path, { body, method = body ? "POST" : "GET", version, key } = {}) => {
+    const bearer = typeof token === "function" ? await token() : token;
+    const headers = new Headers(
+      bearer ? { authorization: `Bearer ${bearer}` } : {},
+    );
+    if (version !== undefined) headers.set("if-match", `"${version}"`);
+    if (key) headers.set("idempotency-key", key);
+    const response = await fetch(base + path, {
+      method,
+      headers,
+      body: body && JSON.stringify(body),
+    });
+    const isJSON = response.headers.get("content-type")?.includes("json");
+    const answer = await (isJSON ? response.json() : response.text());
+    if (!response.ok) {
+      throw new RequestError(response.status, isJSON ? answer : {});
+    }
+    return response.status === 204 ? undefined : answer;
+  };

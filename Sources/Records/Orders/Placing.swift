@@ -1,0 +1,30 @@
+import Ordering
+import RoomCore
+import Store
+
+/// How orders reach the kitchen.
+extension RecordTransaction {
+  func placeOrders(of order: CollaborativeOrderRecord, _ state: CollaborativeOrder, at now: Timestamp) throws {
+    let people = try people(of: state, in: order)
+    for placed in PlacedOrder.placed(
+      of: order, state, at: now, person: { people[$0].map { .customer($0) } ?? .unknown })
+    { try place(placed) }
+  }
+
+  /// Gives an order its number, and stores and publishes it.
+  ///
+  /// - Returns: the order with its number.
+  @discardableResult
+  func place(_ order: PlacedOrder) throws -> PlacedOrder {
+    var order = order
+    order.number = try first(
+      Int64.self,
+      """
+      INSERT INTO order_numbers (tenant, last) VALUES ($1, 1)
+      ON CONFLICT (tenant) DO UPDATE SET last = order_numbers.last % \(PlacedOrder.maxNumber) + 1 RETURNING last
+      """, order.tenant)
+    try insert(order, onConflict: .ignore)
+    try publish(RecordEvent(.orderCreated, of: order))
+    return order
+  }
+}
