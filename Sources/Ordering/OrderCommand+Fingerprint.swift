@@ -87,6 +87,16 @@ extension OrderCommand: RoomCommand {
           hasher.combine(charge.allocation?.rawValue)
         }
       }
+    case .setFulfilment(let fulfilment, let delivery):
+      hasher.combine("set_fulfilment")
+      hasher.combine(fulfilment.type.rawValue)
+      hasher.combine(optional: fulfilment.wantedAt) { $0.combine($1.millis) }
+      hasher.combine(fulfilment.minimum.minorUnits)
+      hasher.combine(fulfilment.contact)
+      hasher.combine(fulfilment.isComplete)
+      hasher.combine(delivery.amount.minorUnits)
+      hasher.combine(delivery.allocation.rawValue)
+    case .takeOver: hasher.combine("take_over")
     case .dismiss: hasher.combine("dismiss")
     case .undo: hasher.combine("undo")
     }

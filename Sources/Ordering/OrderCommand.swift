@@ -24,10 +24,14 @@ public enum OrderCommand: Sendable, Equatable {
   /// The records withdraw the sender's access, even if they have left already. Clients cannot send this.
   case dismiss
   case transferOwnership(to: ParticipantID)
+  /// Makes the sender the owner, if the owner has been away for long enough.
+  case takeOver
   /// Nil removes the deadline.
   case setDeadline(Timestamp?)
   case setLimits(LimitsRequest)
   case setCharges(ChargesRequest)
+  /// The records set where and when the order is wanted, with the fee for that. Clients cannot send this.
+  case setFulfilment(Fulfilment, delivery: Charge)
   case undo
 
   public struct Join: Sendable, Equatable {

@@ -25,6 +25,7 @@ public enum OrderEvent: Sendable, Equatable {
   case deadlineSet(Timestamp?)
   case limitsSet(OrderLimits, EditingRule)
   case chargesSet(Charges)
+  case fulfilmentSet(Fulfilment)
   /// An `undo`. The event that restores the item comes right before.
   case undone(ParticipantID)
   /// An accepted command that changed nothing.

@@ -33,6 +33,11 @@ public struct OrderRejection: RoomRejection {
     case orderExpired = "order_expired"
     case wrongTenant = "wrong_tenant"
     case limitExceeded = "limit_exceeded"
+    case hostPresent = "host_present"
+    case contactMissing = "contact_missing"
+    case belowMinimum = "below_minimum"
+    case restaurantClosed = "restaurant_closed"
+    case ordersPaused = "orders_paused"
   }
 
   public let kind: Kind

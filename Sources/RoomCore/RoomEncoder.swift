@@ -18,11 +18,12 @@ public protocol RoomEncoder: Sendable {
 
   /// The whole state; nil if the dialect has no message for an empty room. A single read uses the full dialect.
   func sync(
-    state: Logic.State, head: SequenceNumber, online: Set<ParticipantID>, in dialect: Dialect, now: Timestamp
+    state: Logic.State, head: SequenceNumber, online: Set<ParticipantID>, in dialect: Dialect, now: Timestamp,
+    hostAbsence: HostAbsence?
   ) -> [UInt8]?
 
   /// Announces the events after `since`, up to `head`.
-  func resumption(since: SequenceNumber, head: SequenceNumber, now: Timestamp) -> [UInt8]
+  func resumption(since: SequenceNumber, head: SequenceNumber, now: Timestamp, hostAbsence: HostAbsence?) -> [UInt8]
 
   /// Tells the sender the position of its operation.
   func acknowledgement(of operation: String, at sequence: SequenceNumber, now: Timestamp) -> [UInt8]
@@ -30,7 +31,8 @@ public protocol RoomEncoder: Sendable {
   /// Tells the sender that its operation was not applied.
   func refusal(_ refusal: RefusalNotice, now: Timestamp) -> [UInt8]
 
-  func presence(of participant: ParticipantID, isOnline: Bool, now: Timestamp) -> [UInt8]
+  /// - Parameter hostAbsence: only for the host.
+  func presence(of participant: ParticipantID, isOnline: Bool, now: Timestamp, hostAbsence: HostAbsence?) -> [UInt8]
 
   /// Tells clients that the tenant's settings have changed, such as its menu. Nil if they need not know.
   func settingsChange(now: Timestamp) -> [UInt8]?

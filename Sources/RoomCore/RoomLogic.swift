@@ -60,6 +60,9 @@ public protocol RoomLogic: Sendable {
   /// The participants, in a stable order.
   static func participants(in state: State) -> [ParticipantID]
 
+  /// The participant whose absence the room watches; nil if there is none.
+  static func host(of state: State) -> ParticipantID?
+
   /// The room's tenant; nil if it has none yet.
   static func tenant(of state: State) -> TenantID?
 
@@ -74,16 +77,34 @@ extension RoomLogic {
   /// By default every valid token opens the room.
   public static func refuses(_ participant: ParticipantID, admittedAt: Timestamp, in state: State) -> Bool { false }
   public static func revokesTokens(_ event: Event) -> Bool { false }
+
+  public static func host(of state: State) -> ParticipantID? { nil }
 }
 
 /// The time of a decision, and the position of its first event.
 public struct Moment: Sendable, Equatable {
   public let now: Timestamp
   public let sequence: SequenceNumber
+  /// Nil while the host is connected.
+  public let hostAbsence: HostAbsence?
 
-  public init(now: Timestamp, sequence: SequenceNumber) {
+  public init(now: Timestamp, sequence: SequenceNumber, hostAbsence: HostAbsence? = nil) {
     self.now = now
     self.sequence = sequence
+    self.hostAbsence = hostAbsence
+  }
+}
+
+/// A room's host has no connection. Like presence, this is not stored.
+public struct HostAbsence: Sendable, Equatable {
+  /// The host has had no connection and made no request since then, and perhaps for longer.
+  public let since: Timestamp
+  /// From when another participant may take over.
+  public let takeOverAt: Timestamp
+
+  public init(since: Timestamp, takeOverAt: Timestamp) {
+    self.since = since
+    self.takeOverAt = takeOverAt
   }
 }
 

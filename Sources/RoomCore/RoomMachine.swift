@@ -37,7 +37,7 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
 
   /// Decides an operation without changing anything.
   public func decide(
-    _ operation: Operation<Logic.Command>, context: Logic.Context, now: Timestamp
+    _ operation: Operation<Logic.Command>, context: Logic.Context, now: Timestamp, hostAbsence: HostAbsence? = nil
   ) -> Verdict {
     let cause = Cause(operation: operation.id, fingerprint: operation.fingerprint)
     switch window.check(cause, after: operation.after) {
@@ -49,7 +49,7 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
     case .new where operation.after.map({ $0 > head }) ?? false: return .rejected(.operationExpired)
     case .new: break
     }
-    let moment = Moment(now: max(now, clock), sequence: head.next)
+    let moment = Moment(now: max(now, clock), sequence: head.next, hostAbsence: hostAbsence)
     do throws(Logic.Rejection) {
       let events = try Logic.decide(
         operation.command, by: operation.id.participant, state: state, context: context, at: moment)

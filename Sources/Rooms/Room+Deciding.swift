@@ -29,6 +29,7 @@ extension Room {
         turn.isMove = isMove
       case .depose: preconditionFailure("a room that lost its slot decides nothing")
       }
+      watchHost(of: machine, at: turn.now)
       next += 1
     }
     turn.timerDue = Logic.timerDue(machine.state)
@@ -109,10 +110,11 @@ extension Room {
     if let since = opening.since, opening.dialect == .delta, .zero <= since, since <= head,
       head.number - since.number <= Int64(environment.settings.replayLimit)
     {
-      let text = environment.encoder.resumption(since: since, head: head, now: turn.now)
+      let text = environment.encoder.resumption(
+        since: since, head: head, now: turn.now, hostAbsence: watchHost(of: machine, at: turn.now))
       turn.say(.to(opening.session, .resuming(head: head, text)), to: subscriber)
       for participant in sessions.online where Logic.includes(participant, in: machine.state) {
-        let text = environment.encoder.presence(of: participant, isOnline: true, now: turn.now)
+        let text = presence(of: participant, isOnline: true, on: machine, at: turn.now)
         turn.say(.to(opening.session, .message(text)), to: subscriber)
       }
       turn.catchUps.append(
@@ -161,8 +163,7 @@ extension Room {
   func tellPresence(on machine: Machine, in turn: inout Turn<Logic>) {
     guard sessions.hasSessions(in: .delta) else { return }
     for participant in Logic.participants(in: machine.state) {
-      let text = environment.encoder.presence(
-        of: participant, isOnline: sessions.online.contains(participant), now: turn.now)
+      let text = presence(of: participant, isOnline: sessions.online.contains(participant), on: machine, at: turn.now)
       turn.sayToEveryone(.transient(text), among: sessions)
     }
   }
@@ -194,7 +195,8 @@ extension Room {
       return
     }
     guard let context = turn.context else { return refuse(.storeUnavailable, sender, in: &turn) }
-    switch machine.decide(operation, context: context, now: turn.now) {
+    switch machine.decide(operation, context: context, now: turn.now, hostAbsence: watchHost(of: machine, at: turn.now))
+    {
     case .accepted(let records):
       if let lost = turn.lost { return refuse(lost.notice, sender, in: &turn) }
       if machine.head == .zero, let limit = admitBeginning(with: records, on: machine, by: entry.address, in: &turn) {
@@ -232,9 +234,11 @@ extension Room {
   private func reply(
     to question: RoomQuestion<Logic.Command>, on machine: inout Machine, in turn: inout Turn<Logic>
   ) -> RoomReply<Logic.State> {
+    hear(from: question.operation?.id.participant ?? question.reader, in: &turn)
     guard let operation = question.operation else { return .stands(at: machine.head, machine.state) }
     guard let context = turn.context else { return .refused(.storeUnavailable) }
-    switch machine.decide(operation, context: context, now: turn.now) {
+    switch machine.decide(operation, context: context, now: turn.now, hostAbsence: watchHost(of: machine, at: turn.now))
+    {
     case .accepted(let records):
       if let lost = turn.lost { return .refused(lost.notice) }
       apply(records, to: &machine, in: &turn)
@@ -291,7 +295,7 @@ extension Room {
     }
     if isSummedUp, sessions.hasSessions(in: .full) {
       let state = environment.encoder.sync(
-        state: machine.state, head: machine.head, online: sessions.online, in: .full, now: turn.now)
+        state: machine.state, head: machine.head, online: sessions.online, in: .full, now: turn.now, hostAbsence: nil)
       turn.announce(machine.head, full: state, delta: nil, among: sessions)
     }
     guard records.contains(where: { Logic.revokesTokens($0.event) }) else { return }
@@ -313,7 +317,7 @@ extension Room {
     guard sessions.hasSessions(in: .delta), Logic.includes(change.participant, in: machine.state) else {
       return
     }
-    let text = environment.encoder.presence(of: change.participant, isOnline: change.isOnline, now: turn.now)
+    let text = presence(of: change.participant, isOnline: change.isOnline, on: machine, at: turn.now)
     turn.sayToEveryone(.transient(text), among: sessions)
   }
 
@@ -357,9 +361,10 @@ extension Room {
 
   private func stateText(of machine: Machine, in dialect: Dialect, in turn: inout Turn<Logic>) -> [UInt8]? {
     let now = turn.now
+    let absence = watchHost(of: machine, at: now)
     return turn.sync(in: dialect) {
       environment.encoder.sync(
-        state: machine.state, head: machine.head, online: sessions.online, in: dialect, now: now)
+        state: machine.state, head: machine.head, online: sessions.online, in: dialect, now: now, hostAbsence: absence)
     }
   }
 }

@@ -246,6 +246,7 @@ public actor Room<Encoder: RoomEncoder> {
     } catch {
       return error
     }
+    beginWatching(Logic.host(of: machine.state))
     armed = stored?.timer
     snapshotAt = stored?.snapshot?.sequence ?? .zero
     snapshotTriedAt = snapshotAt
@@ -453,6 +454,7 @@ public actor Room<Encoder: RoomEncoder> {
   /// Leaves memory, unless a new request has arrived. A stopping room leaves in any case.
   private func retire() async -> Bool {
     guard turn.isLast || mailbox.closeIfEmpty() else { return false }
+    endWatching()
     if turn.isLast {
       refuseWaiting(.moved, .storeUnavailable)
       dismissSessions(.moved)
@@ -475,6 +477,7 @@ public actor Room<Encoder: RoomEncoder> {
 
   @inline(never)
   private func end(_ ending: RoomEnding, refusal: RefusalNotice = .storeUnavailable) {
+    endWatching()
     refuseWaiting(ending, refusal)
     dismissSessions(ending)
     leave()

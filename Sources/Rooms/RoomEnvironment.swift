@@ -57,6 +57,7 @@ final class RoomEnvironment<Encoder: RoomEncoder>: Sendable {
   let metrics: RoomMetrics
   let memory: MemoryBudget
   let creations: CreationLimits
+  let unloadedHosts = UnloadedHosts()
   let witness: any OwnershipWitness
   /// Called by a room that has written a report.
   let reported: @Sendable (RoomID) -> Void

@@ -108,8 +108,13 @@ public enum Admission: Sendable, Equatable {
 public struct RoomQuestion<Command: RoomCommand>: Sendable {
   /// Nil to read the state only.
   public let operation: Operation<Command>?
+  /// The participant for whom the state is read, if any. A host who reads is not away.
+  public let reader: ParticipantID?
 
-  public init(_ operation: Operation<Command>? = nil) { self.operation = operation }
+  public init(_ operation: Operation<Command>? = nil, reader: ParticipantID? = nil) {
+    self.operation = operation
+    self.reader = reader
+  }
 }
 
 extension RoomQuestion: Equatable where Command: Equatable {}

@@ -41,6 +41,9 @@ public struct RoomSettings: Sendable {
   /// How long sessions may take to return after a move before the room announces who is connected. Longer: nobody is
   /// shown as offline because a gateway is slow. Shorter: the list is correct sooner.
   public var presenceAfterMove: Duration = .seconds(2)
+  /// How long a host must be away before another participant may take over. Longer: a host can take a call or change
+  /// networks. Shorter: the others wait less for one whose phone has died.
+  public var hostAwayLimit: Duration = .seconds(120)
   /// How often due timers and idle rooms are looked for. This is the precision of deadlines.
   public var housekeepingInterval: Duration = .seconds(1)
   /// How many rooms one search for due timers wakes. More: catches up sooner after a long stop. Fewer: spreads the

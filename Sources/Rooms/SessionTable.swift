@@ -18,6 +18,7 @@ struct SessionTable {
   /// The number of sessions per subscriber. Most rooms have one subscriber.
   private var subscriberCounts: [(subscriber: any RoomSubscriber, sessions: Int)] = []
   private var dialectCounts: [Dialect: Int] = [:]
+  var hostWatch = HostWatch()
 
   var isEmpty: Bool { entries.isEmpty }
   var subscribers: some Sequence<any RoomSubscriber> { subscriberCounts.lazy.map(\.subscriber) }

@@ -171,6 +171,7 @@ extension JSONWriter {
       limitFields(limits, currency)
       field("editing", editing.rawValue)
     case .chargesSet(let charges): self.charges(charges, currency)
+    case .fulfilmentSet(let fulfilment): self.fulfilment(fulfilment, currency)
     case .undone(let participant): field("participantId", participant.value)
     }
   }

@@ -19,6 +19,7 @@ package enum MessageType: String, CaseIterable, FieldValue {
   case ready
   case removeParticipant = "remove_participant"
   case transferOwnership = "transfer_ownership"
+  case takeOver = "take_over"
   case setDeadline = "set_deadline"
   case setLimits = "set_limits"
   case setCharges = "set_charges"
@@ -40,8 +41,8 @@ package enum MessageType: String, CaseIterable, FieldValue {
     case .setDeadline: .invalidDeadline
     case .setLimits: .invalidLimit
     case .setCharges: .invalidCharge
-    case .leave, .finalize, .lock, .unlock, .cancel, .ready, .payFor, .removeParticipant, .transferOwnership, .undo,
-      .speaking:
+    case .leave, .finalize, .lock, .unlock, .cancel, .ready, .payFor, .removeParticipant, .transferOwnership, .takeOver,
+      .undo, .speaking:
       .invalidMessage
     }
   }
@@ -56,6 +57,7 @@ package enum MessageType: String, CaseIterable, FieldValue {
     case .unlock: .operation(.unlock)
     case .cancel: .operation(.cancel)
     case .undo: .operation(.undo)
+    case .takeOver: .operation(.takeOver)
     case .ready: .operation(.ready(true))
     case .speaking: .speaking(true)
     case .addItem, .removeItem, .updateQuantity, .updateItem, .updateSplit, .payFor, .removeParticipant,
@@ -68,7 +70,7 @@ package enum MessageType: String, CaseIterable, FieldValue {
   package func body(from reader: inout JSONReader) throws(WireError) -> ClientMessage.Body {
     let isObject = try reader.kind() == .object
     // These messages need no `data`, and clients have always sent anything there.
-    if [.lock, .unlock, .cancel, .undo].contains(self) || self == .finalize && !isObject {
+    if [.lock, .unlock, .cancel, .undo, .takeOver].contains(self) || self == .finalize && !isObject {
       try reader.strictly { reader throws(JSONError) in try reader.skip() }
       return try bodyWithoutData()
     }
@@ -125,7 +127,7 @@ package enum MessageType: String, CaseIterable, FieldValue {
       let kitchenOrders: KitchenOrders? = try data.optional("orders", emptyIsAbsent: true)
       let seen: Int64? = try data.optional("seen")
       return .operation(.finalize(kitchenOrders ?? .group, seen: seen.map { SequenceNumber($0) }))
-    case .lock, .unlock, .cancel, .undo: return try bodyWithoutData()
+    case .lock, .unlock, .cancel, .undo, .takeOver: return try bodyWithoutData()
     }
   }
 }

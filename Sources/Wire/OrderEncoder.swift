@@ -21,7 +21,8 @@ public struct OrderEncoder: RoomEncoder {
   }
 
   public func sync(
-    state: OrderRoom, head: SequenceNumber, online: Set<ParticipantID>, in dialect: Dialect, now: Timestamp
+    state: OrderRoom, head: SequenceNumber, online: Set<ParticipantID>, in dialect: Dialect, now: Timestamp,
+    hostAbsence: HostAbsence? = nil
   ) -> [UInt8]? {
     // The first clients cannot handle a `sync` without an order.
     if state.order == nil, dialect == .full { return nil }
@@ -32,18 +33,22 @@ public struct OrderEncoder: RoomEncoder {
       } else {
         writer.null()
       }
+      if dialect == .delta { writer.hostAway(hostAbsence) }
       writer.field("seq", head.number)
       writer.field("history", history)
     }
   }
 
-  public func resumption(since: SequenceNumber, head: SequenceNumber, now: Timestamp) -> [UInt8] {
+  public func resumption(
+    since: SequenceNumber, head: SequenceNumber, now: Timestamp, hostAbsence: HostAbsence? = nil
+  ) -> [UInt8] {
     ServerMessage.message("resumed", reserving: 192, at: now) { writer in
       writer.key("data")
       writer.beginObject()
       writer.field("since", since.number)
       writer.field("history", history)
       writer.endObject()
+      writer.hostAway(hostAbsence)
       writer.field("seq", head.number)
     }
   }
@@ -59,13 +64,16 @@ public struct OrderEncoder: RoomEncoder {
     ServerMessage.error(refusal, now: now)
   }
 
-  public func presence(of participant: ParticipantID, isOnline: Bool, now: Timestamp) -> [UInt8] {
+  public func presence(
+    of participant: ParticipantID, isOnline: Bool, now: Timestamp, hostAbsence: HostAbsence? = nil
+  ) -> [UInt8] {
     ServerMessage.message("presence", reserving: 256, at: now) { writer in
       writer.key("data")
       writer.beginObject()
       writer.field("participantId", participant.value)
       writer.field("isOnline", isOnline)
       writer.endObject()
+      writer.hostAway(hostAbsence)
     }
   }
 
@@ -75,5 +83,16 @@ public struct OrderEncoder: RoomEncoder {
 
   public func asksForState(_ command: OrderCommand) -> Bool {
     if case .join = command { true } else { false }
+  }
+}
+
+extension JSONWriter {
+  fileprivate mutating func hostAway(_ absence: HostAbsence?) {
+    guard let absence else { return }
+    key("hostAway")
+    beginObject()
+    field("since", absence.since.millis)
+    field("takeOverAt", absence.takeOverAt.millis)
+    endObject()
   }
 }

@@ -41,6 +41,7 @@ extension JSONWriter {
     if !order.leftOut.isEmpty { array("leftOut", order.leftOut) { $0.item($1, currency) } }
     if !order.charges.areNone { charges(order.charges, currency, withZeros: false) }
     money("total", order.total, currency)
+    if let wanted = order.fulfilment { fulfilment(wanted, currency) }
     split(order.split, currency)
     payers(order.payers)
     if let shares = order.shares { self.shares(shares, currency) }
@@ -152,6 +153,17 @@ extension JSONWriter {
       writer.field("participantName", share.name)
       writer.money("amount", share.amount, currency)
     }
+  }
+
+  /// Without the contact's id, which only the records need.
+  mutating func fulfilment(_ fulfilment: Fulfilment, _ currency: Currency) {
+    key("fulfilment")
+    beginObject()
+    field("orderType", fulfilment.type.rawValue)
+    if let wantedAt = fulfilment.wantedAt { field("wantedAt", wantedAt.millis) }
+    money("minimum", fulfilment.minimum, currency)
+    field("isComplete", fulfilment.isComplete)
+    endObject()
   }
 
   mutating func limits(_ limits: OrderLimits, _ currency: Currency) {

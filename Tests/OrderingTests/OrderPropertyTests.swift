@@ -204,6 +204,7 @@ extension RandomRun {
     case .deadlineSet: "deadlineSet"
     case .limitsSet: "limitsSet"
     case .chargesSet: "chargesSet"
+    case .fulfilmentSet: "fulfilmentSet"
     case .undone: "undone"
     case .unchanged: "unchanged"
     }

@@ -81,7 +81,8 @@ extension OrderRejection.Kind {
     case .itemNotFound, .participantNotFound, .orderNotFound: 404
     case .notJoined, .notOwner, .notMember, .notYourItem: 403
     case .dishUnavailable, .emptyOrder, .nothingToUndo, .orderChanged, .orderLocked, .orderFinalized,
-      .orderCancelled, .orderExpired, .limitExceeded:
+      .orderCancelled, .orderExpired, .limitExceeded, .hostPresent, .contactMissing, .belowMinimum, .restaurantClosed,
+      .ordersPaused:
       409
     }
   }

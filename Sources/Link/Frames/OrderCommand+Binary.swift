@@ -47,6 +47,8 @@ extension OrderCommand {
     case setMoreLimits = 22
     case payFor = 23
     case dismiss = 24
+    case setFulfilment = 25
+    case takeOver = 26
   }
 
   private var kind: Kind {
@@ -72,6 +74,8 @@ extension OrderCommand {
     case .setCharges(let charges): charges.isTenants ? .setTenantsCharges : .setCharges
     case .undo: .undo
     case .dismiss: .dismiss
+    case .setFulfilment: .setFulfilment
+    case .takeOver: .takeOver
     }
   }
 
@@ -133,7 +137,15 @@ extension OrderCommand {
     case .finalize(let kitchenOrders, let seen):
       writer.write(kitchenOrders.rawValue)
       writer.write(optional: seen) { $0.write(signed: $1.number) }
-    case .lock, .unlock, .cancel, .undo, .dismiss: break
+    case .setFulfilment(let fulfilment, let delivery):
+      writer.write(fulfilment.type.rawValue)
+      writer.write(optional: fulfilment.wantedAt) { $0.write(signed: $1.millis) }
+      writer.write(signed: fulfilment.minimum.minorUnits)
+      writer.write(optional: fulfilment.contact) { $0.write($1) }
+      writer.write(fulfilment.isComplete)
+      writer.write(signed: delivery.amount.minorUnits)
+      writer.write(delivery.allocation.rawValue)
+    case .lock, .unlock, .cancel, .undo, .dismiss, .takeOver: break
     }
   }
 
@@ -171,9 +183,7 @@ extension OrderCommand {
     case .removeParticipant:
       return try .removeParticipant(ParticipantID(reader.text()), removeItems: reader.flag())
     case .transferOwnership: return .transferOwnership(to: ParticipantID(try reader.text()))
-    case .setDeadline:
-      return .setDeadline(
-        try reader.optional { (reader) throws(BinaryError) in Timestamp(millis: try reader.signed()) })
+    case .setDeadline: return .setDeadline(try reader.optionalTime())
     case .setLimits: return .setLimits(try LimitsRequest(from: &reader))
     case .setMoreLimits:
       var limits = try LimitsRequest(from: &reader)
@@ -187,6 +197,13 @@ extension OrderCommand {
           discount: reader.optionalCharge(), isTenants: kind == .setTenantsCharges))
     case .undo: return .undo
     case .dismiss: return .dismiss
+    case .setFulfilment:
+      let fulfilment = try Fulfilment(
+        type: reader.word(OrderType.self), wantedAt: reader.optionalTime(), minimum: Money(minorUnits: reader.signed()),
+        contact: reader.optionalText(), isComplete: reader.flag())
+      let delivery = try Charge(amount: Money(minorUnits: reader.signed()), allocation: reader.word(Allocation.self))
+      return .setFulfilment(fulfilment, delivery: delivery)
+    case .takeOver: return .takeOver
     }
   }
 }
@@ -279,6 +296,10 @@ extension BinaryWriter {
 extension BinaryReader {
   fileprivate mutating func optionalText() throws(BinaryError) -> String? {
     try optional { (reader) throws(BinaryError) in try reader.text() }
+  }
+
+  fileprivate mutating func optionalTime() throws(BinaryError) -> Timestamp? {
+    try optional { (reader) throws(BinaryError) in Timestamp(millis: try reader.signed()) }
   }
 
   fileprivate mutating func choice() throws(BinaryError) -> DishChoice {

@@ -54,7 +54,9 @@ extension PeerFrame {
       let operation = try reader.optional { (reader) throws(BinaryError) in
         try Operation<OrderCommand>(from: &reader)
       }
-      return .ask(number: number, room: room, RoomQuestion(operation))
+      // Released gateways end the frame here.
+      let participant = reader.isAtEnd ? nil : try reader.optionalName()
+      return .ask(number: number, room: room, RoomQuestion(operation, reader: participant.map { ParticipantID($0) }))
     case .output: return try .output(room: reader.room(), RoomOutput(from: &reader))
     case .full: return try .full(room: reader.room(), session: reader.session(), ordinal: reader.unsigned())
     case .reading: return try .reading(number: reader.unsigned(), reader.reading())

@@ -123,6 +123,7 @@ extension PeerFrame {
       writer.write(room.name)
       writer.write(question.operation != nil)
       question.operation?.write(to: &writer, &bounds)
+      writer.write(name: question.reader?.value, &bounds)
     case .output(let room, let output):
       writer.write(type: .output)
       writer.write(room.name)

@@ -57,6 +57,7 @@ extension CollaborativeOrder {
       self.limits = limits
       self.editing = editing
     case .chargesSet(let charges): self.charges = charges
+    case .fulfilmentSet(let fulfilment): self.fulfilment = fulfilment
     case .locked: status = .locked
     case .unlocked: status = .active
     case .cancelled: end(as: .cancelled)

@@ -6,7 +6,7 @@
 /// An item keeps its price and an order its initial charges, even if the menu changes: what people have agreed on does
 /// not change by itself. A changed item gets the present price. What is sold out or gone by the end is not placed.
 extension OrderLogic {
-  /// The tenant's charges for a new order. Rooms do not know whether an order is for delivery.
+  /// The tenant's charges for a new order. The delivery fee comes with its fulfilment.
   static func charges(of context: TenantContext) -> [OrderEvent] {
     guard let menu = context.menu else { return [] }
     let charges = Charges(tax: menu.charges.tax, discount: menu.charges.discount)

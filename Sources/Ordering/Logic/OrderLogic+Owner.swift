@@ -10,6 +10,7 @@ extension Decision {
     }
     guard !order.items.isEmpty else { throw OrderRejection(.emptyOrder, "an order without items cannot be finalized") }
     try context.menu?.requireAvailable(order.items)
+    if let obstacle = order.obstacle(in: room, context.closure, at: moment.now) { throw obstacle }
     return [.finalized(try OrderLogic.previewShares(of: order), kitchenOrders)]
   }
 

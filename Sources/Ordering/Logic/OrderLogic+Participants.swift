@@ -131,6 +131,17 @@ extension Decision {
     return heir == order.owner ? [.unchanged] : [.ownershipTransferred(to: heir)]
   }
 
+  /// Allowed in a locked order, which nobody else could unlock.
+  func takeOver() throws(OrderRejection) -> [OrderEvent] {
+    if actor.id == order.owner { return [.unchanged] }
+    guard let absence = moment.hostAbsence else { throw OrderRejection(.hostPresent, "the owner is connected") }
+    guard absence.takeOverAt <= moment.now else {
+      let seconds = (absence.takeOverAt.millis - moment.now.millis + 999) / 1000
+      throw OrderRejection(.hostPresent, "the owner was here a moment ago; try again in \(seconds) s")
+    }
+    return [.ownershipTransferred(to: actor.id)]
+  }
+
   func setReady(_ isReady: Bool) throws(OrderRejection) -> [OrderEvent] {
     isReady == actor.isReady ? [.unchanged] : [.readyChanged(actor.id, isReady: isReady)]
   }

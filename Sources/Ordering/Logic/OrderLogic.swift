@@ -31,7 +31,7 @@ public enum OrderLogic: RoomLogic {
         throw OrderRejection(.notJoined, "participantId must join the order first")
       }
       try order.requireRunning(at: moment.now)
-      return Decision(actor: actor, order: order, context: context, moment: moment)
+      return Decision(actor: actor, order: order, room: state.room, context: context, moment: moment)
     }
 
     switch command {
@@ -60,9 +60,11 @@ public enum OrderLogic: RoomLogic {
       try order.requireRunning(at: moment.now)
       return order.departure(of: participant, revokingTokens: true)
     case .transferOwnership(let heir): return try running().transferOwnership(to: heir)
+    case .takeOver: return try running().takeOver()
     case .setDeadline(let deadline): return try running().setDeadline(deadline)
     case .setLimits(let request): return try running().setLimits(request)
     case .setCharges(let request): return try running().setCharges(request)
+    case .setFulfilment(let fulfilment, let delivery): return try running().setFulfilment(fulfilment, delivery)
     }
   }
 
@@ -81,6 +83,8 @@ public enum OrderLogic: RoomLogic {
   }
 
   public static func participants(in state: OrderRoom) -> [ParticipantID] { state.order?.participants.map(\.id) ?? [] }
+
+  public static func host(of state: OrderRoom) -> ParticipantID? { hasEnded(state) ? nil : state.order?.owner }
 
   public static func tenant(of state: OrderRoom) -> TenantID? { state.order?.tenant }
 
@@ -119,6 +123,9 @@ public enum OrderLogic: RoomLogic {
     let gone = context.menu?.unavailable(among: order.items) ?? []
     let leftOut = order.withTax(after: gone.map { .itemLeftOut(id: $0.item.id) }, at: moment.now)
     for event in leftOut { order.apply(event, by: nil, at: moment.now) }
+    guard order.obstacle(in: state.room, context.closure, at: moment.now) == nil else {
+      return leftOut + [.expired(expiry)]
+    }
     return leftOut + (placing(order) ?? [.expired(expiry)])
   }
 
@@ -147,6 +154,7 @@ public enum OrderLogic: RoomLogic {
 struct Decision {
   let actor: Participant
   let order: CollaborativeOrder
+  let room: RoomID
   let context: TenantContext
   let moment: Moment
 

@@ -24,6 +24,7 @@ extension OrderEvent: StorableObject {
     case .deadlineSet: "deadline_set"
     case .limitsSet: "limits_set"
     case .chargesSet: "charges_set"
+    case .fulfilmentSet: "fulfilment_set"
     case .undone: "undone"
     case .unchanged: "unchanged"
     }
@@ -77,6 +78,7 @@ extension OrderEvent: StorableObject {
       writer.field("limits", limits)
       writer.field("editing", editing.rawValue)
     case .chargesSet(let charges): writer.field("charges", charges)
+    case .fulfilmentSet(let fulfilment): writer.field("fulfilment", fulfilment)
     case .undone(let participant): writer.field("id", participant)
     }
   }
@@ -115,6 +117,7 @@ extension OrderEvent: StorableObject {
     case "deadline_set": return .deadlineSet(try event.optional("deadline"))
     case "limits_set": return .limitsSet(try event.required("limits"), try event.required("editing"))
     case "charges_set": return .chargesSet(try event.required("charges"))
+    case "fulfilment_set": return .fulfilmentSet(try event.required("fulfilment"))
     case "undone": return .undone(try event.required("id"))
     case "unchanged": return .unchanged
     default: throw event.failure("'\(type)' is no type of event that this version knows")

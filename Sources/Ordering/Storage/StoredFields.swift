@@ -39,6 +39,7 @@ extension Storable where Self: RawRepresentable<String> {
 extension DishType: Storable {}
 extension Allocation: Storable {}
 extension OrderStatus: Storable {}
+extension OrderType: Storable {}
 extension EditingRule: Storable {}
 extension DeadlineRule: Storable {}
 extension KitchenOrders: Storable {}

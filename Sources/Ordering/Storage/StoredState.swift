@@ -45,6 +45,7 @@ extension CollaborativeOrder: StorableObject {
     }
     if !removals.isEmpty { writer.field("removals", removals) }
     if !leftOut.isEmpty { writer.field("leftOut", leftOut) }
+    if let fulfilment { writer.field("fulfilment", fulfilment) }
   }
 
   public static func read(from object: inout StoredObject) throws(JSONError) -> CollaborativeOrder {
@@ -60,7 +61,8 @@ extension CollaborativeOrder: StorableObject {
       createdAt: object.required("createdAt"), updatedAt: object.required("updatedAt"),
       finalizedAt: object.optional("finalizedAt"), kitchenOrders: object.optional("orders") ?? .group,
       shares: object.optional("shares"), undoable: object.undoable(),
-      removals: object.optional("removals") ?? [:], leftOut: object.optional("leftOut") ?? [])
+      removals: object.optional("removals") ?? [:], leftOut: object.optional("leftOut") ?? [],
+      fulfilment: object.optional("fulfilment"))
     guard order.canBeAddedUp else { throw object.failure("an order costs more than any order may") }
     return order
   }

@@ -174,6 +174,22 @@ extension OrderLimits: StorableObject {
   }
 }
 
+extension Fulfilment: StorableObject {
+  public func writeFields(to writer: inout JSONWriter) {
+    writer.field("type", type.rawValue)
+    writer.field("wantedAt", wantedAt)
+    writer.field("minimumMinor", minimum)
+    writer.field("contact", contact)
+    writer.field("complete", isComplete)
+  }
+
+  public static func read(from object: inout StoredObject) throws(JSONError) -> Fulfilment {
+    try Fulfilment(
+      type: object.required("type"), wantedAt: object.optional("wantedAt"), minimum: object.required("minimumMinor"),
+      contact: object.optional("contact"), isComplete: object.required("complete"))
+  }
+}
+
 extension Currency: StorableObject {
   public func writeFields(to writer: inout JSONWriter) {
     writer.field("code", code)

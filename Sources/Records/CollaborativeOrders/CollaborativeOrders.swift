@@ -130,7 +130,8 @@ package struct CollaborativeOrders: Sendable {
 
   /// The state of an order, for a participant.
   package func view(_ tenant: TenantID, _ order: String, by phone: PhoneNumber) async throws -> CollaborativeOrderView {
-    try await view(of: try await directory.admission(tenant, order, phone).order)
+    let admission = try await directory.admission(tenant, order, phone)
+    return try await view(of: admission.order, reader: admission.participant.id)
   }
 
   /// The same for the tenant.
@@ -155,11 +156,13 @@ package struct CollaborativeOrders: Sendable {
   }
 
   /// After the room has been deleted, the records still have its last state.
-  private func view(of order: CollaborativeOrderRecord) async throws -> CollaborativeOrderView {
+  private func view(of order: CollaborativeOrderRecord, reader: ParticipantID? = nil) async throws
+    -> CollaborativeOrderView
+  {
     if order.status.isTerminal, let state = order.state {
       return CollaborativeOrderView(order: order, sequence: nil, state: state)
     }
-    return try await ask(nil, order)
+    return try await ask(nil, order, reader: reader)
   }
 
   /// Applies a participant's operation. If it ends the order, the records are updated before this returns.
@@ -270,10 +273,10 @@ package struct CollaborativeOrders: Sendable {
 
   // MARK: The room
 
-  private func ask(_ operation: Operation<OrderCommand>?, _ order: CollaborativeOrderRecord) async throws
-    -> CollaborativeOrderView
-  {
-    let (sequence, state) = try await ask(operation, order.room)
+  private func ask(
+    _ operation: Operation<OrderCommand>?, _ order: CollaborativeOrderRecord, reader: ParticipantID? = nil
+  ) async throws -> CollaborativeOrderView {
+    let (sequence, state) = try await ask(operation, order.room, reader: reader)
     guard let state else { throw RecordRejection(.orderNotFound, "the order has not begun") }
     // The room of a guests' order may have been deleted, and its name used again.
     guard order.isForMembers || order.id == CollaborativeOrderRecord(room: order.room, state).id else {
@@ -284,9 +287,9 @@ package struct CollaborativeOrders: Sendable {
 
   /// - Returns: a state of nil if nobody has joined yet.
   func ask(
-    _ operation: Operation<OrderCommand>?, _ room: RoomID
+    _ operation: Operation<OrderCommand>?, _ room: RoomID, reader: ParticipantID? = nil
   ) async throws -> (sequence: SequenceNumber, state: CollaborativeOrder?) {
-    switch await link.ask(RoomQuestion(operation), of: room) {
+    switch await link.ask(RoomQuestion(operation, reader: reader), of: room) {
     case .stands(let sequence, let state): return (sequence, state.order)
     case .refused(let notice): throw notice
     case .unavailable: throw StoreError.unavailable("the order's room cannot be reached")

@@ -210,6 +210,11 @@ struct ServeCommand: AsyncParsableCommand {
       "How long after its start an order expires in any case (default: never).", valueName: "seconds|off"))
   var orderDeadline: String?
 
+  @Option(
+    help: ArgumentHelp(
+      "How long an order's host must be away before a guest can take over (default: 120).", valueName: "seconds"))
+  var hostAway: Int?
+
   @Option(help: ArgumentHelp("The form of phone numbers (default: ten-digits).", valueName: "ten-digits|e164"))
   var phone: String?
 

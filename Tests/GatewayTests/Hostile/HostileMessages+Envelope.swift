@@ -80,8 +80,8 @@ extension HostileMessage {
 
   private static let types =
     "type must be one of 'join', 'leave', 'add_item', 'remove_item', 'update_quantity', 'update_item', 'update_split', 'pay_for', "
-    + "'finalize', 'lock', 'unlock', 'cancel', 'ready', 'remove_participant', 'transfer_ownership', 'set_deadline', "
-    + "'set_limits', 'set_charges', 'undo', 'speaking'"
+    + "'finalize', 'lock', 'unlock', 'cancel', 'ready', 'remove_participant', 'transfer_ownership', 'take_over', "
+    + "'set_deadline', 'set_limits', 'set_charges', 'undo', 'speaking'"
 
   private static let misnamed: [HostileMessage] =
     [#""dance""#, #""""#, #""JOIN""#, #""join ""#, #""add_item\u0000""#, #""sync""#, #""ack""#, quoted(60_000)].map {

@@ -203,7 +203,8 @@ struct CounterEncoder: RoomEncoder {
   }
 
   func sync(
-    state: Counter.State, head: SequenceNumber, online: Set<ParticipantID>, in dialect: Dialect, now: Timestamp
+    state: Counter.State, head: SequenceNumber, online: Set<ParticipantID>, in dialect: Dialect, now: Timestamp,
+    hostAbsence: HostAbsence?
   ) -> [UInt8]? {
     guard head > .zero else { return nil }
     return Array("\(Self.describe(state, at: head)) online=\(Self.names(online))".utf8)
@@ -213,7 +214,7 @@ struct CounterEncoder: RoomEncoder {
     participants.sorted().map(\.value).joined(separator: ",")
   }
 
-  func resumption(since: SequenceNumber, head: SequenceNumber, now: Timestamp) -> [UInt8] {
+  func resumption(since: SequenceNumber, head: SequenceNumber, now: Timestamp, hostAbsence: HostAbsence?) -> [UInt8] {
     Array("since \(since) to \(head)\(history)".utf8)
   }
 
@@ -225,7 +226,7 @@ struct CounterEncoder: RoomEncoder {
     Array("\(refusal.isRetryable ? "retry" : "no") \(refusal.operation ?? "-") \(refusal.code)".utf8)
   }
 
-  func presence(of participant: ParticipantID, isOnline: Bool, now: Timestamp) -> [UInt8] {
+  func presence(of participant: ParticipantID, isOnline: Bool, now: Timestamp, hostAbsence: HostAbsence?) -> [UInt8] {
     Array("\(participant) \(isOnline ? "online" : "offline")".utf8)
   }
 

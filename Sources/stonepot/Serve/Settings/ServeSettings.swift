@@ -156,6 +156,7 @@ struct ServeSettings {
     tenant.idleLimit = .seconds(try sources.int("idle.limit", options.idleLimit, default: 86400, in: 1...31_536_000))
     let deadline = try sources.limit("order.deadline", options.orderDeadline, default: "off")
     tenant.deadlineAfterStart = deadline.map { .seconds($0) }
+    rooms.hostAwayLimit = .seconds(try sources.int("host.away", options.hostAway, default: 120, in: 1...31_536_000))
     guard let phones = PhoneRule(option: sources.string("phone", options.phone, default: "ten-digits")) else {
       throw ValidationError("--phone must be ten-digits or e164")
     }

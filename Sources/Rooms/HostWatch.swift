@@ -1,0 +1,80 @@
+import RoomCore
+import Synchronization
+
+/// Since when a room's host has had no connection and made no request.
+///
+/// This is not stored. So a room that is loaded assumes the latest time at which its host can have been there: after a
+/// restart or a move, nobody takes over from a host who is about to reconnect.
+struct HostWatch {
+  private(set) var host: ParticipantID?
+  /// Nil while the host is connected, or if there is none.
+  private(set) var awaySince: Timestamp?
+
+  /// Follows a change of the host or of who is connected. A new host's absence counts from now.
+  mutating func look(at host: ParticipantID?, among online: Set<ParticipantID>, now: Timestamp) {
+    if host.map(online.contains) ?? true {
+      awaySince = nil
+    } else if host != self.host || awaySince == nil {
+      awaySince = now
+    }
+    self.host = host
+  }
+}
+
+/// For each slot, the latest time at which the host of one of its unloaded rooms was there.
+///
+/// It bounds the absence of all hosts in the slot, without an entry for each room. Otherwise the wait would begin again
+/// whenever a room without clients is loaded, and a participant who only uses HTTP could never take over.
+final class UnloadedHosts: Sendable {
+  private let latest = Mutex<[Slot: (epoch: Epoch, at: Timestamp)]>([:])
+
+  func note(_ time: Timestamp, in slot: Slot, at epoch: Epoch) {
+    latest.withLock { latest in
+      if let known = latest[slot], known.epoch > epoch || known.epoch == epoch && known.at >= time { return }
+      latest[slot] = (epoch, time)
+    }
+  }
+
+  /// Nil if no room was unloaded since this node has claimed the slot.
+  func lastSeen(in slot: Slot, at epoch: Epoch) -> Timestamp? {
+    latest.withLock { latest in latest[slot].flatMap { $0.epoch == epoch ? $0.at : nil } }
+  }
+}
+
+extension Room {
+  /// Must be called after each change of the state or the sessions.
+  @discardableResult
+  func watchHost(of machine: Machine, at now: Timestamp) -> HostAbsence? {
+    let online = sessions.online
+    sessions.hostWatch.look(at: Logic.host(of: machine.state), among: online, now: now)
+    return sessions.hostWatch.awaySince.map {
+      HostAbsence(since: $0, takeOverAt: $0.advanced(by: environment.settings.hostAwayLimit))
+    }
+  }
+
+  /// A host without a connection, such as a voice agent's caller, is there as long as they make requests.
+  func hear(from participant: ParticipantID?, in turn: inout Turn<Logic>) {
+    guard sessions.hostWatch.awaySince != nil, participant == sessions.hostWatch.host else { return }
+    sessions.hostWatch = HostWatch(host: participant, awaySince: turn.now)
+    turn.stateChanged()
+  }
+
+  func beginWatching(_ host: ParticipantID?) {
+    guard let host else { return }
+    let lastSeen = environment.unloadedHosts.lastSeen(in: slot, at: epoch)
+    sessions.hostWatch = HostWatch(host: host, awaySince: lastSeen ?? environment.time.now())
+  }
+
+  /// Must be called before the room can be loaded again.
+  func endWatching() {
+    guard sessions.hostWatch.host != nil else { return }
+    environment.unloadedHosts.note(sessions.hostWatch.awaySince ?? environment.time.now(), in: slot, at: epoch)
+  }
+
+  func presence(of participant: ParticipantID, isOnline: Bool, on machine: Machine, at now: Timestamp) -> [UInt8] {
+    let absence = watchHost(of: machine, at: now)
+    return environment.encoder.presence(
+      of: participant, isOnline: isOnline, now: now,
+      hostAbsence: participant == sessions.hostWatch.host ? absence : nil)
+  }
+}
