@@ -39,7 +39,7 @@ def test_a_customer_is_found_and_corrected(desk, page):
     page.get_by_text("₹90").click()
     expect(page.get_by_text("Samosa")).to_be_visible()
     check(page)
-    press(page, "Correct")
+    press(page, "Edit")
     page.get_by_label("Name", exact=True).fill("Asha Rao")
     page.get_by_label("Street").fill("5 Church Street")
     check(page)
@@ -66,20 +66,20 @@ def test_a_number_that_somebody_else_has(desk, staff, page):
     expect(page.get_by_text("Ravi has the number 9876543211 already")).to_be_visible()
     check(page)
     assert desk.ask("GET", f"{BASE}/customers/9876543210")["name"] == "Asha"
-    press(page, "Make them one")
+    press(page, "Merge")
     expect(page.get_by_role("heading", name="Ravi")).to_be_visible()
     expect(page.get_by_text("₹90")).to_be_visible()
 
 
 def test_a_customers_data_are_exported_and_erased(desk, page):
     with page.expect_download() as download:
-        press(page, "Save their data as a file")
+        press(page, "Export their data")
     exported = json.loads(Path(download.value.path()).read_text())
     assert exported["customer"]["name"] == "Asha"
     press(page, "Erase this customer")
     expect(page.get_by_text("The orders stay for your accounts")).to_be_visible()
-    press(page, "Leave it as it is")
+    press(page, "Go back")
     assert desk.ask("GET", f"{BASE}/customers/9876543210")["name"] == "Asha"
     press(page, "Erase this customer")
     press(page, "Erase")
-    expect(page.get_by_text("Nobody found")).to_be_visible()
+    expect(page.get_by_text("No customers found")).to_be_visible()

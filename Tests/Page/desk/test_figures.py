@@ -85,5 +85,5 @@ def test_figures_stay_without_a_network(desk, person):
     manager.context.set_offline(True)
     manager.page.get_by_role("link", name="Orders").click()
     manager.page.get_by_role("link", name="Figures").click()
-    expect(manager.page.get_by_text("These are the figures of")).to_be_visible()
+    expect(manager.page.get_by_text("These figures are from")).to_be_visible()
     expect(tile(manager.page, "Orders")).to_be_visible()

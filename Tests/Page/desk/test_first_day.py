@@ -22,7 +22,7 @@ def test_the_first_save_of_each_form_works(serve, person, has_tokens):
         # Without a menu, this is the sample's desk.
         page.goto(f"{server.url}/desk")
         page.get_by_label("Code").fill(code)
-        press(page, "Go on")
+        press(page, "Continue")
     else:
         server, base = serve(), "/v1/tenants/~sample"
         page.goto(f"{server.url}/desk")
@@ -34,9 +34,9 @@ def test_the_first_save_of_each_form_works(serve, person, has_tokens):
     assert server.ask("GET", f"{base}/settings", None, token)["name"] == "Spice Garden"
     press(page, "Payments")
     page.get_by_role("checkbox", name="From their UPI app").check()
-    page.get_by_label("Your UPI address").fill(QR)
+    page.get_by_label("Your UPI ID").fill(QR)
     press(page, "Save")
-    expect(page.get_by_label("Your UPI address")).to_have_value("q123@ybl")
+    expect(page.get_by_label("Your UPI ID")).to_have_value("q123@ybl")
     expect(page.get_by_text("guests open their UPI app with one tap")).to_be_visible()
     expect(page.get_by_text("Not saved yet")).to_be_hidden()
     assert server.ask("GET", f"{base}/payment-settings", None, token)["upi"]["merchantCode"] == "5812"

@@ -115,7 +115,7 @@ def test_groups_that_need_help_come_first(desk, person):
     page.reload()
     expect(page.locator(".group > b")).to_have_text(["Asha", "Table 4", "Table 12", "Table 7"])
     expect(page.locator(".group > time")).to_have_text(["5 min left", "3 min", "25 min", "2 min"])
-    expect(page.locator(".group").nth(2)).to_contain_text("Nothing new for 25 min")
+    expect(page.locator(".group").nth(2)).to_contain_text("No activity for 25 min")
     check(page)
 
 
@@ -137,7 +137,7 @@ def test_codes_for_tables(desk, person):
     page.evaluate("window.print = () => {}")
     press(page, "Table codes")
     page.get_by_label("Table", exact=True).fill("12")
-    press(page, "Make a code")
+    press(page, "Create code")
     expect(page.get_by_role("img", name="Code of table 12")).to_be_visible()
     check(page)
     press(page, "Close")

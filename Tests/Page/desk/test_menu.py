@@ -48,7 +48,7 @@ def page(desk, staff) -> Page:
 
 
 def choose(page: Page, name: str, content: str | bytes) -> None:
-    press(page, "Change the menu")
+    press(page, "Edit menu")
     with page.expect_file_chooser() as chooser:
         press(page, "Choose a file")
     content = content.encode() if isinstance(content, str) else content
@@ -150,7 +150,7 @@ def test_a_file_replaces_the_menu_and_the_previous_one_comes_back(desk, page):
     page.get_by_role("switch", name="Butter Naan").click()
     until(lambda: not dishes(desk)["naan"]["available"])
     page.reload()
-    press(page, "Put the previous menu back")
+    press(page, "Restore the previous menu")
     expect(page.get_by_role("switch", name="Chicken Biryani")).to_be_visible()
     back = dishes(desk)
     assert list(back) == ["biryani", "dal", "naan"]
@@ -182,7 +182,7 @@ def test_a_lost_answer_leaves_no_doubt(desk, page):
     press(page, "Replace the menu")
     expect(page.get_by_role("alert")).to_contain_text("The connection was lost")
     press(page, "Try again")
-    press(page, "Put the previous menu back")
+    press(page, "Restore the previous menu")
     expect(page.get_by_role("switch", name="Chicken Biryani")).to_be_visible()
     assert len(dishes(desk)) == 3
 
@@ -196,7 +196,7 @@ def test_files_that_need_an_answer_or_cannot_be_read(staff, page):
     assert Path(download.value.path()).read_bytes().startswith(b"PK")
     page.get_by_label("Column B").select_option("Price")
     expect(page.get_by_role("dialog")).to_contain_text("2 dishes in this file")
-    press(page, "Leave it as it is")
+    press(page, "Go back")
     for content, cause in [
         (b"%PDF-1.4", "The file is a PDF"),
         (b"Dear guests", "The file has no table"),
@@ -217,7 +217,7 @@ def test_the_owner_corrects_a_file_and_guests_see_no_sign_where_nobody_gave_one(
     press(page, "All veg · Rice & more")
     expect(sheet).to_contain_text("because it names prawn")
     expect(page.get_by_role("button", name="All veg · Rice & more")).to_be_focused()
-    page.get_by_label("What it is · Eggnog").select_option("With egg")
+    page.get_by_label("Food type · Eggnog").select_option("With egg")
     expect(sheet).to_contain_text("2 dishes have no mark")
     page.get_by_label("Size 1/2").fill("Half plate")
     page.get_by_label("Size 1/2").press("Enter")
@@ -276,7 +276,7 @@ def test_a_file_is_dropped_anywhere(page):
 
 
 def test_the_menu_is_saved_as_a_file(page):
-    press(page, "Change the menu")
+    press(page, "Edit menu")
     check(page)
     with page.expect_download() as download:
         press(page, "CSV")
@@ -315,7 +315,7 @@ def test_a_restaurant_begins_with_one_dish(desk, staff):
     staff.expects(404)
     page = staff.page
     page.goto(f"{desk.url}/at/new/desk#menu")
-    expect(page.get_by_text("Bring your menu")).to_be_visible()
+    expect(page.get_by_text("Import your menu")).to_be_visible()
     page.get_by_label("Name", exact=True).fill("Samosa")
     page.get_by_label("Section", exact=True).fill("Starters")
     page.get_by_label("Vegetarian", exact=True).check()
@@ -337,13 +337,13 @@ def test_the_kitchen_marks_dishes_but_changes_no_prices(serve, staff):
     page = staff.page
     page.goto(f"{desk.url}/at/t/desk")
     page.get_by_label("Code").fill(code)
-    press(page, "Go on")
+    press(page, "Continue")
     page.get_by_role("link", name="Menu").click()
     page.get_by_role("switch", name="Dal Makhani").click()
     expect(page.get_by_role("switch", name="Sold out: Dal Makhani")).to_be_visible()
     expect(page.get_by_text("Full ₹549")).to_be_visible()
     expect(page.get_by_label("Price")).to_have_count(0)
-    expect(page.get_by_role("button", name="Change the menu")).to_have_count(0)
+    expect(page.get_by_role("button", name="Edit menu")).to_have_count(0)
     check(page)
 
 

@@ -54,7 +54,7 @@ def test_a_step_can_be_taken_back(server, person):
     ravi.page.get_by_role("button", name="Undo").click()
     expect(column(ravi, "New")).to_contain_text("Asha")
     ravi.page.get_by_role("button", name="Accept #1").click()
-    ravi.page.get_by_role("button", name="One step back: #1").click()
+    ravi.page.get_by_role("button", name="Move back: #1").click()
     expect(column(ravi, "New")).to_contain_text("Asha")
 
 
@@ -116,7 +116,7 @@ def test_tickets_labels_and_bills_fit_on_paper_of_80_mm(server, person):
     ravi.page.evaluate("() => { window.print = () => window.isPrinted = true; }")
     ravi.page.get_by_role("button", name="More: #1").click()
     found = {}
-    for name in ["Kitchen ticket", "Labels for bags", "Bill"]:
+    for name in ["Kitchen ticket", "Bag labels", "Bill"]:
         ravi.page.get_by_role("button", name=name, exact=True).click()
         ravi.wait("window.isPrinted")
         pages = PdfReader(io.BytesIO(ravi.page.pdf(prefer_css_page_size=True))).pages
@@ -165,10 +165,10 @@ def test_staff_sign_in_by_link_or_code_and_see_what_their_role_needs(guarded, pe
     cook = add("Ravi", "kitchen")
     ravi.page.goto(f"{guarded.url}/at/t/desk")
     ravi.page.get_by_label("Code").fill("AAAAA-AAAAA")
-    ravi.page.get_by_role("button", name="Go on").click()
+    ravi.page.get_by_role("button", name="Continue").click()
     expect(ravi.page.get_by_role("alert")).to_contain_text("wrong")
     ravi.page.get_by_label("Code").fill(cook["code"].lower().replace("-", " "))
-    ravi.page.get_by_role("button", name="Go on").click()
+    ravi.page.get_by_role("button", name="Continue").click()
     expect(ravi.page.get_by_role("link", name="Menu")).to_be_visible()
     expect(ravi.page.get_by_role("link", name="Customers")).to_have_count(0)
     guarded.ask("DELETE", f"/v1/tenants/t/staff/{cook['staff']['id']}", None, OPERATOR)

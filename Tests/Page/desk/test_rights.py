@@ -50,10 +50,10 @@ def test_a_manager_replaces_a_code_and_ends_links(desk, staff):
     page.get_by_role("link", name="Customers").click()
     page.get_by_role("searchbox").fill("ash")
     page.get_by_role("button", name="Asha").click()
-    press(page, "End their links")
+    press(page, "Revoke their links")
     expect(page.get_by_text("All links that were sent")).to_be_visible()
     assert desk.ask("GET", "/v1/me", None, link)["name"] == "Asha"
-    press(page, "End their links")
+    press(page, "Revoke their links")
     expect(page.get_by_text("Their links no longer work")).to_be_visible()
     with pytest.raises(AssertionError, match="unauthorized"):
         desk.ask("GET", "/v1/me", None, link)
@@ -77,7 +77,7 @@ def test_the_till_cancels_one_persons_order_and_is_told_their_refund(desk, staff
         page = sign_in(desk, member, role)
         press(page, "More: #2")
         press(page, "Cancel this order")
-        expect(page.get_by_text("The guests will see")).to_be_visible()
+        expect(page.get_by_text("The guests will be told")).to_be_visible()
         return page
 
     cook = person("Kabir", **TABLET)
@@ -87,7 +87,7 @@ def test_the_till_cancels_one_persons_order_and_is_told_their_refund(desk, staff
     expect(page.get_by_text("Only the till or a manager can cancel it").first).to_be_visible()
 
     page = ask_to_cancel(staff, "till")
-    expect(page.get_by_text("₹200 goes back")).to_be_visible()
+    expect(page.get_by_text("₹200 will be refunded")).to_be_visible()
     press(page, "Cancel this order")
     expect(page.get_by_role("button", name="Undo")).to_be_visible()
     assert [refund["amount"] for refund in bill_of(desk, group, OPERATOR)["refunds"]] == [200]

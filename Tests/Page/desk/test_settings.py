@@ -126,7 +126,7 @@ def test_leaving_asks_about_changes(desk, manager):
 def test_a_large_picture_becomes_a_small_logo(desk, manager):
     chosen = manager.locator("input[type=file]")
     chosen.set_input_files({"name": "logo.txt", "mimeType": "text/plain", "buffer": b"no picture"})
-    expect(manager.get_by_text("This file is no picture")).to_be_visible()
+    expect(manager.get_by_text("This file is not a supported picture")).to_be_visible()
     chosen.set_input_files({"name": "logo.png", "mimeType": "image/png", "buffer": noise(700)})
     expect(manager.get_by_role("img", name="Logo")).to_be_visible()
     save(manager)
@@ -158,7 +158,7 @@ def test_taxes_by_rate(manager):
 
 def test_staff_sign_in_with_a_code(desk, manager, person):
     manager.get_by_role("button", name="Staff").click()
-    manager.get_by_role("button", name="Add somebody").click()
+    manager.get_by_role("button", name="Add staff member").click()
     manager.get_by_label("Name").last.fill("Ravi")
     manager.get_by_label("Kitchen").check()
     manager.get_by_role("button", name="Create their code").click()
@@ -166,7 +166,7 @@ def test_staff_sign_in_with_a_code(desk, manager, person):
     ravi = person("Ravi")
     ravi.expects(401)
     ravi.page.goto(manager.locator(".link").inner_text())
-    expect(ravi.page.get_by_role("button", name="You are Ravi")).to_be_visible()
+    expect(ravi.page.get_by_role("button", name="Signed in as Ravi")).to_be_visible()
     manager.get_by_role("button", name="Close").click()
     expect(manager.locator(".log li")).to_contain_text("Ravi signed in on Chrome")
     manager.get_by_role("button", name="Ravi").click()

@@ -85,8 +85,8 @@ def test_orders_come_without_a_stream(server, staff, held):
 def test_a_card_says_that_its_tap_has_not_arrived(staff, held):
     held.get_by_role("button", name="Accept #1").click()
     staff.context.clock.fast_forward(6000)
-    expect(held.locator(".card")).to_contain_text("Your tap has not arrived")
+    expect(held.locator(".card")).to_contain_text("That did not go through")
     staff.context.unroute(f"**{BASE}/orders/*/status")
     held.get_by_role("button", name="Accept #1").click()
     expect(held.get_by_role("button", name="Cook #1")).to_be_visible()
-    expect(held.locator(".card")).not_to_contain_text("has not arrived")
+    expect(held.locator(".card")).not_to_contain_text("did not go through")

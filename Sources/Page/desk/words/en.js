@@ -7,10 +7,10 @@ export default {
   signIn: "Sign in",
   signInHint: "Ask the manager for a link or a code. It works once, on this device.",
   code: "Code",
-  goOn: "Go on",
+  goOn: "Continue",
   signOut: "Sign out",
   /** @param {string} name */
-  signedInAs: (name) => `You are ${name}`,
+  signedInAs: (name) => `Signed in as ${name}`,
   role_kitchen: "Kitchen",
   role_till: "Till",
   role_manager: "Manager",
@@ -27,9 +27,9 @@ export default {
 
   // Connection
   /** @param {string} time */
-  away: (time) => `No connection since ${time}. This is what was known then.`,
+  away: (time) => `No connection since ${time}. Orders may be out of date.`,
   nothingChanged: "No connection. Nothing has changed.",
-  tapLost: "Your tap has not arrived. Tap again.",
+  tapLost: "That did not go through. Tap again.",
   soundOff: "Sound is off",
   soundOn: "Sound is on",
 
@@ -45,16 +45,16 @@ export default {
   next_confirmed: "Cook",
   next_preparing: "Ready",
   next_ready: "Served",
-  back: "One step back",
+  back: "Move back",
   /** @param {string} number @param {string} status */
   moved: (number, status) => `${number} · ${status}`,
   undo: "Undo",
   /** @param {string} number */
-  changedElsewhere: (number) => `Somebody else has just changed ${number}. This is how it is now.`,
+  changedElsewhere: (number) => `Somebody else has just changed ${number}. Please check it.`,
   empty: "Nothing here",
   /** @param {string} table */
   atTable: (table) => `Table ${table}`,
-  "type_dine-in": "Eat in",
+  "type_dine-in": "Dine-in",
   type_takeaway: "Takeaway",
   type_delivery: "Delivery",
   /** @param {number} minutes */
@@ -63,17 +63,17 @@ export default {
   more: "More",
   cancelOrder: "Cancel this order",
   tillCancels: "This order has a bill. Only the till or a manager can cancel it.",
-  sureToCancel: "The guests will see that the restaurant cannot take it.",
+  sureToCancel: "The guests will be told that it is cancelled.",
   phone: "Phone",
   address: "Address",
 
   // Paper
   printTicket: "Kitchen ticket",
-  printLabels: "Labels for bags",
+  printLabels: "Bag labels",
   printBill: "Bill",
   /** @param {number} index @param {number} count */
   bag: (index, count) => `Bag ${index} of ${count}`,
-  forAll: "For all",
+  forAll: "For everyone",
   tax: "Tax",
   taxNumber: "Tax number",
   thanks: "Thank you!",
@@ -97,15 +97,15 @@ export default {
   method_razorpay: "Razorpay",
   waitForPayment: "Waiting for payment",
   kitchenHasIt: "The kitchen has the order",
-  kitchenWaits: "The kitchen begins when everything is paid.",
+  kitchenWaits: "The kitchen starts once it is fully paid.",
   /** @param {string} host */
-  kitchenWaitsForHost: (host) => `The kitchen begins when everything is paid, or ${host} vouches for the rest.`,
+  kitchenWaitsForHost: (host) => `The kitchen starts once it is fully paid, or ${host} guarantees the rest.`,
   /** @param {string} time */
   until: (time) => `until ${time}`,
   /** @param {string} time */
-  cancelledAt: (time) => `At ${time}, the order is cancelled if something is missing.`,
+  cancelledAt: (time) => `The order is cancelled at ${time} unless it is fully paid.`,
   /** @param {string} time @param {string} host */
-  hostOwesAt: (time, host) => `At ${time}, ${host} owes what is still missing.`,
+  hostOwesAt: (time, host) => `After ${time}, ${host} owes any unpaid shares.`,
   /** @param {string} amount @param {string} name */
   moneyFrom: (amount, name) => `${amount} from ${name}`,
   /** @param {string} amount @param {string} name */
@@ -113,62 +113,61 @@ export default {
   /** @param {string} name @param {string} amount */
   hasPaid: (name, amount) => `${name} has paid ${amount}`,
   /** @param {string} name @param {string} amount */
-  hasBack: (name, amount) => `${name} has ${amount} back`,
+  hasBack: (name, amount) => `${amount} refunded to ${name}`,
   reference: "Reference",
-  arrived: "It has arrived",
-  notArrived: "Not arrived",
+  arrived: "Received",
+  notArrived: "Not received",
   /** @param {string} name */
-  sureNotArrived: (name) => `${name} will see that the money has not arrived, and can pay again.`,
-  undone: "Taken back. It must be paid again.",
+  sureNotArrived: (name) => `${name} will see that the payment was not received, and can pay again.`,
+  undone: "Undone. It is due again.",
   /** @param {string} name */
   mustPayAgain: (name) => `${name} must pay again`,
-  paidBack: "Paid back",
+  paidBack: "Refunded",
   /** @param {string} method @param {string} [reason] */
   refundRefused: (method, reason) =>
     `${method} could not send it back${reason ? `: ${reason.replace(/\.$/, "")}` : ""}. ` +
-    "Send it again when that is put right, or pay it back in cash.",
+    "Fix that and send it again, or refund it in cash.",
   /** @param {string} method @param {string} [reason] */
   refundStuck: (method, reason) =>
     `${method} cannot be asked for this refund${reason ? `: ${reason.replace(/\.$/, "")}` : ""}. ` +
     "Check the keys in the settings. The server keeps trying.",
   sendAgain: "Send again",
-  paidInCash: "Paid back in cash",
+  paidInCash: "Refunded in cash",
   /** @param {string} method */
   onlyIfNotRefunded: (method) =>
-    `First look in the dashboard of ${method}. If it has a refund for this payment, pay no cash: this task ends by itself.`,
+    `Check your ${method} dashboard first. If it shows a refund for this payment, do not pay cash: this task will close by itself.`,
   /** @param {string} name @param {string} time */
   mayHavePaid: (name, time) =>
-    `${name} began to pay by UPI at ${time}, and gave no reference. Look in your bank’s list.`,
+    `${name} started a UPI payment at ${time}, but gave no reference. Check your bank statement.`,
   /** @type {Record<import("../../pay/bill.js").Trouble, { title: (amount: string, name: string) => string, advice: (method: string) => string }>} */
   troubles: {
     dispute: {
       title: (amount, name) => `${amount} from ${name} is disputed`,
-      advice: (method) => `Do not pay it back. Answer the dispute in the dashboard of ${method}.`,
+      advice: (method) => `Do not refund it. Answer the dispute in your ${method} dashboard.`,
     },
     dispute_lost: {
       title: (amount, name) => `The bank has given ${amount} back to ${name}`,
-      advice: () => "The dispute is lost. Do not pay this money back again.",
+      advice: () => "The dispute is lost. Do not refund this money again.",
     },
     paid_twice: {
-      title: (amount, name) => `${name} has got ${amount} back twice`,
-      advice: (method) => `${method} has sent money that was already paid back. Ask for it, or let them keep it.`,
+      title: (amount, name) => `${name} was refunded ${amount} twice`,
+      advice: (method) => `${method} has sent money that was already refunded. Ask for it back, or let them keep it.`,
     },
     refund_failed: {
       title: (amount, name) => `${amount} has not reached ${name}`,
-      advice: (method) =>
-        `A refund from the dashboard of ${method} has failed. Make it again there if it is still due.`,
+      advice: (method) => `A refund from your ${method} dashboard has failed. Issue it again there if it is still due.`,
     },
     other_currency: {
       title: (amount, name) => `${name} has paid ${amount}`,
-      advice: (method) => `That is another currency, so it does not count. Refund it in the dashboard of ${method}.`,
+      advice: (method) => `That is another currency, so it does not count. Refund it in your ${method} dashboard.`,
     },
   },
   /** @param {string} time */
   answerBy: (time) => `You have until ${time}.`,
   task_outcomes: {
     seen: "Noted",
-    won: "We have won",
-    lost: "We have lost",
+    won: "We won",
+    lost: "We lost",
     recovered: "It is back in the till",
     kept: "They keep it",
   },
@@ -180,7 +179,7 @@ export default {
     kept: (amount, name) => `${name} keeps ${amount}, and it is missing from your sales.`,
   },
   taskDone: "Done",
-  dispute_open: "Disputed: do not pay back",
+  dispute_open: "Disputed: do not refund",
   dispute_won: "Dispute won",
   dispute_lost: "Dispute lost",
   bankTook: "The bank has taken disputed money",
@@ -192,31 +191,31 @@ export default {
   /** @param {string} name */
   refundReturned: (name) => `The refund has not reached ${name}`,
   /** @param {string} name */
-  hasItAlready: (name) => `${name} already has this money back`,
+  hasItAlready: (name) => `${name} was already refunded`,
   /** @param {string} name */
-  wentBackTwice: (name) => `${name} has got it back twice`,
+  wentBackTwice: (name) => `${name} was refunded twice`,
   testMode: "Test mode: no real money",
   replaceTestKeys: "Anybody can pay with a test card. Enter your live keys before guests order.",
   /** @param {string} amount */
-  goesBack: (amount) => `${amount} goes back to those who have paid.`,
-  wholeBill: "Whole bill",
+  goesBack: (amount) => `${amount} will be refunded to those who paid.`,
+  wholeBill: "Full bill",
   allBills: "All payments",
   print: "Print",
   toDo: "To do",
-  bills_open: "Not paid",
+  bills_open: "Unpaid",
   bills_settled: "Paid",
   bills_cancelled: "Cancelled",
   noBills: "Nothing here",
   findBill: "Name, number or reference",
-  refunds: "Money back",
+  refunds: "Refunds",
   payment_open: "Not paid yet",
-  payment_claimed: "To be checked",
+  payment_claimed: "To verify",
   payment_paid: "Paid",
   payment_ended: "Not paid",
   refund_open: "On its way",
-  refund_byHand: "To be paid back",
-  refund_done: "Paid back",
-  ledger: "Every movement",
+  refund_byHand: "To refund",
+  refund_done: "Refunded",
+  ledger: "Transactions",
   account_sales: "Sales",
   account_fees: "Fees",
   /** @param {string} _ @param {string} name */
@@ -228,7 +227,7 @@ export default {
   /** @param {string} provider */
   entry_fee: (provider) => `${provider} has kept its fee`,
   /** @param {string} _ @param {string} name */
-  entry_refund: (_, name) => `${name} has money back`,
+  entry_refund: (_, name) => `Refund to ${name}`,
   /** @param {string} from @param {string} to @param {boolean} isWaived */
   entry_correction: (from, to, isWaived) => isWaived ? `${from} need not pay: cancelled` : `${to} has to pay again`,
   /** @param {string} amounts */
@@ -245,8 +244,8 @@ export default {
     razorpay: { title: "Razorpay", hint: "UPI, cards and more on Razorpay’s page. Razorpay confirms it." },
   },
   /** @param {string} way */
-  showEarlier: (way) => `Show earlier: ${way}`,
-  upiAddress: "Your UPI address",
+  showEarlier: (way) => `Move up: ${way}`,
+  upiAddress: "Your UPI ID",
   upiHint:
     "Better: scan your shop’s UPI QR code with a camera app, and paste its text here. It begins with upi://, and tells the guests’ apps that you are a shop.",
   upiOfMerchant:
@@ -257,7 +256,7 @@ export default {
   providers: {
     stripe: {
       address: "In Stripe, open Webhooks in the Workbench, and create a destination with this address:",
-      keys: "Copy its signing secret to here, and the secret key from your API keys.",
+      keys: "Paste its signing secret here, and the secret key from your API keys.",
       webhookSecret: "Signing secret (whsec_…)",
       secretKey: "Secret key (sk_… or rk_…)",
     },
@@ -273,18 +272,18 @@ export default {
   /** @param {string} end */
   keysAreStored: (end) => `Your key ${end} is stored. Nobody can see it again.`,
   replaceKeys: "Replace the keys",
-  kitchenBegins: "When the kitchen begins",
+  kitchenBegins: "When the kitchen starts",
   kitchenRules: {
-    finalized: { title: "At once", hint: "Guests pay while you cook, or afterwards." },
-    paid: { title: "When everybody has paid", hint: "Nothing is cooked that is not paid." },
+    finalized: { title: "Right away", hint: "Guests pay while you cook, or afterwards." },
+    paid: { title: "When everybody has paid", hint: "Nothing is cooked until it is paid for." },
     vouched: {
-      title: "When everybody has paid, or the host vouches",
+      title: "When everybody has paid, or the host guarantees it",
       hint: "The host can start the kitchen, and then owes what others do not pay.",
     },
   },
-  unpaidShares: "Who does not pay in time",
+  unpaidShares: "If somebody does not pay in time",
   unpaidRules: {
-    host: { title: "The host pays for them", hint: "The host sees what is still missing." },
+    host: { title: "The host pays for them", hint: "The host sees what is still due." },
     cancel: {
       title: "The order is cancelled",
       hint: "Everybody gets their money back. Only if the kitchen waits for the money.",
@@ -296,7 +295,7 @@ export default {
   runningGroups: "Ordering now",
   group: "Group",
   noGroups: "No group is ordering now. Groups show up here as soon as their order starts.",
-  reading: "One moment …",
+  reading: "Loading …",
   /** @param {number} count */
   people: (count) => count === 1 ? "1 person" : `${count} people`,
   /** @param {number} count */
@@ -308,22 +307,22 @@ export default {
   endsSoon: "Time is nearly up",
   notPlaced: "All done, but not ordered yet",
   /** @param {string} time */
-  quietFor: (time) => `Nothing new for ${time}`,
+  quietFor: (time) => `No activity for ${time}`,
   host: "host",
   hasLeft: "has left",
   addDish: "Add a dish",
   /** @param {string} name */
   addDishFor: (name) => `Add a dish for ${name}`,
   searchMenu: "Search the menu",
-  noSuchDish: "Nothing on the menu matches.",
+  noSuchDish: "No dishes found.",
   soldOut: "Sold out",
   /** @param {string} dish @param {string} name */
   addedFor: (dish, name) => `${dish} added for ${name}`,
   /** @param {string} dish */
-  takenAway: (dish) => `${dish} taken away`,
+  takenAway: (dish) => `${dish} removed`,
   cartIsClosed: "The host has closed the cart.",
-  openCart: "Open it again",
-  cartHasChanged: "The guests have just changed something. Look at it once more.",
+  openCart: "Reopen cart",
+  cartHasChanged: "The guests have just changed something. Please check it again.",
   placeOrder: "Place the order",
   /** @param {string} group */
   placeFor: (group) => `Place the order: ${group}`,
@@ -337,7 +336,7 @@ export default {
   codesHint: "Guests scan the code on their table and order together.",
   noCodes: "No table has a code yet.",
   tableName: "Table",
-  makeCode: "Make a code",
+  makeCode: "Create code",
   replaceCode: "Replace code",
   sureToReplaceCode:
     "The printed code stops working at once, so print the new one. It starts a new order. Guests who are ordering now can go on.",
@@ -354,7 +353,7 @@ export default {
   // Menu
   available: "Available",
   price: "Price",
-  changeMenu: "Change the menu",
+  changeMenu: "Edit menu",
   noSection: "Other dishes",
   noMenu: "There is no menu yet. A manager can add it here.",
   nothingGone: "Nothing is sold out.",
@@ -367,7 +366,7 @@ export default {
   menuKeepsChanging: "Others are changing the menu right now. Please try again.",
   section: "Section",
   sections: "Sections",
-  kind: "What it is",
+  kind: "Food type",
   description: "Description",
   size: "Size",
   sizeTwice: "Another size has this name",
@@ -381,15 +380,15 @@ export default {
   /** @param {string} dish */
   dishRemoved: (dish) => `${dish} is no longer on the menu`,
   chooseFile: "Choose a file",
-  fromFile: "Load a menu file",
-  fromFileHint: "An Excel or CSV file. You see what changes before anything does. You can also drop it on the menu.",
-  asFile: "Save as a file",
-  asFileHint: "Change it in Excel, and load it again.",
+  fromFile: "Import a menu file",
+  fromFileHint: "An Excel or CSV file. You can review the changes first. You can also drop it on the menu.",
+  asFile: "Export as a file",
+  asFileHint: "Edit it in Excel, and import it again.",
   excel: "Excel",
   csv: "CSV",
-  firstFile: "Bring your menu",
-  firstFileHint: "Drop an Excel or CSV file here, or choose one. You see what was understood before guests do.",
-  firstDish: "Or begin with one dish",
+  firstFile: "Import your menu",
+  firstFileHint: "Drop an Excel or CSV file here, or choose one. You can review it before guests see it.",
+  firstDish: "Or start with one dish",
   dropHere: "Drop the menu here",
   oneFile: "Please drop one file at a time.",
   fileTooLarge: "This file is too large. Save only the sheet with the menu, without pictures.",
@@ -399,7 +398,7 @@ export default {
   sheetsToRead: "Sheets to read",
   firstRows: "The first rows of the file",
   tooManyChoices: "That is as many corrections as one import takes. Use the menu now, and change the rest there.",
-  chooseColumns: "Choose above the columns where the names and the prices are, or fill in the template.",
+  chooseColumns: "Choose the columns with names and prices above, or fill in the template.",
   /** @param {string} letter */
   column: (letter) => `Column ${letter}`,
   columnRoles: {
@@ -421,7 +420,7 @@ export default {
   noHeadings: "None",
   /** @param {number} row */
   rowNumber: (row) => `Row ${row}`,
-  otherCurrency: "The prices in this file are in another currency than your menu.",
+  otherCurrency: "The prices in this file are in a different currency from your menu.",
   /** @param {string} currency */
   takeAsCurrency: (currency) => `Take the numbers as ${currency}, without converting them`,
   /** @param {number} count */
@@ -434,7 +433,7 @@ export default {
     availability: "Is this available?",
     sizes: "Check the sizes",
     section: "Check the section",
-    name: "Names that stand twice",
+    name: "Duplicate names",
     description: "Shortened descriptions",
     id: "Check the dish id",
   },
@@ -451,7 +450,7 @@ export default {
   /** @param {number} count */
   dishesInFile: (count) => count === 1 ? "1 dish in this file" : `${count} dishes in this file`,
   noDishInFile: "No dish in this file can be used.",
-  sameMenu: "Your menu has all this already.",
+  sameMenu: "Your menu already matches this file.",
   goneDishes: "No longer on the menu",
   changedDishes: "Changed",
   newDishes: "New",
@@ -467,16 +466,16 @@ export default {
   menuTaken: (count) => count === 1 ? "The menu now has 1 dish" : `The menu now has ${count} dishes`,
   /** @param {string} file */
   menuIsFrom: (file) => `This menu is from ${file}.`,
-  putBack: "Put the previous menu back",
+  putBack: "Restore the previous menu",
   keepNewMenu: "Keep the new menu",
   /** @param {string} dishes */
-  losesChanges: (dishes) => `What was changed since then is lost: ${dishes}.`,
+  losesChanges: (dishes) => `Changes made since then will be lost: ${dishes}.`,
   isBack: "The previous menu is back",
 
   // Customers
   findCustomer: "Name or phone number",
-  findHint: "Type a part of the name or the number.",
-  noCustomer: "Nobody found",
+  findHint: "Type part of a name or number.",
+  noCustomer: "No customers found",
   mostShown: "These are the first 50. Type more to find others.",
   email: "Email",
   noAddress: "No address yet",
@@ -484,7 +483,7 @@ export default {
   pastOrders: "Orders",
   noPastOrders: "No orders yet",
   olderOrders: "Show older orders",
-  correct: "Correct",
+  correct: "Edit",
   name: "Name",
   street: "Street",
   apartment: "Flat, floor",
@@ -496,7 +495,7 @@ export default {
   saved: "Saved",
   cannotRemove: "An email or an address can be replaced, but not removed. Nothing has changed.",
   personalLink: "Link to their orders",
-  revokeLinks: "End their links",
+  revokeLinks: "Revoke their links",
   sureToRevoke:
     "All links that were sent to this customer stop working, and so do their notifications. You can send a new link afterwards.",
   linksRevoked: "Their links no longer work",
@@ -509,18 +508,18 @@ export default {
   /** @param {string} other @param {string} number @param {string} name */
   sureToMerge: (other, number, name) =>
     `${other} has the number ${number} already. Both become one customer with all orders and groups, called ${name}.`,
-  merge: "Make them one",
+  merge: "Merge",
   /** @param {string} number */
   numberChanged: (number) => `The number is now ${number}`,
-  exportData: "Save their data as a file",
+  exportData: "Export their data",
   erase: "Erase this customer",
   eraseGoes: "Name, number, email, addresses, notes on dishes and their place in groups are erased.",
   eraseStays:
     "The orders stay for your accounts, without a name. The carts of group orders keep the name until they are deleted, normally after 30 days.",
   cannotBeUndone: "This cannot be undone.",
-  leaveIt: "Leave it as it is",
+  leaveIt: "Go back",
   eraseNow: "Erase",
-  erased: "The customer is erased",
+  erased: "Customer erased",
   // Figures
   day: "Day",
   week: "Week",
@@ -540,20 +539,20 @@ export default {
   /** @param {number} percent */
   change: (percent) => percent > 0 ? `${percent}% more` : `${-percent}% less`,
   sold: "Sales",
-  bestDishes: "Sold most",
+  bestDishes: "Best sellers",
   moreDishes: "More dishes",
   nothingSold: "No orders yet",
   /** @param {string} time */
-  figuresOf: (time) => `No connection. These are the figures of ${time}.`,
+  figuresOf: (time) => `No connection. These figures are from ${time}.`,
   // Settings
   restaurant: "Restaurant",
-  look: "Look",
+  look: "Appearance",
   logo: "Logo",
   chooseLogo: "Choose a picture",
   removeLogo: "Remove the logo",
-  noPicture: "This file is no picture that can be shown.",
+  noPicture: "This file is not a supported picture.",
   colour: "Colour",
-  preview: "The order page with this colour, by day and by night",
+  preview: "The order page with this colour, in light and dark mode",
   sampleDish: "Paneer Tikka",
   paleColour: "This colour is too pale for white text, so the page uses a darker shade of it.",
   openingHours: "Opening hours",
@@ -601,14 +600,14 @@ export default {
 
   // Staff
   staff: "Staff",
-  role: "What they may do",
+  role: "Role",
   roleRules: {
-    kitchen: { title: "Kitchen", hint: "See orders and move them on. No phone numbers." },
+    kitchen: { title: "Kitchen", hint: "See and prepare orders. No customer list, no payments." },
     till: { title: "Till", hint: "Also serve customers: their orders, tables and bills." },
     manager: { title: "Manager", hint: "Everything: also the menu, figures, settings and staff." },
   },
   you: "(you)",
-  addStaff: "Add somebody",
+  addStaff: "Add staff member",
   nobodyWorksHere: "Nobody has been added yet. Everybody gets their own name here, and a code to sign in.",
   createCode: "Create their code",
   /** @param {string} name */
@@ -631,7 +630,7 @@ export default {
   sureToRemoveSelf: "You are signed out at once. Only another manager can add you again.",
   giveUpRole: "Stop being a manager",
   sureToGiveUp: "Only another manager can make you one again.",
-  whatWasDone: "What was done",
+  whatWasDone: "Activity log",
   nothingDone: "Nothing yet. What signed-in staff do is listed here for a year.",
   showMore: "Show more",
   anOrder: "an order",
@@ -644,7 +643,7 @@ export default {
     "cart.changed": "changed a group’s cart",
     "customer.changed": "changed a customer’s details",
     "customer.linked": "created a link to a customer’s orders",
-    "customer.links_revoked": "ended a customer’s links",
+    "customer.links_revoked": "revoked a customer’s links",
     "customer.exported": "saved a copy of a customer’s data",
     "customer.erased": "erased a customer’s data",
     "customer.merged": "moved a customer to another number",
@@ -655,15 +654,15 @@ export default {
     "invitation.withdrawn": "withdrew an invitation",
     "menu.changed": "changed the menu",
     /** @param {string} method @param {string} order */
-    "payment.taken": (method, order) => `took money for ${order}: ${method}`,
+    "payment.taken": (method, order) => `took a payment for ${order}: ${method}`,
     /** @param {string} _ @param {string} order */
-    "payment.rejected": (_, order) => `did not find the money for ${order}`,
+    "payment.rejected": (_, order) => `marked as not received the payment for ${order}`,
     /** @param {string} _ @param {string} order */
-    "refund.paid": (_, order) => `paid money back for ${order}`,
+    "refund.paid": (_, order) => `gave a refund for ${order}`,
     /** @param {string} _ @param {string} order */
     "refund.retried": (_, order) => `sent a refund again for ${order}`,
     /** @param {string} _ @param {string} order */
-    "task.ended": (_, order) => `ended a task about the money for ${order}`,
+    "task.ended": (_, order) => `closed a payment task for ${order}`,
     /** @param {string} _ @param {string} order */
     "bill.cancelled": (_, order) => `cancelled ${order}`,
     "settings.changed": "changed the settings",
