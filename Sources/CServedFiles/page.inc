@@ -19,6 +19,8 @@
 #include "file.inc"
 #define FILE "../Page/client/events.js"
 #include "file.inc"
+#define FILE "../Page/client/fulfilment.js"
+#include "file.inc"
 #define FILE "../Page/client/invoices.js"
 #include "file.inc"
 #define FILE "../Page/client/money.js"
