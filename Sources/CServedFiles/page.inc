@@ -33,6 +33,8 @@
 #include "file.inc"
 #define FILE "../Page/client/requests.js"
 #include "file.inc"
+#define FILE "../Page/client/sitting.js"
+#include "file.inc"
 #define FILE "../Page/client/stonepot.js"
 #include "file.inc"
 #define FILE "../Page/design/icon.png"
