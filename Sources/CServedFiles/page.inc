@@ -309,6 +309,8 @@
 #include "file.inc"
 #define FILE "../Page/people/people.js"
 #include "file.inc"
+#define FILE "../Page/shared/address.js"
+#include "file.inc"
 #define FILE "../Page/shared/ask-name.js"
 #include "file.inc"
 #define FILE "../Page/shared/choose-dish.js"

@@ -209,6 +209,35 @@ export default {
   expired: "This order has run out of time.",
   newOrder: "Start another one",
   print: "Print",
+  invoice: {
+    plain: "Invoice",
+    taxInvoice: "Tax invoice",
+    creditNote: "Credit note",
+    taxNumber: "Tax number",
+    number: "No.",
+    date: "Date",
+    against: "Against",
+    order: "Order",
+    wantedAt: "Time",
+    to: "To",
+    /** @param {string} table */
+    table: (table) => `Table ${table}`,
+    "dine-in": "Dine-in",
+    takeaway: "Takeaway",
+    delivery: "Delivery",
+    /** @param {string} price */
+    each: (price) => `${price} each`,
+    items: "Item total",
+    adjustment: "Adjustment",
+    refund: "Refund",
+    lessIncluded: "Less taxes included",
+    taxableValue: "Taxable value",
+    deliveryFee: "Delivery fee",
+    credited: "Total credited",
+    balance: "Net total",
+    none: "Your invoice will be here once the order is paid or served.",
+    save: "Print or save as PDF",
+  },
 
   // Paying one's share. First what the host reads before placing the order.
   /** @param {string} time Such as `15 minutes`. */

@@ -77,6 +77,19 @@ export default {
   tax: "Tax",
   taxNumber: "Tax number",
   thanks: "Thank you!",
+  paper: {
+    /** @param {number} round */
+    round: (round) => `Round ${round}`,
+    /** @param {string} time */
+    wantedAt: (time) => `For ${time}`,
+    /** @param {string} time */
+    startAt: (time) => `Start at ${time}`,
+    /** @param {string} note */
+    forRider: (note) => `Instructions: ${note}`,
+    changed: "Changed",
+    removed: "removed",
+    signature: "Authorised signatory",
+  },
   billNumber: "Bill",
   // Payments
   /** @param {string} amount */
@@ -544,6 +557,28 @@ export default {
   nothingSold: "No orders yet",
   /** @param {string} time */
   figuresOf: (time) => `No connection. These figures are from ${time}.`,
+  /** @param {string} time */
+  dayUntil: (time) => `until ${time}`,
+  takings: {
+    title: "Breakdown",
+    sales: "Net sales",
+    tax: "Taxes",
+    delivery: "Delivery fees",
+    tips: "Tips",
+    total: "Total",
+    invoiced: "Invoices",
+    credited: "Credit notes",
+    notInvoiced: "Not invoiced yet",
+    paidBack: "Refunds paid",
+    paidBackHint: "Not part of the total",
+    invoices: "Invoices",
+    noInvoices: "An order gets its invoice when it is paid or served.",
+    download: "Download for the accountant",
+    downloadHint: "A CSV file with all invoices and credit notes issued on these dates.",
+    from: "From",
+    to: "To",
+    save: "Download",
+  },
   // Settings
   restaurant: "Restaurant",
   look: "Appearance",
@@ -585,6 +620,17 @@ export default {
   fixedTax: "Tax on each order",
   addTax: "Add a tax",
   removeTax: "Remove this tax",
+  taxIncluded: "Menu prices include these taxes",
+  invoiceSettings: {
+    dayEndsAt: "Business day ends at",
+    afterClosing: "Midnight, or after a later closing",
+    dayHint: "Orders before this time count in the evening before.",
+    yearBeginsIn: "Financial year begins in",
+    prefix: "Prefix of invoice numbers",
+    prefixHint: "Up to three letters or digits, as in HK/26-27/000123.",
+    footer: "Text at the end of invoices",
+    footerHint: "Such as: SAC 996331. No tax payable on reverse charge.",
+  },
   noNumber: "Please enter a number",
   undoChanges: "Undo",
   /** @param {string} fields */
@@ -638,6 +684,8 @@ export default {
   deeds: {
     /** @param {string} status @param {string} order */
     "order.status": (status, order) => `moved ${order} to “${status}”`,
+    /** @param {string} number */
+    "invoice.issued": (number) => `issued invoice ${number}`,
     /** @param {string} _ @param {string} order */
     "order.created": (_, order) => `took ${order}`,
     "cart.changed": "changed a group’s cart",
