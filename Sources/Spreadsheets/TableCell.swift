@@ -1,4 +1,4 @@
-package enum TableCell: Equatable {
+package enum TableCell: Equatable, Sendable {
   case text(String)
   /// Digits, with a point before decimals.
   case number(String)

@@ -1,6 +1,7 @@
 import HTTPTypes
 import Hummingbird
 import JSONText
+import NIOCore
 import Records
 
 extension Response {
@@ -24,5 +25,15 @@ extension Response {
       writer.objects(name, page.entries, fields)
       writer.field("nextPageToken", page.next?.text)
     }
+  }
+
+  static func download(_ file: [UInt8], _ format: MenuExport.Format, name: String) -> Response {
+    Response(
+      status: .ok,
+      headers: [
+        .contentType: format.contentType, .cacheControl: "no-store",
+        .contentDisposition: "attachment; filename=\"\(name).\(format.rawValue)\"",
+      ],
+      body: ResponseBody(byteBuffer: ByteBuffer(bytes: file)))
   }
 }

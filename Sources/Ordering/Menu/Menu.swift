@@ -13,6 +13,8 @@ public struct Menu: Equatable, Sendable {
   public let dishes: [Dish]
   /// Charges for each order: tax and discount always, delivery only for deliveries.
   public let charges: Charges
+  /// The taxes that its prices include. They are no charge.
+  public let includedTaxes: [TaxRate]
   public let updatedAt: Timestamp
   /// Counts changes, from 1.
   public let version: Int64
@@ -20,13 +22,14 @@ public struct Menu: Equatable, Sendable {
   private let places: [String: Int]
 
   public init(
-    tenant: TenantID, currency: Currency, dishes: [Dish], charges: Charges = Charges(), updatedAt: Timestamp,
-    version: Int64
+    tenant: TenantID, currency: Currency, dishes: [Dish], charges: Charges = Charges(),
+    includedTaxes: [TaxRate] = [], updatedAt: Timestamp, version: Int64
   ) {
     self.tenant = tenant
     self.currency = currency
     self.dishes = dishes
     self.charges = charges
+    self.includedTaxes = includedTaxes
     self.updatedAt = updatedAt
     self.version = version
     var places = Dictionary(

@@ -120,6 +120,7 @@ extension RecordTransaction {
       for id in found.orders {
         guard var order = try order(tenant, id) else { continue }
         order.erase(participant: form, as: pseudonym, at: now)
+        try redactInvoices(of: order, form, as: pseudonym)
         try update(order)
       }
       changed += found.orders

@@ -85,6 +85,7 @@ extension Directory {
       try change.apply(to: &dishes[place], in: known.currency)
       let menu = Menu(
         tenant: tenant, currency: known.currency, dishes: dishes, charges: known.charges,
+        includedTaxes: known.includedTaxes,
         updatedAt: max(known.updatedAt, now), version: known.version + 1)
       try records.save(menu, by: staff, change.summary(of: dishes[place], menu.currency))
       return (dishes[place], menu)

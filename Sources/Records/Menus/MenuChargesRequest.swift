@@ -3,17 +3,20 @@ package import Ordering
 package import Wire
 
 /// The charges for a menu's orders: like `TenantsCharges`, but the tax may be
-/// `{rates: [{name, rate}], allocation?}`, with rates in percent.
+/// `{rates: [{name, rate}], included?, allocation?}`, with rates in percent.
 package struct MenuChargesRequest: RecordRequest, Equatable {
   /// If the tax has rates, its amount is 0.
   package let amounts: OrderCommand.ChargesRequest
   package let taxRates: [TaxRate]
+  /// Whether the prices include the rates.
+  package let areIncluded: Bool
 
   package init(from body: inout InputObject) throws(WireError) {
     try body.requireOnlyCharges()
     let tax: TaxRequest? = try body.optional("tax", .invalidCharge)
     amounts = try body.charges(withTax: tax?.charge)
     taxRates = tax?.rates ?? []
+    areIncluded = tax?.isIncluded ?? false
   }
 }
 
@@ -21,6 +24,7 @@ private struct TaxRequest: FieldValue {
   static let rule = "a number, {amount, allocation} or {rates, allocation}"
   let charge: OrderCommand.ChargesRequest.Charge
   let rates: [TaxRate]
+  var isIncluded = false
 
   static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> TaxRequest? {
     if let amount = try DecimalNumber.read(kind, from: &reader) {
@@ -32,7 +36,9 @@ private struct TaxRequest: FieldValue {
       let rates = try tax.objects("rates", atMost: TaxRate.maxCount) { rate throws(WireError) in
         try TaxRate(name: rate.required("name", .invalidCharge), milliPercent: rate.milliPercent("rate"))
       }
+      let isIncluded = try tax.optional("included", .invalidCharge) ?? false
       guard let rates, !rates.isEmpty else {
+        if isIncluded { throw WireError(.invalidCharge, "included must be missing if there are no rates") }
         return TaxRequest(
           charge: .init(amount: try tax.required("amount", .invalidCharge), allocation: allocation), rates: [])
       }
@@ -40,7 +46,7 @@ private struct TaxRequest: FieldValue {
       guard try tax.optional("amount", .invalidCharge) ?? DecimalNumber(0) == 0 else {
         throw WireError(.invalidCharge, "amount must be missing if there are rates, because it follows from them")
       }
-      return TaxRequest(charge: .init(amount: 0, allocation: allocation), rates: rates)
+      return TaxRequest(charge: .init(amount: 0, allocation: allocation), rates: rates, isIncluded: isIncluded)
     }
   }
 }

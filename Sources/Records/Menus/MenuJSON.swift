@@ -12,8 +12,8 @@ package struct MenuRequest: Equatable, Sendable {
   ///   - present: the existing menu's currency, which stays unless the request names another.
   ///   - new: the currency of new menus.
   package init(_ body: [UInt8], present: Currency?, new: Currency) throws(WireError) {
-    // The page's sample menu has its restaurant's name.
-    let others = OtherFields.refused(besides: OtherFields.ofRecords.union(["name"]))
+    // The page's sample menu has its restaurant's name, and included taxes are set with the charges.
+    let others = OtherFields.refused(besides: OtherFields.ofRecords.union(["name", "includedTaxes"]))
     (currency, dishes) = try readRequest(body, others: others) { body throws(WireError) -> (Currency, [Menu.Dish]) in
       let currency = try Self.currency(
         try body.optional("currency", emptyIsAbsent: true), present: present, new: new)
@@ -101,6 +101,7 @@ extension JSONWriter {
     field("tenantId", menu.tenant)
     field("currency", menu.currency.code)
     dishes(menu.dishes, menu.currency)
+    if !menu.includedTaxes.isEmpty { rates("includedTaxes", menu.includedTaxes) }
     field("updatedAt", menu.updatedAt.millis)
     field("version", menu.version)
   }
@@ -153,7 +154,16 @@ extension JSONWriter {
   /// The charges for a menu's orders.
   package mutating func charges(of menu: Menu) {
     field("currency", menu.currency.code)
-    charge("tax", menu.charges.tax, menu.currency)
+    if menu.includedTaxes.isEmpty {
+      charge("tax", menu.charges.tax, menu.currency)
+    } else {
+      object("tax") { writer in
+        writer.money("amount", .zero, menu.currency)
+        writer.field("allocation", menu.charges.tax.allocation.rawValue)
+        writer.rates("rates", menu.includedTaxes)
+        writer.field("included", true)
+      }
+    }
     charge("delivery", menu.charges.delivery, menu.currency)
     charge("discount", menu.charges.discount, menu.currency)
   }

@@ -18,6 +18,7 @@ extension Directory {
       try condition.check(known?.version)
       let menu = Menu(
         tenant: tenant, currency: currency, dishes: dishes, charges: known?.charges ?? Charges(),
+        includedTaxes: known?.includedTaxes ?? [],
         updatedAt: max(known?.updatedAt ?? now, now), version: (known?.version ?? 0) + 1)
       if let known, known.currency != currency, !known.charges.areZero {
         throw RecordRejection(
@@ -32,17 +33,20 @@ extension Directory {
 
   /// Sets the charges for a menu's orders.
   ///
+  /// - Parameter areIncluded: whether the prices include the rates, so that no tax is added.
   /// - Throws: `menu_not_found`, `version_mismatch`, `invalid_field`.
   package func putMenuCharges(
-    _ tenant: TenantID, _ request: OrderCommand.ChargesRequest, taxRates: [TaxRate] = [],
+    _ tenant: TenantID, _ request: OrderCommand.ChargesRequest, taxRates: [TaxRate] = [], areIncluded: Bool = false,
     by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Menu {
     try await writeNow { records, now in
       let known = try records.requireMenu(tenant)
       try condition.check(known.version)
+      var charges = try Charges(ofMenu: request, taxRates, in: known.currency)
+      if areIncluded { charges.tax.rates = [] }
       let menu = Menu(
-        tenant: tenant, currency: known.currency, dishes: known.dishes,
-        charges: try Charges(ofMenu: request, taxRates, in: known.currency), updatedAt: max(known.updatedAt, now),
+        tenant: tenant, currency: known.currency, dishes: known.dishes, charges: charges,
+        includedTaxes: areIncluded ? taxRates : [], updatedAt: max(known.updatedAt, now),
         version: known.version + 1)
       try records.save(menu, by: staff)
       return menu
@@ -106,7 +110,7 @@ extension Directory {
 
 extension Menu: StoredRecord {
   enum Column: Int, TableColumn {
-    case tenant, currency, dishes, charges, version, updatedAt
+    case tenant, currency, dishes, charges, includedTaxes, version, updatedAt
   }
 
   static let table = Table<Column>("menus", key: [.tenant])
@@ -117,6 +121,7 @@ extension Menu: StoredRecord {
     case .currency: currency
     case .dishes: dishes
     case .charges: charges
+    case .includedTaxes: includedTaxes
     case .version: version
     case .updatedAt: updatedAt
     }
@@ -125,7 +130,7 @@ extension Menu: StoredRecord {
   init(_ row: Row<Column>) throws {
     try self.init(
       tenant: row[.tenant], currency: row[.currency], dishes: row[.dishes], charges: row[.charges] ?? Charges(),
-      updatedAt: row[.updatedAt], version: row[.version])
+      includedTaxes: row[.includedTaxes], updatedAt: row[.updatedAt], version: row[.version])
   }
 }
 
@@ -155,6 +160,12 @@ extension RecordTransaction {
   func menu(_ tenant: TenantID, withDishes: Bool = true) throws -> Menu? {
     try run("\(withDishes ? Menu.table.select : Menu.withoutDishes) WHERE tenant = $1", tenant).first.map(
       Menu.init(row:))
+  }
+
+  /// The taxes that the prices of a new order include. One that is charged tax has none.
+  func includedTaxes(of order: PlacedOrder) throws -> [TaxRate] {
+    guard order.charges?.tax.isNone ?? true else { return [] }
+    return try first([TaxRate].self, "SELECT included_taxes FROM menus WHERE tenant = $1", order.tenant) ?? []
   }
 
   func requireMenu(_ tenant: TenantID) throws -> Menu {

@@ -62,22 +62,6 @@ extension PlacedOrder.Item {
 }
 
 extension JSONWriter {
-  package mutating func sales(_ sales: Sales) {
-    field("currency", sales.currency.code)
-    objects("steps", sales.steps) { writer, step in
-      writer.field("from", step.from.millis)
-      writer.field("orders", step.orders)
-      writer.money("total", step.total, sales.currency)
-      writer.money("refunded", step.refunded, sales.currency)
-      writer.field("cancelled", step.cancelled)
-    }
-    objects("dishes", sales.dishes) { writer, dish in
-      writer.field("dishName", dish.name)
-      writer.field("quantity", dish.quantity)
-      writer.money("total", dish.total, sales.currency)
-    }
-  }
-
   /// - Parameter showsCustomer: false to leave out the phone number.
   package mutating func order(_ order: PlacedOrder, showsCustomer: Bool = true) {
     field("id", order.id)

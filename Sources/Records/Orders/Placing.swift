@@ -17,6 +17,7 @@ extension RecordTransaction {
   @discardableResult
   func place(_ order: PlacedOrder) throws -> PlacedOrder {
     var order = order
+    order.includedTaxes = try includedTaxes(of: order)
     order.number = try first(
       Int64.self,
       """

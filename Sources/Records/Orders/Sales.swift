@@ -9,11 +9,30 @@ package struct Sales: Equatable, Sendable {
     package let from: Timestamp
     /// Without cancelled orders.
     package fileprivate(set) var orders = 0
-    /// Without what went back.
-    package fileprivate(set) var total = Money.zero
+    /// The taxable value.
+    package fileprivate(set) var sales = Money.zero
+    package fileprivate(set) var tax = Money.zero
+    package fileprivate(set) var delivery = Money.zero
+    package fileprivate(set) var tips = Money.zero
     /// What guests have got back for these orders: from a provider's dashboard, in disputes, or twice.
     package fileprivate(set) var refunded = Money.zero
     package fileprivate(set) var cancelled = 0
+    /// All refunds that are done, also for cancelled orders and changed lines.
+    package fileprivate(set) var paidBack = Money.zero
+    /// The invoices and credit notes for these orders, whenever they were issued.
+    package fileprivate(set) var invoiced = Money.zero
+    package fileprivate(set) var credited = Money.zero
+
+    /// Without what went back.
+    package var total: Money { sales + tax + delivery + tips }
+
+    fileprivate mutating func add(_ cart: SoldCart) {
+      sales += cart.supply.taxableValue
+      tax += cart.supply.tax
+      delivery += cart.supply.delivery
+      tips += cart.supply.tip
+      refunded += cart.ordered - cart.supply.total
+    }
   }
 
   package struct Dish: Equatable, Sendable {
@@ -54,39 +73,54 @@ extension Directory {
       currency: currency,
       steps: (0..<count).map { Sales.Step(from: Timestamp(millis: start.millis + Int64($0) * stepMillis)) })
     var dishes: [String: Sales.Dish] = [:]
-    // What the earlier orders of a bill have left of its earnings.
-    var left: [String: Money] = [:]
+    let step = { (time: Timestamp) in Int((time.millis - start.millis) / stepMillis) }
     for status in PlacedOrder.Status.allCases {
-      var token: PageToken? = PageToken(time: end.millis, id: "")
-      // A long time is read in pages, so that others need not wait.
-      while let place = token {
-        let page = try await store.readRecords { try $0.sales(of: tenant, in: status, from: start, before: place) }
-        for sale in page.entries where sale.currency == currency {
-          let step = Int((sale.at.millis - start.millis) / stepMillis)
-          if status == .cancelled {
-            sales.steps[step].cancelled += 1
-            continue
-          }
-          sales.steps[step].orders += 1
-          var total = sale.total
-          if let bill = sale.reducedBill {
-            let earned = max(.zero, left[bill.id] ?? bill.earned)
-            total = min(total, earned)
-            left[bill.id] = earned - total
-          }
-          sales.steps[step].total += total
-          sales.steps[step].refunded += sale.total - total
-          for item in sale.items {
-            dishes[item.dishName, default: Sales.Dish(name: item.dishName)].quantity += item.quantity
-            dishes[item.dishName]?.total += Money(minorUnits: item.price.minorUnits * Int64(item.quantity))
-          }
+      try await inPages(before: end) {
+        try $0.sales(of: tenant, in: status, from: start, before: $1)
+      } each: { sale in
+        guard sale.currency == currency else { return }
+        guard status != .cancelled else {
+          sales.steps[step(sale.at)].cancelled += 1
+          return
         }
-        token = page.next
+        sales.steps[step(sale.at)].orders += 1
+        if let cart = sale.cart { sales.steps[step(sale.at)].add(cart) }
+        for item in sale.items {
+          dishes[item.dishName, default: Sales.Dish(name: item.dishName)].quantity += item.quantity
+          dishes[item.dishName]?.total += Money(minorUnits: item.price.minorUnits * Int64(item.quantity))
+        }
+      }
+    }
+    for status in OrderBill.Status.allCases {
+      try await inPages(before: end) {
+        try $0.page(Amount.paidBack, tenant, currency, start, status, size: Sale.pageSize, after: $1)
+      } each: {
+        sales.steps[step($0.at)].paidBack += $0.amount
+      }
+    }
+    for (kind, sum) in [(Invoice.Kind.invoice, \Sales.Step.invoiced), (.creditNote, \Sales.Step.credited)] {
+      try await inPages(before: end) {
+        try $0.page(Amount.invoiced, tenant, currency, start, kind, size: Sale.pageSize, after: $1)
+      } each: {
+        sales.steps[step($0.at)][keyPath: sum] += $0.amount
       }
     }
     let sold = dishes.values.sorted { ($0.quantity, $1.name) > ($1.quantity, $0.name) }
     sales.dishes = Array(sold.prefix(Self.mostDishes))
     return sales
+  }
+
+  /// A long time is read in pages, so that others need not wait.
+  private func inPages<Entry>(
+    before end: Timestamp, _ read: @escaping @Sendable (any RecordTransaction, PageToken) throws -> Page<Entry>,
+    each take: (Entry) -> Void
+  ) async throws {
+    var token: PageToken? = PageToken(time: end.millis, id: "")
+    while let place = token {
+      let page = try await store.readRecords { try read($0, place) }
+      page.entries.forEach(take)
+      token = page.next
+    }
   }
 }
 
@@ -94,18 +128,42 @@ extension Directory {
 private struct Sale: Sendable {
   let at: Timestamp
   let currency: Currency
-  let total: Money
   let items: [PlacedOrder.Item]
-  /// Its bill, if that may have earned less than its dues.
-  let reducedBill: OrderBill?
+  /// Nil if the order is cancelled, or its cart is counted with another order.
+  let cart: SoldCart?
 
+  static let pageSize = 1000
+
+  /// Most orders are a whole cart, of whose bill nothing was taken off. `other` and `reduction` are null for them.
   static let query = PageQuery(
     """
-    SELECT created_at, id, currency, total, items, (
-      SELECT bill FROM ledger WHERE bill = orders.collaborative_order AND account = 'sales' AND kind <> 'due' LIMIT 1
-    ) AS reduced_bill FROM orders
+    SELECT created_at, id, currency, total, items, charges, included_taxes, (
+      SELECT o.id FROM orders o WHERE o.collaborative_order = orders.collaborative_order AND o.id <> orders.id LIMIT 1
+    ) AS other, (
+      SELECT bill FROM ledger
+      WHERE bill = coalesce(orders.sitting, orders.collaborative_order) AND account = 'sales' AND kind <> 'due' LIMIT 1
+    ) AS reduction FROM orders
     """, where: "tenant = $1 AND status = $2 AND created_at >= $3", by: "created_at", "id"
   ) { $0 }
+}
+
+/// An amount, and when its order was placed.
+private struct Amount: Sendable {
+  let at: Timestamp
+  let amount: Money
+
+  static let paidBack = PageQuery(
+    """
+    SELECT created_at, id, (
+      SELECT CAST(coalesce(sum(amount), 0) AS int8) FROM refunds WHERE bill = bills.id AND refunds.status = 'done'
+    ) AS amount FROM bills
+    """, where: "tenant = $1 AND currency = $2 AND created_at >= $3 AND status = $4", by: "created_at", "id"
+  ) { try Amount(at: $0["created_at"], amount: $0["amount"]) }
+
+  static let invoiced = PageQuery(
+    "SELECT ordered_at, id, total FROM invoices",
+    where: "tenant = $1 AND currency = $2 AND ordered_at >= $3 AND kind = $4", by: "ordered_at", "id"
+  ) { try Amount(at: $0["ordered_at"], amount: $0["total"]) }
 }
 
 extension RecordTransaction {
@@ -113,11 +171,28 @@ extension RecordTransaction {
   fileprivate func sales(
     of tenant: TenantID, in status: PlacedOrder.Status, from start: Timestamp, before token: PageToken
   ) throws -> Page<Sale> {
-    try page(Sale.query, tenant, status, start, size: 1000, after: token).map { row in
-      let reduced: String? = try row["reduced_bill"]
+    // By the id of each order whose invoice has been worked out.
+    var known: [String: [SoldCart]] = [:]
+    func cart(_ row: RecordRow, _ items: [PlacedOrder.Item]) throws -> SoldCart? {
+      let (id, total): (String, Money) = try (row["id"], row["total"])
+      let (other, reduction): (String?, String?) = try (row["other"], row["reduction"])
+      if other == nil, reduction == nil {
+        let charges: Charges? = try row["charges"]
+        let supply = Supply(items, charges ?? Charges(), including: try row["included_taxes"], for: total)
+        return SoldCart(order: id, ordered: total, supply: supply)
+      }
+      if known[id] == nil {
+        let orders = try ordersInvoiced(with: requireOrder(tenant, id))
+        let carts = try sold(orders)
+        for order in orders { known[order.id] = carts }
+      }
+      return known[id]?.first { $0.order == id }
+    }
+    return try page(Sale.query, tenant, status, start, size: Sale.pageSize, after: token).map { row in
+      let items: [PlacedOrder.Item] = try row["items"]
       return try Sale(
-        at: row["created_at"], currency: row["currency"], total: row["total"], items: row["items"],
-        reducedBill: status == .cancelled ? nil : reduced.flatMap { try bill(tenant, $0) })
+        at: row["created_at"], currency: row["currency"], items: items,
+        cart: status == .cancelled ? nil : cart(row, items))
     }
   }
 }

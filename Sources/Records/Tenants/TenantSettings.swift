@@ -48,6 +48,7 @@ package struct TenantSettings: Equatable, Sendable {
     if let address { try TextRule.note.require(address, "address") }
     if let phone { try TextRule.identifier.require(phone, "phone") }
     if let taxNumber { try TextRule.identifier.require(taxNumber, "taxNumber") }
+    try invoices.check()
     if let logo, !Self.isPicture(logo) {
       throw RecordRejection(
         .invalidField, "logo must be an https URL, or a PNG, JPEG, WebP or SVG picture as a data URL of at most 128 KiB"

@@ -9,7 +9,7 @@ struct AuditMoney: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "audit", abstract: "Check that the money of all orders adds up, and agrees with providers' reports.",
     discussion: """
-      Reads all bills and changes nothing. Reports are tables (CSV or Excel) from Stripe's and Razorpay's dashboards; \
+      Reads all bills and invoices, and changes nothing. Reports are tables (CSV or Excel) from Stripe's and Razorpay's dashboards; \
       docs/payments.md says which.
 
       Example: stonepot records audit --store sqlite:data/stonepot.sqlite --stripe-report december.csv
@@ -20,7 +20,7 @@ struct AuditMoney: AsyncParsableCommand {
 
   @OptionGroup var store: StoreOption
 
-  @Option(help: ArgumentHelp("Only this tenant's bills.", valueName: "id"))
+  @Option(help: ArgumentHelp("Only this tenant's bills and invoices.", valueName: "id"))
   var tenant: String?
 
   @Option(
@@ -51,10 +51,11 @@ struct AuditMoney: AsyncParsableCommand {
   }
 }
 
-/// What is found in all bills.
+/// What is found in all bills and invoices.
 private struct MoneyCheck {
   private(set) var findings = 0
   private var bills = 0
+  private var papers = (invoices: 0, creditNotes: 0)
   private var comparisons: [(method: PaymentMethod, reports: ReportComparison)] = []
   /// By currency and account.
   private var totals: [Currency: [String: Money]] = [:]
@@ -83,7 +84,12 @@ private struct MoneyCheck {
       for audited in page { check(audited) }
       last = end.bill.id
     }
-    if let tenant, bills == 0 { throw StartFailure(message: "there are no bills of a tenant \(tenant)") }
+    let invoices = try await directory.auditInvoices(of: tenant)
+    papers = (invoices.invoices, invoices.creditNotes)
+    for line in invoices.faults { find(line) }
+    if let tenant, bills == 0, papers == (0, 0), findings == 0 {
+      throw StartFailure(message: "there are no bills of a tenant \(tenant)")
+    }
     for line in comparisons.flatMap(\.reports.missing) { find(line) }
   }
 
@@ -116,6 +122,7 @@ private struct MoneyCheck {
       "\(method.rawValue): \(reports.foundCount) of \(reports.lineCount) lines are about payments and refunds of these bills"
     }
     let tested = tests == 0 ? [] : ["payments in test mode, which are no real money: \(tests)"]
-    return table.lines + tested + compared + ["bills: \(bills), findings: \(findings)"]
+    let issued = papers == (0, 0) ? [] : ["invoices: \(papers.invoices), credit notes: \(papers.creditNotes)"]
+    return table.lines + tested + compared + issued + ["bills: \(bills), findings: \(findings)"]
   }
 }

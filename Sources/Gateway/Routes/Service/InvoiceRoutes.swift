@@ -1,13 +1,81 @@
 import Hummingbird
+import JSONText
+import Ordering
 import Records
+import RoomCore
 
-/// Invoices and credit notes, for guests and for staff.
+/// Invoices and credit notes, for guests and for staff, and the figures that they add up to.
 struct InvoiceRoutes: Sendable {
   let services: RecordServices
   let guests: GuestAccess
   let urls: RoomURLs
   let authority: Authority
+  let queue = FileQueue()
+
+  private var directory: Directory { services.directory }
 
   /// - Parameter tenant: the routes below a tenant's path.
-  func add(to router: Router<GatewayContext>, tenant: RouteGroup) {}
+  func add(to router: Router<GatewayContext>, tenant: RouteGroup) {
+    router.group("v1/rooms/{room}").answerGuest(.get, "invoices", authority) { request, context, _ in
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+      guard let owner = caller.order?.tenant ?? caller.tenant else { return Self.all([]) }
+      guard caller.tenant == nil || caller.tenant == owner else { throw Problem.forbidden }
+      return Self.all(try await directory.invoices(owner, in: caller.room, caller.order))
+    }
+    ofOrders(tenant)
+    ofPeriods(tenant)
+  }
+
+  private func ofOrders(_ router: RouteGroup) {
+    router.answer(.post, "orders/{order}/invoices", staff: .till) { call in
+      Self.all(try await directory.issueInvoice(call.tenant, for: call.parameter("order"), by: call.member))
+    }
+    router.answer(.get, "orders/{order}/invoices", staff: .till) { call in
+      Self.all(try await directory.invoices(call.tenant, ofOrder: call.parameter("order")))
+    }
+    router.answer(.get, "invoices/{invoice}", staff: .till) { call in
+      let invoice = try await directory.invoice(call.tenant, call.parameter("invoice"))
+      return .object { $0.invoice(invoice) }
+    }
+  }
+
+  private func ofPeriods(_ router: RouteGroup) {
+    router.answer(.get, "invoices", staff: .manager) { call in
+      let page = try await directory.invoices(
+        call.tenant, try await selection(of: call), size: try call.pageSize(), after: try call.pageToken())
+      return .list("invoices", page) { $0.invoice($1) }
+    }
+    router.answer(.get, "invoices/export", staff: .manager) { call in
+      let place = try queue.place(for: call.tenant)
+      let table = try await directory.invoiceTable(call.tenant, try await selection(of: call))
+      return .download(try await place.run { table.file }, .csv, name: "\(call.tenant)-invoices")
+    }
+    router.answer(.get, "figures", staff: .manager) { call in
+      let currency = try await directory.currency(of: call.tenant) ?? services.tenant.currency
+      let period = try await period(of: call)
+      let isByHour = call.query("day") != nil && call.query("step") == nil
+      let sales = try await directory.sales(
+        of: call.tenant, from: period.lowerBound, to: period.upperBound,
+        stepMillis: isByHour ? 3_600_000 : try call.number("step"), in: currency)
+      return .object { $0.sales(sales) }
+    }
+  }
+
+  private static func all(_ invoices: [Invoice]) -> Response {
+    .list("invoices", Page(entries: invoices)) { $0.invoice($1) }
+  }
+
+  private func selection(of call: RecordCall) async throws -> InvoiceSelection {
+    InvoiceSelection(try await period(of: call), by: try InvoiceSelection.Time(call.query("by") ?? "issued", of: "by"))
+  }
+
+  /// `from` and `to`, or a business `day`.
+  private func period(of call: RecordCall) async throws -> Range<Timestamp> {
+    if let day = call.query("day"), call.query("from") == nil, call.query("to") == nil {
+      return try await directory.calendar(of: call.tenant).period(ofBusinessDay: day)
+    }
+    let (start, end) = (try call.number("from"), try call.number("to"))
+    guard start < end else { throw RecordRejection(.invalidField, "the time must end after it begins") }
+    return Timestamp(millis: start)..<Timestamp(millis: end)
+  }
 }

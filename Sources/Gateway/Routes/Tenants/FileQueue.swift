@@ -2,7 +2,7 @@ import Dispatch
 import RoomCore
 import Synchronization
 
-/// Reads and writes menu files, one at a time and on a thread of its own. A large file takes seconds, in which the
+/// Reads and writes files with tables, one at a time and on a thread of its own. A large file takes seconds, in which the
 /// threads that all requests share would answer nobody.
 final class FileQueue: Sendable {
   /// The right to keep one file in memory. It ends when it is no longer used.

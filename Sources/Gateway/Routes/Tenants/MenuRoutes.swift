@@ -1,6 +1,5 @@
 import HTTPTypes
 import Hummingbird
-import NIOCore
 import Ordering
 import Records
 
@@ -80,28 +79,18 @@ struct MenuRoutes: Sendable {
       let format = try Self.format(of: call)
       let menu = try await directory.menu(call.tenant)
       let file = try await queue.place(for: call.tenant).run { try MenuExport(menu).file(format) }
-      var response = Self.download(file, format, name: "\(call.tenant)-menu")
+      var response = Response.download(file, format, name: "\(call.tenant)-menu")
       response.headers[.eTag] = EntityTag.text(of: menu.version)
       return response
     }
     router.answer(.get, "template", staff: .manager) { call in
       let format = try Self.format(of: call)
-      return Self.download(MenuExport.template.file(format), format, name: "menu-template")
+      return .download(MenuExport.template.file(format), format, name: "menu-template")
     }
   }
 
   private static func format(of call: RecordCall) throws -> MenuExport.Format {
     try MenuExport.Format(call.query("format") ?? MenuExport.Format.csv.rawValue, of: "format")
-  }
-
-  private static func download(_ file: [UInt8], _ format: MenuExport.Format, name: String) -> Response {
-    Response(
-      status: .ok,
-      headers: [
-        .contentType: format.contentType, .cacheControl: "no-store",
-        .contentDisposition: "attachment; filename=\"\(name).\(format.rawValue)\"",
-      ],
-      body: ResponseBody(byteBuffer: ByteBuffer(bytes: file)))
   }
 
   // MARK: Charges
@@ -110,7 +99,8 @@ struct MenuRoutes: Sendable {
     router.answer(.put, "charges", staff: .manager) { call in
       let asked = try MenuChargesRequest(try await call.body())
       let menu = try await directory.putMenuCharges(
-        call.tenant, asked.amounts, taxRates: asked.taxRates, by: call.member, if: call.condition)
+        call.tenant, asked.amounts, taxRates: asked.taxRates, areIncluded: asked.areIncluded, by: call.member,
+        if: call.condition)
       await services.menuCache.refresh(call.tenant)
       return .entity(menu.version) { $0.charges(of: menu) }
     }

@@ -4,7 +4,7 @@ import Ordering
 import Records
 import RoomCore
 
-/// A tenant's placed orders, and the sums of its sales.
+/// A tenant's placed orders.
 struct OrderRoutes: Sendable {
   let services: RecordServices
 
@@ -25,13 +25,6 @@ struct OrderRoutes: Sendable {
       let page = try await directory.orders(
         call.tenant, in: status, size: try call.pageSize(), after: try call.pageToken())
       return .list("orders", page) { $0.order($1, showsCustomer: call.showsCustomers) }
-    }
-    router.answer(.get, "figures", staff: .manager) { call in
-      let currency = try await directory.currency(of: call.tenant) ?? tenant.currency
-      let sales = try await directory.sales(
-        of: call.tenant, from: Timestamp(millis: try call.number("from")), to: Timestamp(millis: try call.number("to")),
-        stepMillis: try call.number("step"), in: currency)
-      return .object { $0.sales(sales) }
     }
     router.answer(.get, "orders/{order}", staff: .kitchen) { call in
       let order = try await directory.order(call.tenant, call.parameter("order"))

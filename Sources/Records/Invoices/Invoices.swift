@@ -1,0 +1,96 @@
+package import Ordering
+package import RoomCore
+import Store
+
+/// Which of a tenant's invoices and credit notes are meant.
+package struct InvoiceSelection: Sendable {
+  /// Which of its times must be in the period.
+  package enum Time: String, Sendable, CaseIterable { case issued, ordered }
+
+  let period: Range<Timestamp>
+  let time: Time
+
+  package init(_ period: Range<Timestamp>, by time: Time) {
+    self.period = period
+    self.time = time
+  }
+}
+
+extension Directory {
+  /// Issues an order's invoice, unless it has one.
+  ///
+  /// - Returns: all its invoices and credit notes, oldest first.
+  /// - Throws: `order_not_found`, or `invalid_transition` if it was cancelled without an invoice.
+  package func issueInvoice(_ tenant: TenantID, for id: String, by staff: StaffMember? = nil) async throws -> [Invoice]
+  {
+    try await writeNow { records, now in
+      let order = try records.requireOrder(tenant, id)
+      if let new = try records.reconcileInvoices(of: order, issuing: true, at: now) {
+        try records.log(StaffAction(.invoiceIssued, order.id, new.number.text), by: staff, at: now)
+      }
+      let all = try records.invoices(tenant, of: order.invoiceSubject)
+      guard !all.isEmpty else {
+        throw RecordRejection(.invalidTransition, "an order that is cancelled gets no invoice")
+      }
+      return all
+    }
+  }
+
+  /// Oldest first.
+  ///
+  /// - Throws: `order_not_found`.
+  package func invoices(_ tenant: TenantID, ofOrder id: String) async throws -> [Invoice] {
+    try await store.readRecords { try $0.invoices(tenant, of: try $0.requireOrder(tenant, id).invoiceSubject) }
+  }
+
+  /// Those of a room's order, or of the sitting that the room belongs to. Oldest first.
+  ///
+  /// - Parameter state: the room's present order; nil if nobody has joined it.
+  package func invoices(_ tenant: TenantID, in room: RoomID, _ state: CollaborativeOrder?) async throws -> [Invoice] {
+    let subjects = [room.sitting, state.map { CollaborativeOrderRecord(room: room, $0).id }].compactMap(\.self)
+    return try await store.readRecords { records in
+      try Set(subjects).sorted().flatMap { try records.invoices(tenant, of: $0) }
+    }
+  }
+
+  /// - Throws: `invoice_not_found`.
+  package func invoice(_ tenant: TenantID, _ id: String) async throws -> Invoice {
+    let found = try await store.readWithOneStatement {
+      try $0.select(Invoice.self, "WHERE tenant = $1 AND id = $2", tenant, id).first
+    }
+    guard let found else { throw RecordRejection(.invoiceNotFound, "there is no such invoice") }
+    return found
+  }
+
+  /// Newest first.
+  package func invoices(
+    _ tenant: TenantID, _ selection: InvoiceSelection, size: Int = 20, after: PageToken? = nil
+  ) async throws -> Page<Invoice> {
+    let (query, period) = (selection.time == .issued ? Invoice.byIssue : Invoice.byOrder, selection.period)
+    return try await store.readWithOneStatement {
+      try $0.page(query, tenant, period.lowerBound, period.upperBound, size: size, after: after)
+    }
+  }
+
+  /// - Throws: `limit_exceeded`.
+  package func invoiceTable(_ tenant: TenantID, _ selection: InvoiceSelection) async throws -> InvoiceTable {
+    var table = InvoiceTable(try await calendar(of: tenant))
+    var token: PageToken?
+    repeat {
+      let page = try await invoices(tenant, selection, size: Self.partSize, after: token)
+      try table.add(page.entries)
+      token = page.next
+    } while token != nil
+    return table
+  }
+
+  package func calendar(of tenant: TenantID) async throws -> BusinessCalendar {
+    BusinessCalendar(try await tenantIfAny(tenant)?.settings ?? .none)
+  }
+}
+
+extension Invoice {
+  fileprivate static let byIssue = pages(where: "tenant = $1 AND issued_at >= $2 AND issued_at < $3", by: "issued_at")
+  fileprivate static let byOrder = pages(
+    where: "tenant = $1 AND ordered_at >= $2 AND ordered_at < $3", by: "ordered_at")
+}
