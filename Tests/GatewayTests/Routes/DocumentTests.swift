@@ -116,6 +116,7 @@ struct DocumentTests {
       try await deliveries(&caller)
       try await staff(&caller)
       try await desk(&caller)
+      try await DocumentedInvoices().check(&caller)
       try await assistant(&caller)
       try await erasure(&caller)
       try await rooms(&caller)
