@@ -37,6 +37,8 @@
 #include "file.inc"
 #define FILE "../Page/client/stonepot.js"
 #include "file.inc"
+#define FILE "../Page/client/visits.js"
+#include "file.inc"
 #define FILE "../Page/design/icon.png"
 #include "file.inc"
 #define FILE "../Page/design/icon.svg"

@@ -61,6 +61,24 @@ export interface SplitPart {
   shares?: number;
 }
 
+/** What everybody in an order may know of where and when it is wanted. */
+export interface Fulfilment {
+  orderType: "dine-in" | "takeaway" | "delivery";
+  /** Missing: as soon as possible. */
+  wantedAt?: number;
+  /** What the dishes must cost at least. */
+  minimum: number;
+  /** Whether the contact has all that this type needs. */
+  isComplete: boolean;
+}
+
+/** The host has no connection, and has made no request since `since`. */
+export interface HostAway {
+  since: number;
+  /** From when another participant may take over. */
+  takeOverAt: number;
+}
+
 export interface Order {
   tenantId: string;
   circleId: string;
@@ -76,6 +94,8 @@ export interface Order {
   leftOut?: Item[];
   charges?: Charges;
   total: number;
+  /** Missing until the host has chosen. The fee is `charges.delivery`. */
+  fulfilment?: Fulfilment;
   splitType: "equal" | "itemized" | "custom" | "percentage" | "shares";
   splitDetails?: SplitPart[];
   /** Who pays for whom; missing if everybody pays for themselves. */
@@ -105,6 +125,7 @@ export interface ServerMessage {
   data?: any;
   seq?: number;
   history?: string;
+  hostAway?: HostAway;
   opId?: string;
   timestamp?: number;
 }
@@ -178,12 +199,24 @@ export class Room {
   readonly status: Status;
   readonly pending: Operation[];
   readonly me: Participant | undefined;
+  /** By this device's clock; undefined if the host is here, or that is not known. */
+  readonly hostAway: HostAway | undefined;
   /** @returns A function that removes the listener. */
-  on<Type extends keyof RoomEvents>(type: Type, listener: (event: RoomEvents[Type]) => void): () => void;
+  on<Type extends keyof RoomEvents>(
+    type: Type,
+    listener: (event: RoomEvents[Type]) => void,
+  ): () => void;
   close(): void;
 
   /** The first participant must give tenant and circle. */
-  join(data?: { tenantId?: string; circleId?: string; name?: string; phone?: string }): Promise<number>;
+  join(
+    data?: {
+      tenantId?: string;
+      circleId?: string;
+      name?: string;
+      phone?: string;
+    },
+  ): Promise<number>;
   leave(data?: { removeItems?: boolean }): Promise<number>;
   addItem(item: {
     dishName: string;
@@ -200,6 +233,8 @@ export class Room {
   setQuantity(itemId: string, quantity: number): Promise<number>;
   /** Refused with `order_changed` if the order has changes that this client has not seen. */
   finalize(data?: { orders?: "group" | "individual" }): Promise<number>;
+  /** Makes this participant the host. Refused with `host_present` before `hostAway.takeOverAt`. */
+  takeOver(): Promise<number>;
   /** Sends any operation of the client protocol. */
   do(type: string, data?: object): Promise<number>;
   speak(speaking: boolean): void;
@@ -226,7 +261,16 @@ export interface ShareLine {
    * `items`: their own dishes; `part`: their part of all dishes; `amount`: an agreed amount; `paysFor`: another
    * participant's share; `paidBy`: paid by another participant.
    */
-  kind: "items" | "part" | "amount" | "tax" | "delivery" | "tip" | "discount" | "paysFor" | "paidBy";
+  kind:
+    | "items"
+    | "part"
+    | "amount"
+    | "tax"
+    | "delivery"
+    | "tip"
+    | "discount"
+    | "paysFor"
+    | "paidBy";
   /** Negative for a discount, and for what another participant pays. */
   amount: number;
   /** The other participant. */

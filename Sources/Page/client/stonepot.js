@@ -16,7 +16,7 @@
  */
 
 import { Connection } from "./connection.js";
-import { changed, hasEnded } from "./order.js";
+import { awayAfter, changed, hasEnded } from "./order.js";
 import { Outbox } from "./outbox.js";
 import { predicted } from "./prediction.js";
 
@@ -25,7 +25,8 @@ export { minorDigits, toMajor, toMinor } from "./money.js";
 export { hasEnded } from "./order.js";
 
 /**
- * @import { Change, Operation, Order, Refusal, RoomEvents, RoomOptions, ServerMessage, Status } from "./stonepot.d.ts"
+ * @import { Change, HostAway, Operation, Order, Refusal, RoomEvents, RoomOptions, ServerMessage, Status }
+ *   from "./stonepot.d.ts"
  */
 
 /** The error for a refused operation. */
@@ -42,7 +43,16 @@ export class RoomError extends Error {
 }
 
 /** Messages that change nothing in the order. */
-const uncounted = new Set(["ack", "error", "presence", "speaking", "resumed", "sync", "pong", "menu_changed"]);
+const uncounted = new Set([
+  "ack",
+  "error",
+  "presence",
+  "speaking",
+  "resumed",
+  "sync",
+  "pong",
+  "menu_changed",
+]);
 
 export class Room {
   /** @type {Order | null} The order as confirmed by the server. */
@@ -67,6 +77,10 @@ export class Room {
   #saving;
   /** Why the server refuses connections. @type {Refusal | undefined} */
   #refusal;
+  /** By the server's clock. @type {HostAway | undefined} */
+  #hostAway;
+  /** How far this device's clock is ahead of the server's. */
+  #skew = 0;
   #options;
   #storage;
   #outbox;
@@ -80,9 +94,13 @@ export class Room {
   constructor(url, options) {
     this.#url = new URL(url, globalThis.location?.href);
     this.#url.protocol = this.#url.protocol.replace("http", "ws");
-    if (!/^wss?:$/.test(this.#url.protocol)) throw new TypeError(`a room's address begins with wss://: ${url}`);
+    if (!/^wss?:$/.test(this.#url.protocol)) {
+      throw new TypeError(`a room's address begins with wss://: ${url}`);
+    }
     this.#options = options;
-    this.#storage = options.storage === undefined ? browserStorage() : options.storage;
+    this.#storage = options.storage === undefined
+      ? browserStorage()
+      : options.storage;
     this.#outbox = new Outbox(this.name, options.participant.id, this.#storage);
     this.#recall();
     globalThis.addEventListener?.("pagehide", this.#leave);
@@ -124,7 +142,21 @@ export class Room {
 
   /** This client's participant; undefined before they have joined. */
   get me() {
-    return this.#order?.participants.find(({ id }) => id === this.#options.participant.id);
+    return this.#order?.participants.find(({ id }) =>
+      id === this.#options.participant.id
+    );
+  }
+
+  /** Since when the host has been away, by this device's clock; undefined if they are here, or that is not known. */
+  get hostAway() {
+    const away = this.#hostAway;
+    if (
+      !away || this.status !== "online" || !this.#known || hasEnded(this.#known)
+    ) return undefined;
+    return {
+      since: away.since + this.#skew,
+      takeOverAt: away.takeOverAt + this.#skew,
+    };
   }
 
   /**
@@ -194,6 +226,11 @@ export class Room {
     return this.do("finalize", { ...data, seen: this.#position?.seq });
   }
 
+  /** Makes this participant the host. Refused with `host_present` before `hostAway.takeOverAt`. */
+  takeOver() {
+    return this.do("take_over");
+  }
+
   /**
    * Sends any operation of the client protocol.
    *
@@ -204,12 +241,20 @@ export class Room {
   do(type, data = {}) {
     const { id, name } = this.#options.participant;
     const opId = `${this.#names.prefix}-${++this.#names.count}`;
-    const operation = { type, participantId: id, participantName: name, opId, data };
+    const operation = {
+      type,
+      participantId: id,
+      participantName: name,
+      opId,
+      data,
+    };
     this.#outbox.add(operation);
     this.#send(operation);
     this.#predict({ isOwn: true });
     /** @type {Promise<number>} */
-    const done = new Promise((resolve, reject) => this.#waiting.set(opId, { resolve, reject }));
+    const done = new Promise((resolve, reject) =>
+      this.#waiting.set(opId, { resolve, reject })
+    );
     // If nobody waits for the promise, the event reports a refusal.
     done.catch(() => {});
     if (this.#refusal) this.#giveUp(this.#refusal);
@@ -222,7 +267,11 @@ export class Room {
    * @param {boolean} speaking
    */
   speak(speaking) {
-    this.#connection.send({ type: "speaking", participantId: this.#options.participant.id, data: { speaking } }, false);
+    this.#connection.send({
+      type: "speaking",
+      participantId: this.#options.participant.id,
+      data: { speaking },
+    }, false);
   }
 
   // The connection
@@ -234,7 +283,9 @@ export class Room {
    */
   #giveUp(refusal) {
     this.#refusal = refusal;
-    for (const opId of [...this.#waiting.keys()]) this.#refuse(opId, new RoomError(refusal.code, refusal.message));
+    for (const opId of [...this.#waiting.keys()]) {
+      this.#refuse(opId, new RoomError(refusal.code, refusal.message));
+    }
   }
 
   async #door() {
@@ -245,25 +296,41 @@ export class Room {
     }
     const { token } = this.#options;
     // An invalid token is reported by the server.
-    return { url, token: String((typeof token === "function" ? await token() : token) ?? "").trim() || undefined };
+    return {
+      url,
+      token: String((typeof token === "function" ? await token() : token) ?? "")
+        .trim() || undefined,
+    };
   }
 
   /**
-   * Sends operations without an answer, and joins again if the client has resumed.
+   * Sends operations without an answer, and joins again if the client has resumed or the room takes it for absent.
    */
   #arrive(isResumed = false) {
     this.#isIn = true;
-    if (isResumed && this.me) {
-      this.#connection.send({ type: "join", participantId: this.#options.participant.id, data: {} });
-    }
+    if (
+      this.me &&
+      (isResumed || !this.me.isOnline && this.#known && !hasEnded(this.#known))
+    ) this.#joinAgain();
     for (const operation of this.#outbox.all) this.#send(operation);
+  }
+
+  /** The server answers with its state. */
+  #joinAgain() {
+    this.#connection.send({
+      type: "join",
+      participantId: this.#options.participant.id,
+      data: {},
+    });
   }
 
   /** @param {Operation} operation */
   #send(operation) {
     // The client does not know its position before that.
     if (!this.#isIn || !this.#position) return;
-    if (operation.after === undefined) this.#outbox.add(Object.assign(operation, { after: this.#position.seq }));
+    if (operation.after === undefined) {
+      this.#outbox.add(Object.assign(operation, { after: this.#position.seq }));
+    }
     this.#connection.send(operation);
   }
 
@@ -271,7 +338,9 @@ export class Room {
   #hear(message) {
     const { type, data, seq, opId } = message;
     if (!uncounted.has(type)) {
-      if (this.#position && seq !== undefined && seq <= this.#position.seq) return;
+      if (this.#position && seq !== undefined && seq <= this.#position.seq) {
+        return;
+      }
       if (opId && this.#outbox.get(opId)) this.#applied.add(opId);
       this.#known = changed(this.#known, message, this.name);
       if (this.#position && seq !== undefined) this.#position.seq = seq;
@@ -281,17 +350,22 @@ export class Room {
       case "sync":
         this.#known = data;
         this.#position = { seq: seq ?? 0, history: message.history ?? "" };
+        this.#skew = Date.now() - (message.timestamp ?? Date.now());
         this.#tell(message);
         if (!this.#isIn) this.#arrive();
         return;
       case "resumed":
         if (this.#position) this.#position.history = data.history;
+        this.#hostAway = message.hostAway;
         return this.#arrive(true);
       case "presence":
         this.#known = changed(this.#known, message, this.name);
         return this.#tell(message);
       case "speaking":
-        return this.#emit("speaking", { participantId: message.participantId ?? "", speaking: data.speaking });
+        return this.#emit("speaking", {
+          participantId: message.participantId ?? "",
+          speaking: data.speaking,
+        });
       case "menu_changed":
         return this.#emit("menu", {});
       case "ack":
@@ -307,9 +381,14 @@ export class Room {
     if (retryable) {
       // Send all of them again, because it is unknown which ones were refused.
       clearTimeout(this.#repeat);
-      this.#repeat = setTimeout(() => this.#outbox.all.forEach((operation) => this.#send(operation)), 1000);
+      this.#repeat = setTimeout(
+        () => this.#outbox.all.forEach((operation) => this.#send(operation)),
+        1000,
+      );
       return;
     }
+    // The host may have read the order, of which nobody is told.
+    if (code === "host_present") this.#joinAgain();
     if (opId) this.#refuse(opId, new RoomError(code, message));
   }
 
@@ -343,8 +422,12 @@ export class Room {
 
   /** @param {ServerMessage} message */
   #tell(message) {
+    this.#hostAway = awayAfter(this.#hostAway, message, this.#known);
     this.#saving ??= setTimeout(() => this.#save(), 1000);
-    this.#predict({ message, isOwn: message.participantId === this.#options.participant.id });
+    this.#predict({
+      message,
+      isOwn: message.participantId === this.#options.participant.id,
+    });
   }
 
   /** @param {Change} change */
@@ -361,7 +444,9 @@ export class Room {
    * @param {RoomEvents[Type]} event
    */
   #emit(type, event) {
-    for (const listener of [...this.#listeners.get(type) ?? []]) listener(event);
+    for (const listener of [...this.#listeners.get(type) ?? []]) {
+      listener(event);
+    }
   }
 
   // Stored data for the next page
@@ -378,7 +463,11 @@ export class Room {
     try {
       this.#storage?.setItem(
         this.#key,
-        JSON.stringify({ order: this.#known, position: this.#position, me: this.#options.participant.id }),
+        JSON.stringify({
+          order: this.#known,
+          position: this.#position,
+          me: this.#options.participant.id,
+        }),
       );
     } catch {
       // The storage is full, so the next page waits for the server.
@@ -391,7 +480,10 @@ export class Room {
     const { order, position } = JSON.parse(text);
     this.#known = {
       ...order,
-      participants: order.participants.map((/** @type {object} */ one) => ({ ...one, isOnline: false })),
+      participants: order.participants.map((/** @type {object} */ one) => ({
+        ...one,
+        isOnline: false,
+      })),
     };
     this.#position = position;
     this.#order = this.#outbox.all.reduce(predicted, this.#known);
