@@ -177,6 +177,20 @@ export default {
   isClosed: "Cart closed",
   openCart: "Open the cart again",
   onlyOwn: "Everybody changes only their own dishes",
+  host: "Host",
+  /** @param {string} name @param {string} time */
+  hostAway: (name, time) => `Your host ${name} has been away since ${time}.`,
+  /** @param {number} minutes */
+  takeOverIn: (minutes) => `You can take over in ${minutes} min.`,
+  takeOverNow: "Take over to place the order.",
+  takeOver: "Take over as host",
+  youAreHost: "You are the host now",
+  /** @param {string} name */
+  isHostNow: (name) => `${name} is the host now`,
+  /** @param {string} name */
+  tookOver: (name) => `${name} took over as host while you were away.`,
+  stillIn: "You are still in the order.",
+  gotIt: "Got it",
   handOver: "Make host",
   remove: "Remove",
   cancelOrder: "Cancel this order",
@@ -364,8 +378,32 @@ export default {
   /** @param {string} name */
   hello: (name) => `Hello, ${name}`,
   toTheMenu: "To the menu",
-  noLink: "Ask the restaurant for a link to your orders.",
   oldLink: "This link is no longer valid. Ask the restaurant for a new one.",
+  welcomeBack: "Welcome back",
+  /** @param {string} dishes */
+  lastOrder: (dishes) => `Last time: ${dishes}`,
+  /** @param {string} address */
+  deliversTo: (address) => `Saved address: ${address}`,
+  orderAgain: "Order again",
+  pastOrders: "Past orders",
+  completed: "Completed",
+  savePeople: "Save these people as a group",
+  saveCircle: "Save",
+  /** @param {string} name */
+  circleSaved: (name) => `Saved as ${name}. Next time, order with them in one tap.`,
+  /** @param {string} name */
+  orderWith: (name) => `Order with ${name}`,
+  /** @param {string} name */
+  joinCircle: (name) => `Join ${name}`,
+  orderingNow: "Ordering now",
+  rename: "Rename",
+  onThisDevice: "On this device",
+  onlyHere: "This browser remembers your name, address and orders. Typing your number elsewhere does not show them.",
+  forgetDevice: "Forget me on this device",
+  forgetTitle: "Forget you on this device?",
+  forgetMeans: "Your name, address, groups and orders are removed from this browser, also any open or unpaid order. " +
+    "The restaurant keeps its own records.",
+  forget: "Forget me",
   myCircles: "My groups",
   /** @param {string} names */
   with: (names) => `With ${names}`,
@@ -444,6 +482,7 @@ export default {
   wrongField: (field, rule) => `${field} ${rule}`,
   refusedDish: "That did not work",
   refusals: {
+    host_present: "The host was here a moment ago",
     invalid_price: "This dish has a new price. Add it again.",
     limit_exceeded: "That is more than the host allows",
     order_locked: "The host has closed the cart",
