@@ -68,7 +68,8 @@ export class OrderPeople extends HTMLElement {
   /** @param {Session} session */
   show(session) {
     const { me } = session;
-    const people = ownFirst(session.room.order?.participants ?? [], ({ id }) => id === me.id);
+    const hostFirst = ownFirst(session.room.order?.participants ?? [], ({ role }) => role === "owner");
+    const people = ownFirst(hostFirst, ({ id }) => id === me.id);
     this.hidden = people.length === 0;
     if (!this.firstElementChild) this.append(make("ul", { tabIndex: 0 }));
     const all = /** @type {Element} */ (this.firstElementChild);
@@ -82,7 +83,8 @@ export class OrderPeople extends HTMLElement {
         const [portrait, who, how] = row.children;
         write(who, person.id === session.me.id ? words.you : person.name);
         const news = this.#news.get(person.id);
-        write(how, news ?? (person.ready ? words.done : person.isOnline ? words.choosing : words.away));
+        const state = person.ready ? words.done : person.isOnline ? words.choosing : words.away;
+        write(how, news ?? (person.role === "owner" ? `${words.host} · ${state}` : state));
         row.classList.toggle("news", news !== undefined);
         row.classList.toggle("away", !person.isOnline);
         row.classList.toggle("ready", person.ready);

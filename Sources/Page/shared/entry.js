@@ -49,7 +49,7 @@ const keys = {
 };
 
 /** The secret by which the server recognizes this browser. */
-function guest() {
+export function guest() {
   const known = localStorage.getItem(keys.guest);
   if (known) return known;
   const made = randomName() + randomName();
@@ -130,8 +130,7 @@ export function ownCode(tenant, code) {
  * @param {object | null} [body]
  * @param {string} [method]
  */
-export const askOwn = (tenant, path, body = null, method) =>
-  call(`/v1/me${path}`, body, ownCode(tenant), method);
+export const askOwn = (tenant, path, body = null, method) => call(`/v1/me${path}`, body, ownCode(tenant), method);
 
 /**
  * Joins a circle's order, or starts it.
@@ -166,8 +165,7 @@ export const entryTo = (room, tenantId) =>
   };
 
 /** @param {Entry} entry */
-const codeOf = ({ invitation }) =>
-  invitation && new URL(invitation.url).hash.slice(1);
+const codeOf = ({ invitation }) => invitation && new URL(invitation.url).hash.slice(1);
 
 /**
  * Requests the place again.
@@ -176,9 +174,7 @@ const codeOf = ({ invitation }) =>
  * @returns {Promise<Entry>}
  */
 const comeBack = ({ sessionId, tenantId, circle }) =>
-  circle
-    ? returnToOrder(tenantId, circle, sessionId)
-    : enter({ sessionId }, tenantId);
+  circle ? returnToOrder(tenantId, circle, sessionId) : enter({ sessionId }, tenantId);
 
 /**
  * A customer's place in an order of a circle, in which they have taken part before.
@@ -214,9 +210,7 @@ export async function token(entry) {
  * @returns {import("../client/requests.js").Send}
  */
 export const ofRoom = (entry) => async (path, { body, method } = {}) => {
-  const who = `${path.includes("?") ? "&" : "?"}participantId=${
-    encodeURIComponent(entry.participantId)
-  }`;
+  const who = `${path.includes("?") ? "&" : "?"}participantId=${encodeURIComponent(entry.participantId)}`;
   return call(
     `/v1/rooms/${entry.sessionId}${path}${who}`,
     body ?? null,
