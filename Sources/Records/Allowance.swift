@@ -79,9 +79,15 @@ extension RecordTransaction {
   /// - Throws: the allowance's refusal if none is left.
   func use(_ allowance: Allowance, at now: Timestamp) throws {
     guard let end = try count(allowance, at: now) else { return }
-    let minutes = (end.millis - now.millis + 59_999) / 60_000
-    let wait = minutes > 120 ? "\((minutes + 59) / 60) hours" : "\(minutes) min"
-    throw RecordRejection(allowance.code, "\(allowance.rule): try again in \(wait)")
+    throw RecordRejection(allowance.code, "\(allowance.rule): try again in \(now.wait(until: end))")
+  }
+}
+
+extension Timestamp {
+  /// For messages, rounded up: `20 min`, `5 hours`.
+  func wait(until end: Timestamp) -> String {
+    let minutes = (end.millis - millis + 59_999) / 60_000
+    return minutes > 120 ? "\((minutes + 59) / 60) hours" : "\(minutes) min"
   }
 }
 

@@ -10,7 +10,7 @@ package struct CollaborativeOrderRecord: Versioned, Equatable, Sendable {
   package let room: RoomID
   package let initiatedBy: ParticipantID
   /// The type of the placed orders.
-  package let kind: OrderType
+  package internal(set) var kind: OrderType
   /// Whether it is the order of a circle in the records. Those of guests have the room's name as circle.
   let isForMembers: Bool
   /// Whether its room exists.
@@ -26,6 +26,7 @@ package struct CollaborativeOrderRecord: Versioned, Equatable, Sendable {
   /// Takes over a reported state.
   package mutating func become(_ state: CollaborativeOrder) {
     status = state.status
+    kind = state.fulfilment?.type ?? kind
     self.state = state
     touch(at: state.updatedAt)
   }
@@ -36,7 +37,8 @@ extension CollaborativeOrderRecord {
   package init(room: RoomID, _ state: CollaborativeOrder) {
     self.init(
       id: state.isForMembers ? room.name : "\(room)~\(state.createdAt.millis)", tenant: state.tenant,
-      circle: state.circle, room: room, initiatedBy: state.initiatedBy, kind: .dineIn, isForMembers: state.isForMembers,
+      circle: state.circle, room: room, initiatedBy: state.initiatedBy, kind: state.fulfilment?.type ?? .dineIn,
+      isForMembers: state.isForMembers,
       isOpen: true, status: state.status,
       state: state, createdAt: state.createdAt, updatedAt: state.updatedAt)
   }

@@ -19,7 +19,8 @@ extension Directory {
   /// The order exists before its room does; see `unopenedOrders`.
   ///
   /// - Parameter isLimited: whether the member asks for it, and not the tenant.
-  /// - Throws: `circle_not_found`, `circle_closed`, `not_member`, `customer_not_found`, `too_many_orders`.
+  /// - Throws: `circle_not_found`, `circle_closed`, `not_member`, `customer_not_found`, `too_many_orders`,
+  ///   `type_not_offered`, `outside_area`.
   package func startOrder(
     _ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: OrderType, isLimited: Bool = false
   ) async throws -> OrderAdmission {
@@ -32,6 +33,7 @@ extension Directory {
       if let running = try records.runningOrder(tenant, of: circle.id) {
         return try records.admit(phone, to: running, as: ParticipantID(participant), at: now)
       }
+      try records.settings(of: tenant).service.requireServes(try records.requireCustomer(tenant, phone), kind)
       if isLimited { try records.use(.orders(tenant, startedBy: phone), at: now) }
       let order = CollaborativeOrderRecord(
         id: id, tenant: tenant, circle: circle.id, room: room, initiatedBy: ParticipantID(participant), kind: kind,

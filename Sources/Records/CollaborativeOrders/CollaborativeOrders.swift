@@ -80,14 +80,17 @@ package struct CollaborativeOrders: Sendable {
 
   /// Adds the delivery charge, because a room does not know the order's type.
   private func addDelivery(_ admission: OrderAdmission) async throws {
-    guard admission.order.kind == .delivery, let menu = try await directory.menuIfAny(admission.order.tenant),
-      menu.charges.delivery.amount > .zero
-    else { return }
+    guard admission.order.kind == .delivery, let menu = try await directory.menuIfAny(admission.order.tenant) else {
+      return
+    }
+    let listed = menu.charges.delivery
+    let ofArea = try await areaCommand(for: admission, listed, in: menu.currency)
+    guard ofArea != nil || listed.amount > .zero else { return }
     let charges = OrderCommand.ChargesRequest(
-      delivery: OrderCommand.ChargesRequest.Charge(menu.charges.delivery, in: menu.currency), isTenants: true)
+      delivery: OrderCommand.ChargesRequest.Charge(listed, in: menu.currency), isTenants: true)
     // A fixed id, so that a later change by the tenant is not undone when the room is opened again.
     let id = OperationID(participant: admission.initiator.id, value: "records:delivery")
-    _ = try await ask(Operation(id: id, after: nil, command: .setCharges(charges)), admission.order)
+    _ = try await ask(Operation(id: id, after: nil, command: ofArea ?? .setCharges(charges)), admission.order)
   }
 
   /// Opens the rooms of orders that were started some time ago and never opened, until the task is cancelled.

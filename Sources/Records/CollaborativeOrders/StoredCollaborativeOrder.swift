@@ -10,7 +10,7 @@ extension CollaborativeOrderRecord: StoredRecord {
 
   static let table = Table<Column>(
     "collaborative_orders", key: [.id],
-    fixed: [.tenant, .circle, .sessionID, .initiatedBy, .orderType, .forMembers, .isOpen, .createdAt])
+    fixed: [.tenant, .circle, .sessionID, .initiatedBy, .forMembers, .isOpen, .createdAt])
 
   func value(of column: Column) -> any ColumnValue {
     switch column {

@@ -57,7 +57,7 @@ extension Address: FieldValue {
   }
 
   /// Without the fields that a form left empty; nil if all are empty.
-  fileprivate var filled: Address? {
+  var filled: Address? {
     let given = parts.compactMap(\.value)
     guard given.isEmpty || !given.allSatisfy(\.isEmpty) else { return nil }
     func text(_ part: String?) -> String? { part.flatMap { $0.isEmpty ? nil : $0 } }

@@ -9,6 +9,8 @@ package struct CustomerExport: Sendable {
   package let circles: [Circle]
   /// Newest first.
   package let orders: [PlacedOrder]
+  /// Those that were entered with their number, oldest first.
+  package let contacts: [Contact]
   package let exportedAt: Timestamp
 }
 
@@ -48,7 +50,8 @@ extension Directory {
       let customer = try records.requireCustomer(tenant, phone)
       let circles = try records.allCircles(tenant, of: phone)
       return CustomerExport(
-        customer: customer, circles: circles, orders: try records.allOrders(tenant, of: phone), exportedAt: now)
+        customer: customer, circles: circles, orders: try records.allOrders(tenant, of: phone),
+        contacts: try records.contacts(tenant, with: phone).map(\.contact), exportedAt: now)
     }
   }
 
@@ -108,6 +111,7 @@ extension RecordTransaction {
       circle.erase(phone, as: pseudonym, at: now)
       try update(circle, from: before)
     }
+    try eraseContacts(of: customer)
     var redaction = redaction
     let mentions = findings.traces.flatMap(\.found.collaborativeOrders)
     var changed = try eraseParticipant(phone, mentions: mentions, with: &redaction, at: now)
@@ -120,6 +124,7 @@ extension RecordTransaction {
       for id in found.orders {
         guard var order = try order(tenant, id) else { continue }
         order.erase(participant: form, as: pseudonym, at: now)
+        if order.contact?.phone?.text.hasSuffix(form.text) == true { order.contact = nil }
         try redactInvoices(of: order, form, as: pseudonym)
         try update(order)
       }

@@ -55,6 +55,7 @@ private enum NumberChange {
     """,
     "DELETE FROM order_participants WHERE tenant = $1 AND phone = $2 AND phone <> $3",
     "UPDATE assistant_sessions SET phone = $3 WHERE tenant = $1 AND phone = $2",
+    "UPDATE order_contacts SET phone = $3 WHERE tenant = $1 AND phone = $2",
     "UPDATE notices SET phone = $3 WHERE tenant = $1 AND phone = $2",
     "DELETE FROM customers WHERE tenant = $1 AND phone = $2 AND phone <> $3",
   ]
@@ -67,7 +68,7 @@ extension RecordTransaction {
       try run(
         """
         UPDATE orders SET items = replace(items, $1, $2), session_id = replace(session_id, $1, $2),
-          version = version + 1
+          contact = replace(contact, $1, $2), version = version + 1
         WHERE id = $3
         """, old, new, id)
     }

@@ -50,7 +50,7 @@ extension Directory {
   private static let phoneColumns = [
     ("circles", "created_by"), ("circle_members", "phone"), ("orders", "phone"),
     ("order_participants", "phone"), ("assistant_sessions", "phone"), ("notices", "phone"),
-    ("push_subscriptions", "phone"),
+    ("push_subscriptions", "phone"), ("order_contacts", "phone"),
     ("customers", "phone"),
   ]
 }

@@ -64,6 +64,7 @@ struct Redaction: Sendable {
       let isTheirDish = json["addedByName"] == nil && json["addedBy"].map { names.contains($0) } == true
       var redacted: [(key: String, value: VerbatimJSON)] = []
       for (key, value) in fields {
+        if key == "contact", isTheirOrder || value["phone"].map({ isTheirs($0) }) == true { continue }
         guard case .text(let text) = value else {
           redacted.append((key, redact(value, inTheirOrder: isTheirOrder, keepsNotes: keepsNotes)))
           continue

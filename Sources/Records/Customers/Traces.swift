@@ -47,7 +47,7 @@ extension RecordTransaction {
       String.self,
       """
       SELECT id FROM orders WHERE tenant = $1 AND status IN (\(statuses)) AND created_at >= $2
-        AND (items LIKE $3 OR session_id LIKE $3)
+        AND (items LIKE $3 OR session_id LIKE $3 OR contact LIKE $3)
       """, tenant, since, pattern)
     traces.collaborativeOrders = try values(
       String.self,

@@ -2,15 +2,19 @@ package import Logging
 package import Ordering
 package import RoomCore
 package import Rooms
+import Store
 import Synchronization
 
 /// Caches tenants' settings for the rooms of this process, so that a room decides without waiting.
 ///
-/// A tenant is loaded when one of its rooms first needs it, and refreshed twice a second. So a new menu takes effect
-/// within a second on every node. After ten minutes without use a tenant is dropped.
+/// A tenant is loaded when one of its rooms first needs it, and refreshed twice a second. So a new menu, a pause
+/// or the closing time takes effect within a second on every node. After ten minutes without use a tenant is dropped.
 package final class MenuCache: Sendable {
   private struct Entry {
     var context: TenantContext
+    var schedule: Schedule
+    /// Nil if the tenant has no record.
+    var settingsVersion: Int64?
     /// The number of refreshes since a room has used it.
     var idleLooks = 0
   }
@@ -22,7 +26,7 @@ package final class MenuCache: Sendable {
   private let base: TenantContext
   private let logger: Logger
   private let entries = Mutex<[TenantID: Entry]>([:])
-  /// Tenants whose menu has changed.
+  /// Tenants whose menu, service or closure has changed.
   package let changes: AsyncStream<TenantID>
   private let change: AsyncStream<TenantID>.Continuation
 
@@ -51,7 +55,14 @@ package final class MenuCache: Sendable {
       var context = base
       context.menu = try await directory.menuIfAny(tenant)
       if let menu = context.menu { context.currency = menu.currency }
-      entries.withLock { [context] in $0[tenant, default: Entry(context: context)].context = context }
+      let known = try await directory.tenantIfAny(tenant)
+      let schedule = Schedule(known?.settings ?? .none)
+      context.closure = schedule.closure(at: directory.now())
+      entries.withLock { [context] entries in
+        entries[tenant] = Entry(
+          context: context, schedule: schedule, settingsVersion: known?.version,
+          idleLooks: entries[tenant]?.idleLooks ?? 0)
+      }
     } catch {
       logger.warning("a tenant's menu cannot be read", metadata: ["tenant": "\(tenant)", "reason": "\(error)"])
     }
@@ -78,14 +89,21 @@ package final class MenuCache: Sendable {
     let known = entries.withLock { entries in
       for tenant in entries.keys { entries[tenant]?.idleLooks += 1 }
       entries = entries.filter { $0.value.idleLooks <= Self.mostIdleLooks }
-      return entries.mapValues { $0.context.menu?.version }
+      return entries
     }
     guard !known.isEmpty else { return }
     do {
-      let versions = try await directory.menuVersions(of: Array(known.keys))
-      for (tenant, version) in known where versions[tenant] != version {
+      let (menus, settings) = try await directory.versions(of: Array(known.keys))
+      let now = directory.now()
+      for (tenant, old) in known {
+        let isNewMenu = menus[tenant] != old.context.menu?.version
+        let isOutdated = settings[tenant] != old.settingsVersion || old.schedule.closure(at: now) != old.context.closure
+        guard isNewMenu || isOutdated else { continue }
         await fetch(tenant)
-        change.yield(tenant)
+        guard let new = entries.withLock({ $0[tenant] }) else { continue }
+        if isNewMenu || new.context.closure != old.context.closure || new.schedule.service != old.schedule.service {
+          change.yield(tenant)
+        }
       }
     } catch {
       logger.warning("the versions of menus cannot be read", metadata: ["reason": "\(error)"])
@@ -94,5 +112,33 @@ package final class MenuCache: Sendable {
 
   package var contexts: TenantContexts<TenantContext> {
     TenantContexts(known: { self.context(of: $0) }, fetch: { await self.fetch($0) })
+  }
+}
+
+extension Directory {
+  private static let versionsAtOnce = 20
+  private static let someTenants = (1...versionsAtOnce).map { "$\($0)" }.joined(separator: ", ")
+  private static let versionsOfSome = """
+    SELECT tenant, version, 1 AS is_menu FROM menus WHERE tenant IN (\(someTenants))
+    UNION ALL SELECT id, version, 0 FROM tenants WHERE id IN (\(someTenants))
+    """
+
+  /// The versions of these tenants' menus and settings.
+  fileprivate func versions(
+    of tenants: [TenantID]
+  ) async throws -> (menus: [TenantID: Int64], settings: [TenantID: Int64]) {
+    try await store.readRecords { records in
+      var (menus, settings) = ([TenantID: Int64](), [TenantID: Int64]())
+      if let sampleMenu { menus[sampleMenu.tenant] = sampleMenu.version }
+      for start in stride(from: 0, to: tenants.count, by: Self.versionsAtOnce) {
+        var some = Array(tenants[start...].prefix(Self.versionsAtOnce))
+        while let last = some.last, some.count < Self.versionsAtOnce { some.append(last) }
+        for row in try records.run(Self.versionsOfSome, with: some) {
+          let (tenant, version): (TenantID, Int64) = try (row["tenant"], row["version"])
+          if try row["is_menu"] as Bool { menus[tenant] = version } else { settings[tenant] = version }
+        }
+      }
+      return (menus: menus, settings: settings)
+    }
   }
 }

@@ -70,22 +70,6 @@ extension Directory {
     }
   }
 
-  /// The versions of these tenants' menus.
-  package func menuVersions(of tenants: [TenantID]) async throws -> [TenantID: Int64] {
-    try await store.readRecords { records in
-      var versions: [TenantID: Int64] = [:]
-      if let sampleMenu, tenants.contains(sampleMenu.tenant) { versions[sampleMenu.tenant] = sampleMenu.version }
-      for start in stride(from: 0, to: tenants.count, by: Menu.versionsAtOnce) {
-        var some = Array(tenants[start...].prefix(Menu.versionsAtOnce))
-        while let last = some.last, some.count < Menu.versionsAtOnce { some.append(last) }
-        for row in try records.run(Menu.versions, with: some) {
-          versions[try row["tenant"] as TenantID] = try row["version"] as Int64
-        }
-      }
-      return versions
-    }
-  }
-
   /// - Throws: `menu_not_found` if the tenant has none.
   package func menu(_ tenant: TenantID) async throws -> Menu {
     try await store.readRecords { try $0.requireMenu(tenant) }
@@ -136,11 +120,6 @@ extension Menu: StoredRecord {
 
 extension Menu {
   fileprivate static let withoutDishes = table.select.replacing("dishes", with: "'[]' AS dishes")
-  fileprivate static let versionsAtOnce = 20
-  fileprivate static let versions = """
-    SELECT tenant, version FROM menus
-    WHERE tenant IN (\((1...versionsAtOnce).map { "$\($0)" }.joined(separator: ", ")))
-    """
 }
 
 extension RecordTransaction {

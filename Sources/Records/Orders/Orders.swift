@@ -5,7 +5,8 @@ import Store
 
 extension Directory {
   /// - Parameter id: the order's id, derived from the idempotency key so that a retry places nothing; nil: a new one.
-  /// - Throws: `customer_not_found`, `idempotency_conflict`; for staff also `forbidden`, `dish_unavailable`.
+  /// - Throws: `customer_not_found`, `idempotency_conflict`; for staff also `forbidden`, `dish_unavailable`; for
+  ///   others what `fulfilled(_:for:by:)` throws.
   package func createOrder(
     _ tenant: TenantID, _ phone: PhoneNumber, _ draft: OrderDraft, currency: Currency, id: String? = nil,
     by staff: StaffMember? = nil
@@ -22,9 +23,10 @@ extension Directory {
         return known
       }
       try records.requireMayPrice(order, by: staff, sample: sampleMenu)
-      order.customerName = try records.requireCustomer(tenant, phone).name
+      let customer = try records.requireCustomer(tenant, phone)
+      order.customerName = customer.name
       try records.log(StaffAction(.orderCreated, order.id), by: staff, at: now)
-      return try records.place(order)
+      return try records.place(try records.fulfilled(order, for: customer, by: staff))
     }
   }
 
@@ -64,7 +66,7 @@ extension Directory {
         charges: menu?.charges(of: draft.kind) ?? Charges(), at: now)
       order.customerName = customer.name
       try records.log(StaffAction(.orderCreated, order.id), by: staff, at: now)
-      return try records.place(order)
+      return try records.place(try records.fulfilled(order, for: customer, by: staff))
     }
   }
 

@@ -6,9 +6,8 @@ import Store
 extension RecordTransaction {
   func placeOrders(of order: CollaborativeOrderRecord, _ state: CollaborativeOrder, at now: Timestamp) throws {
     let people = try people(of: state, in: order)
-    for placed in PlacedOrder.placed(
-      of: order, state, at: now, person: { people[$0].map { .customer($0) } ?? .unknown })
-    { try place(placed) }
+    let orders = PlacedOrder.placed(of: order, state, at: now) { people[$0].map { .customer($0) } ?? .unknown }
+    for placed in try fulfilled(orders, of: order, state, at: now) { try place(placed) }
   }
 
   /// Gives an order its number, and stores and publishes it.

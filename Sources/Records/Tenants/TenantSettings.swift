@@ -1,6 +1,6 @@
 package import JSONText
 import Ordering
-import RoomCore
+package import RoomCore
 
 /// What a restaurant shows on its page and prints on its bills.
 package struct TenantSettings: Equatable, Sendable {
@@ -15,10 +15,12 @@ package struct TenantSettings: Equatable, Sendable {
   package var colour: String?
   /// A name of the IANA time zone database.
   package var timeZone: String?
-  /// Empty: not set. They are shown, and do not stop anybody from ordering.
+  /// Empty: not set. They stop orders for now only if `service` says so.
   package var openingHours: [OpeningHours] = []
   package var service = ServiceSettings()
   package var invoices = InvoiceSettings()
+  /// Until when orders are paused. It may be past.
+  package var pausedUntil: Timestamp?
 
   package enum Day: String, Sendable, CaseIterable { case mon, tue, wed, thu, fri, sat, sun }
 
@@ -29,6 +31,14 @@ package struct TenantSettings: Equatable, Sendable {
     package let opens: String
     /// Before `opens`: on the next day.
     package let closes: String
+
+    /// Since the midnight before it opens; nil if one of the times is not valid.
+    var minutes: Range<Int>? {
+      guard let start = TenantSettings.minute(of: opens), let end = TenantSettings.minute(of: closes) else {
+        return nil
+      }
+      return start..<(end > start ? end : end + 24 * 60)
+    }
   }
 
   package static let none = TenantSettings()
@@ -61,10 +71,16 @@ package struct TenantSettings: Equatable, Sendable {
       throw RecordRejection(.invalidField, "timeZone must be a name as Asia/Kolkata")
     }
     for (index, hours) in openingHours.enumerated() {
-      guard Self.isTime(hours.opens), Self.isTime(hours.closes), !hours.days.isEmpty else {
+      guard hours.minutes != nil, !hours.days.isEmpty else {
         throw RecordRejection(
           .invalidField, "openingHours[\(index)] must have days, and opens and closes as times from 00:00 to 23:59")
       }
+    }
+    try service.check()
+    if timeZone == nil, !openingHours.isEmpty, service.hasChosenTypes || service.refusesWhileClosed {
+      throw RecordRejection(
+        .invalidField,
+        "timeZone must be set, because takeaway, delivery and refusesWhileClosed follow the opening hours")
     }
   }
 
@@ -79,12 +95,12 @@ package struct TenantSettings: Equatable, Sendable {
     text.utf8.count == 7 && text.hasPrefix("#") && text.dropFirst().allSatisfy { $0.isASCII && $0.isHexDigit }
   }
 
-  private static func isTime(_ text: String) -> Bool {
+  private static func minute(of text: String) -> Int? {
     let parts = text.split(separator: ":", omittingEmptySubsequences: false)
     guard parts.count == 2, parts.allSatisfy({ $0.utf8.count == 2 && $0.utf8.allSatisfy { 0x30...0x39 ~= $0 } }),
       let hour = Int(parts[0]), let minute = Int(parts[1])
-    else { return false }
-    return hour < 24 && minute < 60
+    else { return nil }
+    return hour < 24 && minute < 60 ? hour * 60 + minute : nil
   }
 }
 
@@ -99,6 +115,7 @@ extension TenantSettings: StorableObject {
     if !openingHours.isEmpty { writer.field("openingHours", openingHours) }
     if service != ServiceSettings() { writer.field("service", service) }
     if invoices != InvoiceSettings() { writer.field("invoices", invoices) }
+    writer.field("pausedUntil", pausedUntil)
   }
 
   package static func read(from object: inout StoredObject) throws(JSONError) -> TenantSettings {
@@ -106,7 +123,7 @@ extension TenantSettings: StorableObject {
       address: object.optional("address"), phone: object.optional("phone"), taxNumber: object.optional("taxNumber"),
       logo: object.optional("logo"), colour: object.optional("colour"), timeZone: object.optional("timeZone"),
       openingHours: object.optional("openingHours") ?? [], service: object.optional("service") ?? ServiceSettings(),
-      invoices: object.optional("invoices") ?? InvoiceSettings())
+      invoices: object.optional("invoices") ?? InvoiceSettings(), pausedUntil: object.optional("pausedUntil"))
   }
 }
 

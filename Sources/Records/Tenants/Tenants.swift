@@ -1,4 +1,5 @@
 import JSONText
+import Ordering
 package import RoomCore
 import Store
 
@@ -28,6 +29,22 @@ extension Directory {
   package func changeSettings(
     of id: TenantID, _ request: SettingsRequest, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Tenant {
+    try await changeTenant(id, by: staff, as: StaffAction(.settingsChanged), if: condition) { tenant, records in
+      let areas = tenant.settings.service.deliveryAreas
+      tenant.name = request.name ?? tenant.name
+      tenant.guests = request.guests ?? tenant.guests
+      request.apply(to: &tenant.settings)
+      if tenant.settings.service.deliveryAreas != areas, let menu = try records.menu(id, withDishes: false) {
+        try DeliveryArea.check(tenant.settings.service.deliveryAreas, in: menu.currency)
+      }
+    }
+  }
+
+  /// Checks, stores and publishes a change of a tenant's name, rule for guests or settings.
+  func changeTenant(
+    _ id: TenantID, by staff: StaffMember?, as action: StaffAction, if condition: Precondition = .none,
+    _ change: @escaping @Sendable (inout Tenant, any RecordTransaction) throws -> Void
+  ) async throws -> Tenant {
     let new = try unsavedTenant(id)
     return try await store.writeRecords { records in
       let known = try records.tenant(id)
@@ -35,13 +52,13 @@ extension Directory {
       // Settings can be read before they are stored, and the version that they have then is the one to send back.
       try Precondition(match: condition.match).check(tenant.version)
       try Precondition(noneMatch: condition.noneMatch).check(known?.version)
-      var settings = tenant.settings
-      request.apply(to: &settings)
+      var wanted = tenant
+      try change(&wanted, records)
       let hasChanged = try tenant.change(
-        name: request.name ?? tenant.name, guests: request.guests, settings: settings, at: new.createdAt)
+        name: wanted.name, guests: wanted.guests, settings: wanted.settings, at: new.createdAt)
       if known == nil { try records.insert(tenant) } else if hasChanged { try records.update(tenant) }
       guard hasChanged else { return tenant }
-      try records.log(StaffAction(.settingsChanged), by: staff, at: tenant.updatedAt)
+      try records.log(action, by: staff, at: tenant.updatedAt)
       try records.publish(RecordEvent(settingsOf: tenant))
       return tenant
     }

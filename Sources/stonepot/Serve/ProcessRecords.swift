@@ -114,6 +114,8 @@ struct ProcessRecords: Sendable {
         while try await directory.deleteStaffActions() > 0 {}
         while try await directory.deleteEvents() > 0 {}
         try await directory.deleteAllowances()
+        try await directory.deleteUnusedContacts()
+        try await directory.deletePlaces()
       } catch {
         logger.warning("old records cannot be deleted now", metadata: ["reason": "\(error)"])
       }

@@ -74,6 +74,7 @@ struct CustomerRoutes: Sendable {
         writer.object("customer") { $0.customer(export.customer) }
         writer.objects("circles", export.circles) { writer, circle in writer.membership(circle, of: phone) }
         writer.objects("orders", export.orders) { writer, order in writer.order(order) }
+        writer.field("contacts", export.contacts)
       }
     }
     router.answer(.delete, "{phone}", staff: .manager) { call in
