@@ -100,9 +100,7 @@
 /** @param {Record<string, string | number | undefined>} fields */
 const query = (fields) =>
   new URLSearchParams(
-    Object.entries(fields).flatMap(([name, value]) =>
-      value === undefined ? [] : [[name, `${value}`]]
-    ),
+    Object.entries(fields).flatMap(([name, value]) => value === undefined ? [] : [[name, `${value}`]]),
   );
 
 /** @param {string} order */
@@ -123,8 +121,7 @@ export const ownInvoices = async (send) => (await send("/invoices")).invoices;
  * @param {string} order
  * @returns {Promise<Invoice[]>}
  */
-export const invoicesOf = async (send, order) =>
-  (await send(ofOrder(order))).invoices;
+export const invoicesOf = async (send, order) => (await send(ofOrder(order))).invoices;
 
 /**
  * Issues an order's invoice before it is served or paid. If it has one, nothing changes.
@@ -133,12 +130,10 @@ export const invoicesOf = async (send, order) =>
  * @param {string} order
  * @returns {Promise<Invoice[]>} As `invoicesOf`.
  */
-export const issueInvoice = async (send, order) =>
-  (await send(ofOrder(order), { method: "POST" })).invoices;
+export const issueInvoice = async (send, order) => (await send(ofOrder(order), { method: "POST" })).invoices;
 
 /** @param {Send} send @param {string} id @returns {Promise<Invoice>} */
-export const invoice = (send, id) =>
-  send(`/invoices/${encodeURIComponent(id)}`);
+export const invoice = (send, id) => send(`/invoices/${encodeURIComponent(id)}`);
 
 /**
  * A page of invoices and credit notes, newest first.
@@ -149,9 +144,7 @@ export const invoice = (send, id) =>
  * @returns {Promise<{ invoices: Invoice[], nextPageToken?: string }>}
  */
 export const invoices = (send, selection, { size, token } = {}) =>
-  send(
-    `/invoices?${query({ ...selection, page_size: size, page_token: token })}`,
-  );
+  send(`/invoices?${query({ ...selection, page_size: size, page_token: token })}`);
 
 /**
  * A CSV file for the accountant, in the form in which `send` returns files.
@@ -160,8 +153,7 @@ export const invoices = (send, selection, { size, token } = {}) =>
  * @param {Selection} selection
  * @returns {Promise<string | Blob>}
  */
-export const invoiceFile = (send, selection) =>
-  send(`/invoices/export?${query(selection)}`);
+export const invoiceFile = (send, selection) => send(`/invoices/export?${query(selection)}`);
 
 /**
  * @param {Send} send
@@ -169,5 +161,4 @@ export const invoiceFile = (send, selection) =>
  * @param {number} [step] In milliseconds. A business day has steps of an hour by default.
  * @returns {Promise<Figures>}
  */
-export const figures = (send, period, step) =>
-  send(`/figures?${query({ ...period, step })}`);
+export const figures = (send, period, step) => send(`/figures?${query({ ...period, step })}`);

@@ -1,3 +1,9 @@
+import { addressText } from "../../shared/address.js";
+
+export { addressParts } from "../../shared/address.js";
+
+/** @import { AddressPart } from "../../shared/address.js" */
+
 /**
  * @typedef {object} Customer
  * @property {string} phone
@@ -9,14 +15,8 @@
  * @property {number} version
  */
 
-/** @typedef {"apartment" | "street" | "landmark" | "city" | "state" | "pincode"} AddressPart */
-
-/** As people write an address. @type {AddressPart[]} */
-export const addressParts = ["apartment", "street", "landmark", "city", "state", "pincode"];
-
 /** @param {Customer} customer */
-export const addressOf = ({ deliveryAddress = {} }) =>
-  addressParts.map((part) => deliveryAddress[part]).filter(Boolean).join(", ");
+export const addressOf = ({ deliveryAddress }) => addressText(deliveryAddress);
 
 /** The customer's path. @param {Pick<Customer, "phone">} customer */
 export const pathOf = ({ phone }) => `/customers/${encodeURIComponent(phone)}`;

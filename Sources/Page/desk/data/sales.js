@@ -4,48 +4,70 @@
  * @module
  */
 
+import { figures } from "../../client/invoices.js";
+import { sum as exactSum } from "../../client/money.js";
 import { day, hour, instantOf, midnight, monday, wallTime } from "../../shared/days.js";
 import { ask } from "./api.js";
 
-/**
- * @typedef {object} Sum
- * @property {number} orders Without cancelled ones.
- * @property {number} total
- * @property {number} cancelled
- */
-
-/** @typedef {{ dishName: string, quantity: number, total: number }} Dish */
-/** @typedef {{ currency: string, steps: (Sum & { from: number })[], dishes: Dish[] }} Figures */
+/** @import { Figures, Sums } from "../../client/invoices.js" */
+/** @typedef {Figures["dishes"][number]} Dish */
 
 /**
  * @typedef {object} Sales
  * @property {string} currency
- * @property {(Sum & { from: number, before: Sum, isPresent: boolean })[]} steps Hours or days.
- * @property {Sum} sum
- * @property {Sum} before The same time a week earlier: until this moment, if the day or week is not over.
+ * @property {(Sums & { from: number, before: Sums, isPresent: boolean })[]} steps Hours or days.
+ * @property {Sums} sum
+ * @property {Sums} before The same time a week earlier: until this moment, if the day or week is not over.
  * @property {Dish[]} dishes
+ * @property {{ from: number, to: number }} period
  */
 
 /** @typedef {"day" | "week"} Span */
 
-/** @param {Sum[]} some @returns {Sum} */
-const sum = (some) =>
-  some.reduce((all, one) => ({
-    orders: all.orders + one.orders,
-    total: all.total + one.total,
-    cancelled: all.cancelled + one.cancelled,
-  }), { orders: 0, total: 0, cancelled: 0 });
+/** @type {(keyof Sums)[]} */
+const summed = [
+  "orders",
+  "cancelled",
+  "total",
+  "sales",
+  "tax",
+  "delivery",
+  "tips",
+  "paidBack",
+  "refunded",
+  "invoiced",
+  "credited",
+];
 
-/** @param {number} from @param {number} to @param {number} step @returns {Promise<Figures>} */
-const figures = (from, to, step) => ask(`/figures?from=${from}&to=${to}&step=${step}`);
+/** @param {Sums[]} some @param {string} currency */
+const sum = (
+  some,
+  currency,
+) => /** @type {Sums} */ (Object.fromEntries(
+  summed.map((name) => [name, exactSum(some.map((one) => one[name]), currency)]),
+));
+
+export const latestDayEnd = 12;
 
 /**
- * The midnight with which a day or a week begins.
+ * How long after midnight a business day ends, as the server has it: unless it is set, at the first full hour after the latest
+ * closing past midnight.
+ *
+ * @param {{ invoices?: { dayEndsAt?: string }, openingHours?: import("../../shared/hours.js").Hours[] }} settings
+ */
+export function dayEnd({ invoices: { dayEndsAt } = {}, openingHours = [] }) {
+  const late = openingHours.filter(({ opens, closes }) => closes < opens).map(({ closes }) => parseInt(closes) + 1);
+  return (dayEndsAt ? parseInt(dayEndsAt) : Math.min(Math.max(0, ...late), latestDayEnd)) * hour;
+}
+
+/**
+ * The wall time at which a business day or its week begins.
  *
  * @param {Span} span
  * @param {number} wall
+ * @param {number} end From `dayEnd`.
  */
-export const beginning = (span, wall) => span === "day" ? midnight(wall) : monday(wall);
+export const beginning = (span, wall, end) => (span === "day" ? midnight : monday)(wall - end) + end;
 
 /** @param {Span} span */
 export const length = (span) => span === "day" ? day : 7 * day;
@@ -77,18 +99,19 @@ export async function readSales(span, start, zone, now = Date.now()) {
     const edges = borders(span, start, zone);
     const end = edges[edges.length - 1];
     // Days can begin half an hour later than others.
-    const found = await figures(edges[0], end, hour / 2);
+    const found = await figures(ask, { from: edges[0], to: end }, hour / 2);
     const steps = edges.slice(0, -1).map((from, index) => ({
       from,
       isPresent: from <= now && now < edges[index + 1],
-      ...sum(found.steps.filter((step) => step.from >= from && step.from < edges[index + 1])),
+      ...sum(found.steps.filter((step) => step.from >= from && step.from < edges[index + 1]), found.currency),
     }));
     return { ...found, steps, end };
   };
   const [present, past] = await Promise.all([read(start), read(start - week)]);
+  const { currency, dishes } = present;
   const isOver = present.end <= now;
   const [from, to] = [past.steps[0].from, instantOf(wallTime(now, zone) - week, zone)];
-  const before = isOver ? past.steps : to - from < 60_000 ? [] : (await figures(from, to, to - from)).steps;
+  const before = isOver ? past.steps : to - from < 60_000 ? [] : (await figures(ask, { from, to }, to - from)).steps;
   /** Where a step is in its day or week. On days when the clocks change, an hour may be missing or come twice. */
   const place = (/** @type {number} */ from) => {
     const wall = wallTime(from, zone);
@@ -98,7 +121,8 @@ export async function readSales(span, start, zone, now = Date.now()) {
   const steps = present.steps.map((step) => {
     const same = byPlace.get(place(step.from)) ?? [];
     byPlace.delete(place(step.from));
-    return { ...step, before: sum(same) };
+    return { ...step, before: sum(same, currency) };
   });
-  return { currency: present.currency, steps, sum: sum(present.steps), before: sum(before), dishes: present.dishes };
+  const period = { from: steps[0].from, to: present.end };
+  return { currency, steps, sum: sum(steps, currency), before: sum(before, currency), dishes, period };
 }

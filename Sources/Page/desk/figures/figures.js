@@ -1,13 +1,14 @@
-import { wallTime, zoneNamed } from "../../shared/days.js";
+import { midnight, wallTime, zoneNamed } from "../../shared/days.js";
 import { button, icon, make, write } from "../../shared/dom.js";
 import { draw } from "../../shared/draw.js";
 import { reason } from "../../shared/http.js";
 import { clock, locale, money } from "../../shared/text.js";
 import { ask } from "../data/api.js";
-import { beginning, length, readSales } from "../data/sales.js";
+import { beginning, dayEnd, length, readSales } from "../data/sales.js";
 import { words } from "../data/words.js";
 import { choice } from "../parts/choice.js";
 import { Plot } from "./plot.js";
+import { InvoiceList, takings } from "./takings.js";
 
 /**
  * @import { Dish, Sales, Span } from "../data/sales.js"
@@ -25,7 +26,7 @@ export function open() {
     element: view.element,
     open: () => view.start(),
     close: () => view.stop(),
-    event: ({ type }) => type.startsWith("order.") && view.readSoon(pauses.order),
+    event: ({ type }) => /^(order|invoice|bill)\./.test(type) && view.readSoon(pauses.order),
   };
 }
 
@@ -45,6 +46,8 @@ class FiguresView {
   #trouble = make("p.warning", { role: "status" });
   #tiles = make("div.tiles");
   #plots = { total: new Plot(), orders: new Plot() };
+  #takings = make("section.takings");
+  #invoices = new InvoiceList();
   #dishes = make("section.dishes");
   #content = make(
     "div.content",
@@ -52,6 +55,8 @@ class FiguresView {
     this.#tiles,
     this.#plots.total.element,
     this.#plots.orders.element,
+    this.#takings,
+    this.#invoices.element,
     this.#dishes,
   );
   element = make(
@@ -108,10 +113,12 @@ class FiguresView {
     const [span, ago] = [this.#span, this.#ago];
     const isWanted = () => span === this.#span && ago === this.#ago;
     try {
-      this.#zone = zoneNamed((await ask("/settings")).timeZone);
-      const start = beginning(span, wallTime(Date.now(), this.#zone)) - ago * length(span);
+      const settings = await ask("/settings");
+      this.#zone = zoneNamed(settings.timeZone);
+      const start = beginning(span, wallTime(Date.now(), this.#zone), dayEnd(settings)) - ago * length(span);
       this.#name(start);
       const sales = await readSales(span, start, this.#zone);
+      if (isWanted()) await this.#invoices.load(sales.period, this.#zone);
       if (!isWanted()) return;
       this.#show(sales, start);
       this.#readAt = Date.now();
@@ -136,7 +143,8 @@ class FiguresView {
     const text = isDay
       ? this.#date(start, { weekday: "short", ...date })
       : new Intl.DateTimeFormat(locale, { timeZone: "UTC", ...date }).formatRange(start, last);
-    this.#title.replaceChildren(names[this.#ago] ?? "", make("small", null, text));
+    const until = isDay && start !== midnight(start) && words.dayUntil(this.#date(start, { hour: "numeric" }));
+    this.#title.replaceChildren(names[this.#ago] ?? "", make("small", null, until ? `${text}, ${until}` : text));
     this.#later.disabled = this.#ago === 0;
   }
 
@@ -196,6 +204,7 @@ class FiguresView {
       shown.map((step) => ({ ...step, now: step.orders, before: step.before.orders, lost: step.cancelled })),
       { ...texts, title: words.orders, lost: words.status_cancelled, exact: count, short: count },
     );
+    this.#takings.replaceChildren(...takings(sum, currency));
     this.#dishes.replaceChildren(...dishList(dishes, amount));
   }
 }

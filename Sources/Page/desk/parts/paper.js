@@ -1,107 +1,185 @@
 /**
- * What is printed on paper of 80 mm: tickets for the kitchen, a label for each bag, and bills.
+ * What is printed on paper of 80 mm: tickets for the kitchen, a label for each bag, invoices and credit notes.
  *
  * @module
  */
 
-import { toMajor, toMinor } from "../../client/money.js";
-import { keepTimeOf } from "../../shared/days.js";
+import { issueInvoice } from "../../client/invoices.js";
+import { isSameDay, zones } from "../../shared/days.js";
 import { make } from "../../shared/dom.js";
-import { linesOf } from "../../shared/lines.js";
-import { dayAndTime, money, wishes } from "../../shared/text.js";
-import { ask, restaurant } from "../data/api.js";
-import { missingFor } from "../data/bill-facts.js";
-import { nameOf } from "../data/orders.js";
+import { amountRow, balance, invoiceSheet, recipientOf } from "../../shared/invoice.js";
+import { attempt } from "../../shared/sheet.js";
+import { dayAndTime, locale, wishes } from "../../shared/text.js";
+import { ask } from "../data/api.js";
+import { paid } from "../data/bill-facts.js";
+import { addressOf, pathOf } from "../data/customers.js";
+import { nameOf, phoneOf } from "../data/orders.js";
 import { words } from "../data/words.js";
-import { bags, dish, dishesByPerson, place } from "./card.js";
 
 /**
+ * @import { Invoice } from "../../client/invoices.js"
  * @import { Bill } from "../../pay/bill.js"
- * @import { PlacedOrder } from "../data/orders.js"
+ * @import { Recipient } from "../../shared/invoice.js"
+ * @import { OrderItem, PlacedOrder } from "../data/orders.js"
  */
 
-/** @param {PlacedOrder} order */
-const heading = (order) =>
-  make(
-    "header",
+/**
+ * Who gets an order. One without a contact, as from a voice agent, goes to its customer, if the reader may know them.
+ *
+ * @param {PlacedOrder} order
+ * @returns {Promise<Recipient>}
+ */
+async function recipient(order) {
+  const phone = phoneOf(order);
+  if (order.contact || order.orderType === "dine-in" || !phone || !/^\+?\d+$/.test(phone)) return recipientOf(order);
+  const to = { ...recipientOf(order), name: order.customerName, phone };
+  // The kitchen needs its ticket even if the address cannot be read.
+  if (order.orderType === "delivery") await attempt(async () => to.address = addressOf(await ask(pathOf({ phone }))));
+  return to;
+}
+
+/** Paper is read in the restaurant, so it needs no name of a time zone. @param {number} time */
+const clock = (time) =>
+  new Intl.DateTimeFormat(locale, { timeStyle: "short", timeZone: zones.shown || undefined }).format(time);
+
+/** Where it goes, and when. @param {PlacedOrder} order */
+function whereAndWhen({ table, orderType, round, wantedAt, createdAt }) {
+  const place = table ? words.atTable(table) : words[`type_${orderType}`];
+  const time = wantedAt && (isSameDay(wantedAt, createdAt) ? clock : dayAndTime)(wantedAt);
+  return [
+    make("p.where", null, round && round > 1 ? `${place} · ${words.paper.round(round)}` : place),
+    time && make("p.where", null, words.paper.wantedAt(time)),
+  ];
+}
+
+/** For the rider, or for calling out. @param {PlacedOrder} order @param {Recipient} to */
+const reach = ({ contact, customerName }, { name = customerName, phone, address }) => [
+  make("p", null, [name, phone].filter(Boolean).join(" · ")),
+  address && make("p", null, make("b", null, address)),
+  contact?.note && make("p.lines", null, words.paper.forRider(contact.note)),
+];
+
+/** A note has a frame, because it may be about an allergy. @param {OrderItem} item */
+function dish({ quantity, dishName, size, options, customization }) {
+  const chosen = wishes({ size, options });
+  return make(
+    "li",
     null,
-    make("h1", null, nameOf(order)),
-    make("p", null, make("b", null, order.customerName ?? ""), place(order)),
-    make("time", null, dayAndTime(order.createdAt)),
-  );
-
-/** For the kitchen: large, without prices. @param {PlacedOrder} order */
-const ticket = (order) => [make("section.ticket", null, heading(order), ...dishesByPerson(order, "h2"))];
-
-/** One for each person's bag. @param {PlacedOrder} order */
-const labels = (order) => {
-  const people = bags(order);
-  return people.map(({ name, items }, index) =>
+    make("b", null, `${quantity} ×`),
     make(
-      "section.label",
+      "span",
       null,
-      make("h1", null, name ?? order.customerName ?? nameOf(order)),
-      make("p", null, `${nameOf(order)} · ${place(order)} · ${words.bag(index + 1, people.length)}`),
-      make("ul", null, ...items.map(dish)),
+      dishName,
+      chosen && make("small", null, chosen),
+      customization && make("strong.remark", null, customization),
+    ),
+  );
+}
+
+/** The dishes of each person, in the order in which they chose. @param {PlacedOrder} order */
+const bags = ({ items }) => [...Map.groupBy(items, ({ addedBy }) => addedBy)];
+
+/** What differs from a ticket that was printed earlier. @param {PlacedOrder} order */
+function changes({ changes = [] }) {
+  /** @param {OrderItem} item */
+  const text = (item) => `${item.quantity} × ${item.dishName}`;
+  const rows = changes.map(({ before, after, reason }) =>
+    make(
+      "p",
+      null,
+      make("s", null, text(before)),
+      ` → ${after ? text(after) : words.paper.removed}`,
+      make("small", null, reason),
     )
   );
-};
+  return rows.length > 0 && make("div.amended", null, make("h2", null, words.paper.changed), rows);
+}
 
-/** @param {PlacedOrder} order @param {Bill} [payments] */
-const bill = async (order, payments) => {
-  const settings = await ask("/settings");
-  keepTimeOf(settings.timeZone);
-  const { currency, charges = {} } = order;
-  const amounts = Object.entries(charges).map(([name, { amount }]) => [name, toMinor(amount, currency)]);
-  const whole = /** @type {any} */ (order);
-  const lines = linesOf(whole, whole.items, Object.fromEntries(amounts), toMinor(order.total, currency));
-  /** @param {string} name @param {number} amount */
-  const line = (name, amount) => make("tr", null, make("th", null, name), make("td", null, money(amount, currency)));
-  const items = order.items.map((item) => {
-    const cost = toMinor(item.price, currency) * item.quantity;
-    const row = line(`${item.quantity} × ${item.dishName}`, toMajor(cost, currency));
-    const extra = wishes(item);
-    if (extra) row.firstChild?.append(make("small", null, extra));
-    return row;
-  });
-  const owed = payments ? missingFor(payments, order) : 0;
-  const paid = toMajor(toMinor(order.total, currency) - toMinor(owed, currency), currency);
-  const settled = payments && paid > 0 ? [line(words.isPaid, paid), line(words.toPay, owed)] : [];
-  return [make(
-    "section.bill",
+/** For the kitchen: large, without prices. @param {PlacedOrder} order @param {Recipient} to */
+const ticket = (order, to) =>
+  make(
+    "section.ticket",
     null,
     make(
       "header",
       null,
-      settings.logo && make("img", { src: settings.logo, alt: "" }),
-      make("h1", null, settings.name ?? restaurant.name),
-      settings.address && make("p.lines", null, settings.address),
-      settings.phone && make("p", null, settings.phone),
-      settings.taxNumber && make("p", null, `${words.taxNumber}: ${settings.taxNumber}`),
+      make("h1", null, nameOf(order)),
+      order.status === "cancelled" && make("strong.remark", null, words.status_cancelled),
+      whereAndWhen(order),
+      order.startAt && make("p", null, words.paper.startAt(clock(order.startAt))),
+      reach(order, to),
+      make("time", null, dayAndTime(order.createdAt)),
     ),
-    make("p", null, `${words.billNumber} ${nameOf(order)} · ${dayAndTime(order.createdAt)}`),
-    make("p", null, [order.customerName, place(order)].filter(Boolean).join(" · ")),
-    make(
-      "table",
-      null,
-      make("tbody", null, ...items),
-      make("tbody", null, ...lines.map(({ text, amount }) => line(text, toMajor(amount, currency)))),
-      make("tfoot", null, line(words.total, order.total), ...settled),
-    ),
-    make("p", null, words.thanks),
-  )];
-};
+    changes(order),
+    bags(order).flatMap(([name, items], _, { length }) => [
+      length > 1 && make("h2", null, name ?? words.forAll),
+      make("ul", null, items.map(dish)),
+    ]),
+  );
 
-const kinds = { ticket, labels, bill };
+/** One for each person's bag. @param {PlacedOrder} order @param {Recipient} to */
+const labels = (order, to) =>
+  bags(order).map(([name, items], index, { length }) =>
+    make(
+      "section.label",
+      null,
+      make(
+        "header",
+        null,
+        make("h1", null, name ?? to.name ?? order.customerName ?? nameOf(order)),
+        make("p", null, `${nameOf(order)} · ${words.bag(index + 1, length)}`),
+        whereAndWhen(order),
+        reach(order, to),
+      ),
+      make("ul", null, items.map(dish)),
+    )
+  );
 
 /**
- * Opens the browser's print dialog with a paper.
+ * Invoices and credit notes of one order or table, each with the logo and room for a signature.
  *
- * @param {keyof typeof kinds} kind
- * @param {PlacedOrder} order
- * @param {Bill} [payments] What is paid already.
+ * @param {Invoice[]} invoices
+ * @param {PlacedOrder} order One that they are for.
+ * @param {Bill} [bill] What is paid already.
  */
-export const print = async (kind, order, payments) => printPages(await kinds[kind](order, payments));
+async function invoicePages(invoices, order, bill) {
+  const [{ logo }, to] = await Promise.all([ask("/settings"), recipient(order)]);
+  const { currency } = order;
+  return invoices.map((invoice, index) => {
+    const page = invoiceSheet(invoice, to);
+    if (logo) page.prepend(make("img", { src: logo, alt: "" }));
+    const rows = index < invoices.length - 1 ? [] : [
+      ...index > 0 ? [amountRow(words.invoice.balance, balance(invoices), currency)] : [],
+      ...bill && paid(bill) > 0
+        ? [amountRow(words.isPaid, paid(bill), currency), amountRow(words.toPay, bill.owed, currency)]
+        : [],
+    ];
+    page.querySelector("tfoot")?.append(...rows);
+    if (invoice.seller.taxNumber) page.append(make("p.signature", null, words.paper.signature));
+    if (invoice.kind === "invoice") page.append(make("p", null, words.thanks));
+    return page;
+  });
+}
+
+/**
+ * Opens the browser's print dialog with a paper. A bill is the order's invoice, which is issued if there is none yet, with its
+ * credit notes.
+ *
+ * @param {"ticket" | "labels" | "bill"} kind
+ * @param {PlacedOrder} order
+ * @param {Bill} [bill] What is paid already.
+ */
+export async function print(kind, order, bill) {
+  if (kind === "bill") return printPages(await invoicePages(await issueInvoice(ask, order.id), order, bill));
+  const to = await recipient(order);
+  return printPages(kind === "ticket" ? [ticket(order, to)] : labels(order, to));
+}
+
+/** Opens the browser's print dialog with one invoice or credit note. @param {Invoice} invoice */
+export async function printInvoice(invoice) {
+  const order = await ask(`/orders/${encodeURIComponent(invoice.orders[0].id)}`);
+  return printPages(await invoicePages([invoice], order));
+}
 
 /**
  * Opens the browser's print dialog with pages.

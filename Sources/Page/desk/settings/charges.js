@@ -13,12 +13,12 @@ import { symbol } from "../parts/price-field.js";
 
 /** @import { Field } from "../data/shared-record.js" */
 /** @typedef {{ name: string, rate: number }} Rate */
-/** @typedef {{ amount?: number, allocation?: string, rates?: Rate[] }} Charge */
+/** @typedef {{ amount?: number, allocation?: string, rates?: Rate[], included?: boolean }} Charge */
 
 /** @param {Charge} [charge] @returns {Charge} */
-const clean = ({ amount, allocation, rates } = {}) =>
+const clean = ({ amount, allocation, rates, included } = {}) =>
   rates && rates.length > 0
-    ? { rates: rates.map(({ name, rate }) => ({ name, rate })) }
+    ? { rates: rates.map(({ name, rate }) => ({ name, rate })), included: included || undefined }
     : { amount: amount ?? 0, allocation };
 
 /**
@@ -74,7 +74,10 @@ function taxField(currency) {
   let allocation;
   const rates = rowList(row, words.addTax, () => ({ name: "", rate: 0 }));
   const fixed = numberInput(words.fixedTax, 0, currency);
+  const box = make("input", { type: "checkbox" });
+  const included = make("label.option", null, box, make("b", null, words.taxIncluded));
   const show = () => {
+    included.hidden = rates.read().length === 0;
     fixed.element.hidden = fixed.read() === 0 || rates.read().length > 0;
     // A hidden field must not keep the form from being saved.
     fixed.input.disabled = fixed.element.hidden;
@@ -83,12 +86,13 @@ function taxField(currency) {
   return {
     name: "tax",
     label: words.tax,
-    element: make("div.all", null, rates.list, fixed.element, rates.add),
-    get: () => clean({ amount: fixed.read(), allocation, rates: rates.read() }),
+    element: make("div.all", null, rates.list, fixed.element, rates.add, included),
+    get: () => clean({ amount: fixed.read(), allocation, rates: rates.read(), included: box.checked }),
     set: (/** @type {Charge} */ charge) => {
       allocation = charge.allocation;
       fixed.write(charge.amount ?? 0);
       rates.write(charge.rates ?? []);
+      box.checked = charge.included ?? false;
       show();
     },
     clean,

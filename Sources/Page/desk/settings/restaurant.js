@@ -7,6 +7,7 @@ import { radioField, textField } from "../parts/fields.js";
 import { RecordForm, section } from "../parts/record-form.js";
 import { chargesRecord } from "./charges.js";
 import { hoursField } from "./hours.js";
+import { invoicesField } from "./invoices.js";
 import { colourField, logoField, Preview } from "./look.js";
 import { zoneField } from "./zone.js";
 
@@ -25,7 +26,8 @@ export function restaurantForm(member) {
   const [zone, hours] = [zoneField(), hoursField()];
   // Without accounts, everybody may order unless the restaurant says otherwise.
   const guests = radioField("guests", words.guests, words.guestRules, member.id ? "invited" : "anybody");
-  const fields = [name, address, phone, taxNumber, logo, colour, hours, zone, guests];
+  const invoices = invoicesField();
+  const fields = [name, address, phone, taxNumber, invoices, logo, colour, hours, zone, guests];
   const settings = new SharedRecord(fields, { path: "/settings", method: "PATCH", read: () => ask("/settings") });
   const charges = chargesRecord();
   const noCharges = make("p.hint", { hidden: true });
@@ -56,6 +58,7 @@ export function restaurantForm(member) {
       null,
       section(words.restaurant, name, address, phone, taxNumber),
       section(words.openingHours, hours, zone),
+      section(invoices.label, invoices),
     ),
     make(
       "div",

@@ -1,0 +1,65 @@
+import { hour } from "../../shared/days.js";
+import { make } from "../../shared/dom.js";
+import { locale } from "../../shared/text.js";
+import { latestDayEnd } from "../data/sales.js";
+import { words } from "../data/words.js";
+
+/** @import { Field } from "../data/shared-record.js" */
+/** @typedef {{ dayEndsAt: string, yearBeginsIn: number, prefix: string, footer: string }} InvoiceSettings */
+
+/** @param {Partial<InvoiceSettings>} [settings] @returns {InvoiceSettings} */
+const clean = ({ dayEndsAt = "", yearBeginsIn = 4, prefix = "", footer = "" } = {}) => ({
+  dayEndsAt,
+  yearBeginsIn,
+  prefix,
+  footer,
+});
+
+/** @param {number} wall @param {Intl.DateTimeFormatOptions} options */
+const text = (wall, options) => new Intl.DateTimeFormat(locale, { timeZone: "UTC", ...options }).format(wall);
+
+/** @param {string} name @param {HTMLElement} input @param {string} [hint] */
+const labelled = (name, input, hint) =>
+  make("div", null, make("label", null, make("span", null, name), input), hint && make("small.hint", null, hint));
+
+/** When the business day ends, and how invoices are numbered and end. @returns {Field} */
+export function invoicesField() {
+  const { invoiceSettings: texts } = words;
+  const hours = Array.from(
+    { length: latestDayEnd + 1 },
+    (_, index) => new Option(text(index * hour, { timeStyle: "short" }), `${String(index).padStart(2, "0")}:00`),
+  );
+  const months = Array.from(
+    { length: 12 },
+    (_, index) => new Option(text(Date.UTC(2024, index), { month: "long" }), `${index + 1}`),
+  );
+  const dayEnd = make("select", null, new Option(texts.afterClosing, ""), hours);
+  const month = make("select", null, months);
+  const prefix = make("input", { maxLength: 3, pattern: "[A-Za-z0-9]*", autocapitalize: "characters" });
+  const footer = make("textarea", { rows: 2, maxLength: 500 });
+  return {
+    name: "invoices",
+    label: words.takings.invoices,
+    element: make(
+      "div.all.invoicing",
+      null,
+      labelled(texts.dayEndsAt, dayEnd, texts.dayHint),
+      labelled(texts.yearBeginsIn, month),
+      labelled(texts.prefix, prefix, texts.prefixHint),
+      labelled(texts.footer, footer, texts.footerHint),
+    ),
+    get: () => ({
+      dayEndsAt: dayEnd.value,
+      yearBeginsIn: Number(month.value),
+      prefix: prefix.value.trim(),
+      footer: footer.value.trim(),
+    }),
+    set: (/** @type {InvoiceSettings} */ settings) => {
+      dayEnd.value = settings.dayEndsAt;
+      month.value = `${settings.yearBeginsIn}`;
+      prefix.value = settings.prefix;
+      footer.value = settings.footer;
+    },
+    clean,
+  };
+}

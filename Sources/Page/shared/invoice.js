@@ -1,0 +1,138 @@
+/**
+ * An invoice or a credit note, as staff print it and guests see it.
+ *
+ * @module
+ */
+
+import { sum } from "../client/money.js";
+import { addressText } from "./address.js";
+import { zoneNamed } from "./days.js";
+import { make } from "./dom.js";
+import { locale, percent, wishes, words } from "./text.js";
+
+/** @import { Invoice } from "../client/invoices.js" */
+
+/**
+ * What an invoice does not keep, because it may be erased.
+ *
+ * @typedef {object} Recipient
+ * @property {string} [name]
+ * @property {string} [phone]
+ * @property {string} [address]
+ * @property {number} [wantedAt]
+ */
+
+/**
+ * @param {{ contact?: import("../client/fulfilment.js").Contact, wantedAt?: number, orderType?: string }} order
+ * @returns {Recipient}
+ */
+export const recipientOf = ({ contact: { name, phone, deliveryAddress } = {}, wantedAt, orderType }) => ({
+  name,
+  phone,
+  address: orderType === "delivery" ? addressText(deliveryAddress) : undefined,
+  wantedAt,
+});
+
+/** With all decimals, so that a column of amounts lines up. @param {number} amount @param {string} currency */
+export const exactly = (amount, currency) =>
+  new Intl.NumberFormat(locale, { style: "currency", currency, currencyDisplay: "narrowSymbol" }).format(amount + 0);
+
+/** Whether a tax number has the form of India's. @param {string} number */
+const isGSTIN = (number) => /^\d\d[A-Z]{5}\d{4}[A-Z\d]{4}$/i.test(number);
+
+/** What it adds to the sales. @param {Invoice} invoice */
+export const effect = ({ kind, total }) => kind === "invoice" ? total : -total;
+
+/** What invoices less credit notes come to. @param {Invoice[]} invoices */
+export const balance = (invoices) => sum(invoices.map(effect), invoices[0].currency);
+
+/** @param {Invoice} invoice */
+export const titleOf = ({ kind, seller }) =>
+  words.invoice[kind === "credit_note" ? "creditNote" : seller.taxNumber ? "taxInvoice" : "plain"];
+
+/** @param {string} name @param {number} amount @param {string} currency @param {string} [detail] */
+export const amountRow = (name, amount, currency, detail) =>
+  make(
+    "tr",
+    null,
+    make("th", { scope: "row" }, name, detail && make("small", null, detail)),
+    make("td", null, exactly(amount, currency)),
+  );
+
+/** The dishes, the way from them to the taxable value, and from that to the total. @param {Invoice} invoice */
+function amounts(invoice) {
+  const { currency, items, taxes, discount, adjustment } = invoice;
+  const { invoice: texts } = words;
+  /** @param {string} name @param {number} amount */
+  const unlessZero = (name, amount) => amount !== 0 && amountRow(name, amount, currency);
+  const included = sum(taxes.filter(({ included }) => included).map(({ amount }) => amount), currency);
+  const dishes = items.map((item) => {
+    const each = Math.abs(item.quantity) > 1 && texts.each(exactly(item.price, currency));
+    const detail = [wishes(item), each].filter(Boolean).join(" · ");
+    return amountRow(`${item.quantity} × ${item.dishName}`, item.amount, currency, detail);
+  });
+  const isTaxed = taxes.length > 0;
+  return make(
+    "table",
+    null,
+    dishes.length > 0 && make("tbody", null, dishes),
+    make(
+      "tbody",
+      null,
+      dishes.length > 0 && (!isTaxed || invoice.itemsTotal !== invoice.taxableValue) &&
+        amountRow(texts.items, invoice.itemsTotal, currency),
+      unlessZero(words.discount, -discount),
+      unlessZero(dishes.length > 0 ? texts.adjustment : texts.refund, adjustment),
+      unlessZero(texts.lessIncluded, -included),
+      isTaxed && amountRow(texts.taxableValue, invoice.taxableValue, currency),
+      taxes.map(({ name, rate = 0, amount }) =>
+        amountRow(name ? `${name} ${percent(rate)}` : words.tax, amount, currency)
+      ),
+      unlessZero(texts.deliveryFee, invoice.delivery),
+      unlessZero(words.tip, invoice.tip),
+    ),
+    make("tfoot", null, amountRow(invoice.kind === "invoice" ? words.total : texts.credited, invoice.total, currency)),
+  );
+}
+
+/**
+ * @param {Invoice} invoice
+ * @param {Recipient} [recipient]
+ * @returns {HTMLElement}
+ */
+export function invoiceSheet(invoice, { name, phone, address, wantedAt } = {}) {
+  const { seller, table, corrects = [] } = invoice;
+  const { invoice: texts } = words;
+  /** @param {number} time @param {"short"} [timeStyle] */
+  const date = (time, timeStyle) =>
+    new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle, timeZone: zoneNamed(seller.timeZone) })
+      .format(time);
+  const numbers = invoice.orders.flatMap(({ number }) => number ? `#${number}` : []).join(", ");
+  const facts = [
+    [texts.number, invoice.number],
+    [texts.date, date(invoice.issuedAt, "short")],
+    [texts.against, corrects.map(({ number, issuedAt }) => `${number}, ${date(issuedAt)}`).join("\n")],
+    [texts.order, [numbers, table ? texts.table(table) : texts[invoice.orderType]].filter(Boolean).join(" · ")],
+    [texts.wantedAt, wantedAt && date(wantedAt, "short")],
+    [texts.to, [name, address, phone].filter(Boolean).join("\n")],
+  ];
+  return make(
+    "section.invoice",
+    null,
+    make(
+      "div.seller",
+      null,
+      make("b", null, seller.name),
+      [
+        seller.address,
+        seller.phone,
+        seller.taxNumber && `${isGSTIN(seller.taxNumber) ? "GSTIN" : texts.taxNumber}: ${seller.taxNumber}`,
+      ]
+        .map((text) => text && make("p", null, text)),
+    ),
+    make("h3", null, titleOf(invoice)),
+    make("dl", null, facts.flatMap(([term, text]) => text ? [make("dt", null, term), make("dd", null, text)] : [])),
+    amounts(invoice),
+    seller.footer && make("p", null, seller.footer),
+  );
+}
