@@ -175,9 +175,19 @@ def desk_tour(page: Page, server: Server) -> Iterator[str]:
     yield "correcting"
     close()
     close()
+    for served in server.ask("GET", f"{BASE}/orders?status=delivered&page_size=12")["orders"]:
+        server.ask("POST", f"{BASE}/orders/{served['id']}/invoices")
     page.locator("[data-view=figures]").click()
     page.locator(".tile").first.wait_for()
     yield "day"
+    page.locator(".invoices li button").first.click()
+    page.locator("dialog .invoice").wait_for()
+    yield "invoice"
+    close()
+    page.locator(".invoices .ways button").last.click()
+    page.locator("dialog form").wait_for()
+    yield "accountant"
+    close()
     press("week")
     page.locator(".tile").first.wait_for()
     yield "week"
