@@ -230,7 +230,7 @@ class Person:
     def begin(self, server: Server | Tunnel) -> str:
         """Starts an order and returns the link for others."""
         self.page.goto(server.url)
-        self.page.get_by_role("button", name="Order together").click()
+        self.page.get_by_role("button", name="Invite").click()
         self.introduce()
         link = self.page.locator(".link").inner_text()
         self.page.get_by_role("button", name="Close").click()
@@ -248,8 +248,8 @@ class Person:
 
     def introduce(self) -> None:
         """Enters the name, for which the page asks with the first dish."""
-        self.page.get_by_label("What shall we call you?").last.fill(self.name)
-        self.page.get_by_role("button", name="Go on").click()
+        self.page.get_by_label("Your name").last.fill(self.name)
+        self.page.get_by_role("button", name="Continue").click()
 
     @property
     def cart(self):

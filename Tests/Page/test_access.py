@@ -60,9 +60,9 @@ def test_an_order_by_keyboard_alone(server, person):
         raise AssertionError(f"nobody comes to {name} by Tab")
 
     asha.page.goto(server.url)
-    reach("Order together")
+    reach("Invite")
     keys.press("Enter")
-    asha.page.get_by_label("What shall we call you?").last.wait_for()
+    asha.page.get_by_label("Your name").last.wait_for()
     keys.type("Asha")
     keys.press("Enter")
     asha.page.locator(".link").wait_for()
@@ -70,9 +70,9 @@ def test_an_order_by_keyboard_alone(server, person):
     reach("Add Samosa")
     keys.press("Enter")
     expect(asha.cart).to_contain_text("Samosa")
-    reach("Place the order")
+    reach("Checkout")
     keys.press("Enter")
-    reach("Order now")
+    reach("Place order")
     keys.press("Enter")
     expect(asha.page.locator("order-receipt")).to_contain_text("Samosa")
 

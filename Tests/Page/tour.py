@@ -81,7 +81,7 @@ def tour(page: Page, server: Server) -> Iterator[str]:
     page.goto(server.url)
     page.locator("order-menu li").first.wait_for()
     yield "restaurant"
-    press("orderTogether")
+    press("invite")
     page.locator(".sheet input[name=name]").fill("Asha")
     yield "name"
     press("go")
@@ -119,7 +119,7 @@ def tour(page: Page, server: Server) -> Iterator[str]:
     server.ask("PATCH", "/v1/tenants/~sample/payment-settings", PAYMENTS)
     page.goto(server.url)
     page.locator("order-menu li").first.wait_for()
-    press("orderTogether")
+    press("invite")
     link = page.locator(".link").inner_text()
     press("close")
     page.locator(".add").first.click()

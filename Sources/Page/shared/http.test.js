@@ -8,7 +8,7 @@ const invalid = (detail) => new Refused({ code: "invalid_field", detail });
 
 Deno.test("a refusal is explained in the reader's language, without the names that programs use", () => {
   const old = new Refused({ code: "version_mismatch", detail: "there is no such record, and If-Match asks for one" });
-  same(reason(old), "Somebody else has just changed this. Look at it once more.");
+  same(reason(old), "Someone else has just changed this. Please review it.");
   same(reason(invalid("taxNumber must have 1 to 64 characters")), "Tax number must have 1 to 64 characters");
   same(reason(invalid("tax.rates[1].rate must be at most 100"), "Tax"), "Tax must be at most 100");
   same(reason(invalid("a kitchen that begins at once cannot cancel")), "A kitchen that begins at once cannot cancel");

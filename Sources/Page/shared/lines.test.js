@@ -32,12 +32,12 @@ const texts = (lines) => lines.map(({ text, amount }) => `${text} ${amount}`);
 Deno.test("a person's bill names what is rounded, and what they pay for others", () => {
   const order = orderOf([649, 45], "equal");
   const tea = order.items.slice(1);
-  same(texts(linesOf(order, tea, { tax: 225 }, 4725)), ["CGST 2.5 % 113", "SGST 2.5 % 113", "Rounding -1"]);
+  same(texts(linesOf(order, tea, { tax: 225 }, 4725)), ["CGST 2.5 % 113", "SGST 2.5 % 113", "Round off -1"]);
   same(texts(linesOf(order, tea, { tax: 1735 }, 36435)), [
-    "Share of others' dishes 30200",
+    "Share of others' items 30200",
     "CGST 2.5 % 868",
     "SGST 2.5 % 868",
-    "Rounding -1",
+    "Round off -1",
   ]);
   same(texts(linesOf(order, tea, {}, 0)), ["Paid by others -4500"]);
   same(texts(linesOf(order, order.items, { tax: 3470 }, 72870)), ["CGST 2.5 % 1735", "SGST 2.5 % 1735"]);

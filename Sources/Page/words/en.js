@@ -3,7 +3,6 @@ export default {
   // The restaurant's page
   orderTogether: "Order together",
   backToOrder: "Back to your order",
-  startHint: "One cart for all of you. Share the link, and everybody picks for themselves.",
   sampleMenu: "This is a sample menu.",
   /** @param {string} time @param {string} [day] Such as `tomorrow`, if it is not today. */
   closedUntil: (time, day) => `Closed now, opens ${day ? `${day} ` : ""}at ${time}`,
@@ -17,7 +16,7 @@ export default {
   search: "Search the menu",
   all: "All",
   onlyVeg: "Veg only",
-  nothingFound: "Nothing on the menu matches.",
+  nothingFound: "No dishes found.",
   soldOut: "Sold out",
   add: "Add",
   /** @param {string} dish */
@@ -25,8 +24,8 @@ export default {
   /** @param {string} price */
   from: (price) => `from ${price}`,
   veg: "Vegetarian",
-  nonVeg: "Not vegetarian",
-  egg: "With egg",
+  nonVeg: "Non-vegetarian",
+  egg: "Contains egg",
   vegan: "Vegan",
   spicy: "Spicy",
   fewer: "One less",
@@ -34,21 +33,21 @@ export default {
 
   // A dish
   size: "Size",
-  note: "Anything to say to the kitchen?",
+  note: "Add a cooking request",
   notePlaceholder: "Less spicy, no onions …",
-  pickOne: "Pick one",
+  pickOne: "Select 1",
   /** @param {number} least @param {number} most */
-  pick: (least, most) => least === 0 ? `Up to ${most}` : least === most ? `Pick ${most}` : `Pick ${least} to ${most}`,
-  extras: "Extras",
-  optional: "If you like",
+  pick: (least, most) => least === 0 ? `Select up to ${most}` : `Select ${least}${least < most ? ` to ${most}` : ""}`,
+  extras: "Add-ons",
+  optional: "Optional",
   /** @param {string} price */
   addFor: (price) => `Add for ${price}`,
   close: "Close",
 
   // People
-  yourName: "What shall we call you?",
-  nameHint: "So that the others know whose dish it is.",
-  go: "Go on",
+  yourName: "Your name",
+  nameHint: "So everyone can see who added what.",
+  go: "Continue",
   you: "You",
   choosing: "choosing",
   done: "done",
@@ -59,47 +58,47 @@ export default {
   // The cart
   cart: "Cart",
   /** @param {number} count */
-  dishes: (count) => count === 1 ? "1 dish" : `${count} dishes`,
-  emptyCart: "Nothing here yet. Whoever adds a dish first gets to brag.",
+  dishes: (count) => count === 1 ? "1 item" : `${count} items`,
+  emptyCart: "Your cart is empty. Add something from the menu.",
   yourShare: "Your share",
   imDone: "I'm done",
-  stillChoosing: "Wait, one more",
+  stillChoosing: "Add more",
   total: "Total",
   /** @param {string} dish */
-  removed: (dish) => `${dish} is off the cart`,
+  removed: (dish) => `Removed ${dish}`,
   undo: "Undo",
   tax: "Taxes",
-  delivery: "Delivery",
+  delivery: "Delivery fee",
   tip: "Tip",
   discount: "Discount",
-  rounding: "Rounding",
-  ofOthers: "Share of others' dishes",
+  rounding: "Round off",
+  ofOthers: "Share of others' items",
   byOthers: "Paid by others",
-  items: "Your dishes",
-  part: "Your part of the dishes",
-  amount: "As agreed",
+  items: "Your items",
+  part: "Your part of the items",
+  amount: "Agreed amount",
   /** @param {string} name */
   paysFor: (name) => `For ${name}`,
   /** @param {string} name */
   paidBy: (name) => `${name} pays`,
 
   // Who pays what
-  split: "Who pays what",
-  split_itemized: "Everybody their own",
-  split_equal: "The same for all",
-  split_custom: "Amounts",
-  split_percentage: "Percent",
-  split_shares: "Parts",
-  payForAll: "I pay for everybody",
+  split: "Split the bill",
+  split_itemized: "By item",
+  split_equal: "Equally",
+  split_custom: "By amount",
+  split_percentage: "By percentage",
+  split_shares: "By shares",
+  payForAll: "I'll pay for everyone",
   /** @param {string} names */
   paysNothing: (names) => `${names} would pay nothing`,
-  splitStays: "The numbers do not add up. Nothing has changed.",
+  splitStays: "The amounts don't add up, so the split has not changed.",
   treat: "I'll pay",
   /** @param {string} name */
   treatOne: (name) => `I'll pay for ${name}`,
   youPay: "You pay",
   /** @param {string} amount */
-  missing: (amount) => amount ? `${amount} is missing` : "Somebody has to pay",
+  missing: (amount) => amount ? `${amount} left to assign` : "Someone has to pay",
   /** @param {string} amount */
   tooMuch: (amount) => `${amount} too much`,
 
@@ -107,76 +106,76 @@ export default {
   /** @param {string} name @param {string} dish */
   added: (name, dish) => `${name} added ${dish}`,
   /** @param {string} name */
-  joined: (name) => `${name} is here`,
+  joined: (name) => `${name} joined`,
   /** @param {string} name */
   isDone: (name) => `${name} is done choosing`,
   /** @param {string} name @param {string} dish */
-  tookAway: (name, dish) => `${name} has taken ${dish} out of the cart`,
+  tookAway: (name, dish) => `${name} removed ${dish} from the cart`,
 
   // Inviting
   invite: "Invite",
-  inviteTitle: "Get everybody in",
-  inviteHint: "Whoever has the link can add dishes. No account, no app.",
-  copy: "Copy the link",
+  inviteTitle: "Invite people",
+  inviteHint: "Anyone with the link can add items. No account or app needed.",
+  copy: "Copy link",
   copied: "Copied",
   share: "Share",
   whatsApp: "WhatsApp",
-  newLink: "Stop this link, make another",
-  hostInvites: "Ask the host to invite them",
+  newLink: "Reset link",
+  hostInvites: "Ask the host to send an invite",
   /** @param {string} restaurant */
   invitation: (restaurant) => `We are ordering from ${restaurant}. Pick what you like:`,
-  remind: "Remind them",
+  remind: "Send a reminder",
   /** @param {string} restaurant */
   reminder: (restaurant) => `We are about to order from ${restaurant}. What would you like?`,
   /** @param {string} names */
-  reminded: (names) => `We have asked ${names}`,
+  reminded: (names) => `Reminder sent to ${names}`,
   qr: "QR code of the link",
 
   // Notifications
   tellMe: "Yes",
-  tellLater: "Shall we tell you when it is ordered and ready?",
-  tellWhenReady: "Tell me when it is ready",
-  tellOfCircles: "Tell me when my group orders",
-  youAreTold: "We will tell you",
-  tellMeWhen: "Tell me when …",
+  tellLater: "Get notified when the order is placed and ready?",
+  tellWhenReady: "Notify me when it's ready",
+  tellOfCircles: "Notify me when my group orders",
+  youAreTold: "Notifications are on",
+  tellMeWhen: "Notify me when …",
   notice_invited: "my group orders",
   notice_choose: "the others are waiting for me",
-  notice_deadline: "ten minutes are left",
+  notice_deadline: "10 minutes are left",
   notice_placed: "the order is placed",
-  notice_due: "my share is due",
-  notice_ready: "it is ready",
-  notAllowed: "Your browser blocks this. Allow notifications in its settings for this site.",
-  noPushes: "Your browser cannot do this right now",
+  notice_due: "my payment is due",
+  notice_ready: "the order is ready",
+  notAllowed: "Notifications are blocked. Allow them in your browser's settings for this site.",
+  noPushes: "Notifications are not available right now",
 
   // Connection
-  comingBack: "Coming back …",
+  comingBack: "Reconnecting …",
   offline: "You are offline",
   notReached: "You are offline, or the server cannot be reached.",
-  noReply: "The server has not answered, so this may not have arrived. Check it, and try again.",
+  noReply: "No reply from the server, so this may not have gone through. Please check and try again.",
   tryAgain: "Try again",
-  refused: "You cannot get in here",
-  askForLink: "To come in, ask for the invitation link",
+  refused: "You can't join this order",
+  askForLink: "Ask for the invite link to join this order",
 
   // The host
-  options: "For the host",
-  deadline: "Until when?",
-  noDeadline: "No end",
+  options: "Host options",
+  deadline: "Order deadline",
+  noDeadline: "No deadline",
   /** @param {number} minutes */
   inMinutes: (minutes) => `${minutes} min`,
   /** @param {string} time */
   until: (time) => `until ${time}`,
-  orderThen: "Place the order by itself then",
-  perPerson: "Each may choose for up to",
+  orderThen: "Place the order automatically at the deadline",
+  perPerson: "Spending limit per person",
   noLimit: "no limit",
   moreLimits: "More limits",
-  maxTotal: "All together up to",
-  maxParticipants: "People, at most",
-  maxItems: "Lines in the cart, at most",
-  noAmount: "That is no amount",
-  closeCart: "Close the cart",
-  isClosed: "Cart closed",
-  openCart: "Open the cart again",
-  onlyOwn: "Everybody changes only their own dishes",
+  maxTotal: "Spending limit for the order",
+  maxParticipants: "Maximum people",
+  maxItems: "Maximum items",
+  noAmount: "Enter a valid number",
+  closeCart: "Lock cart",
+  isClosed: "Cart locked",
+  openCart: "Unlock cart",
+  onlyOwn: "People can only edit their own items",
   host: "Host",
   /** @param {string} name @param {string} time */
   hostAway: (name, time) => `Your host ${name} has been away since ${time}.`,
@@ -193,35 +192,35 @@ export default {
   gotIt: "Got it",
   handOver: "Make host",
   remove: "Remove",
-  cancelOrder: "Cancel this order",
+  cancelOrder: "Cancel order",
   /** @param {number} count */
   sureToCancel: (count) =>
-    count === 1 ? "The dish in the cart will not be ordered." : `The ${count} dishes in the cart will not be ordered.`,
-  place: "Place the order",
-  placeTitle: "Ready to order?",
+    count === 1 ? "The item in the cart will not be ordered." : `The ${count} items in the cart will not be ordered.`,
+  place: "Checkout",
+  placeTitle: "Review your order",
   /** @param {string} names */
-  notChosen: (names) => `${names} has nothing yet`,
+  notChosen: (names) => `No items yet from ${names}`,
   /** @param {string} names */
-  overLimit: (names) => `${names} chose for more than you allow`,
+  overLimit: (names) => `Over the spending limit: ${names}`,
   /** @param {string} names */
   notDone: (names) => `${names} may still be choosing`,
   /** @param {number} minutes */
-  hurry: (minutes) => `${minutes} min left, and you have not picked anything yet`,
-  hasChanged: "The cart has changed. Look at it once more.",
-  keepWaiting: "Wait for them",
-  orderNow: "Order now",
-  placed: "Ordered!",
-  progress: "How far it is",
-  status_pending: "The restaurant looks at it",
-  status_confirmed: "The restaurant has said yes",
-  status_preparing: "It is being cooked",
-  status_ready: "It is ready",
-  status_delivered: "It is there. Enjoy!",
-  status_cancelled: "The restaurant could not take it",
-  placedHint: "The kitchen has it.",
+  hurry: (minutes) => `${minutes} min left, and you haven't added anything yet`,
+  hasChanged: "The cart has changed. Please review it.",
+  keepWaiting: "Go back",
+  orderNow: "Place order",
+  placed: "Order placed!",
+  progress: "Order status",
+  status_pending: "Waiting for the restaurant",
+  status_confirmed: "Order accepted",
+  status_preparing: "Preparing your food",
+  status_ready: "Your order is ready",
+  status_delivered: "Enjoy your meal!",
+  status_cancelled: "The restaurant cancelled this order",
+  placedHint: "Sent to the restaurant.",
   cancelled: "This order was cancelled.",
-  expired: "This order has run out of time.",
-  newOrder: "Start another one",
+  expired: "This order has expired.",
+  newOrder: "Start a new order",
   print: "Print",
   invoice: {
     plain: "Invoice",
@@ -255,41 +254,41 @@ export default {
 
   // Paying one's share. First what the host reads before placing the order.
   /** @param {string} time Such as `15 minutes`. */
-  payWithin: (time) => `Everybody then has ${time} to pay their share here.`,
+  payWithin: (time) => `Everyone then has ${time} to pay their share.`,
   /**
    * When the kitchen begins. The host's name is missing if the reader is the host.
    *
    * @type {Record<"finalized" | "paid" | "vouched", (host?: string) => string>}
    */
   kitchenRules: {
-    finalized: () => "The kitchen begins at once.",
-    paid: () => "The kitchen begins when everybody has paid.",
+    finalized: () => "The kitchen starts right away.",
+    paid: () => "The kitchen starts once everyone has paid.",
     vouched: (host) =>
-      `The kitchen begins when everybody has paid, or when ${host ? `${host} vouches` : "you vouch"} for the rest.`,
+      `The kitchen starts once everyone has paid, or ${host ? `${host} guarantees` : "you guarantee"} the rest.`,
   },
-  elseYours: "You pay what is missing after that.",
+  elseYours: "After that, you pay any unpaid amount.",
   /** @param {string} time */
   elseYoursFor: (time) =>
-    `You pay what is missing after that. If it is still missing ${time} later, the order is cancelled, and everybody ` +
-    "gets their money back.",
-  elseCancelled: "If anything is missing after that, the order is cancelled, and everybody gets their money back.",
-  payHere: "You pay it here, as soon as the order is placed.",
-  nearlyPlaced: "Almost ordered",
-  nowPay: "That's the order. Now everybody pays their share.",
+    `After that, you pay any unpaid amount. If it is still unpaid ${time} later, the order is cancelled and all ` +
+    "payments are refunded.",
+  elseCancelled: "If anything is unpaid after that, the order is cancelled and all payments are refunded.",
+  payHere: "You pay after the order is placed.",
+  nearlyPlaced: "Almost done",
+  nowPay: "Order confirmed. Now everyone pays their share.",
   /** @param {string} amount */
   pay: (amount) => `Pay ${amount}`,
   payOtherwise: "Pay another way",
   notPaidYet: "I have not paid yet",
   /** @param {string} amount */
   payHow: (amount) => `How do you want to pay ${amount}?`,
-  way_till: "At the till",
-  wayHint_till: "In cash or by card, at the restaurant",
+  way_till: "At the counter",
+  wayHint_till: "Pay at the restaurant",
   way_upi: "UPI",
-  wayHint_upi: "In your UPI app",
+  wayHint_upi: "With any UPI app",
   way_stripe: "Card",
-  wayHint_stripe: "On Stripe's page",
-  way_razorpay: "UPI, card or bank",
-  wayHint_razorpay: "On Razorpay's page",
+  wayHint_stripe: "Via Stripe",
+  way_razorpay: "UPI, card or net banking",
+  wayHint_razorpay: "Via Razorpay",
   payElsewhere: "Pay in a new tab",
   /** @param {string} amount */
   payByUPI: (amount) => `Pay ${amount} by UPI`,
@@ -299,16 +298,16 @@ export default {
   otherPhone: "Pay with another phone",
   /** @param {string} amount @param {string} name */
   sendTo: (amount, name) => `Send ${amount} to ${name}:`,
-  copyAddress: "Copy the UPI ID",
+  copyAddress: "Copy UPI ID",
   pasteAddress: "In your UPI app, choose to pay a UPI ID. Paste it there, and enter the amount.",
-  ifAppRefuses: "If your app refuses, pay to this UPI ID instead.",
-  reference: "Paid? Then enter the bank's reference",
+  ifAppRefuses: "If that doesn't work in your app, pay to this UPI ID instead.",
+  reference: "Paid? Enter the UPI reference number",
   referenceHint: "12 digits. Your app shows them with the payment, as UTR, UPI reference or UPI transaction ID.",
   havePaid: "I have paid",
-  goOnWithUPI: "Go on with UPI",
-  enterReference: "Enter the bank's reference",
+  goOnWithUPI: "Continue with UPI",
+  enterReference: "Enter UPI reference number",
   /** @param {string} names */
-  withShareOf: (names) => `With the share of ${names}`,
+  withShareOf: (names) => `Includes the share of ${names}`,
   /**
    * How it stands with a share. The name is that of whoever pays it.
    *
@@ -319,65 +318,63 @@ export default {
     free: () => "You have nothing to pay.",
     covered: (payer) => `${payer} pays for you.`,
     paid: () => "You have paid. Thank you!",
-    owes: (_, time) => time ? `Pay by ${time}, and you are done.` : "Pay it now, and you are done.",
-    till: (name) => `Pay at the till, and say your name: ${name}.`,
-    upi: () => "Have you paid by UPI? Then the restaurant still needs the bank's reference.",
-    awaited: () => "Waiting for your payment to arrive …",
-    unfinished: () => "Your payment has not arrived. If you stopped before the end, go on with it.",
-    claimed: () => "The restaurant is checking your payment. There is nothing more to do.",
-    notFound: () => "The restaurant has not found your payment. If you have paid, enter the reference again.",
-    failed: () => "The payment failed, and you have paid nothing.",
+    owes: (_, time) => time ? `Please pay by ${time}.` : "Please pay now.",
+    till: (name) => `Pay at the counter. Just give your name: ${name}.`,
+    upi: () => "Paid by UPI? The restaurant still needs the UPI reference number.",
+    awaited: () => "Waiting for your payment …",
+    unfinished: () => "We haven't received your payment. If you didn't finish it, you can continue.",
+    claimed: () => "The restaurant is checking your payment. You're all set.",
+    notFound: () => "The restaurant couldn't find your payment. If you have paid, enter the reference again.",
+    failed: () => "Payment failed. You have not been charged.",
     cancelled: () => "",
   },
   /** @param {string} amount */
-  refund_open: (amount) => `${amount} is on its way back to you.`,
+  refund_open: (amount) => `Your refund of ${amount} is on its way.`,
   /** @param {string} amount */
-  refund_byHand: (amount) => `The restaurant will give you ${amount} back.`,
+  refund_byHand: (amount) => `The restaurant will refund you ${amount}.`,
   /** @param {string} amount */
-  refund_done: (amount) => `You got ${amount} back.`,
+  refund_done: (amount) => `You were refunded ${amount}.`,
   /** @param {string} amount */
-  refund_sent: (amount) => `${amount} was sent back to you. Your bank can take 5 to 10 working days to show it.`,
+  refund_sent: (amount) => `${amount} has been refunded. It can take 5 to 10 working days to reach your account.`,
   /** @param {string} amount */
-  paidLate: (amount) =>
-    `Have you already paid ${amount} by UPI? Then enter the bank's reference, so that it is not lost.`,
+  paidLate: (amount) => `Already paid ${amount} by UPI? Enter the UPI reference number so the restaurant can find it.`,
   /** In the line of a participant. @param {string} amount */
-  getsBack: (amount) => `${amount} goes back`,
+  getsBack: (amount) => `${amount} to be refunded`,
   /** @param {string} amount */
-  gotBack: (amount) => `${amount} went back`,
-  allGetBack: "Everybody gets their money back.",
-  nothingPaid: "Nobody had paid anything.",
+  gotBack: (amount) => `${amount} refunded`,
+  allGetBack: "All payments will be refunded.",
+  nothingPaid: "No payments were made.",
   cancelledPart: "Cancelled",
   hasPaid: "paid",
   hasNotPaid: "not paid yet",
-  stillToPay: "Still to pay",
+  stillToPay: "Amount due",
   /** @param {string} restaurant */
   payReminder: (restaurant) => `Our order from ${restaurant} is waiting for your share. Pay it here:`,
   /** @param {string} time @param {string} host */
-  hostsAt: (time, host) => `${host} pays what is missing after ${time}.`,
+  hostsAt: (time, host) => `After ${time}, ${host} pays any unpaid amount.`,
   /** @param {string} time */
-  yoursAt: (time) => `You pay what is missing after ${time}.`,
+  yoursAt: (time) => `After ${time}, you pay any unpaid amount.`,
   /** @param {string} time */
-  cancelledAt: (time) =>
-    `If anything is missing after ${time}, the order is cancelled, and everybody gets their money back.`,
-  coverAll: "Cover what is missing",
+  cancelledAt: (time) => `If anything is unpaid after ${time}, the order is cancelled and all payments are refunded.`,
+  coverAll: "Pay the rest",
   /** @param {string} names */
   coverTitle: (names) => `Pay for ${names}?`,
   /** @param {string} amount */
   coverMeans: (amount) => `${amount} is added to your share, and they have nothing to pay.`,
   cover: "Add it to my share",
-  vouch: "Start the kitchen now",
-  iVouch: "I vouch",
-  vouchTitle: "Vouch for the rest?",
+  vouch: "Start cooking now",
+  iVouch: "I guarantee it",
+  vouchTitle: "Guarantee the rest?",
   /** @param {string} names @param {string} amount */
-  vouchMeans: (names, amount) => `The kitchen begins now. ${names} can still pay the missing ${amount}.`,
-  cancelMeans: "Nothing is cooked, and everybody gets their money back.",
+  vouchMeans: (names, amount) => `The kitchen starts now. ${names} can still pay the remaining ${amount}.`,
+  cancelMeans: "Nothing is cooked, and all payments are refunded.",
   notNow: "Not now",
 
   // A customer's own circles and orders
   mine: "My orders",
   /** @param {string} name */
   hello: (name) => `Hello, ${name}`,
-  toTheMenu: "To the menu",
+  toTheMenu: "View menu",
   oldLink: "This link is no longer valid. Ask the restaurant for a new one.",
   welcomeBack: "Welcome back",
   /** @param {string} dishes */
@@ -422,13 +419,13 @@ export default {
   theirName: "Their name",
   newCircle: "New group",
   create: "Create",
-  circleName: "What is it called?",
+  circleName: "Group name",
   circleExample: "Home, Friday lunch …",
   searchOrders: "Search your orders",
-  noOrders: "Nothing here yet.",
+  noOrders: "No orders yet.",
   older: "Show older orders",
-  mineAgain: "Order my dishes again",
-  allAgain: "Order everything again",
+  mineAgain: "Reorder my items",
+  allAgain: "Reorder",
   /** @param {string} dishes */
   gone: (dishes) => `Not available right now: ${dishes}`,
 
@@ -436,30 +433,30 @@ export default {
   partSoldOut: (part) => `Sold out: ${part}`,
   changeDish: "Change",
   /** @param {string} dishes */
-  soldOutInCart: (dishes) => `Just sold out: ${dishes}. Please change your cart.`,
+  soldOutInCart: (dishes) => `Just sold out: ${dishes}. Please update your cart.`,
   /** @param {string} dishes */
-  leftOut: (dishes) => `Sold out, so left out and not charged: ${dishes}`,
-  noteHasExtra: "Your note asks for an extra. Choose extras above, and use the note for other wishes.",
-  noteSoldOut: "Your note asks for an extra that is sold out.",
+  leftOut: (dishes) => `Sold out, so removed and not charged: ${dishes}`,
+  noteHasExtra: "Your note asks for an add-on. Select add-ons above, and use the note for other requests.",
+  noteSoldOut: "Your note asks for an add-on that is sold out.",
 
   // Refusals
   /** By the server's code, where its own message is for programmers. @type {Record<string, string>} */
   problems: {
-    unauthorized: "Your access has ended. Open your link again.",
+    unauthorized: "Your session has expired. Open your link again.",
     forbidden: "You are not allowed to do this.",
-    rate_limited: "That was too much at once. Wait a moment, and try again.",
-    overloaded: "It is very busy right now. Try again in a moment.",
-    store_unavailable: "The server cannot do this right now. Try again in a moment.",
+    rate_limited: "Too many requests. Wait a moment and try again.",
+    overloaded: "We're very busy right now. Try again in a moment.",
+    store_unavailable: "The service is unavailable right now. Try again in a moment.",
     starting: "The server is starting. Try again in a moment.",
-    internal_error: "The server has a fault. Try again later.",
+    internal_error: "Something went wrong on our side. Try again later.",
     too_large: "This is too large for the server.",
-    version_mismatch: "Somebody else has just changed this. Look at it once more.",
-    invitation_not_found: "This link does not work any more. Ask for a new one.",
-    removed: "The host has taken you out of this order. Ask for a new link.",
+    version_mismatch: "Someone else has just changed this. Please review it.",
+    invitation_not_found: "This link no longer works. Ask for a new one.",
+    removed: "The host removed you from this order. Ask for a new link.",
     order_ended: "This order has ended.",
     too_many_orders: "Too many orders were started from here. Try again later, or ask the staff.",
-    too_many_circles: "That would be too many groups. Use one that is there, or try again tomorrow.",
-    too_many_invitations: "That is too many invitations for now. Send your link to more people, or try again tomorrow.",
+    too_many_circles: "You have too many groups. Use an existing one, or try again tomorrow.",
+    too_many_invitations: "Too many invites for now. Send your link to more people, or try again tomorrow.",
     menu_not_found: "This restaurant has no menu yet.",
     nothing_owed: "There is nothing left to pay.",
   },
@@ -473,26 +470,26 @@ export default {
   },
   /** What to do about a field that was refused. @type {Record<string, string>} */
   fieldRules: {
-    "upi.address": "This is no UPI address. It looks like name@bank; or paste the text of your QR code.",
+    "upi.address": "Enter a UPI ID such as name@bank, or paste the text of your QR code.",
     timeZone: "Choose a time zone from the list.",
     logo: "This picture cannot be used. Choose another one.",
     openingHours: "Opening hours need at least one day, and both times.",
   },
   /** @param {string} field @param {string} rule The server's, in English: `must have 10 digits`. */
   wrongField: (field, rule) => `${field} ${rule}`,
-  refusedDish: "That did not work",
+  refusedDish: "Something went wrong",
   refusals: {
     host_present: "The host was here a moment ago",
-    invalid_price: "This dish has a new price. Add it again.",
-    limit_exceeded: "That is more than the host allows",
-    order_locked: "The host has closed the cart",
-    order_finalized: "The order is on its way already",
+    invalid_price: "The price of this item has changed. Please add it again.",
+    limit_exceeded: "That is over the limit for this order",
+    order_locked: "The host has locked the cart",
+    order_finalized: "The order has already been placed",
     order_cancelled: "The order was cancelled",
-    order_expired: "The order has run out of time",
-    dish_unavailable: "That is sold out",
-    not_your_item: "Only whoever has chosen it may change it",
+    order_expired: "The order has expired",
+    dish_unavailable: "This item is sold out",
+    not_your_item: "Only the person who added this item can change it",
   },
-  takenOut: "The host has taken you out of this order",
+  takenOut: "The host removed you from this order",
   /** @param {string} dishes */
-  tooLate: (dishes) => `Too late for the kitchen: ${dishes}`,
+  tooLate: (dishes) => `Added too late, so not ordered: ${dishes}`,
 };

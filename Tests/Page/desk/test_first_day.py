@@ -54,7 +54,7 @@ def test_the_first_menu_replaces_the_sample_from_which_somebody_has_ordered(serv
     assert [item["price"] for item in server.ask("GET", room)["data"]["items"]] == [100]
 
 
-@pytest.mark.parametrize(("address", "way"), [("q123@ybl", "Copy the UPI ID"), (QR, "Open your UPI app")])
+@pytest.mark.parametrize(("address", "way"), [("q123@ybl", "Copy UPI ID"), (QR, "Open your UPI app")])
 def test_a_guest_gets_the_way_that_works_for_the_upi_address(server, person, address, way):
     base = "/v1/tenants/~sample"
     server.ask("PATCH", f"{base}/payment-settings", {"ways": ["upi"], "upi": {"address": address, "name": "Spice"}})
@@ -62,13 +62,13 @@ def test_a_guest_gets_the_way_that_works_for_the_upi_address(server, person, add
     page = asha.page
     asha.begin(server)
     asha.add("Samosa")
-    press(page, "Place the order")
-    press(page, "Order now")
+    press(page, "Checkout")
+    press(page, "Place order")
     page.get_by_role("button", name="Pay ₹").click()
     expect(page.locator(".upi .main")).to_have_text(way)
     link = page.get_by_role("link", name="Open your UPI app").get_attribute("href")
     assert ("&mc=5812" in link) == (address == QR)
-    press(page, "Copy the UPI ID")
+    press(page, "Copy UPI ID")
     expect(page.get_by_role("button", name="Copied")).to_be_visible()
     assert page.evaluate("navigator.clipboard.readText()") == "q123@ybl"
 
@@ -92,8 +92,8 @@ def test_why_a_form_was_not_saved_is_on_the_screen(server, person):
     page.goto(f"{server.url}/desk#settings")
     page.get_by_label("Phone").fill("080 1")
     for answer, text in [
-        ({"status": 502, "body": "<h1>Bad Gateway</h1>"}, "may not have arrived"),
-        ({"status": 503, "json": {"code": "store_unavailable", "detail": "SQLITE_IOERR"}}, "cannot do this right now"),
+        ({"status": 502, "body": "<h1>Bad Gateway</h1>"}, "may not have gone through"),
+        ({"status": 503, "json": {"code": "store_unavailable", "detail": "SQLITE_IOERR"}}, "unavailable right now"),
         ({"status": 422, "json": {"code": "invalid_field", "detail": "timeZone must be a name"}}, "Choose a time zone"),
         ({"status": 422, "json": {"code": "invalid_field", "detail": "taxNumber is too long"}}, "Tax number is too"),
     ]:
@@ -108,5 +108,5 @@ def test_a_wrong_address_leads_back_to_the_menu(server, person):
     asha.page.goto(f"{server.url}/menu.pdf")
     expect(asha.page.get_by_role("heading")).to_have_text("There is no page at this address")
     check(asha.page)
-    asha.page.get_by_role("link", name="To the menu").click()
-    expect(asha.page.get_by_role("button", name="Order together")).to_be_visible()
+    asha.page.get_by_role("link", name="View menu").click()
+    expect(asha.page.get_by_role("button", name="Invite")).to_be_visible()

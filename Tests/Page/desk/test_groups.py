@@ -51,9 +51,9 @@ def test_staff_choose_and_order_for_a_group(desk, person, order):
     group.click()
     press(page, "Add a dish for Ravi")
     page.get_by_role("searchbox").fill("bir")
-    press(page, "Not vegetarian Chicken Biryani ₹299")
+    press(page, "Non-vegetarian Chicken Biryani ₹299")
     page.get_by_label("Full").check()
-    page.get_by_role("textbox", name="Anything to say").fill("less spicy")
+    page.get_by_role("textbox", name="Add a cooking request").fill("less spicy")
     check(page)
     press(page, "Add for ₹549")
     press(page, "Close")
@@ -66,7 +66,7 @@ def test_staff_choose_and_order_for_a_group(desk, person, order):
     expect(ravi).to_contain_text("Full · less spicy")
     check(page)
     press(page, "Place the order")
-    press(page, "Order now")
+    press(page, "Place order")
     expect(page.get_by_text("No group is ordering now")).to_be_visible()
     placed = desk.ask("GET", f"{BASE}/collaborative-orders/{order}/orders")["orders"]
     assert [(item["dishName"], item["addedBy"], item["price"]) for item in placed[0]["items"]] == [
@@ -84,7 +84,7 @@ def test_an_order_that_has_just_changed_is_not_placed(desk, staff, order):
     expect(page.get_by_text("1 dish for ₹249.50")).to_be_visible()
     item = {"phone": "9876543211", "dishName": "Dal Makhani"}
     desk.ask("POST", f"{BASE}/collaborative-orders/{order}/items", item)
-    press(page, "Order now")
+    press(page, "Place order")
     expect(page.get_by_text("The guests have just changed something")).to_be_visible()
     expect(page.get_by_text("2 dishes · ₹499").last).to_be_visible()
     assert desk.ask("GET", f"{BASE}/collaborative-orders/{order}")["status"] == "active"

@@ -217,7 +217,7 @@ def test_the_owner_corrects_a_file_and_guests_see_no_sign_where_nobody_gave_one(
     press(page, "All veg · Rice & more")
     expect(sheet).to_contain_text("because it names prawn")
     expect(page.get_by_role("button", name="All veg · Rice & more")).to_be_focused()
-    page.get_by_label("Food type · Eggnog").select_option("With egg")
+    page.get_by_label("Food type · Eggnog").select_option("Contains egg")
     expect(sheet).to_contain_text("2 dishes have no mark")
     page.get_by_label("Size 1/2").fill("Half plate")
     page.get_by_label("Size 1/2").press("Enter")
@@ -231,7 +231,7 @@ def test_the_owner_corrects_a_file_and_guests_see_no_sign_where_nobody_gave_one(
     expect(page.get_by_role("switch")).to_have_count(4)
     page.get_by_role("button", name="Prawn Pulao").click()
     expect(page.get_by_label("No mark")).to_be_checked()
-    page.get_by_label("Not vegetarian", exact=True).last.check()
+    page.get_by_label("Non-vegetarian", exact=True).last.check()
     press(page, "Save")
     expect(sheet).to_have_count(0)
     marks = [(dish["type"], dish.get("diet"), dish.get("unmarked")) for dish in dishes(desk).values()]

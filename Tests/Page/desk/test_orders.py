@@ -34,8 +34,8 @@ def test_from_the_guests_tap_to_the_kitchen_and_back(server, person):
     meet(server, asha, mia)
     kitchen = person("Ravi", **TABLET)
     kitchen.page.goto(f"{server.url}/desk")
-    asha.page.get_by_role("button", name="Place the order").click()
-    asha.page.get_by_role("button", name="Order now").click()
+    asha.page.get_by_role("button", name="Checkout").click()
+    asha.page.get_by_role("button", name="Place order").click()
     new = column(kitchen, "New")
     expect(new.get_by_role("heading", name="#1")).to_be_visible()
     # Who gets what.
@@ -44,7 +44,7 @@ def test_from_the_guests_tap_to_the_kitchen_and_back(server, person):
         kitchen.page.get_by_role("button", name=f"{step} #1").click()
     expect(column(kitchen, "Ready")).to_contain_text("Asha")
     for guest in [asha, mia]:
-        expect(guest.page.get_by_text("It is ready")).to_be_visible()
+        expect(guest.page.get_by_text("Your order is ready")).to_be_visible()
 
 
 def test_a_step_can_be_taken_back(server, person):

@@ -132,7 +132,7 @@ def test_a_manager_chooses_how_guests_pay(desk, staff):
     page.get_by_label("The order is cancelled").check()
     page.get_by_label("Time to pay").fill("20")
     press(page, "Save")
-    expect(page.get_by_role("alert").filter(has_text="This is no UPI address")).to_be_visible()
+    expect(page.get_by_role("alert").filter(has_text="Enter a UPI ID")).to_be_visible()
     expect(page.get_by_label("Your UPI ID")).to_be_focused()
     page.get_by_label("Your UPI ID").fill("spice@okbank")
     press(page, "Save")

@@ -20,7 +20,7 @@ def test_where_tokens_are_asked_for_a_link_is_enough(serve, person):
     # Guests can start orders only if the restaurant allows it.
     asha.page.goto(server.url)
     expect(asha.page.get_by_text("Dish 1", exact=True)).to_be_visible()
-    expect(asha.page.get_by_role("button", name="Order together")).to_be_hidden()
+    expect(asha.page.get_by_role("button", name="Invite")).to_be_hidden()
     server.ask("PUT", "/v1/tenants/inn", {"name": "The Inn", "guests": "anybody"}, OPERATOR)
     link = meet(server, asha, ravi, ("Dish 1", "Dish 2"))
     # The address without its secret admits nobody.
@@ -28,7 +28,7 @@ def test_where_tokens_are_asked_for_a_link_is_enough(serve, person):
     assert link.split("#")[1] not in address
     mia.expects(401)
     mia.page.goto(address)
-    expect(mia.page.get_by_text("ask for the invitation link")).to_be_visible()
+    expect(mia.page.get_by_text("Ask for the invite link")).to_be_visible()
 
 
 @pytest.mark.parametrize("has_records", [True, False])

@@ -28,12 +28,12 @@ def test_a_tunnel_of_twenty_seconds(server, person):
     asha.add("Chicken 65")
     # A change is visible at once, before the server has answered.
     expect(ravi.page.locator(".pending")).to_contain_text("Palak Paneer")
-    expect(ravi.page.get_by_text("Coming back")).to_be_visible()
+    expect(ravi.page.get_by_text("Reconnecting")).to_be_visible()
     ravi.page.wait_for_timeout(10_000)
     tunnel.is_open.set()
     expect(ravi.cart).to_contain_text("Chicken 65")
     expect(asha.cart.get_by_text("Palak Paneer")).to_have_count(1)
-    expect(ravi.page.get_by_text("Coming back")).to_be_hidden()
+    expect(ravi.page.get_by_text("Reconnecting")).to_be_hidden()
 
 
 def test_a_slow_network(server, person):

@@ -145,8 +145,8 @@ class Phone:
 
 
 def place(host: Person) -> None:
-    press(host.page, "Place the order")
-    press(host.page, "Order now")
+    press(host.page, "Checkout")
+    press(host.page, "Place order")
 
 
 def test_whoever_has_chosen_is_told_when_it_is_ordered_and_ready(server, person, pushes):
@@ -154,10 +154,10 @@ def test_whoever_has_chosen_is_told_when_it_is_ordered_and_ready(server, person,
     allow(ravi, pushes)
     meet(server, asha, ravi)
     # Nobody is asked on arrival.
-    expect(ravi.page.get_by_text("Shall we tell you")).to_have_count(0)
+    expect(ravi.page.get_by_text("Get notified")).to_have_count(0)
     press(ravi.page, "I'm done")
     press(ravi.page, "Yes")
-    expect(ravi.page.get_by_text("We will tell you")).to_be_visible()
+    expect(ravi.page.get_by_text("Notifications are on")).to_be_visible()
     place(asha)
     first = pushes.read(0)
     assert first["text"] == "The order is placed."
@@ -177,7 +177,7 @@ def test_whoever_has_chosen_is_told_when_it_is_ordered_and_ready(server, person,
     ravi.page.goto("about:blank")
     assert phone.tap(shown[1]) == second["path"]
     ravi.page.goto(server.url + second["path"])
-    expect(ravi.page.locator("order-receipt")).to_contain_text("It is ready")
+    expect(ravi.page.locator("order-receipt")).to_contain_text("Your order is ready")
 
 
 # Without a fresh tap, Safari says "denied" whatever was granted.
@@ -213,8 +213,8 @@ def test_each_kind_can_be_switched_off(server, person, pushes):
     meet(server, asha, ravi)
     press(ravi.page, "I'm done")
     press(ravi.page, "Yes")
-    expect(ravi.page.get_by_text("We will tell you")).to_be_visible()
-    press(ravi.page, "Tell me when …")
+    expect(ravi.page.get_by_text("Notifications are on")).to_be_visible()
+    press(ravi.page, "Notify me when …")
     check(ravi.page)
     ravi.page.get_by_role("switch", name="the order is placed").uncheck()
     room = ravi.page.url.rsplit("/", 1)[1]
@@ -224,9 +224,9 @@ def test_each_kind_can_be_switched_off(server, person, pushes):
     assert server.ask("GET", path)["subscriptions"][0]["kinds"] == ["choose", "deadline", "due", "ready"]
     # The next order knows it without a question.
     ravi.page.reload()
-    press(ravi.page, "Tell me when …")
+    press(ravi.page, "Notify me when …")
     expect(ravi.page.get_by_role("switch", name="the order is placed")).not_to_be_checked()
-    expect(ravi.page.get_by_role("switch", name="it is ready")).to_be_checked()
+    expect(ravi.page.get_by_role("switch", name="the order is ready")).to_be_checked()
 
 
 def test_the_host_reminds_those_who_have_not_chosen(server, person, pushes):
@@ -235,14 +235,14 @@ def test_the_host_reminds_those_who_have_not_chosen(server, person, pushes):
     meet(server, asha, ravi)
     press(ravi.page, "I'm done")
     press(ravi.page, "Yes")
-    expect(ravi.page.get_by_text("We will tell you")).to_be_visible()
-    press(ravi.page, "Wait, one more")
+    expect(ravi.page.get_by_text("Notifications are on")).to_be_visible()
+    press(ravi.page, "Add more")
     ravi.page.locator(".bar .open").click()
     ravi.cart.get_by_role("button", name="One less").first.click()
     expect(asha.cart).not_to_contain_text("Dal Makhani")
-    press(asha.page, "Place the order")
-    press(asha.page, "Remind them")
-    expect(asha.page.get_by_text("We have asked Ravi")).to_be_visible()
+    press(asha.page, "Checkout")
+    press(asha.page, "Send a reminder")
+    expect(asha.page.get_by_text("Reminder sent to Ravi")).to_be_visible()
     assert pushes.read(0)["text"] == "The others are waiting. What would you like?"
 
 
@@ -252,8 +252,8 @@ def test_without_permission_the_page_says_where_to_allow_it(server, person):
     asha.add("Samosa")
     place(asha)
     # A browser without a window refuses by itself.
-    press(asha.page, "Tell me when it is ready")
-    expect(asha.page.get_by_text("Allow notifications in its settings")).to_be_visible()
+    press(asha.page, "Notify me when it's ready")
+    expect(asha.page.get_by_text("Notifications are blocked")).to_be_visible()
 
 
 def test_a_browser_without_notifications_offers_none(server, person):
@@ -263,7 +263,7 @@ def test_a_browser_without_notifications_offers_none(server, person):
     asha.add("Samosa")
     place(asha)
     expect(asha.page.locator("order-receipt")).to_contain_text("Samosa")
-    expect(asha.page.get_by_role("button", name="Tell me when it is ready")).to_have_count(0)
+    expect(asha.page.get_by_role("button", name="Notify me when it's ready")).to_have_count(0)
 
 
 def test_a_message_leads_a_customer_into_the_running_order_of_their_circle(server, person):

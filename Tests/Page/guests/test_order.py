@@ -16,7 +16,7 @@ def test_from_the_link_to_the_receipt(server, person):
         guest.follow(link, dish)
         expect(asha.cart).to_contain_text(dish)
     asha.page.locator(".bar .open").click()
-    asha.page.get_by_role("button", name="Who pays what").click()
+    asha.page.get_by_role("button", name="Split the bill").click()
     asha.page.get_by_role("button", name="I'll pay for Mia").click()
     expect(asha.page.locator(".payers")).to_contain_text("You pay")
     asha.page.get_by_role("button", name="Close").last.click()
@@ -25,8 +25,8 @@ def test_from_the_link_to_the_receipt(server, person):
     for guest in [ravi, mia]:
         guest.page.get_by_role("button", name="I'm done").click()
     expect(asha.page.locator("order-people li.ready")).to_have_count(2)
-    asha.page.get_by_role("button", name="Place the order").click()
-    asha.page.get_by_role("button", name="Order now").click()
+    asha.page.get_by_role("button", name="Checkout").click()
+    asha.page.get_by_role("button", name="Place order").click()
     for one in [asha, ravi, mia]:
         expect(one.page.locator("order-receipt")).to_contain_text("Samosa")
         expect(one.page.locator("order-receipt")).to_contain_text("573.50")
@@ -35,7 +35,7 @@ def test_from_the_link_to_the_receipt(server, person):
     [order] = until(lambda: server.ask("GET", f"{orders}?status=pending")["orders"])
     for status in ["confirmed", "preparing", "ready", "delivered"]:
         server.ask("PUT", f"{orders}/{order['id']}/status", {"status": status})
-    expect(mia.page.get_by_text("It is there")).to_be_visible()
+    expect(mia.page.get_by_text("Enjoy your meal")).to_be_visible()
 
 
 def test_each_tax_is_named_in_the_cart_and_on_the_receipt(server, person):
@@ -50,8 +50,8 @@ def test_each_tax_is_named_in_the_cart_and_on_the_receipt(server, person):
     lines = re.compile(r"CGST 2\.5 %\s*₹7\.48\s*SGST 2\.5 %\s*₹7\.48")
     expect(asha.cart).to_contain_text(lines)
     expect(asha.cart).to_contain_text("₹313.96")
-    asha.page.get_by_role("button", name="Place the order").click()
-    asha.page.get_by_role("button", name="Order now").click()
+    asha.page.get_by_role("button", name="Checkout").click()
+    asha.page.get_by_role("button", name="Place order").click()
     expect(asha.page.locator("order-receipt")).to_contain_text(lines)
 
 
@@ -61,7 +61,7 @@ def test_what_is_done_without_a_network_comes_when_there_is_one(server, person):
     for one in [asha, ravi]:
         one.wait_for_worker()
     server.kill()
-    expect(ravi.page.get_by_text("Coming back")).to_be_visible()
+    expect(ravi.page.get_by_text("Reconnecting")).to_be_visible()
     ravi.add("Palak Paneer")
     expect(ravi.cart).to_contain_text("Palak Paneer")
     # The page opens offline, with the latest changes.
@@ -70,7 +70,7 @@ def test_what_is_done_without_a_network_comes_when_there_is_one(server, person):
     server.start()
     expect(asha.cart).to_contain_text("Palak Paneer")
     expect(asha.cart.get_by_text("Palak Paneer")).to_have_count(1)
-    expect(ravi.page.get_by_text("Coming back")).to_be_hidden()
+    expect(ravi.page.get_by_text("Reconnecting")).to_be_hidden()
 
 
 def test_what_people_write_is_text(server, person):

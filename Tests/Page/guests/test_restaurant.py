@@ -54,7 +54,7 @@ def test_guests_see_the_restaurant(place, person, scheme):
     check(page)
     # Ordering stays possible.
     page.get_by_role("button", name="Add Dal").click()
-    expect(page.get_by_role("textbox", name="What shall we call you?")).to_be_visible()
+    expect(page.get_by_role("textbox", name="Your name")).to_be_visible()
 
 
 def test_the_restaurant_opens_while_guests_choose(place, person):

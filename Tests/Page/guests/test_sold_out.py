@@ -27,7 +27,7 @@ def test_what_is_sold_out_is_marked_and_must_be_changed_or_removed(server, perso
     ravi.page.get_by_role("radio", name="Large").check()
     ravi.page.get_by_placeholder("Less spicy").fill("with cashews")
     ravi.page.get_by_role("button", name="₹240").click()
-    expect(ravi.page.get_by_text("Your note asks for an extra")).to_be_visible()
+    expect(ravi.page.get_by_text("Your note asks for an add-on")).to_be_visible()
     ravi.page.get_by_role("checkbox", name="cashews").check()
     ravi.page.get_by_role("button", name="₹270").click()
     expect(asha.cart).to_contain_text("₹270")
@@ -41,11 +41,11 @@ def test_what_is_sold_out_is_marked_and_must_be_changed_or_removed(server, perso
     ravi.page.get_by_role("button", name="₹180").click()
     expect(asha.cart).not_to_contain_text("Large")
 
-    press(asha.page, "Place the order")
+    press(asha.page, "Checkout")
     expect(asha.page.get_by_text("Not available right now: Dal")).to_be_visible()
-    expect(asha.page.get_by_role("button", name="Order now")).to_be_hidden()
+    expect(asha.page.get_by_role("button", name="Place order")).to_be_hidden()
     press(asha.page, "Remove")
-    press(asha.page, "Order now")
+    press(asha.page, "Place order")
     expect(ravi.page.locator("order-receipt")).to_contain_text("₹200")
 
 
@@ -64,7 +64,7 @@ def test_the_receipt_names_what_the_deadline_has_left_out(server, person):
       const set = (after) => room.do("set_deadline", { deadline: Date.now() + after }).catch(() => set(2 * after));
       await set(500);
     }""")
-    told = ravi.page.get_by_text("Sold out, so left out and not charged: Dal (You)")
+    told = ravi.page.get_by_text("Sold out, so removed and not charged: Dal (You)")
     expect(told).to_be_visible()
     ravi.page.reload()
     expect(told).to_be_visible()
@@ -77,9 +77,9 @@ def test_a_removed_guest_stays_out_until_the_host_makes_a_new_link(serve, person
     asha, ravi = person("Asha"), person("Ravi")
     link = meet(server, asha, ravi, ("Tea", "Dal"))
     ravi.expects(403)
-    press(asha.page, "For the host")
+    press(asha.page, "Host options")
     asha.page.get_by_role("button", name="Remove: Ravi").click()
-    told = ravi.page.get_by_text("The host has taken you out")
+    told = ravi.page.get_by_text("The host removed you")
     expect(ravi.page.locator("body.refused")).to_be_attached()
     expect(told).to_be_visible()
     ravi.page.reload()
@@ -88,7 +88,7 @@ def test_a_removed_guest_stays_out_until_the_host_makes_a_new_link(serve, person
     expect(told).to_be_visible()
 
     press(asha.page, "Invite")
-    press(asha.page, "Stop this link, make another")
+    press(asha.page, "Reset link")
     expect(asha.page.locator(".link")).not_to_have_text(link)
     ravi.page.goto("about:blank")
     ravi.page.goto(asha.page.locator(".link").inner_text())

@@ -36,13 +36,13 @@ def test_everybody_has_their_money_when_the_restaurant_cancels(server, stripe, r
     press(asha.page, "I'll pay for Noor")
     press(asha.page, "Add it to my share")
     choose(asha, "Pay ₹105", "At the till In cash or by card, at the restaurant")
-    expect(share(asha)).to_contain_text("Pay at the till, and say your name: Asha.")
+    expect(share(asha)).to_contain_text("Pay at the counter. Just give your name: Asha.")
     take(server, asha, "card")
-    expect_after_a_look(asha, "With the share of Noor", "You have paid.")
+    expect_after_a_look(asha, "Includes the share of Noor", "You have paid.")
     expect_after_a_look(noor, "Asha pays for you.")
 
     choose(ravi, "Pay ₹249.50", "UPI In your UPI app")
-    ravi.page.get_by_label("Paid? Then enter the bank's reference").fill("412345678901")
+    ravi.page.get_by_label("Paid? Enter the UPI reference number").fill("412345678901")
     press(ravi.page, "I have paid")
     expect(share(ravi)).to_contain_text("The restaurant is checking your payment.")
     [claimed] = [payment for payment in bill(server)["payments"] if payment["status"] == "claimed"]
@@ -63,18 +63,18 @@ def test_everybody_has_their_money_when_the_restaurant_cancels(server, stripe, r
     order = take(server, mia, "cash")
     press(mia.page, "Pay")
     expect(share(mia)).to_contain_text("You have paid.")
-    expect(share(mia)).to_contain_text(re.compile("₹279 is on its way back to you|₹279 was sent back to you"))
+    expect(share(mia)).to_contain_text(re.compile("refund of ₹279 is on its way|₹279 has been refunded"))
     for one in people:
         one.page.reload()
-        expect(one.page.locator("order-receipt")).to_contain_text("The kitchen has it.")
+        expect(one.page.locator("order-receipt")).to_contain_text("Sent to the restaurant.")
 
     server.ask("POST", f"{BASE}/bills/{order}/cancel")
     known = refunded(server, order)
     for one, said in {
-        asha: "You got ₹105 back.",
-        ravi: "You got ₹249.50 back.",
-        mia: "You got ₹279 back.",
-        kabir: "₹189 was sent back to you. Your bank can take 5 to 10 working days",
+        asha: "You were refunded ₹105.",
+        ravi: "You were refunded ₹249.50.",
+        mia: "You were refunded ₹279.",
+        kabir: "₹189 has been refunded. It can take 5 to 10 working days",
     }.items():
         one.page.reload()
         expect(one.page.get_by_role("heading", name="This order was cancelled.")).to_be_visible()
@@ -91,8 +91,8 @@ def order_together(server: Server, people: list[Person]) -> None:
     for guest in guests:
         guest.follow(link, f"{guest.name}'s thali")
         expect(host.cart).to_contain_text(f"{guest.name}'s thali")
-    press(host.page, "Place the order")
-    press(host.page, "Order now")
+    press(host.page, "Checkout")
+    press(host.page, "Place order")
     for one in people:
         expect(share(one)).to_contain_text(f"Your share{rupees(PRICES[one.name])}")
 

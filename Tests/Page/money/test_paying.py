@@ -25,9 +25,9 @@ def order(server, person):
         server.ask("PATCH", SETTINGS, rules)
         asha, ravi = person("Asha", **CALM), person("Ravi", **CALM)
         meet(server, asha, ravi)
-        press(asha.page, "Place the order")
-        expect(asha.page.locator(".sheet")).to_contain_text("Everybody then has 15 minutes to pay their share here.")
-        press(asha.page, "Order now")
+        press(asha.page, "Checkout")
+        expect(asha.page.locator(".sheet")).to_contain_text("Everyone then has 15 minutes to pay their share.")
+        press(asha.page, "Place order")
         for one in [asha, ravi]:
             expect(share(one)).to_be_visible()
         return asha, ravi
@@ -48,13 +48,13 @@ def share(one: Person):
 def test_each_pays_their_share_and_then_the_kitchen_begins(server, order):
     asha, ravi = order(ways=["till", "upi"], upi=UPI, kitchenBegins="paid")
     for one in [asha, ravi]:
-        expect(one.page.locator("order-receipt")).to_contain_text("The kitchen begins when everybody has paid.")
+        expect(one.page.locator("order-receipt")).to_contain_text("The kitchen starts once everyone has paid.")
         check(one.page)
 
     press(asha.page, "Pay ₹45")
     check(asha.page)
-    press(asha.page, "At the till In cash or by card, at the restaurant")
-    expect(share(asha)).to_contain_text("Pay at the till, and say your name: Asha.")
+    press(asha.page, "At the counter Pay at the restaurant")
+    expect(share(asha)).to_contain_text("Pay at the counter. Just give your name: Asha.")
     known = bill(server)
     paid = {"participantId": known["hostId"], "method": "cash"}
     server.ask("POST", f"{BASE}/bills/{known['orderId']}/payments", paid)
@@ -67,15 +67,15 @@ def test_each_pays_their_share_and_then_the_kitchen_begins(server, order):
     check(ravi.page)
     # The phone has closed the browser while Ravi was in the app.
     ravi.page.reload()
-    press(ravi.page, "Go on with UPI")
-    ravi.page.get_by_label("Paid? Then enter the bank's reference").fill("4123 4567 8901")
+    press(ravi.page, "Continue with UPI")
+    ravi.page.get_by_label("Paid? Enter the UPI reference number").fill("4123 4567 8901")
     press(ravi.page, "I have paid")
     expect(share(ravi)).to_contain_text("The restaurant is checking your payment.")
     expect(share(ravi).get_by_role("button")).to_have_count(0)
     [payment] = [payment for payment in bill(server)["payments"] if payment["status"] == "claimed"]
     server.ask("POST", f"{BASE}/payments/{payment['id']}/confirm")
     for one in [asha, ravi]:
-        expect(one.page.locator("order-receipt")).to_contain_text("The kitchen has it.")
+        expect(one.page.locator("order-receipt")).to_contain_text("Sent to the restaurant.")
         expect(one.page.locator("order-receipt .owed")).not_to_contain_text("not paid yet")
 
 
@@ -85,7 +85,7 @@ def test_the_host_covers_what_others_have_not_paid(order):
     expect(asha.page.locator(".sheet")).to_contain_text("₹249.50 is added to your share")
     check(asha.page)
     press(asha.page, "Add it to my share")
-    expect(share(asha)).to_contain_text("With the share of Ravi")
+    expect(share(asha)).to_contain_text("Includes the share of Ravi")
     expect(asha.page.get_by_role("button", name="Pay ₹294.50")).to_be_visible()
     expect(share(ravi)).to_contain_text("Asha pays for you.")
     expect(share(ravi).get_by_role("button")).to_have_count(0)
@@ -93,11 +93,11 @@ def test_the_host_covers_what_others_have_not_paid(order):
 
 def test_the_host_vouches_and_the_kitchen_begins(order):
     asha, ravi = order(ways=["till"], kitchenBegins="vouched")
-    expect(ravi.page.locator("order-receipt")).to_contain_text("or when Asha vouches for the rest")
-    press(asha.page, "Start the kitchen now")
-    press(asha.page, "I vouch")
+    expect(ravi.page.locator("order-receipt")).to_contain_text("or Asha guarantees the rest")
+    press(asha.page, "Start cooking now")
+    press(asha.page, "I guarantee it")
     for one in [asha, ravi]:
-        expect(one.page.locator("order-receipt")).to_contain_text("The kitchen has it.")
+        expect(one.page.locator("order-receipt")).to_contain_text("Sent to the restaurant.")
     # He can still pay.
     expect(ravi.page.get_by_role("button", name="Pay ₹249.50")).to_be_visible()
 
@@ -108,29 +108,29 @@ def test_the_host_cancels_and_everybody_gets_their_money_back(server, order):
     [ravis] = [one["participantId"] for one in known["shares"] if one["participantName"] == "Ravi"]
     server.ask("POST", f"{BASE}/bills/{known['orderId']}/payments", {"participantId": ravis, "method": "cash"})
     expect(share(ravi)).to_contain_text("You have paid")
-    press(asha.page, "Cancel this order")
-    press(asha.page, "Cancel this order")
+    press(asha.page, "Cancel order")
+    press(asha.page, "Cancel order")
     for one in [asha, ravi]:
         expect(one.page.get_by_role("heading", name="This order was cancelled.")).to_be_visible()
-    expect(share(ravi)).to_contain_text("The restaurant will give you ₹249.50 back.")
+    expect(share(ravi)).to_contain_text("The restaurant will refund you ₹249.50.")
     expect(share(asha)).to_be_hidden()
     receipt = asha.page.locator("order-receipt")
-    expect(receipt).to_contain_text("Everybody gets their money back.")
-    expect(receipt.locator(".owed > li", has_text="Ravi")).to_contain_text("₹249.50 goes back")
+    expect(receipt).to_contain_text("All payments will be refunded.")
+    expect(receipt.locator(".owed > li", has_text="Ravi")).to_contain_text("₹249.50 to be refunded")
     expect(receipt.locator(".bill")).to_have_text("Cancelled-₹294.50Total₹0")
     check(asha.page)
     [refund] = bill_of(server, known["orderId"])["refunds"]
     server.ask("POST", f"{BASE}/refunds/{refund['id']}/done")
     asha.page.reload()
-    expect(receipt.locator(".owed > li", has_text="Ravi")).to_contain_text("₹249.50 went back")
+    expect(receipt.locator(".owed > li", has_text="Ravi")).to_contain_text("₹249.50 refunded")
 
 
 def test_a_cancelled_order_that_nobody_had_paid(order):
     asha, ravi = order(ways=["till"], kitchenBegins="paid")
-    press(asha.page, "Cancel this order")
-    press(asha.page, "Cancel this order")
+    press(asha.page, "Cancel order")
+    press(asha.page, "Cancel order")
     for one in [asha, ravi]:
-        expect(one.page.locator("order-receipt")).to_contain_text("Nobody had paid anything.")
+        expect(one.page.locator("order-receipt")).to_contain_text("No payments were made.")
         expect(one.page.locator("order-receipt .total")).to_have_text("Total₹0")
 
 
@@ -141,14 +141,14 @@ def test_a_guest_enters_the_reference_after_the_order_was_cancelled(server, orde
     name = bill(server)["orderId"]
     [task] = server.ask("POST", f"{BASE}/bills/{name}/cancel")["tasks"]
     ravi.page.reload()
-    expect(share(ravi)).to_contain_text("Have you already paid ₹249.50 by UPI?")
-    press(ravi.page, "Enter the bank's reference")
-    ravi.page.get_by_label("Paid? Then enter the bank's reference").fill("412345678901")
+    expect(share(ravi)).to_contain_text("Already paid ₹249.50 by UPI?")
+    press(ravi.page, "Enter UPI reference number")
+    ravi.page.get_by_label("Paid? Enter the UPI reference number").fill("412345678901")
     press(ravi.page, "I have paid")
     expect(share(ravi)).to_contain_text("The restaurant is checking your payment.")
     server.ask("POST", f"{BASE}/payments/{task['id']}/confirm")
     ravi.page.reload()
-    expect(share(ravi)).to_contain_text("The restaurant will give you ₹249.50 back.")
+    expect(share(ravi)).to_contain_text("The restaurant will refund you ₹249.50.")
 
 
 def test_a_host_enters_the_reference_after_getting_the_shares_of_others(server, order):
@@ -158,10 +158,10 @@ def test_a_host_enters_the_reference_after_getting_the_shares_of_others(server, 
     known = bill(server)
     server.ask("POST", f"/v1/rooms/{known['sessionId']}/bill/cover", {"participantId": known["hostId"]})
     asha.page.reload()
-    expect(share(asha)).to_contain_text("Have you already paid ₹45 by UPI?")
+    expect(share(asha)).to_contain_text("Already paid ₹45 by UPI?")
     expect(asha.page.get_by_role("button", name="Pay ₹294.50")).to_be_visible()
-    press(asha.page, "Enter the bank's reference")
-    asha.page.get_by_label("Paid? Then enter the bank's reference").fill("412345678901")
+    press(asha.page, "Enter UPI reference number")
+    asha.page.get_by_label("Paid? Enter the UPI reference number").fill("412345678901")
     press(asha.page, "I have paid")
     expect(asha.page.get_by_role("button", name="Pay ₹249.50")).to_be_visible()
     assert [(one["amount"], one["status"]) for one in bill(server)["payments"]] == [(45, "claimed")]

@@ -19,10 +19,10 @@ def test_guests_come_back_from_the_providers_page(stripe, order):  # noqa: F811
     expect(share(asha)).to_contain_text("You have paid")
     press(ravi.page, "Pay ₹249.50")
     press(ravi.page, "Cancel")
-    expect(share(ravi)).to_contain_text("Waiting for your payment to arrive")
+    expect(share(ravi)).to_contain_text("Waiting for your payment")
     press(ravi.page, "I have not paid yet")
     press(ravi.page, "Pay")
     expect(share(ravi)).to_contain_text("You have paid")
-    expect(asha.page.locator("order-receipt")).to_contain_text("The kitchen has it.")
+    expect(asha.page.locator("order-receipt")).to_contain_text("Sent to the restaurant.")
     # Ravi has come back to the same payment.
     assert len(stripe.sessions) == 2
