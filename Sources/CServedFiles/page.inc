@@ -349,6 +349,8 @@
 #include "file.inc"
 #define FILE "../Page/shared/number.js"
 #include "file.inc"
+#define FILE "../Page/shared/remembered.js"
+#include "file.inc"
 #define FILE "../Page/shared/restaurant.js"
 #include "file.inc"
 #define FILE "../Page/shared/session.js"

@@ -1,7 +1,7 @@
 /**
  * The order page: a restaurant's menu, from which an order starts, or an order.
  *
- * The menu is shown first. Everything else of an order is loaded meanwhile.
+ * The menu is shown first. What starts an order is loaded meanwhile, and its views when there is one.
  *
  * @module
  */
@@ -10,7 +10,8 @@ import { OrderMenu } from "./menu/menu.js";
 import { keepTimeOf } from "./shared/days.js";
 import { button, icon, make, write } from "./shared/dom.js";
 import { dayAfter, minuteOfWeek, opening, timeOfDay } from "./shared/hours.js";
-import { dialled, names, readStorage, speak, words } from "./shared/text.js";
+import { takeDishes } from "./shared/remembered.js";
+import { dialled, languageSwitch, names, readStorage, speak, words } from "./shared/text.js";
 
 /** @import { Restaurant } from "./shared/restaurant.js" */
 
@@ -19,6 +20,14 @@ const restaurant = JSON.parse(/** @type {HTMLElement} */ (document.getElementByI
 const room = location.pathname.match(/\/order\/([^/]+)\/?$/)?.[1];
 const isOwn = !room && location.pathname.endsWith("/me");
 const code = location.hash.length > 20 ? location.hash.slice(1) : undefined;
+
+/** Loads files before they are needed. Errors are shown when they are. @param {string[]} files */
+const preload = (files) => Promise.allSettled(files.map((name) => import(`./${name}.js`)));
+// All at once, because a browser learns of a file's imports only when it has the file.
+const preloadOrder = () =>
+  preload(["order/page", "cart/cart", "cart/unavailable", "notices/push", "people/people", "shared/lines"]);
+if (room || code) preloadOrder();
+else addEventListener("pointerdown", preloadOrder, { once: true });
 
 const { about } = restaurant;
 keepTimeOf(about.timeZone);
@@ -32,7 +41,7 @@ await Promise.all([
 ]);
 
 document.title = restaurant.name;
-document.body.prepend(make("header.top", null, logo, make("h1", null, restaurant.name)));
+document.body.prepend(make("header.top", null, logo, make("h1", null, restaurant.name), languageSwitch()));
 const menu = new OrderMenu();
 /** The running order, to which dishes from this page are added. @type {string | undefined} */
 let running;
@@ -59,20 +68,18 @@ async function showOwnRecords() {
 function welcome(trouble) {
   document.body.classList.remove("in-order");
   running = readStorage(lastOrder);
+  const again = takeDishes();
+  if (again.length > 0 && !trouble) begin({ again }, running);
+  if (restaurant.letsGuestsBegin) {
+    const invite = button([icon("person"), words.invite], () => begin({ invites: true }, running), "invite");
+    document.querySelector(".top .languages")?.before(invite);
+  }
   menu.parentElement?.before(make(
     "section.welcome",
     null,
     trouble && make("p.warning", { role: "alert" }, trouble),
     running && make("a.button.main", { href: `${restaurant.path}order/${running}` }, words.backToOrder),
-    restaurant.letsGuestsBegin && [
-      make("p", null, words.startHint),
-      make(
-        running ? "button" : "button.main",
-        { type: "button", onclick: () => begin({ invites: true }) },
-        icon("people"),
-        words.orderTogether,
-      ),
-    ],
+    running && restaurant.letsGuestsBegin && button(words.newOrder, () => begin({})),
     readStorage(() => localStorage.getItem(`stonepot:me:${restaurant.tenant}`)) &&
       make("a.button", { href: `${restaurant.path}me` }, words.mine),
     restaurant.isSample && make("p.hint", null, words.sampleMenu),
@@ -176,9 +183,4 @@ const later = [
   "shared/choose-dish",
   "split/split",
 ];
-if (room || code) {
-  setTimeout(async () => {
-    // Errors are shown when the file is needed.
-    await Promise.allSettled(later.map((name) => import(`./${name}.js`)));
-  }, 1000);
-}
+if (room || code) setTimeout(() => preload(later), 1000);

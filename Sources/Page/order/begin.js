@@ -1,11 +1,12 @@
 import { enter } from "../shared/entry.js";
 import { reason } from "../shared/http.js";
+import { keepDishes } from "../shared/remembered.js";
 import { say } from "../shared/sheet.js";
 
 /**
- * @import { Item } from "../client/stonepot.d.ts"
  * @import { Choice } from "../shared/dishes.js"
  * @import { Entry } from "../shared/entry.js"
+ * @import { Again } from "../shared/remembered.js"
  * @import { Restaurant } from "../shared/restaurant.js"
  */
 
@@ -14,8 +15,7 @@ import { say } from "../shared/sheet.js";
  *
  * @typedef {object} Wish
  * @property {{ dish: string, choice: Choice }[]} [first]
- * @property {Pick<Item, "dishName" | "quantity" | "size" | "options" | "customization">[]} [again] Dishes of an earlier
- *   order.
+ * @property {Again[]} [again] Dishes of an earlier order.
  * @property {boolean} [invites]
  * @property {boolean} [isNew] Whether a circle's order has started with it.
  */
@@ -41,7 +41,8 @@ export const pageOf = (restaurant, { sessionId, tenantId }) =>
  * @param {Pick<Entry, "sessionId" | "tenantId">} entry
  * @param {Wish} wish
  */
-export function go(restaurant, entry, wish) {
+export function go(restaurant, entry, { again, ...wish }) {
+  if (again) keepDishes(again);
   sessionStorage.setItem(key, JSON.stringify(wish));
   location.assign(pageOf(restaurant, entry));
 }

@@ -1,14 +1,15 @@
 import { enter, entryTo } from "../shared/entry.js";
 import { reason, Refused } from "../shared/http.js";
+import { takeDishes } from "../shared/remembered.js";
 import { Session } from "../shared/session.js";
 import { begin, pageOf, takeWish } from "./begin.js";
-import { OrderPage } from "./page.js";
 
 /**
  * @import { OrderMenu } from "../menu/menu.js"
  * @import { Entry } from "../shared/entry.js"
  * @import { Restaurant } from "../shared/restaurant.js"
  * @import { Wish } from "./begin.js"
+ * @import { OrderPage } from "./page.js"
  */
 
 /**
@@ -22,8 +23,9 @@ import { OrderPage } from "./page.js";
 export async function open(restaurant, menu, { room = "", code }) {
   const entry = code ? await accept(restaurant, code) : entryTo(room, restaurant.tenant);
   if (typeof entry === "string") return entry;
+  const { OrderPage } = await import("./page.js");
   const session = new Session(restaurant, entry);
-  fulfil(takeWish(), session, new OrderPage(session, menu));
+  grant({ ...takeWish(), again: takeDishes() }, session, new OrderPage(session, menu));
   return session;
 }
 
@@ -37,7 +39,7 @@ const endings = new Set(["order_finalized", "order_cancelled", "order_expired"])
  * @param {Session} session
  * @param {OrderPage} page
  */
-async function fulfil({ first = [], again = [], invites, isNew }, session, page) {
+async function grant({ first = [], again = [], invites, isNew }, session, page) {
   if (isNew) session.shareByDish();
   if (first.length + again.length === 0 && !invites || !await session.enter()) return;
   // The first to join is the host, so join before anybody else has the link.

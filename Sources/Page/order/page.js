@@ -73,7 +73,7 @@ export class OrderPage {
     this.#session = session;
     this.#menu = menu;
     const { room } = session;
-    document.querySelector(".top")?.append(
+    document.querySelector(".top .languages")?.before(
       this.#deadline,
       this.#options,
       this.#notices,
@@ -161,6 +161,8 @@ export class OrderPage {
   }
 
   async invite() {
+    this.#session.expectOthers();
+    this.#drawSoon(true);
     // The first to join is the host, so join before the link is shared.
     if (!this.#session.room.order && !await this.#session.enter()) return;
     const { invite } = await import("../invite/invite.js");

@@ -25,6 +25,8 @@
  * @property {string} [colour] Such as `#b3261e`.
  * @property {string} [timeZone]
  * @property {import("./hours.js").Hours[]} [openingHours]
+ * @property {import("../client/fulfilment.js").Service} [service]
+ * @property {number} [pausedUntil]
  */
 
 /**

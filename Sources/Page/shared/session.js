@@ -1,4 +1,4 @@
-import { Room } from "../client/stonepot.js";
+import { hasEnded, Room } from "../client/stonepot.js";
 import { itemOf } from "./dishes.js";
 import { introduce, ownName, token } from "./entry.js";
 import { reason, Refused } from "./http.js";
@@ -67,6 +67,36 @@ export class Session {
 
   get isHost() {
     return this.room.me?.role === "owner";
+  }
+
+  /** The table's name, if the order is at one. */
+  get table() {
+    return this.entry.invitation?.table;
+  }
+
+  /** Whether the order is a round of a sitting, which has the split and the bill. */
+  get isRound() {
+    const { about, payments } = this.restaurant;
+    const usual = payments && payments.kitchenBegins !== "finalized" ? "eachRound" : "atEnd";
+    return this.table !== undefined && (about.service?.tablesPay ?? usual) === "atEnd";
+  }
+
+  /** Whether nobody else takes part or is expected to. Then the page says nothing about groups. */
+  get isAlone() {
+    const { order } = this.room;
+    const { id: me } = this.me;
+    if (order?.participants.some(({ id }) => id !== me) || order?.items.some(({ addedBy }) => addedBy !== me)) {
+      return false;
+    }
+    return order && hasEnded(order) || !this.entry.circle && !sessionStorage.getItem(this.#invitedKey);
+  }
+
+  expectOthers() {
+    sessionStorage.setItem(this.#invitedKey, "true");
+  }
+
+  get #invitedKey() {
+    return `stonepot:invited:${this.entry.sessionId}`;
   }
 
   /**

@@ -2,7 +2,6 @@
 export default {
   orderTogether: "साथ में ऑर्डर करें",
   backToOrder: "अपने ऑर्डर पर लौटें",
-  startHint: "सबके लिए एक ही कार्ट। लिंक भेजें, हर कोई अपनी पसंद चुने।",
   sampleMenu: "यह नमूना मेन्यू है।",
   closedUntil: (time, day) => `अभी बंद है, ${day ? `${day} ` : ""}${time} पर खुलेगा`,
   openNow: "अब खुला है",
