@@ -141,7 +141,7 @@ export default {
   notice_invited: "my group orders",
   notice_choose: "the others are waiting for me",
   notice_deadline: "10 minutes are left",
-  notice_placed: "the order is placed",
+  notice_placed: "the order is placed, changed or cancelled",
   notice_due: "my payment is due",
   notice_ready: "the order is ready",
   notAllowed: "Notifications are blocked. Allow them in your browser's settings for this site.",
@@ -251,6 +251,82 @@ export default {
     none: "Your invoice will be here once the order is paid or served.",
     save: "Print or save as PDF",
   },
+
+  // The receipt
+  /** @param {number[]} numbers */
+  orderNumber: (numbers) => `Order${numbers.length > 1 ? "s" : ""} #${numbers.join(", #")}`,
+  servedAs: { "dine-in": "Dine-in", takeaway: "Takeaway", delivery: "Delivery" },
+  /** @param {string} table */
+  atTable: (table) => `Table ${table}`,
+  /** @param {string} time */
+  scheduledFor: (time) => `Scheduled for ${time}`,
+  steps: { pending: "Placed", confirmed: "Accepted", preparing: "Preparing", cancelled: "Cancelled" },
+  lastSteps: {
+    "dine-in": { ready: "Ready", delivered: "Served" },
+    takeaway: { ready: "Ready for pickup", delivered: "Picked up" },
+    delivery: { ready: "Ready for delivery", delivered: "Delivered" },
+  },
+  /** @type {Record<string, string>} */
+  readyAs: { takeaway: "Your order is ready for pickup", delivery: "Your order is ready and will be with you soon" },
+  /** @type {Record<string, (time: string) => string>} */
+  expected: {
+    "dine-in": (time) => `Expected by ${time}`,
+    takeaway: (time) => `Ready for pickup by ${time}`,
+    delivery: (time) => `Arriving by ${time}`,
+  },
+  /** @param {string} time */
+  runsLate: (time) => `Running late. It was expected by ${time}.`,
+  /** @param {string} line */
+  lineRemoved: (line) => `${line} was removed`,
+  /** @param {string} before @param {string} after */
+  lineReplaced: (before, after) => `${before} was replaced with ${after}`,
+  /** @param {string} dish @param {number} before @param {number} after */
+  quantityChanged: (dish, before, after) => `${dish}: ${after} instead of ${before}`,
+  /** @param {number} [number] */
+  orderCancelled: (number) => `${number ? `Order #${number}` : "An order"} was cancelled`,
+  /** @param {string} reason */
+  because: (reason) => `Reason: ${reason}`,
+  restoreCart: "Restore cart",
+  restoreAll: "Restore everyone's items",
+  restoreTogether: "Each of you gets your own items back with one tap, in one shared cart.",
+  viewInvoice: "View invoice",
+  withTaxes: "incl. taxes",
+  yourBill: "Your bill",
+  /** @param {string} amount */
+  due: (amount) => `${amount} due`,
+  cookedOncePaid: "The kitchen starts once you have paid.",
+  /** @param {string} time */
+  payAloneWithin: (time) => `You have ${time} to pay.`,
+  way_door: "Pay on delivery",
+  wayHint_door: "When your order arrives",
+  payAtDoor: "Pay when your order arrives.",
+  payAtCounter: "Pay at the counter.",
+
+  // All rounds at a table
+  /** @param {string} table */
+  tableBill: (table) => `Bill for table ${table}`,
+  /** @param {number} number */
+  round: (number) => `Round ${number}`,
+  /** @param {number} rounds @param {string} items */
+  soFar: (rounds, items) => `${rounds} round${rounds === 1 ? "" : "s"} · ${items}`,
+  /** @param {string} name @param {number} round */
+  roundBegun: (name, round) => `${name} has started round ${round}`,
+  joinRound: "Join",
+  orderMore: "Order more",
+  billPlease: "Bill, please",
+  billRequested: "The staff know you'd like the bill.",
+  shares: "Shares",
+  byStaff: "Ordered with staff",
+  payMyShare: "Pay my share",
+  payNow: "Pay now",
+  payWhenReady: "Pay whenever you're ready.",
+  splitUntilPaid: "You can change the split until someone pays.",
+  allPaid: "All paid. Thank you for coming!",
+  sittingEnded: "This bill is closed.",
+  scanAgain: "To order again, scan the table's QR code.",
+  tableClosed: "This table isn't open yet. Please ask the staff to open it.",
+  tellOfRounds: "Notify me about this table",
+  notice_round: "someone starts a new round, or is waiting for me",
 
   // Paying one's share. First what the host reads before placing the order.
   /** @param {string} time Such as `15 minutes`. */
@@ -458,6 +534,8 @@ export default {
     too_many_circles: "You have too many groups. Use an existing one, or try again tomorrow.",
     too_many_invitations: "Too many invites for now. Send your link to more people, or try again tomorrow.",
     menu_not_found: "This restaurant has no menu yet.",
+    split_fixed: "Someone has already paid, so the split can't be changed.",
+    sitting_ended: "This bill is closed. To order again, scan the table's QR code.",
     nothing_owed: "There is nothing left to pay.",
   },
   /** What people call the fields of requests. @type {Record<string, string>} */
