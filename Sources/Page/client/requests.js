@@ -27,24 +27,14 @@ export class RequestError extends Error {
  * @param {string | (() => string | undefined | Promise<string | undefined>)} [token] A key, or the room's token.
  * @returns {Send}
  */
-export const requests =
-  (base, token) =>
-  async (path, { body, method = body ? "POST" : "GET", version, key } = {}) => {
-    const bearer = typeof token === "function" ? await token() : token;
-    const headers = new Headers(
-      bearer ? { authorization: `Bearer ${bearer}` } : {},
-    );
-    if (version !== undefined) headers.set("if-match", `"${version}"`);
-    if (key) headers.set("idempotency-key", key);
-    const response = await fetch(base + path, {
-      method,
-      headers,
-      body: body && JSON.stringify(body),
-    });
-    const isJSON = response.headers.get("content-type")?.includes("json");
-    const answer = await (isJSON ? response.json() : response.text());
-    if (!response.ok) {
-      throw new RequestError(response.status, isJSON ? answer : {});
-    }
-    return response.status === 204 ? undefined : answer;
-  };
+export const requests = (base, token) => async (path, { body, method = body ? "POST" : "GET", version, key } = {}) => {
+  const bearer = typeof token === "function" ? await token() : token;
+  const headers = new Headers(bearer ? { authorization: `Bearer ${bearer}` } : {});
+  if (version !== undefined) headers.set("if-match", `"${version}"`);
+  if (key) headers.set("idempotency-key", key);
+  const response = await fetch(base + path, { method, headers, body: body && JSON.stringify(body) });
+  const isJSON = response.headers.get("content-type")?.includes("json");
+  const answer = await (isJSON ? response.json() : response.text());
+  if (!response.ok) throw new RequestError(response.status, isJSON ? answer : {});
+  return response.status === 204 ? undefined : answer;
+};

@@ -78,20 +78,10 @@ export async function enter(asked, tenant) {
   /** @type {Entry} */
   let entry;
   try {
-    entry = {
-      ...await call(
-        "/v1/guests",
-        { guest: guest(), ...asked },
-        ownCode(tenant),
-      ),
-      at: Date.now(),
-    };
+    entry = { ...await call("/v1/guests", { guest: guest(), ...asked }, ownCode(tenant)), at: Date.now() };
   } catch (error) {
     // A gateway without records admits everybody to any room and has no invitations.
-    if (
-      !("tenantId" in asked) || /** @type {Refused} */
-      (error).code !== "not_found"
-    ) throw error;
+    if (!("tenantId" in asked) || /** @type {Refused} */ (error).code !== "not_found") throw error;
     return entryTo(randomName(), asked.tenantId);
   }
   // Members of a circle may open an invitation to its order and already take part.
@@ -105,10 +95,7 @@ export async function enter(asked, tenant) {
 function keep(entry) {
   // Keep the invitation of an earlier visit.
   const { invitation, circle } = entryTo(entry.sessionId, entry.tenantId);
-  localStorage.setItem(
-    keys.entry(entry.sessionId),
-    JSON.stringify({ invitation, circle, ...entry }),
-  );
+  localStorage.setItem(keys.entry(entry.sessionId), JSON.stringify({ invitation, circle, ...entry }));
 }
 
 /**
@@ -140,11 +127,7 @@ export const askOwn = (tenant, path, body = null, method) => call(`/v1/me${path}
  * @returns {Promise<Entry & { isNew?: boolean }>}
  */
 export async function enterCircle(tenant, circle) {
-  const entry = {
-    ...await askOwn(tenant, `/circles/${encodeURIComponent(circle)}/order`, {}),
-    at: Date.now(),
-    circle,
-  };
+  const entry = { ...await askOwn(tenant, `/circles/${encodeURIComponent(circle)}/order`, {}), at: Date.now(), circle };
   keep(entry);
   return entry;
 }
@@ -211,12 +194,7 @@ export async function token(entry) {
  */
 export const ofRoom = (entry) => async (path, { body, method } = {}) => {
   const who = `${path.includes("?") ? "&" : "?"}participantId=${encodeURIComponent(entry.participantId)}`;
-  return call(
-    `/v1/rooms/${entry.sessionId}${path}${who}`,
-    body ?? null,
-    await token(entry),
-    method,
-  );
+  return call(`/v1/rooms/${entry.sessionId}${path}${who}`, body ?? null, await token(entry), method);
 };
 
 /**
@@ -236,16 +214,9 @@ export async function introduce(entry, name) {
  */
 export async function invitationTo(entry) {
   const { invitation } = entry;
-  if (
-    invitation && !invitation.maxGuests &&
-    !(Number(invitation.expiresAt) < Date.now())
-  ) return invitation;
+  if (invitation && !invitation.maxGuests && !(Number(invitation.expiresAt) < Date.now())) return invitation;
   try {
-    const made = await call(
-      `/v1/rooms/${entry.sessionId}/invitations`,
-      {},
-      await token(entry),
-    );
+    const made = await call(`/v1/rooms/${entry.sessionId}/invitations`, {}, await token(entry));
     entry.invitation = made;
     keep(entry);
     return made;
@@ -266,9 +237,7 @@ export async function replaceInvitation(entry) {
   /** @type {{ invitations: Invitation[] }} */
   const { invitations } = await call(path, null, await token(entry));
   for (const { id, url } of invitations) {
-    if (url && id !== made.id) {
-      await call(`${path}/${id}`, null, await token(entry), "DELETE");
-    }
+    if (url && id !== made.id) await call(`${path}/${id}`, null, await token(entry), "DELETE");
   }
   entry.invitation = made;
   keep(entry);
@@ -282,11 +251,7 @@ export async function replaceInvitation(entry) {
  */
 export async function remindOthers(entry) {
   try {
-    return await call(
-      `/v1/rooms/${entry.sessionId}/notices/reminders`,
-      {},
-      await token(entry),
-    );
+    return await call(`/v1/rooms/${entry.sessionId}/notices/reminders`, {}, await token(entry));
   } catch {
     // They were reminded a moment ago, or the server has no records of the order.
     return { told: [], missed: [] };
@@ -300,9 +265,5 @@ export async function remindOthers(entry) {
  * @returns {Promise<{ id: string, status: PlacedStatus }[]>}
  */
 export async function placedOrders(entry) {
-  return (await call(
-    `/v1/rooms/${entry.sessionId}/orders`,
-    null,
-    await token(entry),
-  )).orders;
+  return (await call(`/v1/rooms/${entry.sessionId}/orders`, null, await token(entry))).orders;
 }

@@ -26,10 +26,7 @@ import { request } from "../../shared/http.js";
  */
 
 /** @type {Restaurant} */
-export const restaurant = JSON.parse(
-  /** @type {HTMLElement} */ (document.getElementById("restaurant"))
-    .textContent,
-);
+export const restaurant = JSON.parse(/** @type {HTMLElement} */ (document.getElementById("restaurant")).textContent);
 
 const tokenKey = (tenant = restaurant.tenant) => `stonepot:staff:${tenant}`;
 const roles = /** @type {const} */ (["kitchen", "till", "manager"]);
@@ -50,8 +47,7 @@ export function keepToken(token, tenant) {
 export const base = `/v1/tenants/${encodeURIComponent(restaurant.tenant)}`;
 
 /** Whether a member has at least this role. @param {Member} member @param {Role} role */
-export const may = (member, role) =>
-  roles.indexOf(member.role) >= roles.indexOf(role);
+export const may = (member, role) => roles.indexOf(member.role) >= roles.indexOf(role);
 
 /**
  * Sends a request. The answer's version can be sent back with a change, so that nobody overwrites what they have not
@@ -63,10 +59,7 @@ export const may = (member, role) =>
  * @returns {Promise<any>}
  * @throws {import("../../shared/http.js").Refused | import("../../shared/http.js").Unanswered}
  */
-export function ask(
-  path,
-  { body, method = body ? "POST" : "GET", version, key, patience } = {},
-) {
+export function ask(path, { body, method = body ? "POST" : "GET", version, key, patience } = {}) {
   const headers = new Headers();
   const bearer = token();
   if (bearer) headers.set("authorization", `Bearer ${bearer}`);
@@ -76,14 +69,8 @@ export function ask(
   const isFile = body instanceof Blob;
   return request(
     `${base}${path}`,
-    {
-      method,
-      headers,
-      body: isFile || body === undefined ? body : JSON.stringify(body),
-      cache: "no-store",
-    },
-    patience ??
-      (isFile ? waits.file : method === "GET" ? waits.reading : waits.change),
+    { method, headers, body: isFile || body === undefined ? body : JSON.stringify(body), cache: "no-store" },
+    patience ?? (isFile ? waits.file : method === "GET" ? waits.reading : waits.change),
   );
 }
 
@@ -102,9 +89,7 @@ export async function askAll(path, name, most = Infinity) {
   do {
     const page = await ask(`${path}&page_size=${Math.min(most, 200)}${next}`);
     found.push(...page[name]);
-    next = page.nextPageToken
-      ? `&page_token=${encodeURIComponent(page.nextPageToken)}`
-      : "";
+    next = page.nextPageToken ? `&page_token=${encodeURIComponent(page.nextPageToken)}` : "";
   } while (next && found.length < most);
   return found;
 }
