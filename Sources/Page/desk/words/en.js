@@ -90,7 +90,6 @@ export default {
     removed: "removed",
     signature: "Authorised signatory",
   },
-  billNumber: "Bill",
   // Payments
   /** @param {string} amount */
   missing: (amount) => `${amount} to pay`,

@@ -71,7 +71,6 @@ export default {
     removed: "हटाया",
     signature: "अधिकृत हस्ताक्षर",
   },
-  billNumber: "बिल",
 
   missing: (amount) => `${amount} बाक़ी`,
   missingOf: (amount, total) => `${total} में से ${amount} बाक़ी`,
