@@ -1,0 +1,23 @@
+import Ordering
+import RoomCore
+
+extension OrderBill {
+  /// The shares of the order have changed. `settle` then sends back what was paid too much.
+  ///
+  /// A lower share is first taken off what the participant pays, and then off what the host has taken over for them. A
+  /// higher one is the participant's: the host has only agreed to what was owed then.
+  ///
+  /// - Parameters:
+  ///   - differences: by participant, who may be new to the bill. No share of the order may become negative.
+  ///   - cause: unique in this bill. The same cause changes nothing again.
+  mutating func reprice(by differences: [ParticipantID: Money], cause: String, at now: Timestamp) {
+    let changed = differences.sorted { $0.key < $1.key }
+    for (person, difference) in changed {
+      postSigned(.due, "\(cause)/due/\(person)", difference, from: .sales, to: .person(person), at: now)
+    }
+    for (person, _) in changed where person != host {
+      let back = min(.zero - share(of: person), covered(for: person), share(of: host))
+      post(.cover, "\(cause)/uncover/\(person)", back, from: .person(host), to: .person(person), at: now)
+    }
+  }
+}
