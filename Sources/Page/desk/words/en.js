@@ -597,6 +597,50 @@ export default {
   addHours: "Add hours",
   removeHours: "Remove these hours",
   timeZone: "Time zone",
+  serviceSettings: {
+    title: "Ordering",
+    refusing: "Stop orders outside these hours",
+    refusingHint: "Guests can still schedule an order for later. Tables and staff can always order.",
+    types: "Order types",
+    typeHints: {
+      "dine-in": "Guests order from your page and eat here. Table codes work either way.",
+      takeaway: "Guests give their name and number, and pick up their order.",
+      delivery: "Guests also give their address.",
+    },
+    chooseType: "Choose at least one order type",
+    /** @param {string} setting @param {string} rule */
+    noVisitors: (setting, rule) =>
+      `Guests at home cannot start an order yet. Under Restaurant, set “${setting}” to “${rule}”.`,
+    areas: "Delivery areas",
+    area: "Delivery area",
+    /** @param {string} setting */
+    everywhere: (setting) => `Without areas you deliver everywhere. The fee is “${setting}” under Restaurant.`,
+    onlyAreas: "You deliver only to these PIN codes. Separate them with commas.",
+    pincodes: "PIN codes",
+    fee: "Delivery fee",
+    minimum: "Minimum order",
+    addArea: "Add an area",
+    removeArea: "Remove this area",
+    riding: "Delivery time",
+    ridingHint: "From your door to the guest’s.",
+    times: "Timing",
+    preparation: "Preparation time",
+    preparationHint: "A scheduled order comes up in the kitchen this long before it must be ready.",
+    limit: "Orders per 15 minutes",
+    limitHint: "When a slot is full, guests are offered the next. Leave it empty for no limit.",
+    daysAhead: "Scheduled orders",
+    /** @param {number} days */
+    days: (days) => ["Today only", "Today and tomorrow"][days] ?? `Up to ${days} days ahead`,
+    tables: "Table service",
+    staffOpenTables: "Staff open each table",
+    staffOpenHint: "A table’s code works only while the table is open, so a photo of it is useless from home.",
+    tablesPay: "When tables pay",
+    payRules: {
+      "": { title: "Automatic", hint: "At the end, unless your kitchen waits for payment." },
+      atEnd: { title: "At the end", hint: "All rounds go on one bill." },
+      eachRound: { title: "With each round", hint: "Each round has its own bill." },
+    },
+  },
   /** @param {string} name */
   unknownZone: (name) => `${name} is not known: please choose a place`,
   /** @param {string} place */
@@ -713,6 +757,8 @@ export default {
     /** @param {string} _ @param {string} order */
     "bill.cancelled": (_, order) => `cancelled ${order}`,
     "settings.changed": "changed the settings",
+    "orders.paused": "paused online orders",
+    "orders.resumed": "resumed online orders",
     /** @param {string} who */
     "staff.added": (who) => `added ${who}`,
     /** @param {string} who */
