@@ -67,6 +67,13 @@ export default {
   /** @param {string} dish */
   removed: (dish) => `Removed ${dish}`,
   undo: "Undo",
+  viewCart: "View cart",
+  itemTotal: "Item total",
+  totalWithTaxes: "Total (incl. taxes)",
+  nameForOrder: "The restaurant will see it with your order.",
+  sendRound: "Send to kitchen",
+  sendNow: "Send now",
+  addMore: "Add more items",
   tax: "Taxes",
   delivery: "Delivery fee",
   tip: "Tip",
@@ -82,7 +89,78 @@ export default {
   /** @param {string} name */
   paidBy: (name) => `${name} pays`,
 
-  // Who pays what
+  // Where and when
+  orderType: "Order type",
+  type_delivery: "Delivery",
+  type_takeaway: "Takeaway",
+  "type_dine-in": "Dine-in",
+  enterPincode: "Enter your postal code",
+  addAddress: "Add delivery address",
+  addContact: "Add name and phone",
+  /** @param {string} address */
+  deliverTo: (address) => `Deliver to ${address}`,
+  /** @param {string} address */
+  pickUpAt: (address) => `Pick up at ${address}`,
+  forPickup: "Pick up at the restaurant",
+  addressIsSet: "Address added by the previous host",
+  contactIsSet: "Contact added by the previous host",
+  replacesContact: "What you enter here replaces the previous host's details.",
+  contactBeforeDeadline: "Add your details, or the order can't be placed at the deadline.",
+  /** @param {string} amount */
+  feeOf: (amount) => `${amount} delivery fee`,
+  freeDelivery: "Free delivery",
+  /** @param {string} amount */
+  minimumOf: (amount) => `${amount} minimum order`,
+  feeDepends: "The delivery fee depends on the postal code",
+  /** @param {string} pincode */
+  notServed: (pincode) => `Sorry, we don't deliver to ${pincode}`,
+  /** @param {string} amount @param {string} minimum */
+  belowMinimum: (amount, minimum) => `Add ${amount} more to reach the ${minimum} minimum`,
+  deliveryDetails: "Delivery details",
+  contactDetails: "Contact details",
+  contact_pincode: "Postal code",
+  contact_street: "Street address",
+  contact_apartment: "Flat or floor (optional)",
+  contact_landmark: "Landmark (optional)",
+  contact_city: "City (optional)",
+  contact_state: "State (optional)",
+  contact_name: "Name",
+  contact_phone: "Phone number",
+  contact_note: "Delivery instructions (optional)",
+  detailsHint: "Only you and the restaurant see this. It is saved on this device for next time.",
+  forgetDetails: "Remove saved details",
+  saveDetails: "Save",
+  saveAndGo: "Save and continue",
+  asap: "As soon as possible",
+  orSchedule: "Or schedule for later",
+  orderLater: "Schedule for later",
+  scheduled: "Scheduled order",
+  /** @param {string} time */
+  arrivesAround: (time) => `Arrives around ${time}`,
+  /** @param {string} time */
+  readyAround: (time) => `Ready around ${time}`,
+  when_delivery: "Delivery time",
+  when_takeaway: "Pickup time",
+  "when_dine-in": "Serving time",
+  day: "Day",
+  time: "Time",
+  confirmTime: "Confirm",
+  /** @param {string} time */
+  fullAt: (time) => `${time} (full)`,
+  /** @param {string} time */
+  timeFull: (time) => `${time} is fully booked.`,
+  kitchenFull: "The kitchen is fully booked right now.",
+  /** @param {string} time */
+  pausedUntil: (time) => `Not taking orders right now. Back: ${time}.`,
+  /** @param {string} time */
+  opensAt: (time) => `Closed now. Opens: ${time}.`,
+  /** @param {string} time */
+  nextTime: (time) => `Next available: ${time}`,
+  noTimes: "No times are available.",
+  /** @param {string} time */
+  orderFor: (time) => `Order for ${time}`,
+
+  // Splitting the bill
   split: "Split the bill",
   split_itemized: "By item",
   split_equal: "Equally",
@@ -518,6 +596,14 @@ export default {
   // Refusals
   /** By the server's code, where its own message is for programmers. @type {Record<string, string>} */
   problems: {
+    type_not_offered: "The restaurant does not offer this right now. Choose another order type.",
+    outside_area: "Sorry, we don't deliver to this postal code.",
+    time_unavailable: "That time is no longer available.",
+    time_full: "That time is fully booked.",
+    restaurant_closed: "The restaurant is closed right now.",
+    orders_paused: "The restaurant is not taking orders right now.",
+    contact_missing: "Add your contact details to place the order.",
+    below_minimum: "Your cart is below the minimum order.",
     unauthorized: "Your session has expired. Open your link again.",
     forbidden: "You are not allowed to do this.",
     rate_limited: "Too many requests. Wait a moment and try again.",
@@ -548,6 +634,7 @@ export default {
   },
   /** What to do about a field that was refused. @type {Record<string, string>} */
   fieldRules: {
+    "contact.phone": "Enter a valid phone number.",
     "upi.address": "Enter a UPI ID such as name@bank, or paste the text of your QR code.",
     timeZone: "Choose a time zone from the list.",
     logo: "This picture cannot be used. Choose another one.",
