@@ -27,6 +27,13 @@ package struct Allowance: Sendable {
     daily(tenant, 50, "orders", phone, .tooManyOrders, "orders")
   }
 
+  /// Each notifies the other members.
+  static func orders(ofGuestCircle order: String) -> Allowance {
+    Allowance(
+      id: shortDigest("guest circle\n\(order)"), most: 10, period: day, code: .tooManyOrders,
+      rule: "the people of one order start at most 10 more orders per day")
+  }
+
   static func circles(_ tenant: TenantID, createdBy phone: PhoneNumber) -> Allowance {
     daily(tenant, 20, "circles", phone, .tooManyCircles, "new circles")
   }

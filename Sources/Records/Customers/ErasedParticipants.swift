@@ -54,7 +54,7 @@ extension RecordTransaction {
   }
 
   /// Guests are noted under the room's name until its next report, and an order that has ended makes none.
-  private func orderID(notedAs name: String) throws -> String {
+  func orderID(notedAs name: String) throws -> String {
     try first(
       String.self,
       "SELECT id FROM collaborative_orders WHERE id > $2 AND id < $3 AND session_id = $1 ORDER BY id DESC LIMIT 1",

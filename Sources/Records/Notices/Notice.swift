@@ -22,6 +22,10 @@ struct Notice: Sendable {
     return "\(kind.rank)-\(shortDigest("\(subject)\n\(person)\n\(at.millis)"))"
   }
 
+  /// The kind that a browser must have chosen. A circle of guests is told through their subscriptions for the order from
+  /// which it was saved, and an order invites nobody.
+  var topic: NoticeKind { kind == .invited && participant != nil ? .choose : kind.topic }
+
   /// After this time nobody is told any more.
   var end: Timestamp { at.advanced(by: kind.life) }
 
@@ -34,6 +38,7 @@ struct Notice: Sendable {
   /// - Parameter asCustomer: whether the reader's browser, or a code in the link, opens the customer's own records.
   ///   Other browsers only have a place in the room.
   func page(asCustomer: Bool) -> String {
+    if kind == .invited, let circle { return "me?circle=\(circle)" }
     if let participant, !asCustomer || circle == nil { return "order/\(participant.room.name)" }
     if participant != nil, let circle { return "me?circle=\(circle)&order=\(subject)" }
     return circle.map { "me?circle=\($0)" } ?? "me"

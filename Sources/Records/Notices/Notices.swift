@@ -40,7 +40,7 @@ package struct Notices: Sendable {
         guard now < notice.end else { continue }
         let restaurant = try records.name(ofTenant: notice.tenant)
         let subscriptions = try records.subscriptions(to: notice)
-        for subscription in subscriptions where subscription.kinds.contains(notice.kind.topic) {
+        for subscription in subscriptions where subscription.kinds.contains(notice.topic) {
           try records.add(notice, to: subscription, from: restaurant, at: now)
         }
         guard try records.isEventWanted(notice.tenant, .guestNotified) else { continue }

@@ -49,7 +49,7 @@ struct NoticeRoutes: Sendable {
     }
   }
 
-  private func list(_ reader: PushReader) async throws -> Response {
+  func list(_ reader: PushReader) async throws -> Response {
     let subscriptions = try await notices.subscriptions(of: reader)
     return .object { writer in
       writer.field("publicKey", notices.key.publicText)
@@ -57,12 +57,12 @@ struct NoticeRoutes: Sendable {
     }
   }
 
-  private func subscribe(_ reader: PushReader, _ asked: PushRequest, _ request: Request) async throws -> Response {
+  func subscribe(_ reader: PushReader, _ asked: PushRequest, _ request: Request) async throws -> Response {
     let subscription = try await notices.subscribe(reader, asked, pages: urls.pages(of: request))
     return .object { $0.subscription(subscription) }
   }
 
-  private func unsubscribe(_ reader: PushReader, _ browser: String?) async throws -> Response {
+  func unsubscribe(_ reader: PushReader, _ browser: String?) async throws -> Response {
     try await notices.unsubscribe(reader, browser: browser ?? "")
     return Response(status: .noContent)
   }

@@ -33,14 +33,16 @@ struct TenantAPI: Sendable {
     GuestRoutes(services: services, guests: guests, urls: urls, authority: authority, starts: starts).add(to: router)
     let own = OwnRecordRoutes(services: services, urls: urls, authority: authority)
     own.add(to: router.group("v1/me"))
-    NoticeRoutes(notices: services.notices, guests: guests, own: own).add(to: router)
+    let notices = NoticeRoutes(notices: services.notices, guests: guests, own: own)
+    notices.add(to: router)
+    VisitRoutes(visits: Visits(services.orders, guests: guests), notices: notices, authority: authority, starts: starts)
+      .add(to: router)
     GuestPaymentRoutes(payments: payments, orders: services.orders, guests: guests, urls: urls, authority: authority)
       .add(to: router)
     FulfilmentRoutes(services: services, guests: guests, urls: urls, authority: authority).add(
       to: router, tenant: tenant)
     SittingRoutes(services: services, guests: guests, urls: urls, authority: authority).add(to: router, tenant: tenant)
     InvoiceRoutes(services: services, guests: guests, urls: urls, authority: authority).add(to: router, tenant: tenant)
-    VisitRoutes(services: services, guests: guests, urls: urls, authority: authority).add(to: router, tenant: tenant)
     ProviderRoutes(payments: payments, authority: authority).add(to: router)
   }
 }
