@@ -13,8 +13,7 @@ import { toMajor, toMinor } from "./money.js";
 /** @import { HostAway, Item, Order, Participant, ServerMessage, SplitPart } from "./stonepot.d.ts" */
 
 /** @param {Order} order */
-export const hasEnded = (order) =>
-  order.status !== "active" && order.status !== "locked";
+export const hasEnded = (order) => order.status !== "active" && order.status !== "locked";
 
 /**
  * Returns the order after a change.
@@ -50,25 +49,15 @@ export function changed(order, message, room) {
  * @param {Order | null} order The order after the message.
  * @returns {HostAway | undefined}
  */
-export function awayAfter(
-  away,
-  { type, data, participantId, hostAway, timestamp = 0 },
-  order,
-) {
+export function awayAfter(away, { type, data, participantId, hostAway, timestamp = 0 }, order) {
   if (type === "sync") return hostAway;
-  if (type === "presence") {
-    return data.participantId === order?.ownerId ? hostAway : away;
-  }
+  if (type === "presence") return data.participantId === order?.ownerId ? hostAway : away;
   const wait = away ? away.takeOverAt - away.since : 120_000;
   const anew = { since: timestamp, takeOverAt: timestamp + wait };
   if (type === "ownership_transferred") {
-    return order?.participants.find(({ role }) => role === "owner")?.isOnline
-      ? undefined
-      : anew;
+    return order?.participants.find(({ role }) => role === "owner")?.isOnline ? undefined : anew;
   }
-  return away && participantId === order?.ownerId && timestamp > away.since
-    ? anew
-    : away;
+  return away && participantId === order?.ownerId && timestamp > away.since ? anew : away;
 }
 
 /**
@@ -99,21 +88,11 @@ const changes = {
   participant_joined: (order, { participant }) => {
     if (order.participants.some(({ id }) => id === participant.id)) return {};
     const role = participant.id === order.ownerId ? "owner" : "member";
-    return {
-      participants: [...order.participants, {
-        ...participant,
-        role,
-        isOnline: false,
-      }],
-    };
+    return { participants: [...order.participants, { ...participant, role, isOnline: false }] };
   },
   participant_left: (order, { participantId }) => ({
     participants: order.participants.filter(({ id }) => id !== participantId),
-    payers: someOf(
-      order.payers?.filter((one) =>
-        one.participantId !== participantId && one.payerId !== participantId
-      ),
-    ),
+    payers: someOf(order.payers?.filter((one) => one.participantId !== participantId && one.payerId !== participantId)),
     ...withPartMoved(order, participantId, order.ownerId),
   }),
   ownership_transferred: (order, { participantId }) => ({
@@ -127,47 +106,23 @@ const changes = {
       ? {}
       : withPartMoved(order, order.ownerId, participantId)),
   }),
-  presence: (order, { participantId, isOnline }) =>
-    withParticipant(order, participantId, { isOnline }),
-  ready_changed: (order, { participantId, ready }) =>
-    withParticipant(order, participantId, { ready }),
+  presence: (order, { participantId, isOnline }) => withParticipant(order, participantId, { isOnline }),
+  ready_changed: (order, { participantId, ready }) => withParticipant(order, participantId, { ready }),
 
   item_added: (order, { item, index }) =>
-    order.items.some(({ id }) => id === item.id)
-      ? {}
-      : { items: order.items.toSpliced(index, 0, item) },
+    order.items.some(({ id }) => id === item.id) ? {} : { items: order.items.toSpliced(index, 0, item) },
   item_removed: (order, { itemId, leftOut }) => ({
     items: order.items.filter(({ id }) => id !== itemId),
-    ...(leftOut &&
-      {
-        leftOut: [
-          ...order.leftOut ?? [],
-          ...order.items.filter(({ id }) => id === itemId),
-        ],
-      }),
+    ...(leftOut && { leftOut: [...order.leftOut ?? [], ...order.items.filter(({ id }) => id === itemId)] }),
   }),
   quantity_updated: (order, { itemId, quantity }) =>
-    withItem(
-      order,
-      itemId,
-      (item) => ({
-        ...item,
-        quantity,
-        itemTotal: total(item.price, quantity, order.currency),
-      }),
-    ),
+    withItem(order, itemId, (item) => ({ ...item, quantity, itemTotal: total(item.price, quantity, order.currency) })),
   item_updated: (order, { item }) => withItem(order, item.id, () => item),
 
-  split_updated: (_, { splitType, splitDetails, payers }) => ({
-    splitType,
-    splitDetails,
-    payers,
-  }),
+  split_updated: (_, { splitType, splitDetails, payers }) => ({ splitType, splitDetails, payers }),
   charges_set: (_, { charges }) => {
     // Like the server's state, without zeros. A tax with rates is 0 only as long as the order is empty.
-    const set = Object.entries(charges).filter(([, charge]) =>
-      charge.amount !== 0 || charge.rates
-    );
+    const set = Object.entries(charges).filter(([, charge]) => charge.amount !== 0 || charge.rates);
     return { charges: set.length > 0 ? Object.fromEntries(set) : undefined };
   },
   limits_set: (_, { editing, ...limits }) => ({ limits, editing }),
@@ -178,11 +133,7 @@ const changes = {
   order_unlocked: () => ({ status: "active" }),
   order_cancelled: () => ({ status: "cancelled" }),
   order_expired: () => ({ status: "expired" }),
-  order_finalized: (_, { shares }, { timestamp }) => ({
-    status: "finalized",
-    shares,
-    finalizedAt: timestamp,
-  }),
+  order_finalized: (_, { shares }, { timestamp }) => ({ status: "finalized", shares, finalizedAt: timestamp }),
   undone: () => ({}),
 };
 
@@ -199,8 +150,7 @@ const someOf = (list) => list?.length ? list : undefined;
  * @param {number} quantity
  * @param {string} currency
  */
-const total = (price, quantity, currency) =>
-  toMajor(toMinor(price, currency) * quantity, currency);
+const total = (price, quantity, currency) => toMajor(toMinor(price, currency) * quantity, currency);
 
 /**
  * @param {Order} order
@@ -209,9 +159,7 @@ const total = (price, quantity, currency) =>
  */
 const withParticipant = (order, participantId, change) => ({
   participants: order.participants.map((participant) =>
-    participant.id === participantId
-      ? { ...participant, ...change }
-      : participant
+    participant.id === participantId ? { ...participant, ...change } : participant
   ),
 });
 
@@ -233,32 +181,21 @@ const withItem = (order, itemId, change) => ({
  * @returns {Partial<Order>}
  */
 function withPartMoved(order, leaver, heir) {
-  const part = order.splitDetails?.find(({ participantId }) =>
-    participantId === leaver
-  );
+  const part = order.splitDetails?.find(({ participantId }) => participantId === leaver);
   if (!part || !order.splitDetails || leaver === heir) return {};
-  const own = order.splitDetails.find(({ participantId }) =>
-    participantId === heir
-  );
+  const own = order.splitDetails.find(({ participantId }) => participantId === heir);
   /** @type {SplitPart} */
   const merged = { participantId: heir };
   if (part.amount !== undefined) {
-    const units = toMinor(part.amount, order.currency) +
-      toMinor(own?.amount ?? 0, order.currency);
+    const units = toMinor(part.amount, order.currency) + toMinor(own?.amount ?? 0, order.currency);
     merged.amount = toMajor(units, order.currency);
   }
   if (part.percentage !== undefined) {
-    merged.percentage = (Math.round(part.percentage * 100) +
-      Math.round((own?.percentage ?? 0) * 100)) / 100;
+    merged.percentage = (Math.round(part.percentage * 100) + Math.round((own?.percentage ?? 0) * 100)) / 100;
   }
-  if (part.shares !== undefined) {
-    merged.shares = part.shares + (own?.shares ?? 0);
-  }
+  if (part.shares !== undefined) merged.shares = part.shares + (own?.shares ?? 0);
   return {
-    splitDetails: [
-      ...order.splitDetails.filter((other) => other !== part && other !== own),
-      merged,
-    ]
+    splitDetails: [...order.splitDetails.filter((other) => other !== part && other !== own), merged]
       .sort((a, b) => a.participantId < b.participantId ? -1 : 1),
   };
 }

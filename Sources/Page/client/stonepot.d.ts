@@ -202,21 +202,11 @@ export class Room {
   /** By this device's clock; undefined if the host is here, or that is not known. */
   readonly hostAway: HostAway | undefined;
   /** @returns A function that removes the listener. */
-  on<Type extends keyof RoomEvents>(
-    type: Type,
-    listener: (event: RoomEvents[Type]) => void,
-  ): () => void;
+  on<Type extends keyof RoomEvents>(type: Type, listener: (event: RoomEvents[Type]) => void): () => void;
   close(): void;
 
   /** The first participant must give tenant and circle. */
-  join(
-    data?: {
-      tenantId?: string;
-      circleId?: string;
-      name?: string;
-      phone?: string;
-    },
-  ): Promise<number>;
+  join(data?: { tenantId?: string; circleId?: string; name?: string; phone?: string }): Promise<number>;
   leave(data?: { removeItems?: boolean }): Promise<number>;
   addItem(item: {
     dishName: string;
@@ -261,16 +251,7 @@ export interface ShareLine {
    * `items`: their own dishes; `part`: their part of all dishes; `amount`: an agreed amount; `paysFor`: another
    * participant's share; `paidBy`: paid by another participant.
    */
-  kind:
-    | "items"
-    | "part"
-    | "amount"
-    | "tax"
-    | "delivery"
-    | "tip"
-    | "discount"
-    | "paysFor"
-    | "paidBy";
+  kind: "items" | "part" | "amount" | "tax" | "delivery" | "tip" | "discount" | "paysFor" | "paidBy";
   /** Negative for a discount, and for what another participant pays. */
   amount: number;
   /** The other participant. */

@@ -25,8 +25,8 @@ export { minorDigits, toMajor, toMinor } from "./money.js";
 export { hasEnded } from "./order.js";
 
 /**
- * @import { Change, HostAway, Operation, Order, Refusal, RoomEvents, RoomOptions, ServerMessage, Status }
- *   from "./stonepot.d.ts"
+ * @import { Change, HostAway, Operation, Order, Refusal, ServerMessage, Status } from "./stonepot.d.ts"
+ * @import { RoomEvents, RoomOptions } from "./stonepot.d.ts"
  */
 
 /** The error for a refused operation. */
@@ -43,16 +43,7 @@ export class RoomError extends Error {
 }
 
 /** Messages that change nothing in the order. */
-const uncounted = new Set([
-  "ack",
-  "error",
-  "presence",
-  "speaking",
-  "resumed",
-  "sync",
-  "pong",
-  "menu_changed",
-]);
+const uncounted = new Set(["ack", "error", "presence", "speaking", "resumed", "sync", "pong", "menu_changed"]);
 
 export class Room {
   /** @type {Order | null} The order as confirmed by the server. */
@@ -94,13 +85,9 @@ export class Room {
   constructor(url, options) {
     this.#url = new URL(url, globalThis.location?.href);
     this.#url.protocol = this.#url.protocol.replace("http", "ws");
-    if (!/^wss?:$/.test(this.#url.protocol)) {
-      throw new TypeError(`a room's address begins with wss://: ${url}`);
-    }
+    if (!/^wss?:$/.test(this.#url.protocol)) throw new TypeError(`a room's address begins with wss://: ${url}`);
     this.#options = options;
-    this.#storage = options.storage === undefined
-      ? browserStorage()
-      : options.storage;
+    this.#storage = options.storage === undefined ? browserStorage() : options.storage;
     this.#outbox = new Outbox(this.name, options.participant.id, this.#storage);
     this.#recall();
     globalThis.addEventListener?.("pagehide", this.#leave);
@@ -142,21 +129,14 @@ export class Room {
 
   /** This client's participant; undefined before they have joined. */
   get me() {
-    return this.#order?.participants.find(({ id }) =>
-      id === this.#options.participant.id
-    );
+    return this.#order?.participants.find(({ id }) => id === this.#options.participant.id);
   }
 
   /** Since when the host has been away, by this device's clock; undefined if they are here, or that is not known. */
   get hostAway() {
     const away = this.#hostAway;
-    if (
-      !away || this.status !== "online" || !this.#known || hasEnded(this.#known)
-    ) return undefined;
-    return {
-      since: away.since + this.#skew,
-      takeOverAt: away.takeOverAt + this.#skew,
-    };
+    if (!away || this.status !== "online" || !this.#known || hasEnded(this.#known)) return undefined;
+    return { since: away.since + this.#skew, takeOverAt: away.takeOverAt + this.#skew };
   }
 
   /**
@@ -241,20 +221,12 @@ export class Room {
   do(type, data = {}) {
     const { id, name } = this.#options.participant;
     const opId = `${this.#names.prefix}-${++this.#names.count}`;
-    const operation = {
-      type,
-      participantId: id,
-      participantName: name,
-      opId,
-      data,
-    };
+    const operation = { type, participantId: id, participantName: name, opId, data };
     this.#outbox.add(operation);
     this.#send(operation);
     this.#predict({ isOwn: true });
     /** @type {Promise<number>} */
-    const done = new Promise((resolve, reject) =>
-      this.#waiting.set(opId, { resolve, reject })
-    );
+    const done = new Promise((resolve, reject) => this.#waiting.set(opId, { resolve, reject }));
     // If nobody waits for the promise, the event reports a refusal.
     done.catch(() => {});
     if (this.#refusal) this.#giveUp(this.#refusal);
@@ -267,11 +239,7 @@ export class Room {
    * @param {boolean} speaking
    */
   speak(speaking) {
-    this.#connection.send({
-      type: "speaking",
-      participantId: this.#options.participant.id,
-      data: { speaking },
-    }, false);
+    this.#connection.send({ type: "speaking", participantId: this.#options.participant.id, data: { speaking } }, false);
   }
 
   // The connection
@@ -283,9 +251,7 @@ export class Room {
    */
   #giveUp(refusal) {
     this.#refusal = refusal;
-    for (const opId of [...this.#waiting.keys()]) {
-      this.#refuse(opId, new RoomError(refusal.code, refusal.message));
-    }
+    for (const opId of [...this.#waiting.keys()]) this.#refuse(opId, new RoomError(refusal.code, refusal.message));
   }
 
   async #door() {
@@ -296,11 +262,7 @@ export class Room {
     }
     const { token } = this.#options;
     // An invalid token is reported by the server.
-    return {
-      url,
-      token: String((typeof token === "function" ? await token() : token) ?? "")
-        .trim() || undefined,
-    };
+    return { url, token: String((typeof token === "function" ? await token() : token) ?? "").trim() || undefined };
   }
 
   /**
@@ -308,29 +270,20 @@ export class Room {
    */
   #arrive(isResumed = false) {
     this.#isIn = true;
-    if (
-      this.me &&
-      (isResumed || !this.me.isOnline && this.#known && !hasEnded(this.#known))
-    ) this.#joinAgain();
+    if (this.me && (isResumed || !this.me.isOnline && this.#known && !hasEnded(this.#known))) this.#joinAgain();
     for (const operation of this.#outbox.all) this.#send(operation);
   }
 
   /** The server answers with its state. */
   #joinAgain() {
-    this.#connection.send({
-      type: "join",
-      participantId: this.#options.participant.id,
-      data: {},
-    });
+    this.#connection.send({ type: "join", participantId: this.#options.participant.id, data: {} });
   }
 
   /** @param {Operation} operation */
   #send(operation) {
     // The client does not know its position before that.
     if (!this.#isIn || !this.#position) return;
-    if (operation.after === undefined) {
-      this.#outbox.add(Object.assign(operation, { after: this.#position.seq }));
-    }
+    if (operation.after === undefined) this.#outbox.add(Object.assign(operation, { after: this.#position.seq }));
     this.#connection.send(operation);
   }
 
@@ -338,9 +291,7 @@ export class Room {
   #hear(message) {
     const { type, data, seq, opId } = message;
     if (!uncounted.has(type)) {
-      if (this.#position && seq !== undefined && seq <= this.#position.seq) {
-        return;
-      }
+      if (this.#position && seq !== undefined && seq <= this.#position.seq) return;
       if (opId && this.#outbox.get(opId)) this.#applied.add(opId);
       this.#known = changed(this.#known, message, this.name);
       if (this.#position && seq !== undefined) this.#position.seq = seq;
@@ -362,10 +313,7 @@ export class Room {
         this.#known = changed(this.#known, message, this.name);
         return this.#tell(message);
       case "speaking":
-        return this.#emit("speaking", {
-          participantId: message.participantId ?? "",
-          speaking: data.speaking,
-        });
+        return this.#emit("speaking", { participantId: message.participantId ?? "", speaking: data.speaking });
       case "menu_changed":
         return this.#emit("menu", {});
       case "ack":
@@ -381,10 +329,7 @@ export class Room {
     if (retryable) {
       // Send all of them again, because it is unknown which ones were refused.
       clearTimeout(this.#repeat);
-      this.#repeat = setTimeout(
-        () => this.#outbox.all.forEach((operation) => this.#send(operation)),
-        1000,
-      );
+      this.#repeat = setTimeout(() => this.#outbox.all.forEach((operation) => this.#send(operation)), 1000);
       return;
     }
     // The host may have read the order, of which nobody is told.
@@ -424,10 +369,7 @@ export class Room {
   #tell(message) {
     this.#hostAway = awayAfter(this.#hostAway, message, this.#known);
     this.#saving ??= setTimeout(() => this.#save(), 1000);
-    this.#predict({
-      message,
-      isOwn: message.participantId === this.#options.participant.id,
-    });
+    this.#predict({ message, isOwn: message.participantId === this.#options.participant.id });
   }
 
   /** @param {Change} change */
@@ -444,9 +386,7 @@ export class Room {
    * @param {RoomEvents[Type]} event
    */
   #emit(type, event) {
-    for (const listener of [...this.#listeners.get(type) ?? []]) {
-      listener(event);
-    }
+    for (const listener of [...this.#listeners.get(type) ?? []]) listener(event);
   }
 
   // Stored data for the next page
@@ -463,11 +403,7 @@ export class Room {
     try {
       this.#storage?.setItem(
         this.#key,
-        JSON.stringify({
-          order: this.#known,
-          position: this.#position,
-          me: this.#options.participant.id,
-        }),
+        JSON.stringify({ order: this.#known, position: this.#position, me: this.#options.participant.id }),
       );
     } catch {
       // The storage is full, so the next page waits for the server.
@@ -480,10 +416,7 @@ export class Room {
     const { order, position } = JSON.parse(text);
     this.#known = {
       ...order,
-      participants: order.participants.map((/** @type {object} */ one) => ({
-        ...one,
-        isOnline: false,
-      })),
+      participants: order.participants.map((/** @type {object} */ one) => ({ ...one, isOnline: false })),
     };
     this.#position = position;
     this.#order = this.#outbox.all.reduce(predicted, this.#known);

@@ -31,8 +31,7 @@
  * @param {string[]} sessionIds At most 60.
  * @returns {Promise<Visit[]>} Newest first.
  */
-export const visits = async (send, sessionIds) =>
-  (await send("/visits", { body: { sessionIds } })).visits;
+export const visits = async (send, sessionIds) => (await send("/visits", { body: { sessionIds } })).visits;
 
 /**
  * Saves the people of an order as a circle, or renames it.
@@ -50,8 +49,7 @@ export const saveCircle = (send, sessionId, name) =>
  * @param {string} sessionId
  * @returns {Promise<void>}
  */
-export const leaveCircle = (send, sessionId) =>
-  send(`/visits/${sessionId}/circle`, { method: "DELETE" });
+export const leaveCircle = (send, sessionId) => send(`/visits/${sessionId}/circle`, { method: "DELETE" });
 
 /**
  * Joins the running order of an earlier order's people, or starts one and notifies the others. `POST /v1/guests` gives a
@@ -61,5 +59,4 @@ export const leaveCircle = (send, sessionId) =>
  * @param {string} sessionId
  * @returns {Promise<{ sessionId: string, code: string, isNew: boolean }>}
  */
-export const nextOrder = (send, sessionId) =>
-  send(`/visits/${sessionId}/next-order`, { method: "POST" });
+export const nextOrder = (send, sessionId) => send(`/visits/${sessionId}/next-order`, { method: "POST" });
