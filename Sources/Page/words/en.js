@@ -144,6 +144,7 @@ export default {
   "when_dine-in": "Serving time",
   day: "Day",
   time: "Time",
+  chooseTime: "Choose a time",
   confirmTime: "Confirm",
   /** @param {string} time */
   fullAt: (time) => `${time} (full)`,
@@ -428,6 +429,7 @@ export default {
   elseCancelled: "If anything is unpaid after that, the order is cancelled and all payments are refunded.",
   payHere: "You pay after the order is placed.",
   nearlyPlaced: "Almost done",
+  nowPayAlone: "Order confirmed. You can pay now.",
   nowPay: "Order confirmed. Now everyone pays their share.",
   /** @param {string} amount */
   pay: (amount) => `Pay ${amount}`,
