@@ -74,7 +74,7 @@ function welcome(trouble) {
     const invite = button([icon("person"), words.invite], () => begin({ invites: true }, running), "invite");
     document.querySelector(".top .languages")?.before(invite);
   }
-  menu.parentElement?.before(make(
+  const greeting = make(
     "section.welcome",
     null,
     trouble && make("p.warning", { role: "alert" }, trouble),
@@ -83,7 +83,12 @@ function welcome(trouble) {
     readStorage(() => localStorage.getItem(`stonepot:me:${restaurant.tenant}`)) &&
       make("a.button", { href: `${restaurant.path}me` }, words.mine),
     restaurant.isSample && make("p.hint", null, words.sampleMenu),
-  ));
+  );
+  menu.parentElement?.before(greeting);
+  if (readStorage(() => Object.keys(localStorage).some((name) => name.startsWith("stonepot:entry:")))) {
+    // The menu works without it.
+    import("./me/welcome.js").then(({ welcomeBack }) => welcomeBack(restaurant, greeting), () => {});
+  }
 }
 
 async function openOrder() {

@@ -1,6 +1,7 @@
 import { button, make } from "../shared/dom.js";
-import { attempt, sheet } from "../shared/sheet.js";
+import { attempt } from "../shared/sheet.js";
 import { names, words } from "../shared/text.js";
+import { askFor } from "../visits/ask-for.js";
 
 /** @import { Customer } from "./customer.js" */
 
@@ -81,38 +82,5 @@ export async function circles({ ask }, order, wanted) {
     if (circle) await ask("/circles", { name: circle.name, type: "friends" });
   });
   await draw();
-  return make(
-    "section",
-    null,
-    make("h3", null, words.myCircles),
-    all,
-    button(words.newCircle, create),
-  );
+  return [all, button(words.newCircle, create)];
 }
-
-/**
- * Asks for some texts in a dialog.
- *
- * @param {string} title
- * @param {string} done
- * @param {Record<string, Partial<HTMLInputElement> & { label: string }>} fields
- * @returns {Promise<Record<string, string> | undefined>}
- */
-const askFor = (title, done, fields) =>
-  sheet(title, (/** @type {(answer?: Record<string, string>) => void} */ close) => [
-    make(
-      "form",
-      {
-        /** @param {SubmitEvent} event */
-        onsubmit: (event) => {
-          event.preventDefault();
-          const data = new FormData(/** @type {HTMLFormElement} */ (event.target));
-          close(Object.fromEntries([...data].map(([name, value]) => [name, `${value}`.trim()])));
-        },
-      },
-      ...Object.entries(fields).map(([name, { label, ...properties }]) =>
-        make("label.field", null, make("span", null, label), make("input", { name, ...properties }))
-      ),
-      make("button.main", null, done),
-    ),
-  ]);

@@ -2,7 +2,6 @@
  * A customer's own records and actions.
  *
  * @typedef {object} Customer
- * @property {import("../shared/restaurant.js").Restaurant} restaurant
  * @property {string} name
  * @property {(path: string, body?: object | null, method?: string) => Promise<any>} ask
  */

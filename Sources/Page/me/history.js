@@ -1,11 +1,14 @@
 import { dishLine } from "../cart/cart.js";
 import { begin } from "../order/begin.js";
 import { button, make } from "../shared/dom.js";
-import { dayAndTime, money, wishes, words } from "../shared/text.js";
+import { dayAndTime, money, names, wishes, words } from "../shared/text.js";
+import { circleOf } from "../visits/browser.js";
+import { saveButton } from "../visits/offer.js";
 
 /**
  * @import { Item } from "../client/stonepot.d.ts"
- * @import { PlacedStatus } from "../shared/entry.js"
+ * @import { Visit } from "../client/visits.js"
+ * @import { Restaurant } from "../shared/restaurant.js"
  * @import { Customer } from "./customer.js"
  */
 
@@ -17,21 +20,39 @@ const charged = /** @type {const} */ (["tax", "delivery", "tip", "discount"]);
  * @typedef {object} Placed
  * @property {string} id
  * @property {string} currency
- * @property {(Pick<Item, "dishName" | "quantity" | "price" | "size" | "options" | "customization"> & { addedBy?: string })[]} items
+ * @property {(Pick<Item, "dishName" | "quantity" | "price" | "size" | "options" | "customization"> & { addedBy?: string, isMine?: boolean })[]} items
  * @property {Partial<Record<typeof charged[number], { amount: number }>>} [charges]
  * @property {number} total
- * @property {PlacedStatus} status
+ * @property {Visit["placed"][number]["status"]} status
  * @property {number} createdAt
  */
 
 /**
- * The customer's orders, alone and with others, for looking up and ordering again.
- *
- * @param {Customer} customer
+ * @param {Visit} visit One that has placed an order.
+ * @returns {Placed}
  */
-export async function history({ restaurant, name, ask }) {
+function placedIn({ order, participantId, placed }) {
+  const isShared = order.participants.length > 1;
+  const items = order.items.map((item) => ({
+    ...item,
+    addedBy: isShared ? item.addedByName : undefined,
+    isMine: item.addedBy === participantId,
+  }));
+  const { id, status } = placed.find(({ status }) => status !== "cancelled") ?? placed[0];
+  return { ...order, id, items, status, createdAt: order.finalizedAt ?? order.updatedAt };
+}
+
+/**
+ * The orders of this browser and of its customer, alone and with others, for looking up and ordering again.
+ *
+ * @param {Restaurant} restaurant
+ * @param {Visit[]} visits
+ * @param {Customer | undefined} customer
+ * @param {() => unknown} saved Called when the people of an order have been saved as a circle.
+ */
+export async function history(restaurant, visits, customer, saved) {
   const all = make("ul.history");
-  /** @type {{ row: HTMLElement, text: string }[]} */
+  /** @type {{ row: HTMLElement, text: string, createdAt: number }[]} */
   const rows = [];
   const nothing = make("p.nothing", null, words.noOrders);
   const search = make("input", {
@@ -50,6 +71,7 @@ export async function history({ restaurant, name, ask }) {
     nothing.hidden = rows.some(({ row }) => !row.hidden);
   };
   const more = button(words.older, () => read());
+  more.hidden = true;
   let next = "";
 
   /** @type {Promise<void> | undefined} */
@@ -57,24 +79,34 @@ export async function history({ restaurant, name, ask }) {
   const read = () => reading ??= readMore().finally(() => reading = undefined);
   const readMore = async () => {
     /** @type {{ orders: Placed[], nextPageToken?: string }} */
-    const { orders, nextPageToken } = await ask(`/orders${next}`);
+    const { orders, nextPageToken } = await customer?.ask(`/orders${next}`) ?? { orders: [] };
     next = nextPageToken ? `?page_token=${encodeURIComponent(nextPageToken)}` : "";
     more.hidden = !next;
     for (const order of orders) {
-      const row = rowOf(order);
-      const text = [...row.querySelectorAll("summary, li")].map((part) => part.textContent).join(" ")
-        .toLocaleLowerCase();
-      rows.push({ row, text });
-      all.append(row);
+      if (visits.some(({ placed }) => placed.some(({ id }) => id === order.id))) continue;
+      const items = order.items.map((item) => ({ ...item, isMine: !item.addedBy || item.addedBy === customer?.name }));
+      add({ ...order, items });
     }
     filter();
   };
 
-  /** @param {Placed} order */
-  const rowOf = ({ items, charges = {}, total, currency, status, createdAt }) => {
-    const mine = items.filter(({ addedBy }) => !addedBy || addedBy === name);
+  /** @param {Placed} order @param {HTMLElement} [save] */
+  const add = (order, save) => {
+    const row = rowOf(order, save);
+    const text = [...row.querySelectorAll("summary, li")].map((part) => part.textContent).join(" ").toLocaleLowerCase();
+    const older = rows.findIndex(({ createdAt }) => createdAt < order.createdAt);
+    all.insertBefore(row, rows[older]?.row ?? null);
+    rows.splice(older < 0 ? rows.length : older, 0, { row, text, createdAt: order.createdAt });
+  };
+
+  /** @param {Placed} order @param {HTMLElement} [save] */
+  const rowOf = ({ items, charges = {}, total, currency, status, createdAt }, save) => {
+    const mine = items.filter(({ isMine }) => isMine);
+    const state = status === "delivered" ? words.completed : words[`status_${status}`];
+    const dishes = names([...new Set(items.map(({ dishName }) => dishName))]);
     /** @param {Placed["items"]} again @param {string} text */
-    const repeat = (again, text) => button(text, () => begin(restaurant, { again }));
+    const repeat = (again, text) =>
+      (customer || restaurant.letsGuestsBegin) && button(text, () => begin(restaurant, { again }));
     return make(
       "li",
       null,
@@ -84,7 +116,7 @@ export async function history({ restaurant, name, ask }) {
         make(
           "summary",
           null,
-          make("span", null, dayAndTime(createdAt), make("small", null, words[`status_${status}`])),
+          make("span", null, dayAndTime(createdAt), make("small", null, `${state} · ${dishes}`)),
           // Not an <output>, because browsers do not follow links in one.
           make("span", null, money(total, currency)),
         ),
@@ -112,13 +144,19 @@ export async function history({ restaurant, name, ask }) {
           "div.ways",
           null,
           mine.length > 0 && mine.length < items.length && repeat(mine, words.mineAgain),
-          repeat(items, words.allAgain),
+          repeat(items, mine.length < items.length ? words.allAgain : words.orderAgain),
+          save,
           button(words.print, () => print()),
         ),
       ),
     );
   };
 
+  for (const visit of visits.filter(({ placed }) => placed.length > 0)) {
+    const maySave = restaurant.letsGuestsBegin && visit.order.participants.length > 1 && !circleOf(visit.order, visits);
+    add(placedIn(visit), maySave ? saveButton(restaurant.tenant, visit.sessionId, saved) : undefined);
+  }
   await read();
-  return make("section", null, make("h3", null, words.mine), make("search.find", null, search), nothing, all, more);
+  const find = rows.length > 0 && make("search.find", null, search);
+  return make("section", null, make("h3", null, words.pastOrders), find, nothing, all, more);
 }

@@ -2,6 +2,7 @@ import { OrderCart } from "../cart/cart.js";
 import { unavailable } from "../cart/unavailable.js";
 import { hasEnded } from "../client/stonepot.js";
 import { ofParticipant, renew, wanted } from "../notices/push.js";
+import { hostNews } from "../people/absence.js";
 import { OrderPeople } from "../people/people.js";
 import { countOf } from "../shared/dishes.js";
 import { button, icon, make, write } from "../shared/dom.js";
@@ -79,7 +80,7 @@ export class OrderPage {
       this.#notices,
       button([icon("person"), words.invite], () => this.invite(), "invite"),
     );
-    document.querySelector("main")?.prepend(this.#people);
+    document.querySelector("main")?.prepend(this.#people, hostNews(session));
     menu.after(this.#cart);
     document.body.append(this.#state, this.#bar, this.#news);
     // The bar is higher if its text does not fit on one line.

@@ -1,0 +1,76 @@
+import { begin } from "../order/begin.js";
+import { addressText } from "../shared/address.js";
+import { button, make } from "../shared/dom.js";
+import { ownCode } from "../shared/entry.js";
+import { ownContact } from "../shared/remembered.js";
+import { names, words } from "../shared/text.js";
+import { ownVisits } from "../visits/browser.js";
+import { savedCircle } from "./saved.js";
+
+/**
+ * @import { Visit } from "../client/visits.js"
+ * @import { Restaurant } from "../shared/restaurant.js"
+ */
+
+/**
+ * Shows somebody who comes back their circles and their last order, above the menu.
+ *
+ * @param {Restaurant} restaurant
+ * @param {HTMLElement} welcome What every visitor sees there.
+ */
+export function welcomeBack(restaurant, welcome) {
+  const place = make("section.again", { hidden: true, "aria-label": words.welcomeBack });
+  welcome.after(place);
+  // The menu works without it, so a failure is not shown.
+  const renew = () => ownVisits(restaurant.tenant).then((visits) => draw(place, restaurant, visits), () => {});
+  // One of their circles may have begun to order.
+  document.addEventListener("visibilitychange", () => document.hidden || renew());
+  renew();
+}
+
+/**
+ * @param {HTMLElement} place
+ * @param {Restaurant} restaurant
+ * @param {Visit[]} visits
+ */
+function draw(place, restaurant, visits) {
+  const isOrdering = (/** @type {Visit} */ { circle }) => Number(circle?.isOrdering);
+  const circles = visits.filter(({ circle }) => circle).sort((a, b) => isOrdering(b) - isOrdering(a)).slice(0, 2);
+  const last = visits.find(({ placed }) => placed.some(({ status }) => status !== "cancelled"));
+  const { deliveryAddress } = ownContact() ?? {};
+  const address = deliveryAddress?.street && addressText(deliveryAddress);
+  const isCustomer = ownCode(restaurant.tenant) !== undefined;
+  place.hidden = !last && circles.length === 0;
+  place.replaceChildren(
+    make(
+      "header",
+      null,
+      make("h2", null, words.welcomeBack),
+      // A customer has that link among the buttons above.
+      !isCustomer && make("a", { href: `${restaurant.path}me` }, words.mine),
+    ),
+    make(
+      "ul",
+      null,
+      ...circles.map((visit) => savedCircle(restaurant, visit)),
+      last && lastOrder(restaurant, last, isCustomer || restaurant.letsGuestsBegin),
+      address && make("li", null, make("p.hint", null, words.deliversTo(address))),
+    ),
+  );
+}
+
+/**
+ * @param {Restaurant} restaurant
+ * @param {Visit} visit
+ * @param {boolean} mayOrder
+ */
+function lastOrder(restaurant, { order: { items }, participantId }, mayOrder) {
+  const mine = items.filter(({ addedBy }) => addedBy === participantId);
+  const again = mine.length > 0 ? mine : items;
+  return make(
+    "li",
+    null,
+    make("p.hint", null, words.lastOrder(names([...new Set(again.map(({ dishName }) => dishName))]))),
+    mayOrder && make("div.ways", null, button(words.orderAgain, () => begin(restaurant, { again }))),
+  );
+}
