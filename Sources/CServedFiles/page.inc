@@ -31,6 +31,8 @@
 #include "file.inc"
 #define FILE "../Page/client/outbox.js"
 #include "file.inc"
+#define FILE "../Page/client/placed.js"
+#include "file.inc"
 #define FILE "../Page/client/prediction.js"
 #include "file.inc"
 #define FILE "../Page/client/requests.js"
