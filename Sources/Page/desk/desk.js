@@ -15,6 +15,7 @@ import { forgetOrders, Orders } from "./data/orders.js";
 import { speakDesk, words } from "./data/words.js";
 import { Bell } from "./orders/bell.js";
 import { Board } from "./orders/board.js";
+import { SoldOut } from "./parts/sold-out.js";
 import { remember, signIn } from "./sign-in.js";
 
 /** @import { View } from "./parts/view.js" */
@@ -45,8 +46,10 @@ remember(member);
 const main = /** @type {HTMLElement} */ (document.querySelector("main"));
 const orders = new Orders(() => {
   board.update();
+  soldOut.update();
   bell.ring(orders.in("pending").length > 0);
 });
+const soldOut = new SoldOut(orders);
 const away = make("p.warning.away", { role: "status" });
 const sound = make("button.sound", {
   type: "button",
@@ -85,7 +88,7 @@ document.body.prepend(make(
     icon("user"),
   ),
 ));
-main.replaceChildren(away);
+main.replaceChildren(away, soldOut.element);
 showSound();
 
 /** Whether new orders are heard. The first tap anywhere wakes the sound, so nothing may move then. */
@@ -160,6 +163,7 @@ let isOld = true;
 new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.role}`, `${base}/events`, {
   event: (event) => {
     if (event.type.startsWith("order.")) orders.take(event.data);
+    if (event.type === "menu.updated") soldOut.read();
     if (event.type === "bill.updated") bills.take(event.data);
     if (event.type === "settings.updated") keepTimeOf(event.data.timeZone);
     for (const view of opened.values()) view.event?.(event);

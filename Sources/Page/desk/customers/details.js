@@ -45,6 +45,10 @@ export async function show(customer, member) {
       close = closeSheet;
       return [
         facts(now),
+        button(words.counterOrder, async () => {
+          close();
+          (await loaded(import("../parts/new-order.js")))?.newOrder(member, now);
+        }, "main"),
         make(
           "div.ways",
           null,

@@ -1,4 +1,4 @@
-import { countOf, dishStepper } from "../../shared/dishes.js";
+import { countOf, dishStepper, itemOf } from "../../shared/dishes.js";
 import { button, list, make, write } from "../../shared/dom.js";
 import { reason, Refused } from "../../shared/http.js";
 import { loaded, say, sheet } from "../../shared/sheet.js";
@@ -117,8 +117,11 @@ class GroupSheet {
 
   /** @param {string} participantId @param {string} name */
   async #addFor(participantId, name) {
-    const file = await loaded(import("./pick-dish.js"));
-    await file?.pick(name, (data) => this.#change(() => ({ participantId, type: "add_item", data })));
+    const file = await loaded(import("../parts/pick-dish.js"));
+    await file?.pick(words.addDishFor(name), async (dish, choice) => {
+      const data = itemOf(dish, choice);
+      if (await this.#change(() => ({ participantId, type: "add_item", data }))) say(words.addedFor(dish.name, name));
+    });
   }
 
   async #finalize() {

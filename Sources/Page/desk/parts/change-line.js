@@ -1,0 +1,125 @@
+import { changeLine as send, previewChange } from "../../client/placed.js";
+import { itemOf } from "../../shared/dishes.js";
+import { button, make, stepper, toggle, write } from "../../shared/dom.js";
+import { say, sheet } from "../../shared/sheet.js";
+import { money, wishes } from "../../shared/text.js";
+import { ask } from "../data/api.js";
+import { nameOf } from "../data/orders.js";
+import { words } from "../data/words.js";
+import { sendForm } from "./form.js";
+import { dishList, quickChoice, readMenu } from "./pick-dish.js";
+import { effects, reasonField, whyNot } from "./reason.js";
+
+/** @import { Line, Placed, WantedChange } from "../../client/placed.js" */
+
+/** @typedef {ReturnType<typeof itemOf>} Replacement */
+
+/**
+ * Removes, reduces or replaces a line of an order. Staff see what that does to the bill before they confirm it.
+ *
+ * @param {Placed} order
+ * @param {number} index
+ * @returns {Promise<Placed | undefined>} The changed order.
+ */
+export function changeLine(order, index) {
+  const line = order.items[index];
+  let quantity = line.quantity - 1;
+  /** @type {Replacement | undefined} */
+  let replacement;
+  let chargesExtra = false;
+
+  const result = make("p.result");
+  const counter = stepper({ fewer: words.fewer, more: words.oneMore }, (step) => {
+    const [least, most] = replacement ? [1, 99] : [0, line.quantity - 1];
+    quantity = Math.min(most, Math.max(least, quantity + step));
+    update();
+  });
+  const remove = button(words.removeLine, () => take(undefined, 0));
+  const reduce = button(words.reduceLine, () => take(undefined, line.quantity - 1));
+  const replace = button(words.replaceLine, async () => {
+    const picked = await pickReplacement(line);
+    if (picked) take(picked, picked.quantity);
+  });
+  const extra = make("div");
+  const outcome = make("ul.effects", { "aria-live": "polite" });
+
+  /** @param {Replacement | undefined} dish @param {number} count */
+  const take = (dish, count) => {
+    [replacement, quantity] = [dish, count];
+    update();
+  };
+
+  /** @param {string} reason @returns {WantedChange} */
+  const wanted = (reason) => {
+    if (!replacement) return { reason, quantity };
+    const { dishName, size, options, customization = "" } = replacement;
+    return { reason, quantity, dishName, size, options, customization, chargesExtra };
+  };
+
+  let previews = 0;
+  const preview = async () => {
+    const number = ++previews;
+    const lines = await previewChange(ask, order, index, wanted(words.changeReasons[0])).then(
+      (preview) => [...preview.isCancelled ? [words.lastLine] : [], ...effects(preview)],
+      (error) => [whyNot(error)],
+    );
+    if (number === previews) outcome.replaceChildren(...lines.map((text) => make("li", null, text)));
+  };
+
+  const update = () => {
+    const pressed = replacement ? replace : quantity === 0 ? remove : reduce;
+    for (const one of [remove, reduce, replace]) one.setAttribute("aria-pressed", `${one === pressed}`);
+    counter.hidden = quantity === 0;
+    write(counter.children[1], `${quantity}`);
+    write(result, quantity === 0 ? "" : described({ ...(replacement ?? line), quantity }));
+    const more = replacement ? replacement.price * quantity - line.price * line.quantity : 0;
+    chargesExtra &&= more > 0;
+    const label = words.chargeExtra(money(Math.round(more * 1000) / 1000, order.currency));
+    extra.hidden = more <= 0;
+    extra.replaceChildren(toggle(label, chargesExtra, (isOn) => {
+      chargesExtra = isOn;
+      preview();
+    }));
+    preview();
+  };
+
+  return sheet(words.changingDish(line.dishName), (/** @type {(changed?: Placed) => void} */ close) => {
+    update();
+    const content = [
+      make("p.hint", null, [nameOf(order), line.addedBy, described(line)].filter(Boolean).join(" · ")),
+      make(
+        "div.chips",
+        { role: "group", "aria-label": words.whatChanges },
+        remove,
+        line.quantity > 1 && reduce,
+        replace,
+      ),
+      make("div.becomes", null, result, counter),
+      extra,
+      reasonField(words.changeReasons, { required: true, value: words.changeReasons[0] }),
+      outcome,
+    ];
+    return [sendForm("form.change-line", content, words.saveChange, async (typed) => {
+      const changed = await send(ask, order, index, wanted(typed("reason")));
+      close(changed);
+      say(words.moved(nameOf(order), changed.status === "cancelled" ? words.status_cancelled : words.lineChanged));
+    }, whyNot)];
+  });
+}
+
+/** @param {Pick<Line, "quantity" | "dishName" | "size" | "customization"> & Pick<WantedChange, "options">} line */
+function described(line) {
+  const options = line.options?.map((option) => typeof option === "string" ? { name: option } : option);
+  return [`${line.quantity} × ${line.dishName}`, wishes({ ...line, options })].filter(Boolean).join(" · ");
+}
+
+/** The note stays, because it may be about an allergy. @param {Line} line @returns {Promise<Replacement | undefined>} */
+async function pickReplacement({ dishName, quantity, customization }) {
+  const menu = await readMenu();
+  return menu && sheet(words.insteadOf(dishName), (/** @type {(picked?: Replacement) => void} */ close) => [
+    dishList(menu, async (dish) => {
+      const choice = await quickChoice(menu, dish, { quantity, options: [], note: customization });
+      if (choice) close(itemOf(dish, choice));
+    }),
+  ]);
+}

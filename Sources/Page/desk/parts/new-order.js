@@ -1,0 +1,70 @@
+import { placeAtCounter } from "../../client/placed.js";
+import { button, make } from "../../shared/dom.js";
+import { Refused } from "../../shared/http.js";
+import { attempt, sheet } from "../../shared/sheet.js";
+import { clock, money } from "../../shared/text.js";
+import { ask, may } from "../data/api.js";
+import { Bills } from "../data/bills.js";
+import { nameOf } from "../data/orders.js";
+import { words } from "../data/words.js";
+import { billPart } from "./bill-shares.js";
+import { Caller } from "./counter/caller.js";
+import { Destination } from "./counter/destination.js";
+import { Tray } from "./counter/tray.js";
+import { sendForm } from "./form.js";
+import { readMenu } from "./pick-dish.js";
+
+/**
+ * @import { Placed } from "../../client/placed.js"
+ * @import { Member } from "../data/api.js"
+ * @import { Customer } from "../data/customers.js"
+ */
+
+/** @typedef {Placed & { billId?: string }} Taken */
+
+/**
+ * Takes the order of a caller or a walk-in, and then its payment.
+ *
+ * @param {Member} member
+ * @param {Customer} [customer] If it is known who orders.
+ * @returns {Promise<Placed | undefined>}
+ */
+export async function newOrder(member, customer) {
+  const menu = may(member, "till") && await readMenu();
+  if (!menu) return undefined;
+  const tray = new Tray(menu);
+  const destination = new Destination();
+  const caller = new Caller((found) => destination.know(found), (last) => {
+    tray.repeat(last.items);
+    destination.choose(last.orderType);
+  });
+  if (customer) caller.take(customer);
+  const key = crypto.getRandomValues(new Uint32Array(4)).join("-");
+
+  const order = await sheet(words.counterOrder, (/** @type {(order?: Taken) => void} */ close) => [
+    sendForm("form.counter", [caller.element, tray.element, destination.element], words.sendOrder, async () => {
+      if (tray.items.length === 0) throw new Refused({ detail: words.noDishYet });
+      await destination.saveAddress();
+      close(await placeAtCounter(ask, { ...caller.wanted, ...destination.wanted, items: tray.items }, key));
+    }),
+  ]);
+  if (order) await showTaken(order);
+  return order;
+}
+
+/** What the caller is told, and the payment. @param {Taken} order */
+async function showTaken(order) {
+  const bills = new Bills();
+  const id = order.sittingId ? undefined : order.billId;
+  if (id) await attempt(() => bills.read(id));
+  const payment = id ? billPart(id, bills) : undefined;
+  await sheet(words.isInKitchen(nameOf(order)), (close) => [
+    make("p.taken", null, words.total, make("b", null, money(order.total, order.currency))),
+    order.expectedAt &&
+    make("p", null, words[order.orderType === "delivery" ? "tellArrival" : "tellReady"](clock(order.expectedAt))),
+    order.sittingId && make("p.hint", null, words.onTablesBill),
+    payment?.element,
+    button(words.close, () => close(), "main"),
+  ]);
+  payment?.end();
+}

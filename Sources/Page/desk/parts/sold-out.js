@@ -1,0 +1,101 @@
+import { folded } from "../../shared/dishes.js";
+import { button, make, write } from "../../shared/dom.js";
+import { loaded, sheet } from "../../shared/sheet.js";
+import { names, wishes } from "../../shared/text.js";
+import { ask } from "../data/api.js";
+import { nameOf } from "../data/orders.js";
+import { words } from "../data/words.js";
+import { refill } from "./refill.js";
+
+/**
+ * @import { Line } from "../../client/placed.js"
+ * @import { Dish } from "../../shared/dishes.js"
+ * @import { Orders } from "../data/orders.js"
+ */
+
+const unfinished = /** @type {const} */ (["pending", "confirmed", "preparing"]);
+
+/** @param {{ id: string }} order @param {Line} line */
+const keyOf = ({ id }, line) => [id, line.dishName, line.addedBy, line.quantity, wishes(line)].join("\n");
+
+/** A bar for every desk when open orders have a dish that was marked as sold out: cooks mark it, and the till changes it. */
+export class SoldOut {
+  #text = make("p", { role: "status" });
+  element = make(
+    "div.warning.sold-out",
+    { hidden: true },
+    this.#text,
+    button(words.showOrders, () => this.#show()),
+    button(words.kitchenHasEnough, () => this.#dismiss(), "quiet"),
+  );
+  #rows = make("ul.affected");
+  #close = () => {};
+  /** @type {Set<string>} */
+  #gone = new Set();
+  /** The last portions may be for these very orders. @type {Set<string>} */
+  #dismissed = new Set();
+  #version = 0;
+
+  /** @param {Orders} orders */
+  constructor(orders) {
+    this.orders = orders;
+  }
+
+  /** Call it when the menu has changed. */
+  async read() {
+    /** @type {{ dishes: Dish[], version: number }} */
+    const { dishes, version } = await ask("/menu");
+    if (version < this.#version) return;
+    this.#version = version;
+    this.#gone = new Set(dishes.filter(({ available }) => !available).map(({ name }) => folded(name)));
+    this.update();
+  }
+
+  #lines() {
+    if (this.#gone.size === 0) return [];
+    return unfinished.flatMap((status) => this.orders.in(status)).sort((a, b) => a.createdAt - b.createdAt)
+      .flatMap((order) => order.items.map((line, index) => ({ order, line, index, key: keyOf(order, line) })))
+      .filter(({ line, key }) => !line.isDone && this.#gone.has(folded(line.dishName)) && !this.#dismissed.has(key));
+  }
+
+  /** Call it when an order has changed. */
+  update() {
+    const lines = this.#lines();
+    this.element.hidden = lines.length === 0;
+    if (lines.length === 0) return this.#close();
+    const dishes = new Set(lines.map(({ line }) => line.dishName));
+    write(this.#text, words.soldOutIn(names([...dishes]), new Set(lines.map(({ order }) => order.id)).size));
+    refill(
+      this.#rows,
+      lines.map(({ order, line, key }) => {
+        const whose = [nameOf(order), order.table && words.atTable(order.table), line.addedBy ?? order.customerName]
+          .filter(Boolean).join(" · ");
+        return make(
+          "li",
+          null,
+          make("span", null, make("b", null, whose), `${line.quantity} × ${line.dishName}`),
+          button([words.changeIt, make("span.unseen", null, whose)], () => this.#change(key)),
+        );
+      }),
+    );
+  }
+
+  /** A row stays while its text does, so its order may be newer by now. @param {string} key */
+  async #change(key) {
+    const file = await loaded(import("./change-line.js"));
+    const found = this.#lines().find((one) => one.key === key);
+    if (found) file?.changeLine(found.order, found.index);
+  }
+
+  #show() {
+    sheet(words.soldOutOrders, (close) => {
+      this.#close = close;
+      return [this.#rows];
+    });
+  }
+
+  #dismiss() {
+    for (const { key } of this.#lines()) this.#dismissed.add(key);
+    this.update();
+  }
+}
