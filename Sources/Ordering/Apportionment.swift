@@ -1,5 +1,5 @@
 /// Divides whole amounts into whole parts that add up exactly.
-enum Apportionment {
+package enum Apportionment {
   /// Divides an amount by weights, with the largest remainder method.
   ///
   /// Each part is rounded down, and the remaining units go, one each, to the parts with the largest remainders. Ties
@@ -9,7 +9,7 @@ enum Apportionment {
   /// - Parameters:
   ///   - amount: not negative.
   ///   - weights: at least one, none negative, with a sum that fits an `Int64`.
-  static func divide(_ amount: Money, by weights: [Int64]) -> [Money] {
+  package static func divide(_ amount: Money, by weights: [Int64]) -> [Money] {
     precondition(amount >= .zero && !weights.isEmpty, "\(amount.minorUnits) among \(weights.count)")
     let sum = UInt64(weights.reduce(0, +))
     guard sum > 0 else { return divide(amount, by: weights.map { _ in 1 }) }

@@ -78,6 +78,7 @@ package struct RecordRejection: Error, Equatable, Sendable {
     case tableClosed = "table_closed"
     /// Somebody has paid, so the split cannot change any more.
     case splitFixed = "split_fixed"
+    case sittingEnded = "sitting_ended"
     case invoiceNotFound = "invoice_not_found"
   }
 

@@ -69,7 +69,7 @@ extension JSONWriter {
     field("role", word: participant == order.owner ? "owner" : "member")
   }
 
-  mutating func item(_ item: OrderItem, _ currency: Currency) {
+  package mutating func item(_ item: OrderItem, _ currency: Currency) {
     beginObject()
     field("id", item.id)
     field("dishName", item.dishName)

@@ -1,5 +1,5 @@
 package import JSONText
-import Ordering
+package import Ordering
 import RoomCore
 
 /// `{splitType, amounts | percentages | shares | splitDetails}`. The first three are objects from participant to number,
@@ -9,7 +9,7 @@ extension OrderCommand.SplitRequest {
     case equal, itemized, custom, percentage, shares
   }
 
-  init(from data: inout InputObject) throws(WireError) {
+  package init(from data: inout InputObject) throws(WireError) {
     let type: SplitType = try data.required("splitType")
     let amounts: Numbers? = try data.optional("amounts")
     let percentages: Numbers? = try data.optional("percentages")

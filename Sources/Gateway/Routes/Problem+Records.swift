@@ -62,7 +62,7 @@ extension Problem {
         409
       case .tooManyOrders, .tooManyCircles, .tooManyInvitations: 409
       case .typeNotOffered, .outsideArea, .timeUnavailable, .timeFull, .restaurantClosed, .ordersPaused: 409
-      case .tableClosed, .splitFixed: 409
+      case .tableClosed, .splitFixed, .sittingEnded: 409
       case .providerUnavailable: 503
       case .versionMismatch: 412
       }

@@ -1,4 +1,4 @@
-import RoomCore
+package import RoomCore
 
 extension OrderLogic {
   /// What each participant owes now, in joining order; the frozen shares if the order is finalized.
@@ -19,7 +19,7 @@ extension OrderLogic {
     guard !order.participants.isEmpty else { throw OrderRejection(.invalidSplit, "the order has no participants") }
     let amounts: [Money]
     if case .custom(let parts) = order.split {
-      try order.requireTotal(ofCustom: parts)
+      try require(parts, toBe: order.total, in: order.currency)
       amounts = order.participants.map { parts[$0.id] ?? .zero }
     } else {
       amounts = divide(order.totals, among: order.weights, charges: order.charges)
@@ -110,14 +110,19 @@ extension CollaborativeOrder {
     }
     return costs
   }
+}
 
+extension OrderLogic {
+  /// Checks that custom amounts add up.
+  ///
   /// - Throws: `invalid_split`, with the difference.
-  func requireTotal(ofCustom parts: [ParticipantID: Money]) throws(OrderRejection) {
+  package static func require(
+    _ parts: [ParticipantID: Money], toBe total: Money, in currency: Currency
+  ) throws(OrderRejection) {
     let sum = parts.values.reduce(Money.zero) { sum, part in
       let (result, overflow) = sum.minorUnits.addingReportingOverflow(part.minorUnits)
       return Money(minorUnits: overflow ? .max : result)
     }
-    let total = self.total
     guard sum != total else { return }
     guard !parts.isEmpty else {
       throw OrderRejection(

@@ -1,5 +1,5 @@
 import JSONText
-import RoomCore
+package import RoomCore
 
 extension Decision {
   func updateSplit(_ request: OrderCommand.SplitRequest) throws(OrderRejection) -> [OrderEvent] {
@@ -13,19 +13,26 @@ extension Decision {
   func pay(for id: ParticipantID, _ isPaying: Bool) throws(OrderRejection) -> [OrderEvent] {
     try requireUnlocked()
     _ = try participant(id)
-    var payers = order.payers
-    payers[id] = nil
-    if isPaying, id != actor.id {
-      payers[actor.id] = nil
-      // Those they paid for are taken over, too.
-      for (other, payer) in payers where payer == id { payers[other] = actor.id }
-      payers[id] = actor.id
-    }
+    let payers = OrderLogic.payers(order.payers, after: actor.id, paysFor: id, isPaying)
     return payers == order.payers ? [.unchanged] : [.splitUpdated(order.split, payers: payers)]
   }
 }
 
 extension OrderLogic {
+  /// Who pays for whom after somebody has begun or ceased to pay for a guest. There are no chains.
+  package static func payers(
+    _ before: [ParticipantID: ParticipantID], after payer: ParticipantID, paysFor guest: ParticipantID, _ isPaying: Bool
+  ) -> [ParticipantID: ParticipantID] {
+    var payers = before
+    payers[guest] = nil
+    guard isPaying, guest != payer else { return payers }
+    payers[payer] = nil
+    // Those they paid for are taken over, too.
+    for (other, former) in payers where former == guest { payers[other] = payer }
+    payers[guest] = payer
+    return payers
+  }
+
   /// The requested split, if it fits the order.
   ///
   /// Custom amounts may be given later. Until they are, and whenever they do not add up to the total, there are no
@@ -33,18 +40,23 @@ extension OrderLogic {
   public static func split(
     _ request: OrderCommand.SplitRequest, of order: CollaborativeOrder
   ) throws(OrderRejection) -> Split {
+    try split(request, among: order.participants.map(\.id), of: order.total, in: order.currency)
+  }
+
+  package static func split(
+    _ request: OrderCommand.SplitRequest, among people: [ParticipantID], of total: Money, in currency: Currency
+  ) throws(OrderRejection) -> Split {
     switch request {
     case .equal: return .equal
     case .itemized: return .itemized
     case .custom(let amounts):
-      let total = order.total
-      let parts = try parts(amounts, of: order, "data.amounts") { number throws(OrderRejection) in
-        try order.currency.amount(number, "each of data.amounts", atMost: total, else: .invalidSplit)
+      let parts = try parts(amounts, of: people, "data.amounts") { number throws(OrderRejection) in
+        try currency.amount(number, "each of data.amounts", atMost: total, else: .invalidSplit)
       }
-      if !parts.isEmpty { try order.requireTotal(ofCustom: parts) }
+      if !parts.isEmpty { try require(parts, toBe: total, in: currency) }
       return .custom(parts)
     case .percentage(let percents):
-      let parts = try parts(percents, of: order, "data.percentages") { number throws(OrderRejection) in
+      let parts = try parts(percents, of: people, "data.percentages") { number throws(OrderRejection) in
         try whole(
           number, digits: 2, in: 0...wholeBill,
           "each of data.percentages must be from 0 to 100, with at most 2 decimals")
@@ -56,7 +68,7 @@ extension OrderLogic {
       }
       return .percentage(parts)
     case .shares(let weights):
-      let parts = try parts(weights, of: order, "data.shares") { number throws(OrderRejection) in
+      let parts = try parts(weights, of: people, "data.shares") { number throws(OrderRejection) in
         try whole(
           number, digits: 0, in: 0...maxWeight, "each of data.shares must be a whole number from 0 to \(maxWeight)")
       }
@@ -72,14 +84,14 @@ extension OrderLogic {
   private static let maxWeight = 1_000_000
 
   private static func parts<Part>(
-    _ numbers: [ParticipantID: DecimalNumber], of order: CollaborativeOrder, _ field: String,
+    _ numbers: [ParticipantID: DecimalNumber], of people: [ParticipantID], _ field: String,
     _ part: (DecimalNumber) throws(OrderRejection) -> Part
   ) throws(OrderRejection) -> [ParticipantID: Part] {
     var rest = numbers
     var parts: [ParticipantID: Part] = [:]
-    for participant in order.participants {
-      guard let number = rest.removeValue(forKey: participant.id) else { continue }
-      parts[participant.id] = try part(number)
+    for person in people {
+      guard let number = rest.removeValue(forKey: person) else { continue }
+      parts[person] = try part(number)
     }
     guard rest.isEmpty else {
       throw OrderRejection(.invalidSplit, "\(field) may name participants of this order only")

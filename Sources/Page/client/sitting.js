@@ -77,18 +77,16 @@ export const sitting = (send) => send("/sitting");
  * A place in the running round, or in the next one. Everybody who asks at the same time gets the same room.
  *
  * @param {Send} send
- * @returns {Promise<{ tenantId: string, sessionId: string, participantId: string, websocketUrl: string }>}
+ * @returns {Promise<{ tenantId: string, sessionId: string, participantId: string, roomUrl: string }>}
  * @throws `sitting_ended`, `too_many_orders`
  */
 export const nextRound = (send) => send("/sitting/rounds", { body: {} });
 
 /** "Bill, please." @param {Send} send @returns {Promise<Sitting>} */
-export const requestBill = (send) =>
-  send("/sitting/bill-request", { body: {} });
+export const requestBill = (send) => send("/sitting/bill-request", { body: {} });
 
 /** Divides all rounds. @param {Send} send @param {SplitChoice} split @returns {Promise<Sitting>} @throws `split_fixed` */
-export const setSplit = (send, split) =>
-  send("/sitting/split", { method: "PUT", body: split });
+export const setSplit = (send, split) => send("/sitting/split", { method: "PUT", body: split });
 
 /**
  * Takes over another guest's share, or gives it back.
@@ -108,9 +106,7 @@ export async function openSittings(send) {
   let token = "";
   do {
     const page = await send(
-      `/sittings?page_size=100${
-        token && `&page_token=${encodeURIComponent(token)}`
-      }`,
+      `/sittings?page_size=100${token && `&page_token=${encodeURIComponent(token)}`}`,
     );
     all.push(...page.sittings);
     token = page.nextPageToken;
@@ -119,16 +115,13 @@ export async function openSittings(send) {
 }
 
 /** For staff: one sitting, also after its end. @param {Send} send @param {string} id @returns {Promise<Sitting>} */
-export const readSitting = (send, id) =>
-  send(`/sittings/${encodeURIComponent(id)}`);
+export const readSitting = (send, id) => send(`/sittings/${encodeURIComponent(id)}`);
 
 /** For staff: lets a party order with the table's code. @param {Send} send @param {string} table @returns {Promise<Sitting>} */
-export const openTable = (send, table) =>
-  send(`/tables/${encodeURIComponent(table)}/open`, { method: "POST" });
+export const openTable = (send, table) => send(`/tables/${encodeURIComponent(table)}/open`, { method: "POST" });
 
 /** For staff: ends a table's sitting. What is not paid stays on its bill. @param {Send} send @param {string} table */
-export const clearTable = (send, table) =>
-  send(`/tables/${encodeURIComponent(table)}/clear`, { method: "POST" });
+export const clearTable = (send, table) => send(`/tables/${encodeURIComponent(table)}/clear`, { method: "POST" });
 
 /** For staff: divides all rounds. @param {Send} send @param {string} id @param {SplitChoice} split @returns {Promise<Sitting>} */
 export const splitSitting = (send, id, split) =>

@@ -44,9 +44,7 @@ extension RecordTransaction {
     if reported.isForMembers { reported.redact { people[$0] == nil && !Entry.isGuest($0) } }
     order.become(reported)
     if known == nil { try insert(order) } else { try update(order) }
-    // The kitchen may wait until the guests have paid.
-    if case .finalized = event, let now = reported.finalizedAt, try !beginBill(of: order, reported, at: now) {
-      try placeOrders(of: order, reported, at: now)
+    if case .finalized = event, let now = reported.finalizedAt, try passToKitchen(order, reported, at: now) {
       try notify(.placed, of: order, to: reported.participantsWhoDidNotPlaceIt, at: order.updatedAt)
     }
     if !reported.leftOut.isEmpty {
@@ -55,10 +53,21 @@ extension RecordTransaction {
     }
     if case .created = event, !reported.isForMembers {
       try publish(RecordEvent(.collaborativeOrderStarted, of: order, reported, at: report.sequence), toWebhooks: false)
+      try beginRound(order, reported)
     }
     if let type = RecordEventType(event) {
       try publish(RecordEvent(type, of: order, reported, at: report.sequence))
     }
+  }
+
+  /// - Returns: false if the kitchen waits until the guests have paid.
+  private func passToKitchen(
+    _ order: CollaborativeOrderRecord, _ state: CollaborativeOrder, at now: Timestamp
+  ) throws -> Bool {
+    if try addRound(order, state, at: now) { return true }
+    if try beginBill(of: order, state, at: now) { return false }
+    try placeOrders(of: order, state, at: now)
+    return true
   }
 
   /// Guests who are customers were noted under the room's name, because the order had no record yet.

@@ -3,13 +3,13 @@ package import RoomCore
 
 /// Lets people without an account into orders.
 package struct GuestAccess: Sendable {
-  private let orders: CollaborativeOrders
+  let orders: CollaborativeOrders
   /// For tenants who have not set a rule.
   private let rule: GuestRule
   /// How many orders a table's code may start per hour; nil: no limit.
-  private let ordersPerTable: Int?
+  let ordersPerTable: Int?
 
-  private var directory: Directory { orders.directory }
+  var directory: Directory { orders.directory }
 
   package init(_ orders: CollaborativeOrders, rule: GuestRule, ordersPerTable: Int? = nil) {
     self.orders = orders
@@ -43,49 +43,42 @@ package struct GuestAccess: Sendable {
   /// Lets in somebody with an invitation's code.
   ///
   /// - Parameter name: if given they join at once, which orders of a circle require.
-  /// - Throws: `invitation_not_found`, `invitation_ended`, `limit_exceeded`, `no_guests`, `RefusalNotice`.
+  /// - Throws: `invitation_not_found`, `invitation_ended`, `limit_exceeded`, `no_guests`, `table_closed`,
+  ///   `RefusalNotice`.
   package func enter(
     _ code: String, key: String, name: String?
   ) async throws -> (entry: Entry, invitation: Invitation) {
     if let name { try TextRule.name.require(name, "name") }
     let (invitation, last) = try await directory.invitation(withCode: code)
-    guard try await rule(of: invitation.tenant) != .nobody else {
-      throw RecordRejection(.noGuests, "this restaurant only admits people with an account")
-    }
+    try await requireGuests(at: invitation.tenant)
     var room = last
-    if case .table = invitation.place { room = try await seat(invitation, last) }
+    if case .table = invitation.place { room = try await seat(invitation, last, .scanning(key: key)) }
     guard let room else { throw RecordRejection(.invitationNotFound, "this invitation leads to no order") }
-    try await requireWelcome(Entry(tenant: invitation.tenant, room: room, key: key), by: invitation)
+    try await requireWelcome(Entry.participant(in: room, key: key), in: room, by: invitation)
     let entry = try await directory.enter(room, by: invitation, key: key)
     if let name { try await join(entry, called: name) }
     return (entry, invitation)
   }
 
-  /// Who was removed needs an invitation from after that.
-  private func requireWelcome(_ entry: Entry, by invitation: Invitation) async throws {
-    let order = try await order(in: entry.room)
-    if order?.refuses(entry.participant, admittedAt: invitation.createdAt) == true { throw RefusalNotice.removed }
-  }
-
-  /// The order at a table, or a new one.
-  private func seat(_ invitation: Invitation, _ last: RoomID?) async throws -> RoomID {
-    if let last {
-      let order = try await order(in: last)
-      guard let order else { return last }
-      // The previous guests may have left without ending their order.
-      if !order.status.isTerminal, directory.age(of: order.updatedAt) < Self.tableIsLeftAfter { return last }
+  func requireGuests(at tenant: TenantID) async throws {
+    guard try await rule(of: tenant) != .nobody else {
+      throw RecordRejection(.noGuests, "this restaurant only admits people with an account")
     }
-    return try await directory.seat(invitation, after: last, perHour: ordersPerTable)
   }
 
-  /// After this time without a change, the next guests at a table start a new order.
-  private static let tableIsLeftAfter = Duration.seconds(3600)
+  /// Who was removed needs an invitation from after that.
+  func requireWelcome(_ person: ParticipantID, in room: RoomID, by invitation: Invitation) async throws {
+    let order = try await order(in: room)
+    if order?.refuses(person, admittedAt: invitation.createdAt) == true { throw RefusalNotice.removed }
+  }
 
   /// Lets a participant return to an order, even if the invitation has expired.
   ///
   /// - Throws: `not_joined`.
   package func comeBack(to room: RoomID, key: String) async throws -> Entry {
-    guard let order = try await order(in: room) else {
+    let found = try await order(in: room)
+    if let entry = try await comeBack(toSittingOf: room, found, key: key) { return entry }
+    guard let order = found else {
       throw RecordRejection(.orderNotFound, "nobody has started an order in this room")
     }
     let entry = Entry(tenant: order.tenant, room: room, key: key)

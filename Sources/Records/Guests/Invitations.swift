@@ -13,7 +13,12 @@ package struct Entry: Equatable, Sendable {
   package init(tenant: TenantID, room: RoomID, key: String) {
     self.tenant = tenant
     self.room = room
-    participant = ParticipantID("\(Self.prefix)\(shortDigest("guest\n\(room.name)\n\(key)"))")
+    participant = Self.participant(in: room, key: key)
+  }
+
+  /// The same in all rounds of a sitting.
+  static func participant(in room: RoomID, key: String) -> ParticipantID {
+    ParticipantID("\(prefix)\(shortDigest("guest\n\(room.sitting ?? room.name)\n\(key)"))")
   }
 
   private static let prefix = "guest_"
@@ -51,14 +56,14 @@ extension Directory {
     }
     let new = try make(tenant, .table(table), .none)
     return try await store.writeRecords { records in
-      if let known = try records.invitation(tenant, atTable: table) { return (known, false) }
+      if let known = try records.code(tenant, atTable: table)?.invitation { return (known, false) }
       try records.insert(InvitationRow(invitation: new))
       return (new, true)
     }
   }
 
-  /// Withdraws a table's code and gives it another one. That starts a new order, because strangers may be in the
-  /// present one, which continues without the table.
+  /// Withdraws a table's code and gives it another one. That clears the table, because strangers may be in
+  /// the present order.
   ///
   /// - Throws: `invitation_not_found` if the table has no code.
   package func replaceCode(
@@ -66,20 +71,20 @@ extension Directory {
   ) async throws -> Invitation {
     let new = try make(tenant, .table(table), .none)
     try await store.writeRecords { records in
-      try records.withdrawInvitation(try records.requireInvitation(tenant, atTable: table).id, at: new.createdAt)
+      try records.withdraw(try records.requireInvitation(tenant, atTable: table), at: new.createdAt)
       try records.insert(InvitationRow(invitation: new))
       try records.log(StaffAction(.tableCodeReplaced, table, table), by: staff, at: new.createdAt)
     }
     return new
   }
 
-  /// Makes the next guests at a table start a new order. The present one continues without it.
+  /// Ends a table's sitting, and makes the next guests start a new order. A running one continues without the table.
   ///
   /// - Throws: `invitation_not_found` if the table has no code.
   package func clearTable(_ tenant: TenantID, _ table: String, by staff: StaffMember? = nil) async throws {
     try await writeNow { records, now in
-      let id = try records.requireInvitation(tenant, atTable: table).id
-      try records.run("UPDATE invitations SET session_id = NULL WHERE id = $1", id)
+      _ = try records.requireInvitation(tenant, atTable: table)
+      try records.clear(tenant, table: table, at: now)
       try records.log(StaffAction(.tableCleared, table), by: staff, at: now)
     }
   }
@@ -120,7 +125,7 @@ extension Directory {
       }
       guard invitation.withdrawnAt == nil else { return invitation }
       invitation.withdrawnAt = now
-      try records.withdrawInvitation(id, at: now)
+      try records.withdraw(invitation, at: now)
       try records.log(StaffAction(.invitationWithdrawn, id), by: staff, at: now)
       return invitation
     }
@@ -137,33 +142,6 @@ extension Directory {
       }
       try found.invitation.requireGood(at: now)
       return (found.invitation, found.room)
-    }
-  }
-
-  /// Assigns a new room to a table, unless another guest was faster.
-  ///
-  /// - Parameters:
-  ///   - last: the table's previous room.
-  ///   - perHour: how often that may be done, without the first time after staff have cleared the table.
-  /// - Returns: the table's present room.
-  /// - Throws: `too_many_orders`.
-  package func seat(_ invitation: Invitation, after last: RoomID?, perHour: Int? = nil) async throws -> RoomID {
-    let now = now()
-    // The kitchen sees the table's name in it.
-    var table = "table"
-    if case .table(let name) = invitation.place { table += "-\(name)" }
-    let name = table.unicodeScalars.map {
-      $0.isASCII && $0.properties.isAlphabetic || ("0"..."9").contains($0) ? "\($0)" : "-"
-    }
-    guard let new = RoomID("\(name.joined()).\(makeID())") else {
-      preconditionFailure("an id that is not a room's name")
-    }
-    return try await store.writeRecords { records in
-      let known = try records.invitations("id = $1", invitation.id).first?.room
-      if let known, known != last { return known }
-      if known != nil, let perHour { try records.use(.orders(atTable: invitation, perHour: perHour), at: now) }
-      try records.run("UPDATE invitations SET session_id = $1 WHERE id = $2", new, invitation.id)
-      return new
     }
   }
 
@@ -187,8 +165,6 @@ extension Directory {
     }
     return entry
   }
-
-  package func age(of time: Timestamp) -> Duration { .milliseconds(now().millis - time.millis) }
 
   /// Deletes invitations to orders that ended long ago.
   ///
@@ -228,18 +204,20 @@ extension Directory {
 }
 
 extension RecordTransaction {
-  fileprivate func invitation(_ tenant: TenantID, atTable table: String) throws -> Invitation? {
-    try invitations("tenant = $1 AND table_name = $2 AND withdrawn_at IS NULL", tenant, table).first?.invitation
+  /// A table's invitation, with the room to which it leads.
+  func code(_ tenant: TenantID, atTable table: String) throws -> InvitationRow? {
+    try invitations("tenant = $1 AND table_name = $2 AND withdrawn_at IS NULL", tenant, table).first
   }
 
-  fileprivate func requireInvitation(_ tenant: TenantID, atTable table: String) throws -> Invitation {
-    guard let invitation = try invitation(tenant, atTable: table) else {
+  func requireInvitation(_ tenant: TenantID, atTable table: String) throws -> Invitation {
+    guard let invitation = try code(tenant, atTable: table)?.invitation else {
       throw RecordRejection(.invitationNotFound, "this table has no code")
     }
     return invitation
   }
 
-  fileprivate func withdrawInvitation(_ id: String, at now: Timestamp) throws {
-    try run("UPDATE invitations SET withdrawn_at = $1 WHERE id = $2", now, id)
+  fileprivate func withdraw(_ invitation: Invitation, at now: Timestamp) throws {
+    if case .table(let table) = invitation.place { try clear(invitation.tenant, table: table, at: now) }
+    try run("UPDATE invitations SET withdrawn_at = $1 WHERE id = $2", now, invitation.id)
   }
 }

@@ -82,14 +82,7 @@ extension JSONWriter {
     field("expectedAt", order.expectedAt)
     field("currency", order.currency.code)
     objects("items", order.items) { $0.line($1, order.currency) }
-    if !order.changes.isEmpty {
-      objects("changes", order.changes) { writer, change in
-        writer.field("at", change.at.millis)
-        writer.field("reason", change.reason)
-        writer.object("before") { $0.line(change.before, order.currency) }
-        if let after = change.after { writer.object("after") { $0.line(after, order.currency) } }
-      }
-    }
+    changes(of: order)
     if !order.includedTaxes.isEmpty { rates("includedTaxes", order.includedTaxes) }
     if let charges = order.charges { self.charges(charges, order.currency) }
     money("total", order.total, order.currency)
@@ -101,6 +94,16 @@ extension JSONWriter {
       writer.field("at", moment.at.millis)
     }
     times(order.createdAt, order.updatedAt, order.version)
+  }
+
+  mutating func changes(of order: PlacedOrder) {
+    guard !order.changes.isEmpty else { return }
+    objects("changes", order.changes) { writer, change in
+      writer.field("at", change.at.millis)
+      writer.field("reason", change.reason)
+      writer.object("before") { $0.line(change.before, order.currency) }
+      if let after = change.after { writer.object("after") { $0.line(after, order.currency) } }
+    }
   }
 
   mutating func line(_ item: PlacedOrder.Item, _ currency: Currency) {

@@ -4,10 +4,16 @@ import Store
 
 /// How orders reach the kitchen.
 extension RecordTransaction {
-  func placeOrders(of order: CollaborativeOrderRecord, _ state: CollaborativeOrder, at now: Timestamp) throws {
+  /// - Parameter sitting: that of which the order is a round.
+  func placeOrders(
+    of order: CollaborativeOrderRecord, _ state: CollaborativeOrder, at now: Timestamp, sitting: String? = nil
+  ) throws {
     let people = try people(of: state, in: order)
     let orders = PlacedOrder.placed(of: order, state, at: now) { people[$0].map { .customer($0) } ?? .unknown }
-    for placed in try fulfilled(orders, of: order, state, at: now) { try place(placed) }
+    for var placed in try fulfilled(orders, of: order, state, at: now) {
+      placed.sitting = sitting
+      try place(placed)
+    }
   }
 
   /// Gives an order its number, and stores and publishes it.

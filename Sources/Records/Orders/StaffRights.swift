@@ -10,7 +10,7 @@ extension RecordTransaction {
   /// - Throws: `forbidden`.
   func requireMayMove(_ order: PlacedOrder, from before: PlacedOrder.Status, by staff: StaffMember?) throws {
     guard let staff, staff.role < .till, order.status == .cancelled || before == .cancelled,
-      let id = order.collaborativeOrder, try bill(order.tenant, id) != nil
+      let id = order.billID, try bill(order.tenant, id) != nil
     else { return }
     throw RecordRejection(
       .forbidden, "this order has a bill: only the till or a manager may cancel it, or take that back")

@@ -17,6 +17,11 @@ package enum BillReader: Sendable, Equatable {
     case .staff, .auditor: true
     }
   }
+
+  fileprivate func hasDeadline(in bill: OrderBill) -> Bool {
+    if case .guest(let guest) = self, bill.paysAtTill(guest) { return false }
+    return bill.people.contains(where: bill.hasDeadline)
+  }
 }
 
 extension JSONWriter {
@@ -35,7 +40,8 @@ extension JSONWriter {
     field("kitchenBegins", bill.terms.start.rawValue)
     field("unpaid", bill.terms.unpaid.rawValue)
     field("isVouched", bill.vouchedAt != nil)
-    if let time = bill.dueAt { field("dueAt", time.millis) }
+    if bill.terms.isOfSitting { field("sittingId", bill.id) }
+    if let time = bill.dueAt, reader.hasDeadline(in: bill) { field("dueAt", time.millis) }
     array("ways", shown.ways) { $0.string($1.rawValue) }
     objects("shares", bill.people) { writer, person in
       writer.field("participantId", person.value)
@@ -118,7 +124,7 @@ extension JSONWriter {
 
 extension ShownBill {
   fileprivate func name(of person: ParticipantID) -> String? {
-    order.state?.shares?.first { $0.participant == person }?.name
+    names[person] ?? order.state?.shares?.first { $0.participant == person }?.name
       ?? order.state?.participants.first { $0.id == person }?.name
   }
 }
@@ -164,19 +170,24 @@ package struct EndedTask: RecordRequest, Equatable {
   }
 }
 
-/// `{participantId, method, amount?}`
+/// `{participantId or all, method, amount?}`
 package struct TakenMoney: RecordRequest, Equatable {
-  package let participant: ParticipantID
+  /// Nil: everybody.
+  package let participant: ParticipantID?
   package let method: PaymentMethod
   /// What staff have taken; nil: whatever is owed.
   package let amount: DecimalNumber?
 
   package init(from body: inout InputObject) throws(WireError) {
-    participant = try body.required("participantId")
+    let isAll: Bool = try body.optional("all") ?? false
+    participant = try body.optional("participantId")
+    guard isAll == (participant == nil) else {
+      throw WireError(.invalidMessage, isAll ? "participantId must be left out with all" : "participantId is missing")
+    }
     method = try body.required("method")
     amount = try body.optional("amount", emptyIsAbsent: true)
-    guard method == .cash || method == .card else {
-      throw WireError(.invalidMessage, "method must be 'cash' or 'card'")
+    guard !method.hasProvider else {
+      throw WireError(.invalidMessage, "method must be 'cash', 'card' or 'upi'")
     }
   }
 }

@@ -8,10 +8,20 @@ extension RecordTransaction {
     try select(OrderBill.self, "WHERE tenant = $1 AND id = $2", tenant, id).first.map(withParts)
   }
 
+  /// - Parameter id: the bill's, or that of one of its rounds.
   /// - Throws: `bill_not_found`.
   func requireBill(_ tenant: TenantID, _ id: String) throws -> OrderBill {
-    guard let bill = try bill(tenant, id) else { throw RecordRejection.noBill }
+    guard let bill = try bill(tenant, id) ?? sitting(ofRound: id).flatMap({ try bill(tenant, $0.id.name) }) else {
+      throw RecordRejection.noBill
+    }
     return bill
+  }
+
+  /// The orders in the kitchen that a bill is for.
+  func placedOrders(_ tenant: TenantID, ofBill id: String) throws -> [PlacedOrder] {
+    let own = try ordersPlaced(tenant, by: id)
+    guard own.isEmpty, let sitting = try sitting(tenant, id) else { return own }
+    return try sitting.rounds.flatMap { try ordersPlaced(tenant, by: $0.order) }
   }
 
   /// The id of the bill to which a row of another table belongs.
@@ -46,8 +56,10 @@ extension RecordTransaction {
   }
 
   /// Replaces a customer's number in the participants' ids of an order that began without the records.
-  func rewriteBill(_ id: String, from old: String, to new: String) throws {
+  func rewriteBill(_ order: String, from old: String, to new: String) throws {
+    let id = try sitting(ofRound: order)?.id.name ?? order
     for sql in [
+      "UPDATE sittings SET division = replace(division, $2, $3) WHERE id = $1",
       "UPDATE bills SET host = replace(host, $2, $3) WHERE id = $1",
       "UPDATE ledger SET account = replace(account, $2, $3), cause = replace(cause, $2, $3) WHERE bill = $1",
       "UPDATE payments SET participant = replace(participant, $2, $3) WHERE bill = $1",
@@ -71,6 +83,11 @@ extension RecordTransaction {
     }
     try insert(PaymentRow(bill: bill.id, tenant: bill.tenant, payment: payment), onConflict: .update)
   }
+}
+
+extension PlacedOrder {
+  /// The id of its bill, if it has one.
+  var billID: String? { sitting ?? collaborativeOrder }
 }
 
 extension OrderBill {

@@ -6,9 +6,11 @@ import Store
 /// A bill, and the order that it is for.
 package struct ShownBill: Sendable {
   package let bill: OrderBill
-  /// With the participants' names.
+  /// With the participants' names. For a sitting it is the first round.
   package let order: CollaborativeOrderRecord
   package let ways: [PaymentWay]
+  /// Those of all rounds of a sitting.
+  var names: [ParticipantID: String] = [:]
 }
 
 extension Directory {
@@ -37,13 +39,20 @@ extension Directory {
     try await store.readRecords { try $0.bill(tenant, id) }
   }
 
-  /// The bill of a room's order.
+  /// The bill of a room's order, or of its sitting.
   ///
-  /// - Parameter state: the room's present order. The room may be deleted, and its name used again.
+  /// - Parameters:
+  ///   - state: the room's present order. The room may be deleted, and its name used again.
+  ///   - person: who asks, if that is known.
   /// - Throws: `bill_not_found`.
-  package func bill(in room: RoomID, _ state: CollaborativeOrder?) async throws -> ShownBill {
-    guard let state else { throw RecordRejection.noBill }
-    return try await bill(state.tenant, CollaborativeOrderRecord(room: room, state).id)
+  package func bill(in room: RoomID, _ state: CollaborativeOrder?, for person: ParticipantID? = nil) async throws
+    -> ShownBill
+  {
+    try await store.readRecords { records in
+      let own = try state.flatMap { try records.bill($0.tenant, CollaborativeOrderRecord(room: room, $0).id) }
+      guard let bill = try own ?? records.sitting(of: room, for: person)?.bill else { throw RecordRejection.noBill }
+      return try records.shown(bill)
+    }
   }
 
   /// A tenant's bills, newest first.
@@ -68,12 +77,17 @@ extension Directory {
   /// - Throws: `invalid_transition` if a part of it is ready.
   package func cancelBill(_ tenant: TenantID, _ id: String, by staff: StaffMember? = nil) async throws -> ShownBill {
     try await writeNow { records, now in
-      var placed = try records.ordersPlaced(tenant, by: id)
+      let id = try records.requireBill(tenant, id).id
+      var placed = try records.placedOrders(tenant, ofBill: id)
       for index in placed.indices where try placed[index].become(.cancelled, at: now) {
         try records.updateStatus(of: placed[index])
         try records.publish(RecordEvent(.orderStatusUpdated, of: placed[index]))
       }
       try records.log(StaffAction(.billCancelled, id), by: staff, at: now)
+      if let round = placed.first, round.sitting != nil {
+        try records.roundChanged(round, at: now)
+        return try records.shown(try records.requireBill(tenant, id))
+      }
       let state = try records.collaborativeOrder(tenant, id)?.state
       let bill = try records.change(try records.requireBill(tenant, id), at: now) { bill in
         // Each order can be taken back by itself.
@@ -170,6 +184,12 @@ extension RecordTransaction {
     try write(bill, insteadOf: old)
     if begins, placesOrders { try placeOrders(of: bill, at: now) }
     try publish(RecordEvent(of: try shown(bill)))
+    if bill.terms.isOfSitting { try billChanged(ofSitting: bill, at: now) }
+    let isPaidNow = bill.status == .settled && old?.status != .settled
+    if let old, isPaidNow || bill.earned != old.earned, let first = try placedOrders(bill.tenant, ofBill: bill.id).first
+    {
+      try reconcileInvoices(of: first, issuing: isPaidNow, at: now)
+    }
     return bill
   }
 
@@ -183,11 +203,14 @@ extension RecordTransaction {
 
   /// Changes the bill when the restaurant cancels a placed order, or takes that back.
   func placedOrderChanged(_ placed: PlacedOrder, from before: PlacedOrder.Status, at now: Timestamp) throws {
-    guard let id = placed.collaborativeOrder, placed.status == .cancelled || before == .cancelled,
-      let old = try bill(placed.tenant, id), let state = try collaborativeOrder(placed.tenant, id)?.state
-    else { return }
+    guard let id = placed.collaborativeOrder, placed.status == .cancelled || before == .cancelled else { return }
     // A slip of the finger costs nothing: staff can take it back before the money is on its way.
-    try change(old, at: now, refundDelay: .seconds(60)) { bill in
+    let delay = Duration.seconds(60)
+    guard placed.sitting == nil else { return try roundChanged(placed, at: now, refundDelay: delay) }
+    guard let old = try bill(placed.tenant, id), let state = try collaborativeOrder(placed.tenant, id)?.state else {
+      return
+    }
+    try change(old, at: now, refundDelay: delay) { bill in
       let person = state.share(of: placed)?.participant
       if placed.status == .cancelled {
         bill.waive(order: placed, of: person, at: now)
@@ -198,10 +221,11 @@ extension RecordTransaction {
   }
 
   func shown(_ bill: OrderBill) throws -> ShownBill {
-    guard let order = try collaborativeOrder(bill.tenant, bill.id) else {
+    let rounds = bill.terms.isOfSitting ? try self.rounds(of: try requireSitting(bill.tenant, bill.id)) : []
+    guard let order = try rounds.first?.order ?? collaborativeOrder(bill.tenant, bill.id) else {
       throw StoreError.corrupt("the order of bill \(bill.id) is missing")
     }
-    return ShownBill(bill: bill, order: order, ways: try paymentSettings(of: bill.tenant).ways)
+    return ShownBill(bill: bill, order: order, ways: try paymentSettings(of: bill.tenant).ways, names: rounds.names)
   }
 }
 

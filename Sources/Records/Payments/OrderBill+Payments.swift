@@ -129,6 +129,25 @@ extension OrderBill {
     try confirm(payment.id, at: now)
   }
 
+  /// Staff have taken all that is owed, except by those whose UPI payment waits to be checked.
+  ///
+  /// - Throws: as `take`.
+  package mutating func takeAll(
+    _ amount: DecimalNumber? = nil, in method: PaymentMethod, id: String, at now: Timestamp
+  ) throws(RecordRejection) {
+    func own(_ person: ParticipantID) -> String { shortDigest("\(id)\n\(person)") }
+    if let known = payments.first(where: { $0.id == id || $0.id == own($0.participant) }) {
+      guard known.id != id, known.method == method else { throw RecordRejection(otherRequest: "a payment") }
+      return
+    }
+    let owing = people.filter { person in
+      owed(by: person) > .zero && !payments.contains { $0.participant == person && $0.status == .claimed }
+    }
+    guard !owing.isEmpty else { throw RecordRejection(.nothingOwed, "there is nothing to pay") }
+    try require(amount, is: owing.reduce(.zero) { $0 + owed(by: $1) }, in: currency, of: "bill")
+    for person in owing { try take(from: person, in: method, id: own(person), at: now) }
+  }
+
   /// A provider confirms a payment.
   ///
   /// - Parameters:

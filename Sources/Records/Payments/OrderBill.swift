@@ -13,7 +13,7 @@ package struct OrderBill: Versioned, Equatable, Sendable {
     case cancelled
   }
 
-  /// The collaborative order's id.
+  /// That of the collaborative order, or of the sitting.
   package let id: String
   package let tenant: TenantID
   package let room: RoomID
@@ -210,12 +210,23 @@ extension OrderBill {
       dueAt = now.advanced(by: Self.patience)
       return
     }
-    let isHostsAlone = people.allSatisfy { $0 == host || owed(by: $0) == .zero }
-    if placedAt == nil, terms.unpaid == .cancel || isHostsAlone { return cancel(at: now) }
-    cover(at: now)
+    let late = people.filter { hasDeadline($0) }
+    guard !late.isEmpty else {
+      dueAt = nil
+      return
+    }
+    if placedAt == nil, terms.unpaid == .cancel || late == [host] { return cancel(at: now) }
+    for person in late { cover(person, at: now) }
     // The host has the same time again.
     dueAt = placedAt == nil ? now.advanced(by: terms.time) : nil
   }
+
+  /// Who has chosen the till pays when they get there.
+  func paysAtTill(_ person: ParticipantID) -> Bool {
+    payments.contains { $0.participant == person && $0.method == .cash && $0.status == .open }
+  }
+
+  func hasDeadline(_ person: ParticipantID) -> Bool { owed(by: person) > .zero && !paysAtTill(person) }
 
   private static let patience = Duration.seconds(300)
   /// A worker looks every second.
@@ -231,7 +242,7 @@ extension OrderBill {
     status = earnedStatus
     if status != .open { dueAt = nil }
     // Somebody has taken back a payment, or a cancellation.
-    if status == .open, before != .open { dueAt = now.advanced(by: terms.time) }
+    if status == .open, before != .open, !terms.isOfSitting { dueAt = now.advanced(by: terms.time) }
     guard placedAt == nil, status != .cancelled, mayBegin else { return false }
     placedAt = now
     return true

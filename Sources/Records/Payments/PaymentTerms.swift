@@ -26,6 +26,8 @@ package struct PaymentTerms: Equatable, Sendable {
   package var unpaid = Unpaid.host
   /// How long guests have to pay.
   package var minutes = 15
+  /// A sitting is paid at its end, whenever that is.
+  var isOfSitting = false
 
   package var time: Duration { .seconds(60 * minutes) }
 
@@ -46,10 +48,12 @@ extension PaymentTerms: StorableObject {
     writer.field("start", start)
     writer.field("unpaid", unpaid)
     writer.field("minutes", minutes)
+    if isOfSitting { writer.field("ofSitting", true) }
   }
 
   package static func read(from object: inout StoredObject) throws(JSONError) -> PaymentTerms {
     try PaymentTerms(
-      start: object.required("start"), unpaid: object.required("unpaid"), minutes: object.required("minutes"))
+      start: object.required("start"), unpaid: object.required("unpaid"), minutes: object.required("minutes"),
+      isOfSitting: object.optional("ofSitting") ?? false)
   }
 }

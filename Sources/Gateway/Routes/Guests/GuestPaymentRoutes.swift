@@ -23,14 +23,15 @@ struct GuestPaymentRoutes: Sendable {
     router.answerGuest(.get, "bill", authority) { request, context, _ in
       let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       let said = request.query("participantId").map { ParticipantID(String($0)) }
-      return answer(try await bill(of: caller), to: caller.participant ?? said)
+      let person = caller.participant ?? said
+      return answer(try await bill(of: caller, for: person), to: person)
     }
     asPayer(router, "payments") { asked in
       guard let way = asked.body.way else { throw RecordRejection(.invalidField, "way is missing") }
       try await count(asked)
       let (shown, payment) = try await payments.begin(
         asked.bill, way, by: asked.participant, title: try await title(of: asked.bill),
-        returnURL: orderURL(of: asked.bill, asked.request))
+        returnURL: orderURL(asked))
       return .object(status: .created) { $0.payment(payment, in: shown.bill, qr: QRCode.svg) }
     }
     asPayer(router, "payments/{payment}/reference") { asked in
@@ -81,6 +82,7 @@ struct GuestPaymentRoutes: Sendable {
   /// A participant's request about their room's bill.
   private struct Asked: Sendable {
     let request: Request
+    let room: RoomID
     let bill: ShownBill
     let participant: ParticipantID
     let body: BillRequest
@@ -94,9 +96,10 @@ struct GuestPaymentRoutes: Sendable {
     router.answerGuest(.post, path, authority) { request, context, bytes in
       let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       let asked = try BillRequest(bytes.isEmpty ? Array("{}".utf8) : bytes)
+      let shown = try await bill(of: caller, for: caller.participant ?? asked.participant)
       return try await body(
         Asked(
-          request: request, bill: try await bill(of: caller),
+          request: request, room: caller.room, bill: shown,
           participant: try caller.participant(otherwise: asked.participant), body: asked,
           payment: context.parameter("payment") ?? ""))
     }
@@ -115,10 +118,11 @@ struct GuestPaymentRoutes: Sendable {
   }
 
   /// The records may not know yet that the order is final.
-  private func bill(of caller: RoomCaller) async throws -> ShownBill {
+  private func bill(of caller: RoomCaller, for person: ParticipantID?) async throws -> ShownBill {
     try await orders.update(caller.room)
-    guard caller.tenant == nil || caller.tenant == caller.order?.tenant else { throw Problem.forbidden }
-    return try await directory.bill(in: caller.room, caller.order)
+    let shown = try await directory.bill(in: caller.room, caller.order, for: person)
+    guard caller.tenant == nil || caller.tenant == shown.bill.tenant else { throw Problem.forbidden }
+    return shown
   }
 
   private func answer(_ shown: ShownBill, to participant: ParticipantID?) -> Response {
@@ -129,8 +133,8 @@ struct GuestPaymentRoutes: Sendable {
     try await directory.tenantIfAny(shown.bill.tenant)?.name ?? shown.bill.tenant.value
   }
 
-  private func orderURL(of shown: ShownBill, _ request: Request) -> String {
-    "\(urls.pages(of: request))/at/\(shown.bill.tenant)/order/\(shown.bill.room.name)"
+  private func orderURL(_ asked: Asked) -> String {
+    "\(urls.pages(of: asked.request))/at/\(asked.bill.bill.tenant)/order/\(asked.room.name)"
   }
 }
 

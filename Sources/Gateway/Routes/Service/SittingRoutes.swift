@@ -1,5 +1,7 @@
 import Hummingbird
+import JSONText
 import Records
+import RoomCore
 
 /// The sittings at tables, for their guests and for staff.
 struct SittingRoutes: Sendable {
@@ -8,6 +10,106 @@ struct SittingRoutes: Sendable {
   let urls: RoomURLs
   let authority: Authority
 
+  private var directory: Directory { services.directory }
+
   /// - Parameter tenant: the routes below a tenant's path.
-  func add(to router: Router<GatewayContext>, tenant: RouteGroup) {}
+  func add(to router: Router<GatewayContext>, tenant: RouteGroup) {
+    ofGuests(router.group("v1/rooms/{room}"))
+    ofStaff(tenant)
+  }
+
+  private func ofGuests(_ router: RouteGroup) {
+    router.answerGuest(.get, "sitting", authority) { request, context, _ in
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+      let person = caller.participant ?? request.query("participantId").map { ParticipantID($0) }
+      let found = try await sitting(of: caller, for: person)
+      return .object { $0.sitting(found) }
+    }
+    router.answerGuest(.post, "sitting/rounds", authority) { request, context, body in
+      let guest = try await seated(request, context, try SittingRequest(orEmpty: body).participant)
+      let (person, tenant) = (guest.person, guest.sitting.tenant)
+      let room = try await guests.nextRound(of: guest.sitting, for: person)
+      let url = try await urls.url(of: room, person, tenant: tenant, asked: request)
+      return .object { $0.place(tenant, room, person, url) }
+    }
+    router.answerGuest(.post, "sitting/bill-request", authority) { request, context, body in
+      let guest = try await seated(request, context, try SittingRequest(orEmpty: body).participant)
+      try await directory.requestBill(guest.sitting.tenant, ofSitting: guest.sitting.id.name, by: guest.person)
+      return try await answer(to: guest)
+    }
+    router.answerGuest(.put, "sitting/split", authority) { request, context, body in
+      let asked = try SittingSplitRequest(body)
+      let guest = try await seated(request, context, asked.participant)
+      try await directory.split(
+        guest.sitting.tenant, sitting: guest.sitting.id.name, asked.split, by: .guest(guest.person))
+      return try await answer(to: guest)
+    }
+    router.answerGuest(.put, "sitting/pay-for", authority) { request, context, body in
+      let asked = try PayForRequest(body)
+      let guest = try await seated(request, context, asked.participant)
+      try await directory.pay(
+        guest.sitting.tenant, sitting: guest.sitting.id.name, for: asked.guest, as: guest.person, asked.isPaying,
+        by: .guest(guest.person))
+      return try await answer(to: guest)
+    }
+  }
+
+  private func ofStaff(_ router: RouteGroup) {
+    router.answer(.get, "sittings", staff: .till) { call in
+      let page = try await directory.openSittings(
+        of: call.tenant, size: try call.pageSize(), after: try call.pageToken())
+      return .list("sittings", page) { $0.sitting($1) }
+    }
+    router.answer(.get, "sittings/{sitting}", staff: .till) { call in
+      answer(try await directory.sitting(call.tenant, call.parameter("sitting")))
+    }
+    router.answer(.put, "sittings/{sitting}/split", staff: .till) { call in
+      let split = try SittingSplitRequest(try await call.body()).split
+      return answer(
+        try await directory.split(call.tenant, sitting: call.parameter("sitting"), split, by: .staff(call.member)))
+    }
+    router.answer(.put, "sittings/{sitting}/pay-for", staff: .till) { call in
+      let asked = try PayForRequest(try await call.body())
+      guard let payer = asked.participant else { throw RecordRejection(.invalidField, "participantId is missing") }
+      return answer(
+        try await directory.pay(
+          call.tenant, sitting: call.parameter("sitting"), for: asked.guest, as: payer, asked.isPaying,
+          by: .staff(call.member)))
+    }
+    router.answer(.post, "tables/{table}/open", staff: .till) { call in
+      answer(try await directory.openTable(call.tenant, call.parameter("table"), by: call.member))
+    }
+  }
+
+  /// A guest who asks something of their sitting.
+  private struct Seated {
+    let room: RoomID
+    let person: ParticipantID
+    let sitting: Sitting
+  }
+
+  /// - Parameter said: who the body says the caller is.
+  private func seated(_ request: Request, _ context: GatewayContext, _ said: ParticipantID?) async throws -> Seated {
+    let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+    let person = try caller.participant ?? said ?? caller.participant(of: request)
+    return Seated(room: caller.room, person: person, sitting: try await sitting(of: caller, for: person).shown.sitting)
+  }
+
+  private func sitting(of caller: RoomCaller, for person: ParticipantID?) async throws -> GuestSitting {
+    let found = try await guests.sitting(of: caller.room, caller.order, for: person)
+    guard caller.tenant == nil || caller.tenant == found.shown.sitting.tenant else { throw Problem.forbidden }
+    return found
+  }
+
+  private func answer(to guest: Seated) async throws -> Response {
+    let found = try await guests.sitting(of: guest.room, nil, for: guest.person)
+    return .object { $0.sitting(found) }
+  }
+
+  /// Without an entity tag, because the kitchen's progress leaves the version as it is.
+  private func answer(_ shown: ShownSitting) -> Response { .object { $0.sitting(shown) } }
+}
+
+extension SittingRequest {
+  fileprivate init(orEmpty body: [UInt8]) throws { try self.init(body.isEmpty ? Array("{}".utf8) : body) }
 }

@@ -32,7 +32,11 @@ struct BillRoutes: Sendable {
       // Each bill has its own idempotency keys.
       let id = try call.repeatable("payment for \(order)") ?? directory.makeID()
       return try await change(call, order, .paymentTaken, asked.method.rawValue) { bill, now in
-        try bill.take(asked.amount, from: asked.participant, in: asked.method, id: id, at: now)
+        if let person = asked.participant {
+          try bill.take(asked.amount, from: person, in: asked.method, id: id, at: now)
+        } else {
+          try bill.takeAll(asked.amount, in: asked.method, id: id, at: now)
+        }
       }
     }
     router.answer(.post, "bills/{order}/cancel", staff: .till) { call in

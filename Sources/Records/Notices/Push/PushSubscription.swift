@@ -10,10 +10,10 @@ package enum PushReader: Equatable, Sendable {
   case participant(ParticipantID, in: RoomID)
   case customer(PhoneNumber, of: TenantID)
 
-  /// Room, participant, tenant and phone.
+  /// Room, participant, tenant and phone. A subscription holds for all rounds of a sitting.
   var columns: [any ColumnValue] {
     switch self {
-    case .participant(let id, let room): [room, id, "", ""]
+    case .participant(let id, let room): [room.sitting ?? room.name, id, "", ""]
     case .customer(let phone, let tenant): ["", "", tenant, phone]
     }
   }
@@ -85,7 +85,8 @@ extension Notices {
       let others = known.filter { $0.browser != id }
       if case .participant(_, let room) = reader, others.count == known.count {
         let most = PushSubscription.maxPerRoom
-        let all = try records.run("SELECT browser FROM push_subscriptions WHERE room = $1 LIMIT $2", room, most)
+        let all = try records.run(
+          "SELECT browser FROM push_subscriptions WHERE room = $1 LIMIT $2", room.sitting ?? room.name, most)
         guard all.count < most else {
           throw RecordRejection(.limitExceeded, "at most \(most) browsers get an order's notices")
         }

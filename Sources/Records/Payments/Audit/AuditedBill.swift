@@ -8,6 +8,8 @@ package struct AuditedBill: Sendable {
   /// Nil if the records do not have it.
   let order: CollaborativeOrderRecord?
   let placed: [PlacedOrder]
+  /// Instead of the order, if the bill is a sitting's.
+  var sitting: ShownSitting?
 }
 
 extension Directory {
@@ -30,7 +32,9 @@ extension Directory {
         let bill = try records.withParts(OrderBill(row: row))
         return AuditedBill(
           bill: bill, order: try records.collaborativeOrder(bill.tenant, bill.id),
-          placed: try records.ordersPlaced(bill.tenant, by: bill.id))
+          placed: try records.ordersPlaced(bill.tenant, by: bill.id),
+          sitting: bill.terms.isOfSitting
+            ? try records.sitting(bill.tenant, bill.id).map { try records.shown($0) } : nil)
       }
     }
   }
@@ -38,7 +42,10 @@ extension Directory {
 
 extension AuditedBill {
   /// What is wrong, for operators; empty if everything adds up.
-  package var faults: [String] { sumFaults + dueFaults + paymentFaults + refundFaults + shareFaults + outcomeFaults }
+  package var faults: [String] {
+    let own = sumFaults + dueFaults + paymentFaults + refundFaults + shareFaults + outcomeFaults
+    return own + (sitting?.faults ?? [])
+  }
 
   /// Where money is lost or in doubt, until staff have dealt with it.
   package var troubles: [String] { bill.tasks.filter { !$0.isRoutine }.map { text($0) } }
@@ -85,9 +92,9 @@ extension AuditedBill {
   }
 
   private var dueFaults: [String] {
-    guard let shares = order?.state?.shares else { return ["the order that it is for is missing"] }
-    var (expected, found): ([ParticipantID: Money], [ParticipantID: Money]) = ([:], [:])
-    for share in shares { expected[share.participant, default: .zero] += share.amount }
+    let ofOrder = order?.state?.shares.map { Dictionary($0.map { ($0.participant, $0.amount) }, uniquingKeysWith: +) }
+    guard let expected = sitting?.shares ?? ofOrder else { return ["the order that it is for is missing"] }
+    var found: [ParticipantID: Money] = [:]
     for entry in bill.entries where entry.kind == .due {
       if case .person(let person) = entry.account { found[person, default: .zero] += entry.amount }
     }

@@ -1,0 +1,119 @@
+import JSONText
+import Ordering
+import RoomCore
+import Store
+
+extension Sitting: StoredRecord {
+  enum Column: Int, TableColumn {
+    case id, tenant, tableName, hasRounds, openedByStaff, roomCount, rounds, division, hasBill, billRequestedAt
+    case activeAt, endsAt, ending, endedAt, createdAt, updatedAt, version
+  }
+
+  static let table = Table<Column>(
+    "sittings", key: [.id], fixed: [.tenant, .tableName, .hasRounds, .openedByStaff, .createdAt])
+
+  func value(of column: Column) -> any ColumnValue {
+    switch column {
+    case .id: id
+    case .tenant: tenant
+    case .tableName: table
+    case .hasRounds: hasRounds
+    case .openedByStaff: isOpenedByStaff
+    case .roomCount: roomCount
+    case .rounds: rounds
+    case .division: division
+    case .hasBill: hasBill
+    case .billRequestedAt: billRequestedAt
+    case .activeAt: activeAt
+    case .endsAt: endsAt
+    case .ending: ending
+    case .endedAt: endedAt
+    case .createdAt: createdAt
+    case .updatedAt: updatedAt
+    case .version: version
+    }
+  }
+
+  init(_ row: Row<Column>) throws {
+    try self.init(
+      id: row[.id], tenant: row[.tenant], table: row[.tableName], hasRounds: row[.hasRounds],
+      isOpenedByStaff: row[.openedByStaff], roomCount: row[.roomCount], rounds: row[.rounds], division: row[.division],
+      hasBill: row[.hasBill], billRequestedAt: row[.billRequestedAt], activeAt: row[.activeAt], ending: row[.ending],
+      endedAt: row[.endedAt], createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
+  }
+
+  static let open = pages(where: "tenant = $1 AND ended_at IS NULL")
+}
+
+extension Sitting.Ending: TextColumn {}
+
+extension Sitting.Round: StorableObject {
+  func writeFields(to writer: inout JSONWriter) {
+    writer.field("order", order)
+    if isTakenByStaff { writer.field("byStaff", true) }
+  }
+
+  static func read(from object: inout StoredObject) throws(JSONError) -> Sitting.Round {
+    try Sitting.Round(order: object.required("order"), isTakenByStaff: object.optional("byStaff") ?? false)
+  }
+}
+
+extension Division: StorableObject, JSONColumn {
+  func writeFields(to writer: inout JSONWriter) {
+    writer.field("split", split)
+    writer.field("payers", payers)
+    writer.field("costs", costs)
+    writer.field("parts", parts)
+  }
+
+  static func read(from object: inout StoredObject) throws(JSONError) -> Division {
+    try Division(
+      split: object.optional("split"), payers: object.required("payers"), costs: object.required("costs"),
+      parts: object.required("parts"))
+  }
+}
+
+extension RecordTransaction {
+  /// The sitting that a room is named after, if it is one of rounds.
+  func sitting(of room: RoomID) throws -> Sitting? {
+    guard let id = room.sitting else { return nil }
+    return try select(Sitting.self, "WHERE id = $1", id).first { $0.hasRounds }
+  }
+
+  /// The sitting of which a collaborative order is a round.
+  func sitting(ofRound order: String) throws -> Sitting? {
+    guard let end = order.lastIndex(of: "~"), let room = RoomID(String(order[..<end])) else { return nil }
+    return try sitting(of: room).flatMap { sitting in sitting.rounds.contains { $0.order == order } ? sitting : nil }
+  }
+
+  func sitting(_ tenant: TenantID, _ id: String) throws -> Sitting? {
+    try select(Sitting.self, "WHERE id = $1", id).first { $0.tenant == tenant }
+  }
+
+  /// - Throws: `sitting_not_found`.
+  func requireSitting(_ tenant: TenantID, _ id: String) throws -> Sitting {
+    guard let sitting = try sitting(tenant, id) else { throw RecordRejection.noSitting }
+    return sitting
+  }
+
+  func openSitting(_ tenant: TenantID, atTable table: String) throws -> Sitting? {
+    try select(Sitting.self, "WHERE tenant = $1 AND table_name = $2 AND ended_at IS NULL", tenant, table).first
+  }
+
+  func rounds(of sitting: Sitting) throws -> [PlacedRound] {
+    try sitting.rounds.map { round in
+      guard let order = try collaborativeOrder(sitting.tenant, round.order), let state = order.state else {
+        throw StoreError.corrupt("round \(round.order) of sitting \(sitting.id) is missing")
+      }
+      return PlacedRound(
+        order: order, state: state, placed: try ordersPlaced(sitting.tenant, by: order.id),
+        isTakenByStaff: round.isTakenByStaff)
+    }
+  }
+
+  func shown(_ sitting: Sitting) throws -> ShownSitting {
+    ShownSitting(
+      sitting: sitting, rounds: try rounds(of: sitting),
+      bill: sitting.hasBill ? try bill(sitting.tenant, sitting.id.name) : nil)
+  }
+}
