@@ -2,7 +2,7 @@ import { dishLine } from "../cart/cart.js";
 import { begin } from "../order/begin.js";
 import { button, make } from "../shared/dom.js";
 import { dayAndTime, money, names, wishes, words } from "../shared/text.js";
-import { circleOf } from "../visits/browser.js";
+import { circleOf, isUnderWay } from "../visits/browser.js";
 import { saveButton } from "../visits/offer.js";
 
 /**
@@ -90,17 +90,17 @@ export async function history(restaurant, visits, customer, saved) {
     filter();
   };
 
-  /** @param {Placed} order @param {HTMLElement} [save] */
-  const add = (order, save) => {
-    const row = rowOf(order, save);
+  /** @param {Placed} order @param {(HTMLElement | false)[]} [buttons] */
+  const add = (order, buttons) => {
+    const row = rowOf(order, buttons);
     const text = [...row.querySelectorAll("summary, li")].map((part) => part.textContent).join(" ").toLocaleLowerCase();
     const older = rows.findIndex(({ createdAt }) => createdAt < order.createdAt);
     all.insertBefore(row, rows[older]?.row ?? null);
     rows.splice(older < 0 ? rows.length : older, 0, { row, text, createdAt: order.createdAt });
   };
 
-  /** @param {Placed} order @param {HTMLElement} [save] */
-  const rowOf = ({ items, charges = {}, total, currency, status, createdAt }, save) => {
+  /** @param {Placed} order @param {(HTMLElement | false)[]} [buttons] */
+  const rowOf = ({ items, charges = {}, total, currency, status, createdAt }, buttons = []) => {
     const mine = items.filter(({ isMine }) => isMine);
     const state = status === "delivered" ? words.completed : words[`status_${status}`];
     const dishes = names([...new Set(items.map(({ dishName }) => dishName))]);
@@ -145,7 +145,7 @@ export async function history(restaurant, visits, customer, saved) {
           null,
           mine.length > 0 && mine.length < items.length && repeat(mine, words.mineAgain),
           repeat(items, mine.length < items.length ? words.allAgain : words.orderAgain),
-          save,
+          ...buttons,
           button(words.print, () => print()),
         ),
       ),
@@ -154,7 +154,10 @@ export async function history(restaurant, visits, customer, saved) {
 
   for (const visit of visits.filter(({ placed }) => placed.length > 0)) {
     const maySave = restaurant.letsGuestsBegin && visit.order.participants.length > 1 && !circleOf(visit.order, visits);
-    add(placedIn(visit), maySave ? saveButton(restaurant.tenant, visit.sessionId, saved) : undefined);
+    add(placedIn(visit), [
+      isUnderWay(visit) && make("a.button", { href: `${restaurant.path}order/${visit.sessionId}` }, words.trackOrder),
+      maySave && saveButton(restaurant.tenant, visit.sessionId, saved),
+    ]);
   }
   await read();
   const find = rows.length > 0 && make("search.find", null, search);

@@ -4,7 +4,7 @@ import { button, make } from "../shared/dom.js";
 import { ownCode } from "../shared/entry.js";
 import { ownContact } from "../shared/remembered.js";
 import { names, words } from "../shared/text.js";
-import { ownVisits } from "../visits/browser.js";
+import { isUnderWay, ownVisits } from "../visits/browser.js";
 import { savedCircle } from "./saved.js";
 
 /**
@@ -64,13 +64,19 @@ function draw(place, restaurant, visits) {
  * @param {Visit} visit
  * @param {boolean} mayOrder
  */
-function lastOrder(restaurant, { order: { items }, participantId }, mayOrder) {
+function lastOrder(restaurant, visit, mayOrder) {
+  const { order: { items }, participantId, sessionId } = visit;
   const mine = items.filter(({ addedBy }) => addedBy === participantId);
   const again = mine.length > 0 ? mine : items;
   return make(
     "li",
     null,
     make("p.hint", null, words.lastOrder(names([...new Set(again.map(({ dishName }) => dishName))]))),
-    mayOrder && make("div.ways", null, button(words.orderAgain, () => begin(restaurant, { again }))),
+    make(
+      "div.ways",
+      null,
+      isUnderWay(visit) && make("a.button", { href: `${restaurant.path}order/${sessionId}` }, words.trackOrder),
+      mayOrder && button(words.orderAgain, () => begin(restaurant, { again })),
+    ),
   );
 }

@@ -36,6 +36,7 @@ export function hostNews(session) {
     const { order, hostAway } = room;
     const wasHost = localStorage.getItem(hostedKey) === room.name;
     if (session.isHost && !wasHost) localStorage.setItem(hostedKey, room.name);
+    const wasOffered = !takeOver.hidden;
     takeOver.hidden = okay.hidden = place.hidden = true;
     if (!order || !room.me || session.isHost) return;
     if (wasHost) {
@@ -52,6 +53,10 @@ export function hostNews(session) {
     const next = takeOver.hidden ? words.takeOverIn(Math.ceil(seconds / 60)) : words.takeOverNow;
     write(text, place.hidden ? "" : `${words.hostAway(hostName(), clock(since))} ${next}`);
     if (takeOver.hidden) timer = setTimeout(draw, Math.min(10_000, (place.hidden ? shownAt : takeOverAt) - now));
+    // The reader may be far down in the menu, or in the cart.
+    else if (!wasOffered && (scrollY > place.offsetTop || document.body.classList.contains("cart-open"))) {
+      say(words.hostAway(hostName(), clock(since)), { label: words.takeOver, act: () => room.takeOver() });
+    }
   }
 
   room.on("change", ({ message, isOwn }) => {

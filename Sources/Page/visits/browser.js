@@ -47,6 +47,16 @@ export async function ownVisits(tenant) {
 }
 
 /**
+ * Whether an order's guests still wait for their food.
+ *
+ * @param {Visit} visit
+ */
+export const isUnderWay = ({ order, placed }) =>
+  placed.some(({ status }) => status !== "delivered" && status !== "cancelled") &&
+  // Not every kitchen says that it has served an order.
+  Date.now() < (order.fulfilment?.wantedAt ?? order.updatedAt) + 3 * 3600_000;
+
+/**
  * The circle that has all people of an order. They have other ids in each order, so names must do.
  *
  * @param {Order} order

@@ -534,10 +534,11 @@ export default {
   oldLink: "This link is no longer valid. Ask the restaurant for a new one.",
   welcomeBack: "Welcome back",
   /** @param {string} dishes */
-  lastOrder: (dishes) => `Last time: ${dishes}`,
+  lastOrder: (dishes) => `Last order: ${dishes}`,
   /** @param {string} address */
   deliversTo: (address) => `Saved address: ${address}`,
   orderAgain: "Order again",
+  trackOrder: "Track order",
   pastOrders: "Past orders",
   completed: "Completed",
   savePeople: "Save these people as a group",
@@ -580,8 +581,8 @@ export default {
   searchOrders: "Search your orders",
   noOrders: "No orders yet.",
   older: "Show older orders",
-  mineAgain: "Reorder my items",
-  allAgain: "Reorder",
+  mineAgain: "Order my items again",
+  allAgain: "Order all again",
   /** @param {string} dishes */
   gone: (dishes) => `Not available right now: ${dishes}`,
 

@@ -14,7 +14,7 @@ def test_circles_and_past_orders(server, person):
     assert "#" not in asha.page.url
     # An earlier order can be placed again.
     asha.page.get_by_text("₹294.50").click()
-    asha.page.get_by_role("button", name="Reorder").click()
+    asha.page.get_by_role("button", name="Order all again").click()
     expect(asha.cart).to_contain_text("Dal Makhani")
     expect(asha.cart).to_contain_text("Samosa")
     # The first member who opens the page starts the circle's order.
