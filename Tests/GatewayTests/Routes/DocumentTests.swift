@@ -113,6 +113,7 @@ struct DocumentTests {
       try await payments.check(&caller)
       try await guests(&caller, circle, port)
       try await ownRecords(&caller)
+      try await DocumentedVisits(port: port, subscription: Self.subscription).check(&caller)
       try await deliveries(&caller)
       try await staff(&caller)
       try await desk(&caller)
