@@ -6,6 +6,8 @@
  * @module
  */
 
+import { Plan } from "./fulfilment/plan.js";
+import { OrderPlan } from "./fulfilment/summary.js";
 import { OrderMenu } from "./menu/menu.js";
 import { keepTimeOf } from "./shared/days.js";
 import { button, icon, make, write } from "./shared/dom.js";
@@ -25,7 +27,15 @@ const code = location.hash.length > 20 ? location.hash.slice(1) : undefined;
 const preload = (files) => Promise.allSettled(files.map((name) => import(`./${name}.js`)));
 // All at once, because a browser learns of a file's imports only when it has the file.
 const preloadOrder = () =>
-  preload(["order/page", "cart/cart", "cart/unavailable", "notices/push", "people/people", "shared/lines"]);
+  preload([
+    "order/page",
+    "cart/cart",
+    "cart/unavailable",
+    "fulfilment/following",
+    "notices/push",
+    "people/people",
+    "shared/lines",
+  ]);
 if (room || code) preloadOrder();
 else addEventListener("pointerdown", preloadOrder, { once: true });
 
@@ -43,6 +53,7 @@ await Promise.all([
 document.title = restaurant.name;
 document.body.prepend(make("header.top", null, logo, make("h1", null, restaurant.name), languageSwitch()));
 const menu = new OrderMenu();
+const plan = new Plan(restaurant);
 /** The running order, to which dishes from this page are added. @type {string | undefined} */
 let running;
 
@@ -68,6 +79,10 @@ async function showOwnRecords() {
 function welcome(trouble) {
   document.body.classList.remove("in-order");
   running = readStorage(lastOrder);
+  // A running order has its own plan.
+  plan.applies = restaurant.letsGuestsBegin && !running;
+  plan.tell();
+  plan.renew();
   const again = takeDishes();
   if (again.length > 0 && !trouble) begin({ again }, running);
   if (restaurant.letsGuestsBegin) {
@@ -94,7 +109,7 @@ function welcome(trouble) {
 async function openOrder() {
   document.body.classList.add("in-order");
   try {
-    const session = await (await import("./order/open.js")).open(restaurant, menu, { room, code });
+    const session = await (await import("./order/open.js")).open(restaurant, menu, plan, { room, code });
     if (typeof session !== "string") return session;
     welcome(session);
   } catch (error) {
@@ -146,7 +161,7 @@ function showMenu() {
   const hours = openingHours && showHours();
   const main = /** @type {HTMLElement} */ (document.querySelector("main"));
   if (hours) main.append(hours.closed);
-  main.append(make("div.columns", null, menu));
+  main.append(new OrderPlan(plan), make("div.columns", null, menu));
   if (address || phone || hours) {
     main.append(make(
       "address",
@@ -180,6 +195,8 @@ navigator.serviceWorker?.register(new URL("worker.js", import.meta.url), { scope
 // Load what later taps need while the browser is idle.
 const later = [
   "after/receipt",
+  "fulfilment/contact",
+  "fulfilment/time",
   "invite/invite",
   "notices/offer",
   "order/place",

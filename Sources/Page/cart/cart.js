@@ -1,14 +1,15 @@
-import { shares, toMajor } from "../client/stonepot.js";
+import { bill, shares, toMajor, toMinor } from "../client/stonepot.js";
 import { face, ownFirst } from "../people/people.js";
 import { dietMark, dishStepper } from "../shared/dishes.js";
 import { button, icon, list, make, write } from "../shared/dom.js";
-import { byRate } from "../shared/lines.js";
+import { byRate, linesOf } from "../shared/lines.js";
 import { loaded } from "../shared/sheet.js";
 import { money, wishes, words } from "../shared/text.js";
 import { unavailable } from "./unavailable.js";
 
 /**
  * @import { Item, Order } from "../client/stonepot.d.ts"
+ * @import { Line } from "../shared/lines.js"
  * @import { Session } from "../shared/session.js"
  * @import { Unavailable } from "./unavailable.js"
  */
@@ -23,7 +24,7 @@ import { unavailable } from "./unavailable.js";
  * @property {Item[]} items
  */
 
-/** The cart by person, with the reader's share and how it is calculated. */
+/** The cart by person with its charges, and the reader's share with how it is calculated. */
 export class OrderCart extends HTMLElement {
   /** @type {Session | undefined} */
   #session;
@@ -40,14 +41,15 @@ export class OrderCart extends HTMLElement {
     async () => (await import("../split/split.js")).divide(/** @type {Session} */ (this.#session)),
     "quiet",
   );
-  #total = make("p.total", null, make("span", null, words.total), make("output"));
+  #short = make("p.warning");
+  #costs = make("div.costs");
+  #paying = make("p.hint", null, words.payHere);
   /** @type {Map<string, Plate>} */
   #known = new Map();
 
   /** @param {Session} session */
   open(session) {
     this.#session = session;
-    if (session.restaurant.payments) this.#share.append(make("p.hint", null, words.payHere));
     this.append(
       make(
         "header",
@@ -61,13 +63,15 @@ export class OrderCart extends HTMLElement {
       ),
       this.#empty,
       this.#plates,
-      this.#total,
+      this.#short,
+      this.#costs,
       this.#share,
+      this.#paying,
       this.#divide,
     );
   }
 
-  /** The reader's share as text; empty if they owe nothing yet. */
+  /** The reader's share as text; undefined if they owe nothing yet, or the cart has no split. */
   get share() {
     return this.#share.hidden ? undefined : this.#share.querySelector("output")?.textContent;
   }
@@ -78,8 +82,11 @@ export class OrderCart extends HTMLElement {
     const isEmpty = !order?.items.length;
     const hadFocus = this.contains(document.activeElement);
     this.#empty.hidden = !isEmpty;
-    this.#share.hidden = this.#total.hidden = isEmpty;
-    this.#divide.hidden = isEmpty || order?.status !== "active" || !session.room.me;
+    this.#costs.hidden = isEmpty;
+    this.#share.hidden = isEmpty || !session.hasSplit;
+    this.#paying.hidden = isEmpty || !session.restaurant.payments || session.isRound;
+    write(this.#short, order ? shortfall(order) : "");
+    this.#divide.hidden = this.#share.hidden || order?.status !== "active" || !session.room.me;
     const plates = order ? this.#arrange(order) : [];
     list(
       this.#plates,
@@ -97,8 +104,8 @@ export class OrderCart extends HTMLElement {
       /** @type {HTMLElement | null} */ (this.querySelector(".stepper button"))?.focus({ preventScroll: true });
     }
     if (!order || isEmpty) return;
-    write(this.#total.lastElementChild, money(order.total, order.currency));
-    this.#explain(order);
+    showCosts(this.#costs, order, session);
+    if (session.hasSplit) this.#explain(order);
   }
 
   /**
@@ -207,28 +214,53 @@ export class OrderCart extends HTMLElement {
     );
     this.#share.hidden = !share;
     if (!share) return;
-    const say = (/** @type {number} */ units) => money(toMajor(units, order.currency), order.currency);
-    write(/** @type {Element} */ (this.#share.querySelector("output")), say(share.amount));
+    write(/** @type {Element} */ (this.#share.querySelector("output")), inMoney(share.amount, order));
     const lines = share.lines.flatMap((line) => {
       const name = order.participants.find(({ id }) => id === line.with)?.name ?? "";
       const word = words[line.kind];
       const whole = { key: `${line.kind} ${line.with}`, text: typeof word === "string" ? word : word(name), ...line };
       return line.kind === "tax" ? byRate(order, line.amount) : [whole];
     });
-    list(
-      /** @type {Element} */ (this.#share.querySelector("dl")),
-      lines,
-      ({ key }) => key,
-      () => make("div", null, make("dt"), make("dd")),
-      (row, { text, amount }) => {
-        write(row.children[0], text);
-        write(row.children[1], say(amount));
-      },
-    );
+    showLines(/** @type {Element} */ (this.#share.querySelector("dl")), lines, order);
   }
 }
 
 customElements.define("order-cart", OrderCart);
+
+/** @param {number} units @param {Order} order */
+const inMoney = (units, { currency }) => money(toMajor(units, currency), currency);
+
+/** @param {Element} place @param {Line[]} lines @param {Order} order */
+const showLines = (place, lines, order) =>
+  list(place, lines, ({ key }) => key, () => make("div", null, make("dt"), make("dd")), (row, { text, amount }) => {
+    write(row.children[0], text);
+    write(row.children[1], inMoney(amount, order));
+  });
+
+/**
+ * Shows an order's total, and above it each charge.
+ *
+ * @param {Element} place Empty at first.
+ * @param {Order} order
+ * @param {Session} session
+ */
+export function showCosts(place, order, { restaurant }) {
+  if (!place.firstChild) place.append(make("dl"), make("p.total", null, make("span"), make("output")));
+  const [lines, total] = place.children;
+  const costs = bill(order);
+  const charges = linesOf(order, order.items, costs, costs.total);
+  const items = { key: "items", text: words.itemTotal, amount: costs.items };
+  showLines(lines, charges.length > 0 ? [items, ...charges] : [], order);
+  write(total.children[0], restaurant.menu.includedTaxes ? words.totalWithTaxes : words.total);
+  write(total.children[1], money(order.total, order.currency));
+}
+
+/** What the dishes lack to a delivery's minimum; empty if nothing. @param {Order} order */
+export function shortfall(order) {
+  const minimum = toMinor(order.fulfilment?.minimum ?? 0, order.currency);
+  const lack = minimum && minimum - bill(order).items;
+  return lack > 0 ? words.belowMinimum(inMoney(lack, order), inMoney(minimum, order)) : "";
+}
 
 /**
  * @param {Session} session

@@ -5,6 +5,7 @@ import { Session } from "../shared/session.js";
 import { begin, pageOf, takeWish } from "./begin.js";
 
 /**
+ * @import { Plan } from "../fulfilment/plan.js"
  * @import { OrderMenu } from "../menu/menu.js"
  * @import { Entry } from "../shared/entry.js"
  * @import { Restaurant } from "../shared/restaurant.js"
@@ -17,15 +18,16 @@ import { begin, pageOf, takeWish } from "./begin.js";
  *
  * @param {Restaurant} restaurant
  * @param {OrderMenu} menu
+ * @param {Plan} plan
  * @param {{ room?: string, code?: string }} address
  * @returns {Promise<Session | string>} Or why the code is refused.
  */
-export async function open(restaurant, menu, { room = "", code }) {
+export async function open(restaurant, menu, plan, { room = "", code }) {
   const entry = code ? await accept(restaurant, code) : entryTo(room, restaurant.tenant);
   if (typeof entry === "string") return entry;
   const { OrderPage } = await import("./page.js");
   const session = new Session(restaurant, entry);
-  grant({ ...takeWish(), again: takeDishes() }, session, new OrderPage(session, menu));
+  grant({ ...takeWish(), again: takeDishes() }, session, new OrderPage(session, menu, plan));
   return session;
 }
 

@@ -1,6 +1,7 @@
-import { OrderCart } from "../cart/cart.js";
+import { OrderCart, shortfall } from "../cart/cart.js";
 import { unavailable } from "../cart/unavailable.js";
 import { hasEnded } from "../client/stonepot.js";
+import { Following } from "../fulfilment/following.js";
 import { ofParticipant, renew, wanted } from "../notices/push.js";
 import { hostNews } from "../people/absence.js";
 import { OrderPeople } from "../people/people.js";
@@ -11,6 +12,7 @@ import { clock, money, names, words } from "../shared/text.js";
 
 /**
  * @import { ServerMessage } from "../client/stonepot.d.ts"
+ * @import { Plan } from "../fulfilment/plan.js"
  * @import { OrderMenu } from "../menu/menu.js"
  * @import { Session } from "../shared/session.js"
  */
@@ -20,6 +22,8 @@ export class OrderPage {
   #session;
   #people = new OrderPeople();
   #menu;
+  #plan;
+  #following;
   #cart = new OrderCart();
   #state = make("p.state", { role: "status", hidden: true });
   #news = make("p.unseen", { "aria-live": "polite" });
@@ -38,12 +42,19 @@ export class OrderPage {
     onclick: async () => (await import("../notices/offer.js")).chooseNotices(this.#session.entry),
   }, icon("bell"));
   #share = make("output");
+  #about = make("span");
   #dishes = make("span");
+  #short = make("p", { role: "status" });
   #done = make("button.main", { type: "button", onclick: () => this.#finish() });
   #bar = make(
     "footer.bar",
     { hidden: true },
-    button([this.#share, make("span", null, words.yourShare, " · ", this.#dishes)], () => this.#toggleCart(), "open"),
+    this.#short,
+    button(
+      [make("span", null, this.#share, make("small", null, this.#about, this.#dishes)), icon("more")],
+      () => this.#toggleCart(),
+      "open",
+    ),
     this.#done,
   );
   /** Closes the cart on small screens. @type {(() => void) | undefined} */
@@ -69,10 +80,13 @@ export class OrderPage {
   /**
    * @param {Session} session
    * @param {OrderMenu} menu The existing menu.
+   * @param {Plan} plan
    */
-  constructor(session, menu) {
+  constructor(session, menu, plan) {
     this.#session = session;
     this.#menu = menu;
+    this.#plan = plan;
+    this.#following = new Following(plan, session);
     const { room } = session;
     document.querySelector(".top .languages")?.before(
       this.#deadline,
@@ -97,7 +111,8 @@ export class OrderPage {
         if (message.data.participantId === session.me.id) this.#putOut();
       }
       if (message?.type === "order_finalized") {
-        say(session.restaurant.payments ? words.nowPay : `${words.placed} ${words.placedHint}`);
+        const isDue = session.restaurant.payments && !session.isRound;
+        say(!isDue ? `${words.placed} ${words.placedHint}` : session.isAlone ? words.nowPayAlone : words.nowPay);
       }
       this.#drawSoon(isOwn);
     });
@@ -148,6 +163,7 @@ export class OrderPage {
     this.#renewedAt = Date.now();
     this.#menu.renew(await this.#session.renewMenu());
     this.#drawSoon(true);
+    await this.#plan.renew();
   }
 
   /** Tells the reader once of each of their items that cannot be ordered any more. */
@@ -204,7 +220,7 @@ export class OrderPage {
     this.#done.ariaBusy = "true";
     const [file] = await Promise.all([loaded(import("./place.js")), this.#renewMenu()]);
     this.#done.ariaBusy = "false";
-    await file?.place(this.#session);
+    await file?.place(this.#session, this.#plan, this.#following);
   }
 
   /**
@@ -247,19 +263,30 @@ export class OrderPage {
     const session = this.#session;
     const { order, me } = session.room;
     this.#people.show(session);
+    document.body.classList.toggle("alone", session.isAlone);
     this.#menu.update();
     this.#cart.update();
     this.#bar.hidden = !order;
     if (!order) return;
-    write(this.#dishes, words.dishes(countOf(session.mine)));
+    const { hasSplit } = session;
+    write(this.#about, `${hasSplit ? words.yourShare : words.viewCart} · `);
+    this.#about.classList.toggle("viewing", !hasSplit);
+    write(this.#dishes, words.dishes(countOf(hasSplit ? session.mine : order.items)));
+    write(this.#short, shortfall(order));
     this.#mine = new Map(session.mine.map(({ id, dishName }) => [id, dishName]));
-    write(this.#share, this.#cart.share ?? money(0, order.currency));
+    write(
+      this.#share,
+      this.#cart.share ?? money(hasSplit || order.items.length === 0 ? 0 : order.total, order.currency),
+    );
     this.#done.hidden = !me || order.items.length === 0;
-    write(this.#done, session.isHost ? words.place : me?.ready ? words.stillChoosing : words.imDone);
+    const place = session.isRound ? words.sendRound : words.place;
+    write(this.#done, session.isHost ? place : me?.ready ? words.stillChoosing : words.imDone);
     const isOver = hasEnded(order);
     if (!isOver) this.#tellOfLacks();
     const { classList } = document.body;
-    this.#options.hidden = !session.isHost || isOver;
+    // Somebody who is left alone must still be able to lift what they have set.
+    const hasOptions = !session.isAlone || order.status === "locked" || order.deadline;
+    this.#options.hidden = !session.isHost || isOver || !hasOptions;
     this.#notices.hidden = !me || session.isHost || isOver || !wanted("order");
     if (me && !this.#hasRenewed) {
       this.#hasRenewed = true;

@@ -1,14 +1,23 @@
+import { shortfall, showCosts } from "../cart/cart.js";
 import { unavailable } from "../cart/unavailable.js";
-import { bill, hasEnded, missing, toMajor } from "../client/stonepot.js";
+import { bill, hasEnded, missing, RoomError, toMajor } from "../client/stonepot.js";
+import { askContact } from "../fulfilment/contact.js";
+import { timeRefusals } from "../fulfilment/following.js";
+import { OrderPlan } from "../fulfilment/summary.js";
+import { timeName } from "../fulfilment/texts.js";
+import { askTime } from "../fulfilment/time.js";
 import { rulesForHost } from "../pay/rules.js";
-import { countOf } from "../shared/dishes.js";
 import { button, make, write } from "../shared/dom.js";
+import { reason } from "../shared/http.js";
 import { numberField, typedNumber } from "../shared/number.js";
+import { whyNot } from "../shared/session.js";
 import { say, sheet } from "../shared/sheet.js";
 import { money, names, words } from "../shared/text.js";
 
 /**
- * @import { Order, Participant, RoomError } from "../client/stonepot.d.ts"
+ * @import { Order, Participant } from "../client/stonepot.d.ts"
+ * @import { Following } from "../fulfilment/following.js"
+ * @import { Plan } from "../fulfilment/plan.js"
  * @import { Session } from "../shared/session.js"
  */
 
@@ -16,73 +25,129 @@ import { money, names, words } from "../shared/text.js";
  * Places the order, after showing who and what is missing.
  *
  * @param {Session} session
+ * @param {Plan} plan
+ * @param {Following} following
  * @returns {Promise<void>}
  */
-export async function place(session) {
-  const { room } = session;
-  /** What the host saw last. */
-  let order = /** @type {Order} */ (room.order);
-  if (hasEnded(order)) return;
-  /** @typedef {"order" | "split"} Answer */
-  const answer = await sheet(words.placeTitle, (/** @type {(answer?: Answer) => void} */ close) => {
+export async function place(session, plan, following) {
+  if (hasEnded(/** @type {Order} */ (session.room.order))) return;
+  const answer = await review(session, plan);
+  if (answer === "split") return (await import("../split/split.js")).divide(session);
+  if (!answer) return;
+  session.isPlacing = true;
+  const isToReview = await finalize(session, plan, following, contentsOf(answer))
+    .finally(() => session.isPlacing = false);
+  if (isToReview) return place(session, plan, following);
+}
+
+/**
+ * Shows the order. Its main button asks for what is missing, and then places it.
+ *
+ * @param {Session} session
+ * @param {Plan} plan
+ * @returns {Promise<Order | "split" | undefined>} The order as the host saw it last, if it is to be placed.
+ */
+async function review(session, plan) {
+  const { room, restaurant: { payments } } = session;
+  const closed = new AbortController();
+  const answer = await sheet(words.placeTitle, (/** @type {(answer?: Order | "split") => void} */ close) => {
     const warnings = make("div.placing");
-    const { payments } = session.restaurant;
-    const dishes = make("span");
-    const total = make("output");
-    const orderNow = button(words.orderNow, () => close("order"), "main");
+    const costs = make("div.costs");
+    /** @type {() => unknown} */
+    let goOn;
+    const main = button("", () => goOn(), "main");
     const draw = () => {
-      order = /** @type {Order} */ (room.order);
+      const order = /** @type {Order} */ (room.order);
       warnings.replaceChildren(...warningsOf(session, order, () => close("split"), draw));
-      write(dishes, words.dishes(countOf(order.items)));
-      write(total, money(order.total, order.currency));
-      orderNow.hidden = missing(order) !== 0 || order.items.length === 0 || unavailable(session).length > 0;
+      warnings.hidden = !warnings.firstChild;
+      showCosts(costs, order, session);
+      main.hidden = missing(order) !== 0 || order.items.length === 0 || unavailable(session).length > 0;
+      const [label, act] = nextStep(session, plan, order, close);
+      write(main, label);
+      goOn = act;
     };
+    plan.addEventListener("change", draw, { signal: closed.signal });
     draw();
     return [
       warnings,
+      new OrderPlan(plan),
       tipField(session, draw),
-      make("p.total", null, dishes, total),
-      payments && make(
+      costs,
+      payments && !session.isRound && make(
         "section.hint",
         null,
-        ...rulesForHost(payments).map((rule) => make("p", null, rule)),
-        button(words.split, () => close("split"), "quiet"),
+        ...rulesForHost(payments, session.isAlone).map((rule) => make("p", null, rule)),
+        session.hasSplit && button(words.split, () => close("split"), "quiet"),
       ),
-      make(
-        "div.ways",
-        null,
-        orderNow,
-        button(words.keepWaiting, () => close()),
-      ),
+      make("div.ways.end", null, main, button(words.keepWaiting, () => close())),
     ];
   });
-  if (answer === "split") return (await import("../split/split.js")).divide(session);
-  if (!answer) return;
-  const seen = contentsOf(order);
-  const end = Date.now() + 60_000;
-  session.isPlacing = true;
-  try {
-    // Ask again if the order or the shares have changed since, but not because somebody has joined or is done, and not
-    // forever.
-    while (room.order && contentsOf(room.order) === seen) {
-      if (room.status !== "online" || Date.now() > end) return say(words.comingBack);
-      try {
-        await room.finalize();
-        return;
-      } catch (error) {
-        const { code, message } = /** @type {RoomError} */ (error);
-        if (code === "order_changed") continue;
-        if (code !== "dish_unavailable") return;
-        await session.renewMenu();
-        if (unavailable(session).length > 0) break;
-        return say(`${words.refusedDish}: ${message}`);
-      }
+  closed.abort();
+  return answer;
+}
+
+/**
+ * @param {Session} session
+ * @param {Plan} plan
+ * @param {Order} order
+ * @param {(order?: Order) => void} close
+ * @returns {[label: string, act: () => unknown]}
+ */
+function nextStep(session, plan, order, close) {
+  if (shortfall(order)) return [words.addMore, () => close()];
+  if (plan.applies && !plan.order?.isComplete) {
+    return [plan.orderType === "delivery" ? words.addAddress : words.addContact, () => askContact(plan, true)];
+  }
+  if (plan.obstacle && !plan.wantedAt) return [words.chooseTime, () => askTime(plan)];
+  const label = plan.wantedAt ? words.orderFor(timeName(plan.wantedAt)) : words.orderNow;
+  return [session.isRound ? words.sendNow : label, () => close(order)];
+}
+
+/**
+ * Holds the order's time, and finalizes it. If the time cannot be had, the host is offered the next.
+ *
+ * @param {Session} session
+ * @param {Plan} plan
+ * @param {Following} following
+ * @param {string} seen The contents to which the host has agreed.
+ * @returns {Promise<boolean>} Whether they must look at the order again.
+ */
+async function finalize(session, plan, following, seen) {
+  const { room } = session;
+  const isAsSeen = () => room.order !== null && contentsOf(room.order) === seen;
+  let end = Date.now() + 60_000;
+  let isHeld = false;
+  // Ask again if the order or the shares have changed since, but not because somebody has joined or is done, and not
+  // forever.
+  while (isAsSeen()) {
+    if (room.status !== "online" || Date.now() > end) {
+      say(words.comingBack);
+      return false;
     }
-  } finally {
-    session.isPlacing = false;
+    try {
+      if (isHeld) await room.finalize();
+      else await following.hold();
+      if (isHeld) return false;
+      isHeld = true;
+    } catch (error) {
+      const { code = "" } = /** @type {{ code?: string }} */ (error);
+      if (code === "order_changed") continue;
+      const why = error instanceof RoomError ? whyNot(error) : reason(error);
+      if (timeRefusals.has(code)) {
+        await session.renewMenu();
+        if (!await askTime(plan, words.problems[code])) return false;
+        [isHeld, end] = [false, Date.now() + 60_000];
+        continue;
+      }
+      if (code === "contact_missing") return await askContact(plan, true) ?? false;
+      if (code === "dish_unavailable") await session.renewMenu();
+      if (code === "dish_unavailable" && unavailable(session).length > 0) break;
+      say(words.problems[code] ?? why);
+      return false;
+    }
   }
   say(words.hasChanged);
-  return place(session);
+  return true;
 }
 
 /**
@@ -114,6 +179,7 @@ function warningsOf(session, order, split, redraw) {
     text &&
     make("p.warning", { role: "alert" }, text, act && label && button(label, act));
   return [
+    warning(shortfall(order) || false),
     warning(gone.length > 0 && words.gone(names([...new Set(gone.map(({ name }) => name))])), words.remove, removeGone),
     warning(
       lack !== 0 && (lack > 0 ? words.missing : words.tooMuch)(money(Math.abs(lack), order.currency)),
@@ -121,7 +187,7 @@ function warningsOf(session, order, split, redraw) {
       split,
     ),
     warning(notPaying.length > 0 && words.paysNothing(names(notPaying)), words.split, split),
-    warning(notChosen.length > 0 && words.notChosen(names(notChosen)), words.remind, remind),
+    warning(!session.isAlone && notChosen.length > 0 && words.notChosen(names(notChosen)), words.remind, remind),
     warning(overLimit.length > 0 && words.overLimit(names(overLimit))),
     warning(notDone.length > 0 && words.notDone(names(notDone))),
   ].filter((part) => part !== false);

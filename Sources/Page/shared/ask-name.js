@@ -3,9 +3,10 @@ import { sheet } from "./sheet.js";
 import { words } from "./text.js";
 
 /**
+ * @param {boolean} isAlone
  * @returns {Promise<string | undefined>} Undefined if they do not want to give one.
  */
-export const askName = () =>
+export const askName = (isAlone) =>
   sheet(words.yourName, (/** @type {(name?: string) => void} */ close) => {
     /** @type {HTMLInputElement} */
     const field = make("input", {
@@ -28,7 +29,7 @@ export const askName = () =>
       make(
         "form.name",
         { onsubmit },
-        make("p.hint", null, words.nameHint),
+        make("p.hint", null, isAlone ? words.nameForOrder : words.nameHint),
         field,
         make("button.main", null, words.go),
       ),

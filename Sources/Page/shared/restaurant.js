@@ -10,7 +10,7 @@
  * @property {string} path The page's path, ending with a slash.
  * @property {boolean} isSample Whether this is the built-in sample menu.
  * @property {boolean} letsGuestsBegin Whether visitors may start an order.
- * @property {{ currency: string, dishes: Dish[] }} menu
+ * @property {{ currency: string, dishes: Dish[], includedTaxes?: { name: string, rate: number }[] }} menu
  * @property {About} about
  * @property {PaymentRules} [payments] Missing if guests do not pay here.
  */

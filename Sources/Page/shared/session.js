@@ -50,9 +50,9 @@ export class Session {
     const url = new URL(entry.roomUrl, location.href);
     url.search = "";
     this.room = new Room(url, { participant: this.me, token: () => token(entry) });
-    this.room.on("refused", ({ error }) => {
+    this.room.on("refused", ({ operation, error }) => {
       // The host's own dialog asks again.
-      if (this.isPlacing && ["order_changed", "dish_unavailable"].includes(error.code)) return;
+      if (this.isPlacing && operation.type === "finalize") return;
       say(error.code === "order_changed" ? words.hasChanged : whyNot(error));
     });
   }
@@ -71,7 +71,7 @@ export class Session {
 
   /** The table's name, if the order is at one. */
   get table() {
-    return this.entry.invitation?.table;
+    return this.entry.invitation?.table ?? this.entry.sessionId.match(/^table-(.+)\./)?.[1];
   }
 
   /** Whether the order is a round of a sitting, which has the split and the bill. */
@@ -89,6 +89,11 @@ export class Session {
       return false;
     }
     return order && hasEnded(order) || !this.entry.circle && !sessionStorage.getItem(this.#invitedKey);
+  }
+
+  /** Whether the cart shows who pays what. */
+  get hasSplit() {
+    return !this.isAlone && !this.isRound;
   }
 
   expectOthers() {
@@ -113,7 +118,7 @@ export class Session {
     const { room } = this;
     if (room.me) return true;
     if (room.status === "refused" || this.isOut) return this.#staysOut();
-    const name = this.me.name ?? await (await import("./ask-name.js")).askName();
+    const name = this.me.name ?? await (await import("./ask-name.js")).askName(this.isAlone);
     if (!name) return false;
     this.me.name = ownName(name);
     // The server must first say which order there is and how it is divided.
@@ -148,7 +153,7 @@ export class Session {
   }
 
   /**
-   * Reloads the menu and the rules for payments, because they change. Without a network it stays as it is.
+   * Reloads the menu and the restaurant's rules, because they change. Without a network it stays as it is.
    *
    * @returns {Promise<Dish[]>} The dishes before.
    */
@@ -161,6 +166,7 @@ export class Session {
       if (restaurant) {
         this.restaurant.menu = restaurant.menu;
         this.restaurant.payments = restaurant.payments;
+        this.restaurant.about = restaurant.about;
       }
     } catch {
       // The room uses the present prices, whatever is shown.

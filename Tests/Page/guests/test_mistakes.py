@@ -169,8 +169,8 @@ def test_a_table_has_one_order_after_the_other_and_a_full_invitation_says_so(ser
     table = server.ask("PUT", "/v1/tenants/~sample/tables/9")["url"]
     asha.follow(table, "Samosa")
     first = asha.page.url
-    press(asha, "Checkout")
-    press(asha, "Place order")
+    press(asha, "Send to kitchen")
+    press(asha, "Send now")
     asha.page.get_by_role("link", name="Start a new order").click()
     asha.add("Dal Makhani")
     expect(asha.cart).to_contain_text("Dal Makhani")

@@ -1,0 +1,124 @@
+import { addressParts } from "../shared/address.js";
+import { button, make, write } from "../shared/dom.js";
+import { ownName } from "../shared/entry.js";
+import { reason, Refused, refusedField } from "../shared/http.js";
+import { keepContact, ownContact } from "../shared/remembered.js";
+import { attempt, sheet } from "../shared/sheet.js";
+import { words } from "../shared/text.js";
+import { termsText } from "./texts.js";
+
+/**
+ * @import { Contact } from "../client/fulfilment.js"
+ * @import { Plan } from "./plan.js"
+ */
+
+/** How browsers fill each field. */
+const fields = {
+  pincode: { autocomplete: "postal-code", maxLength: 16 },
+  street: { autocomplete: "address-line1" },
+  apartment: { autocomplete: "address-line2" },
+  landmark: { autocomplete: "address-line3" },
+  city: { autocomplete: "address-level2" },
+  state: { autocomplete: "address-level1" },
+  name: { autocomplete: "name", autocapitalize: "words", maxLength: 60 },
+  phone: { autocomplete: "tel", type: "tel", maxLength: 24 },
+  note: { autocomplete: "off", maxLength: 300 },
+};
+
+/** @typedef {keyof typeof fields} Field */
+
+/**
+ * Asks who gets the order, and for a delivery where.
+ *
+ * @param {Plan} plan
+ * @param {boolean} [isDue] Whether the order is about to be placed. Until then the postal code is enough.
+ * @returns {Promise<boolean | undefined>} Whether the plan has it.
+ */
+export function askContact(plan, isDue = false) {
+  const isDelivery = plan.orderType === "delivery";
+  const hasAreas = isDelivery && plan.service.deliveryAreas.length > 0;
+  const before = plan.entered;
+  /** @type {Partial<Record<Field, string>>} */
+  const known = { ...before, ...before.deliveryAddress, name: before.name ?? ownName() };
+  const title = isDelivery ? words.deliveryDetails : words.contactDetails;
+  return sheet(title, (/** @type {(isSaved?: boolean) => void} */ close) => {
+    /** @type {Map<string, HTMLInputElement>} */
+    const inputs = new Map();
+    /** @param {Field} name @param {boolean} [required] */
+    const field = (name, required = false) => {
+      const input = make("input", { name, maxLength: 100, ...fields[name], required, value: known[name] ?? "" });
+      // Blanks alone are no answer.
+      if (required) input.pattern = ".*\\S.*";
+      inputs.set(name, input);
+      return make("label", null, make("span", null, words[`contact_${name}`]), input);
+    };
+    /** @param {Field} name */
+    const typed = (name) => inputs.get(name)?.value.trim() || undefined;
+    const terms = make("p.terms", { role: "status" });
+    const warning = make("p.warning", { role: "alert" });
+    const save = make("button.main", null, isDue ? words.saveAndGo : words.saveDetails);
+
+    /** @param {boolean} isWhole Whether they have stopped typing. */
+    const showArea = (isWhole) => {
+      if (!hasAreas) return;
+      const pincode = typed("pincode") ?? "";
+      const area = plan.areaOf(pincode);
+      const refusal = pincode && !area ? words.notServed(pincode) : "";
+      const mayGoOn = !isWhole && codes.some((code) => code.length > pincode.length);
+      inputs.get("pincode")?.setCustomValidity(refusal);
+      terms.classList.toggle("danger", !area && !mayGoOn && pincode !== "");
+      write(terms, area ? termsText(area, plan) : !mayGoOn && refusal || words.feeDepends);
+    };
+    const codes = plan.service.deliveryAreas.flatMap(({ pincodes }) => pincodes);
+
+    /** @param {SubmitEvent} event */
+    const onsubmit = async (event) => {
+      event.preventDefault();
+      /** @type {Contact} */
+      const contact = { ...before, name: typed("name"), phone: typed("phone") };
+      if (isDelivery) {
+        contact.deliveryAddress = Object.fromEntries(addressParts.map((part) => [part, typed(part)]));
+        contact.note = typed("note");
+      }
+      write(warning, "");
+      save.disabled = true;
+      try {
+        await plan.choose({ contact });
+        close(true);
+      } catch (error) {
+        save.disabled = false;
+        const isOutside = error instanceof Refused && error.code === "outside_area";
+        const input = inputs.get(isOutside ? "pincode" : refusedField(error)?.path.at(-1) ?? "");
+        (input?.parentElement ?? save).after(warning);
+        write(warning, reason(error, input?.parentElement?.textContent));
+        input?.focus();
+      }
+    };
+    const forget = () =>
+      attempt(async () => {
+        await plan.choose({ contact: {} });
+        keepContact(undefined);
+        close();
+      });
+
+    const form = make(
+      "form.details",
+      { onsubmit, oninput: () => showArea(false), onchange: () => showArea(true) },
+      plan.order?.isForeign && make("p.hint", null, words.replacesContact),
+      isDelivery && [
+        make("div", null, field("pincode", hasAreas), terms),
+        field("street", isDue),
+        make("div.pair", null, field("apartment"), field("landmark")),
+        make("div.pair", null, field("city"), field("state")),
+      ],
+      make("div.pair", null, field("name", isDue), field("phone", isDue)),
+      isDelivery && field("note"),
+      make("p.hint", null, words.detailsHint),
+      ownContact() && !plan.order?.isForeign && button(words.forgetDetails, forget, "quiet"),
+      make("div.end", null, save),
+    );
+    if (hasAreas && codes.every((code) => /^\d+$/.test(code))) form.elements.pincode.inputMode = "numeric";
+    showArea(true);
+    return [form];
+  });
+}

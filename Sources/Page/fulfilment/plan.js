@@ -1,0 +1,160 @@
+/**
+ * Where and when the reader wants an order. Before there is an order, only this browser knows it.
+ *
+ * @module
+ */
+
+import { defaultService, times } from "../client/fulfilment.js";
+import { call } from "../shared/http.js";
+import { keepContact, ownContact } from "../shared/remembered.js";
+import { readStorage } from "../shared/text.js";
+
+/**
+ * @import { Contact, OrderType, Times } from "../client/fulfilment.js"
+ * @import { Restaurant } from "../shared/restaurant.js"
+ */
+
+/** @typedef {{ orderType?: OrderType, wantedAt?: number | null, contact?: Contact }} Change Null is for now. */
+
+/**
+ * What the order of this page has.
+ *
+ * @typedef {object} PlanOfOrder
+ * @property {boolean} exists
+ * @property {boolean} isHost
+ * @property {boolean} isComplete
+ * @property {boolean} isForeign Whether an earlier host has entered the contact, which only they can see.
+ * @property {boolean} isAtRisk Whether the deadline would fail to place it for lack of a contact.
+ * @property {{ fee: number, minimum: number }} terms
+ * @property {Contact} [contact]
+ * @property {(change: Change) => Promise<void>} set
+ */
+
+/** The first that is offered is proposed. @type {OrderType[]} */
+const allTypes = ["delivery", "takeaway", "dine-in"];
+
+/** As the server compares postal codes. @param {string} code */
+const plain = (code) =>
+  code.replace(/[०-९]/g, (digit) => `${digit.charCodeAt(0) - 0x966}`).replace(/[^\p{L}\p{N}]/gu, "").toUpperCase();
+
+/** Sends the event `change`. */
+export class Plan extends EventTarget {
+  /** @type {OrderType} */
+  orderType;
+  /** @type {number | undefined} */
+  wantedAt;
+  /** @type {Times | undefined} */
+  times;
+  /** @type {PlanOfOrder | undefined} */
+  order;
+  /** False at a table, and until the order of this page is known. */
+  applies = false;
+
+  /** @param {Restaurant} restaurant */
+  constructor(restaurant) {
+    super();
+    this.restaurant = restaurant;
+    const last = readStorage(() => localStorage.getItem(this.#key));
+    this.orderType = this.types.find((type) => type === last) ?? this.types[0];
+    const time = Number(readStorage(() => sessionStorage.getItem(this.#key)));
+    if (time > Date.now()) this.wantedAt = time;
+    const renew = () => document.hidden || this.renew();
+    setInterval(renew, 60_000);
+    document.addEventListener("visibilitychange", renew);
+  }
+
+  /** The type is kept for later visits, and the time until an order has it. */
+  get #key() {
+    return `stonepot:plan:${this.restaurant.tenant}`;
+  }
+
+  get service() {
+    return this.restaurant.about.service ?? defaultService;
+  }
+
+  get types() {
+    return allTypes.filter((type) => this.service.orderTypes.includes(type));
+  }
+
+  /** Whether there is more to say than that one eats in, now. */
+  get hasQuestions() {
+    return this.types[0] !== "dine-in" || this.orderType !== "dine-in" || this.wantedAt !== undefined;
+  }
+
+  /** Whether the restaurant may refuse the order's time. */
+  get hasRules() {
+    const { ordersPerQuarter, refusesWhileClosed } = this.service;
+    return this.hasQuestions || Boolean(ordersPerQuarter || refusesWhileClosed || this.restaurant.about.pausedUntil);
+  }
+
+  /** Why the order would be refused for its time. @returns {"closed" | "paused" | "full" | undefined} */
+  get obstacle() {
+    const time = this.times?.times.find(({ at }) => at === this.wantedAt);
+    if (time) return time.isFull ? "full" : undefined;
+    return this.times?.closure?.reason;
+  }
+
+  /** The first free time from the wanted one on, or else the last before it. */
+  get nextTime() {
+    const free = this.times?.times.filter(({ isFull }) => !isFull) ?? [];
+    return (free.find(({ at }) => at >= (this.wantedAt ?? 0)) ?? free.at(-1))?.at;
+  }
+
+  /** @param {string} [pincode] */
+  areaOf(pincode = "") {
+    return this.service.deliveryAreas.find(({ pincodes }) => pincodes.some((one) => plain(one) === plain(pincode)));
+  }
+
+  /** All that the reader has entered, for this order or an earlier one. @returns {Contact} */
+  get entered() {
+    return { ...ownContact(), ...this.order?.contact };
+  }
+
+  /**
+   * The part of a contact that the restaurant gets for a type of order.
+   *
+   * @param {OrderType} type
+   * @returns {Contact}
+   */
+  contactFor(type, { name, phone, deliveryAddress, note } = this.entered) {
+    if (type === "dine-in") return {};
+    const isServed = this.service.deliveryAreas.length === 0 || this.areaOf(deliveryAddress?.pincode);
+    return type === "delivery" && isServed ? { name, phone, deliveryAddress, note } : { name, phone };
+  }
+
+  /** Nothing changes if the server refuses. @param {Change} change */
+  async choose(change) {
+    const { orderType, wantedAt, contact } = change;
+    if (this.order?.exists) await this.order.set(change);
+    else {
+      this.orderType = orderType ?? this.orderType;
+      if (wantedAt !== undefined) this.wantedAt = wantedAt ?? undefined;
+      this.keepTime(this.wantedAt);
+    }
+    if (contact) keepContact(contact);
+    if (orderType) localStorage.setItem(this.#key, orderType);
+    this.tell();
+  }
+
+  /** For the order that this tab starts next. @param {number} [time] */
+  keepTime(time) {
+    sessionStorage.setItem(this.#key, `${time ?? ""}`);
+  }
+
+  /** Asks when the restaurant takes orders. */
+  async renew() {
+    const { orderType } = this;
+    if (!this.applies || !this.hasRules) this.times = undefined;
+    else {
+      const send = (/** @type {string} */ path) => call(`/v1/restaurants/${this.restaurant.tenant}${path}`, null);
+      // Without an answer the last one stays. The time is checked when the order is placed.
+      const found = await times(send, orderType).catch(() => this.times);
+      if (orderType === this.orderType) this.times = found;
+    }
+    this.tell();
+  }
+
+  tell() {
+    this.dispatchEvent(new Event("change"));
+  }
+}

@@ -1,0 +1,110 @@
+"""One person with the menu and the cart."""
+
+import re
+
+from playwright.sync_api import expect
+
+from conftest import press, settle, until
+
+BASE = "/v1/tenants/~sample"
+SETTINGS = {"timeZone": "Asia/Kolkata", "service": {"orderTypes": ["takeaway", "delivery"]}}
+
+
+def test_somebody_who_orders_alone_reads_nothing_about_groups(server, person):
+    server.ask("PATCH", f"{BASE}/settings", SETTINGS)
+    server.ask("PATCH", f"{BASE}/payment-settings", {"ways": ["till"]})
+    ravi = person("Ravi")
+    page = ravi.page
+
+    def read(last: str) -> None:
+        page.get_by_text(last).locator("visible=true").last.wait_for()
+        settle(page)
+        said = page.locator("body").inner_text() + page.locator("body").aria_snapshot()
+        assert re.findall(r"(?i)group|host|split|share|together|every(?:one|body)|others|people|\bYou\n", said) == []
+
+    page.goto(server.url)
+    read("As soon as possible")
+    page.get_by_role("radio", name="Takeaway").click()
+    ravi.add("Samosa")
+    read("Your name")
+    ravi.introduce()
+    read("View cart")
+    page.locator(".bar .open").click()
+    read("You pay after")
+    press(page, "Checkout")
+    read("Review your order")
+    page.locator("dialog .main").click()
+    read("Phone number")
+    page.get_by_label("Phone number").fill("9876543210")
+    press(page, "Save and continue")
+    press(page, "Place order")
+    read("You can pay now")
+    [order] = until(lambda: server.ask("GET", f"{BASE}/orders?status=pending")["orders"])
+    assert (order["orderType"], order["contact"]["name"]) == ("takeaway", "Ravi")
+
+
+def test_inviting_makes_a_group_of_it(server, person):
+    asha = person("Asha")
+    asha.follow(server.url, "Samosa")
+    expect(asha.page.locator(".bar")).to_contain_text("View cart")
+    expect(asha.page.locator("order-people")).to_be_hidden()
+    press(asha.page, "Invite")
+    asha.page.locator(".link").wait_for()
+    asha.page.reload()
+    expect(asha.page.locator(".bar")).to_contain_text("Your share")
+    expect(asha.page.get_by_role("button", name="Host options")).to_be_visible()
+
+
+def test_the_chosen_language_stays_and_so_does_the_cart(server, person):
+    asha = person("Asha")
+    asha.follow(f"{server.url}/?lang=en", "Samosa")
+    expect(asha.cart).to_contain_text("Samosa")
+    asha.wait_for_worker()
+    press(asha.page, "हिन्दी")
+    expect(asha.cart).to_contain_text(re.compile("कार्ट.*Samosa"))
+    other = asha.tab()
+    other.goto(server.url)
+    expect(other.get_by_label("मेन्यू में खोजें")).to_be_visible()
+    other.goto(f"{server.url}/?lang=hi")
+    press(other, "English")
+    expect(other.get_by_label("Search the menu")).to_be_visible()
+
+
+def test_dishes_that_are_kept_begin_the_next_order_at_present_prices(server, person):
+    asha = person("Asha")
+    asha.page.goto(server.url)
+    asha.wait_for_worker()
+    items = [{"dishName": "Samosa", "quantity": 2, "price": 1}, {"dishName": "Soup", "quantity": 1}]
+    asha.page.evaluate("items => sessionStorage.setItem('stonepot:again', JSON.stringify({ items }))", items)
+    asha.page.reload(wait_until="commit")
+    asha.introduce()
+    expect(asha.page.get_by_text("Not available right now: Soup")).to_be_visible()
+    expect(asha.page.locator(".bar output")).to_have_text("₹90")
+    assert asha.page.evaluate("sessionStorage['stonepot:again']") is None
+
+
+def test_a_long_name_stays_beside_its_mark_and_sold_out_clear_of_its_border(server, person):
+    dish = {"id": "a", "name": "Hyderabadi Vegetable Dum Biryani", "type": "veg", "price": 9, "available": False}
+    server.ask("PUT", "/v1/tenants/inn/menu", {"dishes": [dish]})
+    page = person("Asha", viewport={"width": 320, "height": 640}).page
+    page.goto(server.url)
+    mark, name = [page.locator(".dish h3 > span").nth(index).bounding_box() for index in (0, 1)]
+    assert name["y"] <= mark["y"] < name["y"] + 10
+    margin = """sold => {
+      const range = new Range();
+      range.selectNodeContents(sold);
+      return range.getBoundingClientRect().left - sold.parentElement.getBoundingClientRect().left;
+    }"""
+    assert page.locator(".sold").evaluate(margin) > 12
+
+
+def test_the_first_load_is_at_most_60_kilobytes(server, person):
+    server.ask("PATCH", f"{BASE}/settings", SETTINGS)
+    asha = person("Asha", service_workers="block")
+    loaded = []
+    asha.page.on("requestfinished", lambda request: loaded.append(request))
+    asha.page.goto(server.url)
+    expect(asha.page.get_by_text("Arrives around")).to_be_visible()
+    asha.page.wait_for_load_state("networkidle")
+    sizes = [request.sizes() for request in loaded]
+    assert 30_000 < sum(size["responseHeadersSize"] + size["responseBodySize"] for size in sizes) <= 60_000

@@ -1,0 +1,273 @@
+"""Where and when guests want their order."""
+
+import re
+from datetime import UTC, datetime
+
+import pytest
+from playwright.sync_api import expect
+
+from conftest import Person, check, press, until
+
+BASE = "/v1/tenants/inn"
+SERVICE = {
+    "orderTypes": ["dine-in", "takeaway", "delivery"],
+    "deliveryAreas": [{"pincodes": ["560001"], "fee": 40, "minimum": 400}, {"pincodes": ["560002"]}],
+}
+EVENINGS = [{"days": ["mon", "tue", "wed", "thu", "fri", "sat", "sun"], "opens": "18:00", "closes": "01:00"}]
+ADDRESS = {"Postal code": "560002", "Street address": "7 Lake View", "Name": "Asha Rao", "Phone number": "98765 43210"}
+
+
+@pytest.fixture
+def zone() -> str:
+    """A time zone in which it is between two and three in the afternoon."""
+    ahead = (14 - datetime.now(UTC).hour + 11) % 24 - 11
+    return f"Etc/GMT{-ahead:+d}"
+
+
+@pytest.fixture
+def inn(server, zone):
+    dishes = [{"id": name, "name": name, "type": "veg", "price": price} for name, price in [("Dal", 250), ("Tea", 20)]]
+    server.ask("PUT", f"{BASE}/menu", {"dishes": dishes})
+    server.ask("PATCH", f"{BASE}/settings", {"timeZone": zone, "service": SERVICE})
+    return server
+
+
+@pytest.fixture
+def guest(person, zone):
+    return lambda name, **options: person(name, timezone_id=zone, **options)
+
+
+def plan(one: Person):
+    """The topmost summary of type, place and time."""
+    return one.page.locator("order-plan").last
+
+
+def fill(one: Person, fields: dict[str, str]) -> None:
+    for label, text in fields.items():
+        one.page.locator("form.details").get_by_label(label, exact=True).fill(text)
+
+
+def schedule(one: Person, time: str) -> None:
+    plan(one).locator(".when").click()
+    value = one.page.locator("[name=time] option", has_text=re.compile(f"^{time}")).get_attribute("value")
+    one.page.locator("[name=time]").select_option(value)
+    press(one.page, "Confirm")
+    expect(plan(one)).to_contain_text(f"Today, {time}")
+
+
+def start(one: Person, server, dish: str = "Dal") -> None:
+    """Opens the menu, unless it is open, and starts an order with a dish."""
+    if one.page.url == "about:blank":
+        one.page.goto(server.url)
+    one.follow(one.page.url, dish)
+    expect(one.cart).to_contain_text(dish)
+
+
+def placed(server, count: int = 1) -> list[dict]:
+    return until(
+        lambda: len(orders := server.ask("GET", f"{BASE}/orders?status=pending")["orders"]) == count and orders
+    )
+
+
+def test_a_family_orders_a_delivery_for_the_evening_while_the_kitchen_is_closed(inn, guest):
+    inn.ask("PATCH", f"{BASE}/settings", {"openingHours": EVENINGS, "service": SERVICE | {"refusesWhileClosed": True}})
+    asha, dadi = guest("Asha"), guest("दादी", locale="hi-IN")
+    asha.page.goto(inn.url)
+    expect(asha.page.locator("main")).to_contain_text("Closed now, opens at 6:00 pm")
+    expect(plan(asha)).to_contain_text("Next available: 6:45 pm")
+    schedule(asha, "7:30")
+    plan(asha).locator(".where").click()
+    fill(asha, {"Postal code": "110001"})
+    expect(asha.page.locator(".terms")).to_have_text("Sorry, we don't deliver to 110001")
+    fill(asha, {"Postal code": "560 001"})
+    press(asha.page, "Save")
+    expect(plan(asha)).to_contain_text("₹40 delivery fee · ₹400 minimum order")
+
+    link = asha.begin(inn)
+    asha.add("Dal")
+    expect(asha.page.locator(".bar")).to_contain_text("Add ₹150 more to reach the ₹400 minimum")
+    expect(asha.cart.locator(".costs")).to_have_text(re.compile(r"Item total₹250Delivery fee₹40Total₹290"))
+    press(asha.page, "Checkout")
+    press(asha.page, "Add more items")
+
+    dadi.page.goto(link)
+    expect(plan(dadi).locator(".told")).to_contain_text(re.compile("डिलीवरी · आज, 7:30.*₹40.*₹400"))
+    dadi.page.get_by_role("button", name="Dal जोड़ें").click()
+    dadi.page.locator("[name=name]").fill(dadi.name)
+    dadi.page.keyboard.press("Enter")
+    expect(asha.page.locator(".bar output")).to_have_text("₹270")
+    expect(asha.page.locator(".bar")).not_to_contain_text("minimum")
+
+    press(asha.page, "Checkout")
+    press(asha.page, "Add delivery address")
+    fill(asha, ADDRESS | {"Postal code": "560001", "Delivery instructions (optional)": "Ring twice"})
+    press(asha.page, "Save and continue")
+    asha.page.get_by_role("button", name="Order for 7:30 pm").wait_for()
+    expect(plan(asha)).to_contain_text("7 Lake View")
+    assert "Lake View" not in dadi.page.content() + dadi.page.evaluate("JSON.stringify(localStorage)")
+    expect(dadi.page.locator("order-plan").get_by_role("button")).to_have_count(0)
+    press(asha.page, "Order for 7:30 pm")
+    [order] = placed(inn)
+    assert (order["orderType"], order["total"]) == ("delivery", 540)
+    assert order["contact"]["deliveryAddress"] == {"street": "7 Lake View", "pincode": "560001"}
+    assert order["contact"]["note"] == "Ring twice"
+    assert order["wantedAt"] % 3600_000 == 1800_000
+
+
+def test_everybody_sees_the_type_and_the_fee_change(inn, guest):
+    asha, ravi = guest("Asha"), guest("Ravi")
+    ravi.follow(asha.begin(inn), "Tea")
+    expect(plan(ravi).locator(".told")).to_contain_text("The delivery fee depends on the postal code")
+    plan(asha).locator(".where").click()
+    fill(asha, {"Postal code": "560001"})
+    press(asha.page, "Save")
+    expect(ravi.cart.locator(".costs")).to_contain_text("Delivery fee₹40")
+    asha.page.get_by_role("radio", name="Takeaway").click()
+    expect(plan(ravi).locator(".told")).to_have_text("Takeaway · As soon as possible")
+    expect(ravi.cart.locator(".costs")).to_have_text("Total₹20")
+    asha.page.reload()
+    asha.page.get_by_role("radio", name="Delivery").click()
+    expect(ravi.cart.locator(".costs")).to_contain_text("Delivery fee₹40")
+
+
+def test_the_form_can_be_filled_by_browsers_says_what_is_wrong_and_is_remembered(inn, guest):
+    asha = guest("Asha")
+    start(asha, inn)
+    press(asha.page, "Checkout")
+    press(asha.page, "Add delivery address")
+    asha.page.locator("form.details").wait_for()
+    kinds = asha.page.locator("form.details [required]").evaluate_all("all => all.map(one => one.autocomplete)")
+    assert kinds == ["postal-code", "address-line1", "name", "tel"]
+    asha.expects(422)
+    fill(asha, ADDRESS | {"Phone number": "12"})
+    press(asha.page, "Save and continue")
+    expect(asha.page.get_by_text("Enter a valid phone number")).to_be_in_viewport()
+    expect(asha.page.get_by_label("Phone number")).to_be_focused()
+    check(asha.page)
+    fill(asha, ADDRESS)
+    press(asha.page, "Save and continue")
+    press(asha.page, "Place order")
+    expect(asha.page.locator("order-receipt")).to_be_visible()
+
+    asha.page.goto(inn.url)
+    expect(plan(asha)).to_contain_text("Deliver to 7 Lake View, 560002Free delivery")
+    asha.add("Tea")
+    press(asha.page, "Checkout")
+    press(asha.page, "Place order")
+    first, second = placed(inn, 2)
+    assert first["contact"] == second["contact"]
+
+    expect(asha.page.locator("order-receipt")).to_be_visible()
+    asha.page.goto(inn.url)
+    plan(asha).locator(".where").click()
+    press(asha.page, "Remove saved details")
+    expect(plan(asha)).to_contain_text("Enter your postal code")
+    assert asha.page.evaluate("localStorage['stonepot:contact']") is None
+
+
+def test_a_wrong_number_from_before_the_order_does_not_lose_type_and_time(inn, guest):
+    asha = guest("Asha")
+    asha.expects(422)
+    asha.page.goto(inn.url)
+    asha.page.get_by_role("radio", name="Takeaway").click()
+    schedule(asha, "7:30")
+    plan(asha).locator(".where").click()
+    fill(asha, {"Name": "Asha", "Phone number": "12"})
+    press(asha.page, "Save")
+    start(asha, inn)
+    press(asha.page, "Checkout")
+    asha.page.locator("dialog .main", has_text="Add name and phone").click()
+    fill(asha, {"Phone number": "9876543210"})
+    press(asha.page, "Save and continue")
+    press(asha.page, "Order for 7:30 pm")
+    assert placed(inn)[0]["orderType"] == "takeaway"
+
+
+def test_whoever_misses_the_last_place_is_offered_the_next_time(inn, guest):
+    inn.ask("PATCH", f"{BASE}/settings", {"service": SERVICE | {"ordersPerQuarter": 1}})
+    asha, ravi = guest("Asha"), guest("Ravi")
+    for one in [asha, ravi]:
+        one.page.goto(inn.url)
+        one.page.get_by_role("radio", name="Dine-in").click()
+        schedule(one, "7:30")
+        start(one, inn)
+        press(one.page, "Checkout")
+        one.page.get_by_role("button", name="Order for 7:30 pm").wait_for()
+    press(asha.page, "Order for 7:30 pm")
+    placed(inn)
+    ravi.expects(409)
+    press(ravi.page, "Order for 7:30 pm")
+    expect(ravi.page.locator("dialog")).to_contain_text("7:30 pm is fully booked. Next available: 7:45 pm")
+    expect(ravi.page.locator("option", has_text=re.compile(r"^7:30\spm"))).to_be_disabled()
+    press(ravi.page, "Order for 7:45 pm")
+    first, second = sorted(order["wantedAt"] for order in placed(inn, 2))
+    assert second - first == 900_000
+
+
+def test_a_pause_is_seen_before_choosing_and_in_open_carts_but_not_at_tables(inn, guest):
+    inn.ask("PATCH", f"{BASE}/settings", {"service": {}})
+    asha, ravi, mia = guest("Asha"), guest("Ravi"), guest("Mia")
+    start(asha, inn)
+    expect(plan(asha)).to_be_hidden()
+    inn.ask("PUT", f"{BASE}/pause", {"minutes": 20})
+    ravi.page.goto(inn.url)
+    for one in [asha, ravi]:
+        expect(plan(one).get_by_text("Not taking orders right now")).to_be_visible()
+        expect(plan(one)).to_contain_text("Next available")
+        expect(one.page.get_by_role("radio")).to_have_count(0)
+
+    mia.follow(inn.ask("PUT", f"{BASE}/tables/4")["url"], "Tea")
+    press(mia.page, "Send to kitchen")
+    press(mia.page, "Send now")
+    placed(inn)
+
+    press(asha.page, "Checkout")
+    press(asha.page, "Choose a time")
+    press(asha.page, "Confirm")
+    asha.page.get_by_role("button", name="Order for").click()
+    assert ["wantedAt" in order for order in placed(inn, 2)].count(True) == 1
+
+    start(ravi, inn)
+    expect(plan(ravi)).to_be_visible()
+    inn.ask("DELETE", f"{BASE}/pause")
+    expect(plan(ravi)).to_be_hidden()
+
+
+def test_a_new_host_sees_that_there_is_an_address_and_keeps_it(inn, guest):
+    asha, ravi = guest("Asha"), guest("Ravi")
+    link = asha.begin(inn)
+    plan(asha).locator(".where").click()
+    fill(asha, ADDRESS)
+    press(asha.page, "Save")
+    ravi.follow(link, "Dal")
+    expect(asha.cart).to_contain_text("Dal")
+    press(asha.page, "Host options")
+    press(asha.page, "Make host")
+    expect(plan(ravi)).to_contain_text("Address added by the previous host")
+    ravi.page.get_by_role("radio", name="Takeaway").click()
+    expect(plan(ravi)).to_contain_text("Contact added by the previous host")
+    ravi.page.get_by_role("radio", name="Delivery").click()
+    schedule(ravi, "7:30")
+    assert "Lake View" not in ravi.page.content()
+    press(ravi.page, "Checkout")
+    press(ravi.page, "Order for 7:30 pm")
+    [order] = placed(inn)
+    assert (order["orderType"], order["contact"]["deliveryAddress"]["street"]) == ("delivery", "7 Lake View")
+
+
+def test_a_round_at_a_table_has_no_question_no_split_and_no_rules_for_paying(inn, guest):
+    inn.ask("PATCH", f"{BASE}/payment-settings", {"ways": ["till"]})
+    asha, ravi = guest("Asha"), guest("Ravi")
+    table = inn.ask("PUT", f"{BASE}/tables/4")["url"]
+    asha.follow(table, "Dal")
+    expect(asha.cart).to_contain_text("Dal")
+    ravi.follow(table, "Tea")
+    expect(asha.page.locator(".bar output")).to_have_text("₹270")
+    asha.page.locator(".bar .open").click()
+    press(asha.page, "Send to kitchen")
+    asha.page.get_by_role("button", name="Send now").wait_for()
+    shown = asha.cart.inner_text() + asha.page.locator("dialog").inner_text()
+    assert re.findall(r"(?i)split|share|pay|deliver|takeaway", shown) == []
+    expect(asha.page.locator("main > order-plan")).to_be_hidden()
+    press(asha.page, "Send now")
+    assert placed(inn)[0]["orderType"] == "dine-in"
