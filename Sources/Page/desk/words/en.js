@@ -18,6 +18,7 @@ export default {
   // Views
   views: "Views",
   orders: "Orders",
+  tables: "Tables",
   groups: "Groups",
   payments: "Payments",
   menu: "Menu",
@@ -423,17 +424,50 @@ export default {
   makeCode: "Create code",
   replaceCode: "Replace code",
   sureToReplaceCode:
-    "The printed code stops working at once, so print the new one. It starts a new order. Guests who are ordering now can go on.",
+    "The printed code stops working at once, so print the new one. The table is cleared, and an unpaid bill stays open.",
   showCode: "Show code",
   /** @param {string} table */
   codeOf: (table) => `Code of table ${table}`,
   printCodes: "Print all codes",
   scan: "Scan to order together",
-  newGuests: "New guests at this table",
-  newGuestsShort: "New guests",
-  sureToClear:
-    "Whoever scans the code from now on starts a new order. Guests who are ordering now can go on, but nobody can join them by this code.",
+  sureToClear: "The next guests who scan the code see an empty table. A cart that is open now can still be ordered.",
   cleared: "The next guests start a new order",
+  sitting: {
+    all: "All tables",
+    noTables: "No tables yet. A manager adds them under Table codes.",
+    free: "Free",
+    open: "Open",
+    clear: "Clear table",
+    nothingYet: "Nothing ordered yet",
+    billPlease: "Bill, please",
+    calls: "Tables that want the bill",
+    /** @param {string} time */
+    since: (time) => `Since ${time}`,
+    /** @param {string} time */
+    askedAt: (time) => `Asked for the bill at ${time}`,
+    /** @param {number} round */
+    round: (round) => `Round ${round}`,
+    /** @param {number} count */
+    rounds: (count) => count === 1 ? "1 round" : `${count} rounds`,
+    endings: { paid: "Ended with payment", cleared: "Table cleared", left: "Ended after a long time without orders" },
+    unpaid: "Left without paying",
+    /** @param {string} amount */
+    staysUnpaid: (amount) => `${amount} is not paid. The bill stays open under Left without paying.`,
+    print: "Print bill",
+    ownShare: "Pays own share",
+    /** @param {string} name */
+    whoPaysFor: (name) => `Who pays for ${name}`,
+    /** @param {string} amount */
+    missing: (amount) => `${amount} left to assign`,
+    splitFixed: "Someone has already paid, so the split can’t be changed.",
+    done: "Done",
+  },
+  everybody: "Everybody",
+  /** @param {string} amount */
+  fromEverybody: (amount) => `${amount} from everybody`,
+  /** @param {string} amount */
+  allPaid: (amount) => `${amount} received`,
+  paysAtTill: "Will pay at the till",
   // Menu
   available: "Available",
   price: "Price",
@@ -812,7 +846,9 @@ export default {
     "customer.erased": "erased a customer’s data",
     "customer.merged": "moved a customer to another number",
     "circle.changed": "changed a customer’s family or friends",
-    "table.cleared": "let new guests order at a table",
+    "table.cleared": "cleared a table",
+    "table.opened": "opened a table",
+    "split.changed": "changed how a table’s bill is split",
     /** @param {string} table */
     "table.code_replaced": (table) => `replaced the code of table ${table}`,
     "invitation.withdrawn": "withdrew an invitation",
