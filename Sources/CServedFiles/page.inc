@@ -383,6 +383,8 @@
 #include "file.inc"
 #define FILE "../Page/shared/invoice.js"
 #include "file.inc"
+#define FILE "../Page/shared/languages.js"
+#include "file.inc"
 #define FILE "../Page/shared/lines.js"
 #include "file.inc"
 #define FILE "../Page/shared/number.js"

@@ -12,8 +12,9 @@ import { OrderMenu } from "./menu/menu.js";
 import { keepTimeOf } from "./shared/days.js";
 import { button, icon, make, write } from "./shared/dom.js";
 import { dayAfter, minuteOfWeek, opening, timeOfDay } from "./shared/hours.js";
+import { languageSwitch } from "./shared/languages.js";
 import { takeDishes } from "./shared/remembered.js";
-import { dialled, languageSwitch, names, readStorage, speak, words } from "./shared/text.js";
+import { dialled, names, readStorage, speak, words } from "./shared/text.js";
 
 /** @import { Restaurant } from "./shared/restaurant.js" */
 

@@ -6,17 +6,16 @@
 
 import en from "../words/en.js";
 import { wallTime, zones } from "./days.js";
-import { button, make } from "./dom.js";
 
 /** The available languages. English is part of the page. */
-const languages = ["en", "hi"];
+export const languages = ["en", "hi"];
 
 /** The page's texts. */
 export const words = { ...en };
 
 export let locale = "en-IN";
 
-const languageKey = "stonepot:language";
+export const languageKey = "stonepot:language";
 
 /**
  * Uses the requested language, the one that the reader has chosen, or the first available one of the browser's.
@@ -36,31 +35,6 @@ export async function speak(wanted) {
   locale = chosen.includes("-") ? chosen : `${language}-IN`;
   document.documentElement.lang = locale;
   document.documentElement.dir = isRightToLeft(locale) ? "rtl" : "ltr";
-}
-
-/** A button for each other language, named in that language. */
-export const languageSwitch = () =>
-  make(
-    "span.languages",
-    null,
-    languages.filter((lang) => lang !== locale.split("-")[0]).map((lang) => {
-      const name = new Intl.DisplayNames(lang, { type: "language" }).of(lang);
-      return Object.assign(button(name, () => switchTo(lang)), { lang });
-    }),
-  );
-
-/** Views take their texts when they are made, so the page is loaded again. @param {string} language */
-function switchTo(language) {
-  const url = new URL(location.href);
-  const isKept = readStorage(() => {
-    sessionStorage.removeItem(languageKey);
-    localStorage.setItem(languageKey, language);
-    return true;
-  });
-  if (isKept) url.searchParams.delete("lang");
-  else url.searchParams.set("lang", language);
-  history.replaceState(history.state, "", url);
-  location.reload();
 }
 
 /**
