@@ -837,6 +837,7 @@ export default {
     "invoice.issued": (number) => `issued invoice ${number}`,
     /** @param {string} _ @param {string} order */
     "order.created": (_, order) => `took ${order}`,
+    /** @param {string} _ @param {string} order */
     "order.changed": (_, order) => `changed an item of ${order}`,
     "cart.changed": "changed a group’s cart",
     "customer.changed": "changed a customer’s details",
