@@ -62,6 +62,45 @@ def word(page: Page, name: str) -> str:
     return page.evaluate(f"async name => (await import({module})).words[name]", name)
 
 
+def where_and_when(page: Page, server: Server) -> Iterator[str]:
+    """One person orders a delivery."""
+    base = "/v1/tenants/~sample"
+    area = {"pincodes": ["560001"], "fee": 40, "minimum": 400}
+    service = {"orderTypes": ["dine-in", "takeaway", "delivery"], "deliveryAreas": [area]}
+    server.ask("PATCH", f"{base}/settings", {"timeZone": "Asia/Kolkata", "service": service})
+    server.ask("PUT", f"{base}/pause", {"minutes": 20})
+    page.goto(server.url)
+    page.locator("order-plan .warning").wait_for()
+    yield "paused"
+    page.locator(".when").click()
+    page.locator("form.details").wait_for()
+    yield "time"
+    page.locator("[name=time]").select_option(index=page.locator("[name=time] option").count() - 1)
+    page.locator("form.details .main").click()
+    page.locator(".where").click()
+    details = {"pincode": "560001", "street": "7 Lake View Road", "city": "Bengaluru", "phone": "98765 43219"}
+    for name, text in details.items():
+        page.locator(f"form.details [name={name}]").fill(text)
+    yield "address"
+    page.locator("form.details .main").click()
+    page.locator(".add").first.click()
+    page.locator(".sheet .end .main").click()
+    page.locator("order-cart > .warning:not(:empty)").wait_for(state="attached")
+    page.locator("order-cart .item:not(.pending)").wait_for(state="attached")
+    yield "alone"
+    if page.evaluate("innerWidth < 960"):
+        page.locator(".bar .open").click()
+        yield "cart-alone"
+    page.locator("order-cart .stepper button").last.click()
+    page.locator(".bar .main").click()
+    page.locator("dialog order-plan").wait_for()
+    yield "placing-a-delivery"
+    page.locator("dialog .end .main").click()
+    page.locator("order-receipt h2").wait_for()
+    server.ask("DELETE", f"{base}/pause")
+    server.ask("PATCH", f"{base}/settings", {"service": {}})
+
+
 def tour(page: Page, server: Server) -> Iterator[str]:
     """Yields the name of each view when it is visible."""
 
@@ -146,6 +185,8 @@ def tour(page: Page, server: Server) -> Iterator[str]:
     page.locator("dialog[open]").wait_for()
     yield "vouching"
     press("notNow")
+
+    yield from where_and_when(page, server)
 
     page.goto(introduce_customers(server)["Asha"])
     page.locator(".history summary").click()
