@@ -11,7 +11,7 @@ import Testing
   }
 
   @Test func neighboursDiffer() {
-    let commands: [OrderCommand] = [
+    var commands: [OrderCommand] = [
       .join(.init(name: "a")), .join(.init(name: "a", tenant: "")), .join(.init(name: "a", circle: "")),
       .join(.init(name: "a", phone: "")), .join(.init(name: "", tenant: "a")), .join(.init(name: "ab", tenant: "c")),
       .join(.init(name: "a", tenant: "bc")), .leave(removeItems: false), .leave(removeItems: true), .adding(nil),
@@ -35,8 +35,15 @@ import Testing
       .setLimits(.init(maxPerPerson: 1)), .setLimits(.init(atDeadline: .finalize)),
       .setCharges(.init()), .setCharges(.init(tax: .init(amount: 1))), .setCharges(.init(tip: .init(amount: 1))),
       .setCharges(.init(tip: .init(amount: 1, allocation: .equal))), .setCharges(.init(discount: .init(amount: 1))),
-      .setCharges(.init(delivery: .init(amount: 1))), .undo,
+      .setCharges(.init(delivery: .init(amount: 1))), .undo, .takeOver,
+      .setFulfilment(Fulfilment(type: .delivery), delivery: Charge(amount: rupees(1), allocation: .equal)),
+      .setFulfilment(Fulfilment(type: .delivery), delivery: Charge(amount: .zero, allocation: .proportional)),
     ]
+    commands += [
+      Fulfilment(type: .delivery), Fulfilment(type: .takeaway), Fulfilment(type: .delivery, minimum: rupees(1)),
+      Fulfilment(type: .delivery, wantedAt: Timestamp(millis: 0)), Fulfilment(type: .delivery, contact: ""),
+      Fulfilment(type: .delivery, isComplete: false),
+    ].map { OrderCommand.setFulfilment($0, delivery: Charges().delivery) }
     #expect(Set(commands.map(fingerprint)).count == commands.count)
   }
 

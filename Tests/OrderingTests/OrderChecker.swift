@@ -11,6 +11,11 @@ struct OrderChecker {
     if Set(order.items.map(\.id)).count != order.items.count { return "an item is there twice" }
     if !order.items.allSatisfy({ (1...99).contains($0.quantity) && $0.price >= .zero }) { return "a wrong item" }
     if !order.undoable.keys.allSatisfy(ids.contains) { return "somebody who left could undo" }
+    if order.status == .finalized, let wanted = order.fulfilment,
+      !wanted.isComplete || order.itemsTotal < wanted.minimum
+    {
+      return "placed without a contact, or below the minimum"
+    }
     return faultInLimits(of: order) ?? faultInSplit(of: order, ids) ?? faultInShares(of: order)
       ?? faultInPayers(of: order, ids) ?? faultInTax(of: order)
   }

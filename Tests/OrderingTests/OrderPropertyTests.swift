@@ -101,7 +101,8 @@ struct RandomRun {
     let id = OperationID(participant: commands.participant(in: order), value: "op-\(operations)")
     let operation = RoomCore.Operation(
       id: id, after: machine.head, command: commands.command(for: order, at: now))
-    return apply(machine.decide(operation, context: context, now: now), of: operation)
+    let absence = commands.generator.chance(1, in: 2) ? HostAbsence(since: now, takeOverAt: now) : nil
+    return apply(machine.decide(operation, context: context, now: now, hostAbsence: absence), of: operation)
   }
 
   private mutating func retry() -> String? {
@@ -151,7 +152,7 @@ struct RandomRun {
     switch operation.command {
     case .join: return nil
     case .finalize, .lock, .unlock, .cancel, .removeParticipant, .transferOwnership, .setDeadline, .setLimits,
-      .setCharges:
+      .setCharges, .setFulfilment:
       return order?.owner == actor ? nil : "\(operation.command) by \(actor), who is not the owner"
     case .removeItem(let id), .updateQuantity(let id, _), .updateItem(let id, _):
       guard let order, order.editing == .own, order.owner != actor else { return nil }
@@ -180,7 +181,7 @@ extension RandomRun {
     "unchanged", "settled", "retry", "invalid_join", "invalid_item", "invalid_quantity", "invalid_price",
     "invalid_split", "invalid_charge", "invalid_limit", "invalid_deadline", "item_not_found", "participant_not_found",
     "not_joined", "not_owner", "not_your_item", "empty_order", "nothing_to_undo", "order_locked", "order_finalized",
-    "order_cancelled", "order_expired", "wrong_tenant", "limit_exceeded", "taxed",
+    "order_cancelled", "order_expired", "wrong_tenant", "limit_exceeded", "taxed", "fulfilmentSet",
   ]
 
   private static func kind(of event: OrderEvent) -> String {

@@ -44,10 +44,12 @@ struct RandomCommands {
     case ..<78: return .ready(generator.chance(1, in: 2))
     case ..<81: return .leave(removeItems: generator.chance(1, in: 2))
     case ..<83: return .removeParticipant(participant(in: order), removeItems: generator.chance(1, in: 2))
-    case ..<85: return .transferOwnership(to: participant(in: order))
+    case ..<84: return .transferOwnership(to: participant(in: order))
+    case ..<85: return .takeOver
     case ..<87: return .setDeadline(deadline(at: now))
     case ..<90: return .setLimits(limits())
-    case ..<94: return .setCharges(charges())
+    case ..<93: return .setCharges(charges())
+    case ..<95: return fulfilment()
     default: return .undo
     }
   }
@@ -110,6 +112,13 @@ struct RandomCommands {
       editing: generator.chance(1, in: 2) ? generator.pick([.everyone, .own]) : nil,
       maxPerPerson: generator.chance(1, in: 9) ? number(DecimalNumber(significand: Int64(generator.below(9000)))) : nil,
       atDeadline: generator.chance(1, in: 4) ? generator.pick([.expire, .finalize]) : nil)
+  }
+
+  private mutating func fulfilment() -> OrderCommand {
+    let fulfilment = Fulfilment(
+      type: generator.pick(OrderType.allCases), minimum: rupees(generator.pick([0, 0, 400, -1])),
+      isComplete: generator.chance(3, in: 4))
+    return .setFulfilment(fulfilment, delivery: Charge(amount: rupees(generator.pick([0, 40])), allocation: .equal))
   }
 
   private mutating func charges() -> OrderCommand.ChargesRequest {

@@ -12,6 +12,7 @@ final class Scene {
   var machine: RoomMachine<OrderLogic>
   var context: TenantContext
   var now = Timestamp(millis: 1_700_000_000_000)
+  var hostAbsence: HostAbsence?
   private(set) var records: [Recorded<OrderEvent>] = []
   private var count = 0
 
@@ -42,7 +43,7 @@ final class Scene {
     count += 1
     let id = OperationID(participant: participant, value: "op-\(count)")
     let operation = Operation(id: id, after: machine.head, command: command)
-    return try apply(machine.decide(operation, context: context, now: now))
+    return try apply(machine.decide(operation, context: context, now: now, hostAbsence: hostAbsence))
   }
 
   func tick() throws -> [OrderEvent] { try apply(.accepted(machine.decideTimer(context: context, now: now))) }

@@ -156,6 +156,7 @@ let sampleMessages: [SampleMessage] = [
         discount: OrderCommand.ChargesRequest.Charge(amount: number(1), allocation: .proportional)))),
   SampleMessage("set_charges", #"{"tax":null}"#, .setCharges(OrderCommand.ChargesRequest())),
   SampleMessage("undo", nil, .undo),
+  SampleMessage("take_over", nil, .takeOver),
   SampleMessage("speaking", nil, .speaking(true)),
   SampleMessage("speaking", #"{"speaking":false}"#, .speaking(false)),
 ]

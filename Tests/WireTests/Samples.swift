@@ -66,6 +66,7 @@ extension CollaborativeOrder {
     order.limits = OrderLimits(maxItems: 50, maxParticipants: 8, maxTotal: Money(minorUnits: 500_000))
     order.editing = .own
     order.finalizedAt = moment(60)
+    order.fulfilment = laterDelivery
     order.shares = [
       Share(participant: asha, name: "Asha", amount: Money(minorUnits: 50786)),
       Share(participant: ravi, name: "Ravi", amount: Money(minorUnits: 25389)),
@@ -78,6 +79,8 @@ extension CollaborativeOrder {
 }
 
 let limits = OrderLimits(maxItems: 50, maxParticipants: 8, maxTotal: Money(minorUnits: 500_050))
+let laterDelivery = Fulfilment(
+  type: .delivery, wantedAt: moment(5400), minimum: Money(minorUnits: 40000), contact: "c1")
 let strictLimits = OrderLimits(
   maxItems: 50, maxParticipants: 8, maxPerPerson: Money(minorUnits: 30000), atDeadline: .finalize)
 
@@ -144,6 +147,8 @@ let sampleEvents: [(name: String, event: OrderEvent)] = [
           amount: Money(minorUnits: 1496), allocation: .proportional,
           rates: [TaxRate(name: "CGST", milliPercent: 2500), TaxRate(name: "SGST", milliPercent: 2500)])))
   ),
+  ("fulfilment_set", .fulfilmentSet(laterDelivery)),
+  ("fulfilment_set", .fulfilmentSet(Fulfilment(type: .takeaway, isComplete: false))),
   ("undone", .undone(asha)),
   ("unchanged", .unchanged),
 ]

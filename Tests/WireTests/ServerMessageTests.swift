@@ -107,6 +107,12 @@ import Wire
             RefusalNotice(WireError(.invalidJSON, "the message is no valid JSON")), now: moment(60))
         ),
         ("presence", encoder.presence(of: asha, isOnline: false, now: moment(60))),
+        (
+          "presence of a host who is away",
+          encoder.presence(
+            of: asha, isOnline: false, now: moment(60),
+            hostAbsence: HostAbsence(since: moment(60), takeOverAt: moment(180)))
+        ),
         ("speaking", ServerMessage.speaking(asha, isSpeaking: true, now: moment(60))),
         ("pong", ServerMessage.pong(now: moment(60))),
         ("resumed", encoder.resumption(since: SequenceNumber(40), head: SequenceNumber(42), now: moment(60))),

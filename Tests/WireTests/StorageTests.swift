@@ -73,7 +73,7 @@ import Testing
       "customization", "deadline", "maxTotalMinor", "phoneEnding", "ready", "order", "charges", "finalizedAt", "shares",
       "undoable", "forMembers", "unreported", "revokesTokens", "leftOut", "orders", "maxItems", "maxParticipants",
       "tax", "delivery", "tip",
-      "discount", "payers",
+      "discount", "payers", "fulfilment",
     ]
     var named: Set<String> = []
     func check(_ bytes: [UInt8], _ read: ([UInt8]) throws -> Void) throws {

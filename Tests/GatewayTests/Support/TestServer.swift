@@ -53,6 +53,7 @@ final class TestServer: Sendable {
   let numbers = SessionNumbers()
   let store: FaultyStore
   let directory: Directory
+  let orders: CollaborativeOrders
   private let serving: Task<Void, any Error>
   private let records: Task<Void, Never>
 
@@ -129,6 +130,7 @@ final class TestServer: Sendable {
     self.gateway = gateway
     self.store = store
     self.directory = directory
+    self.orders = orders
   }
 
   func stop() async {

@@ -29,7 +29,7 @@ struct PeerCommandTests {
         return
       }
     }
-    #expect(kinds == Set(1...24))
+    #expect(kinds == Set(1...26))
   }
 
   @Test("truncated commands and those with extra bytes are errors")
@@ -87,7 +87,7 @@ struct PeerCommandTests {
 extension SplitMix64 {
   /// Any value of a command, plausible or not.
   mutating func command() -> OrderCommand {
-    switch below(20) {
+    switch below(22) {
     case 0:
       .join(
         .init(
@@ -133,6 +133,13 @@ extension SplitMix64 {
           tax: optional { $0.chargeRequest() }, delivery: optional { $0.chargeRequest() },
           tip: optional { $0.chargeRequest() }, discount: optional { $0.chargeRequest() }, isTenants: once(in: 2)))
     case 18: .dismiss
+    case 19:
+      .setFulfilment(
+        Fulfilment(
+          type: pick(OrderType.allCases), wantedAt: optional { Timestamp(millis: $0.pick([0, .min, .max])) },
+          minimum: Money(minorUnits: pick([0, .min, .max])), contact: optional { $0.text() }, isComplete: once(in: 2)),
+        delivery: Charge(amount: Money(minorUnits: pick([0, -1, .max])), allocation: pick([.proportional, .equal])))
+    case 20: .takeOver
     default: .undo
     }
   }

@@ -65,6 +65,9 @@ struct PeerFrameTests {
         opening.admittedAt = nil
         whole = try PeerFrame.request(room: room, .open(opening)).encoded().dropLast()
       }
+      if case .ask(let number, let room, let question) = frame {
+        whole = try PeerFrame.ask(number: number, room: room, RoomQuestion(question.operation)).encoded().dropLast()
+      }
       for count in 4..<(whole.count - 1) {
         var cut = Array(whole[..<(count + 1)])
         cut.replaceSubrange(..<4, with: length(count + 1 - 4))
@@ -81,6 +84,11 @@ struct PeerFrameTests {
     #expect(
       try frames(in: [[0, 0, 0, 14, 16, 1, 0x61, 7, 1, 1, 0x70, 2, 1, 6, 0, 1, 1, 8]])
         == [.request(room: .named("a"), .open(opening))])
+  }
+
+  @Test("a question from a released gateway names no reader")
+  func releasedQuestion() throws {
+    #expect(try frames(in: [[0, 0, 0, 5, 22, 7, 1, 0x61, 0]]) == [.ask(number: 7, room: .named("a"), RoomQuestion())])
   }
 
   @Test("additions of later versions are skipped")

@@ -37,7 +37,11 @@ struct RandomFrames {
     case 15: .reading(number: number(), reading())
     case 16: .notOwner(room: room(), owner())
     case 17: .move(Slot(generator.below(Slot.count)), to: NodeID(generator.text()))
-    case 18: .ask(number: number(), room: room(), RoomQuestion(generator.once(in: 2) ? operation() : nil))
+    case 18:
+      .ask(
+        number: number(), room: room(),
+        RoomQuestion(
+          generator.once(in: 2) ? operation() : nil, reader: generator.once(in: 2) ? ParticipantID("p") : nil))
     case 19: .reply(number: number(), reply())
     case 20: .drain(generator.once(in: 2))
     default: .output(room: room(), RoomOutput(epoch: Epoch(position().number), items: []))

@@ -1,0 +1,160 @@
+import JSONText
+import Ordering
+import RecordsTesting
+import RoomCore
+import Rooms
+import Store
+import StoreTesting
+import TestSupport
+import Testing
+
+@testable import Records
+
+/// A family that has ordered once, each from their own browser.
+private struct Family {
+  let scene: NoticeScene
+  let visits: Visits
+  let room: RoomID
+
+  static func key(_ name: String) -> String { "the secret of \(name)'s browser" }
+
+  init(_ scene: NoticeScene, rule: GuestRule = .anybody) async throws {
+    self.scene = scene
+    visits = Visits(scene.node.orders, guests: GuestAccess(scene.node.orders, rule: rule))
+    room = try #require(RoomID("dinner"))
+    for name in ["Asha", "Ravi", "Nani"] {
+      try await act(.join(.init(name: name, tenant: "t", circle: "dinner")), by: entry(name))
+    }
+    try await act(.addItem(.init(dishName: "Dal", dishType: .veg, quantity: 1, price: 120)), by: entry("Ravi"))
+  }
+
+  func entry(_ name: String) -> Entry { Entry(tenant: "t", room: room, key: Self.key(name)) }
+
+  @discardableResult
+  func act(_ command: OrderCommand, by entry: Entry) async throws -> CollaborativeOrder? {
+    let orders = scene.node.orders
+    return try await orders.ask(orders.operation(command, by: entry.participant), entry.room).state
+  }
+
+  func placeAndSave() async throws {
+    try await act(.finalize(), by: entry("Asha"))
+    _ = try await visits.saveCircle(entry("Asha"), name: "Family")
+  }
+
+  func next(_ name: String) async throws -> (entry: Entry, invitation: Invitation, isNew: Bool) {
+    try await visits.nextOrder(after: entry(name), key: Self.key(name)) {}
+  }
+
+  func storedCircles() async throws -> Int {
+    try await scene.node.store.readRecords { try $0.run("SELECT name FROM guest_circles").count }
+  }
+}
+
+@Suite("Guests who come back", .timeLimit(.minutes(10)))
+struct VisitTests {
+  @Test("an ended order is a visit of its participants' browsers, and of no other", arguments: Engine.allCases)
+  func proof(engine: Engine) async throws {
+    try await withNotices(engine) { scene in
+      let family = try await Family(scene)
+      let early = try await DirectoryHarness.refusal { _ = try await family.visits.visit(family.entry("Asha")) }
+      #expect(early == .orderNotFound)
+      try await family.placeAndSave()
+      let elsewhere = Entry(tenant: "u", room: family.room, key: Family.key("Ravi"))
+      let found = try await family.visits.visits([family.entry("Ravi"), family.entry("a stranger"), elsewhere])
+      #expect(found.map(\.guest.name) == ["Ravi"])
+      #expect(found.first?.circle.name == "Family" && found.first?.placed.first?.items.first?.dishName == "Dal")
+
+      let stranger = family.entry("a stranger")
+      let refusals = [
+        try await DirectoryHarness.refusal { _ = try await family.visits.saveCircle(stranger, name: "Mine") },
+        try await DirectoryHarness.refusal { try await family.visits.leaveCircle(stranger) },
+        try await DirectoryHarness.refusal { _ = try await family.next("a stranger") },
+      ]
+      #expect(refusals == [.orderNotFound, .orderNotFound, .orderNotFound])
+    }
+  }
+
+  @Test("members who start at once get into one order, and the next one begins after it", arguments: Engine.allCases)
+  func nextOrders(engine: Engine) async throws {
+    try await withNotices(engine) { scene in
+      let family = try await Family(scene)
+      try await family.placeAndSave()
+      async let (one, other) = (family.next("Ravi"), family.next("Nani"))
+      let (ravi, nani) = try await (one, other)
+      #expect(ravi.entry.room == nani.entry.room && ravi.isNew != nani.isNew)
+      #expect(try await family.visits.visit(family.entry("Asha")).running != nil)
+      let order = try #require(try await scene.node.orders.ask(nil, ravi.entry.room).state)
+      #expect(Set(order.participants.map(\.name)) == ["Ravi", "Nani"])
+
+      // The records have not heard of this end.
+      try await family.act(.cancel, by: order.owner == ravi.entry.participant ? ravi.entry : nani.entry)
+      let second = try await family.next("Asha")
+      #expect(second.isNew && second.entry.room != ravi.entry.room)
+      let joined = try await family.next("Ravi")
+      #expect(!joined.isNew)
+      try await family.act(.removeParticipant(joined.entry.participant, removeItems: true), by: second.entry)
+      await #expect(throws: RefusalNotice.removed) { _ = try await family.next("Ravi") }
+
+      scene.clock.advance(by: .seconds(6 * 3600))
+      #expect(try await family.next("Nani").isNew)
+    }
+  }
+
+  @Test("the other members' browsers are told, unless they have left the circle")
+  func notices() async throws {
+    try await withNotices(.sqlite) { scene in
+      let family = try await Family(scene)
+      try await family.placeAndSave()
+      var browsers: [String: TestBrowser] = [:]
+      for name in ["Asha", "Ravi", "Nani"] {
+        let reader = PushReader.participant(family.entry(name).participant, in: family.room)
+        browsers[name] = try await scene.subscribe(reader, "/\(name)", [.choose])
+      }
+      try await family.visits.leaveCircle(family.entry("Nani"))
+      scene.clock.advance(by: .seconds(7 * 24 * 3600))
+      _ = try await family.next("Asha")
+      try await scene.sendAll()
+      var paths: [String: [String]] = [:]
+      for (name, browser) in browsers {
+        paths[name] = try scene.messages(browser, "/\(name)").compactMap { $0["path"] as? String }
+      }
+      #expect(paths == ["Asha": [], "Ravi": ["/at/t/me?circle=dinner"], "Nani": []])
+      #expect(try await DirectoryHarness.refusal { _ = try await family.next("Nani") } == .notMember)
+    }
+  }
+
+  @Test("a circle starts ten orders a day, and none where guests need an invitation")
+  func limits() async throws {
+    try await withNotices(.sqlite) { scene in
+      let family = try await Family(scene)
+      try await family.placeAndSave()
+      for _ in 0..<10 { try await family.act(.cancel, by: try await family.next("Asha").entry) }
+      #expect(try await DirectoryHarness.refusal { _ = try await family.next("Ravi") } == .tooManyOrders)
+    }
+    try await withNotices(.sqlite) { scene in
+      let family = try await Family(scene, rule: .invited)
+      try await family.placeAndSave()
+      #expect(try await DirectoryHarness.refusal { _ = try await family.next("Asha") } == .noGuests)
+    }
+  }
+
+  @Test("a circle is deleted with its last member, or a year after its last order", arguments: Engine.allCases)
+  func ending(engine: Engine) async throws {
+    try await withNotices(engine) { scene in
+      let family = try await Family(scene)
+      try await family.placeAndSave()
+      var counts: [Int] = []
+      for name in ["Asha", "Asha", "Ravi", "Nani"] {
+        try await family.visits.leaveCircle(family.entry(name))
+        counts.append(try await family.storedCircles())
+      }
+      _ = try await family.visits.saveCircle(family.entry("Ravi"), name: "Again")
+      for days in [364, 2] {
+        scene.clock.advance(by: .seconds(days * 24 * 3600))
+        try await scene.node.directory.deleteGuestCircles()
+        counts.append(try await family.storedCircles())
+      }
+      #expect(counts == [1, 1, 1, 0, 1, 0])
+    }
+  }
+}
