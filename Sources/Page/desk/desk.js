@@ -12,9 +12,11 @@ import { ask, base, keepToken, may, restaurant, token } from "./data/api.js";
 import { Bills } from "./data/bills.js";
 import { SharedEvents } from "./data/events.js";
 import { forgetOrders, Orders } from "./data/orders.js";
+import { Sittings } from "./data/sittings.js";
 import { speakDesk, words } from "./data/words.js";
 import { Bell } from "./orders/bell.js";
 import { Board } from "./orders/board.js";
+import { BillCalls } from "./parts/bill-calls.js";
 import { SoldOut } from "./parts/sold-out.js";
 import { remember, signIn } from "./sign-in.js";
 
@@ -23,6 +25,7 @@ import { remember, signIn } from "./sign-in.js";
 /** The tabs, and the role that each needs. `menu` is shown by `open` in `menu/menu.js`. */
 const views = /** @type {const} */ ([
   { name: "orders", role: "kitchen" },
+  { name: "tables", role: "till" },
   { name: "groups", role: "till" },
   { name: "payments", role: "till" },
   { name: "menu", role: "kitchen" },
@@ -47,8 +50,10 @@ const main = /** @type {HTMLElement} */ (document.querySelector("main"));
 const orders = new Orders(() => {
   board.update();
   soldOut.update();
-  bell.ring(orders.in("pending").length > 0);
+  ring();
 });
+const sittings = new Sittings();
+const calls = new BillCalls(sittings, ring);
 const soldOut = new SoldOut(orders);
 const away = make("p.warning.away", { role: "status" });
 const sound = make("button.sound", {
@@ -88,8 +93,12 @@ document.body.prepend(make(
     icon("user"),
   ),
 ));
-main.replaceChildren(away, soldOut.element);
+main.replaceChildren(away, calls.element, soldOut.element);
 showSound();
+
+function ring() {
+  bell.ring(orders.in("pending").length > 0 || calls.isRinging);
+}
 
 /** Whether new orders are heard. The first tap anywhere wakes the sound, so nothing may move then. */
 function showSound() {
@@ -127,7 +136,7 @@ async function show() {
     const file = await loaded(import(`./${wanted}/${wanted}.js`));
     // Somebody quick may have chosen another view meanwhile.
     if (!file || location.hash !== hash) return;
-    if (!opened.has(wanted)) opened.set(wanted, file.open(member, { bills, orders }));
+    if (!opened.has(wanted)) opened.set(wanted, file.open(member, { bills, orders, sittings }));
   }
   const view = /** @type {View} */ (opened.get(wanted));
   view.turn?.(part);
@@ -164,6 +173,7 @@ new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.rol
   event: (event) => {
     if (event.type.startsWith("order.")) orders.take(event.data);
     if (event.type === "menu.updated") soldOut.read();
+    if (event.type === "sitting.updated") sittings.take(event.data);
     if (event.type === "bill.updated") bills.take(event.data);
     if (event.type === "settings.updated") keepTimeOf(event.data.timeZone);
     for (const view of opened.values()) view.event?.(event);
@@ -182,7 +192,7 @@ function showAway() {
   if (!away.textContent) write(away, words.away(clock(Date.now())));
 }
 
-/** Reads orders and bills, and once more if it is called meanwhile. */
+/** Reads orders, bills and sittings, and once more if it is called meanwhile. */
 async function load() {
   isOld = true;
   if (isLoading) return;
@@ -192,7 +202,7 @@ async function load() {
       isOld = false;
       await orders.load();
       // Bills are called by the numbers of their orders.
-      if (may(member, "till")) await bills.load();
+      if (may(member, "till")) await Promise.all([bills.load(), sittings.load()]);
     }
     write(away, "");
   } catch {

@@ -134,6 +134,7 @@ def test_codes_for_tables(desk, person):
     for table in range(1, 7):
         desk.ask("PUT", f"{BASE}/tables/{table}")
     page = open_desk(desk, person)
+    page.get_by_role("link", name="Tables").click()
     page.evaluate("window.print = () => {}")
     press(page, "Table codes")
     page.get_by_label("Table", exact=True).fill("12")
@@ -146,8 +147,8 @@ def test_codes_for_tables(desk, person):
     # Six on a page of A4, with codes on them.
     pages = page.pdf(prefer_css_page_size=True)
     assert re.findall(rb"/MediaBox \[0 0 (\d+)\S* (\d+)", pages) == [(b"594", b"841")] * 2
-    press(page, "New guests Table 12")
-    press(page, "New guests")
+    press(page, "Clear table Table 12")
+    press(page, "Clear table")
     expect(page.get_by_text("The next guests start a new order")).to_be_visible()
 
 

@@ -31,7 +31,7 @@ def test_a_manager_replaces_a_code_and_ends_links(desk, staff):
     code = desk.ask("PUT", f"{BASE}/tables/12", None, OPERATOR)["url"].split("#")[1]
     link = post(desk, f"/customers/{ASHA}/links")["url"].split("#")[1]
     page = sign_in(desk, staff, "manager")
-    page.get_by_role("link", name="Groups").click()
+    page.get_by_role("link", name="Tables").click()
     press(page, "Table codes")
     press(page, "Replace code Table 12")
     expect(page.get_by_text("The printed code stops working")).to_be_visible()

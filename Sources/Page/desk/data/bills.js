@@ -22,14 +22,14 @@ export class Bills {
     return () => this.#listeners.delete(listener);
   }
 
-  /** @param {string} id The group order's. */
+  /** @param {string} id The group order's, or the sitting's. */
   get(id) {
     return this.#all.get(id);
   }
 
   /** The bill to which an order in the kitchen belongs. @param {PlacedOrder} order */
-  of({ collaborativeOrderId }) {
-    return collaborativeOrderId ? this.get(collaborativeOrderId) : undefined;
+  of({ collaborativeOrderId, sittingId: id = collaborativeOrderId }) {
+    return id ? this.get(id) : undefined;
   }
 
   /** The newest first. @param {Bill["status"]} status */

@@ -3,7 +3,7 @@ import { button, list, make, write } from "../../shared/dom.js";
 import { reason, Refused } from "../../shared/http.js";
 import { loaded, say, sheet } from "../../shared/sheet.js";
 import { money, names, wishes } from "../../shared/text.js";
-import { choosing, tableOf, timeOf, titleOf } from "../data/groups.js";
+import { choosing, timeOf, titleOf } from "../data/groups.js";
 import { words } from "../data/words.js";
 import { confirm } from "../parts/confirm.js";
 
@@ -63,21 +63,17 @@ class GroupSheet {
   constructor(group, groups) {
     this.id = group.id;
     this.title = titleOf(group);
-    this.table = tableOf(group);
     this.groups = groups;
     const unlock = () => this.#change(({ ownerId }) => ({ participantId: ownerId, type: "unlock" }));
     this.#closed.append(button(words.openCart, unlock));
   }
 
   async show() {
-    const { table } = this;
-    const clear = table &&
-      button(words.newGuests, async () => (await loaded(import("./table-codes.js")))?.clear(table), "quiet");
     const end = this.groups.listen(() => this.#update());
     await sheet(this.title, (close) => {
       this.#close = close;
       this.#update();
-      return [this.#time, this.#closed, this.#people, clear, make("footer.end", null, this.#sum, this.#place)];
+      return [this.#time, this.#closed, this.#people, make("footer.end", null, this.#sum, this.#place)];
     });
     end();
   }

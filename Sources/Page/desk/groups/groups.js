@@ -1,5 +1,5 @@
 import { countOf } from "../../shared/dishes.js";
-import { button, list, make, write } from "../../shared/dom.js";
+import { list, make, write } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
 import { loaded } from "../../shared/sheet.js";
 import { money, names } from "../../shared/text.js";
@@ -8,7 +8,6 @@ import { words } from "../data/words.js";
 import { refill } from "../parts/refill.js";
 
 /**
- * @import { Member } from "../data/api.js"
  * @import { Group } from "../data/groups.js"
  * @import { View } from "../parts/view.js"
  */
@@ -16,8 +15,8 @@ import { refill } from "../parts/refill.js";
 /** In milliseconds. */
 const interval = 5000;
 
-/** All running group orders. @param {Member} member @returns {View} */
-export function open(member) {
+/** All running group orders. @returns {View} */
+export function open() {
   const groups = new Groups();
   const cards = make("ul.cards");
   const nothing = make("p.hint", { role: "status" }, words.reading);
@@ -25,12 +24,7 @@ export function open(member) {
   const element = make(
     "div.groups",
     null,
-    make(
-      "header",
-      null,
-      make("h2", null, words.runningGroups),
-      button(words.tableCodes, async () => (await loaded(import("./table-codes.js")))?.showCodes(member)),
-    ),
+    make("h2", null, words.runningGroups),
     trouble,
     nothing,
     cards,

@@ -1,3 +1,4 @@
+import { sum } from "../../client/money.js";
 import { button, list, make, write } from "../../shared/dom.js";
 import { clock, money } from "../../shared/text.js";
 import { claims, hasTestMoney, hostIn, nameIn } from "../data/bill-facts.js";
@@ -21,12 +22,16 @@ export function stateOf(bill) {
     : words.missing(money(owed, currency));
 }
 
+/** Who has chosen the till has no deadline. @param {Bill} bill @param {string} id */
+const paysAtTill = ({ payments }, id) =>
+  payments.some(({ participantId, way, status }) => participantId === id && way === "cash" && status === "open");
+
 /** When the kitchen begins, and what happens to unpaid shares by itself. @param {Bill} bill */
 function nextOf(bill) {
   const { status, isPlaced, kitchenBegins, unpaid, dueAt, shares, hostId } = bill;
   if (status !== "open") return "";
   const host = hostIn(bill);
-  const othersOwe = shares.some(({ owed, participantId }) => owed > 0 && participantId !== hostId);
+  const othersOwe = shares.some(({ owed, participantId: id }) => owed > 0 && id !== hostId && !paysAtTill(bill, id));
   const isCancelled = !isPlaced && (unpaid === "cancel" || !othersOwe);
   return [
     !isPlaced && (kitchenBegins === "vouched" ? words.kitchenWaitsForHost(host) : words.kitchenWaits),
@@ -52,30 +57,59 @@ function shareText(bill, { participantId, share, owed, paid, coveredBy }) {
     .flatMap(({ way, isTest }) => [words[`method_${way}`], isTest && words.testMode]);
   return [
     owed > 0 && words.missing(money(owed, bill.currency)),
+    owed > 0 && paysAtTill(bill, participantId) && words.paysAtTill,
     paid > 0 && (owed > 0 ? words.paidPart(money(paid, bill.currency)) : words.isPaid),
     ...new Set(methods),
   ].filter(Boolean).join(" · ");
 }
 
-/** A person with their share. Who owes something can pay at the till. @param {Bill} bill @param {Share} share @param {Act} act */
-function person(bill, share, act) {
-  const { participantId, participantName: name, owed } = share;
-  const text = money(owed, bill.currency);
-  /** @param {"cash" | "card"} method */
-  const take = (method) =>
-    button([words[`method_${method}`], make("span.unseen", null, words.moneyFrom(text, name))], () =>
-      act(
-        `/bills/${encodeURIComponent(bill.orderId)}/payments`,
-        `${words.hasPaid(name, text)} · ${words[`method_${method}`]}`,
-        { body: { participantId, method, amount: owed }, payer: participantId },
-      ));
-  return [
-    make("b", null, name),
-    make("span", null, money(share.share, bill.currency)),
-    make(owed > 0 ? "strong" : "small", null, shareText(bill, share)),
-    owed > 0 && !hasClaimed(bill, participantId) && bill.status !== "cancelled" &&
-    make("div.ways", null, take("cash"), take("card")),
-  ];
+/** Whether the till can take somebody's money. @param {Bill} bill @param {Share} share */
+const canPay = (bill, { owed, participantId }) =>
+  owed > 0 && !hasClaimed(bill, participantId) && bill.status !== "cancelled";
+
+/**
+ * A button for each way in which the till takes what one person owes, or what all owe.
+ *
+ * @param {Bill} bill
+ * @param {Share[]} shares
+ * @param {Act} act
+ */
+function ways({ orderId, currency }, shares, act) {
+  const amount = sum(shares.map(({ owed }) => owed), currency);
+  const [text, [{ participantId, participantName: name }]] = [money(amount, currency), shares];
+  const [who, from, done] = shares.length > 1
+    ? [{ all: true }, words.fromEverybody(text), words.allPaid(text)]
+    : [{ participantId }, words.moneyFrom(text, name), words.hasPaid(name, text)];
+  const buttons = /** @type {const} */ (["cash", "card", "upi"]).filter((method) =>
+    method !== "upi" || currency === "INR"
+  )
+    .map((method) =>
+      button(
+        [words[`method_${method}`], make("span.unseen", null, from)],
+        () =>
+          act(`/bills/${encodeURIComponent(orderId)}/payments`, `${done} · ${words[`method_${method}`]}`, {
+            body: { ...who, method, amount },
+            payers: shares.map(({ participantId }) => participantId),
+          }),
+      )
+    );
+  return make("div.ways", null, buttons);
+}
+
+/** A person with their share. @param {Bill} bill @param {Share} share @param {Act} act */
+const person = (bill, share, act) => [
+  make("b", null, share.participantName),
+  make("span", null, money(share.share, bill.currency)),
+  make(share.owed > 0 ? "strong" : "small", null, shareText(bill, share)),
+  canPay(bill, share) && ways(bill, [share], act),
+];
+
+/** One payment for all who still owe something. @param {Bill} bill @param {Act} act */
+function everybody(bill, act) {
+  const owing = bill.shares.filter((share) => canPay(bill, share));
+  if (owing.length < 2) return [];
+  const amount = money(sum(owing.map(({ owed }) => owed), bill.currency), bill.currency);
+  return [make("b", null, words.everybody), make("span", null, amount), ways(bill, owing, act)];
 }
 
 /**
@@ -90,6 +124,7 @@ export function billPart(id, bills) {
   const state = make("p");
   const next = make("p.hint");
   const toDo = make("ul.tasks");
+  const all = make("div.everybody");
   const people = make("ul.shares");
   const row = () => make("li");
   const update = () => {
@@ -98,6 +133,7 @@ export function billPart(id, bills) {
     write(state, stateOf(bill));
     write(next, nextOf(bill));
     list(toDo, tasks(bill, act), ({ id }) => id, row, (row, { content }) => refill(row, content));
+    refill(all, everybody(bill, act));
     list(
       people,
       bill.shares,
@@ -107,5 +143,5 @@ export function billPart(id, bills) {
     );
   };
   update();
-  return { element: make("div.bill-part", null, state, next, toDo, people), end: bills.listen(update) };
+  return { element: make("div.bill-part", null, state, next, toDo, all, people), end: bills.listen(update) };
 }

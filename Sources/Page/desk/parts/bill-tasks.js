@@ -17,7 +17,7 @@ import { confirm } from "./confirm.js";
  * @callback Act
  * @param {string} path
  * @param {string} done
- * @param {{ body?: object, payer?: string }} [options] `payer`: the participant whose money was taken. That can be undone.
+ * @param {{ body?: object, payers?: string[] }} [options] `payers`: whose money was taken. That can be undone.
  * @returns {Promise<void>}
  */
 
@@ -30,14 +30,19 @@ const sent = new Set();
 /** @param {string} id @param {Bills} bills @returns {Act} */
 export function acting(id, bills) {
   /** @type {Act} */
-  const act = async (path, done, { body, payer } = {}) => {
+  const act = async (path, done, { body, payers = [] } = {}) => {
     const request = `${path} ${JSON.stringify(body)}`;
     if (sent.has(request)) return;
     sent.add(request);
     try {
       const { payments } = await bills.change(path, body);
-      const taken = payments.findLast(({ participantId, status }) => participantId === payer && status === "paid");
-      say(done, taken && { label: words.undo, act: () => act(`${pathOf(taken)}/reject`, words.undone) });
+      const taken = payers.flatMap((payer) =>
+        payments.findLast(({ participantId, status }) => participantId === payer && status === "paid") ?? []
+      );
+      const undo = async () => {
+        for (const payment of taken) await act(`${pathOf(payment)}/reject`, words.undone);
+      };
+      say(done, taken.length > 0 ? { label: words.undo, act: undo } : undefined);
     } catch (error) {
       say(reason(error));
       // Perhaps somebody else was quicker.
@@ -90,7 +95,7 @@ function claim({ payment, name, sum }, act) {
       null,
       button(
         words.arrived,
-        () => act(`${path}/confirm`, words.hasPaid(name, sum), { payer: payment.participantId }),
+        () => act(`${path}/confirm`, words.hasPaid(name, sum), { payers: [payment.participantId] }),
         "main",
       ),
       button(words.notArrived, async () => {

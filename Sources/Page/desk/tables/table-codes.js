@@ -6,10 +6,12 @@ import { ask, may, restaurant } from "../data/api.js";
 import { words } from "../data/words.js";
 import { confirm } from "../parts/confirm.js";
 import { printPages } from "../parts/paper.js";
+import { clear, unpaidWarning } from "./clear.js";
 
 /**
  * @import { Invitation } from "../../shared/entry.js"
  * @import { Member } from "../data/api.js"
+ * @import { Sittings } from "../data/sittings.js"
  */
 
 /** @typedef {Invitation & { id: string, table: string }} Code */
@@ -21,26 +23,37 @@ const perPage = 6;
 const picture = ({ qr, table }) =>
   qr && make("img.qr", { src: `data:image/svg+xml,${encodeURIComponent(qr)}`, alt: words.codeOf(table) });
 
-/** Shows the codes of all tables. @param {Member} member */
-export async function showCodes(member) {
+/** The codes in the order of their tables' names. @returns {Promise<Code[]>} @throws {Error} */
+export async function readCodes() {
+  const order = new Intl.Collator(locale, { numeric: true });
+  /** @type {Code[]} */
+  const codes = (await ask("/tables")).invitations;
+  return codes.sort((a, b) => order.compare(a.table, b.table));
+}
+
+/** Shows the codes of all tables. @param {Member} member @param {Sittings} sittings */
+export async function showCodes(member, sittings) {
   /** @type {Code[]} */
   let codes = [];
-  const order = new Intl.Collator(locale, { numeric: true });
   const rows = make("ul");
   const nothing = make("p", null, words.noCodes);
   const print = button(words.printCodes, () => printCodes(codes));
   const read = async () => {
-    codes = (await ask("/tables")).invitations;
-    codes.sort((a, b) => order.compare(a.table, b.table));
+    codes = await readCodes();
     nothing.hidden = codes.length > 0;
     print.hidden = codes.length === 0;
-    list(rows, codes, ({ id }) => id, (code) => row(code, may(member, "manager") ? replace : undefined), () => {});
+    list(
+      rows,
+      codes,
+      ({ id }) => id,
+      (code) => row(code, sittings, may(member, "manager") ? replace : undefined),
+      () => {},
+    );
   };
   /** Gives a table another code, and shows it for printing. @param {string} table */
   const replace = async (table) => {
-    if (!await confirm(`${words.atTable(table)}: ${words.replaceCode}`, [words.sureToReplaceCode], words.replaceCode)) {
-      return;
-    }
+    const lines = [unpaidWarning(sittings.at(table)), words.sureToReplaceCode];
+    if (!await confirm(`${words.atTable(table)}: ${words.replaceCode}`, lines, words.replaceCode)) return;
     await attempt(async () => {
       const made = await ask(`/tables/${encodeURIComponent(table)}/replace`, { method: "POST" });
       showCode(made);
@@ -79,15 +92,15 @@ export async function showCodes(member) {
   ]);
 }
 
-/** @param {Code} code @param {(table: string) => void} [replace] */
-const row = (code, replace) => {
+/** @param {Code} code @param {Sittings} sittings @param {(table: string) => void} [replace] */
+const row = (code, sittings, replace) => {
   const { table } = code;
   const of = () => make("span.unseen", null, words.atTable(table));
   return make(
     "li",
     null,
     make("b", null, words.atTable(table)),
-    button([words.newGuestsShort, of()], () => clear(table)),
+    button([words.sitting.clear, of()], () => clear(table, sittings)),
     button([words.showCode, of()], () => showCode(code)),
     replace && button([words.replaceCode, of()], () => replace(table)),
   );
@@ -99,16 +112,6 @@ const showCode = (code) =>
     make("div.code", null, picture(code)),
     button(words.print, () => printCodes([code]), "main"),
   ]);
-
-/** Lets the next guests start a new order. @param {string} table */
-export async function clear(table) {
-  const title = `${words.atTable(table)}: ${words.newGuestsShort}`;
-  if (!await confirm(title, [words.sureToClear], words.newGuestsShort, "main")) return;
-  await attempt(async () => {
-    await ask(`/tables/${encodeURIComponent(table)}/clear`, { method: "POST" });
-    say(`${words.atTable(table)}: ${words.cleared}`);
-  });
-}
 
 /** Prints codes to cut out. @param {Code[]} codes */
 function printCodes(codes) {

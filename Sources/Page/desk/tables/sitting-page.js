@@ -1,0 +1,130 @@
+import { readSitting } from "../../client/sitting.js";
+import { button, list, make, write } from "../../shared/dom.js";
+import { reason } from "../../shared/http.js";
+import { attempt } from "../../shared/sheet.js";
+import { clock, money, wishes } from "../../shared/text.js";
+import { ask } from "../data/api.js";
+import { when } from "../data/bill-facts.js";
+import { words } from "../data/words.js";
+import { billPart } from "../parts/bill-shares.js";
+import { billLink } from "../parts/bill-sheet.js";
+import { print } from "../parts/paper.js";
+import { refill } from "../parts/refill.js";
+import { clear } from "./clear.js";
+import { showSplit } from "./split.js";
+
+/**
+ * @import { Round, Sitting } from "../../client/sitting.js"
+ * @import { Bills } from "../data/bills.js"
+ * @import { Orders, PlacedStatus } from "../data/orders.js"
+ * @import { Sittings } from "../data/sittings.js"
+ */
+
+/** @param {string} name @param {string} amount @param {string | false} [detail] */
+const line = (name, amount, detail) =>
+  make("li", null, make("span", null, name, detail && make("small", null, detail)), make("span", null, amount));
+
+/** @param {Sitting} sitting */
+function stateOf({ status, ending, openedAt, billRequestedAt = 0 }) {
+  const { since, askedAt, endings } = words.sitting;
+  const now = ending ? endings[ending] : status === "bill_requested" && askedAt(clock(billRequestedAt));
+  return [since(when(openedAt)), now].filter(Boolean).join(" · ");
+}
+
+/** @param {Round} round @param {string} currency @param {Orders} orders */
+function roundOf({ round, placedAt, orders: placed, items, total }, currency, orders) {
+  // A sitting's events leave out the kitchen's progress.
+  const progress = placed.map(({ id, number, status }) =>
+    `#${number} ${words[`status_${orders.all.get(id)?.status ?? /** @type {PlacedStatus} */ (status)}`]}`
+  );
+  const dishes = items.map((item) =>
+    line(
+      `${item.quantity} × ${item.dishName}`,
+      money(item.itemTotal, currency),
+      [item.addedByName, wishes(item)].filter(Boolean).join(" · "),
+    )
+  );
+  return [
+    make("h3", null, words.sitting.round(round), make("small", null, [clock(placedAt), ...progress].join(" · "))),
+    make(total === 0 ? "ul.lines.void" : "ul.lines", null, ...dishes),
+  ];
+}
+
+/** What is between the dishes and the total, and the total. @param {Sitting} sitting */
+function sumsOf({ charges, total, currency = "" }) {
+  const rows = /** @type {const} */ (["discount", "tax", "tip"]).flatMap((name) => {
+    const amount = charges[name]?.amount;
+    return amount ? [line(words[name], money(name === "discount" ? -amount : amount, currency))] : [];
+  });
+  return [...rows, line(words.total, money(total, currency))];
+}
+
+/** Who owes what where the restaurant takes no payments. @param {Sitting} sitting */
+const sharesOf = ({ people, currency = "" }) =>
+  people.map(({ participantName, share, paidBy }) => {
+    const payer = people.find(({ participantId }) => participantId === paidBy);
+    return line(participantName, money(share, currency), payer && words.paidBy(payer.participantName));
+  });
+
+/**
+ * One sitting at the till: its rounds, and who pays what.
+ *
+ * @param {string} id
+ * @param {{ bills: Bills, orders: Orders, sittings: Sittings }} known
+ */
+export function sittingPage(id, { bills, orders, sittings }) {
+  const title = make("h2");
+  const state = make("p.hint", { role: "status" });
+  const trouble = make("p.warning", { role: "status" });
+  const [rounds, sums, shares] = [make("div.rounds"), make("ul.lines.sums"), make("ul.lines")];
+  const nothing = make("p.hint", { hidden: true }, words.sitting.nothingYet);
+  const part = billPart(id, bills);
+  const ledger = billLink(id);
+  const split = button(words.split, () => showSplit(id, sittings));
+  const paper = button(words.sitting.print, () =>
+    attempt(async () => {
+      const first = sittings.get(id)?.rounds[0].orders[0].id ?? "";
+      await print("bill", await ask(`/orders/${encodeURIComponent(first)}`), bills.get(id));
+    }));
+  const free = button(words.sitting.clear, () => clear(sittings.get(id)?.table ?? "", sittings));
+  const paying = make("section.paying", null, part.element, shares, make("div.ways", null, split, ledger));
+  const content = make("div.columns", { hidden: true }, paying, make("section", null, rounds, sums));
+  paper.hidden = free.hidden = true;
+
+  const update = () => {
+    const sitting = sittings.get(id);
+    if (!sitting) return;
+    write(title, words.atTable(sitting.table));
+    write(state, stateOf(sitting));
+    nothing.hidden = sitting.rounds.length > 0;
+    content.hidden = paper.hidden = !nothing.hidden;
+    free.hidden = sitting.status === "ended";
+    split.hidden = !sitting.canChangeSplit || sitting.people.length < 2;
+    part.element.hidden = ledger.hidden = !sitting.billId;
+    refill(shares, sitting.billId ? [] : sharesOf(sitting));
+    const parts = sitting.rounds.map((round) => ({ round, content: roundOf(round, sitting.currency ?? "", orders) }));
+    list(rounds, parts, ({ round }) => round.sessionId, () => make("div"), (row, { content }) => refill(row, content));
+    if (parts.length > 0) refill(sums, sumsOf(sitting));
+  };
+  const read = async () => {
+    try {
+      const sitting = await readSitting(ask, id);
+      sittings.take(sitting);
+      if (sitting.billId) await bills.read(sitting.billId);
+    } catch (error) {
+      write(trouble, reason(error));
+    }
+  };
+  const end = sittings.listen(update);
+  update();
+  read();
+  const header = make("header", null, make("a.button", { href: "#tables" }, words.sitting.all), paper, free);
+  return {
+    element: make("article.sitting", null, header, title, state, trouble, nothing, content),
+    update,
+    end: () => {
+      part.end();
+      end();
+    },
+  };
+}
