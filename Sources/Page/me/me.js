@@ -1,4 +1,4 @@
-import { offerOfCircles } from "../notices/offer.js";
+import { offerOfCircles, offerOfSavedCircles } from "../notices/offer.js";
 import { ofCustomer, renew } from "../notices/push.js";
 import { go } from "../order/begin.js";
 import { addressText } from "../shared/address.js";
@@ -90,7 +90,10 @@ async function circlesOf(restaurant, visits, customer, wanted, redraw) {
     section.append(make("ul.circles", null, ...saved.map((visit) => savedCircle(restaurant, visit, redraw))));
     renew(ofCircles(tenant, saved), "order");
   }
-  if (!customer) return section;
+  if (!customer) {
+    section.append(offerOfSavedCircles(ofCircles(tenant, saved)));
+    return section;
+  }
   const enterOrder = async (/** @type {string} */ circle) => {
     const entry = await enterCircle(tenant, circle);
     go(restaurant, entry, { isNew: entry.isNew });

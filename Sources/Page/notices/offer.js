@@ -76,6 +76,9 @@ export const offerOfOrder = (entry) => offer(ofParticipant(entry), "order", word
 /** For a customer whose circles may order. @param {string} tenant */
 export const offerOfCircles = (tenant) => offer(ofCustomer(tenant), "circles", words.tellOfCircles);
 
+/** For circles that were saved from orders, and have those orders' subscriptions. @param {Ask} ask */
+export const offerOfSavedCircles = (ask) => offer(ask, "order", words.tellOfCircles);
+
 /** Shows what somebody is told of an order. @param {Entry} entry */
 export const chooseNotices = (entry) => choose(ofParticipant(entry), "order");
 
