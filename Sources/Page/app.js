@@ -87,7 +87,11 @@ function welcome(trouble) {
   const again = takeDishes();
   if (again.length > 0 && !trouble) begin({ again }, running);
   if (restaurant.letsGuestsBegin) {
-    const invite = button([icon("person"), words.invite], () => begin({ invites: true }, running), "invite");
+    const invite = button(
+      [icon("person"), make("span", null, words.invite)],
+      () => begin({ invites: true }, running),
+      "invite",
+    );
     document.querySelector(".top .languages")?.before(invite);
   }
   const greeting = make(

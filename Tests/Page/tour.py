@@ -95,7 +95,7 @@ def where_and_when(page: Page, server: Server) -> Iterator[str]:
     page.locator(".bar .main").click()
     page.locator("dialog order-plan").wait_for()
     yield "placing-a-delivery"
-    page.locator("dialog .end .main").click()
+    page.locator("dialog .ways .main").click()
     page.locator("order-receipt h2").wait_for()
     server.ask("DELETE", f"{base}/pause")
     server.ask("PATCH", f"{base}/settings", {"service": {}})

@@ -1,5 +1,6 @@
 import { addressText } from "../shared/address.js";
 import { icon, list, make, write } from "../shared/dom.js";
+import { capital } from "../shared/http.js";
 import { attempt, loaded } from "../shared/sheet.js";
 import { clock, words } from "../shared/text.js";
 import { dayName, obstacleText, termsText, timeName } from "./texts.js";
@@ -35,7 +36,7 @@ export class OrderPlan extends HTMLElement {
   }
 
   connectedCallback() {
-    this.append(this.#types, this.#facts, this.#told, this.#warning);
+    this.append(this.#warning, this.#types, this.#facts, this.#told);
     this.#plan.addEventListener("change", this.#redraw);
     this.#draw();
   }
@@ -93,7 +94,11 @@ const fill = (place, lines) => lines.forEach((line, index) => write(place.childr
 
 /** @param {Plan} plan */
 function whenOf({ wantedAt, obstacle, nextTime, times, orderType }) {
-  const title = wantedAt ? `${dayName(wantedAt)}, ${clock(wantedAt)}` : obstacle ? words.orderLater : words.asap;
+  const title = wantedAt
+    ? `${capital(dayName(wantedAt))}, ${clock(wantedAt)}`
+    : obstacle
+    ? words.orderLater
+    : words.asap;
   if (obstacle) return [title, nextTime ? words.nextTime(timeName(nextTime)) : words.noTimes];
   if (wantedAt) return [title, words.scheduled];
   const { expectedAt, times: [first] = [] } = times ?? {};

@@ -1,5 +1,4 @@
 import { day, midnight, wallTime, zoneNamed, zones } from "../shared/days.js";
-import { capital } from "../shared/http.js";
 import { clock, locale, money, words } from "../shared/text.js";
 
 /** @import { Plan } from "./plan.js" */
@@ -10,10 +9,10 @@ export function daysUntil(time) {
   return (midnight(wallTime(time, zone)) - midnight(wallTime(Date.now(), zone))) / day;
 }
 
-/** Such as `Today`, `Tomorrow` or `Friday, 1 Jan`. @param {number} time */
+/** Such as `today`, `tomorrow` or `Friday, 1 Jan`. @param {number} time */
 export function dayName(time) {
   const days = daysUntil(time);
-  if (days < 2) return capital(new Intl.RelativeTimeFormat(locale, { numeric: "auto" }).format(days, "day"));
+  if (days < 2) return new Intl.RelativeTimeFormat(locale, { numeric: "auto" }).format(days, "day");
   const timeZone = zones.shown || undefined;
   return new Intl.DateTimeFormat(locale, { weekday: "long", day: "numeric", month: "short", timeZone }).format(time);
 }

@@ -1,5 +1,5 @@
 import { make, write } from "../shared/dom.js";
-import { reason } from "../shared/http.js";
+import { capital, reason } from "../shared/http.js";
 import { sheet } from "../shared/sheet.js";
 import { clock, words } from "../shared/text.js";
 import { dayName, daysUntil, obstacleText, timeName } from "./texts.js";
@@ -44,7 +44,7 @@ export async function askTime(plan, refusal) {
       days = Map.groupBy(all, ({ at }) => daysUntil(at || Date.now()));
       const chosen = now && !((plan.wantedAt ?? 0) >= times[0]?.at) ? 0 : plan.nextTime;
       day.replaceChildren(
-        ...[...days].map(([value, [{ at }]]) => make("option", { value }, dayName(at || Date.now()))),
+        ...[...days].map(([value, [{ at }]]) => make("option", { value }, capital(dayName(at || Date.now())))),
       );
       if (chosen) day.value = daysUntil(chosen);
       fields.hidden = confirm.hidden = chosen === undefined;

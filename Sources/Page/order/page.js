@@ -92,7 +92,7 @@ export class OrderPage {
       this.#deadline,
       this.#options,
       this.#notices,
-      button([icon("person"), words.invite], () => this.invite(), "invite"),
+      button([icon("person"), make("span", null, words.invite)], () => this.invite(), "invite"),
     );
     document.querySelector("main")?.prepend(this.#people, hostNews(session));
     menu.after(this.#cart);

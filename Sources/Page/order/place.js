@@ -52,6 +52,7 @@ async function review(session, plan) {
   const closed = new AbortController();
   const answer = await sheet(words.placeTitle, (/** @type {(answer?: Order | "split") => void} */ close) => {
     const warnings = make("div.placing");
+    const dishes = make("p.description");
     const costs = make("div.costs");
     /** @type {() => unknown} */
     let goOn;
@@ -60,6 +61,7 @@ async function review(session, plan) {
       const order = /** @type {Order} */ (room.order);
       warnings.replaceChildren(...warningsOf(session, order, () => close("split"), draw));
       warnings.hidden = !warnings.firstChild;
+      write(dishes, order.items.map(({ quantity, dishName }) => `${quantity} × ${dishName}`).join(", "));
       showCosts(costs, order, session);
       main.hidden = missing(order) !== 0 || order.items.length === 0 || unavailable(session).length > 0;
       const [label, act] = nextStep(session, plan, order, close);
@@ -70,6 +72,7 @@ async function review(session, plan) {
     draw();
     return [
       warnings,
+      dishes,
       new OrderPlan(plan),
       tipField(session, draw),
       costs,
@@ -79,7 +82,7 @@ async function review(session, plan) {
         ...rulesForHost(payments, session.isAlone).map((rule) => make("p", null, rule)),
         session.hasSplit && button(words.split, () => close("split"), "quiet"),
       ),
-      make("div.ways.end", null, main, button(words.keepWaiting, () => close())),
+      make("div.ways", null, main, button(words.keepWaiting, () => close())),
     ];
   });
   closed.abort();

@@ -152,9 +152,9 @@ export default {
   timeFull: (time) => `${time} is fully booked.`,
   kitchenFull: "The kitchen is fully booked right now.",
   /** @param {string} time */
-  pausedUntil: (time) => `Not taking orders right now. Back: ${time}.`,
+  pausedUntil: (time) => `Not taking orders until ${time}.`,
   /** @param {string} time */
-  opensAt: (time) => `Closed now. Opens: ${time}.`,
+  opensAt: (time) => `Closed until ${time}.`,
   /** @param {string} time */
   nextTime: (time) => `Next available: ${time}`,
   noTimes: "No times are available.",

@@ -19,7 +19,8 @@ def test_somebody_who_orders_alone_reads_nothing_about_groups(server, person):
     def read(last: str) -> None:
         page.get_by_text(last).locator("visible=true").last.wait_for()
         settle(page)
-        said = page.locator("body").inner_text() + page.locator("body").aria_snapshot()
+        body = page.locator("body")
+        said = "\n".join([body.inner_text(), *re.findall(r'"(.*)"', body.aria_snapshot())])
         assert re.findall(r"(?i)group|host|split|share|together|every(?:one|body)|others|people|\bYou\n", said) == []
 
     page.goto(server.url)

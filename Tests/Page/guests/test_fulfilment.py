@@ -212,7 +212,7 @@ def test_a_pause_is_seen_before_choosing_and_in_open_carts_but_not_at_tables(inn
     inn.ask("PUT", f"{BASE}/pause", {"minutes": 20})
     ravi.page.goto(inn.url)
     for one in [asha, ravi]:
-        expect(plan(one).get_by_text("Not taking orders right now")).to_be_visible()
+        expect(plan(one).get_by_text("Not taking orders until")).to_be_visible()
         expect(plan(one)).to_contain_text("Next available")
         expect(one.page.get_by_role("radio")).to_have_count(0)
 
