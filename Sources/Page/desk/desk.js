@@ -6,6 +6,7 @@
 
 import { keepTimeOf } from "../shared/days.js";
 import { button, icon, make, write } from "../shared/dom.js";
+import { languageSwitch } from "../shared/languages.js";
 import { loaded, sheet } from "../shared/sheet.js";
 import { clock } from "../shared/text.js";
 import { ask, base, keepToken, may, restaurant, token } from "./data/api.js";
@@ -50,10 +51,9 @@ const main = /** @type {HTMLElement} */ (document.querySelector("main"));
 const orders = new Orders(() => {
   board.update();
   soldOut.update();
-  ring();
 });
 const sittings = new Sittings();
-const calls = new BillCalls(sittings, ring);
+const calls = new BillCalls(sittings, () => bell.ring("bill", calls.isRinging));
 const soldOut = new SoldOut(orders);
 const away = make("p.warning.away", { role: "status" });
 const sound = make("button.sound", {
@@ -65,7 +65,7 @@ const sound = make("button.sound", {
 });
 const bell = new Bell(showSound);
 const bills = new Bills();
-const board = new Board(orders, bills, member);
+const board = new Board(orders, bills, member, bell);
 opened.set("orders", { element: board.element });
 
 const tabs = make(
@@ -81,24 +81,24 @@ bills.listen(() => {
   if (tab) tab.replaceChildren(words.payments, ...(count > 0 ? [make("span.count", null, count)] : []));
 });
 
-document.body.prepend(make(
+const top = make(
   "header.top",
   null,
   make("h1", null, restaurant.name),
   tabs,
   sound,
+  languageSwitch(),
   member.name && make(
     "button.round",
     { type: "button", "aria-label": words.signedInAs(member.name), onclick: showMember },
     icon("user"),
   ),
-));
+);
+document.body.prepend(top);
+// What sticks below the header must know its height, which depends on language and type size.
+new ResizeObserver(() => main.style.setProperty("--top", `${top.offsetHeight}px`)).observe(top);
 main.replaceChildren(away, calls.element, soldOut.element);
 showSound();
-
-function ring() {
-  bell.ring(orders.in("pending").length > 0 || calls.isRinging);
-}
 
 /** Whether new orders are heard. The first tap anywhere wakes the sound, so nothing may move then. */
 function showSound() {
@@ -175,7 +175,7 @@ new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.rol
     if (event.type === "menu.updated") soldOut.read();
     if (event.type === "sitting.updated") sittings.take(event.data);
     if (event.type === "bill.updated") bills.take(event.data);
-    if (event.type === "settings.updated") keepTimeOf(event.data.timeZone);
+    if (event.type === "settings.updated") takeSettings(event.data);
     for (const view of opened.values()) view.event?.(event);
   },
   gap: load,
@@ -188,11 +188,17 @@ new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.rol
   },
 }, token);
 
+/** @param {import("./orders/board.js").Settings & { timeZone?: string }} settings */
+function takeSettings(settings) {
+  keepTimeOf(settings.timeZone);
+  board.takeSettings(settings);
+}
+
 function showAway() {
   if (!away.textContent) write(away, words.away(clock(Date.now())));
 }
 
-/** Reads orders, bills and sittings, and once more if it is called meanwhile. */
+/** Reads orders, settings, bills and sittings, and once more if it is called meanwhile. */
 async function load() {
   isOld = true;
   if (isLoading) return;
@@ -200,7 +206,7 @@ async function load() {
   try {
     while (isOld) {
       isOld = false;
-      await orders.load();
+      await Promise.all([orders.load(), ask("/settings").then(takeSettings)]);
       // Bills are called by the numbers of their orders.
       if (may(member, "till")) await Promise.all([bills.load(), sittings.load()]);
     }

@@ -1,5 +1,6 @@
 import { button, make, write } from "../shared/dom.js";
 import { call, reason, Refused } from "../shared/http.js";
+import { languageSwitch } from "../shared/languages.js";
 import { ask, keepToken, restaurant } from "./data/api.js";
 import { words } from "./data/words.js";
 import { sendForm } from "./parts/form.js";
@@ -95,7 +96,7 @@ function askForCode(trouble) {
       placeholder: "K7M2P-9XQ4D",
     });
     const content = [
-      make("h2", null, words.signIn),
+      make("header", null, make("h2", null, words.signIn), languageSwitch()),
       make("p.hint", null, words.signInHint),
       make("label", null, words.code, input),
     ];

@@ -18,8 +18,8 @@ def at_desk(person, server: Server, name: str = "Ravi", tenant: str = "t") -> Pe
     return one
 
 
-def column(one: Person, name: str):
-    return one.page.get_by_role("region", name=name)
+def cards(one: Person, status: str):
+    return one.page.locator(f".card.{status}")
 
 
 def place(server: Server, *items: dict, session: str | None = None) -> dict:
@@ -36,13 +36,15 @@ def test_from_the_guests_tap_to_the_kitchen_and_back(server, person):
     kitchen.page.goto(f"{server.url}/desk")
     asha.page.get_by_role("button", name="Checkout").click()
     asha.page.get_by_role("button", name="Place order").click()
-    new = column(kitchen, "New")
+    new = cards(kitchen, "pending")
     expect(new.get_by_role("heading", name="#1")).to_be_visible()
     # Who gets what.
-    expect(new.locator("section", has_text="Mia")).to_contain_text("Dal Makhani")
+    kitchen.page.get_by_role("button", name="More: #1").click()
+    expect(kitchen.page.locator("dialog section", has_text="Mia")).to_contain_text("Dal Makhani")
+    kitchen.page.keyboard.press("Escape")
     for step in ["Accept", "Cook", "Ready"]:
         kitchen.page.get_by_role("button", name=f"{step} #1").click()
-    expect(column(kitchen, "Ready")).to_contain_text("Asha")
+    expect(cards(kitchen, "ready")).to_contain_text("Asha")
     for guest in [asha, mia]:
         expect(guest.page.get_by_text("Your order is ready")).to_be_visible()
 
@@ -52,10 +54,12 @@ def test_a_step_can_be_taken_back(server, person):
     ravi = at_desk(person, server)
     ravi.page.get_by_role("button", name="Accept #1").click()
     ravi.page.get_by_role("button", name="Undo").click()
-    expect(column(ravi, "New")).to_contain_text("Asha")
+    expect(cards(ravi, "pending")).to_contain_text("Asha")
     ravi.page.get_by_role("button", name="Accept #1").click()
-    ravi.page.get_by_role("button", name="Move back: #1").click()
-    expect(column(ravi, "New")).to_contain_text("Asha")
+    expect(cards(ravi, "confirmed")).to_be_visible()
+    ravi.page.get_by_role("button", name="More: #1").click()
+    ravi.page.get_by_role("button", name="Move back").click()
+    expect(cards(ravi, "pending")).to_contain_text("Asha")
 
 
 def test_two_desks_change_one_order_at_the_same_moment(server, person):
@@ -63,7 +67,7 @@ def test_two_desks_change_one_order_at_the_same_moment(server, person):
     ravi, mia = at_desk(person, server), at_desk(person, server, "Mia")
     mia.expects(412)
     for one in [ravi, mia]:
-        expect(column(one, "New")).to_contain_text("Asha")
+        expect(cards(one, "pending")).to_contain_text("Asha")
     # Mia's tap reaches the server after Ravi's, before she could see his. It has no time limit.
     mia.page.evaluate(
         """() => {
@@ -77,10 +81,10 @@ def test_two_desks_change_one_order_at_the_same_moment(server, person):
     mia.page.get_by_role("button", name="Accept #1").click()
     mia.wait("window.go !== undefined")
     ravi.page.get_by_role("button", name="Accept #1").click()
-    expect(column(ravi, "Accepted")).to_contain_text("Asha")
+    expect(cards(ravi, "confirmed")).to_contain_text("Asha")
     mia.page.evaluate("go()")
     expect(mia.page.get_by_text("Somebody else has just changed #1")).to_be_visible()
-    expect(column(mia, "Accepted")).to_contain_text("Asha")
+    expect(cards(mia, "confirmed")).to_contain_text("Asha")
     [order] = server.ask("GET", "/v1/tenants/t/orders?status=confirmed")["orders"]
     assert order["version"] == 2
 
@@ -88,7 +92,7 @@ def test_two_desks_change_one_order_at_the_same_moment(server, person):
 def test_a_desk_without_a_network_shows_what_it_knew(server, person):
     place(server)
     ravi = at_desk(person, server)
-    expect(column(ravi, "New")).to_contain_text("Asha")
+    expect(cards(ravi, "pending")).to_contain_text("Asha")
     ravi.wait_for_worker()
     ravi.wait("Object.keys(localStorage).some(key => key.startsWith('stonepot:desk:'))")
     server.kill()
@@ -96,10 +100,10 @@ def test_a_desk_without_a_network_shows_what_it_knew(server, person):
     ravi.page.get_by_role("button", name="Accept #1").click()
     expect(ravi.page.get_by_text("Nothing has changed")).to_be_visible()
     ravi.page.reload()
-    expect(column(ravi, "New")).to_contain_text("Asha")
+    expect(cards(ravi, "pending")).to_contain_text("Asha")
     server.start()
     place(server, {"dishName": "Naan", "quantity": 1, "price": 50})
-    expect(column(ravi, "New")).to_contain_text("Naan")
+    expect(cards(ravi, "pending").last).to_contain_text("Naan")
     expect(ravi.page.get_by_text("No connection since")).to_be_hidden()
 
 

@@ -181,5 +181,5 @@ def test_a_cook_sees_no_payments(serve, person):
     server.ask("POST", f"{BASE}/bills/{bill['orderId']}/payments", body, OPERATOR)
     [order] = server.ask("GET", f"{BASE}/orders?status=pending", None, OPERATOR)["orders"]
     server.ask("PUT", f"{BASE}/orders/{order['id']}/status", {"status": "confirmed"}, OPERATOR)
-    expect(ravi.get_by_role("region", name="Accepted").locator(".card")).to_be_visible()
+    expect(ravi.locator(".card.confirmed")).to_be_visible()
     expect(ravi.get_by_text("to pay")).to_have_count(0)

@@ -6,7 +6,7 @@ import { ask, may } from "../data/api.js";
 import { addressOf, pathOf } from "../data/customers.js";
 import { nameOf } from "../data/orders.js";
 import { words } from "../data/words.js";
-import { dish } from "../parts/card.js";
+import { dishLine } from "../parts/dish-line.js";
 
 /**
  * @import { Member } from "../data/api.js"
@@ -137,6 +137,6 @@ const past = (order) =>
         make("small", null, words[`status_${order.status}`]),
         icon("more"),
       ),
-      make("ul", null, ...order.items.map(dish)),
+      make("ul", null, ...order.items.map(dishLine)),
     ),
   );

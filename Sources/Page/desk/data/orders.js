@@ -4,42 +4,19 @@
  * @module
  */
 
+import { setEstimate, setStatus, tickLine } from "../../client/placed.js";
 import { Refused } from "../../shared/http.js";
 import { readStorage } from "../../shared/text.js";
 import { ask, askAll, restaurant } from "./api.js";
 
-/** @import { PlacedStatus } from "../../shared/entry.js" */
-
 /**
- * @typedef {object} OrderItem
- * @property {string} dishName
- * @property {number} quantity
- * @property {number} price
- * @property {string} [size]
- * @property {{ group?: string, name: string }[]} [options]
- * @property {string} [customization]
- * @property {string} [addedBy] The name of who has chosen it, in a group order.
+ * @import { Line, Placed, Status as PlacedStatus } from "../../client/placed.js"
+ * @import { Send } from "../../client/requests.js"
  */
 
-/**
- * @typedef {object} PlacedOrder
- * @property {string} id
- * @property {number} [number] The short number for people.
- * @property {string} [customerId] `{tenant}_{phone}`; the kitchen does not see it.
- * @property {string} [customerName]
- * @property {string} [collaborativeOrderId] The group order from which it comes.
- * @property {string} [table]
- * @property {"dine-in" | "takeaway" | "delivery"} orderType
- * @property {string} currency
- * @property {OrderItem[]} items
- * @property {Partial<Record<"tax" | "delivery" | "tip" | "discount", { amount: number, rates?: { name: string, rate: number }[] }>>} [charges]
- * @property {number} total
- * @property {PlacedStatus} status
- * @property {{ status: PlacedStatus, at: number }[]} timeline
- * @property {number} createdAt
- * @property {number} updatedAt
- * @property {number} version
- */
+/** @typedef {Line} OrderItem */
+
+/** `customerId` is `{tenant}_{phone}`; the kitchen does not see it. @typedef {Placed & { customerId?: string }} PlacedOrder */
 
 /** In the order of the kitchen's work. */
 export const open = /** @type {const} */ (["pending", "confirmed", "preparing", "ready"]);
@@ -50,6 +27,9 @@ const mostEnded = 50;
 
 /** How long a step may take before staff are told that it has not arrived, in milliseconds. */
 const patience = 6000;
+
+/** @type {Send} */
+const send = (path, options) => ask(path, { ...options, patience });
 
 /** The status before another one. @type {Partial<Record<PlacedStatus, PlacedStatus>>} */
 const before = { confirmed: "pending", preparing: "confirmed", ready: "preparing", delivered: "ready" };
@@ -63,8 +43,8 @@ export const previous = ({ status, timeline }) =>
 /** The number to call out. @param {PlacedOrder} order */
 export const nameOf = ({ number, id }) => number === undefined ? id.slice(-4) : `#${number}`;
 
-/** The customer's phone number. @param {PlacedOrder} order */
-export const phoneOf = ({ customerId }) => customerId?.split("_").at(-1);
+/** The number to call. @param {PlacedOrder} order */
+export const phoneOf = ({ contact, customerId }) => contact?.phone ?? customerId?.match(/_(\+?\d+)$/)?.[1];
 
 const storageKey = `stonepot:desk:${restaurant.tenant}`;
 
@@ -139,24 +119,70 @@ export class Orders {
     return [...this.all.values()].filter(({ collaborativeOrderId }) => collaborativeOrderId === id);
   }
 
+  /** The newest that is known of an order. @param {PlacedOrder} order */
+  present(order) {
+    return this.all.get(order.id) ?? order;
+  }
+
   /**
-   * Moves an order to another status, unless somebody has changed it meanwhile.
+   * Moves an order to another status, unless somebody has moved it or changed a line meanwhile.
    *
    * @param {PlacedOrder} order As the reader sees it.
    * @param {PlacedStatus} status
-   * @param {boolean} [takeBack] Whether the last step was a mistake.
-   * @returns {Promise<boolean>} Whether it was moved.
+   * @param {{ takeBack?: boolean, reason?: string }} [more] `takeBack`: whether the last step was a mistake.
    */
-  async move(order, status, takeBack = false) {
-    const path = `/orders/${encodeURIComponent(order.id)}`;
+  move(order, status, more) {
+    return this.#unlessChanged(order, (present) => {
+      const isSame = present.status === order.status && present.changes?.length === order.changes?.length;
+      return setStatus(send, isSame ? present : order, status, more);
+    });
+  }
+
+  /** @param {PlacedOrder} order As the reader sees it. @param {number} index @param {boolean} isDone */
+  tick(order, index, isDone) {
+    return this.#unlessChanged(order, () => tickLine(send, order, index, isDone));
+  }
+
+  /** @param {PlacedOrder} order @param {(present: PlacedOrder) => number} time When the guests can expect it. */
+  estimate(order, time) {
+    return this.#change(order, (present) => setEstimate(send, order, time(present)));
+  }
+
+  /**
+   * @param {PlacedOrder} order
+   * @param {(present: PlacedOrder) => Promise<PlacedOrder>} request
+   * @returns {Promise<PlacedOrder | undefined>} Undefined if somebody else was quicker.
+   */
+  async #unlessChanged(order, request) {
     try {
-      const body = { status, takeBack };
-      this.take(await ask(`${path}/status`, { method: "PUT", body, version: order.version, patience }));
-      return true;
+      return await this.#change(order, request);
     } catch (error) {
       if (!(error instanceof Refused) || !["version_mismatch", "invalid_transition"].includes(error.code)) throw error;
-      this.take(await ask(path));
-      return false;
+      this.take(await ask(`/orders/${encodeURIComponent(order.id)}`));
+      return undefined;
+    }
+  }
+
+  /** The last request that is under way, by order. @type {Map<string, Promise<PlacedOrder>>} */
+  #requests = new Map();
+
+  /**
+   * Quick taps on one card arrive in their order. Those behind one that fails are not sent.
+   *
+   * @param {PlacedOrder} order
+   * @param {(present: PlacedOrder) => Promise<PlacedOrder>} request
+   */
+  async #change(order, request) {
+    const turn = Promise.resolve(this.#requests.get(order.id)).then(async () => {
+      const changed = await request(this.present(order));
+      this.take(changed);
+      return changed;
+    });
+    this.#requests.set(order.id, turn);
+    try {
+      return await turn;
+    } finally {
+      if (this.#requests.get(order.id) === turn) this.#requests.delete(order.id);
     }
   }
 }

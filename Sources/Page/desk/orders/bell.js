@@ -9,6 +9,12 @@ import { readStorage } from "../../shared/text.js";
 const pause = 4000;
 const key = "stonepot:desk-muted";
 
+/** Each tone's start in seconds, and its pitch in hertz. A new order sounds like a counter's bell, and a change falls. */
+const tunes = {
+  order: [[0, 1319], [.18, 1568]],
+  change: [[0, 988], [.25, 784], [.5, 587], [1, 988], [1.25, 784], [1.5, 587]],
+};
+
 export class Bell {
   /** @type {AudioContext | undefined} */
   #audio;
@@ -42,19 +48,30 @@ export class Bell {
     this.changed();
   }
 
-  /** Rings now and every few seconds, or stops. @param {boolean} isNeeded */
-  ring(isNeeded) {
+  /** @type {Set<string>} */
+  #causes = new Set();
+
+  /** Rings now and every few seconds, until no cause is left. @param {"order" | "bill"} cause @param {boolean} holds */
+  ring(cause, holds) {
+    if (holds) this.#causes.add(cause);
+    else this.#causes.delete(cause);
+    const isNeeded = this.#causes.size > 0;
     if (isNeeded === (this.#timer !== undefined)) return;
     clearInterval(this.#timer);
-    this.#timer = isNeeded ? setInterval(() => this.#strike(), pause) : undefined;
-    if (isNeeded) this.#strike();
+    this.#timer = isNeeded ? setInterval(() => this.#strike(tunes.order), pause) : undefined;
+    if (isNeeded) this.#strike(tunes.order);
   }
 
-  /** Two tones, like a counter's bell. */
-  #strike() {
+  /** Rings once, for a change to what is being cooked. */
+  warn() {
+    this.#strike(tunes.change);
+  }
+
+  /** @param {number[][]} tune */
+  #strike(tune) {
     const audio = this.#audio;
     if (!audio || audio.state !== "running" || this.isMuted) return;
-    for (const [start, pitch] of [[0, 1319], [.18, 1568]]) {
+    for (const [start, pitch] of tune) {
       const at = audio.currentTime + start;
       const [tone, volume] = [audio.createOscillator(), audio.createGain()];
       tone.frequency.value = pitch;

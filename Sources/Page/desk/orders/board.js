@@ -1,154 +1,234 @@
-import { list, make, searchField, write } from "../../shared/dom.js";
-import { reason, Refused, Unanswered } from "../../shared/http.js";
-import { say } from "../../shared/sheet.js";
-import { after, nameOf, previous } from "../data/orders.js";
+import { defaultService } from "../../client/fulfilment.js";
+import { button, icon, list, make, searchField, write } from "../../shared/dom.js";
+import { loaded } from "../../shared/sheet.js";
+import { readStorage } from "../../shared/text.js";
+import { may, restaurant } from "../data/api.js";
+import { after, previous } from "../data/orders.js";
+import { hasEnded, isCalling, isLater, movedAt, startOf, stillToMake, surpriseOf } from "../data/schedule.js";
 import { words } from "../data/words.js";
-import { Card, searchText } from "../parts/card.js";
+import { refill } from "../parts/refill.js";
+import { Card, searchText } from "./card.js";
+import { Pause } from "./pause.js";
+import { Steps } from "./steps.js";
 import { waitingOrders } from "./waiting.js";
+import { Wall } from "./wall.js";
 
 /**
- * @import { PlacedStatus } from "../../shared/entry.js"
+ * @import { Service } from "../../client/fulfilment.js"
+ * @import { Status } from "../../client/placed.js"
  * @import { Member } from "../data/api.js"
  * @import { Bills } from "../data/bills.js"
  * @import { Orders, PlacedOrder } from "../data/orders.js"
+ * @import { Bell } from "./bell.js"
+ * @import { CardActions } from "./card.js"
  */
 
-const columns = /** @type {const} */ (["pending", "confirmed", "preparing", "ready", "delivered"]);
+/** @typedef {{ version: number, service?: Service, pausedUntil?: number }} Settings */
 
-/** All orders by status. On a phone it is one list. */
+const piles = /** @type {const} */ (["open", "later", "ended"]);
+
+/** @typedef {typeof piles[number]} Pile */
+
+/** How often times are shown anew, and orders for later come up, in milliseconds. */
+const beat = 10_000;
+
+const storageKey = `stonepot:desk-seen:${restaurant.tenant}`;
+
+/** The kitchen's orders, the oldest first. A card keeps its place from step to step. */
 export class Board {
   element = make("div.board");
   /** @type {WeakMap<Element, Card>} */
   #cards = new WeakMap();
-  /** @type {Map<PlacedStatus, { count: HTMLElement, list: HTMLElement, nothing: HTMLElement }>} */
-  #columns = new Map();
-  #search = "";
-  /**
-   * Steps that were tapped and have not taken effect, by order. Without a text they are still under way.
-   *
-   * @type {Map<string, { version: number, text?: string }>}
-   */
-  #taps = new Map();
+  #wall = new Wall();
+  #heading = make("h2.unseen");
+  #nothing = make("p.nothing", null, words.empty);
+  #tally = make("ul.tally", { tabIndex: 0, "aria-label": words.stillToMake });
+  #unfold = make("button.round", {
+    type: "button",
+    "aria-label": words.allDishes,
+    "aria-expanded": "false",
+    onclick: () => this.#unfold.ariaExpanded = `${this.#unfold.ariaExpanded === "false"}`,
+  }, icon("more"));
+  #search = searchField(words.search, () => this.update());
+  /** @type {Pile} */
+  #pile = "open";
+  #tabs = piles.map((pile) => button("", () => this.#turnTo(pile)));
+  /** @type {Settings} */
+  #settings = { version: -1 };
+  /** Changes and cancellations that were acknowledged on this device. @type {Set<string>} */
+  #seen = new Set(JSON.parse(readStorage(() => localStorage.getItem(storageKey)) ?? "[]"));
+  /** Those for which the bell has rung. @type {Set<string>} */
+  #heard = new Set();
+  #bell;
+  #pause;
+  #steps;
 
   /**
    * @param {Orders} orders
    * @param {Bills} bills Empty for the kitchen.
    * @param {Member} member
+   * @param {Bell} bell
    */
-  constructor(orders, bills, member) {
+  constructor(orders, bills, member, bell) {
     this.orders = orders;
     this.bills = bills;
     this.member = member;
-    const search = searchField(words.search, () => {
-      this.#search = search.value.trim().toLocaleLowerCase();
-      this.update();
-    });
-    this.element.append(make("search.find", null, search), waitingOrders(bills));
-    const all = make("div.columns");
-    for (const status of columns) {
-      const heading = `column-${status}`;
-      const count = make("span.count");
-      const cards = make("div.cards");
-      const nothing = make("p.nothing", null, words.empty);
-      this.#columns.set(status, { count, list: cards, nothing });
-      all.append(make(
-        `section.column.${status}`,
-        { "aria-labelledby": heading },
-        make("h2", { id: heading }, words[`status_${status}`], count),
-        nothing,
-        cards,
-      ));
-    }
-    this.element.append(all);
-    setInterval(() => this.#tick(), 20_000);
+    this.#bell = bell;
+    this.#steps = new Steps(orders, () => this.update());
+    this.#pause = new Pause(member, (settings) => this.takeSettings(settings));
+    this.element.append(
+      make(
+        "div.tools",
+        null,
+        make("div.piles", { role: "group", "aria-label": words.orders }, ...this.#tabs),
+        make("search.find", null, this.#search),
+        may(member, "till") && button(words.counterOrder, () => this.#takeOrder(), "main"),
+        this.#pause.element,
+      ),
+      waitingOrders(bills),
+      make("div.overview", null, this.#tally, this.#unfold, this.#wall.beyond),
+      make("section", null, this.#heading, this.#nothing, this.#wall.element),
+    );
+    setInterval(() => this.update(), beat);
     bills.listen(() => this.update());
     this.update();
   }
 
-  update() {
-    for (const [status, column] of this.#columns) {
-      const some = this.orders.in(status).filter((order) => !this.#search || searchText(order).includes(this.#search));
-      // The kitchen begins with the oldest. Of those that are served the last one counts.
-      some.sort((a, b) => status === "delivered" ? b.updatedAt - a.updatedAt : a.createdAt - b.createdAt);
-      write(column.count, some.length > 0 ? `${some.length}` : "");
-      column.nothing.hidden = some.length > 0;
-      list(
-        column.list,
-        some,
-        ({ id }) => id,
-        () => {
-          const card = new Card({
-            forward: (order) => this.#move(order, /** @type {PlacedStatus} */ (after[order.status])),
-            back: (order) => this.#move(order, previous(order), true),
-            more: async (order) => (await import("./details.js")).show(order, this),
-          });
-          this.#cards.set(card.element, card);
-          return card.element;
-        },
-        (element, order) => this.#cards.get(element)?.show(order),
-      );
-      // A bill changes without its order.
-      for (const [index, order] of some.entries()) {
-        this.#cards.get(column.list.children[index])?.pay(this.bills.of(order));
-        this.#showTap(column.list.children[index], order);
-      }
-    }
+  /** How long cooking and delivering take. */
+  get pace() {
+    return this.#settings.service ?? defaultService;
   }
 
-  /**
-   * Marks a card until its order changes. Cooks look away after a tap, and would miss a message that goes by itself.
-   *
-   * @param {Element} card
-   * @param {PlacedOrder} order
-   */
-  #showTap(card, { id, version }) {
-    if (this.#taps.get(id)?.version !== version) this.#taps.delete(id);
-    const tap = this.#taps.get(id);
-    card.ariaBusy = tap && !tap.text ? "true" : null;
-    const mark = card.querySelector(".lost");
-    if (!tap?.text) mark?.remove();
-    else if (!mark) card.append(make("p.warning.lost", null, tap.text));
-  }
-
-  /** @param {PlacedOrder} order */
-  cancel = (order) => this.#move(order, "cancelled");
-
-  /**
-   * @param {PlacedOrder} order
-   * @param {PlacedStatus} status
-   * @param {boolean} [takeBack]
-   */
-  async #move(order, status, takeBack = false) {
-    const { id, version } = order;
-    // A second tap would be taken for somebody else's change.
-    if (this.#taps.has(id) && !this.#taps.get(id)?.text) return;
-    this.#taps.set(id, { version });
+  /** @param {Settings} settings The restaurant's. */
+  takeSettings(settings) {
+    if (settings.version < this.#settings.version) return;
+    this.#settings = settings;
     this.update();
-    try {
-      const isMoved = await this.orders.move(order, status, takeBack);
-      this.#taps.delete(id);
-      if (!isMoved) return say(words.changedElsewhere(nameOf(order)));
-    } catch (error) {
-      if (error instanceof Refused && error.code === "forbidden") {
-        this.#taps.delete(id);
-        return say(words.tillCancels);
-      }
-      const isUnsent = error instanceof Unanswered && !error.isLate;
-      this.#taps.set(id, { version, text: error instanceof Refused ? words.refusedDish : words.tapLost });
-      return say(isUnsent ? words.nothingChanged : reason(error));
-    } finally {
-      this.update();
+  }
+
+  update() {
+    const now = Date.now();
+    const all = [...this.orders.all.values()].sort((a, b) => startOf(a) - startOf(b));
+    const surprises = new Set(all.map((order) => this.#surprise(order, now)).filter((key) => key !== undefined));
+    const { open = [], later = [], ended = [] } = Object.groupBy(all, (order) => this.#pileOf(order, now));
+    ended.sort((a, b) => movedAt(b) - movedAt(a));
+    const isRinging = open.some((order) => isCalling(order, now));
+    this.#bell.ring("order", isRinging);
+    if ([...surprises].some((key) => !this.#heard.has(key))) this.#bell.warn();
+    this.#heard = surprises;
+
+    const search = this.#search.value.trim().toLocaleLowerCase();
+    const counts = { open: open.length, later: later.length, ended: 0 };
+    const calls = { open: isRinging || surprises.size > 0, later: later.some(({ status }) => status === "pending") };
+    for (const [index, pile] of piles.entries()) {
+      const tab = this.#tabs[index];
+      tab.ariaPressed = `${!search && pile === this.#pile}`;
+      tab.classList.toggle("calling", pile !== "ended" && calls[pile]);
+      refill(tab, [
+        make("span", null, words[`pile_${pile}`]),
+        counts[pile] > 0 && make("span.count", null, counts[pile]),
+      ]);
     }
-    const moved = this.orders.all.get(order.id);
-    say(
-      words.moved(nameOf(order), words[`status_${status}`]),
-      !takeBack && moved ? { label: words.undo, act: () => this.#move(moved, order.status, true) } : undefined,
+    write(this.#heading, search ? words.orders : words[`pile_${this.#pile}`]);
+    this.#pause.show(this.#settings.pausedUntil);
+    refill(
+      this.#tally,
+      stillToMake(this.#pile === "later" && !search ? later : open)
+        .map(({ name, count }) => make("li", null, make("b", null, count), ` ${name}`)),
+    );
+    this.#showCards(
+      search
+        ? [...open, ...later, ...ended].filter((order) => searchText(order).includes(search))
+        : { open, later, ended }[this.#pile],
+      now,
     );
   }
 
-  #tick() {
-    for (const { list } of this.#columns.values()) {
-      for (const element of list.children) this.#cards.get(element)?.tick();
+  /** @param {PlacedOrder[]} some @param {number} now */
+  #showCards(some, now) {
+    this.#nothing.hidden = some.length > 0;
+    const create = (/** @type {PlacedOrder} */ order) => {
+      const card = new Card(order, this.#actions);
+      this.#cards.set(card.element, card);
+      this.#wall.measure(card.element);
+      return card.element;
+    };
+    list(this.#wall.element, some, ({ id }) => id, create, () => {});
+    const sittings = Map.groupBy(this.orders.all.values(), ({ sittingId }) => sittingId);
+    for (const [index, element] of [...this.#wall.element.children].entries()) {
+      const order = some[index];
+      this.#cards.get(element)?.show(order, {
+        now,
+        pace: this.pace,
+        bill: this.bills.of(order),
+        rounds: order.sittingId && sittings.get(order.sittingId) || [],
+        isSurprise: this.#surprise(order, now) !== undefined,
+        tap: this.#steps.tapOn(order),
+      });
     }
+    this.#wall.look();
+  }
+
+  /** @param {PlacedOrder} order @param {number} now @returns {Pile} */
+  #pileOf(order, now) {
+    if (isLater(order, now)) return "later";
+    return hasEnded(order) && !this.#surprise(order, now) ? "ended" : "open";
+  }
+
+  /** A name for a change or a cancellation, unless it was acknowledged here. @param {PlacedOrder} order @param {number} now */
+  #surprise(order, now) {
+    const time = surpriseOf(order, now);
+    const key = `${order.id} ${time}`;
+    return time && !this.#seen.has(key) ? key : undefined;
+  }
+
+  /** @param {Pile} pile */
+  #turnTo(pile) {
+    this.#pile = pile;
+    this.#search.value = "";
+    this.update();
+  }
+
+  async #takeOrder() {
+    const order = await (await loaded(import("../parts/new-order.js")))?.newOrder(this.member);
+    if (!order) return;
+    this.orders.take(order);
+    this.#turnTo(this.#pileOf(order, Date.now()));
+  }
+
+  /** @type {CardActions} */
+  #actions = {
+    forward: (order) => this.#steps.move(order, /** @type {Status} */ (after[order.status])),
+    back: (order) => this.moveBack(order),
+    more: async (order) => (await loaded(import("./details.js")))?.show(order, this),
+    delay: (order, minutes) => this.delay(order, minutes),
+    acknowledge: (order) => this.acknowledge(order),
+    tick: (order, index, isDone) => this.#steps.tick(order, index, isDone),
+  };
+
+  /** @param {PlacedOrder} order */
+  acknowledge(order) {
+    const key = this.#surprise(order, Date.now());
+    if (!key) return;
+    this.#seen = new Set([...this.#seen, key].slice(-200));
+    readStorage(() => localStorage.setItem(storageKey, JSON.stringify([...this.#seen])));
+    this.update();
+  }
+
+  /** @param {PlacedOrder} order @param {number} minutes */
+  delay(order, minutes) {
+    return this.#steps.delay(order, minutes, this.pace);
+  }
+
+  /** @param {PlacedOrder} order */
+  async moveBack(order) {
+    const moved = await this.#steps.move(order, previous(order), { takeBack: true });
+    if (moved) this.#turnTo(this.#pileOf(moved, Date.now()));
+  }
+
+  /** @param {PlacedOrder} order @param {string} reason May be empty. */
+  async cancel(order, reason) {
+    const moved = await this.#steps.move(order, "cancelled", { reason: reason || undefined });
+    if (moved) this.acknowledge(moved);
   }
 }

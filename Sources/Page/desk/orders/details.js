@@ -1,23 +1,39 @@
-import { button, make } from "../../shared/dom.js";
-import { reason, Refused } from "../../shared/http.js";
-import { say, sheet } from "../../shared/sheet.js";
-import { dayAndTime } from "../../shared/text.js";
+import { addressText } from "../../shared/address.js";
+import { button, make, write } from "../../shared/dom.js";
+import { reason } from "../../shared/http.js";
+import { loaded, say, sheet } from "../../shared/sheet.js";
+import { dayAndTime, dialled } from "../../shared/text.js";
 import { ask, may } from "../data/api.js";
+import { when } from "../data/bill-facts.js";
 import { addressOf, pathOf } from "../data/customers.js";
 import { nameOf, phoneOf } from "../data/orders.js";
+import { estimateOf, hasEnded, isUnfinished } from "../data/schedule.js";
 import { words } from "../data/words.js";
 import { billPart } from "../parts/bill-shares.js";
-import { billLink, moneyBack } from "../parts/bill-sheet.js";
-import { dishesByPerson, place } from "../parts/card.js";
-import { confirm } from "../parts/confirm.js";
+import { billLink } from "../parts/bill-sheet.js";
+import { askReason } from "../parts/cancel-order.js";
+import { dishLine } from "../parts/dish-line.js";
+import { place, step } from "./card.js";
 
 /**
+ * @import { Line } from "../../client/placed.js"
  * @import { Member } from "../data/api.js"
  * @import { Bills } from "../data/bills.js"
- * @import { PlacedOrder } from "../data/orders.js"
+ * @import { Orders, PlacedOrder } from "../data/orders.js"
+ * @import { Pace } from "../data/schedule.js"
  */
 
-/** @typedef {{ member: Member, bills: Bills, cancel: (order: PlacedOrder) => void }} Board */
+/**
+ * @typedef {object} Board
+ * @property {Member} member
+ * @property {Orders} orders
+ * @property {Bills} bills
+ * @property {Pace} pace
+ * @property {(order: PlacedOrder, minutes: number) => Promise<void>} delay
+ * @property {(order: PlacedOrder) => void} acknowledge
+ * @property {(order: PlacedOrder) => void} moveBack
+ * @property {(order: PlacedOrder, reason: string) => void} cancel
+ */
 
 /**
  * Shows an order with everything that can be done with it.
@@ -26,58 +42,109 @@ import { confirm } from "../parts/confirm.js";
  * @param {Board} board
  */
 export async function show(order, board) {
-  const isOpen = !["ready", "delivered", "cancelled"].includes(order.status);
-  const phone = may(board.member, "till") ? phoneOf(order) : undefined;
-  /** @param {"ticket" | "labels" | "bill"} kind */
-  const print = async (kind) => (await import("../parts/paper.js")).print(kind, order, board.bills.of(order));
   const bill = board.bills.of(order);
   const payments = bill && billPart(bill.orderId, board.bills);
-  await sheet(`${nameOf(order)} ${order.customerName ?? ""}`, (close) => [
-    make("p.hint", null, `${place(order)} · ${dayAndTime(order.createdAt)}`),
-    payments?.element,
-    make("div.bag", null, ...dishesByPerson(order, "h3")),
-    phone && reach(phone),
-    make(
-      "div.ways",
-      null,
-      button(words.printTicket, () => print("ticket")),
-      button(words.printLabels, () => print("labels")),
-      button(words.printBill, () => print("bill")),
-      bill && billLink(bill.orderId, close),
-    ),
-    isOpen && button(words.cancelOrder, () => {
+  /** @param {"ticket" | "labels" | "bill"} kind */
+  const print = async (kind) =>
+    (await import("../parts/paper.js")).print(kind, board.orders.present(order), board.bills.of(order));
+  const facts = [
+    place(order),
+    order.round && words.roundNumber(order.round),
+    dayAndTime(order.createdAt),
+    order.wantedAt && words.wantedFor(when(order.wantedAt)),
+  ];
+  await sheet(`${nameOf(order)} ${order.contact?.name ?? order.customerName ?? ""}`, (close) => {
+    /** @param {() => unknown} deed */
+    const closing = (deed) => () => {
       close();
-      cancel(order, board).catch((error) => say(reason(error)));
-    }, "danger"),
-  ]);
+      deed();
+    };
+    /** @param {Line} line */
+    const change = (line) => closing(() => changeLine(order, order.items.indexOf(line), board));
+    return [
+      make("p.hint", null, facts.filter(Boolean).join(" · ")),
+      order.status === "cancelled" &&
+      make("p.warning", null, [words.status_cancelled, order.reason].filter(Boolean).join(": ")),
+      payments?.element,
+      dishes(order, order.status === "cancelled" ? undefined : change),
+      !hasEnded(order) && estimate(order, board),
+      reach(order, board.member),
+      make(
+        "div.ways",
+        null,
+        button(words.printTicket, () => print("ticket")),
+        button(words.printLabels, () => print("labels")),
+        may(board.member, "till") && button(words.printBill, () => print("bill")),
+        bill && billLink(bill.orderId, close),
+      ),
+      make(
+        "div.ways",
+        null,
+        order.status !== "pending" && button(words.back, closing(() => board.moveBack(order))),
+        isUnfinished(order) && button(words.cancelOrder, closing(() => cancel(order, board)), "danger"),
+      ),
+    ];
+  });
   payments?.end();
 }
 
-/** Asks, with what goes back to the guests, and cancels. @param {PlacedOrder} order @param {Board} board */
-async function cancel(order, board) {
-  const { bills, member } = board;
-  const id = order.collaborativeOrderId;
-  // The desk has only the newest bills.
-  if (id && may(member, "till") && !bills.get(id) && (bills.hasMore("open") || bills.hasMore("settled"))) {
-    await bills.read(id).catch((error) => {
-      if (!(error instanceof Refused) || error.code !== "bill_not_found") throw error;
-    });
-  }
-  const lines = [words.sureToCancel, moneyBack(bills.of(order), order)];
-  if (await confirm(words.cancelOrder, lines, words.cancelOrder)) board.cancel(order);
+/** Who gets what. @param {PlacedOrder} order @param {(line: Line) => () => void} [change] */
+function dishes(order, change) {
+  /** @param {Line} line */
+  const row = (line) => {
+    const row = dishLine(line);
+    if (change) row.append(button([words.changeDish, make("span.unseen", null, line.dishName)], change(line), "quiet"));
+    return row;
+  };
+  const bags = [...Map.groupBy(order.items, ({ addedBy }) => addedBy)].map(([name, items], _, { length }) =>
+    make("section", null, length > 1 && make("h3", null, name ?? words.forAll), make("ul", null, ...items.map(row)))
+  );
+  return make("div.bag.changeable", null, ...bags);
 }
 
-/** How to reach a customer. The address is read when it is needed. @param {string} phone */
-function reach(phone) {
-  const place = make(
-    "dl.customer",
+/** The time that guests see. @param {PlacedOrder} order @param {Board} board */
+function estimate(order, board) {
+  const time = make("b");
+  const update = () => write(time, when(estimateOf(board.orders.present(order), board.pace)));
+  /** @param {number} minutes */
+  const move = (minutes) => button(words.moreMinutes(minutes), () => board.delay(order, minutes).then(update));
+  update();
+  return make(
+    "div.expected",
     null,
-    make("dt", null, words.phone),
-    make("dd", null, make("a", { href: `tel:${phone}` }, phone)),
+    make("p", null, `${words.expected} `, time),
+    move(-step),
+    move(step),
+    move(3 * step),
   );
-  ask(pathOf({ phone })).then((customer) => {
-    const address = addressOf(customer);
-    if (address) place.append(make("dt", null, words.address), make("dd", null, address));
-  }).catch((error) => say(reason(error)));
-  return place;
+}
+
+/** @param {PlacedOrder} order @param {number} index @param {Board} board */
+async function changeLine(order, index, board) {
+  const changed = await (await loaded(import("../parts/change-line.js")))?.changeLine(order, index);
+  if (!changed) return;
+  board.acknowledge(changed);
+  board.orders.take(changed);
+}
+
+/** @param {PlacedOrder} order @param {Board} board */
+async function cancel(order, board) {
+  const reason = await askReason(order);
+  if (reason !== undefined) board.cancel(order, reason);
+}
+
+/** How to reach the guests. An order without a contact has its customer's address. @param {PlacedOrder} order @param {Member} member */
+function reach(order, member) {
+  const { contact } = order;
+  const phone = phoneOf(order);
+  const rows = make("dl.customer");
+  /** @param {string} name @param {Node | string | undefined} value */
+  const add = (name, value) => value && rows.append(make("dt", null, name), make("dd", null, value));
+  add(words.phone, phone && make("a", { href: `tel:${dialled(phone)}` }, phone));
+  add(words.address, addressText(contact?.deliveryAddress));
+  add(words.noteOfContact, contact?.note);
+  if (phone && !contact && may(member, "till")) {
+    ask(pathOf({ phone })).then((customer) => add(words.address, addressOf(customer)), (error) => say(reason(error)));
+  }
+  return rows.childElementCount > 0 && rows;
 }

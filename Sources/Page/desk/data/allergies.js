@@ -1,0 +1,44 @@
+/**
+ * Which of the guests' notes the kitchen must take for an allergy. A false alarm costs a second look, so a note that
+ * asks to leave out a common allergen counts, too. English, Hindi, and Hindi in Latin letters.
+ *
+ * @module
+ */
+
+/** @import { Placed } from "../../client/placed.js" */
+
+const illness = /\b[ae]l+[ae]r[gj]|allerg|anaph[yi]la|epi.?pen|intoleran|co?eliac|(ल|ले)(र्|र)ज|सीलिएक/;
+
+const allergen = new RegExp(
+  [
+    /\b(pea|ground|wal|hazel|tree.?)?nuts?\b|cashew|almond|pista|sesame|gluten|wheat|lactose|dairy|\bsoya?\b/,
+    /shellfish|seafood|prawn|shrimp|\bm[ou]+n?g.?(ph|f)al|\bkaju\b|\bbadam\b/,
+    /म[ूु][ंँ]?ग ?फ\u093c?ली|काजू|बादाम|अखरोट|पिस्ता|नट्स|मेव[ाे]|(^|\s)तिल|ग्लूट[ेन]|गेहू|लैक्टोज|सोया|झींग/,
+  ].map(({ source }) => source).join("|"),
+);
+
+const refusal =
+  /\b(no|not|non|without|free|avoid|never|skip|cannot|nahin?|bina|mat)\b|\b(do|ca)n['’]?t\b|नही|बिना|बगैर|फ्री|(^|\s)(मत|न|ना)(\s|$)/;
+
+/** @param {string} [note] */
+export function isAllergy(note = "") {
+  const text = note.normalize("NFC").toLowerCase();
+  return illness.test(text) || allergen.test(text) && refusal.test(text);
+}
+
+/**
+ * Allergies that hold for an order, but stand on none of its lines: they were told with a dish that has been replaced,
+ * to the rider, or in another round at the table.
+ *
+ * @param {Pick<Placed, "items" | "changes" | "contact">} order
+ * @param {Pick<Placed, "items" | "changes">[]} rounds
+ * @returns {{ note: string, name?: string }[]}
+ */
+export function otherAllergies(order, rounds) {
+  const known = new Set(order.items.map(({ customization }) => customization));
+  return [order, ...rounds]
+    .flatMap(({ items, changes = [] }) => [...items, ...changes.map(({ before }) => before)])
+    .map(({ customization = "", addedBy }) => ({ note: customization, name: addedBy }))
+    .concat({ note: order.contact?.note ?? "", name: undefined })
+    .filter(({ note }) => isAllergy(note) && !known.has(note) && known.add(note));
+}
