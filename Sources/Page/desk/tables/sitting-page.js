@@ -87,7 +87,7 @@ export function sittingPage(id, { bills, orders, sittings }) {
       await print("bill", await ask(`/orders/${encodeURIComponent(first)}`), bills.get(id));
     }));
   const free = button(words.sitting.clear, () => clear(sittings.get(id)?.table ?? "", sittings));
-  const paying = make("section.paying", null, part.element, shares, make("div.ways", null, split, ledger));
+  const paying = make("section.paying", null, split, part.element, shares, ledger);
   const content = make("div.columns", { hidden: true }, paying, make("section", null, rounds, sums));
   paper.hidden = free.hidden = true;
 

@@ -21,6 +21,9 @@ import { readCodes, showCodes } from "./table-codes.js";
 
 /** @typedef {{ bills: Bills, orders: Orders, sittings: Sittings }} Known */
 
+/** How long an unpaid bill is listed here, in milliseconds. It stays among the open ones of Payments. */
+const recent = 24 * 3_600_000;
+
 /** All tables, or one sitting. @param {Member} member @param {Known} known @returns {View} */
 export function open(member, known) {
   const floor = new Floor(member, known);
@@ -100,7 +103,9 @@ class Floor {
     });
 
     const seated = new Set(sittings.open.map(({ id }) => id));
-    const left = bills.in("open").filter(({ sittingId }) => sittingId && !seated.has(sittingId));
+    const left = bills.in("open").filter(({ sittingId, updatedAt }) =>
+      sittingId && !seated.has(sittingId) && updatedAt > Date.now() - recent
+    );
     this.#unpaid.hidden = left.length === 0;
     const row = (/** @type {typeof left[0]} */ { orderId }) =>
       make("li", null, make("a", { href: `#tables/${orderId}` }));
@@ -138,7 +143,8 @@ function taken({ id, table, status, openedAt, rounds, people, total, owed = tota
     rounds.length === 0 ? make("span", null, say.nothingYet) : [
       make("span.sum", null, money(total, currency)),
       owed < total && make("span", null, words.missing(money(owed, currency))),
-      make("span", null, `${say.rounds(rounds.length)} · ${words.people(people.length)}`),
+      make("span", null, say.rounds(rounds.length)),
+      make("span", null, words.people(people.length)),
     ],
     make("time", null, say.since(clock(openedAt))),
   );
