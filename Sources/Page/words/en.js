@@ -429,8 +429,8 @@ export default {
   elseCancelled: "If anything is unpaid after that, the order is cancelled and all payments are refunded.",
   payHere: "You pay after the order is placed.",
   nearlyPlaced: "Almost done",
-  nowPayAlone: "Order confirmed. You can pay now.",
-  nowPay: "Order confirmed. Now everyone pays their share.",
+  nowPayAlone: "Almost done. You can pay now.",
+  nowPay: "Almost done. Now everyone pays their share.",
   /** @param {string} amount */
   pay: (amount) => `Pay ${amount}`,
   payOtherwise: "Pay another way",
