@@ -55,7 +55,7 @@ export function hostNews(session) {
     if (takeOver.hidden) timer = setTimeout(draw, Math.min(10_000, (place.hidden ? shownAt : takeOverAt) - now));
     // The reader may be far down in the menu, or in the cart.
     else if (!wasOffered && (scrollY > place.offsetTop || document.body.classList.contains("cart-open"))) {
-      say(words.hostAway(hostName(), clock(since)), { label: words.takeOver, act: () => room.takeOver() });
+      say(words.hostAway(hostName(), clock(since)), { label: words.takeOverShort, act: () => room.takeOver() });
     }
   }
 

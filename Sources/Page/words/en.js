@@ -262,6 +262,7 @@ export default {
   takeOverIn: (minutes) => `You can take over in ${minutes} min.`,
   takeOverNow: "Take over to place the order.",
   takeOver: "Take over as host",
+  takeOverShort: "Take over",
   youAreHost: "You are the host now",
   /** @param {string} name */
   isHostNow: (name) => `${name} is the host now`,

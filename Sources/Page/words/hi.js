@@ -162,6 +162,7 @@ export default {
   takeOverIn: (minutes) => `${minutes} मिनट बाद आप होस्ट बन सकते हैं।`,
   takeOverNow: "ऑर्डर करने के लिए होस्ट बनें।",
   takeOver: "होस्ट बनें",
+  takeOverShort: "होस्ट बनें",
   youAreHost: "अब आप होस्ट हैं",
   isHostNow: (name) => `अब ${name} होस्ट हैं`,
   tookOver: (name) => `आप ऑफ़लाइन थे, इसलिए अब ${name} होस्ट हैं।`,
