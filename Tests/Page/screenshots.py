@@ -34,7 +34,7 @@ def take(browser: Browser, server: Server, folder: Path, name: str, width: int, 
     for number, view in enumerate(views(page, server), 1):
         settle(page)
         path = folder / f"{name}-{width}-{scheme}-{language}-{number:02}-{view}.png"
-        page.screenshot(path=path, full_page=view in ["receipt", "paying", "settings"])
+        page.screenshot(path=path, full_page=view in ["receipt", "paying", "settings", "ordering"])
     context.close()
 
 

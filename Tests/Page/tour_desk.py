@@ -194,6 +194,11 @@ def desk_tour(page: Page, server: Server) -> Iterator[str]:
     page.locator("[data-view=settings]").click()
     page.locator(".parts").wait_for()
     yield "settings"
+    area = {"pincodes": ["560001", "560002"], "fee": 40, "minimum": 400}
+    server.ask("PATCH", f"{BASE}/settings", {"service": {"orderTypes": ["delivery"], "deliveryAreas": [area]}})
+    page.locator(".settings .choice button").nth(1).click()
+    page.locator(".service .rate").wait_for()
+    yield "ordering"
     press("payments")
     page.locator(".pay-ways").wait_for()
     yield "paying"

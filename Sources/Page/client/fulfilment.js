@@ -93,8 +93,7 @@ export const fulfilment = (send) => send("/fulfilment");
  * @param {{ orderType: OrderType, wantedAt?: number, contact?: Contact, keepsContact?: boolean }} wanted
  * @returns {Promise<Fulfilment>}
  */
-export const setFulfilment = (send, wanted) =>
-  send("/fulfilment", { method: "PUT", body: wanted });
+export const setFulfilment = (send, wanted) => send("/fulfilment", { method: "PUT", body: wanted });
 
 /**
  * The host keeps the order's quarter of an hour for three minutes. Call it just before `finalize`.
@@ -104,8 +103,7 @@ export const setFulfilment = (send, wanted) =>
  * @param {Send} send Below the room.
  * @returns {Promise<{ expectedAt: number }>}
  */
-export const holdTime = (send) =>
-  send("/fulfilment/hold", { method: "POST", body: {} });
+export const holdTime = (send) => send("/fulfilment/hold", { method: "POST", body: {} });
 
 /**
  * Stops taking orders, except at tables and by staff.
@@ -114,8 +112,7 @@ export const holdTime = (send) =>
  * @param {number} minutes From 1 to 1440.
  * @returns {Promise<{ pausedUntil?: number, version: number }>} The restaurant's settings.
  */
-export const pauseOrders = (send, minutes) =>
-  send("/pause", { method: "PUT", body: { minutes } });
+export const pauseOrders = (send, minutes) => send("/pause", { method: "PUT", body: { minutes } });
 
 /** @param {Send} send Below the tenant. @returns {Promise<{ pausedUntil?: number, version: number }>} The settings. */
 export const resumeOrders = (send) => send("/pause", { method: "DELETE" });

@@ -87,7 +87,7 @@ def test_a_refusal_that_stays_ends_saving(manager, meera):
     manager.route(f"**{SETTINGS}", refuse)
     manager.get_by_label("Phone").fill("080 2")
     save(manager)
-    expect(manager.get_by_role("alert").filter(has_text="Somebody else has just changed this")).to_be_in_viewport()
+    expect(manager.get_by_role("alert").filter(has_text="Someone else has just changed this")).to_be_in_viewport()
 
 
 def test_two_managers_do_not_overwrite_each_other(desk, meera, manager):

@@ -32,6 +32,10 @@ export function textField(name, label, properties = {}, tag = "input") {
   };
 }
 
+/** @param {HTMLInputElement} input @param {string} title @param {string} hint */
+const option = (input, title, hint) =>
+  make("label.option", null, input, make("span", null, make("b", null, title), make("small", null, hint)));
+
 /**
  * One of a few, each with a sentence about what it means.
  *
@@ -47,9 +51,7 @@ export function radioField(name, label, options, first) {
     for (const input of inputs) input.checked = input.value === value;
   };
   set(first);
-  const rows = Object.values(options).map(({ title, hint }, index) =>
-    make("label.option", null, inputs[index], make("span", null, make("b", null, title), make("small", null, hint)))
-  );
+  const rows = Object.values(options).map(({ title, hint }, index) => option(inputs[index], title, hint));
   return {
     name,
     label,
@@ -58,6 +60,12 @@ export function radioField(name, label, options, first) {
     set,
     clean: (value) => value ?? first,
   };
+}
+
+/** Something that is on or off, with a sentence about what it means. @param {string} title @param {string} hint */
+export function checkOption(title, hint) {
+  const input = make("input", { type: "checkbox" });
+  return { input, element: option(input, title, hint) };
 }
 
 /**
@@ -86,7 +94,7 @@ export function rowList(create, label, next) {
     return row.element;
   };
   const onclick = () => {
-    append(next(read())).querySelector("input")?.focus();
+    append(next(read())).querySelector(/** @type {"input"} */ ("input, textarea"))?.focus();
     changed(list);
   };
   const add = button([icon("plus"), label], onclick);

@@ -105,10 +105,10 @@ export class RecordForm {
    * Shows a message: below its field, or else in the bar, which is always on the screen, or else above the form.
    *
    * @param {string} text
-   * @param {Field} [field]
+   * @param {Element} [field]
    */
   #tell(text, field) {
-    if (field) field.element.after(this.#trouble);
+    if (field) field.after(this.#trouble);
     else if (this.#changed.length > 0) this.#bar.prepend(this.#trouble);
     else this.parts.before(this.#trouble);
     write(this.#trouble, text);
@@ -123,7 +123,10 @@ export class RecordForm {
     if (!field?.element.offsetParent) return this.#tell(reason(error, field?.label));
     const input = refusedInput(field.element, error);
     (input ?? field.element.querySelector("input"))?.focus({ preventScroll: true });
-    this.#tell(reason(error, labelOf(input) ?? field.label), field);
+    this.#tell(
+      reason(error, labelOf(input) ?? field.label),
+      input?.closest(".rows > *") ?? input?.closest("label") ?? field.element,
+    );
   }
 
   /** @returns {Promise<boolean>} Whether everything is saved. */

@@ -1,8 +1,9 @@
+import { defaultService } from "../../client/fulfilment.js";
 import { icon, make } from "../../shared/dom.js";
 import { week } from "../../shared/hours.js";
 import { locale } from "../../shared/text.js";
 import { words } from "../data/words.js";
-import { rowList } from "../parts/fields.js";
+import { checkOption, rowList } from "../parts/fields.js";
 
 /**
  * @import { Hours } from "../../shared/hours.js"
@@ -70,5 +71,25 @@ export function hoursField() {
         opens: hours.opens,
         closes: hours.closes,
       })),
+  };
+}
+
+/**
+ * Whether orders are refused outside of the opening hours. It is saved with the rest of `service` as it was last read.
+ *
+ * @returns {Field & { input: HTMLInputElement }}
+ */
+export function refusingField() {
+  const { refusing, refusingHint } = words.serviceSettings;
+  const { input, element } = checkOption(refusing, refusingHint);
+  let stored = defaultService;
+  return {
+    name: "service",
+    label: refusing,
+    element,
+    input,
+    get: () => ({ ...stored, refusesWhileClosed: input.checked }),
+    set: (service) => input.checked = service.refusesWhileClosed,
+    clean: (service) => stored = service ?? defaultService,
   };
 }

@@ -2,7 +2,7 @@ import { opensApps } from "../../pay/upi.js";
 import { icon, make, write } from "../../shared/dom.js";
 import { restaurant } from "../data/api.js";
 import { words } from "../data/words.js";
-import { changed, textField } from "../parts/fields.js";
+import { changed, checkOption, textField } from "../parts/fields.js";
 
 /**
  * @import { Way } from "../../shared/restaurant.js"
@@ -24,7 +24,7 @@ export function waysField(details) {
   const rows = new Map(all.map((way) => {
     const field = details.find(({ name }) => name === way);
     const detail = field && make("fieldset", null, field.element);
-    const input = make("input", { type: "checkbox" });
+    const { input, element: choice } = checkOption(words.ways[way].title, words.ways[way].hint);
     const earlier = make("button.round", {
       type: "button",
       "aria-label": words.showEarlier(words.ways[way].title),
@@ -36,18 +36,7 @@ export function waysField(details) {
         changed(element);
       },
     }, icon("more"));
-    const row = make(
-      "li",
-      null,
-      make(
-        "label.option",
-        null,
-        input,
-        make("span", null, make("b", null, words.ways[way].title), make("small", null, words.ways[way].hint)),
-      ),
-      earlier,
-      detail,
-    );
+    const row = make("li", null, choice, earlier, detail);
     return [way, { row, input, earlier, detail }];
   }));
   /** Shows the order, and what the chosen ways need. */

@@ -6,10 +6,10 @@ import { words } from "../data/words.js";
 import { radioField, textField } from "../parts/fields.js";
 import { RecordForm, section } from "../parts/record-form.js";
 import { chargesRecord } from "./charges.js";
-import { hoursField } from "./hours.js";
+import { hoursField, refusingField } from "./hours.js";
 import { invoicesField } from "./invoices.js";
 import { colourField, logoField, Preview } from "./look.js";
-import { zoneField } from "./zone.js";
+import { proposeZone, zoneField } from "./zone.js";
 
 /**
  * @import { Member } from "../data/api.js"
@@ -23,11 +23,18 @@ export function restaurantForm(member) {
   const phone = textField("phone", words.phone, { type: "tel", maxLength: 40 });
   const taxNumber = textField("taxNumber", words.taxNumber, { maxLength: 40 });
   const [logo, colour, preview] = [logoField(), colourField(), new Preview()];
-  const [zone, hours] = [zoneField(), hoursField()];
+  const [zone, hours, refusing] = [zoneField(), hoursField(), refusingField()];
+  hours.element.addEventListener("input", () => {
+    // It is proposed with the first hours, and goes with the last.
+    const hasHours = hours.get().length > 0;
+    if (refusing.element.hidden || !hasHours) refusing.input.checked = hasHours;
+    if (hasHours) proposeZone(zone);
+  });
+  refusing.element.addEventListener("input", () => proposeZone(zone));
   // Without accounts, everybody may order unless the restaurant says otherwise.
   const guests = radioField("guests", words.guests, words.guestRules, member.id ? "invited" : "anybody");
   const invoices = invoicesField();
-  const fields = [name, address, phone, taxNumber, invoices, logo, colour, hours, zone, guests];
+  const fields = [name, address, phone, taxNumber, invoices, logo, colour, hours, refusing, zone, guests];
   const settings = new SharedRecord(fields, { path: "/settings", method: "PATCH", read: () => ask("/settings") });
   const charges = chargesRecord();
   const noCharges = make("p.hint", { hidden: true });
@@ -57,7 +64,7 @@ export function restaurantForm(member) {
       "div",
       null,
       section(words.restaurant, name, address, phone, taxNumber),
-      section(words.openingHours, hours, zone),
+      section(words.openingHours, hours, refusing, zone),
       section(invoices.label, invoices),
     ),
     make(
@@ -70,7 +77,10 @@ export function restaurantForm(member) {
   );
   return new RecordForm([settings, charges], parts, {
     load: async () => [...await settings.load(), ...await loadCharges()],
-    changed: () => preview.show({ name: name.get(), logo: logo.get(), colour: colour.get() }),
+    changed: () => {
+      preview.show({ name: name.get(), logo: logo.get(), colour: colour.get() });
+      refusing.element.hidden = hours.get().length === 0;
+    },
     saved: (saved) => {
       if (saved.includes(name)) {
         document.title = restaurant.name = name.get();

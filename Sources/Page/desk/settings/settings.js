@@ -19,7 +19,7 @@ import { restaurantForm } from "./restaurant.js";
  */
 
 /**
- * The restaurant's settings, how it is paid, and its staff.
+ * The restaurant's settings, which orders it takes, how it is paid, and its staff.
  *
  * @param {Member} member
  * @returns {View}
@@ -27,6 +27,7 @@ import { restaurantForm } from "./restaurant.js";
 export function open(member) {
   /** @type {Record<string, () => Promise<Part | undefined>>} */
   const create = {
+    service: async () => (await loaded(import("./service.js")))?.serviceForm(member),
     payments: async () => (await loaded(import("./payments.js")))?.paymentsForm(),
     staff: async () => {
       const file = await loaded(import("./staff.js"));
@@ -38,7 +39,12 @@ export function open(member) {
   /** @type {Map<string, Part>} */
   const parts = new Map([["restaurant", shown]]);
   const mayLeave = async () => await shown.mayLeave?.() ?? true;
-  const names = { restaurant: words.restaurant, payments: words.payments, staff: words.staff };
+  const names = {
+    restaurant: words.restaurant,
+    service: words.serviceSettings.title,
+    payments: words.payments,
+    staff: words.staff,
+  };
   const element = make(
     "div.settings",
     null,

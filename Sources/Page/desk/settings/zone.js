@@ -25,6 +25,13 @@ function isKnown(timeZone) {
   }
 }
 
+const ofDevice = () => present.get(zoneNamed()) ?? zoneNamed();
+
+/** Chooses this device's zone if none is chosen, because the server has no other way to know it. @param {Field} zone */
+export function proposeZone(zone) {
+  if (!zone.get()) zone.set(ofDevice());
+}
+
 /** The restaurant's time zone, by place. @returns {Field} */
 export function zoneField() {
   const names = Intl.supportedValuesOf("timeZone").map((name) => present.get(name) ?? name);
@@ -32,7 +39,7 @@ export function zoneField() {
   const select = make(
     "select",
     { name: "timeZone" },
-    make("option", { value: "" }, words.zoneOfDevice(option(present.get(zoneNamed()) ?? zoneNamed()).text)),
+    make("option", { value: "" }, words.zoneOfDevice(option(ofDevice()).text)),
     ...[...areas].map(([label, names]) => make("optgroup", { label }, ...names.map(option))),
   );
   return {
