@@ -13,6 +13,9 @@ import { attempt, say } from "../shared/sheet.js";
 /** The refusals after which another time may work. */
 export const timeRefusals = new Set(["time_full", "time_unavailable", "restaurant_closed", "orders_paused"]);
 
+/** How long the server keeps an order's place. */
+const holdMillis = 3 * 60_000;
+
 /**
  * Keeps a plan and its order the same. The host's plan goes into the order as soon as there is one, and from then on
  * everybody's plan follows the order.
@@ -29,6 +32,7 @@ export class Following {
   /** Requests go one after the other, because each builds on the last. @type {Promise<unknown>} */
   #last = Promise.resolve();
   #isHosting = false;
+  #heldUntil = 0;
   #shown = "";
 
   /** @param {Plan} plan @param {Session} session */
@@ -54,6 +58,14 @@ export class Following {
     return this.#session.isHost;
   }
 
+  get isChosen() {
+    return this.#order?.fulfilment !== undefined;
+  }
+
+  get isHeld() {
+    return Date.now() < this.#heldUntil;
+  }
+
   get isComplete() {
     return this.#order?.fulfilment?.isComplete ?? this.#plan.orderType === "dine-in";
   }
@@ -73,10 +85,9 @@ export class Following {
     if (shown !== this.#shown) {
       this.#shown = shown;
       plan.applies = isOpen;
-      // An order without a fulfilment is eaten in, now.
-      if (order && (order.fulfilment || order.ownerId !== this.#session.me.id)) {
-        plan.orderType = order.fulfilment?.orderType ?? "dine-in";
-        plan.wantedAt = order.fulfilment?.wantedAt;
+      if (order?.fulfilment) {
+        plan.orderType = order.fulfilment.orderType;
+        plan.wantedAt = order.fulfilment.wantedAt;
       }
       plan.tell();
       plan.renew();
@@ -91,7 +102,7 @@ export class Following {
     const plan = this.#plan;
     const present = await fulfilment(this.#send);
     this.#learn(present);
-    if (this.#order?.fulfilment) return plan.tell();
+    if (this.isChosen) return plan.tell();
     // A circle's order may have been started with a type.
     const isGiven = present.orderType !== "dine-in" && plan.types.includes(present.orderType);
     /** @type {Change} */
@@ -125,6 +136,7 @@ export class Following {
       wantedAt: wantedAt ?? undefined,
       ...keepsContact ? { keepsContact } : { contact: this.#plan.contactFor(orderType, contact) },
     });
+    this.#heldUntil = 0;
     if (!keepsContact) this.isForeign = false;
     this.#learn(answer);
     await this.#hear(answer);
@@ -160,8 +172,10 @@ export class Following {
   hold() {
     return this.#inTurn(async () => {
       if (!this.#plan.applies || !this.#plan.hasRules) return;
-      if (!this.#order?.fulfilment && this.#plan.hasQuestions) await this.#set({});
+      if (!this.isChosen && this.#plan.hasQuestions) await this.#set({});
+      this.#heldUntil = 0;
       await holdTime(this.#send);
+      this.#heldUntil = Date.now() + holdMillis;
     });
   }
 

@@ -5,7 +5,7 @@
  */
 
 import { defaultService, times } from "../client/fulfilment.js";
-import { call } from "../shared/http.js";
+import { request } from "../shared/http.js";
 import { keepContact, ownContact } from "../shared/remembered.js";
 import { readStorage } from "../shared/text.js";
 
@@ -22,6 +22,8 @@ import { readStorage } from "../shared/text.js";
  * @typedef {object} PlanOfOrder
  * @property {boolean} exists
  * @property {boolean} isHost
+ * @property {boolean} isChosen Whether a host has said where and when.
+ * @property {boolean} isHeld Whether its time is kept for it.
  * @property {boolean} isComplete
  * @property {boolean} isForeign Whether an earlier host has entered the contact, which only they can see.
  * @property {boolean} isAtRisk Whether the deadline would fail to place it for lack of a contact.
@@ -90,8 +92,9 @@ export class Plan extends EventTarget {
   /** Why the order would be refused for its time. @returns {"closed" | "paused" | "full" | undefined} */
   get obstacle() {
     const time = this.times?.times.find(({ at }) => at === this.wantedAt);
-    if (time) return time.isFull ? "full" : undefined;
-    return this.times?.closure?.reason;
+    const reason = !time ? this.times?.closure?.reason : time.isFull ? "full" : undefined;
+    // The last place may be this order's own.
+    return reason === "full" && this.order?.isHeld ? undefined : reason;
   }
 
   /** The first free time from the wanted one on, or else the last before it. */
@@ -146,7 +149,8 @@ export class Plan extends EventTarget {
     const { orderType } = this;
     if (!this.applies || !this.hasRules) this.times = undefined;
     else {
-      const send = (/** @type {string} */ path) => call(`/v1/restaurants/${this.restaurant.tenant}${path}`, null);
+      /** The checkout waits for it. @param {string} path */
+      const send = (path) => request(`/v1/restaurants/${this.restaurant.tenant}${path}`, { method: "GET" }, 10_000);
       // Without an answer the last one stays. The time is checked when the order is placed.
       const found = await times(send, orderType).catch(() => this.times);
       if (orderType === this.orderType) this.times = found;

@@ -48,12 +48,13 @@ export class OrderPlan extends HTMLElement {
   #draw() {
     const plan = this.#plan;
     const { order, orderType, types, obstacle } = plan;
-    this.hidden = !plan.applies || !plan.hasQuestions && !obstacle;
-    if (this.hidden) return;
     const mayChange = !order?.exists || order.isHost;
+    const hasNews = plan.hasQuestions && (mayChange || order.isChosen);
+    this.hidden = !plan.applies || !hasNews && !obstacle;
+    if (this.hidden) return;
     this.#types.hidden = !mayChange || types.length === 1 && types[0] === orderType;
     this.#facts.hidden = !mayChange;
-    this.#told.hidden = mayChange;
+    this.#told.hidden = mayChange || !hasNews;
     this.#where.hidden = orderType === "dine-in";
     list(this.#choices, types, (type) => type, (type) => this.#choice(type), () => {});
     if (this.#changing === 0) {

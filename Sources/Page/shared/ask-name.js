@@ -1,4 +1,5 @@
 import { make } from "./dom.js";
+import { ownContact } from "./remembered.js";
 import { sheet } from "./sheet.js";
 import { words } from "./text.js";
 
@@ -11,6 +12,7 @@ export const askName = (isAlone) =>
     /** @type {HTMLInputElement} */
     const field = make("input", {
       name: "name",
+      value: ownContact()?.name?.split(" ")[0],
       "aria-label": words.yourName,
       autocomplete: "given-name",
       autocapitalize: "words",

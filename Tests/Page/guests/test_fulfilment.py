@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 import pytest
 from playwright.sync_api import expect
 
-from conftest import Person, check, press, until
+from conftest import Person, check, meet, press, until
 
 BASE = "/v1/tenants/inn"
 SERVICE = {
@@ -271,3 +271,24 @@ def test_a_round_at_a_table_has_no_question_no_split_and_no_rules_for_paying(inn
     expect(asha.page.locator("main > order-plan")).to_be_hidden()
     press(asha.page, "Send now")
     assert placed(inn)[0]["orderType"] == "dine-in"
+
+
+def test_a_place_that_is_held_is_not_taken_for_full(inn, guest):
+    inn.ask("PATCH", f"{BASE}/settings", {"service": {"ordersPerQuarter": 1}})
+    asha, ravi = guest("Asha"), guest("Ravi")
+    meet(inn, asha, ravi, ("Dal", "Tea"))
+    press(asha.page, "Checkout")
+    asha.page.get_by_role("button", name="Place order").wait_for()
+    holds = []
+    asha.page.route("**/hold*", lambda route: holds.append(route), times=1)
+    press(asha.page, "Place order")
+    until(lambda: asha.page.evaluate("true") and holds)
+    ravi.add("Dal")
+    expect(asha.cart.locator(".item")).to_have_count(3)
+    holds[0].continue_()
+    expect(asha.page.get_by_text("The cart has changed")).to_be_visible()
+    press(asha.page, "Go back")
+    press(asha.page, "Checkout")
+    expect(asha.page.locator("dialog .ways .main")).to_have_text("Place order")
+    press(asha.page, "Place order")
+    assert placed(inn)[0]["total"] == 520
