@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from playwright.sync_api import Page
 
 from conftest import ENTER, Server
+from tour_back import back_tour
 
 # People who have already joined the order.
 FRIENDS = """
@@ -154,6 +155,7 @@ def tour(page: Page, server: Server) -> Iterator[str]:
     page.locator("order-receipt h2").wait_for()
     page.locator(".toast").wait_for(state="detached")
     yield "receipt"
+    yield from back_tour(page, server, press)
 
     server.ask("PATCH", "/v1/tenants/~sample/payment-settings", PAYMENTS)
     page.goto(server.url)
@@ -189,5 +191,5 @@ def tour(page: Page, server: Server) -> Iterator[str]:
     yield from where_and_when(page, server)
 
     page.goto(introduce_customers(server)["Asha"])
-    page.locator(".history summary").click()
+    page.locator(".history summary").first.click()
     yield "own"

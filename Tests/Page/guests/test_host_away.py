@@ -41,7 +41,9 @@ def test_the_offer_goes_when_the_host_is_back_and_handing_over_is_no_news(serve,
     meet(server, asha, ravi)
     address = asha.page.url
     asha.wait_for_worker()
-    asha.page.goto("about:blank")
+    asha.page.goto(server.url)
+    # Without its copy of the order the page cannot resume, and must still say who it is.
+    asha.page.evaluate("room => localStorage.removeItem(`stonepot:order:${room}`)", address.split("/")[-1])
     expect(ravi.page.get_by_role("button", name="Take over as host")).to_be_visible()
     asha.page.goto(address)
     expect(ravi.page.locator(".host-news")).to_be_hidden()

@@ -1,0 +1,164 @@
+"""A week later: a browser has its orders and its people, and a phone number has nothing."""
+
+import itertools
+import re
+
+import pytest
+from playwright.sync_api import expect
+from test_notices import allow, pushes  # noqa: F401
+
+from conftest import Person, Server, check, meet, press, until
+from tour import introduce_customers, word
+
+ADMIN = "the operators' token of these tests"
+BASE = "/v1/tenants/~sample"
+CONTACT = {"name": "Asha", "phone": "9876543210", "deliveryAddress": {"street": "12 Hill Road", "pincode": "560001"}}
+
+
+@pytest.fixture
+def tokens(serve) -> Server:
+    server = serve("--auth", "token", "--token-secret", "s" * 32, "--admin-token", ADMIN)
+    server.ask("PUT", BASE, {"name": "Hill Kitchen", "guests": "anybody"}, ADMIN)
+    return server
+
+
+def place(host: Person) -> None:
+    press(host.page, word(host.page, "place"))
+    press(host.page, word(host.page, "orderNow"))
+    expect(host.page.locator("order-receipt")).to_be_visible()
+
+
+def save(one: Person, name: str) -> None:
+    press(one.page, "Save these people as a group")
+    one.page.locator(".sheet input[name=name]").fill(name)
+    press(one.page, "Save")
+    expect(one.page.get_by_text(f"Saved as {name}").first).to_be_visible()
+
+
+def test_a_family_is_one_tap_away(tokens, person):
+    asha, ravi = person("Asha"), person("Ravi")
+    meet(tokens, asha, ravi)
+    place(asha)
+    save(asha, "Family")
+
+    asha.page.goto(tokens.url)
+    expect(asha.page.locator(".again")).to_contain_text("Last order: Samosa")
+    check(asha.page)
+    expect(asha.page.get_by_role("link", name="Track order")).to_have_attribute("href", re.compile("/order/"))
+    press(asha.page, "Order with Family")
+    expect(asha.page).to_have_url(re.compile("/order/"))
+    asha.add("Palak Paneer")
+
+    ravi.page.goto(tokens.url)
+    expect(ravi.page.locator(".again")).to_contain_text("Ordering now")
+    press(ravi.page, "Join Family")
+    expect(ravi.page.locator("order-people li", has_text="Asha")).to_contain_text("Host")
+    ravi.add("Samosa")
+    expect(asha.cart).to_contain_text("Samosa")
+    place(asha)
+    # The same people are not saved twice.
+    expect(ravi.page.locator(".come-back")).to_contain_text("Saved as Family")
+
+    ravi.page.get_by_role("link", name="My orders").click()
+    expect(ravi.page.locator(".history > li")).to_have_count(2)
+    check(ravi.page)
+    ravi.page.locator(".history summary").last.click()
+    press(ravi.page, word(ravi.page, "mineAgain"))
+    expect(ravi.cart).to_contain_text("Dal Makhani")
+    expect(ravi.cart).not_to_contain_text("Samosa")
+
+
+def test_a_notification_leads_into_the_groups_order(serve, person, pushes):  # noqa: F811
+    server = serve("--webhook-private-addresses")
+    asha, ravi = person("Asha"), person("Ravi")
+    allow(ravi, pushes)
+    meet(server, asha, ravi)
+    place(asha)
+    save(asha, "Family")
+    ravi.page.goto(f"{server.url}/me")
+    press(ravi.page, word(ravi.page, "tellOfCircles"))
+    expect(ravi.page.get_by_role("button", name=word(ravi.page, "youAreTold"))).to_be_visible()
+
+    asha.page.goto(server.url)
+    press(asha.page, "Order with Family")
+    paths = (pushes.read(number)["path"] for number in itertools.count())
+    # The first order's notice may come before.
+    ravi.page.goto(server.url + next(path for path in paths if "circle=" in path))
+    expect(asha.page.locator("order-people")).to_contain_text("Ravi")
+
+
+def test_forgetting_leaves_the_group_and_nothing_in_the_browser(server, person):
+    asha, ravi = person("Asha"), person("Ravi")
+    meet(server, asha, ravi)
+    place(asha)
+    save(ravi, "Lunch")
+    ravi.page.goto(f"{server.url}/me")
+    ravi.page.evaluate("localStorage.setItem('stonepot:desk-muted', '1')")
+    press(ravi.page, "Forget me on this device")
+    check(ravi.page)
+    press(ravi.page, "Forget me")
+    expect(ravi.page.get_by_role("heading", name="My orders")).to_be_visible()
+    assert ravi.page.evaluate("Object.keys(localStorage)") == ["stonepot:desk-muted"]
+    expect(ravi.page.locator(".history > li")).to_have_count(0)
+
+    asha.page.goto(f"{server.url}/me")
+    expect(asha.page.locator(".circles")).to_contain_text(word(asha.page, "onlyYou"))
+
+
+def order_as_asha(server: Server, one: Person, dish: str, street: str) -> None:
+    """Orders delivery with Asha's phone number, which the browser then remembers."""
+    one.begin(server)
+    one.add(dish)
+    expect(one.cart).to_contain_text(dish)
+    one.page.evaluate(
+        """async (contact) => {
+          const load = (file) => import(new URL(file, document.querySelector("script").src));
+          const { entryTo, ofRoom } = await load("shared/entry.js");
+          const entry = entryTo(location.pathname.split("/").at(-1), "~sample");
+          await (await load("client/fulfilment.js")).setFulfilment(ofRoom(entry), { orderType: "delivery", contact });
+          (await load("shared/remembered.js")).keepContact(contact);
+          const { Room } = await load("client/stonepot.js");
+          await new Room(entry.roomUrl, { participant: { id: entry.participantId }, storage: null }).do("finalize");
+        }""",
+        {**CONTACT, "deliveryAddress": {**CONTACT["deliveryAddress"], "street": street}},
+    )
+    expect(one.page.locator("order-receipt")).to_be_visible()
+
+
+def test_a_stranger_who_types_her_number_sees_and_changes_nothing(tokens, person):
+    settings = {"timeZone": "Asia/Kolkata", "service": {"orderTypes": ["dine-in", "delivery"]}}
+    tokens.ask("PATCH", f"{BASE}/settings", settings, ADMIN)
+    asha, stranger = person("Asha"), person("Mallory")
+    order_as_asha(tokens, asha, "Samosa", "12 Hill Road")
+    order_as_asha(tokens, stranger, "Dal Makhani", "7 Other Lane")
+    until(lambda: len(tokens.ask("GET", f"{BASE}/orders?status=pending", None, ADMIN)["orders"]) == 2)
+
+    for one, seen, unseen in [
+        (asha, "Samosa.*12 Hill Road", "Dal|Other"),
+        (stranger, "Dal.*7 Other", "Samosa|Hill Road"),
+    ]:
+        for path, part in [("", ".again"), ("me", ".own")]:
+            one.page.goto(f"{tokens.url}/{path}")
+            expect(one.page.locator(part)).to_contain_text(re.compile(seen, re.DOTALL))
+            expect(one.page.locator(part)).not_to_contain_text(re.compile(unseen))
+    customer = str(tokens.ask("GET", f"{BASE}/customers/{CONTACT['phone']}", None, ADMIN))
+    assert "12 Hill Road" in customer
+    assert "Other" not in customer
+
+
+def test_a_customers_link_adds_to_the_same_view(server, person):
+    asha, ravi = person("Asha"), person("Ravi")
+    asha.page.goto(introduce_customers(server)["Asha"])
+    expect(asha.page.locator(".history > li")).to_have_count(1)
+    # The link has told the browser her name.
+    asha.page.goto(server.url)
+    press(asha.page, word(asha.page, "invite"))
+    ravi.follow(asha.page.locator(".link").inner_text(), "Dal Makhani")
+    press(asha.page, word(asha.page, "close"))
+    expect(asha.cart).to_contain_text("Dal Makhani")
+    place(asha)
+    save(asha, "Lunch")
+    asha.page.get_by_role("link", name="My orders").click()
+    # The new order is the customer's and the browser's, and is there once.
+    expect(asha.page.locator(".history > li")).to_have_count(2)
+    expect(asha.page.locator(".circles h4")).to_have_text(["Lunch", "Home"])
