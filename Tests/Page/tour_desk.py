@@ -12,6 +12,7 @@ from playwright.sync_api import Page
 from bills import SETTINGS, UPI, claim, finish
 from conftest import ENTER, Server
 from tour import FRIENDS, GUESTS
+from tour_tables import tables_tour
 
 MENU = Path(__file__).parents[2] / "Sources/Page/menu/sample.json"
 BASE = "/v1/tenants/t"
@@ -150,16 +151,13 @@ def desk_tour(page: Page, server: Server) -> Iterator[str]:
     page.locator("dialog .part").nth(2).wait_for()
     yield "group"
     close()
-    press("tableCodes")
-    page.locator("dialog li").first.wait_for()
-    yield "codes"
-    close()
     page.locator("[data-view=payments]").click()
     page.locator(".tasks li").wait_for()
     yield "payments"
     page.locator(".tasks a").click()
     page.locator("table").nth(1).wait_for()
     yield "bill"
+    yield from tables_tour(page, server, press)
     page.locator("[data-view=menu]").click()
     page.locator(".carte li").first.wait_for()
     yield "menu"
