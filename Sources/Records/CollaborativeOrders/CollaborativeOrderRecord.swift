@@ -16,12 +16,14 @@ package struct CollaborativeOrderRecord: Versioned, Equatable, Sendable {
   /// Whether its room exists.
   let isOpen: Bool
   package internal(set) var status: OrderStatus = .active
-  /// The room's last reported state; nil: none yet.
+  /// The room's last reported state, with what staff have changed since it was placed; nil: none yet.
   package internal(set) var state: CollaborativeOrder?
   package let createdAt: Timestamp
   package internal(set) var updatedAt: Timestamp
   /// Counts changes, from 1.
   package internal(set) var version: Int64 = 1
+  /// Why the restaurant has cancelled it before the kitchen got it.
+  var reason: String?
 
   /// Takes over a reported state.
   package mutating func become(_ state: CollaborativeOrder) {

@@ -5,7 +5,7 @@ import Store
 extension CollaborativeOrderRecord: StoredRecord {
   enum Column: Int, TableColumn {
     case id, tenant, circle, status, state, total, deadline, version, sessionID, initiatedBy, orderType, forMembers
-    case isOpen, splitType, finalizedAt, createdAt, updatedAt
+    case isOpen, splitType, finalizedAt, createdAt, updatedAt, reason
   }
 
   static let table = Table<Column>(
@@ -31,6 +31,7 @@ extension CollaborativeOrderRecord: StoredRecord {
     case .finalizedAt: state?.finalizedAt
     case .createdAt: createdAt
     case .updatedAt: updatedAt
+    case .reason: reason
     }
   }
 
@@ -38,6 +39,7 @@ extension CollaborativeOrderRecord: StoredRecord {
     try self.init(
       id: row[.id], tenant: row[.tenant], circle: row[.circle], room: row[.sessionID], initiatedBy: row[.initiatedBy],
       kind: row[.orderType], isForMembers: row[.forMembers], isOpen: row[.isOpen], status: row[.status],
-      state: row[.state], createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
+      state: row[.state], createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version],
+      reason: row[.reason])
   }
 }

@@ -76,6 +76,9 @@ struct Redaction: Sendable {
           new = pseudonym.text
         case "addedBy" where isTheirDish: new = pseudonym.text
         case "customization": new = keepsNotes || !(isTheirOrder || isAboutThem || isTheirDish) ? words(text) : nil
+        case "reason": new = isTheirOrder && !keepsNotes ? "" : words(text)
+        // A notice may have a reason in it.
+        case "text": new = words(text)
         // The last digits.
         case "phone" where isAboutThem && !isTheirs(text): new = nil
         case "url" where isAboutThem && !CustomerLinks.numbers(in: text).isEmpty:

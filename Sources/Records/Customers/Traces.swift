@@ -47,13 +47,13 @@ extension RecordTransaction {
       String.self,
       """
       SELECT id FROM orders WHERE tenant = $1 AND status IN (\(statuses)) AND created_at >= $2
-        AND (items LIKE $3 OR session_id LIKE $3 OR contact LIKE $3)
+        AND (items LIKE $3 OR session_id LIKE $3 OR contact LIKE $3 OR changes LIKE $3 OR reason LIKE $3)
       """, tenant, since, pattern)
     traces.collaborativeOrders = try values(
       String.self,
       """
       SELECT id FROM collaborative_orders WHERE tenant = $1 AND updated_at >= $2
-        AND (initiated_by LIKE $3 OR state LIKE $3)
+        AND (initiated_by LIKE $3 OR state LIKE $3 OR reason LIKE $3)
       """, tenant, since, pattern)
     traces.copies = try copies(tenant, saying: phone.text, from: since, to: Timestamp(millis: .max))
     traces.sessions = try values(

@@ -93,17 +93,6 @@ package struct GuestAccess: Sendable {
     try await orders.ask(nil, room).state
   }
 
-  /// The orders that a room's order has placed.
-  package func placed(in room: RoomID, _ state: CollaborativeOrder?) async throws -> [PlacedOrder] {
-    guard let state, state.status == .finalized else { return [] }
-    do {
-      return try await directory.orders(state.tenant, placedBy: CollaborativeOrderRecord(room: room, state).id)
-    } catch let rejection as RecordRejection where rejection.code == .orderNotFound {
-      // The records do not know the order yet.
-      return []
-    }
-  }
-
   private func join(_ entry: Entry, called name: String) async throws {
     let join = OrderCommand.Join(name: name, tenant: entry.tenant, authority: .membership)
     _ = try await orders.ask(orders.operation(.join(join), by: entry.participant), entry.room)

@@ -15,6 +15,8 @@ struct Notice: Sendable {
   /// For customers who can enter the order, or the circle, from their own page.
   let circle: String?
   let at: Timestamp
+  /// Why the order was cancelled. It is read from the order when the notice is passed on.
+  var reason: String?
 
   /// Sorted as the notices are told: by time, and then by this.
   var id: String {
@@ -30,7 +32,8 @@ struct Notice: Sendable {
   var end: Timestamp { at.advanced(by: kind.life) }
 
   func text(in language: NoticeLanguage) -> String {
-    NoticeTexts.text(of: kind, isOfCircle: subject == circle, in: language)
+    let text = NoticeTexts.text(of: kind, isOfCircle: subject == circle, in: language)
+    return reason.map { "\(text) \(NoticeTexts.reason($0, in: language))" } ?? text
   }
 
   /// Where the reader can do something about it, on the restaurant's page.
@@ -82,7 +85,7 @@ extension RecordTransaction {
 
   /// Tells everybody who gets something from a placed order.
   func notify(_ kind: NoticeKind, of placed: PlacedOrder, at now: Timestamp) throws {
-    if let id = placed.collaborativeOrder, let order = try collaborativeOrder(placed.tenant, id) {
+    if let id = placed.collaborativeOrder, let order = try collaborativeOrder(placed.tenant, id), !order.isOfCounter {
       return try notify(kind, of: order, to: order.eaters(of: placed), at: now)
     }
     guard case .customer(let phone) = placed.orderer else { return }

@@ -1,5 +1,13 @@
 /// What a notice says. Everybody near the phone may read it, so it has no names of people, no dishes and no amounts.
 enum NoticeTexts {
+  /// What staff have written for the guests of a cancelled order.
+  static func reason(_ text: String, in language: NoticeLanguage) -> String {
+    switch language {
+    case .en: "Reason: \(text)"
+    case .hi: "वजह: \(text)"
+    }
+  }
+
   /// - Parameter isOfCircle: whether it is about a circle, and no order yet.
   static func text(of kind: NoticeKind, isOfCircle: Bool, in language: NoticeLanguage) -> String {
     switch (language, kind) {

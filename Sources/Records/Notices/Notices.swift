@@ -35,9 +35,12 @@ package struct Notices: Sendable {
     let now = directory.now()
     try await directory.inParts { records in
       let notices = try records.notices(atMost: Directory.partSize)
-      for notice in notices {
+      for var notice in notices {
         try records.remove(notice)
         guard now < notice.end else { continue }
+        if notice.kind == .cancelled {
+          notice.reason = try records.reason(notice.tenant, forCancelling: notice.subject)
+        }
         let restaurant = try records.name(ofTenant: notice.tenant)
         let subscriptions = try records.subscriptions(to: notice)
         for subscription in subscriptions where subscription.kinds.contains(notice.topic) {

@@ -31,17 +31,20 @@ extension OrderRequest {
   }
 }
 
-/// `{status, takeBack?}`
+/// `{status, takeBack?, reason?}`
 package struct StatusRequest: RecordRequest, Equatable {
   package static let others = OtherFields.ignored(unlessLike: ["takeBack"])
 
   package let status: PlacedOrder.Status
   /// Whether the last step was a mistake and the order returns to this status.
   package let takesBack: Bool
+  /// Why it is cancelled.
+  package let reason: String?
 
   package init(from body: inout InputObject) throws(WireError) {
     status = try body.required("status")
     takesBack = try body.optional("takeBack") ?? false
+    reason = status == .cancelled ? try body.optional("reason", emptyIsAbsent: true) : nil
   }
 }
 

@@ -13,6 +13,7 @@ enum OrderSchema {
       ALTER TABLE orders ADD COLUMN start_at int8;
       ALTER TABLE orders ADD COLUMN expected_at int8;
       ALTER TABLE orders ADD COLUMN reason text;
+      ALTER TABLE collaborative_orders ADD COLUMN reason text;
       CREATE INDEX orders_by_sitting ON orders (sitting) WHERE sitting IS NOT NULL;
       """)
 }

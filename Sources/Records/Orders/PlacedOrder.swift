@@ -124,28 +124,37 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
     currency: Currency, charges: Charges = Charges(), at now: Timestamp
   ) throws(RecordRejection) -> PlacedOrder {
     let items = draft.items
-    guard (1...maxItems).contains(items.count) else {
-      throw RecordRejection(.invalidField, "items must have 1 to \(maxItems) entries")
-    }
-    for (index, item) in items.enumerated() {
-      let field = "items[\(index)]"
-      try item.checkAmounts(field, currency)
-      // A repeated order may contain names that are not allowed any more.
-      if earlier == nil { try item.checkWords(field) }
-    }
+    // A repeated order may contain names that are not allowed any more.
+    try check(items, currency: currency, withWords: earlier == nil)
     if let session = draft.session { try TextRule.identifier.require(session, "sessionId") }
-    // At most 500 × 99 × ten million major units, which cannot overflow.
-    let cost = items.reduce(0) { $0 + $1.price.minorUnits * Int64($1.quantity) }
-    let charges = charges.taxed(on: Money(minorUnits: cost))
-    let totals = Totals(items: Money(minorUnits: cost), charges: charges)
+    let cost = items.reduce(Money.zero) { $0 + $1.total }
+    let charges = charges.taxed(on: cost)
+    let totals = Totals(items: cost, charges: charges)
     return PlacedOrder(
       id: id, tenant: tenant, orderer: .customer(phone), session: draft.session, repeats: earlier, kind: draft.kind,
       currency: currency, items: items, charges: charges.taken(in: totals), total: totals.total, status: .pending,
       timeline: [Moment(status: .pending, at: now)], createdAt: now, updatedAt: now, version: 1)
   }
 
+  static func check(_ items: [Item], currency: Currency, withWords: Bool = true) throws(RecordRejection) {
+    guard (1...maxItems).contains(items.count) else {
+      throw RecordRejection(.invalidField, "items must have 1 to \(maxItems) entries")
+    }
+    for (index, item) in items.enumerated() {
+      let field = "items[\(index)]"
+      try item.checkAmounts(field, currency)
+      if withWords { try item.checkWords(field) }
+    }
+  }
+
+  /// At most 500 × 99 × ten million major units, which cannot overflow.
+  var itemsTotal: Money { items.reduce(.zero) { $0 + $1.total } }
+
+  /// - Parameter reason: kept if the order is cancelled.
   /// - Returns: whether the status has changed.
-  package mutating func become(_ next: Status, at now: Timestamp) throws(RecordRejection) -> Bool {
+  package mutating func become(
+    _ next: Status, because reason: String? = nil, at now: Timestamp
+  ) throws(RecordRejection) -> Bool {
     guard next != status else { return false }
     guard status.next.contains(next) else {
       let choices = status.next.map(\.rawValue).sorted().joined(separator: " or ")
@@ -154,9 +163,12 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
         "an order that is \(status.rawValue) \(choices.isEmpty ? "stays so" : "becomes \(choices)"), not \(next.rawValue)"
       )
     }
-    enter(next, at: now)
+    enter(next, because: reason, at: now)
     return true
   }
+
+  /// Cancels it in any status.
+  mutating func withdraw(because reason: String, at now: Timestamp) { enter(.cancelled, because: reason, at: now) }
 
   /// Takes back the last step.
   ///
@@ -172,8 +184,9 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
     return true
   }
 
-  private mutating func enter(_ next: Status, at now: Timestamp) {
+  private mutating func enter(_ next: Status, because reason: String? = nil, at now: Timestamp) {
     status = next
+    self.reason = next == .cancelled ? reason : nil
     touch(at: now)
     timeline.append(Moment(status: next, at: updatedAt))
     if case .erased = orderer, next.isEnd { dropWords() }
@@ -197,10 +210,11 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
       dropWords()
     } else {
       for name in names {
-        for index in items.indices {
-          items[index].customization = items[index].customization?.replacing(word: name, with: pseudonym.text)
-          items[index].addedBy = items[index].addedBy?.replacing(word: name, with: pseudonym.text)
+        rewriteLines { line in
+          line.customization = line.customization?.replacing(word: name, with: pseudonym.text)
+          line.addedBy = line.addedBy?.replacing(word: name, with: pseudonym.text)
         }
+        rewriteReasons { $0.replacing(word: name, with: pseudonym.text) }
       }
     }
     touch(at: now)
@@ -214,18 +228,34 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
   }
 
   private mutating func redact(_ phone: String, as pseudonym: Pseudonym) {
-    for index in items.indices {
-      items[index].dishName = items[index].dishName.replacing(phone, with: pseudonym.text)
-      items[index].customization = items[index].customization?.replacing(phone, with: pseudonym.text)
-      items[index].addedBy = items[index].addedBy?.replacing(phone, with: pseudonym.text)
+    rewriteLines { line in
+      line.dishName = line.dishName.replacing(phone, with: pseudonym.text)
+      line.customization = line.customization?.replacing(phone, with: pseudonym.text)
+      line.addedBy = line.addedBy?.replacing(phone, with: pseudonym.text)
     }
+    rewriteReasons { $0.replacing(phone, with: pseudonym.text) }
   }
 
   private mutating func dropWords() {
-    for index in items.indices {
-      items[index].customization = nil
-      items[index].addedBy = nil
+    rewriteLines { ($0.customization, $0.addedBy) = (nil, nil) }
+    rewriteReasons { _ in "" }
+    reason = nil
+  }
+
+  /// Its lines, and those that its changes remember.
+  mutating func rewriteLines(_ rewrite: (inout Item) -> Void) {
+    for index in items.indices { rewrite(&items[index]) }
+    for index in changes.indices {
+      rewrite(&changes[index].before)
+      guard var after = changes[index].after else { continue }
+      rewrite(&after)
+      changes[index].after = after
     }
+  }
+
+  mutating func rewriteReasons(_ rewrite: (String) -> String) {
+    reason = reason.map(rewrite)
+    for index in changes.indices { changes[index].reason = rewrite(changes[index].reason) }
   }
 }
 
@@ -273,6 +303,8 @@ extension Menu {
 }
 
 extension PlacedOrder.Item {
+  var total: Money { Money(minorUnits: price.minorUnits * Int64(quantity)) }
+
   fileprivate var unticked: Self {
     var item = self
     item.isDone = false
@@ -288,13 +320,18 @@ extension PlacedOrder.Item {
   }
 
   fileprivate func checkWords(_ field: String) throws(RecordRejection) {
-    try TextRule.name.require(dishName, "\(field).dishName")
+    try checkDish(in: field)
     if let customization { try TextRule.note.require(customization, "\(field).customization") }
+    if let addedBy { try TextRule.identifier.require(addedBy, "\(field).addedBy") }
+  }
+
+  /// - Parameter field: the line's place in a request; nil if it is the whole body.
+  func checkDish(in field: String? = nil) throws(RecordRejection) {
+    try TextRule.name.require(dishName, field.map { "\($0).dishName" } ?? "dishName")
     do throws(OrderRejection) {
       try choice?.check()
     } catch {
-      throw RecordRejection(.invalidField, "\(field): \(error.message)")
+      throw RecordRejection(.invalidField, field.map { "\($0): \(error.message)" } ?? error.message)
     }
-    if let addedBy { try TextRule.identifier.require(addedBy, "\(field).addedBy") }
   }
 }

@@ -1,19 +1,22 @@
 import Ordering
+import RoomCore
 import Store
 
 /// What staff may do to an order where that depends on the order, and not on the route alone.
 ///
 /// Callers who are no members of staff have the tenant's rights.
 extension RecordTransaction {
-  /// Cancelling an order with a bill pays money back, and taking that back asks for it again. Both are for the till.
+  /// Cancelling or changing an order with a bill pays money back, or asks for more. That is for the till.
   ///
   /// - Throws: `forbidden`.
-  func requireMayMove(_ order: PlacedOrder, from before: PlacedOrder.Status, by staff: StaffMember?) throws {
-    guard let staff, staff.role < .till, order.status == .cancelled || before == .cancelled,
-      let id = order.billID, try bill(order.tenant, id) != nil
-    else { return }
-    throw RecordRejection(
-      .forbidden, "this order has a bill: only the till or a manager may cancel it, or take that back")
+  func requireMayChangeBill(of order: PlacedOrder, by staff: StaffMember?, to deed: String) throws {
+    guard let staff, staff.role < .till, let id = order.billID, try bill(order.tenant, id) != nil else { return }
+    throw RecordRejection(.forbidden, "this order has a bill: only the till or a manager may \(deed)")
+  }
+
+  /// - Parameter sample: the menu of its tenant until that has its own.
+  func menu(_ tenant: TenantID, or sample: Menu?) throws -> Menu? {
+    try menu(tenant) ?? (sample?.tenant == tenant ? sample : nil)
   }
 
   /// Below a manager, staff take orders at the menu's prices. A tenant without a menu has no prices to keep to.
@@ -21,9 +24,7 @@ extension RecordTransaction {
   /// - Parameter sample: the menu of its tenant until that has its own.
   /// - Throws: `forbidden`, `dish_unavailable`.
   func requireMayPrice(_ order: PlacedOrder, by staff: StaffMember?, sample: Menu?) throws {
-    guard let staff, staff.role < .manager,
-      let menu = try menu(order.tenant) ?? (sample?.tenant == order.tenant ? sample : nil)
-    else { return }
+    guard let staff, staff.role < .manager, let menu = try menu(order.tenant, or: sample) else { return }
     for (index, item) in order.items.enumerated() {
       let listed = try menu.renewed(item)
       guard listed.price != item.price else { continue }

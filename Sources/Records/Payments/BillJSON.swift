@@ -123,7 +123,7 @@ extension JSONWriter {
 }
 
 extension ShownBill {
-  fileprivate func name(of person: ParticipantID) -> String? {
+  func name(of person: ParticipantID) -> String? {
     names[person] ?? order.state?.shares?.first { $0.participant == person }?.name
       ?? order.state?.participants.first { $0.id == person }?.name
   }

@@ -74,22 +74,29 @@ extension Directory {
 
   /// Cancels an order with its bill, for the restaurant.
   ///
-  /// - Throws: `invalid_transition` if a part of it is ready.
-  package func cancelBill(_ tenant: TenantID, _ id: String, by staff: StaffMember? = nil) async throws -> ShownBill {
-    try await writeNow { records, now in
-      let id = try records.requireBill(tenant, id).id
+  /// - Parameter reason: for the guests.
+  /// - Throws: `invalid_transition` if a part of it is ready; `invalid_field`.
+  package func cancelBill(
+    _ tenant: TenantID, _ id: String, because reason: String? = nil, by staff: StaffMember? = nil
+  ) async throws -> ShownBill {
+    if let reason { try TextRule.reason.require(reason, "reason") }
+    return try await writeNow { records, now in
+      let old = try records.requireBill(tenant, id)
+      let id = old.id
       var placed = try records.placedOrders(tenant, ofBill: id)
-      for index in placed.indices where try placed[index].become(.cancelled, at: now) {
+      for index in placed.indices where try placed[index].become(.cancelled, because: reason, at: now) {
         try records.updateStatus(of: placed[index])
         try records.publish(RecordEvent(.orderStatusUpdated, of: placed[index]))
+        try records.notify(.cancelled, of: placed[index], at: now)
       }
+      if old.placedAt == nil, old.status != .cancelled { try records.refused(old, because: reason, at: now) }
       try records.log(StaffAction(.billCancelled, id), by: staff, at: now)
       if let round = placed.first, round.sitting != nil {
         try records.roundChanged(round, at: now)
         return try records.shown(try records.requireBill(tenant, id))
       }
       let state = try records.collaborativeOrder(tenant, id)?.state
-      let bill = try records.change(try records.requireBill(tenant, id), at: now) { bill in
+      let bill = try records.change(old, at: now) { bill in
         // Each order can be taken back by itself.
         for order in placed { bill.waive(order: order, of: state?.share(of: order)?.participant, at: now) }
         bill.cancel(at: now)
@@ -134,6 +141,7 @@ extension Directory {
     try await writeNow { records, now in
       let old = try records.requireBill(tenant, id)
       let bill = try records.change(old, at: now) { $0.expire(at: now, isCertain: isCertain) }
+      if bill.status == .cancelled, old.status != .cancelled { try records.refused(bill, because: nil, at: now) }
       guard bill.owed(by: bill.host) > old.owed(by: bill.host) else { return }
       try records.notify(.due, of: try records.shown(bill).order, to: [bill.host], at: now)
     }
@@ -199,6 +207,14 @@ extension RecordTransaction {
     }
     try placeOrders(of: order, state, at: now)
     try notify(.placed, of: order, to: state.participants.map(\.id), at: now)
+  }
+
+  /// Tells the guests that the kitchen will not get their order.
+  fileprivate func refused(_ bill: OrderBill, because reason: String?, at now: Timestamp) throws {
+    var order = try shown(bill).order
+    order.reason = reason
+    try update(order)
+    try notify(.cancelled, of: order, to: order.state?.participants.map(\.id) ?? [], at: now)
   }
 
   /// Changes the bill when the restaurant cancels a placed order, or takes that back.

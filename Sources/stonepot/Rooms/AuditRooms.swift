@@ -59,10 +59,16 @@ private struct RecordAudit {
     do {
       // The kitchen may wait for payments, and get nothing if the guests do not pay.
       if let bill = try await directory.billIfAny(order.tenant, order.id), bill.placedAt == nil { return }
-      let expected = PlacedOrder.placed(of: order, state, at: state.updatedAt) { _ in .unknown }
       let found = try await directory.orders(order.tenant, placedBy: order.id)
       placed += found.count
-      let isSame = Set(found.map { "\($0.id) \($0.total)" }) == Set(expected.map { "\($0.id) \($0.total)" })
+      var expected = PlacedOrder.placed(of: order, state, at: state.updatedAt) { _ in .unknown }.map {
+        ($0.id, $0.total)
+      }
+      // A room does not learn what staff change. `records audit` checks those totals.
+      if found.contains(where: { !$0.changes.isEmpty }) {
+        expected = expected.map { id, total in (id, found.first { $0.id == id }?.total ?? total) }
+      }
+      let isSame = Set(found.map { "\($0.id) \($0.total)" }) == Set(expected.map { "\($0) \($1)" })
       if !isSame || found.count != expected.count {
         find("room \(room) has placed \(found.count) orders of \(expected.count)")
       }

@@ -38,7 +38,6 @@ struct GuestRoutes: Sendable {
         }
       }
     }
-    afterwards(router)
     ofRooms(router.group("v1/rooms/{room}/invitations"))
     ofTenants(router.ofTenant)
   }
@@ -61,20 +60,6 @@ struct GuestRoutes: Sendable {
   }
 
   // MARK: For those who are in an order
-
-  /// The outcome of an order, without personal data.
-  private func afterwards(_ router: Router<GatewayContext>) {
-    router.answerGuest(.get, "v1/rooms/{room}/orders", authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
-      let placed = try await guests.placed(in: caller.room, caller.order)
-      return .list("orders", Page(entries: placed)) { writer, order in
-        writer.field("id", order.id)
-        if let number = order.number { writer.field("number", number) }
-        writer.field("status", order.status.rawValue)
-        writer.field("updatedAt", order.updatedAt.millis)
-      }
-    }
-  }
 
   private func ofRooms(_ router: RouteGroup) {
     router.answerGuest(.get, "", authority) { request, context, _ in

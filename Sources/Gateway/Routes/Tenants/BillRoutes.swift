@@ -40,7 +40,9 @@ struct BillRoutes: Sendable {
       }
     }
     router.answer(.post, "bills/{order}/cancel", staff: .till) { call in
-      let shown = try await directory.cancelBill(call.tenant, call.parameter("order"), by: call.member)
+      let body = try await call.body()
+      let reason = body.isEmpty ? nil : try CancelRequest(body).reason
+      let shown = try await directory.cancelBill(call.tenant, call.parameter("order"), because: reason, by: call.member)
       return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
     }
     router.answer(.post, "payments/{payment}/confirm", staff: .till) { call in

@@ -38,7 +38,8 @@ struct OrderRoutes: Sendable {
     router.answer(.put, "orders/{order}/status", staff: .kitchen) { call in
       let asked = try StatusRequest(try await call.body())
       let order = try await directory.updateOrderStatus(
-        call.tenant, call.parameter("order"), to: asked.status, takesBack: asked.takesBack, by: call.member,
+        call.tenant, call.parameter("order"), to: asked.status, takesBack: asked.takesBack, because: asked.reason,
+        by: call.member,
         if: call.condition)
       return .entity(order.version) { $0.order(order, showsCustomer: call.showsCustomers) }
     }

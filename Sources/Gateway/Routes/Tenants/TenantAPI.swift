@@ -42,6 +42,7 @@ struct TenantAPI: Sendable {
     FulfilmentRoutes(services: services, guests: guests, urls: urls, authority: authority).add(
       to: router, tenant: tenant)
     SittingRoutes(services: services, guests: guests, urls: urls, authority: authority).add(to: router, tenant: tenant)
+    ChangeRoutes(services: services, guests: guests, urls: urls, authority: authority).add(to: router, tenant: tenant)
     InvoiceRoutes(services: services, guests: guests, urls: urls, authority: authority).add(to: router, tenant: tenant)
     ProviderRoutes(payments: payments, authority: authority).add(to: router)
   }

@@ -44,7 +44,8 @@ extension AuditedBill {
   /// What is wrong, for operators; empty if everything adds up.
   package var faults: [String] {
     let own = sumFaults + dueFaults + paymentFaults + refundFaults + shareFaults + outcomeFaults
-    return own + (sitting?.faults ?? [])
+    let carts = sitting?.rounds.map { ($0.order, $0.placed) } ?? order.map { [($0, placed)] } ?? []
+    return own + (sitting?.faults ?? []) + carts.flatMap { $0.faults(ofChanged: $1) }
   }
 
   /// Where money is lost or in doubt, until staff have dealt with it.

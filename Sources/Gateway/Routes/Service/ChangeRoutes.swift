@@ -1,0 +1,74 @@
+import HTTPTypes
+import Hummingbird
+import JSONText
+import Ordering
+import Records
+import RoomCore
+
+/// What becomes of an order after its cart: staff's own orders, ticks, estimates and changes, and what guests see of them.
+struct ChangeRoutes: Sendable {
+  let services: RecordServices
+  let guests: GuestAccess
+  let urls: RoomURLs
+  let authority: Authority
+
+  private var directory: Directory { services.directory }
+
+  func add(to router: Router<GatewayContext>, tenant: RouteGroup) {
+    router.answerGuest(.get, "v1/rooms/{room}/orders", authority) { request, context, _ in
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+      guard caller.order == nil || caller.tenant == nil || caller.tenant == caller.order?.tenant else {
+        throw Problem.forbidden
+      }
+      let reader = caller.participant ?? request.query("participantId").map { ParticipantID($0) }
+      let outcome = try await services.orders.outcome(in: caller.room, caller.order, for: reader)
+      return .object { $0.outcome(outcome) }
+    }
+    tenant.answer(.post, "counter-orders", staff: .till) { call in
+      let (order, bill) = try await directory.placeAtCounter(
+        call.tenant, try CounterRequest(try await call.body()), rule: services.tenant.phoneRule,
+        id: try call.repeatable("counter order"), by: call.member)
+      return .entity(order.version, status: .created) { writer in
+        writer.order(order)
+        writer.field("billId", bill)
+      }
+    }
+    ofOrder(tenant.group("orders/{order}"))
+  }
+
+  private func ofOrder(_ router: RouteGroup) {
+    router.answer(.put, "estimate", staff: .kitchen) { call in
+      let asked = try EstimateRequest(try await call.body())
+      return call.answer(try await directory.setEstimate(call.tenant, call.order, asked, if: call.condition))
+    }
+    router.answer(.put, "lines/{index}/done", staff: .kitchen) { call in
+      let asked = try TickRequest(try await call.body())
+      return call.answer(try await directory.tickLine(call.tenant, call.order, call.line, asked, if: call.condition))
+    }
+    router.answer(.post, "lines/{index}/change", staff: .kitchen) { call in
+      let asked = try LineRequest(try await call.body())
+      return call.answer(
+        try await directory.changeLine(call.tenant, call.order, call.line, asked, by: call.member, if: call.condition))
+    }
+    router.answer(.post, "lines/{index}/change/preview", staff: .kitchen) { call in
+      let asked = try LineRequest(try await call.body())
+      let preview = try await directory.previewChange(call.tenant, call.order, call.line, asked, by: call.member)
+      return .object { $0.preview(preview) }
+    }
+    router.answer(.get, "cancellation", staff: .kitchen) { call in
+      let preview = try await directory.previewCancellation(call.tenant, call.order, by: call.member)
+      return .object { $0.preview(preview) }
+    }
+  }
+}
+
+extension RecordCall {
+  fileprivate var order: String { parameter("order") }
+
+  /// What is no number matches no line.
+  fileprivate var line: Int { Int(parameter("index")) ?? -1 }
+
+  fileprivate func answer(_ order: PlacedOrder) -> Response {
+    .entity(order.version) { $0.order(order, showsCustomer: showsCustomers) }
+  }
+}
