@@ -114,9 +114,9 @@ export class Orders {
     return [...this.all.values()].filter((order) => order.status === status);
   }
 
-  /** The orders of a group. @param {string} id */
+  /** The orders of a group, or of a sitting. @param {string} id */
   of(id) {
-    return [...this.all.values()].filter(({ collaborativeOrderId }) => collaborativeOrderId === id);
+    return [...this.all.values()].filter((order) => order.collaborativeOrderId === id || order.sittingId === id);
   }
 
   /** The newest that is known of an order. @param {PlacedOrder} order */

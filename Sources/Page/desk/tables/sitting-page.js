@@ -15,8 +15,9 @@ import { showSplit } from "./split.js";
 
 /**
  * @import { Round, Sitting } from "../../client/sitting.js"
+ * @import { PlacedStatus } from "../../shared/entry.js"
  * @import { Bills } from "../data/bills.js"
- * @import { Orders, PlacedStatus } from "../data/orders.js"
+ * @import { Orders } from "../data/orders.js"
  * @import { Sittings } from "../data/sittings.js"
  */
 
