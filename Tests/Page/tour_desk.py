@@ -92,12 +92,26 @@ def busy_evening(server: Server) -> None:
     server.kill()
     with sqlite3.connect(server.folder / "stonepot.sqlite") as store:
         store.executemany("UPDATE orders SET created_at = ?, updated_at = ?, status = ? WHERE id = ?", placed)
+        store.execute(
+            "UPDATE orders SET expected_at = NULL, "
+            "timeline = json_array(json_object('status', status, 'at', created_at))"
+        )
     store.close()
     server.start()
     for table in [4, 7, 12]:
         server.ask("PUT", f"{BASE}/tables/{table}")
     for name, role in [("Meera", "manager"), ("Ravi", "kitchen")]:
         server.ask("POST", f"{BASE}/staff", {"name": name, "role": role})
+
+
+def surprises(server: Server) -> None:
+    """An allergy, a changed line, and an order for later."""
+    pulao = {"dishName": "Vegetable Pulao", "quantity": 1, "customization": "No peanuts, allergy."}
+    body = {"orderType": "takeaway", "items": [pulao], "contact": {"name": "Sam Lobo", "phone": "9876543203"}}
+    server.ask("POST", f"{BASE}/counter-orders", body)
+    server.ask("POST", f"{BASE}/counter-orders", body | {"wantedAt": (int(time.time()) // 900 + 6) * 900_000})
+    cooking = server.ask("GET", f"{BASE}/orders?status=preparing")["orders"][1]
+    server.ask("POST", f"{BASE}/orders/{cooking['id']}/lines/1/change", {"reason": "Sold out", "quantity": 4})
 
 
 def desk_tour(page: Page, server: Server) -> Iterator[str]:
@@ -129,10 +143,21 @@ def desk_tour(page: Page, server: Server) -> Iterator[str]:
     claim(server, bill, "Ravi Kumar", "412345678901")
     server.ask("PATCH", SETTINGS, {"kitchenBegins": "paid"})
     finish(server, {"Meera Iyer": "Palak Paneer", "Sam Lobo": "Samosa"}, 9876543202)
+    surprises(server)
     page.bring_to_front()
     page.goto(f"{server.url}/at/t/desk")
     page.locator(".card").nth(10).wait_for()
     yield "orders"
+    page.locator(".pause button").last.click()
+    page.locator(".paused").wait_for()
+    page.locator(".overview .round").click()
+    page.locator(".piles button").nth(1).click()
+    yield "later"
+    page.locator(".pause button").last.click()
+    page.locator(".overview .round").click()
+    page.locator(".piles button").last.click()
+    yield "history"
+    page.locator(".piles button").first.click()
     page.locator(".waiting button").click()
     page.locator(".shares li").nth(1).wait_for()
     yield "waiting"
