@@ -24,7 +24,7 @@ from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Page, P
 sys.path.append(str(Path(__file__).parents[1] / "Payments"))
 
 # Fixtures of other files.
-pytest_plugins = ["payers"]
+pytest_plugins = ["payers", "push_service"]
 
 BUILT = os.environ["BUILT"]
 CHROMIUM = os.environ.get("CHROMIUM", "/usr/bin/chromium-headless-shell")

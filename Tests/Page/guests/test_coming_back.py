@@ -5,9 +5,9 @@ import re
 
 import pytest
 from playwright.sync_api import expect
-from test_notices import allow, pushes  # noqa: F401
 
 from conftest import Person, Server, check, meet, press, until
+from push_service import allow
 from tour import introduce_customers, word
 
 ADMIN = "the operators' token of these tests"
@@ -68,7 +68,7 @@ def test_a_family_is_one_tap_away(tokens, person):
     expect(ravi.cart).not_to_contain_text("Samosa")
 
 
-def test_a_notification_leads_into_the_groups_order(serve, person, pushes):  # noqa: F811
+def test_a_notification_leads_into_the_groups_order(serve, person, pushes):
     server = serve("--webhook-private-addresses")
     asha, ravi = person("Asha"), person("Ravi")
     allow(ravi, pushes)
