@@ -205,6 +205,7 @@ const later = [
   "invite/invite",
   "notices/offer",
   "order/place",
+  "order/restore",
   "people/host",
   "shared/ask-name",
   "shared/choose-dish",

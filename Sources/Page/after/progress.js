@@ -1,54 +1,53 @@
-import { offerOfOrder } from "../notices/offer.js";
-import { make, write } from "../shared/dom.js";
-import { placedOrders } from "../shared/entry.js";
-import { words } from "../shared/text.js";
-
-/** @import { Entry, PlacedStatus } from "../shared/entry.js" */
-
-const steps = /** @type {const} */ (["pending", "confirmed", "preparing", "ready", "delivered"]);
-
-/** The interval between two requests, in milliseconds. */
-const pause = 10_000;
+import { isSameDay } from "../shared/days.js";
+import { icon, make, write } from "../shared/dom.js";
+import { clock, dayAndTime, words } from "../shared/text.js";
+import { outlook, steps, stepsOf } from "./steps.js";
 
 /**
- * Shows the kitchen's progress until the order is delivered.
- *
- * @param {Entry} entry
- * @param {() => void} [rest] Called after that.
+ * @import { OrderType } from "../client/fulfilment.js"
+ * @import { Placed, Status } from "../client/placed.js"
  */
-export function progress(entry, rest) {
-  const said = make("p.status", { role: "status" });
-  const bar = make("progress", { max: steps.length - 1, value: 0, "aria-label": words.progress });
-  const notices = offerOfOrder(entry);
-  const place = make("div.progress", null, said, bar, notices);
 
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  let timer;
-  let isOver = false;
-  const look = async () => {
-    clearTimeout(timer);
-    /** @type {PlacedStatus[]} */
-    let found = [];
-    try {
-      found = (await placedOrders(entry)).map(({ status }) => status);
-    } catch {
-      // Retried with the next request.
+/** With its day, unless that is today. @param {number} time */
+export const timeOf = (time) => isSameDay(time, Date.now()) ? clock(time) : dayAndTime(time);
+
+/** A status in a word or two. @param {Status} status @param {OrderType} type */
+export const stepName = (status, type) =>
+  status === "ready" || status === "delivered" ? words.lastSteps[type][status] : words.steps[status];
+
+/** The kitchen's progress with an order, in steps with their times. */
+export class OrderProgress extends HTMLElement {
+  #said = make("p.status", { role: "status" });
+  #estimate = make("p.estimate", { "aria-live": "polite" });
+  #steps = make(
+    "ol.steps",
+    { "aria-label": words.progress },
+    steps.map(() => make("li", null, make("span.dot", null, icon("tick")), make("span"), make("time"))),
+  );
+
+  constructor() {
+    super();
+    this.append(this.#said, this.#estimate, this.#steps);
+  }
+
+  /** @param {Pick<Placed, "status" | "timeline" | "orderType" | "expectedAt" | "wantedAt">} order */
+  show(order) {
+    const { status, orderType, expectedAt = 0 } = order;
+    write(this.#said, status === "ready" && words.readyAs[orderType] || words[`status_${status}`]);
+    const kind = outlook(order, Date.now());
+    write(
+      this.#estimate,
+      kind ? (kind === "late" ? words.runsLate : words.expected[orderType])(timeOf(expectedAt)) : "",
+    );
+    this.#steps.hidden = status === "cancelled";
+    for (const [index, { step, isReached, at }] of stepsOf(order).entries()) {
+      const row = this.#steps.children[index];
+      row.classList.toggle("reached", isReached);
+      row.ariaCurrent = step === status ? "step" : null;
+      write(row.children[1], stepName(step, orderType));
+      write(row.children[2], at ? timeOf(at) : "");
     }
-    isOver = found.length > 0 && found.every((status) => status === "delivered" || status === "cancelled");
-    // If there are several orders, the last one counts.
-    const least = Math.min(...found.filter((status) => status !== "cancelled").map((status) => steps.indexOf(status)));
-    const status = /** @type {PlacedStatus} */ (found.length === 0 ? "pending" : steps[least] ?? "cancelled");
-    write(said, words[`status_${status}`]);
-    bar.value = Math.max(0, steps.indexOf(/** @type {typeof steps[number]} */ (status)));
-    bar.hidden = status === "cancelled";
-    notices.hidden = ["ready", "delivered", "cancelled"].includes(status);
-    place.parentElement?.classList.toggle("declined", status === "cancelled");
-    if (isOver) rest?.();
-    else timer = setTimeout(look, pause);
-  };
-  document.addEventListener("visibilitychange", () => {
-    if (document.visibilityState === "visible" && !isOver) look();
-  });
-  look();
-  return place;
+  }
 }
+
+customElements.define("order-progress", OrderProgress);

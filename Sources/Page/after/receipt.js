@@ -1,26 +1,101 @@
-import { dishLine } from "../cart/cart.js";
-import { bill, shares, toMajor, toMinor } from "../client/stonepot.js";
+import { sum } from "../client/money.js";
+import { offerOfOrder } from "../notices/offer.js";
+import { busyButton, keepFocus } from "../pay/act.js";
 import { OrderMissing } from "../pay/missing.js";
-import { followOutcome, keepFocus } from "../pay/outcome.js";
 import { OrderPayment } from "../pay/payment.js";
-import { followShare, totalOf } from "../pay/share.js";
 import { BillWatch } from "../pay/watch.js";
-import { face, ownFirst } from "../people/people.js";
 import { button, make, write } from "../shared/dom.js";
-import { linesOf } from "../shared/lines.js";
-import { dayAndTime, money, names, wishes, words } from "../shared/text.js";
-import { progress } from "./progress.js";
+import { loaded } from "../shared/sheet.js";
+import { dayAndTime, names, words } from "../shared/text.js";
+import { comeBack } from "../visits/offer.js";
+import { changeList, showChanges } from "./changes.js";
+import { billLines, dishLines, plates } from "./costs.js";
+import { Heading } from "./heading.js";
+import { PlacedWatch } from "./placed.js";
+import { slowest } from "./steps.js";
 
 /**
- * @import { Order } from "../client/stonepot.d.ts"
+ * @import { Item, Order } from "../client/stonepot.d.ts"
+ * @import { Entry } from "../shared/entry.js"
  * @import { Session } from "../shared/session.js"
  */
 
-const endings = /** @type {const} */ ({ finalized: "placed", cancelled: "cancelled", expired: "expired" });
+/** Starts the next order with these dishes in its cart. All of a group get the same. @typedef {(items: Item[]) => Promise<unknown>} Restore */
 
-/** The result of an order: who had what and who owes what. It fits on a sheet of paper. */
+/** @param {Entry} entry @returns {HTMLElement} */
+export const invoiceButton = (entry) =>
+  button(words.viewInvoice, async () => (await loaded(import("./invoice.js")))?.showInvoices(entry));
+
+/**
+ * The result of an order: how far it is, who had what and who owes what. It fits on a sheet of paper. For a round at a
+ * table it is only the first part, because the sitting has the rest.
+ */
 export class OrderReceipt extends HTMLElement {
+  #session;
+  #order;
+  #placed;
+  /** @type {BillWatch | undefined} */
+  #watch;
+  #heading;
   #late = make("p.warning", { role: "alert", hidden: true });
+  #changes = changeList();
+  #restore = make("div.restore");
+  #notices;
+  #dishes = make("ul");
+  #bill = make("dl.bill");
+  #date;
+  #invoice;
+  #ways;
+  /** Saving these people, and the way to other orders. @type {HTMLElement | undefined} */
+  #comeBack;
+  /** The cart that is shown, as JSON. */
+  #shown = "";
+  /** @type {ReturnType<typeof plates>} */
+  #plates = [];
+
+  /**
+   * @param {Session} session
+   * @param {Restore} [restore] Missing if the reader cannot start an order.
+   */
+  constructor(session, restore) {
+    super();
+    const { entry, room, me, restaurant } = session;
+    const order = /** @type {Order} */ (room.order);
+    this.#session = session;
+    this.#order = order;
+    this.#placed = PlacedWatch.of(session);
+    this.#heading = new Heading(session);
+    this.#notices = offerOfOrder(session);
+    this.#invoice = invoiceButton(entry);
+    this.#date = make("p.hint", null, `${restaurant.name}, ${dayAndTime(order.finalizedAt ?? order.updatedAt)}`);
+    // At a table, the next order starts with the table's code.
+    const next = session.table ? entry.invitation?.url : restaurant.letsGuestsBegin && restaurant.path;
+    this.#ways = make(
+      "div.ways",
+      null,
+      next && make("a.button.main", { href: next }, words.newOrder),
+      this.#invoice,
+      order.status === "finalized" && button(words.print, () => print()),
+    );
+    /** @param {Item} item */
+    const whose = ({ dishName, addedBy, addedByName }) =>
+      session.isAlone ? dishName : `${dishName} (${addedBy === me.id ? words.you : addedByName})`;
+    if (restore) this.#offerCart(restore);
+    this.append(
+      ...this.#heading.elements,
+      this.#late,
+      ...order.leftOut ? [make("p.warning", { role: "alert" }, words.leftOut(names(order.leftOut.map(whose))))] : [],
+      this.#changes,
+      this.#restore,
+      this.#notices,
+      this.#dishes,
+      this.#bill,
+      this.#date,
+      this.#ways,
+    );
+    this.#followOrders();
+    this.#draw();
+  }
 
   /** @param {string[]} dishes Dishes that came too late. */
   regret(dishes) {
@@ -28,110 +103,103 @@ export class OrderReceipt extends HTMLElement {
     write(this.#late, words.tooLate(names(dishes)));
   }
 
-  /** @param {Session} session */
-  show(session) {
-    const { entry, room, me, restaurant } = session;
-    const order = /** @type {Order} */ (room.order);
-    const say = (/** @type {number} */ amount) => money(amount, order.currency);
-    const costs = bill(order);
-    const nameOf = (/** @type {string} */ id) =>
-      order.shares?.find((share) => share.participantId === id)?.participantName ?? "";
-    /** Who pays for this participant, or for whom they pay. @param {string} id */
-    const payment = (id) => {
-      const payers = order.payers ?? [];
-      const payer = payers.find(({ participantId }) => participantId === id);
-      if (payer) return words.paidBy(nameOf(payer.payerId));
-      const others = payers.filter(({ payerId }) => payerId === id).map(({ participantId }) => nameOf(participantId));
-      return others.length > 0 ? words.paysFor(names(others)) : "";
-    };
-    const isFinal = order.status === "finalized";
-    const watch = isFinal && restaurant.payments ? new BillWatch(entry) : undefined;
-    const title = make("h2", { tabIndex: -1 }, words[endings[/** @type {keyof endings} */ (order.status)]]);
-    const hint = make("span", null, isFinal ? words.placedHint : "");
-    if (watch) keepFocus(watch, title);
-    const cook = () => this.#late.after(progress(entry, () => watch?.rest()));
-    // At a table, the next order starts with the table's code.
-    const next = entry.invitation?.table ? entry.invitation.url : restaurant.letsGuestsBegin && restaurant.path;
-    const here = new Set(order.shares?.map(({ participantId }) => participantId));
-    /** Items of removed participants are the host's. @param {string} id */
-    const dishesOf = (id) =>
-      order.items.filter(({ addedBy }) => addedBy === id || id === order.ownerId && !here.has(addedBy));
-    const parts = isFinal ? shares(order) : [];
-    /** What makes somebody's share of their dishes. @param {string} id @param {number} amount */
-    const chargesOf = (id, amount) => {
-      const lines = parts.find(({ participantId }) => participantId === id)?.lines ?? [];
-      const charges = lines.map(({ kind, amount }) => [kind, kind === "discount" ? -amount : amount]);
-      return linesOf(order, dishesOf(id), Object.fromEntries(charges), toMinor(amount, order.currency));
-    };
-    /** @param {Order["items"][number]} item */
-    const whose = ({ dishName, addedBy, addedByName }) =>
-      `${dishName} (${addedBy === me.id ? words.you : addedByName})`;
-    this.replaceChildren(...[
-      make(
-        "header",
-        null,
-        title,
-        make("p.hint", null, hint, ` ${restaurant.name}, ${dayAndTime(order.finalizedAt ?? order.updatedAt)}`),
-      ),
-      this.#late,
-      order.leftOut && make("p.warning", { role: "alert" }, words.leftOut(names(order.leftOut.map(whose)))),
-      watch && new OrderPayment(entry, watch),
-      watch && new OrderMissing(session, watch),
-      isFinal && make(
-        "ul.owed",
-        null,
-        ...ownFirst(order.shares ?? [], ({ participantId }) => participantId === me.id).map((
-          { participantId: id, participantName: name, amount },
-        ) => {
-          const line = {
-            face: face({ id, name }),
-            how: make("small", null, payment(id)),
-            amount: make("output", null, say(amount)),
-          };
-          const who = make("span.who", null, id === me.id ? words.you : name, line.how);
-          const header = make("header", null, line.face, who, line.amount);
-          if (watch) followShare(watch, entry, id, line);
-          return make(
-            "li",
-            null,
-            header,
-            make(
-              "ul",
-              null,
-              ...dishesOf(id).map((item) => {
-                const details = [wishes(item), item.addedBy !== id && item.addedByName].filter(Boolean).join(" · ");
-                return dishLine(item, details, say(item.itemTotal));
-              }),
-              ...chargesOf(id, amount).map(({ text, amount }) =>
-                make(
-                  "li.charge",
-                  null,
-                  make("span", null, text),
-                  make("span", null, say(toMajor(amount, order.currency))),
-                )
-              ),
-            ),
-          );
-        }),
-      ),
-      isFinal && make(
-        "dl.bill",
-        null,
-        ...linesOf(order, order.items, costs, costs.total)
-          .map(({ text, amount }) =>
-            make("div", null, make("dt", null, text), make("dd", null, say(toMajor(amount, order.currency))))
-          ),
-        ...totalOf(watch, order.total, order.currency),
-      ),
-      make(
-        "div.ways",
-        null,
-        next && make("a.button.main", { href: next }, words.newOrder),
-        isFinal && button(words.print, () => print()),
-      ),
-    ].filter((part) => part));
-    if (watch && restaurant.payments) followOutcome(watch, restaurant.payments, me.id, { title, hint }, cook);
-    else if (isFinal) cook();
+  /** The order with the restaurant's changes. @returns {Order} */
+  get #present() {
+    const { cart, shares = this.#order.shares } = this.#placed.outcome;
+    return { ...this.#order, ...cart, shares };
+  }
+
+  /** Everybody brings their own dishes, so that they keep their shares. @param {Restore} restore */
+  #offerCart(restore) {
+    const { isAlone, isHost, mine, me } = this.#session;
+    /** @param {string} kind @param {string} label @param {(item: Item) => boolean} isWanted */
+    const offer = (kind, label, isWanted) =>
+      busyButton(kind, label, () => {
+        // The restaurant may have removed all of them.
+        const left = this.#present.items.filter(isWanted);
+        return restore(left.length > 0 ? left : this.#order.items.filter(isWanted));
+      });
+    const own = mine.length > 0 && offer("button.main", words.restoreCart, ({ addedBy }) => addedBy === me.id);
+    const all = isHost && mine.length < this.#order.items.length && offer("button", words.restoreAll, () => true);
+    if (!own && !all) return;
+    this.#restore.append(
+      make("div.ways", null, own, all),
+      make("p.hint", null, own && !isAlone && words.restoreTogether),
+    );
+  }
+
+  #followOrders() {
+    const placed = this.#placed;
+    let known = "";
+    placed.addEventListener("change", () => {
+      const now = JSON.stringify([
+        placed.outcome.shares,
+        placed.outcome.orders.map(({ status }) => status === "cancelled"),
+      ]);
+      if (known && now !== known) this.#watch?.look();
+      known = now;
+      this.#draw();
+      this.#watch?.rest(placed.isOver);
+    });
+    placed.look();
+  }
+
+  #followBill() {
+    const session = this.#session;
+    const watch = this.#watch = new BillWatch(session.entry);
+    keepFocus(watch, this.#heading.title);
+    const setting = { isAlone: session.isAlone, isDelivery: this.#order.fulfilment?.orderType === "delivery" };
+    this.#restore.before(new OrderPayment(session.entry, watch, setting), new OrderMissing(session, watch));
+    let known = "";
+    watch.addEventListener("change", () => {
+      const { isPlaced, status, total } = watch.bill ?? {};
+      const now = JSON.stringify([isPlaced, status, total]);
+      const isWaiting = this.#placed.outcome.status === "waiting" && (isPlaced || status === "cancelled");
+      if (known ? now !== known : isWaiting) this.#placed.look();
+      known = now;
+      this.#draw();
+    });
+  }
+
+  #draw() {
+    const { isAlone, restaurant } = this.#session;
+    const { isRound, outcome: { orders } } = this.#placed;
+    const hasBill = this.#order.status === "finalized" && !isRound;
+    if (hasBill && restaurant.payments && !this.#watch) this.#followBill();
+    const state = this.#heading.draw(this.#placed, this.#watch);
+    const status = slowest(orders)?.status;
+    const bill = this.#watch?.bill;
+    showChanges(this.#changes, isRound || state === "cancelled" ? [] : orders, isAlone);
+    this.#restore.hidden = state !== "cancelled";
+    this.#notices.hidden = state !== "placed" || !isRound && (status === "ready" || status === "delivered");
+    const wasPaid = bill?.isPlaced && bill.total > 0 && bill.status === "settled";
+    this.#invoice.hidden = status !== "delivered" && !wasPaid;
+    this.#date.hidden = this.#ways.hidden = isRound;
+    this.#dishes.hidden = this.#bill.hidden = !hasBill;
+    if (hasBill && state === "placed") this.#comeBack ??= this.appendChild(comeBack(this.#session));
+    if (hasBill) this.#drawCosts(state === "cancelled");
+  }
+
+  /** @param {boolean} isCancelled */
+  #drawCosts(isCancelled) {
+    const { isAlone, entry, restaurant } = this.#session;
+    const order = this.#present;
+    const { orders } = this.#placed.outcome;
+    const cancelled = orders.filter(({ status }) => status === "cancelled").map(({ total }) => -total);
+    const left = isCancelled ? 0 : sum([order.total, ...cancelled], order.currency);
+    const total = Math.min(left, this.#watch?.bill?.total ?? left);
+    const includesTaxes = Boolean((orders[0] ?? restaurant.menu).includedTaxes);
+    const shown = JSON.stringify([order.items, order.shares, total, includesTaxes]);
+    if (shown !== this.#shown) {
+      this.#shown = shown;
+      this.#plates = isAlone ? [] : plates(order, entry, this.#watch);
+      this.#dishes.className = isAlone ? "ordered" : "owed";
+      this.#dishes.replaceChildren(
+        ...isAlone ? dishLines(order.items, order.currency) : this.#plates.map(({ row }) => row),
+      );
+      this.#bill.replaceChildren(...billLines(order, total, includesTaxes));
+    }
+    for (const { draw } of this.#plates) draw?.();
   }
 }
 

@@ -7,6 +7,7 @@
  */
 
 /**
+ * @import { Placed } from "./placed.js"
  * @import { Send } from "./requests.js"
  * @import { Charges, Item } from "./stonepot.d.ts"
  */
@@ -19,7 +20,7 @@
  * @property {string} sessionId Its room.
  * @property {number} placedAt
  * @property {boolean} [isTakenByStaff]
- * @property {{ id: string, number: number, status: string, expectedAt?: number, reason?: string, changes?: any[] }[]} orders
+ * @property {Pick<Placed, "id" | "number" | "status" | "expectedAt" | "reason" | "changes">[]} orders
  * @property {Item[]} items
  * @property {number} total 0 if it is cancelled.
  */

@@ -6,11 +6,26 @@ import { isPossible, ofCustomer, ofParticipant, subscribe, wanted } from "./push
 
 /**
  * @import { Entry } from "../shared/entry.js"
+ * @import { Session } from "../shared/session.js"
  * @import { Ask, Kind } from "./push.js"
  */
 
 /** What there is to be told. @type {{ order: Kind[], circles: Kind[] }} */
 const all = { order: ["choose", "deadline", "placed", "due", "ready"], circles: ["invited", "choose"] };
+
+/**
+ * The switches that mean something to the reader, with their texts. `choose` brings the next round at a table, too.
+ *
+ * @param {"order" | "circles"} topic
+ * @param {Session} [session]
+ * @returns {[Kind, string][]}
+ */
+function switches(topic, session) {
+  const isSilent = (/** @type {Kind} */ kind) =>
+    session?.isAlone && (kind === "deadline" || kind === "choose" && !session.isRound);
+  return all[topic].filter((kind) => !isSilent(kind))
+    .map((kind) => [kind, words[`notice_${kind === "choose" && session?.isRound ? "round" : kind}`]]);
+}
 
 /**
  * @param {Ask} ask
@@ -33,13 +48,14 @@ async function accept(ask, topic, kinds) {
  *
  * @param {Ask} ask
  * @param {"order" | "circles"} topic
+ * @param {Session} [session]
  */
-const choose = (ask, topic) =>
+const choose = (ask, topic, session) =>
   sheet(
     words.tellMeWhen,
     () =>
-      all[topic].map((kind) =>
-        toggle(words[`notice_${kind}`], wanted(topic)?.includes(kind) ?? false, (isOn) => {
+      switches(topic, session).map(([kind, text]) =>
+        toggle(text, wanted(topic)?.includes(kind) ?? false, (isOn) => {
           const others = (wanted(topic) ?? []).filter((other) => other !== kind);
           return accept(ask, topic, isOn ? [...others, kind] : others);
         })
@@ -52,13 +68,14 @@ const choose = (ask, topic) =>
  * @param {Ask} ask
  * @param {"order" | "circles"} topic
  * @param {string} label
+ * @param {Session} [session]
  */
-function offer(ask, topic, label) {
+function offer(ask, topic, label, session) {
   const place = make("div.ways");
   const draw = () => {
     const isOn = (wanted(topic) ?? []).length > 0;
     const act = async () => {
-      if (isOn) await choose(ask, topic);
+      if (isOn) await choose(ask, topic, session);
       else await accept(ask, topic, all[topic]);
       draw();
     };
@@ -70,8 +87,9 @@ function offer(ask, topic, label) {
   return place;
 }
 
-/** For those who take part in an order. @param {Entry} entry */
-export const offerOfOrder = (entry) => offer(ofParticipant(entry), "order", words.tellWhenReady);
+/** For those who take part in an order. @param {Session} session */
+export const offerOfOrder = (session) =>
+  offer(ofParticipant(session.entry), "order", session.isRound ? words.tellOfRounds : words.tellWhenReady, session);
 
 /** For a customer whose circles may order. @param {string} tenant */
 export const offerOfCircles = (tenant) => offer(ofCustomer(tenant), "circles", words.tellOfCircles);
@@ -79,8 +97,8 @@ export const offerOfCircles = (tenant) => offer(ofCustomer(tenant), "circles", w
 /** For circles that were saved from orders, and have those orders' subscriptions. @param {Ask} ask */
 export const offerOfSavedCircles = (ask) => offer(ask, "order", words.tellOfCircles);
 
-/** Shows what somebody is told of an order. @param {Entry} entry */
-export const chooseNotices = (entry) => choose(ofParticipant(entry), "order");
+/** Shows what somebody is told of an order. @param {Session} session */
+export const chooseNotices = (session) => choose(ofParticipant(session.entry), "order", session);
 
 /**
  * Offers it in passing, to somebody who has just chosen and may close the page now.

@@ -1,4 +1,4 @@
-import { enter, entryTo } from "../shared/entry.js";
+import { enter, placeIn } from "../shared/entry.js";
 import { reason, Refused } from "../shared/http.js";
 import { takeDishes } from "../shared/remembered.js";
 import { Session } from "../shared/session.js";
@@ -23,7 +23,7 @@ import { begin, pageOf, takeWish } from "./begin.js";
  * @returns {Promise<Session | string>} Or why the code is refused.
  */
 export async function open(restaurant, menu, plan, { room = "", code }) {
-  const entry = code ? await accept(restaurant, code) : entryTo(room, restaurant.tenant);
+  const entry = code ? await accept(restaurant, code) : await placeIn(room, restaurant.tenant).catch(reason);
   if (typeof entry === "string") return entry;
   const { OrderPage } = await import("./page.js");
   const session = new Session(restaurant, entry);
@@ -69,7 +69,7 @@ async function accept(restaurant, code) {
   // Remove the secret from the address, which people share.
   history.replaceState(null, "", location.pathname);
   try {
-    const entry = await enter({ code }, restaurant.tenant);
+    const entry = await admit(code, restaurant.tenant);
     history.replaceState(null, "", pageOf(restaurant, entry));
     if (entry.tenantId !== restaurant.tenant) location.reload();
     return entry;
@@ -78,5 +78,22 @@ async function accept(restaurant, code) {
     const isVoid = error instanceof Refused && error.code.startsWith("invitation_");
     if (!isVoid) history.replaceState(null, "", `#${code}`);
     return reason(error);
+  }
+}
+
+/**
+ * Waits if staff must open the table first.
+ *
+ * @param {string} code
+ * @param {string} tenant
+ */
+async function admit(code, tenant) {
+  try {
+    return await enter({ code }, tenant);
+  } catch (error) {
+    if (!(error instanceof Refused) || error.code !== "table_closed") throw error;
+    // A reload must still find the code.
+    history.replaceState(null, "", `#${code}`);
+    return (await import("../sitting/seat.js")).whenOpened(() => enter({ code }, tenant));
   }
 }

@@ -39,7 +39,7 @@ export class OrderPage {
     type: "button",
     hidden: true,
     "aria-label": words.tellMeWhen,
-    onclick: async () => (await import("../notices/offer.js")).chooseNotices(this.#session.entry),
+    onclick: async () => (await import("../notices/offer.js")).chooseNotices(this.#session),
   }, icon("bell"));
   #share = make("output");
   #about = make("span");
@@ -138,6 +138,7 @@ export class OrderPage {
     });
     addEventListener("notices", () => this.#drawSoon(true));
     setInterval(() => this.#tick(), 10_000);
+    if (session.isRound) this.#showSitting();
     this.#draw();
   }
 
@@ -186,13 +187,21 @@ export class OrderPage {
     return invite(this.#session);
   }
 
+  /** What the table has ordered so far: above the menu, and later below the receipt. */
+  async #showSitting() {
+    const file = await loaded(import("../sitting/sitting.js"));
+    if (file) this.#people.before(new file.TableSitting(this.#session));
+  }
+
   /** Replaces the menu by the order's result. */
   async #end() {
-    const { OrderReceipt } = await import("../after/receipt.js");
-    this.#receipt = new OrderReceipt();
-    this.#receipt.show(this.#session);
+    const [{ OrderReceipt }, { restoring }] = await Promise.all([
+      import("../after/receipt.js"),
+      import("./restore.js"),
+    ]);
+    this.#receipt = new OrderReceipt(this.#session, restoring(this.#session));
     this.#receipt.regret(this.#session.missed);
-    document.querySelector("main")?.append(this.#receipt);
+    document.querySelector("main")?.prepend(this.#receipt);
     this.#receipt.querySelector("h2")?.focus();
   }
 

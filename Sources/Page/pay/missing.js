@@ -74,6 +74,7 @@ export class OrderMissing extends HTMLElement {
     write(this.#amount, amount);
     write(this.#who, who);
     write(this.#due, consequence(bill, this.#me));
+    this.hidden ||= this.#heading.hidden && this.#cancel.hidden && !this.#due.textContent;
   }
 }
 

@@ -9,15 +9,20 @@ import { pay, payBy } from "./ways.js";
 /**
  * @import { Entry } from "../shared/entry.js"
  * @import { Bill, Payment, Refund } from "./bill.js"
+ * @import { Kind } from "./standing.js"
  * @import { BillWatch } from "./watch.js"
  */
+
+/** What decides the words. @typedef {{ isAlone: boolean, isDelivery?: boolean, isAtTable?: boolean }} Setting */
 
 /** The reader's share, and the button that pays it. */
 export class OrderPayment extends HTMLElement {
   #watch;
   #me;
   #share = make("output");
-  #heading = make("h3", null, words.yourShare, this.#share);
+  #setting;
+  #title = make("span");
+  #heading = make("h3", null, this.#title, this.#share);
   #with = make("p.hint");
   #said = make("p", { role: "status" });
   #back = make("p");
@@ -29,16 +34,18 @@ export class OrderPayment extends HTMLElement {
   /**
    * @param {Entry} entry
    * @param {BillWatch} watch
+   * @param {Setting} setting
    */
-  constructor(entry, watch) {
+  constructor(entry, watch, setting) {
     super();
+    this.#setting = setting;
     this.#watch = watch;
     this.#me = entry.participantId;
     this.#refer = actButton("button.main", "", watch, (bill) => {
       const late = latePayment(bill, this.#me);
       return late ? askForReference(entry, late) : payBy("upi", entry, bill.currency);
     });
-    this.#pay = actButton("button", "", watch, (bill) => pay(entry, bill, this.#owed));
+    this.#pay = actButton("button", "", watch, (bill) => pay(entry, bill, this.#owed, this.#isAtDoor(bill)));
     this.append(
       this.#heading,
       this.#with,
@@ -51,10 +58,30 @@ export class OrderPayment extends HTMLElement {
     watch.addEventListener("change", () => this.#draw());
   }
 
+  /** A kitchen that waits for the money cannot get it from the rider. @param {Bill} bill */
+  #isAtDoor({ isPlaced }) {
+    return isPlaced && this.#setting.isDelivery === true;
+  }
+
+  /**
+   * @param {Kind} kind
+   * @param {Bill} bill
+   * @param {string} name Whoever pays the reader's share.
+   */
+  #sentence(kind, bill, name) {
+    const { isAlone, isAtTable } = this.#setting;
+    if (kind === "till" && this.#isAtDoor(bill)) return words.payAtDoor;
+    if (kind === "till" && isAlone) return words.payAtCounter;
+    if (kind === "owes" && isAtTable) return words.payWhenReady;
+    // Only a kitchen that waits makes the time matter to somebody who has nobody to take their share over.
+    const dueAt = isAlone && bill.isPlaced ? undefined : bill.dueAt;
+    return words.shareIs[kind](name, dueAt ? clock(dueAt) : undefined);
+  }
+
   #draw() {
     const { bill, standing } = this.#watch;
     if (!bill || !standing) return;
-    const { shares, refunds, currency, dueAt } = bill;
+    const { shares, refunds, currency } = bill;
     const late = latePayment(bill, this.#me);
     const { amount } = standing;
     // To go on with UPI would begin another payment.
@@ -65,9 +92,10 @@ export class OrderPayment extends HTMLElement {
     this.#owed = amount;
     this.classList.toggle("due", amount > 0);
     this.#heading.hidden = kind === "cancelled";
+    write(this.#title, this.#setting.isAlone ? words.yourBill : words.yourShare);
     write(this.#share, money(own?.share ?? 0, currency));
     write(this.#with, others.length > 0 ? words.withShareOf(names(others.map((one) => one.participantName))) : "");
-    const said = words.shareIs[kind]((payer ?? own)?.participantName ?? "", dueAt ? clock(dueAt) : undefined);
+    const said = this.#sentence(kind, bill, (payer ?? own)?.participantName ?? "");
     write(this.#said, [said, late && aboutLate(late, currency)].filter(Boolean).join(" "));
     const returned = refunds.filter(({ participantId }) => participantId === this.#me);
     write(this.#back, back(returned, currency));

@@ -22,10 +22,12 @@ export const makesWait = (rules) => rules !== undefined && rules.kitchenBegins !
  * What the host should know about payments before placing the order.
  *
  * @param {PaymentRules} rules
+ * @param {boolean} [isAlone]
  */
-export function rulesForHost(rules) {
+export function rulesForHost(rules, isAlone) {
   const { kitchenBegins, unpaid, minutes } = rules;
   const time = duration(minutes);
+  if (isAlone) return makesWait(rules) ? [words.cookedOncePaid, words.payAloneWithin(time)] : [words.payHere];
   return [
     words.payWithin(time),
     words.kitchenRules[kitchenBegins](),
@@ -38,9 +40,20 @@ export function rulesForHost(rules) {
  *
  * @param {Bill} bill
  * @param {string} me
+ * @param {boolean} isAlone
  */
-export const kitchenRule = ({ kitchenBegins, hostId, shares }, me) =>
-  words.kitchenRules[kitchenBegins](hostId === me ? undefined : nameOf(hostId, shares));
+export const kitchenRule = ({ kitchenBegins, hostId, shares }, me, isAlone) =>
+  isAlone
+    ? words.cookedOncePaid
+    : words.kitchenRules[kitchenBegins](hostId === me ? undefined : nameOf(hostId, shares));
+
+/** What a cancelled order means for those who have paid. @param {Bill} bill */
+export function fate({ shares, payments }) {
+  // A UPI app does not report whether it has paid.
+  const mayHavePaid = payments.some(({ way, status }) => way === "upi" && status !== "ended");
+  const hasPaid = shares.some(({ paid, refunded }) => paid > 0 || refunded > 0);
+  return hasPaid || mayHavePaid ? words.allGetBack : words.nothingPaid;
+}
 
 /** @param {string} id @param {readonly Share[]} shares */
 const nameOf = (id, shares) => shares.find(({ participantId }) => participantId === id)?.participantName ?? "";

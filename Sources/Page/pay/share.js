@@ -1,5 +1,5 @@
 import { sum } from "../client/money.js";
-import { icon, make, write } from "../shared/dom.js";
+import { icon, write } from "../shared/dom.js";
 import { money, names, words } from "../shared/text.js";
 import { actButton } from "./act.js";
 import { decide } from "./bill.js";
@@ -26,16 +26,22 @@ const backTo = ({ share, paid, refunded }, currency) =>
 /**
  * How a participant stands, as others see it.
  *
- * @param {Share} share
+ * @param {Share} own
  * @param {readonly Share[]} shares
  * @param {string} currency
+ * @param {boolean} [isDue] Whether it is time to pay.
  */
-function stateOf({ participantId: id, share, paid, owed, coveredBy }, shares, currency) {
+export function stateOf(own, shares, currency, isDue = true) {
+  const { participantId: id, share, paid, owed, coveredBy } = own;
   const payer = shares.find(({ participantId }) => participantId === coveredBy);
-  if (payer) return words.paidBy(payer.participantName);
   const others = shares.filter(({ coveredBy }) => coveredBy === id).map(({ participantName }) => participantName);
-  const state = owed === 0 ? words.hasPaid : paid > 0 ? words.missing(money(owed, currency)) : words.hasNotPaid;
-  return [share > 0 && state, others.length > 0 && words.paysFor(names(others))].filter(Boolean).join(" · ");
+  const state = owed === 0 ? words.hasPaid : paid > 0 ? words.due(money(owed, currency)) : isDue && words.hasNotPaid;
+  return [
+    payer && words.paidBy(payer.participantName),
+    share > 0 && state,
+    others.length > 0 && words.paysFor(names(others)),
+    backTo(own, currency),
+  ].filter(Boolean).join(" · ");
 }
 
 /**
@@ -45,15 +51,16 @@ function stateOf({ participantId: id, share, paid, owed, coveredBy }, shares, cu
  * @param {Entry} entry
  * @param {string} id
  * @param {{ face: Element, how: Element, amount: Element }} line
+ * @returns {() => void} Shows what the bill says now.
  */
-export function followShare(watch, entry, id, { face, how, amount }) {
+export function shareLine(watch, entry, id, { face, how, amount }) {
   const cover = actButton("button.treat", words.treat, watch, async (bill) => {
     if (await isSure("cover", bill, entry.participantId, id)) watch.take(await decide(entry, "cover", id));
   });
   cover.hidden = true;
   amount.before(cover);
   const tick = icon("tick");
-  watch.addEventListener("change", () => {
+  return () => {
     const { bill } = watch;
     const share = bill?.shares.find(({ participantId }) => participantId === id);
     if (!bill || !share) return;
@@ -65,25 +72,5 @@ export function followShare(watch, entry, id, { face, how, amount }) {
     write(amount, money(share.share, currency));
     if (share.paid > 0 && share.owed === 0 && status !== "cancelled") face.append(tick);
     else tick.remove();
-  });
-}
-
-/**
- * The receipt's total, with a line for what was cancelled.
- *
- * @param {BillWatch | undefined} watch
- * @param {number} ordered
- * @param {string} currency
- */
-export function totalOf(watch, ordered, currency) {
-  const [less, total] = [make("dd"), make("dd", null, money(ordered, currency))];
-  const cancelled = make("div", { hidden: true }, make("dt", null, words.cancelledPart), less);
-  watch?.addEventListener("change", () => {
-    if (!watch.bill) return;
-    const part = sum([watch.bill.total, -ordered], currency);
-    cancelled.hidden = part === 0;
-    write(less, money(part, currency));
-    write(total, money(watch.bill.total, currency));
-  });
-  return [cancelled, make("div.total", null, make("dt", null, words.total), total)];
+  };
 }

@@ -1,23 +1,22 @@
 import { billOf, check } from "./bill.js";
+import { pauses, Poll } from "./poll.js";
 import { standing } from "./standing.js";
 import { chosenPayment } from "./ways.js";
 
 /**
+ * @import { Diner } from "../client/sitting.js"
  * @import { Entry } from "../shared/entry.js"
  * @import { Bill } from "./bill.js"
  */
-
-/**
- * Milliseconds between two requests: after a provider's page and for a bill that is not there yet, while something is
- * unpaid, and until the food and all refunds have arrived.
- */
-const pauses = { soon: 2000, open: 10_000, settled: 30_000 };
 
 /** How long the provider is asked after the return from its page, in milliseconds. */
 const patience = 60_000;
 
 /** How often a missing bill is requested. The records get an order a moment after it is final. */
 const attempts = 5;
+
+/** A bill leaves out who has never had a share. */
+const nothing = { share: 0, paid: 0, refunded: 0, owed: 0 };
 
 /** Keeps a bill up to date. Each answer is a `change`, also that there is no bill. */
 export class BillWatch extends EventTarget {
@@ -30,21 +29,22 @@ export class BillWatch extends EventTarget {
   #isDelivered = false;
   /** When the reader came to this page, perhaps from a provider's. */
   #cameAt = Date.now();
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  #timer;
+  #diners;
+  #poll = new Poll(() => this.#ask());
 
-  /** @param {Entry} entry */
-  constructor(entry) {
+  /**
+   * @param {Entry} entry
+   * @param {() => Diner[]} [diners] For the bill of a sitting, which says when it has changed, and who pays for whom.
+   */
+  constructor(entry, diners) {
     super();
     this.#entry = entry;
+    this.#diners = diners;
     // The browser's back button may show this page as it was left.
     addEventListener("pageshow", ({ persisted }) => {
       if (!persisted) return;
       this.#cameAt = Date.now();
       this.look();
-    });
-    document.addEventListener("visibilitychange", () => {
-      if (document.visibilityState === "visible" && this.#timer) this.look();
     });
     this.look();
   }
@@ -55,40 +55,45 @@ export class BillWatch extends EventTarget {
     return this.bill && standing(this.bill, this.#entry.participantId, chosenPayment(this.#entry), isBack);
   }
 
-  /** The food is there, or will not come. Then there may be refunds. */
-  rest() {
-    this.#isDelivered = true;
+  /** @param {boolean} isDelivered Whether the food is there, or will not come. Then there may be refunds. */
+  rest(isDelivered) {
+    if (isDelivered === this.#isDelivered) return;
+    this.#isDelivered = isDelivered;
     this.look();
   }
 
   /** @param {Bill} bill An answer; an older one may come later. */
   take(bill) {
     if (this.bill && bill.version < this.bill.version) return;
-    this.bill = bill;
+    const shares = this.#diners?.().map(({ participantId, participantName, paidBy }) => ({
+      participantId,
+      participantName,
+      ...nothing,
+      ...bill.shares.find((share) => share.participantId === participantId),
+      coveredBy: paidBy,
+    }));
+    this.bill = shares ? { ...bill, shares } : bill;
     this.dispatchEvent(new Event("change"));
   }
 
-  async look() {
-    clearTimeout(this.#timer);
-    let pause = pauses.open;
-    try {
-      const bill = await billOf(this.#entry);
-      if (bill) this.take(bill);
-      else if (++this.#attempts < attempts) pause = pauses.soon;
-      else {
-        this.isMissing = true;
-        this.dispatchEvent(new Event("change"));
-        return;
-      }
-      const { kind, payment } = this.standing ?? {};
-      if (kind === "awaited" && payment) this.take(await check(this.#entry, payment));
-    } catch {
-      // Retried with the next request.
+  look() {
+    this.#poll.look();
+  }
+
+  async #ask() {
+    const bill = await billOf(this.#entry);
+    if (!bill) {
+      if (++this.#attempts < attempts) return pauses.soon;
+      this.isMissing = true;
+      this.dispatchEvent(new Event("change"));
+      return undefined;
     }
-    if (this.standing?.kind === "awaited") pause = pauses.soon;
-    else if (this.bill && this.bill.status !== "open") pause = pauses.settled;
-    clearTimeout(this.#timer);
-    this.#timer = this.#isOver ? undefined : setTimeout(() => this.look(), pause);
+    this.take(bill);
+    const { kind, payment } = this.standing ?? {};
+    if (kind === "awaited" && payment) this.take(await check(this.#entry, payment));
+    if (this.standing?.kind === "awaited") return pauses.soon;
+    if (this.#diners || this.#isOver) return undefined;
+    return this.bill?.status === "open" ? pauses.usual : pauses.long;
   }
 
   /** Whether nothing can change any more. */

@@ -1,4 +1,5 @@
 import { make } from "../shared/dom.js";
+import { firstRound } from "../shared/entry.js";
 import { sheet } from "../shared/sheet.js";
 import { money, words } from "../shared/text.js";
 import { begin } from "./bill.js";
@@ -10,8 +11,8 @@ import { payByUPI } from "./upi.js";
  * @import { Bill } from "./bill.js"
  */
 
-/** The payment that this tab has begun last. @param {Entry} entry */
-const key = ({ sessionId }) => `stonepot:paying:${sessionId}`;
+/** The payment that this tab has begun last. All rounds at a table have one bill. @param {Entry} entry */
+const key = ({ sessionId }) => `stonepot:paying:${firstRound(sessionId)}`;
 
 /** @param {Entry} entry */
 export const chosenPayment = (entry) => sessionStorage.getItem(key(entry)) ?? undefined;
@@ -19,19 +20,21 @@ export const chosenPayment = (entry) => sessionStorage.getItem(key(entry)) ?? un
 /**
  * @param {readonly Way[]} ways The first one is the default.
  * @param {string} amount
+ * @param {boolean} isAtDoor
  */
-const choose = (ways, amount) =>
+const choose = (ways, amount, isAtDoor) =>
   sheet(words.payHow(amount), (/** @type {(way?: Way) => void} */ close) => [
     make(
       "div.choices",
       null,
-      ...ways.map((way, index) =>
-        make(
+      ...ways.map((way, index) => {
+        const name = way === "till" && isAtDoor ? "door" : way;
+        return make(
           index === 0 ? "button.main" : "button",
           { type: "button", onclick: () => close(way) },
-          make("span", null, words[`way_${way}`], make("small", null, words[`wayHint_${way}`])),
-        )
-      ),
+          make("span", null, words[`way_${name}`], make("small", null, words[`wayHint_${name}`])),
+        );
+      }),
     ),
   ]);
 
@@ -41,9 +44,10 @@ const choose = (ways, amount) =>
  * @param {Entry} entry
  * @param {Bill} bill
  * @param {number} amount
+ * @param {boolean} isAtDoor Whether the rider takes what others pay at the till.
  */
-export async function pay(entry, { currency, ways }, amount) {
-  const way = ways.length > 1 ? await choose(ways, money(amount, currency)) : ways[0];
+export async function pay(entry, { currency, ways }, amount, isAtDoor) {
+  const way = ways.length > 1 ? await choose(ways, money(amount, currency), isAtDoor) : ways[0];
   if (way) await payBy(way, entry, currency);
 }
 

@@ -74,7 +74,7 @@ export async function host(session) {
       isPossible && make(
         "div.ways",
         null,
-        button([icon("bell"), words.tellMeWhen], () => chooseNotices(session.entry)),
+        button([icon("bell"), words.tellMeWhen], () => chooseNotices(session)),
       ),
       others.length > 0 && make(
         "ul.crew",

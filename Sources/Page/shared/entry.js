@@ -92,7 +92,7 @@ export async function enter(asked, tenant) {
 }
 
 /** @param {Entry} entry */
-function keep(entry) {
+export function keep(entry) {
   // Keep the invitation of an earlier visit.
   const { invitation, circle } = entryTo(entry.sessionId, entry.tenantId);
   localStorage.setItem(keys.entry(entry.sessionId), JSON.stringify({ invitation, circle, ...entry }));
@@ -146,6 +146,28 @@ export const entryTo = (room, tenantId) =>
     participantId: `guest_${guest().slice(0, 12)}`,
     roomUrl: `/parties/collaborative_order/${room}`,
   };
+
+/** The room of the first round at a table, which names the sitting. Other rooms are their own. @param {string} room */
+export const firstRound = (room) => room.replace(/^(table-.*):\d+$/, "$1");
+
+/**
+ * This browser's place in an order. A notification or a provider's page may lead to a round at its table in which it has
+ * none yet.
+ *
+ * @param {string} room
+ * @param {string} tenant
+ * @returns {Promise<Entry>}
+ */
+export async function placeIn(room, tenant) {
+  const prefix = keys.entry("");
+  const rounds = Object.keys(localStorage).filter((key) => key.startsWith(prefix))
+    .map((key) => key.slice(prefix.length)).filter((other) => firstRound(other) === firstRound(room));
+  if (rounds.length > 0 && !rounds.includes(room)) {
+    const { invitation } = entryTo(rounds[0], tenant);
+    keep({ ...await enter({ sessionId: room }, tenant), invitation });
+  }
+  return entryTo(room, tenant);
+}
 
 /** @param {Entry} entry */
 const codeOf = ({ invitation }) => invitation && new URL(invitation.url).hash.slice(1);

@@ -7,7 +7,7 @@ import { say, sheet } from "../shared/sheet.js";
 import { money, words } from "../shared/text.js";
 
 /**
- * @import { Order, Participant } from "../client/stonepot.d.ts"
+ * @import { Order } from "../client/stonepot.d.ts"
  * @import { Session } from "../shared/session.js"
  */
 
@@ -19,13 +19,59 @@ const kinds = /** @type {const} */ (["itemized", "equal", "custom", "percentage"
 const parts = /** @type {const} */ ({ custom: "amounts", percentage: "percentages", shares: "shares" });
 
 /**
- * Who pays what: five ways to divide the bill, and two shortcuts.
+ * @typedef {object} Person
+ * @property {string} id
+ * @property {string} name
+ * @property {number} [amount] Their share; missing while the shares do not add up.
+ * @property {string} [payerId] Who pays for them.
+ */
+
+/**
+ * A bill that can be divided: that of an order, or of all rounds at a table.
+ *
+ * @typedef {object} Divisible
+ * @property {string} me
+ * @property {() => Pick<Order, "currency" | "total" | "splitType" | "splitDetails"> & { people: Person[] }} state
+ * @property {(data: any) => Promise<unknown>} split Takes the data of an `update_split`.
+ * @property {(id: string, isPaying: boolean) => Promise<unknown>} payFor
+ * @property {(error: any) => string} why
+ * @property {(draw: () => void) => () => void} follow Returns a function that ends it.
+ */
+
+/**
+ * Who pays what of an order.
  *
  * @param {Session} session
  */
-export async function divide(session) {
-  const form = new SplitForm(session);
-  const end = session.room.on("change", () => form.draw());
+export const divide = ({ room, me }) =>
+  showSplit({
+    me: me.id,
+    state: () => {
+      const order = /** @type {Order} */ (room.order);
+      const { currency, splitType, splitDetails } = order;
+      const owed = new Map(shares(order).map(({ participantId, amount }) => [participantId, amount]));
+      const people = order.participants.map(({ id, name }) => ({
+        id,
+        name,
+        amount: missing(order) === 0 ? toMajor(owed.get(id) ?? 0, currency) : undefined,
+        payerId: order.payers?.find(({ participantId }) => participantId === id)?.payerId,
+      }));
+      return { currency, total: toMajor(bill(order).total, currency), splitType, splitDetails, people };
+    },
+    split: (data) => room.do("update_split", data),
+    payFor: (participantId, paying) => room.do("pay_for", { participantId, paying }),
+    why: whyNot,
+    follow: (draw) => room.on("change", draw),
+  });
+
+/**
+ * Five ways to divide a bill, and two shortcuts.
+ *
+ * @param {Divisible} divisible
+ */
+export async function showSplit(divisible) {
+  const form = new SplitForm(divisible);
+  const end = divisible.follow(() => form.draw());
   await sheet(words.split, () => [form.element]);
   end();
   // A second tap opens no sheet.
@@ -36,11 +82,12 @@ class SplitForm {
   #rest = make("p.rest", { role: "status" });
   #people = make("ul.payers");
   #refused = make("p.warning", { role: "alert", hidden: true });
+  #bill;
 
-  /** @param {Session} session */
-  constructor(session) {
-    this.session = session;
-    const { splitType, splitDetails } = this.#order;
+  /** @param {Divisible} divisible */
+  constructor(divisible) {
+    this.#bill = divisible;
+    const { splitType, splitDetails } = divisible.state();
     /** @type {Kind} */
     this.kind = splitType;
     /** Numbers as typed. @type {Map<string, string>} */
@@ -64,30 +111,31 @@ class SplitForm {
     this.draw();
   }
 
-  get #order() {
-    return /** @type {Order} */ (this.session.room.order);
+  /** @param {Promise<unknown>} answer */
+  #await(answer) {
+    this.#refused.hidden = true;
+    answer.catch((error) => {
+      this.#refused.hidden = false;
+      write(this.#refused, this.#bill.why(error));
+    });
   }
 
   /** @param {object} data */
   #send(data) {
-    this.#refused.hidden = true;
-    this.session.room.do("update_split", data).catch((error) => {
-      this.#refused.hidden = false;
-      write(this.#refused, whyNot(error));
-    });
+    this.#await(this.#bill.split(data));
   }
 
   #numbers() {
-    const people = this.#order.participants.filter(({ id }) => this.typed.has(id));
+    const people = this.#bill.state().people.filter(({ id }) => this.typed.has(id));
     return Object.fromEntries(people.map(({ id }) => [id, typedNumber(this.typed.get(id) ?? "") || 0]));
   }
 
   /** What is missing to the total, in the unit of the chosen way. */
   #left() {
-    const order = this.#order;
+    const { total, currency } = this.#bill.state();
     const sum = Object.values(this.#numbers()).reduce((sum, number) => sum + Math.round(number * 1000), 0) / 1000;
     if (this.kind === "percentage") return Math.round((100 - sum) * 100) / 100;
-    if (this.kind === "custom") return toMajor(bill(order).total - toMinor(sum, order.currency), order.currency);
+    if (this.kind === "custom") return toMajor(toMinor(total, currency) - toMinor(sum, currency), currency);
     return this.kind === "shares" && sum === 0 ? 1 : 0;
   }
 
@@ -100,7 +148,7 @@ class SplitForm {
   #showLack() {
     const lack = this.lack();
     const percent = this.kind === "percentage" ? `${Math.abs(lack)} %` : "";
-    const amount = this.kind === "custom" ? money(Math.abs(lack), this.#order.currency) : percent;
+    const amount = this.kind === "custom" ? money(Math.abs(lack), this.#bill.state().currency) : percent;
     write(this.#rest, lack === 0 ? "" : lack > 0 ? words.missing(amount) : words.tooMuch(amount));
   }
 
@@ -115,28 +163,25 @@ class SplitForm {
   }
 
   draw() {
-    const [order, me] = [this.#order, this.session.me.id];
-    const owed = new Map(shares(order).map(({ participantId, amount }) => [participantId, amount]));
+    const [{ people, currency }, me] = [this.#bill.state(), this.#bill.me];
     const isTyped = this.kind in parts;
     /** @param {string} id */
-    const nameOf = (id) => order.participants.find((person) => person.id === id)?.name ?? "";
+    const nameOf = (id) => people.find((person) => person.id === id)?.name ?? "";
     this.#showLack();
-    // New objects, because the shares may have changed.
-    const payers = order.participants.map((person) => ({ ...person }));
-    list(this.#people, payers, ({ id }) => id, (person) => this.#row(person), (row, { id, name }) => {
+    list(this.#people, people, ({ id }) => id, (person) => this.#row(person), (row, person) => {
+      const { id, name, payerId: payer } = person;
       const [, who, field, treat, amount] = row.children;
       write(who.children[0], id === me ? words.you : name);
-      const payer = order.payers?.find(({ participantId }) => participantId === id)?.payerId;
       write(who.children[1], payer ? (payer === me ? words.youPay : words.paidBy(nameOf(payer))) : "");
       treat.hidden = isTyped || id === me;
       treat.setAttribute("aria-pressed", `${payer === me}`);
       field.hidden = !isTyped;
       field.value = this.typed.get(id) ?? "";
-      write(amount, missing(order) === 0 ? money(toMajor(owed.get(id) ?? 0, order.currency), order.currency) : "…");
+      write(amount, person.amount === undefined ? "…" : money(person.amount, currency));
     });
   }
 
-  /** @param {Participant} person */
+  /** @param {Person} person */
   #row(person) {
     const field = make("input", {
       inputMode: "decimal",
@@ -146,10 +191,7 @@ class SplitForm {
         this.#settle();
       },
     });
-    const onclick = () => {
-      const paying = treat.getAttribute("aria-pressed") !== "true";
-      this.session.room.do("pay_for", { participantId: person.id, paying });
-    };
+    const onclick = () => this.#await(this.#bill.payFor(person.id, treat.getAttribute("aria-pressed") !== "true"));
     const treat = make(
       "button.treat",
       { type: "button", "aria-label": words.treatOne(person.name), onclick },
@@ -177,7 +219,7 @@ class SplitForm {
   #payForAll() {
     this.element.querySelector("[value=shares]").checked = true;
     this.#choose("shares");
-    this.typed.set(this.session.me.id, "1");
+    this.typed.set(this.#bill.me, "1");
     this.draw();
     this.#settle();
   }

@@ -171,7 +171,8 @@ def test_a_table_has_one_order_after_the_other_and_a_full_invitation_says_so(ser
     first = asha.page.url
     press(asha, "Send to kitchen")
     press(asha, "Send now")
-    asha.page.get_by_role("link", name="Start a new order").click()
+    press(asha, "Order more")
+    expect(asha.page.locator("order-receipt")).to_have_count(0)
     asha.add("Dal Makhani")
     expect(asha.cart).to_contain_text("Dal Makhani")
     assert "/order/table-9." in asha.page.url

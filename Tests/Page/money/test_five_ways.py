@@ -77,7 +77,7 @@ def test_everybody_has_their_money_when_the_restaurant_cancels(server, stripe, r
         kabir: "₹189 has been refunded. It can take 5 to 10 working days",
     }.items():
         one.page.reload()
-        expect(one.page.get_by_role("heading", name="This order was cancelled.")).to_be_visible()
+        expect(one.page.get_by_text("The restaurant cancelled this order")).to_be_visible()
         expect(share(one)).to_contain_text(said)
         check(one.page)
     require_balance(known, stripe, razorpay)

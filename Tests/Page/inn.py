@@ -1,0 +1,81 @@
+"""A restaurant that asks for tokens, and what its staff do while guests look at their receipts."""
+
+import re
+from collections.abc import Callable
+
+from playwright.sync_api import Locator, expect
+
+from bills import BASE
+from conftest import Person, Server, until
+
+OPERATOR = "the operators' token of these tests"
+PRICES = {"Samosa": 40, "Dal": 200, "Mutton Curry": 400, "Chicken Curry": 300, "Lassi": 60}
+CALM = {"reduced_motion": "reduce"}
+
+
+class Inn:
+    def __init__(self, serve: Callable[..., Server], *options: str) -> None:
+        self.server = serve("--auth", "token", "--token-secret", "x" * 32, "--admin-token", OPERATOR, *options)
+        dishes = [{"id": name, "name": name, "type": "veg", "price": price} for name, price in PRICES.items()]
+        self.ask("PUT", "", {"name": "The Inn", "guests": "anybody"})
+        self.ask("PUT", "/menu", {"dishes": dishes})
+
+    def ask(self, method: str, path: str, body: dict | None = None) -> dict:
+        return self.server.ask(method, BASE + path, body, OPERATOR)
+
+    def takes(self, *ways: str, **rules: object) -> None:
+        self.ask("PATCH", "/payment-settings", {"ways": ways, **rules})
+
+    def order(self, number: int = 1) -> dict:
+        """Waits until the kitchen has the order with this number."""
+
+        def find() -> list[dict]:
+            return [one for one in self.ask("GET", "/orders?status=pending")["orders"] if one["number"] == number]
+
+        return until(find)[0]
+
+    def move(self, order: dict, *statuses: str, **more: object) -> None:
+        for status in statuses:
+            self.ask("PUT", f"/orders/{order['id']}/status", {"status": status, **more})
+
+    def change(self, order: dict, dish: str, **change: object) -> None:
+        items = self.ask("GET", f"/orders/{order['id']}")["items"]
+        index = [item["dishName"] for item in items].index(dish)
+        self.ask("POST", f"/orders/{order['id']}/lines/{index}/change", change)
+
+    def take_from(self, one: Person, order: dict, method: str = "cash") -> None:
+        """Somebody pays at the till."""
+        path = f"/bills/{order.get('sittingId', order['collaborativeOrderId'])}"
+        self.ask("POST", f"{path}/payments", {"participantId": entry(one)["participantId"], "method": method})
+
+
+def entry(one: Person) -> dict:
+    """Somebody's place in the order that their page shows."""
+    room = "decodeURIComponent(location.pathname.split('/').pop())"
+    return one.page.evaluate(f"JSON.parse(localStorage[`stonepot:entry:${{{room}}}`])")
+
+
+def place(host: Person) -> Locator:
+    """Places the order, and returns its receipt."""
+    host.page.get_by_role("button", name=re.compile("^(Send to kitchen|Checkout)$")).click()
+    host.page.get_by_role("button", name=re.compile("^(Send now|Place order|Order for )")).click()
+    expect(receipt(host)).to_be_visible()
+    return receipt(host)
+
+
+def glance(*people: Person) -> None:
+    """They look at their phones again. Otherwise a page waits some seconds before it asks for news."""
+    for one in people:
+        one.page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
+
+
+def receipt(one: Person) -> Locator:
+    return one.page.locator("order-receipt")
+
+
+def sitting(one: Person) -> Locator:
+    return one.page.locator("table-sitting")
+
+
+def payment(one: Person) -> Locator:
+    return one.page.locator("order-payment")
