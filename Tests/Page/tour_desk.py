@@ -4,7 +4,7 @@ import base64
 import json
 import sqlite3
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 from playwright.sync_api import Page
@@ -114,6 +114,41 @@ def surprises(server: Server) -> None:
     server.ask("POST", f"{BASE}/orders/{cooking['id']}/lines/1/change", {"reason": "Sold out", "quantity": 4})
 
 
+def changes_tour(page: Page, server: Server, press: Callable[[str], None], close: Callable[[], None]) -> Iterator[str]:
+    """A dish runs out, and a customer calls."""
+    [dal] = [dish["id"] for dish in server.ask("GET", f"{BASE}/menu")["dishes"] if dish["name"] == "Dal Makhani"]
+    server.ask("PATCH", f"{BASE}/menu/dishes/{dal}", {"available": False})
+    page.locator(".sold-out").wait_for()
+    yield "sold-out"
+    press("showOrders")
+    yield "affected"
+    page.locator(".affected button").last.click()
+    press("replaceLine")
+    page.locator(".pick").wait_for()
+    yield "replacing"
+    page.locator(".pick button", has_text="Paneer Tikka").click()
+    page.locator("form.choice").wait_for()
+    yield "options"
+    page.locator("form.choice button.main").click()
+    page.locator(".change-line [role=switch]").check()
+    page.locator(".effects li").first.wait_for()
+    yield "changing"
+    close()
+    close()
+    server.ask("PATCH", f"{BASE}/menu/dishes/{dal}", {"available": True})
+    press("counterOrder")
+    page.locator(".counter [name=phone]").fill("9876543205")
+    page.locator(".offers button").wait_for()
+    yield "caller"
+    page.locator(".offers button").click()
+    press("type_delivery")
+    yield "counter"
+    press("sendOrder")
+    page.locator("dialog .shares li").wait_for()
+    yield "taken"
+    close()
+
+
 def desk_tour(page: Page, server: Server) -> Iterator[str]:
     """Yields the name of each view when it is visible."""
 
@@ -166,9 +201,10 @@ def desk_tour(page: Page, server: Server) -> Iterator[str]:
     page.locator("dl.customer dd").nth(1).wait_for()
     yield "order"
     press("cancelOrder")
-    page.locator("dialog[open]").wait_for()
+    page.locator(".reason").wait_for()
     yield "cancelling"
     press("leaveIt")
+    yield from changes_tour(page, server, press, close)
     page.locator("[data-view=groups]").click()
     page.locator(".group").nth(1).wait_for()
     yield "groups"

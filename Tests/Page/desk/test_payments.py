@@ -91,7 +91,7 @@ def test_a_cancelled_order_is_paid_back_by_hand(desk, staff):
     expect(page.get_by_text("Asha has paid")).to_be_visible()
     check(page)
     press(page, "Cancel this order")
-    expect(page.get_by_text("₹150 will be refunded")).to_be_visible()
+    expect(page.get_by_text("Asha gets ₹150 back.")).to_be_visible()
     press(page, "Cancel this order")
     press(page, "Refunded")
     press(page, "Refunded")

@@ -77,17 +77,15 @@ def test_the_till_cancels_one_persons_order_and_is_told_their_refund(desk, staff
         page = sign_in(desk, member, role)
         press(page, "More: #2")
         press(page, "Cancel this order")
-        expect(page.get_by_text("The guests will be told")).to_be_visible()
         return page
 
     cook = person("Kabir", **TABLET)
     cook.expects(403)
     page = ask_to_cancel(cook, "kitchen")
-    press(page, "Cancel this order")
-    expect(page.get_by_text("Only the till or a manager can cancel it").first).to_be_visible()
+    expect(page.get_by_text("Only the till or a manager can change or cancel it").first).to_be_visible()
 
     page = ask_to_cancel(staff, "till")
-    expect(page.get_by_text("₹200 will be refunded")).to_be_visible()
+    expect(page.get_by_text("Ravi gets ₹200 back.")).to_be_visible()
     press(page, "Cancel this order")
     expect(page.get_by_role("button", name="Undo")).to_be_visible()
     assert [refund["amount"] for refund in bill_of(desk, group, OPERATOR)["refunds"]] == [200]

@@ -1,10 +1,10 @@
 import { button, make } from "../../shared/dom.js";
 import { attempt, say, sheet } from "../../shared/sheet.js";
 import { money } from "../../shared/text.js";
-import { groupOf, paid } from "../data/bill-facts.js";
+import { groupOf } from "../data/bill-facts.js";
 import { words } from "../data/words.js";
 import { billPart } from "./bill-shares.js";
-import { confirm } from "./confirm.js";
+import { confirmCancelling } from "./cancel-order.js";
 
 /**
  * @import { Bill } from "../../pay/bill.js"
@@ -17,10 +17,13 @@ export const billLink = (id, close) =>
 
 /** Cancels an order, and pays everybody back. @param {Bill} bill @param {Bills} bills */
 export async function cancelBill(bill, bills) {
-  const lines = [words.sureToCancel, paid(bill) > 0 && words.goesBack(money(paid(bill), bill.currency))];
-  if (!await confirm(words.cancelOrder, lines, words.cancelOrder)) return;
+  const reason = await confirmCancelling(
+    bill.shares.filter(({ paid }) => paid > 0)
+      .map(({ participantName, paid }) => words.getsRefund(participantName, money(paid, bill.currency))),
+  );
+  if (reason === undefined) return;
   await attempt(async () => {
-    await bills.change(`/bills/${encodeURIComponent(bill.orderId)}/cancel`);
+    await bills.change(`/bills/${encodeURIComponent(bill.orderId)}/cancel`, { reason });
     say(words.moved(groupOf(bill), words.status_cancelled));
   });
 }

@@ -1,6 +1,7 @@
 import { changeLine as send, previewChange } from "../../client/placed.js";
 import { itemOf } from "../../shared/dishes.js";
 import { button, make, stepper, toggle, write } from "../../shared/dom.js";
+import { Refused } from "../../shared/http.js";
 import { say, sheet } from "../../shared/sheet.js";
 import { money, wishes } from "../../shared/text.js";
 import { ask } from "../data/api.js";
@@ -100,9 +101,16 @@ export function changeLine(order, index) {
       outcome,
     ];
     return [sendForm("form.change-line", content, words.saveChange, async (typed) => {
-      const changed = await send(ask, order, index, wanted(typed("reason")));
-      close(changed);
-      say(words.moved(nameOf(order), changed.status === "cancelled" ? words.status_cancelled : words.lineChanged));
+      try {
+        const changed = await send(ask, order, index, wanted(typed("reason")));
+        close(changed);
+        say(words.moved(nameOf(order), changed.status === "cancelled" ? words.status_cancelled : words.lineChanged));
+      } catch (error) {
+        if (!(error instanceof Refused) || error.code !== "version_mismatch") throw error;
+        // This dialog is about a line that may be gone.
+        close();
+        say(words.changedElsewhere(nameOf(order)));
+      }
     }, whyNot)];
   });
 }

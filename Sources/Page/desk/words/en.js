@@ -94,7 +94,6 @@ export default {
   onlinePaused: (time) => `Paused until ${time}`,
   cancelOrder: "Cancel this order",
   tillCancels: "This order has a bill. Only the till or a manager can cancel it.",
-  sureToCancel: "The guests will be told that it is cancelled.",
   phone: "Phone",
   address: "Address",
 
@@ -139,7 +138,7 @@ export default {
   /** @param {string} dishes @param {number} count */
   soldOutIn: (dishes, count) => `Sold out, but in ${count === 1 ? "1 open order" : `${count} open orders`}: ${dishes}`,
   showOrders: "Show orders",
-  kitchenHasEnough: "We have enough for these",
+  kitchenHasEnough: "We have enough",
   soldOutOrders: "Orders with sold-out items",
   changeIt: "Change",
   counterOrder: "New order",
@@ -311,8 +310,6 @@ export default {
   wentBackTwice: (name) => `${name} was refunded twice`,
   testMode: "Test mode: no real money",
   replaceTestKeys: "Anybody can pay with a test card. Enter your live keys before guests order.",
-  /** @param {string} amount */
-  goesBack: (amount) => `${amount} will be refunded to those who paid.`,
   wholeBill: "Full bill",
   allBills: "All payments",
   print: "Print",
