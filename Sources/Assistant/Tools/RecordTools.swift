@@ -1,6 +1,7 @@
 import JSONText
 import Ordering
 import Records
+import RoomCore
 import Wire
 
 extension Tool {
@@ -31,8 +32,11 @@ extension Tool {
   ) { call in
     let phone = try call.customer()
     let order = try await call.orderAgain(for: phone)
+    let delay = order.wantedAt.map {
+      " The kitchen is busy, so it will take \(($0.millis - order.createdAt.millis) / 60_000) minutes."
+    }
     return ToolOutcome(
-      .done("placed", "I have ordered again: \(order.spoken).") { writer in
+      .done("placed", "I have ordered again: \(order.spoken).\(delay ?? "")") { writer in
         writer.object("order") { $0.order(order) }
       })
   }

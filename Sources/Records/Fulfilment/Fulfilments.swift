@@ -37,6 +37,8 @@ extension CollaborativeOrders {
     try state.requireRunning(hostedBy: host)
     guard room.table == nil else { throw RecordRejection(.typeNotOffered, "an order at a table is served there") }
     let (tenant, type, id) = (state.tenant, change.type, directory.makeID())
+    // Erasing and deleting a contact go by the record of its order.
+    try await update(room)
     let listed = try await directory.menuIfAny(tenant)?.charges(of: type) ?? Charges()
     let command = try await directory.writeNow { records, now in
       let schedule = Schedule(try records.settings(of: tenant))

@@ -118,6 +118,7 @@ struct DocumentTests {
       try await staff(&caller)
       try await desk(&caller)
       try await DocumentedInvoices().check(&caller)
+      try await DocumentedFulfilment(port: port).check(&caller)
       try await assistant(&caller)
       try await erasure(&caller)
       try await rooms(&caller)

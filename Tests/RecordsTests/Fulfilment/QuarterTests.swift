@@ -1,0 +1,160 @@
+import Foundation
+import Ordering
+import Outgoing
+import RecordsTesting
+import RoomCore
+import Store
+import StoreTesting
+import Testing
+
+@testable import Records
+
+@Suite("The limit for a quarter of an hour", .timeLimit(.minutes(10)))
+struct QuarterTests {
+  private typealias Scene = FulfilmentScene
+
+  /// Runs `work` for all rooms at once, through three directories with connections of their own.
+  private func atOnce<Value: Sendable>(
+    _ rooms: [RoomID], _ scene: Scene, _ work: @escaping @Sendable (Directory, RoomID) async throws -> Value
+  ) async throws -> [Value] {
+    var stores: [any RoomStore & RecordStore] = []
+    for _ in 0..<3 { stores.append(try await scene.place.open()) }
+    let directories = stores.map { Directory(store: $0, now: { scene.clock.now() }, makeID: { UUID().uuidString }) }
+    let values = try await withThrowingTaskGroup(of: Value.self) { group in
+      for (index, room) in rooms.enumerated() {
+        group.addTask {
+          while true {
+            // On a slow machine a transaction may run out of time for its retries.
+            do { return try await work(directories[index % 3], room) } catch StoreError.unavailable {}
+          }
+        }
+      }
+      return try await group.reduce(into: [Value]()) { $0.append($1) }
+    }
+    for store in stores { await store.close() }
+    return values
+  }
+
+  private func takeaways(_ count: Int, _ scene: Scene) async throws -> [RoomID] {
+    var rooms: [RoomID] = []
+    for number in 0..<count { rooms.append(try await scene.takeaway("room-\(number)", at: "19:30")) }
+    return rooms
+  }
+
+  @Test("of fifty orders that are placed at once on several nodes, three get each quarter", arguments: Engine.allCases)
+  func fifty(engine: Engine) async throws {
+    let scene = try await Scene(engine, #""ordersPerQuarter":3"#)
+    let rooms = try await takeaways(50, scene)
+    for room in rooms { try await scene.act(in: room, .finalize()) }
+    _ = try await atOnce(rooms, scene) { try await $0.project($1) }
+    let placed = try await scene.directory.orders("t", in: .pending, size: 100).entries
+    let wanted = (0..<50).map { Scene.time("19:30").advanced(by: .seconds($0 / 3 * 900)) }
+    #expect(placed.compactMap(\.expectedAt).sorted() == wanted)
+    #expect(
+      placed.allSatisfy { $0.wantedAt == $0.expectedAt && $0.startAt?.advanced(by: .seconds(1200)) == $0.wantedAt })
+    await scene.node.stop()
+  }
+
+  @Test("of ten who want the last three places at once, seven are told that it is full", arguments: Engine.allCases)
+  func ten(engine: Engine) async throws {
+    let scene = try await Scene(engine, #""ordersPerQuarter":4"#)
+    try await scene.finalize(try await scene.takeaway("early", at: "19:30"))
+    let answers = try await atOnce(try await takeaways(10, scene), scene) { directory, room in
+      let state = try await scene.state(room)
+      return (room, try await Scene.refusal { _ = try await directory.holdTime(in: room, state, by: Scene.host) })
+    }
+    #expect(answers.compactMap(\.1) == Array(repeating: "time_full", count: 7))
+    #expect(try await [scene.isFull("19:30"), scene.isFull("19:45")] == [true, false])
+    // Those without a hold come first, and get nobody's place.
+    for (room, refusal) in answers.sorted(by: { $0.1 != nil && $1.1 == nil }) {
+      let placed = try await scene.finalize(room)
+      #expect((placed.first?.expectedAt == Scene.time("19:30")) == (refusal == nil))
+    }
+    await scene.node.stop()
+  }
+
+  @Test("a hold ends after three minutes, and a cancelled order frees its place", arguments: Engine.allCases)
+  func freed(engine: Engine) async throws {
+    let scene = try await Scene(engine, #""ordersPerQuarter":1"#)
+    let rooms = try await takeaways(2, scene)
+    try await scene.hold(rooms[0])
+    try await scene.hold(rooms[0])
+    #expect(try await Scene.refusal { try await scene.hold(rooms[1]) } == "time_full")
+    await scene.go(to: "18:13")
+    try await scene.hold(rooms[1])
+    #expect(try await scene.finalize(rooms[0]).map(\.wantedAt) == [Scene.time("19:45")])
+    let placed = try #require(try await scene.finalize(rooms[1]).first)
+    await scene.go(to: "18:30")
+    #expect(try await scene.isFull("19:30") == true)
+    _ = try await scene.directory.updateOrderStatus("t", placed.id, to: .cancelled)
+    #expect(try await scene.isFull("19:30") == false)
+    _ = try await scene.directory.updateOrderStatus("t", placed.id, to: .pending, takesBack: true)
+    #expect(try await scene.isFull("19:30") == true)
+
+    try await scene.directory.deletePlaces()
+    #expect(try await scene.isFull("19:30") == true)
+    await scene.go(to: "2026-12-27T19:40:00+05:30")
+    try await scene.directory.deletePlaces()
+    #expect(try await !scene.tables(with: try await scene.id(rooms[1])).contains("quarter_places"))
+    await scene.node.stop()
+  }
+
+  @Test("an order that the records hear of late does not get back a place that was given away")
+  func lateReport() async throws {
+    let scene = try await Scene(.sqlite, #""ordersPerQuarter":1"#)
+    let rooms = try await takeaways(2, scene)
+    try await scene.hold(rooms[0])
+    try await scene.act(in: rooms[0], .finalize())
+    await scene.go(to: "18:20")
+    try await scene.hold(rooms[1])
+    try await scene.node.orders.update(rooms[0])
+    let late = try await scene.directory.orders("t", placedBy: try await scene.id(rooms[0]))
+    #expect(late.map(\.wantedAt) == [Scene.time("19:45")])
+    await scene.node.stop()
+  }
+
+  @Test(
+    "while the kitchen waits for payment the place is kept, unless the bill is cancelled", arguments: Engine.allCases)
+  func waiting(engine: Engine) async throws {
+    let scene = try await Scene(engine, #""ordersPerQuarter":2"#)
+    let payments = Payments(scene.directory, box: { nil }, send: { _ in .failure(.cancelled) })
+    _ = try await payments.change(
+      "t", try PaymentSettingsRequest(Array(#"{"ways":["till"],"kitchenBegins":"paid"}"#.utf8)))
+    let rooms = try await takeaways(2, scene)
+    for room in rooms {
+      try await scene.hold(room)
+      #expect(try await scene.finalize(room).isEmpty)
+    }
+    await scene.go(to: "18:20")
+    try await scene.directory.deleteUnusedContacts()
+    #expect(try await scene.isFull("19:30") == true)
+    let paid = try await scene.id(rooms[0])
+    _ = try await scene.directory.changeBill("t", paid) { try $0.take(from: Scene.host, in: .cash, id: "cash", at: $1) }
+    let placed = try #require(try await scene.directory.orders("t", placedBy: paid).first)
+    #expect(placed.expectedAt == Scene.time("19:30") && placed.contact?.name == "Meera")
+    #expect(try await scene.isFull("19:30") == true)
+    _ = try await scene.directory.cancelBill("t", try await scene.id(rooms[1]))
+    #expect(try await scene.isFull("19:30") == false)
+    await scene.node.stop()
+  }
+
+  @Test("orders for now count in the quarter in which they are ready, but those of tables do not")
+  func forNow() async throws {
+    let scene = try await Scene(.sqlite, #""ordersPerQuarter":1"#)
+    try await scene.finalize(try await scene.begin("table-4.a"))
+    let room = try await scene.takeaway("first")
+    #expect(try await scene.hold(room) == Scene.time("18:30"))
+    // Its quarter is over by the time that it is placed.
+    await scene.go(to: "18:11")
+    let placed = try #require(try await scene.finalize(room).first)
+    #expect(placed.expectedAt == Scene.time("18:31") && placed.wantedAt == nil && placed.startAt == nil)
+    try await scene.finalize(try await scene.takeaway("second"))
+    #expect(try await scene.directory.orderTimes(of: "t", for: .takeaway).now == .full(until: Scene.time("18:26")))
+    let third = try await scene.takeaway("third")
+    #expect(try await Scene.refusal { try await scene.hold(third) } == "time_full")
+    #expect(try await scene.finalize(try await scene.begin("table-5.a")).map(\.expectedAt) == [Scene.time("18:31")])
+    await scene.go(to: "18:26")
+    #expect(try await scene.hold(third) == Scene.time("18:46"))
+    await scene.node.stop()
+  }
+}
