@@ -1,7 +1,7 @@
 /**
  * The order page: a restaurant's menu, from which an order starts, or an order.
  *
- * The menu is shown first. What starts an order is loaded meanwhile, and its views when there is one.
+ * The menu is shown first. What an order needs is loaded if the address names one, or at the first tap.
  *
  * @module
  */
@@ -9,12 +9,14 @@
 import { Plan } from "./fulfilment/plan.js";
 import { OrderPlan } from "./fulfilment/summary.js";
 import { OrderMenu } from "./menu/menu.js";
+import { loadOrder, preload } from "./order/open.js";
 import { keepTimeOf } from "./shared/days.js";
 import { button, icon, make, write } from "./shared/dom.js";
 import { dayAfter, minuteOfWeek, opening, timeOfDay } from "./shared/hours.js";
 import { languageSwitch } from "./shared/languages.js";
 import { takeDishes } from "./shared/remembered.js";
 import { dialled, names, readStorage, speak, words } from "./shared/text.js";
+import english from "./words/en/menu.js";
 
 /** @import { Restaurant } from "./shared/restaurant.js" */
 
@@ -24,21 +26,11 @@ const room = location.pathname.match(/\/order\/([^/]+)\/?$/)?.[1];
 const isOwn = !room && location.pathname.endsWith("/me");
 const code = location.hash.length > 20 ? location.hash.slice(1) : undefined;
 
-/** Loads files before they are needed. Errors are shown when they are. @param {string[]} files */
-const preload = (files) => Promise.allSettled(files.map((name) => import(`./${name}.js`)));
-// All at once, because a browser learns of a file's imports only when it has the file.
-const preloadOrder = () =>
-  preload([
-    "order/page",
-    "cart/cart",
-    "cart/unavailable",
-    "fulfilment/following",
-    "notices/push",
-    "people/people",
-    "shared/lines",
-  ]);
-if (room || code) preloadOrder();
-else addEventListener("pointerdown", preloadOrder, { once: true });
+if (room || code) loadOrder();
+else addEventListener("pointerdown", loadOrder, { once: true });
+
+// A restaurant's own words/en.js may lack texts.
+Object.assign(words, { ...english, ...words });
 
 const { about } = restaurant;
 keepTimeOf(about.timeZone);
@@ -114,7 +106,7 @@ function welcome(trouble) {
 async function openOrder() {
   document.body.classList.add("in-order");
   try {
-    const session = await (await import("./order/open.js")).open(restaurant, menu, plan, { room, code });
+    const session = await (await import("./order/join.js")).join(restaurant, menu, plan, { room, code });
     if (typeof session !== "string") return session;
     welcome(session);
   } catch (error) {
@@ -196,6 +188,12 @@ else showMenu();
 
 // Service workers need HTTPS or localhost.
 navigator.serviceWorker?.register(new URL("worker.js", import.meta.url), { scope: "/" });
+// A new worker stores the files that the document names. Those of an order must pass through it, too.
+navigator.serviceWorker?.addEventListener("controllerchange", () => {
+  if (!room && !code) return;
+  const files = performance.getEntriesByType("resource").filter(({ name }) => /\/page\/.*\.js$/.test(name));
+  Promise.allSettled(files.map(async ({ name }) => (await fetch(name)).blob()));
+});
 
 // Load what later taps need while the browser is idle.
 const later = [

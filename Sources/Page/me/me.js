@@ -1,6 +1,7 @@
 import { offerOfCircles, offerOfSavedCircles } from "../notices/offer.js";
 import { ofCustomer, renew } from "../notices/push.js";
 import { go } from "../order/begin.js";
+import "../shared/all-words.js";
 import { addressText } from "../shared/address.js";
 import { button, make } from "../shared/dom.js";
 import { askOwn, enterCircle, ownCode, ownName, returnToOrder } from "../shared/entry.js";

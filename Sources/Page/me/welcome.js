@@ -1,4 +1,5 @@
 import { begin } from "../order/begin.js";
+import "../shared/all-words.js";
 import { addressText } from "../shared/address.js";
 import { button, make } from "../shared/dom.js";
 import { ownCode } from "../shared/entry.js";

@@ -4,6 +4,7 @@
  * @module
  */
 
+import "../shared/all-words.js";
 import { make, write } from "../shared/dom.js";
 import { ask } from "./api.js";
 import { processesAfter, state, storePatience, totals, visible } from "./cluster.js";

@@ -1,4 +1,5 @@
 import { shares, taxed } from "../client/bill.js";
+import "./all-words.js";
 import { byRate, linesOf } from "./lines.js";
 import { same } from "./testing.js";
 

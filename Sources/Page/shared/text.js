@@ -10,8 +10,8 @@ import { wallTime, zones } from "./days.js";
 /** The available languages. English is part of the page. */
 export const languages = ["en", "hi"];
 
-/** The page's texts. */
-export const words = { ...en };
+/** The page's texts. In English it has only those of the menu, until all-words.js is loaded. */
+export const words = /** @type {import("../words/en.js").Words} */ ({ ...en });
 
 export let locale = "en-IN";
 

@@ -1,4 +1,4 @@
-/** @type {Partial<typeof import("./en.js").default>} */
+/** @type {Partial<import("./en.js").Words>} */
 export default {
   orderTogether: "साथ में ऑर्डर करें",
   backToOrder: "अपने ऑर्डर पर लौटें",

@@ -1,6 +1,8 @@
 """One person with the menu and the cart."""
 
+import os
 import re
+import shutil
 
 from playwright.sync_api import expect
 
@@ -109,3 +111,15 @@ def test_the_first_load_is_at_most_60_kilobytes(server, person):
     asha.page.wait_for_load_state("networkidle")
     sizes = [request.sizes() for request in loaded]
     assert 30_000 < sum(size["responseHeadersSize"] + size["responseBodySize"] for size in sizes) <= 60_000
+
+
+def test_a_restaurants_own_english_needs_only_the_texts_that_differ(serve, person, tmp_path):
+    folder = tmp_path / "page"
+    if os.environ.get("STONEPOT_PAGE"):
+        shutil.copytree(os.environ["STONEPOT_PAGE"], folder)
+    (folder / "words").mkdir(parents=True, exist_ok=True)
+    (folder / "words" / "en.js").write_text('export default { invite: "Bring friends", place: "To the till" };')
+    asha = person("Asha")
+    asha.follow(serve("--page", str(folder)).url, "Samosa")
+    expect(asha.page.locator(".bar")).to_contain_text(re.compile("View cart.*To the till"))
+    expect(asha.page.get_by_role("button", name="Bring friends")).to_be_visible()

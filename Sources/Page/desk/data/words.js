@@ -4,6 +4,7 @@
  * @module
  */
 
+import "../../shared/all-words.js";
 import { speak, words as pageWords } from "../../shared/text.js";
 import en from "../words/en.js";
 

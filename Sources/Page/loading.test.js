@@ -1,0 +1,36 @@
+import { orderFiles } from "./order/open.js";
+import { same } from "./shared/testing.js";
+import menuWords from "./words/en/menu.js";
+
+const root = new URL(".", import.meta.url);
+
+/** Without comments, which import types. @param {string} path */
+const code = (path) => Deno.readTextFileSync(new URL(path, root)).replace(/\/\*\*.*?\*\//gs, "");
+
+/** A file and all that is reached from it. @param {string} first @param {RegExp} imports */
+function reached(first, imports, isEnd = (/** @type {string} */ _path) => false) {
+  const files = new Set([first]);
+  for (const file of files) {
+    for (const [, address] of code(file).matchAll(imports)) {
+      const path = new URL(address, new URL(file, root)).href.slice(root.href.length);
+      if (!isEnd(path)) files.add(path);
+    }
+  }
+  return files;
+}
+
+Deno.test("the files that an order needs beyond the menu's are loaded all at once", () => {
+  const [menu, order] = ["app.js", "order/join.js"].map((file) => reached(file, /(?:from|import) "(\.[^"]+)"/g));
+  same(orderFiles.map((name) => `${name}.js`), [...order.difference(menu)].sort());
+});
+
+Deno.test("what can be shown without all-words.js uses only the menu's texts", () => {
+  const files = reached("app.js", /(?:from |import\()"(\.[^"]+)"/g, (path) => code(path).includes('/all-words.js";'));
+  const names = Object.keys(menuWords);
+  const lacking = [...files].flatMap((file) =>
+    [...code(file).matchAll(/words(?:\.(\w+)|\[`(\w+)\$)/g)]
+      .filter(([, name, start]) => name ? !names.includes(name) : !names.some((one) => one.startsWith(start)))
+      .map(([found]) => `${file}: ${found}`)
+  );
+  same(lacking, []);
+});

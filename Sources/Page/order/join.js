@@ -1,0 +1,99 @@
+import "../shared/all-words.js";
+import { enter, placeIn } from "../shared/entry.js";
+import { reason, Refused } from "../shared/http.js";
+import { takeDishes } from "../shared/remembered.js";
+import { Session } from "../shared/session.js";
+import { begin, pageOf, takeWish } from "./begin.js";
+import { OrderPage } from "./page.js";
+
+/**
+ * @import { Plan } from "../fulfilment/plan.js"
+ * @import { OrderMenu } from "../menu/menu.js"
+ * @import { Entry } from "../shared/entry.js"
+ * @import { Restaurant } from "../shared/restaurant.js"
+ * @import { Wish } from "./begin.js"
+ */
+
+/**
+ * Opens the order in the address, around the menu.
+ *
+ * @param {Restaurant} restaurant
+ * @param {OrderMenu} menu
+ * @param {Plan} plan
+ * @param {{ room?: string, code?: string }} address
+ * @returns {Promise<Session | string>} Or why the code is refused.
+ */
+export async function join(restaurant, menu, plan, { room = "", code }) {
+  const entry = code ? await accept(restaurant, code) : await placeIn(room, restaurant.tenant).catch(reason);
+  if (typeof entry === "string") return entry;
+  const session = new Session(restaurant, entry);
+  grant({ ...takeWish(), again: takeDishes() }, session, new OrderPage(session, menu, plan));
+  return session;
+}
+
+/** The order has ended, so the choices go into the next one. */
+const endings = new Set(["order_finalized", "order_cancelled", "order_expired"]);
+
+/**
+ * Applies the choices of whoever has started the order.
+ *
+ * @param {Wish} wish
+ * @param {Session} session
+ * @param {OrderPage} page
+ */
+async function grant({ first = [], again = [], invites, isNew }, session, page) {
+  if (isNew) session.shareByDish();
+  if (first.length + again.length === 0 && !invites || !await session.enter()) return;
+  // The first to join is the host, so join before anybody else has the link.
+  if (invites) page.invite();
+  /** @param {string} [dish] */
+  const find = (dish) => session.restaurant.menu.dishes.find(({ name, available }) => available && name === dish);
+  const refusals = await Promise.all(first.map(({ dish: name, choice }) => {
+    const dish = find(name);
+    return dish && session.add(dish, choice);
+  }));
+  if (refusals.some((code) => typeof code === "string" && endings.has(code))) {
+    return begin(session.restaurant, { first });
+  }
+  if (again.length > 0) await (await import("../shared/choose-dish.js")).orderAgain(again, session, find);
+}
+
+/**
+ * Joins with an invitation.
+ *
+ * @param {Restaurant} restaurant
+ * @param {string} code
+ * @returns {Promise<Entry | string>}
+ */
+async function accept(restaurant, code) {
+  // Remove the secret from the address, which people share.
+  history.replaceState(null, "", location.pathname);
+  try {
+    const entry = await admit(code, restaurant.tenant);
+    history.replaceState(null, "", pageOf(restaurant, entry));
+    if (entry.tenantId !== restaurant.tenant) location.reload();
+    return entry;
+  } catch (error) {
+    // After a limit or a lost connection, a reload must still find the code.
+    const isVoid = error instanceof Refused && error.code.startsWith("invitation_");
+    if (!isVoid) history.replaceState(null, "", `#${code}`);
+    return reason(error);
+  }
+}
+
+/**
+ * Waits if staff must open the table first.
+ *
+ * @param {string} code
+ * @param {string} tenant
+ */
+async function admit(code, tenant) {
+  try {
+    return await enter({ code }, tenant);
+  } catch (error) {
+    if (!(error instanceof Refused) || error.code !== "table_closed") throw error;
+    // A reload must still find the code.
+    history.replaceState(null, "", `#${code}`);
+    return (await import("../sitting/seat.js")).whenOpened(() => enter({ code }, tenant));
+  }
+}

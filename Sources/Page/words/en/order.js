@@ -1,0 +1,193 @@
+/** English texts of an order until it is placed. */
+export default {
+  // People
+  yourName: "Your name",
+  nameHint: "So everyone can see who added what.",
+  go: "Continue",
+  you: "You",
+  choosing: "choosing",
+  done: "done",
+  away: "away",
+  /** @param {number} count */
+  people: (count) => count === 1 ? "1 person" : `${count} people`,
+
+  // The cart
+  cart: "Cart",
+  /** @param {number} count */
+  dishes: (count) => count === 1 ? "1 item" : `${count} items`,
+  emptyCart: "Your cart is empty. Add something from the menu.",
+  yourShare: "Your share",
+  imDone: "I'm done",
+  stillChoosing: "Add more",
+  total: "Total",
+  /** @param {string} dish */
+  removed: (dish) => `Removed ${dish}`,
+  undo: "Undo",
+  viewCart: "View cart",
+  itemTotal: "Item total",
+  totalWithTaxes: "Total (incl. taxes)",
+  nameForOrder: "The restaurant will see it with your order.",
+  sendRound: "Send to kitchen",
+  sendNow: "Send now",
+  addMore: "Add more items",
+  tax: "Taxes",
+  delivery: "Delivery fee",
+  tip: "Tip",
+  discount: "Discount",
+  rounding: "Round off",
+  ofOthers: "Share of others' items",
+  byOthers: "Paid by others",
+  items: "Your items",
+  part: "Your part of the items",
+  amount: "Agreed amount",
+  /** @param {string} name */
+  paysFor: (name) => `For ${name}`,
+  /** @param {string} name */
+  paidBy: (name) => `${name} pays`,
+
+  // Splitting the bill
+  split: "Split the bill",
+  split_itemized: "By item",
+  split_equal: "Equally",
+  split_custom: "By amount",
+  split_percentage: "By percentage",
+  split_shares: "By shares",
+  payForAll: "I'll pay for everyone",
+  /** @param {string} names */
+  paysNothing: (names) => `${names} would pay nothing`,
+  splitStays: "The amounts don't add up, so the split has not changed.",
+  treat: "I'll pay",
+  /** @param {string} name */
+  treatOne: (name) => `I'll pay for ${name}`,
+  youPay: "You pay",
+  /** @param {string} amount */
+  missing: (amount) => amount ? `${amount} left to assign` : "Someone has to pay",
+  /** @param {string} amount */
+  tooMuch: (amount) => `${amount} too much`,
+
+  // Others' changes
+  /** @param {string} name @param {string} dish */
+  added: (name, dish) => `${name} added ${dish}`,
+  /** @param {string} name */
+  joined: (name) => `${name} joined`,
+  /** @param {string} name */
+  isDone: (name) => `${name} is done choosing`,
+  /** @param {string} name @param {string} dish */
+  tookAway: (name, dish) => `${name} removed ${dish} from the cart`,
+
+  // Inviting
+  inviteTitle: "Invite people",
+  inviteHint: "Anyone with the link can add items. No account or app needed.",
+  copy: "Copy link",
+  copied: "Copied",
+  share: "Share",
+  whatsApp: "WhatsApp",
+  newLink: "Reset link",
+  hostInvites: "Ask the host to send an invite",
+  /** @param {string} restaurant */
+  invitation: (restaurant) => `We are ordering from ${restaurant}. Pick what you like:`,
+  remind: "Send a reminder",
+  /** @param {string} restaurant */
+  reminder: (restaurant) => `We are about to order from ${restaurant}. What would you like?`,
+  /** @param {string} names */
+  reminded: (names) => `Reminder sent to ${names}`,
+  qr: "QR code of the link",
+
+  // Notifications
+  tellMe: "Yes",
+  tellLater: "Get notified when the order is placed and ready?",
+  tellWhenReady: "Notify me when it's ready",
+  tellOfCircles: "Notify me when my group orders",
+  youAreTold: "Notifications are on",
+  tellMeWhen: "Notify me when …",
+  notice_invited: "my group orders",
+  notice_choose: "the others are waiting for me",
+  notice_deadline: "10 minutes are left",
+  notice_placed: "the order is placed, changed or cancelled",
+  notice_due: "my payment is due",
+  notice_ready: "the order is ready",
+  notAllowed: "Notifications are blocked. Allow them in your browser's settings for this site.",
+  noPushes: "Notifications are not available right now",
+
+  // The host
+  options: "Host options",
+  deadline: "Order deadline",
+  noDeadline: "No deadline",
+  /** @param {number} minutes */
+  inMinutes: (minutes) => `${minutes} min`,
+  /** @param {string} time */
+  until: (time) => `until ${time}`,
+  orderThen: "Place the order automatically at the deadline",
+  perPerson: "Spending limit per person",
+  noLimit: "no limit",
+  moreLimits: "More limits",
+  maxTotal: "Spending limit for the order",
+  maxParticipants: "Maximum people",
+  maxItems: "Maximum items",
+  noAmount: "Enter a valid number",
+  closeCart: "Lock cart",
+  isClosed: "Cart locked",
+  openCart: "Unlock cart",
+  onlyOwn: "People can only edit their own items",
+  host: "Host",
+  /** @param {string} name @param {string} time */
+  hostAway: (name, time) => `Your host ${name} has been away since ${time}.`,
+  /** @param {number} minutes */
+  takeOverIn: (minutes) => `You can take over in ${minutes} min.`,
+  takeOverNow: "Take over to place the order.",
+  takeOver: "Take over as host",
+  takeOverShort: "Take over",
+  youAreHost: "You are the host now",
+  /** @param {string} name */
+  isHostNow: (name) => `${name} is the host now`,
+  /** @param {string} name */
+  tookOver: (name) => `${name} took over as host while you were away.`,
+  stillIn: "You are still in the order.",
+  gotIt: "Got it",
+  handOver: "Make host",
+  remove: "Remove",
+  cancelOrder: "Cancel order",
+  /** @param {number} count */
+  sureToCancel: (count) =>
+    count === 1 ? "The item in the cart will not be ordered." : `The ${count} items in the cart will not be ordered.`,
+  place: "Checkout",
+  placeTitle: "Review your order",
+  /** @param {string} names */
+  notChosen: (names) => `No items yet from ${names}`,
+  /** @param {string} names */
+  overLimit: (names) => `Over the spending limit: ${names}`,
+  /** @param {string} names */
+  notDone: (names) => `${names} may still be choosing`,
+  /** @param {number} minutes */
+  hurry: (minutes) => `${minutes} min left, and you haven't added anything yet`,
+  hasChanged: "The cart has changed. Please review it.",
+  keepWaiting: "Go back",
+  placed: "Order placed!",
+  progress: "Order status",
+  status_pending: "Waiting for the restaurant",
+  status_confirmed: "Order accepted",
+  status_preparing: "Preparing your food",
+  status_ready: "Your order is ready",
+  status_delivered: "Enjoy your meal!",
+  status_cancelled: "The restaurant cancelled this order",
+  placedHint: "Sent to the restaurant.",
+  cancelled: "This order was cancelled.",
+  expired: "This order has expired.",
+  print: "Print",
+
+  // Refusals
+  refusals: {
+    host_present: "The host was here a moment ago",
+    invalid_price: "The price of this item has changed. Please add it again.",
+    limit_exceeded: "That is over the limit for this order",
+    order_locked: "The host has locked the cart",
+    order_finalized: "The order has already been placed",
+    order_cancelled: "The order was cancelled",
+    order_expired: "The order has expired",
+    dish_unavailable: "This item is sold out",
+    not_your_item: "Only the person who added this item can change it",
+  },
+  takenOut: "The host removed you from this order",
+  /** @param {string} dishes */
+  tooLate: (dishes) => `Added too late, so not ordered: ${dishes}`,
+};
