@@ -6,10 +6,9 @@ import time
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from conftest import TABLET, Person, Server, check, press, settle, until
+from conftest import TABLET, Person, check, press, settle, until
+from inn import Inn
 
-BASE = "/v1/tenants/t"
-OPERATOR = "the operator's token of the tests"
 MINUTE = 60_000
 DISHES = ["Dal Makhani", "Butter Naan", "Chicken Biryani", "Mutton Curry", "Paneer Tikka", "Mango Lassi"]
 DAL, NAAN, BIRYANI, MUTTON, *_ = DISHES
@@ -24,21 +23,17 @@ OscillatorNode.prototype.start = function (at) { tones.push(this.frequency.value
 NEW_ORDER, CHANGE = 1319, 988
 
 
-class Restaurant:
-    """One whose staff sign in."""
+class Kitchen(Inn):
+    """An inn that delivers, and whose till takes the orders."""
 
-    def __init__(self, server: Server) -> None:
-        self.server = server
-        self.ask("PUT", "", {"name": "Hill Kitchen", "guests": "anybody"})
+    def __init__(self, serve) -> None:
+        super().__init__(serve)
         dishes = [{"id": f"d{index}", "name": name, "type": "veg", "price": 100} for index, name in enumerate(DISHES)]
         self.ask("PUT", "/menu", {"dishes": dishes})
         service = {"orderTypes": ["dine-in", "takeaway", "delivery"]}
         self.ask("PATCH", "/settings", {"service": service, "timeZone": "Asia/Kolkata"})
 
-    def ask(self, method: str, path: str, body: dict | None = None) -> dict:
-        return self.server.ask(method, BASE + path, body, OPERATOR)
-
-    def order(self, kind: str, *lines: tuple, **more: object) -> dict:
+    def take(self, kind: str, *lines: tuple, **more: object) -> dict:
         """Places an order of a type or for a table. A line has a dish, a quantity and perhaps a note."""
         items = [dict(zip(["dishName", "quantity", "customization"], line, strict=False)) for line in lines]
         if kind.isdecimal():
@@ -47,10 +42,6 @@ class Restaurant:
         contact = {"name": "Asha Rao", "phone": "9876543210"}
         contact |= {"deliveryAddress": ADDRESS} if kind == "delivery" else {}
         return self.ask("POST", "/counter-orders", {"orderType": kind, "items": items, "contact": contact, **more})
-
-    def move(self, order: dict, *statuses: str) -> None:
-        for status in statuses:
-            self.ask("PUT", f"/orders/{order['id']}/status", {"status": status})
 
     def read(self, order: dict) -> dict:
         return self.ask("GET", f"/orders/{order['id']}")
@@ -65,21 +56,21 @@ class Restaurant:
 
 
 @pytest.fixture
-def hill(serve) -> Restaurant:
-    return Restaurant(serve("--auth", "token", "--token-secret", OPERATOR, "--admin-token", OPERATOR))
+def hill(serve) -> Kitchen:
+    return Kitchen(serve)
 
 
 def card(page: Page, number: int) -> Locator:
     return page.locator(".card", has=page.get_by_role("heading", name=re.compile(rf"#{number}$")))
 
 
-def rush(hill: Restaurant, count: int) -> None:
+def rush(hill: Kitchen, count: int) -> None:
     """Orders of all types with two or three lines. Every fourth has a note."""
     for index in range(count):
         lines = [(DISHES[(index + step) % len(DISHES)], step + 1) for step in range(2 + index % 2)]
         if index % 4 == 0:
             lines[0] += ("less spicy",)
-        order = hill.order(["delivery", f"{index + 1}", "takeaway"][index % 3], *lines)
+        order = hill.take(["delivery", f"{index + 1}", "takeaway"][index % 3], *lines)
         hill.move(order, "confirmed", "preparing")
 
 
@@ -102,9 +93,9 @@ def test_a_tablet_shows_twelve_whole_orders(hill, person, width, height, locale)
 
 
 def test_a_card_says_where_its_order_goes(hill, staff):
-    hill.order("delivery", (DAL, 1))
-    hill.order("4", (DAL, 1, "No peanuts, allergy."))
-    hill.order("4", (NAAN, 1))
+    hill.take("delivery", (DAL, 1))
+    hill.take("4", (DAL, 1, "No peanuts, allergy."))
+    hill.take("4", (NAAN, 1))
     page = hill.sign_in(staff, "kitchen")
     for text in ["Delivery", "Asha Rao", "9876543210", "Flat 4B, 12 Church Street, 560001"]:
         expect(card(page, 1)).to_contain_text(text)
@@ -116,7 +107,7 @@ def test_a_card_says_where_its_order_goes(hill, staff):
 def test_no_allergy_is_missed_in_a_rush(hill, staff):
     rush(hill, 20)
     note = "No peanuts, allergy. " + "Please use a clean pan and fresh oil. " * 4 + "मूंगफली से एलर्जी है"
-    hill.order("takeaway", (BIRYANI, 1, note))
+    hill.take("takeaway", (BIRYANI, 1, note))
     page = hill.sign_in(staff, "kitchen")
     page.get_by_role("button", name=re.compile(r"\d+ more Allergy")).click()
     wish = card(page, 21).get_by_text(note)
@@ -130,8 +121,8 @@ def test_no_allergy_is_missed_in_a_rush(hill, staff):
 
 
 def test_ticks_reach_all_devices_and_leave_the_count(hill, staff, person):
-    order = hill.order("takeaway", (DAL, 2), (NAAN, 3))
-    hill.order("7", (NAAN, 4))
+    order = hill.take("takeaway", (DAL, 2), (NAAN, 3))
+    hill.take("7", (NAAN, 4))
     page, other = hill.sign_in(staff, "kitchen"), hill.sign_in(person("Mia", **TABLET), "kitchen")
     count = other.get_by_role("list", name="Still to make").get_by_role("listitem")
     expect(count).to_have_text([f"7 {NAAN}", f"2 {DAL}"])
@@ -150,7 +141,7 @@ def test_ticks_reach_all_devices_and_leave_the_count(hill, staff, person):
 
 
 def test_a_tick_that_does_not_arrive_is_taken_off_again(hill, staff):
-    hill.order("takeaway", (DAL, 2))
+    hill.take("takeaway", (DAL, 2))
     page = hill.sign_in(staff, "kitchen")
     staff.context.route("**/done", lambda route: route.abort())
     page.get_by_role("checkbox", name=DAL).click()
@@ -159,7 +150,7 @@ def test_a_tick_that_does_not_arrive_is_taken_off_again(hill, staff):
 
 
 def test_a_late_order_stands_out_until_its_guests_are_told_a_new_time(hill, staff):
-    order = hill.order("takeaway", (DAL, 1))
+    order = hill.take("takeaway", (DAL, 1))
     staff.context.clock.install()
     page = hill.sign_in(staff, "kitchen")
     more = card(page, 1).get_by_role("button", name="+5 min")
@@ -176,16 +167,18 @@ def test_a_late_order_stands_out_until_its_guests_are_told_a_new_time(hill, staf
 
 def test_an_order_for_later_waits_apart_and_comes_up_ringing(hill, staff):
     wanted = (int(time.time() * 1000) // (15 * MINUTE) + 12) * 15 * MINUTE
-    order = hill.order("delivery", (DAL, 1), wantedAt=wanted)
     staff.context.clock.install()
     page = hill.sign_in(staff, "kitchen")
+    order = hill.take("delivery", (DAL, 1), wantedAt=wanted)
     press(page, "Later 1")
+    staff.context.clock.fast_forward(MINUTE)
     expect(card(page, 1)).to_contain_text(re.compile(r"Start .*\d:\d\d.*For .*\d:\d\d"))
     press(page, "Accept #1")
     expect(page.get_by_role("button", name="Cook #1")).to_be_visible()
     press(page, "Open")
     expect(page.locator(".card, .tally li")).to_have_count(0)
-    assert page.evaluate("tones") == []
+    # It has rung once, when it came.
+    assert page.evaluate("tones.splice(0)").count(NEW_ORDER) == 1
     staff.context.clock.fast_forward(order["startAt"] - order["createdAt"] + MINUTE)
     expect(card(page, 1)).to_contain_text("Start now")
     staff.wait(f"tones.includes({NEW_ORDER})")
@@ -197,8 +190,8 @@ def test_an_order_for_later_waits_apart_and_comes_up_ringing(hill, staff):
 
 
 def test_a_served_order_leaves_the_board_and_can_be_found_and_recalled(hill, staff):
-    hill.move(hill.order("takeaway", (DAL, 1)), "confirmed", "preparing", "ready")
-    hill.move(hill.order("7", (NAAN, 1)), "confirmed", "preparing", "ready")
+    hill.move(hill.take("takeaway", (DAL, 1)), "confirmed", "preparing", "ready")
+    hill.move(hill.take("7", (NAAN, 1)), "confirmed", "preparing", "ready")
     page = hill.sign_in(staff, "kitchen")
     press(page, "Served #1")
     expect(page.locator(".card h3")).to_have_text(["Table 7 #2"])
@@ -212,7 +205,7 @@ def test_a_served_order_leaves_the_board_and_can_be_found_and_recalled(hill, sta
 
 
 def test_a_cook_cannot_miss_a_changed_line(hill, staff, person):
-    order = hill.order("4", (MUTTON, 2, "no nuts"), (NAAN, 3))
+    order = hill.take("4", (MUTTON, 2, "no nuts"), (NAAN, 3))
     hill.move(order, "confirmed", "preparing")
     page, till = hill.sign_in(staff, "kitchen"), hill.sign_in(person("Mia", **TABLET), "till")
     expect(card(page, 1)).to_be_visible()
@@ -234,7 +227,7 @@ def test_a_cook_cannot_miss_a_changed_line(hill, staff, person):
 
 
 def test_an_order_that_is_cancelled_while_it_cooks_stays_until_the_cook_has_seen_why(hill, staff, person):
-    hill.move(hill.order("takeaway", (DAL, 1)), "confirmed", "preparing")
+    hill.move(hill.take("takeaway", (DAL, 1)), "confirmed", "preparing")
     page, till = hill.sign_in(staff, "kitchen"), hill.sign_in(person("Mia", **TABLET), "till")
     press(till, "More: #1")
     check(till)
@@ -276,7 +269,7 @@ def test_one_tap_pauses_online_orders(hill, staff, person):
 
 
 def test_a_cook_switches_the_desk_to_hindi(hill, staff):
-    hill.order("4", (DAL, 1))
+    hill.take("4", (DAL, 1))
     page = hill.sign_in(staff, "kitchen")
     press(page, "हिन्दी")
     expect(card(page, 1)).to_contain_text("टेबल 4")

@@ -62,9 +62,9 @@ export class Bell {
     if (isNeeded) this.#strike(tunes.order);
   }
 
-  /** Rings once, for a change to what is being cooked. */
-  warn() {
-    this.#strike(tunes.change);
+  /** @param {keyof tunes} tune */
+  ringOnce(tune) {
+    this.#strike(tunes[tune]);
   }
 
   /** @param {number[][]} tune */

@@ -57,7 +57,7 @@ export class Board {
   #settings = { version: -1 };
   /** Changes and cancellations that were acknowledged on this device. @type {Set<string>} */
   #seen = new Set(JSON.parse(readStorage(() => localStorage.getItem(storageKey)) ?? "[]"));
-  /** Those for which the bell has rung. @type {Set<string>} */
+  /** The surprises and the new orders for later for which the bell has rung. @type {Set<string>} */
   #heard = new Set();
   #bell;
   #pause;
@@ -109,17 +109,19 @@ export class Board {
   update() {
     const now = Date.now();
     const all = [...this.orders.all.values()].sort((a, b) => startOf(a) - startOf(b));
-    const surprises = new Set(all.map((order) => this.#surprise(order, now)).filter((key) => key !== undefined));
+    const surprises = all.flatMap((order) => this.#surprise(order, now) ?? []);
     const { open = [], later = [], ended = [] } = Object.groupBy(all, (order) => this.#pileOf(order, now));
     ended.sort((a, b) => movedAt(b) - movedAt(a));
     const isRinging = open.some((order) => isCalling(order, now));
     this.#bell.ring("order", isRinging);
-    if ([...surprises].some((key) => !this.#heard.has(key))) this.#bell.warn();
-    this.#heard = surprises;
+    const unanswered = later.filter(({ status }) => status === "pending").map(({ id }) => id);
+    if (surprises.some((key) => !this.#heard.has(key))) this.#bell.ringOnce("change");
+    else if (unanswered.some((id) => !this.#heard.has(id))) this.#bell.ringOnce("order");
+    this.#heard = new Set([...surprises, ...unanswered]);
 
     const search = this.#search.value.trim().toLocaleLowerCase();
     const counts = { open: open.length, later: later.length, ended: 0 };
-    const calls = { open: isRinging || surprises.size > 0, later: later.some(({ status }) => status === "pending") };
+    const calls = { open: isRinging || surprises.length > 0, later: unanswered.length > 0 };
     for (const [index, pile] of piles.entries()) {
       const tab = this.#tabs[index];
       tab.ariaPressed = `${!search && pile === this.#pile}`;

@@ -113,9 +113,7 @@ function estimate(order, board) {
     "div.expected",
     null,
     make("p", null, `${words.expected} `, time),
-    move(-step),
-    move(step),
-    move(3 * step),
+    make("div.ways", null, move(-step), move(step), move(3 * step)),
   );
 }
 
