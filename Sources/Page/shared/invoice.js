@@ -66,7 +66,7 @@ function amounts(invoice) {
   /** @param {string} name @param {number} amount */
   const unlessZero = (name, amount) => amount !== 0 && amountRow(name, amount, currency);
   const included = sum(taxes.filter(({ included }) => included).map(({ amount }) => amount), currency);
-  const dishes = items.map((item) => {
+  const dishes = items.toSorted((one, other) => Math.sign(other.quantity) - Math.sign(one.quantity)).map((item) => {
     const each = Math.abs(item.quantity) > 1 && texts.each(exactly(item.price, currency));
     const detail = [wishes(item), each].filter(Boolean).join(" · ");
     return amountRow(`${item.quantity} × ${item.dishName}`, item.amount, currency, detail);
