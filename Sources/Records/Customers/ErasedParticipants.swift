@@ -15,10 +15,15 @@ extension RecordTransaction {
     _ phone: PhoneNumber, mentions: [String], with redaction: inout Redaction, at now: Timestamp
   ) throws -> [String] {
     let tenant = redaction.tenant
-    let seats = try run(
+    let noted = try run(
       "DELETE FROM order_participants WHERE tenant = $1 AND phone = $2 RETURNING collaborative_order, participant",
       tenant, phone
     ).map { try (order: orderID(notedAs: $0["collaborative_order"]), participant: $0["participant"] as ParticipantID) }
+    // A guest has one id in all rounds of a sitting, and may have shown their link in only one.
+    let seats = try noted.flatMap { seat in
+      let orders = try sitting(ofRound: seat.order)?.rounds.map(\.order) ?? [seat.order]
+      return orders.map { (order: $0, participant: seat.participant) }
+    }
     // A tenant's own clients may join any room with the customer's id.
     let customerIDs = Set(redaction.numbers.map { ParticipantID("\(tenant)_\($0)") })
     for room in try roomsThatWillReport(tenant) {
@@ -42,7 +47,7 @@ extension RecordTransaction {
       for seat in seatsByOrder[id] ?? [] {
         // Until an order has a record, its guests are noted under the room's name.
         let room = order?.room.name ?? id
-        try forgetBrowsers("room = $1 AND participant = $2", room, seat.participant)
+        try forgetBrowsers("room = $1 AND participant = $2", RoomID(room)?.sitting ?? room, seat.participant)
         guard order?.status.isTerminal != true else { continue }
         try noteErased(seat.participant, in: room, as: own.pseudonym, at: now)
       }
@@ -64,7 +69,13 @@ extension RecordTransaction {
   /// Erases from one order, its placed orders, its bill, and their events.
   private func erase(from order: CollaborativeOrderRecord, with redaction: inout Redaction) throws -> [String] {
     let placed = try ordersPlaced(order.tenant, by: order.id)
-    let bill = try self.bill(order.tenant, order.id)
+    // The events of a sitting and of its bill have the names of all rounds.
+    let sitting = try self.sitting(ofRound: order.id)
+    let bill = try self.bill(order.tenant, sitting?.id.name ?? order.id)
+    for round in try sitting.map({ try rounds(of: $0) }) ?? [] {
+      let open = round.placed.filter { !$0.status.isEnd }.map(\.id)
+      if !open.isEmpty { redaction.openOrders.formUnion(open + [round.order.id]) }
+    }
     let open = placed.filter { !$0.status.isEnd }.map(\.id)
     let isWaiting = !order.status.isTerminal || bill.map { $0.placedAt == nil && $0.status != .cancelled } == true
     if isWaiting || !open.isEmpty { redaction.openOrders.formUnion(open + [order.id]) }
@@ -86,9 +97,11 @@ extension RecordTransaction {
       one.erase(guestCalled: names, with: redaction)
       try update(one)
     }
-    let last = (placed.map(\.updatedAt) + [bill?.updatedAt ?? order.updatedAt]).reduce(order.updatedAt) { max($0, $1) }
+    let last = (placed.map(\.updatedAt) + [bill?.updatedAt, sitting?.updatedAt].compactMap(\.self))
+      .reduce(order.updatedAt) { max($0, $1) }
     let copies = try self.copies(
-      order.tenant, saying: order.room.name, from: order.createdAt.advanced(by: .zero - Directory.clockSkew),
+      order.tenant, saying: sitting?.id.name ?? order.room.name,
+      from: order.createdAt.advanced(by: .zero - Directory.clockSkew),
       to: last.advanced(by: Directory.clockSkew))
     try redact(copies, with: redaction)
     return placed.map(\.id)

@@ -29,8 +29,10 @@ extension RecordTransaction {
     if !sitting.isOpen {
       // The next party may have scanned the code while this one was paying.
       let isSameParty = earlier.people.contains { id in state.participants.contains { $0.id == id } }
-      let isResumed = try (isSameParty || earlier.isEmpty) && resume(&sitting, with: order, at: now)
-      guard isSameParty || isResumed else { return false }
+      let isStillThere =
+        sitting.ending == .left || state.total > .zero && sitting.wasPaid(within: .seconds(900), at: now)
+      if isStillThere, isSameParty || earlier.isEmpty { try resume(&sitting, in: order.room) }
+      guard isSameParty || sitting.isOpen else { return false }
     }
     sitting.add(Sitting.Round(order: order.id, isTakenByStaff: byStaff), at: now)
     if state.total > .zero, try !paymentSettings(of: order.tenant).ways.isEmpty { sitting.hasBill = true }
@@ -73,14 +75,12 @@ extension RecordTransaction {
     return try announce(try requireSitting(sitting.tenant, sitting.id.name))
   }
 
-  /// Paying ends a sitting. A payment that is taken back does not open it again: others may sit at the table by now.
+  /// Paying ends a sitting. Taking a payment back opens it again only at once, because the party may have gone.
   func billChanged(ofSitting bill: OrderBill, at now: Timestamp) throws {
-    let sitting = try requireSitting(bill.tenant, bill.id)
-    if bill.status == .settled, sitting.isOpen {
-      try end(sitting, as: .paid, at: now)
-    } else {
-      try store(sitting, at: now)
-    }
+    var sitting = try requireSitting(bill.tenant, bill.id)
+    if bill.status == .settled, sitting.isOpen { return try end(sitting, as: .paid, at: now) }
+    if bill.status == .open, sitting.wasPaid(within: .seconds(60), at: now) { try resume(&sitting, in: nil) }
+    try store(sitting, at: now)
   }
 
   /// Frees the table. What is not paid stays on the bill.
@@ -118,15 +118,12 @@ extension RecordTransaction {
   }
 
   /// Gives a party its table back, unless somebody else has it.
-  private func resume(_ sitting: inout Sitting, with order: CollaborativeOrderRecord, at now: Timestamp) throws -> Bool
-  {
-    guard sitting.resumes(at: now), sitting.ending != .paid || order.state?.total != .zero,
-      let code = try code(sitting.tenant, atTable: sitting.table), code.room == nil,
+  private func resume(_ sitting: inout Sitting, in room: RoomID?) throws {
+    guard let code = try code(sitting.tenant, atTable: sitting.table), code.room == nil,
       code.invitation.createdAt <= sitting.createdAt, try openSitting(sitting.tenant, atTable: sitting.table) == nil
-    else { return false }
+    else { return }
     (sitting.ending, sitting.endedAt) = (nil, nil)
-    try assign(order.room, toTable: sitting.table, of: sitting.tenant)
-    return true
+    try assign(room, toTable: sitting.table, of: sitting.tenant)
   }
 
   /// Who came to an earlier round as a customer is one in this round, too.

@@ -108,13 +108,10 @@ package struct Sitting: Versioned, Equatable, Sendable {
     return activeAt.advanced(by: Self.minutes(quiet)) <= now
   }
 
-  /// Whether a round that is placed after the end shows that the party still sits at the table.
-  func resumes(at now: Timestamp) -> Bool {
-    switch ending {
-    case .left: true
-    case .paid: endedAt.map { now < $0.advanced(by: Self.minutes(15)) } ?? false
-    case .cleared, nil: false
-    }
+  /// Whether its bill has ended it a short time ago, so that the party may still sit at the table.
+  func wasPaid(within time: Duration, at now: Timestamp) -> Bool {
+    guard ending == .paid, let endedAt else { return false }
+    return now < endedAt.advanced(by: time)
   }
 }
 

@@ -82,7 +82,9 @@ extension RecordTransaction {
 
   /// The sitting of which a collaborative order is a round.
   func sitting(ofRound order: String) throws -> Sitting? {
-    guard let end = order.lastIndex(of: "~"), let room = RoomID(String(order[..<end])) else { return nil }
+    guard let room = try first(RoomID.self, "SELECT session_id FROM collaborative_orders WHERE id = $1", order) else {
+      return nil
+    }
     return try sitting(of: room).flatMap { sitting in sitting.rounds.contains { $0.order == order } ? sitting : nil }
   }
 

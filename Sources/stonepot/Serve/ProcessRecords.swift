@@ -100,6 +100,7 @@ struct ProcessRecords: Sendable {
       group.addTask { await menuCache.run(clock: clock) }
       group.addTask { await deleteOldRecords(clock: clock) }
       group.addTask { await PaymentWorker(payments, logger: logger).run(clock: clock) }
+      group.addTask { await orders(link: link).watchSittings(clock: clock, logger: logger) }
       group.addTask { await orders(link: link).watchDeadlines(clock: clock, logger: logger) }
       group.addTask { await orders(link: link).openLeftBehind(clock: clock, now: { time.now() }, logger: logger) }
     }
