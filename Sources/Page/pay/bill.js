@@ -104,6 +104,7 @@ import { call } from "../shared/http.js";
  * @typedef {object} Bill
  * @property {string} orderId The group's order, which can have several orders in the kitchen.
  * @property {string} sessionId
+ * @property {string} [sittingId] If it is for all rounds at a table.
  * @property {"open" | "settled" | "cancelled"} status
  * @property {string} currency
  * @property {string} hostId
@@ -121,6 +122,7 @@ import { call } from "../shared/http.js";
  * @property {Dispute[]} [disputes] For staff.
  * @property {LedgerEntry[]} [entries] For staff, in a bill that was read by itself.
  * @property {number} createdAt
+ * @property {number} updatedAt
  * @property {number} version Higher after each change.
  */
 

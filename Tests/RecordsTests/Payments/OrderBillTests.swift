@@ -53,6 +53,22 @@ struct OrderBillTests: BillTesting {
     #expect(bill.refunds.map(\.amount.minorUnits) == [200] && bill.refunds.map(\.participant) == [Self.bela])
   }
 
+  @Test(
+    "who has chosen the till keeps their share, and nothing is cancelled for it",
+    arguments: PaymentTerms.Unpaid.allCases)
+  func till(unpaid: PaymentTerms.Unpaid) throws {
+    var bill = try Self.bill([100, 200, 300], PaymentTerms(start: .paid, unpaid: unpaid))
+    _ = try bill.beginPayment(by: Self.bela, with: .cash, id: "1", at: Self.at(1))
+    try bill.take(from: Self.asha, in: .card, id: "2", at: Self.at(1))
+    var late = bill
+    try bill.take(from: Self.chitra, in: .upi, id: "3", at: Self.at(1))
+    bill.apply(at: Self.at(15)) { $0.expire(at: Self.at(15)) }
+    #expect(owed(bill) == [0, 200, 0] && bill.status == .open && bill.dueAt == nil)
+    // The deadline of the others holds.
+    late.apply(at: Self.at(15)) { $0.expire(at: Self.at(15)) }
+    #expect(owed(late) == (unpaid == .host ? [300, 200, 0] : [0, 0, 0]))
+  }
+
   @Test("a tenant may have it cancelled at once, but not before staff have looked at a reference")
   func cancelled() throws {
     var bill = try Self.bill([100, 200, 0], PaymentTerms(start: .paid, unpaid: .cancel))
