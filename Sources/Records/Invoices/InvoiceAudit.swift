@@ -78,14 +78,15 @@ extension Directory {
   /// The id of each served order that should have an invoice and has none; nil for the others.
   private static let served = PageQuery<String?>(
     """
-    SELECT created_at, id, sitting, (
+    SELECT created_at, id, sitting, (SELECT s.ended_at FROM sittings s WHERE s.id = orders.sitting) AS ended_at, (
       SELECT i.id FROM invoices i
       WHERE i.subject = coalesce(orders.sitting, orders.collaborative_order, orders.id) AND i.tenant = orders.tenant LIMIT 1
     ) AS invoice FROM orders
     """, where: "tenant = $1 AND status = 'delivered' AND created_at >= $2", by: "created_at", "id"
   ) { row in
     let (sitting, invoice): (String?, String?) = try (row["sitting"], row["invoice"])
-    return invoice == nil && sitting == nil ? try row["id"] as String : nil
+    let isDue = try sitting == nil || (row["ended_at"] as Timestamp?) != nil
+    return invoice == nil && isDue ? try row["id"] as String : nil
   }
 }
 
@@ -114,8 +115,11 @@ extension RecordTransaction {
       return ["the order that it is for is missing"]
     }
     let (sold, invoiced) = (try sold(ordersInvoiced(with: order)).supply, all.balance)
+    guard (sold - invoiced).hasValue else { return [] }
     // A table may order more after it has asked for its invoice.
-    guard (sold - invoiced).hasValue, order.sitting == nil || sold.total <= invoiced.total else { return [] }
+    if sold.total > invoiced.total, let id = order.sitting, try sitting(invoice.tenant, id)?.isOpen == true {
+      return []
+    }
     let text = { (supply: Supply) in
       "\(invoice.currency.text(of: supply.total)) with \(invoice.currency.text(of: supply.tax)) tax"
     }

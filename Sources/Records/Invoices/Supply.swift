@@ -98,13 +98,17 @@ extension Supply {
 
   /// A tax that was added to a price: as it was charged if the price was paid, else its part of what was.
   private static func taxes(_ charge: Charge, on price: Money, within food: Money) -> [Tax] {
-    guard !charge.rates.isEmpty else {
+    let rates = charge.rates
+    guard let highest = rates.indices.max(by: { rates[$0].milliPercent < rates[$1].milliPercent }) else {
       let part = food.part(charge.amount.minorUnits, of: (price + charge.amount).minorUnits)
       return [Tax(rate: nil, isIncluded: false, amount: part)]
     }
-    let charged = charge.rates.map { Tax(rate: $0, isIncluded: false, amount: $0.tax(on: price)) }
-    let isAsCharged = charged.reduce(price) { $0 + $1.amount } == food
-    return isAsCharged ? charged : taxes(charge.rates, within: food, areIncluded: false)
+    var charged = rates.map { Tax(rate: $0, isIncluded: false, amount: $0.tax(on: price)) }
+    // After a change, the tax may differ from its rates by what was rounded.
+    let rounded = charged.reduce(charge.amount) { $0 - $1.amount }
+    charged[highest].amount += rounded
+    let isAsCharged = food == price + charge.amount && charged[highest].amount >= .zero
+    return isAsCharged ? charged : taxes(rates, within: food, areIncluded: false)
   }
 
   /// Each is rounded by itself, so that equal rates have equal amounts.
