@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from playwright.sync_api import Page
 
 from conftest import ENTER, Server
+from tour_after import after_tour
 from tour_back import back_tour
 
 # People who have already joined the order.
@@ -188,6 +189,7 @@ def tour(page: Page, server: Server) -> Iterator[str]:
     yield "vouching"
     press("notNow")
 
+    yield from after_tour(page, server, press)
     yield from where_and_when(page, server)
 
     page.goto(introduce_customers(server)["Asha"])

@@ -45,6 +45,11 @@ export class PlacedWatch extends EventTarget {
     return this.#session.isRound && (!status && orders.length === 0 || orders.some(({ sittingId }) => sittingId));
   }
 
+  /** Whether its table is still ordering. */
+  get isSittingOpen() {
+    return this.#told !== undefined;
+  }
+
   get isCancelled() {
     const { orders, status } = this.outcome;
     return status === "cancelled" || orders.length > 0 && orders.every(({ status }) => status === "cancelled");
@@ -76,7 +81,7 @@ export class PlacedWatch extends EventTarget {
     if (orders.length === 0 && status) return undefined;
     if (orders.length === 0) return ++this.#attempts < attempts ? pauses.soon : pauses.usual;
     const mayReturn = orders.some(({ status, updatedAt }) => status === "cancelled" && Date.now() < updatedAt + regret);
-    return this.#told || this.isOver && !mayReturn ? undefined : pauses.usual;
+    return this.isSittingOpen || this.isOver && !mayReturn ? undefined : pauses.usual;
   }
 }
 

@@ -67,7 +67,7 @@ export class OrderReceipt extends HTMLElement {
     this.#heading = new Heading(session);
     this.#notices = offerOfOrder(session);
     this.#invoice = invoiceButton(entry);
-    this.#date = make("p.hint", null, `${restaurant.name}, ${dayAndTime(order.finalizedAt ?? order.updatedAt)}`);
+    this.#date = make("p.hint.date", null, `${restaurant.name}, ${dayAndTime(order.finalizedAt ?? order.updatedAt)}`);
     // At a table, the next order starts with the table's code.
     const next = session.table ? entry.invitation?.url : restaurant.letsGuestsBegin && restaurant.path;
     this.#ways = make(
@@ -171,7 +171,8 @@ export class OrderReceipt extends HTMLElement {
     const bill = this.#watch?.bill;
     showChanges(this.#changes, isRound || state === "cancelled" ? [] : orders, isAlone);
     this.#restore.hidden = state !== "cancelled";
-    this.#notices.hidden = state !== "placed" || !isRound && (status === "ready" || status === "delivered");
+    const isThere = status === "ready" || status === "delivered";
+    this.#notices.hidden = state !== "placed" || isThere && !this.#placed.isSittingOpen;
     const wasPaid = bill?.isPlaced && bill.total > 0 && bill.status === "settled";
     this.#invoice.hidden = status !== "delivered" && !wasPaid;
     this.#date.hidden = this.#ways.hidden = isRound;

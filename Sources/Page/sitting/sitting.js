@@ -51,6 +51,8 @@ export class TableSitting extends HTMLElement {
   #shown = "";
   /** Whether the details were opened for the reader, who may fold them again. */
   #hasUnfolded = false;
+  /** How many changes there were when the page was opened. @type {number | undefined} */
+  #oldChanges;
   /** Saving these people, and the way to other orders. @type {HTMLElement | undefined} */
   #comeBack;
 
@@ -121,7 +123,7 @@ export class TableSitting extends HTMLElement {
     const { entry } = this.#session;
     const bill = this.#bill = new BillWatch(entry, () => this.#watch.sitting?.people ?? []);
     keepFocus(bill, this.#title);
-    this.#changes.after(new OrderPayment(entry, bill, this.#setting));
+    this.#next.after(new OrderPayment(entry, bill, this.#setting));
     bill.addEventListener("change", () => {
       // A payment that has arrived is shown to the reader at once, and may end the sitting.
       const { owed, status } = this.#watch.sitting ?? {};
@@ -163,6 +165,9 @@ export class TableSitting extends HTMLElement {
     const isEating = sitting?.status === "open";
     if (!this.#hasUnfolded && hasRounds && (isRoundOver || !isEating)) this.#hasUnfolded = this.#details.open = true;
     this.#details.hidden = !hasRounds;
+    // Above the menu, only news takes room.
+    if (sitting) this.#oldChanges ??= this.#changes.childElementCount;
+    this.#changes.hidden = !this.#details.open && this.#changes.childElementCount === this.#oldChanges;
     if (sitting) write(this.#summary, words.soFar(sitting.rounds.length, words.dishes(countOf(dishesOf(sitting)))));
 
     const own = sitting?.people.find(({ participantId }) => participantId === me.id);

@@ -6,6 +6,8 @@ import pytest
 from playwright.sync_api import expect
 
 from conftest import Person, Server, check, meet, press, until
+from inn import Inn
+from inn import place as send
 from push_service import allow
 
 
@@ -196,3 +198,29 @@ def test_a_message_leads_a_customer_into_the_running_order_of_their_circle(serve
     ravi.page.goto(link.replace("/me#", f"/me?circle={circle}#"))
     expect(ravi.page.locator("order-people")).to_contain_text("Asha")
     expect(ravi.page.locator("order-people")).to_contain_text("You")
+
+
+def test_a_guest_at_a_table_hears_of_the_next_round_and_is_led_into_it(serve, person, pushes):
+    inn = Inn(serve, "--webhook-private-addresses")
+    code = inn.ask("PUT", "/tables/4")["url"]
+    asha, ravi = person("Asha"), person("Ravi")
+    allow(asha, pushes)
+    asha.follow(code, "Samosa")
+    send(asha)
+    press(asha.page, "Notify me about this table")
+    press(asha.page, "Notifications are on")
+    expect(asha.page.locator("dialog .switch")).to_have_text(
+        [
+            "someone starts a new round, or is waiting for me",
+            "the order is placed, changed or cancelled",
+            "my payment is due",
+            "the order is ready",
+        ]
+    )
+    ravi.follow(code, "Dal")
+    told = pushes.read(0)
+    assert told["text"].startswith("Your table is ordering another round.")
+    asha.page.goto(inn.server.url + told["path"])
+    asha.add("Lassi")
+    expect(ravi.cart).to_contain_text("Lassi")
+    expect(asha.page.locator("table-sitting")).to_contain_text("₹40")

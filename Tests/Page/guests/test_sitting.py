@@ -116,7 +116,8 @@ def test_the_bill_is_split_over_all_rounds_and_paying_frees_the_table(inn, code,
     glance(asha, ravi, mia)
     for one in [asha, ravi, mia]:
         expect(sitting(one)).to_contain_text("All paid. Thank you for coming!")
-        expect(sitting(one).get_by_role("button")).to_have_text(["View invoice"])
+        expect(sitting(one).locator("> .ways").first.get_by_role("button")).to_have_text(["View invoice"])
+    expect(sitting(asha).get_by_role("button", name="Save these people as a group")).to_be_visible()
     press(mia.page, "View invoice")
     expect(mia.page.locator("dialog")).to_contain_text("₹300")
 

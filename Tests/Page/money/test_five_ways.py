@@ -41,7 +41,7 @@ def test_everybody_has_their_money_when_the_restaurant_cancels(server, stripe, r
     expect_after_a_look(asha, "Includes the share of Noor", "You have paid.")
     expect_after_a_look(noor, "Asha pays for you.")
 
-    choose(ravi, "Pay ₹249.50", "UPI In your UPI app")
+    choose(ravi, "Pay ₹249.50", "UPI With any UPI app")
     ravi.page.get_by_label("Paid? Enter the UPI reference number").fill("412345678901")
     press(ravi.page, "I have paid")
     expect(share(ravi)).to_contain_text("The restaurant is checking your payment.")
@@ -49,7 +49,7 @@ def test_everybody_has_their_money_when_the_restaurant_cancels(server, stripe, r
     server.ask("POST", f"{BASE}/payments/{claimed['id']}/confirm")
     expect_after_a_look(ravi, "You have paid.")
 
-    choose(kabir, "Pay ₹189", "UPI, card or bank On Razorpay's page")
+    choose(kabir, "Pay ₹189", "UPI, card or net banking Via Razorpay")
     # His bank declines the first attempt.
     press(kabir.page, "Cancel")
     press(kabir.page, "Pay")
@@ -57,7 +57,7 @@ def test_everybody_has_their_money_when_the_restaurant_cancels(server, stripe, r
     assert [payment["status"] for payment in razorpay.payments.values()] == ["failed", "captured"]
 
     # She pays in cash while Stripe's page is open, and then there as well.
-    choose(mia, "Pay ₹279", "Card On Stripe's page")
+    choose(mia, "Pay ₹279", "Card Via Stripe")
     expect(mia.page.get_by_role("button", name="Pay", exact=True)).to_be_visible()
     stripe.is_guest_paying = True
     order = take(server, mia, "cash")

@@ -61,7 +61,7 @@ def test_each_pays_their_share_and_then_the_kitchen_begins(server, order):
     expect(share(asha)).to_contain_text("You have paid")
 
     press(ravi.page, "Pay ₹249.50")
-    press(ravi.page, "UPI In your UPI app")
+    press(ravi.page, "UPI With any UPI app")
     link = ravi.page.get_by_role("link", name="Open your UPI app")
     expect(link).to_have_attribute("href", re.compile(r"^upi://pay\?.*am=249\.50"))
     check(ravi.page)
