@@ -73,14 +73,14 @@ cluster-down:
 	@cluster/local down
 
 # The drill reports violated guarantees; see docs/drills.md.
-drill: setup-drill setup-tools build
+drill: setup-drill setup-page build
 	@PATH='$(TOOLS)/bin':"$$PATH" cluster/drill '$(DRILL)'
 
 # Ten minutes or more show whether memory and files stop growing.
 soak: setup-drill build
 	@MINUTES='$(MINUTES)' cluster/drill soak
 
-drills: setup-drill setup-tools build
+drills: setup-drill setup-page build
 	@PATH='$(TOOLS)/bin':"$$PATH" cluster/all-drills
 
 package: setup-package server
@@ -263,7 +263,7 @@ lint: setup-tools
 	  '$(TOOLS)/bin/ruff' format --quiet --check --config ../Page/ruff.toml $(PAYMENTS)
 	cd Tests/Released/c0662b7 && '$(TOOLS)/bin/ruff' check --quiet --no-cache && \
 	  '$(TOOLS)/bin/deno' lint --quiet --rules-exclude=require-await library.mjs
-	shellcheck .ci/setup Tests/Released/run $$(find cluster/package Tests/Packages -maxdepth 1 -type f)
+	shellcheck .ci/setup cluster/drills/evening Tests/Released/run $$(find cluster/package Tests/Packages -maxdepth 1 -type f)
 
 # Names with a slash begin with the build folder, so they would match on no other machine.
 profile: setup-bench setup-scale driver
