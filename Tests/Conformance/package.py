@@ -9,6 +9,12 @@ from server import HOST, ROOT, NotReady, Wrong, call, expect, serving
 PROGRAM = """
 import { createRequire } from "node:module";
 import { Room } from "stonepot";
+import "stonepot/fulfilment";
+import "stonepot/invoices";
+import "stonepot/placed";
+import "stonepot/requests";
+import "stonepot/sitting";
+import "stonepot/visits";
 
 const WebSocket = globalThis.WebSocket ?? createRequire(import.meta.url)("/usr/share/nodejs/ws");
 const open = (id) => new Room(process.argv[2], { participant: { id, name: id }, WebSocket });
