@@ -76,8 +76,8 @@ def test_a_notification_leads_into_the_groups_order(serve, person, pushes):
     place(asha)
     save(asha, "Family")
     ravi.page.goto(f"{server.url}/me")
-    press(ravi.page, word(ravi.page, "tellOfCircles"))
-    expect(ravi.page.get_by_role("button", name=word(ravi.page, "youAreTold"))).to_be_visible()
+    press(ravi.page, "Notify me when my group orders")
+    expect(ravi.page.get_by_role("button", name="Notifications are on")).to_be_visible()
 
     asha.page.goto(server.url)
     press(asha.page, "Order with Family")
@@ -102,7 +102,7 @@ def test_forgetting_leaves_the_group_and_nothing_in_the_browser(server, person):
     expect(ravi.page.locator(".history > li")).to_have_count(0)
 
     asha.page.goto(f"{server.url}/me")
-    expect(asha.page.locator(".circles")).to_contain_text(word(asha.page, "onlyYou"))
+    expect(asha.page.locator(".circles")).to_contain_text("Only you so far")
 
 
 def order_as_asha(server: Server, one: Person, dish: str, street: str) -> None:
@@ -152,7 +152,7 @@ def test_a_customers_link_adds_to_the_same_view(server, person):
     expect(asha.page.locator(".history > li")).to_have_count(1)
     # The link has told the browser her name.
     asha.page.goto(server.url)
-    press(asha.page, word(asha.page, "invite"))
+    press(asha.page, "Invite")
     ravi.follow(asha.page.locator(".link").inner_text(), "Dal Makhani")
     press(asha.page, word(asha.page, "close"))
     expect(asha.cart).to_contain_text("Dal Makhani")
