@@ -53,7 +53,7 @@ def test_a_visitor_kills_the_node_of_their_order_and_nothing_is_lost(demo, brows
     process, port = demo
     page = browser.new_page(viewport={"width": 1440, "height": 900})
     page.goto(f"http://127.0.0.1:{port}")
-    expect(page.frame_locator("#desk iframe").first.get_by_text("Cooking")).to_be_visible()
+    expect(page.frame_locator("#desk iframe").first.get_by_role("button", name="History")).to_be_visible()
     phone = page.frame_locator("#phone iframe")
     phone.get_by_role("button", name="Add Monsoon Dal").click()
     phone.get_by_label("Your name").last.fill("Asha")

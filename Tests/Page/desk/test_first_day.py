@@ -108,5 +108,5 @@ def test_a_wrong_address_leads_back_to_the_menu(server, person):
     asha.page.goto(f"{server.url}/menu.pdf")
     expect(asha.page.get_by_role("heading")).to_have_text("There is no page at this address")
     check(asha.page)
-    asha.page.get_by_role("link", name="View menu").click()
+    asha.page.get_by_role("link", name="To the menu").click()
     expect(asha.page.get_by_role("button", name="Invite")).to_be_visible()
