@@ -1,4 +1,6 @@
 import CZlib
+import HTTPTypes
+import Hummingbird
 
 /// Compresses texts for browsers (RFC 1952).
 enum Gzip {
@@ -23,5 +25,14 @@ enum Gzip {
       }
       count = Int(stream.total_out)
     }
+  }
+}
+
+extension Request {
+  var takesGzip: Bool {
+    headers[.acceptEncoding]?.split(separator: ",").contains { coding in
+      let parts = coding.split(separator: ";").map { $0.filter { $0 != " " }.lowercased() }
+      return parts.first == "gzip" && !parts.dropFirst().contains { $0 == "q=0" || $0 == "q=0.0" }
+    } ?? false
   }
 }

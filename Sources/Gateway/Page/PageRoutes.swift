@@ -160,12 +160,3 @@ struct PageRoutes: Sendable {
       """
   }
 }
-
-extension Request {
-  fileprivate var takesGzip: Bool {
-    headers[.acceptEncoding]?.split(separator: ",").contains { coding in
-      let parts = coding.split(separator: ";").map { $0.filter { $0 != " " }.lowercased() }
-      return parts.first == "gzip" && !parts.dropFirst().contains { $0 == "q=0" || $0 == "q=0.0" }
-    } ?? false
-  }
-}

@@ -85,7 +85,8 @@ extension Directory {
     return page
   }
 
-  /// A customer's orders, and orders of others that contain dishes of theirs, newest first.
+  /// A customer's orders, and orders of others that contain dishes of theirs, newest first. They have no contacts,
+  /// because anybody may have typed the number with their own address.
   package func ordersWithPart(
     _ tenant: TenantID, of phone: PhoneNumber, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<PlacedOrder> {
@@ -94,7 +95,8 @@ extension Directory {
       let own = try records.page(OrderQueries.ofCustomer, tenant, phone, size: size, after: after)
       let all = (own.entries + (try records.ordersOfOthers(tenant, with: phone, after)))
         .sorted { ($0.createdAt, $0.id) > ($1.createdAt, $1.id) }
-      let entries = Array(all.prefix(size))
+      var entries = Array(all.prefix(size))
+      for index in entries.indices { entries[index].contact = nil }
       let hasMore = all.count > size || own.next != nil
       return Page(
         entries: entries, next: hasMore ? entries.last.map { PageToken(time: $0.createdAt.millis, id: $0.id) } : nil)

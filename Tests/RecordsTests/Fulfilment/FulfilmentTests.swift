@@ -96,7 +96,7 @@ struct FulfilmentTests {
     await scene.node.stop()
   }
 
-  @Test("a typed number does not change its customer")
+  @Test("a typed number does not change its customer, who does not see the typed address")
   func known() async throws {
     let scene = try await Scene(.sqlite)
     let change = CustomerChange(name: "Asha", deliveryAddress: Address(street: "1 Hill Road"))
@@ -106,6 +106,7 @@ struct FulfilmentTests {
     let placed = try #require(try await scene.finalize(room).first)
     #expect(placed.orderer == .customer(meera) && placed.contact?.address == home)
     #expect(try await scene.directory.customer("t", meera) == asha)
+    #expect(try await scene.directory.ordersWithPart("t", of: meera).entries.map(\.contact) == [nil])
     await scene.node.stop()
   }
 

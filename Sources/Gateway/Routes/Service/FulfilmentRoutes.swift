@@ -20,7 +20,11 @@ struct FulfilmentRoutes: Sendable {
       let times = try await directory.orderTimes(
         of: try RecordCall.requireTenantName(context.parameter("tenant") ?? ""),
         for: try request.query("orderType").map { try OrderType($0, of: "orderType") })
-      return .object { $0.orderTimes(times) }
+      // Every open page asks for hundreds of times.
+      let text = JSONWriter.object { $0.orderTimes(times) }
+      var response = Response(json: request.takesGzip ? Gzip.compress(text) : text)
+      if request.takesGzip { response.headers[.contentEncoding] = "gzip" }
+      return response
     }
     ofRooms(router.group("v1/rooms/{room}/fulfilment"))
     tenant.answer(.put, "pause", staff: .till) { call in
