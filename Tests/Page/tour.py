@@ -60,8 +60,14 @@ def take_from(name: str, server: Server) -> None:
 
 def word(page: Page, name: str) -> str:
     """The page's text for a key, in the page's language."""
-    module = "new URL('shared/text.js', document.querySelector('script').src)"
-    return page.evaluate(f"async name => (await import({module})).words[name]", name)
+    # The header is made when the language is loaded.
+    page.locator("header.top").wait_for()
+    script = """async name => {
+      const load = (file) => import(new URL(`shared/${file}.js`, document.querySelector("script").src));
+      await load("all-words");
+      return (await load("text")).words[name];
+    }"""
+    return page.evaluate(script, name)
 
 
 def where_and_when(page: Page, server: Server) -> Iterator[str]:

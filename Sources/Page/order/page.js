@@ -95,6 +95,7 @@ export class OrderPage {
       button([icon("person"), make("span", null, words.invite)], () => this.invite(), "invite"),
     );
     document.querySelector("main")?.prepend(this.#people, hostNews(session));
+    if (session.table) this.#people.before(make("h2.at-table", null, words.atTable(session.table)));
     menu.after(this.#cart);
     document.body.append(this.#state, this.#bar, this.#news);
     // The bar is higher if its text does not fit on one line.

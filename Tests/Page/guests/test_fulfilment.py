@@ -261,6 +261,7 @@ def test_a_round_at_a_table_has_no_question_no_split_and_no_rules_for_paying(inn
     table = inn.ask("PUT", f"{BASE}/tables/4")["url"]
     asha.follow(table, "Dal")
     expect(asha.cart).to_contain_text("Dal")
+    expect(asha.page.get_by_role("heading", name="Table 4")).to_be_visible()
     ravi.follow(table, "Tea")
     expect(asha.page.locator(".bar output")).to_have_text("₹270")
     asha.page.locator(".bar .open").click()
