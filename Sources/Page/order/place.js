@@ -7,6 +7,7 @@ import { OrderPlan } from "../fulfilment/summary.js";
 import { timeName } from "../fulfilment/texts.js";
 import { askTime } from "../fulfilment/time.js";
 import { rulesForHost } from "../pay/rules.js";
+import { countOf } from "../shared/dishes.js";
 import { button, make, write } from "../shared/dom.js";
 import { reason } from "../shared/http.js";
 import { numberField, typedNumber } from "../shared/number.js";
@@ -61,7 +62,8 @@ async function review(session, plan) {
       const order = /** @type {Order} */ (room.order);
       warnings.replaceChildren(...warningsOf(session, order, () => close("split"), draw));
       warnings.hidden = !warnings.firstChild;
-      write(dishes, order.items.map(({ quantity, dishName }) => `${quantity} × ${dishName}`).join(", "));
+      const byName = [...Map.groupBy(order.items, ({ dishName }) => dishName)];
+      write(dishes, byName.map(([name, items]) => `${countOf(items)} × ${name}`).join(", "));
       showCosts(costs, order, session);
       main.hidden = missing(order) !== 0 || order.items.length === 0 || unavailable(session).length > 0;
       const [label, act] = nextStep(session, plan, order, close);
