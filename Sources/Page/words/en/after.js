@@ -116,7 +116,7 @@ export default {
    * @type {Record<"finalized" | "paid" | "vouched", (host?: string) => string>}
    */
   kitchenRules: {
-    finalized: () => "The kitchen starts right away.",
+    finalized: () => "The kitchen doesn't wait for payment.",
     paid: () => "The kitchen starts once everyone has paid.",
     vouched: (host) =>
       `The kitchen starts once everyone has paid, or ${host ? `${host} guarantees` : "you guarantee"} the rest.`,
