@@ -85,6 +85,7 @@ extension RecordTransaction {
       redaction.names.formUnion(names)
       var erased = order
       erased.state = try state.erasing(redaction, keepsNotes: redaction.openOrders.contains(order.id))
+      erased.reason = order.reason.map { redaction.words($0) }
       try update(erased)
     }
     for number in redaction.numbers {
@@ -192,11 +193,13 @@ extension CollaborativeOrder {
 extension PlacedOrder {
   /// Removes a participant of the collaborative order, whom it only knows by name.
   fileprivate mutating func erase(guestCalled names: Set<String>, with redaction: Redaction) {
-    for (index, item) in items.enumerated() {
-      let isTheirs = item.addedBy.map { names.contains($0) } ?? false
-      if isTheirs { items[index].addedBy = redaction.pseudonym.text }
-      items[index].customization = isTheirs && status.isEnd ? nil : item.customization.map { redaction.words($0) }
+    let isOver = status.isEnd
+    rewriteLines { line in
+      let isTheirs = line.addedBy.map { names.contains($0) } ?? false
+      if isTheirs { line.addedBy = redaction.pseudonym.text }
+      line.customization = isTheirs && isOver ? nil : line.customization.map { redaction.words($0) }
     }
+    rewriteReasons(redaction.words)
     // A customer with the same name keeps it.
     if orderer == .unknown, let name = customerName, names.contains(name) { customerName = nil }
     version += 1

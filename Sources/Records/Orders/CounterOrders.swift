@@ -43,6 +43,9 @@ package struct CounterRequest: RecordRequest, Equatable {
     guard table == nil || type == .dineIn && wantedAt == nil else {
       throw RecordRejection(.invalidField, "table is only for orders that are dine-in, and wanted now")
     }
+    guard table?.isName(maxBytes: 64) != false else {
+      throw RecordRejection(.invalidField, "table must have 1 to 64 bytes without control characters")
+    }
     var contact = try self.contact?.contact(rule: rule) ?? Contact()
     if let name = name?.trimmed, contact.name == nil {
       try TextRule.name.require(name, "name")
@@ -163,10 +166,11 @@ extension RecordTransaction {
   private func room(
     _ tenant: TenantID, atTable table: String?, id: String, sitting: String, at now: Timestamp
   ) throws -> RoomID {
-    guard let own = RoomID(table.map { "table-\($0).\(id)" } ?? "counter.\(id)"), own.table == table else {
-      throw RecordRejection(.invalidField, "table must be the name of a table")
+    if let table {
+      return try roomForStaffRound(tenant, atTable: table, id: sitting, at: now) ?? RoomID(table: table, id: id)
     }
-    return try table.flatMap { try roomForStaffRound(tenant, atTable: $0, id: sitting, at: now) } ?? own
+    guard let room = RoomID("counter.\(id)") else { preconditionFailure("'\(id)' is not a room's name") }
+    return room
   }
 }
 
@@ -182,7 +186,8 @@ extension PlacedOrder {
       line.quantity == wanted.quantity && line.customization == wanted.customization
         && line.dishName == menu.dish(named: wanted.dishName)?.name ?? line.dishName
     }
-    return kind == asked.type && table == asked.table && wantedAt == asked.wantedAt
+    return kind == asked.type && table == asked.table.flatMap { RoomID(table: $0, id: "any").table }
+      && wantedAt == asked.wantedAt
       && self.contact?.phone == contact.phone && (hasLines || !changes.isEmpty)
   }
 }
