@@ -119,6 +119,7 @@ struct DocumentTests {
       try await desk(&caller)
       try await DocumentedInvoices().check(&caller)
       try await DocumentedFulfilment(port: port).check(&caller)
+      try await DocumentedChanges(port: port).check(&caller)
       try await assistant(&caller)
       try await erasure(&caller)
       try await rooms(&caller)

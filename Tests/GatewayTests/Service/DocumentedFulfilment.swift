@@ -7,16 +7,6 @@ struct DocumentedFulfilment {
 
   private let tenant = ["tenant": "hill"]
 
-  private struct Guest {
-    let id: String
-    let room: [String: String]
-    let headers: [String]
-    let path: String
-    let client: RoomClient
-    /// Of the invitation, if they have started the order.
-    let code: Substring?
-  }
-
   func check(_ caller: inout DocumentCaller) async throws {
     try await caller.call("putTenant", 201, tenant, #"{"name":"Hill Kitchen","guests":"anybody"}"#)
     let areas = #""deliveryAreas":[{"pincodes":["560001"],"fee":40.5,"minimum":100}]"#
@@ -31,8 +21,8 @@ struct DocumentedFulfilment {
     await browser.close()
     let time = try #require(times["times"].elements.last?["at"].int)
 
-    let host = try await enter(&caller, "Meera", #""tenantId":"hill""#)
-    let brother = try await enter(&caller, "Ravi", #""code":"\#(try #require(host.code))""#)
+    let host = try await caller.enter("Meera", #""tenantId":"hill""#, of: "hill", port: port)
+    let brother = try await caller.enter("Ravi", #""code":"\#(try #require(host.code))""#, of: "hill", port: port)
     let contact = #"{"name":"Meera","phone":"9876543210","deliveryAddress":{"street":"Lake Road","pincode":"560001"}}"#
     let wish = #"{"orderType":"delivery","wantedAt":\#(time),"contact":\#(contact)}"#
     let room = host.room
@@ -49,7 +39,7 @@ struct DocumentedFulfilment {
 
     try await caller.call("holdTime", 403, room, headers: brother.headers)
     #expect(try await caller.call("holdTime", 200, room, headers: host.headers)["expectedAt"].int == time)
-    let rival = try await enter(&caller, "Tara", #""tenantId":"hill""#)
+    let rival = try await caller.enter("Tara", #""tenantId":"hill""#, of: "hill", port: port)
     try await caller.call("setFulfilment", 200, rival.room, wish, headers: rival.headers)
     #expect(try await caller.call("holdTime", 409, rival.room, headers: rival.headers)["code"] == "time_full")
     try await pause(&caller, rival)
@@ -65,7 +55,7 @@ struct DocumentedFulfilment {
     for guest in [host, brother, rival] { await guest.client.socket.disconnect() }
   }
 
-  private func pause(_ caller: inout DocumentCaller, _ guest: Guest) async throws {
+  private func pause(_ caller: inout DocumentCaller, _ guest: DocumentedGuest) async throws {
     try await caller.call("setFulfilment", 200, guest.room, #"{"orderType":"takeaway"}"#, headers: guest.headers)
     try await caller.call("pauseOrders", 422, tenant, #"{"minutes":0}"#)
     let page = try await RoomClient.open(port, "\(guest.path)&v=2")
@@ -77,19 +67,5 @@ struct DocumentedFulfilment {
     #expect(times["now"] == false && times["closure"] == ["reason": "paused", "until": until])
     #expect(try await caller.call("holdTime", 409, guest.room, headers: guest.headers)["code"] == "orders_paused")
     #expect(try await caller.call("resumeOrders", 200, tenant)["pausedUntil"] == .missing)
-  }
-
-  private func enter(_ caller: inout DocumentCaller, _ name: String, _ way: String) async throws -> Guest {
-    let body = #"{"guest":"the secret of \#(name)'s browser",\#(way)}"#
-    let entry = try await caller.call("enterAsGuest", 200, body, headers: [])
-    let (room, id) = (try #require(entry["sessionId"].string), try #require(entry["participantId"].string))
-    let token = try #require(entry["roomUrl"].string?.split(separator: "=").last)
-    let path = "\(RoomClient.path)\(room)?token=\(token)"
-    let client = try await RoomClient.open(port, path)
-    client.send("join", as: id, data: #"{"circleId":"c","tenantId":"hill"}"#, name: name)
-    _ = try await client.next("participant_joined")
-    return Guest(
-      id: id, room: ["room": room], headers: ["Authorization: Bearer \(token)"], path: path, client: client,
-      code: entry["invitation"]["url"].string?.split(separator: "#").last)
   }
 }

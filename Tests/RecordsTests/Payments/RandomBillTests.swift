@@ -132,7 +132,7 @@ struct RandomBillTests: BillTesting {
     mutating func step() throws {
       let person = random.pick(Self.people)
       let isRare = random.once(in: 3)
-      switch random.below(22) {
+      switch random.below(24) {
       case 0, 1, 2:
         let (method, id) = (random.pick([PaymentMethod.cash, .upi, .stripe, .stripe, .razorpay]), name())
         try change { bill, now in
@@ -160,8 +160,22 @@ struct RandomBillTests: BillTesting {
         let isQuick = random.once(in: 2)
         try makeRefund(amount, of: payment, for: nil, isQuick: isQuick)
       case 18: try dispute(isPartial: isRare)
+      case 19, 20: try reprice(person)
       default: if let task = one(of: bill.tasks) { try end(task, isSecondChoice: isRare) }
       }
+    }
+
+    /// Staff remove, reduce or replace somebody's dish.
+    mutating func reprice(_ person: ParticipantID) throws {
+      guard bill.placedAt != nil, bill.status != .cancelled else { return }
+      let (due, cause) = (bill.due(of: person), name())
+      let new = random.once(in: 3) ? .zero : Money(minorUnits: Int64(random.below(Int(due.minorUnits) + 100)))
+      let others = Self.people.filter { $0 != person && $0 != bill.host }
+      let before = others.map(bill.share)
+      var repriced = bill
+      repriced.reprice(by: [person: new - due], cause: cause, at: now)
+      try #require(repriced.due(of: person) == new && others.map(repriced.share) == before)
+      try change { $0.reprice(by: [person: new - due], cause: cause, at: $1) }
     }
 
     /// A guest finishes a payment, however late.
