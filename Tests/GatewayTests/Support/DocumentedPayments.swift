@@ -107,7 +107,7 @@ struct DocumentedPayments {
     let taken = #"{"participantId":"\#(dinner.guest)","method":"cash"}"#
     try await caller.call("takePayment", 200, dinner.order, taken)
     try await caller.call("takePayment", 409, dinner.order, taken)
-    try await caller.call("takePayment", 422, dinner.order, taken.replacing("cash", with: "upi"))
+    try await caller.call("takePayment", 422, dinner.order, taken.replacing("cash", with: "stripe"))
     try await caller.call("coverShares", 403, room, headers: asGuest)
     try await caller.call("coverShares", 200, room, #"{"covers":"\#(dinner.guest)"}"#, headers: asHost)
     try await caller.call("vouchForShares", 403, room, headers: asGuest)
