@@ -76,7 +76,7 @@ export class TableSitting extends HTMLElement {
     this.#watch.addEventListener("change", () => this.#take());
     let wasOver = this.#isRoundOver;
     session.room.on("change", () => {
-      if (wasOver === this.#isRoundOver) return;
+      if (wasOver === this.#isRoundOver) return this.#draw();
       wasOver = this.#isRoundOver;
       this.#watch.look();
     });
@@ -174,7 +174,9 @@ export class TableSitting extends HTMLElement {
     const isAtHand = own && !isEnded && (isRoundOver || !isEating || this.#details.open);
     this.#more.hidden = isEnded || !isRoundOver || next !== undefined;
     this.#more.classList.toggle("main", isEating);
-    this.#ask.hidden = !isEating || !sitting?.total;
+    // Beside a cart that is being filled, it would be taken for the way to send it.
+    const isChoosing = !isRoundOver && !this.#details.open && Boolean(room.order?.items.length);
+    this.#ask.hidden = !isEating || !sitting?.total || isChoosing;
     this.#split.hidden = !isAtHand || this.#setting.isAlone || !sitting?.canChangeSplit;
     this.#pay.hidden = !isAtHand || !own.owed || this.#bill !== undefined;
     write(this.#pay, this.#setting.isAlone ? words.payNow : words.payMyShare);

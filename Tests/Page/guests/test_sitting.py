@@ -56,12 +56,15 @@ def test_three_rounds_have_one_total_and_nobody_is_asked_to_pay_in_between(code,
     check(asha.page)
     order_more(asha, "Chicken Curry", "Join")
     expect(ravi.cart).to_contain_text("Chicken Curry")
+    expect(total(ravi)).to_have_text("₹240")
+    expect(sitting(ravi).get_by_role("button")).to_have_count(0)
     expect(place(ravi).locator("> header")).to_have_text("Order #2Table 4 · Round 2")
 
     mia = person("Mia", **CALM)
     mia.page.goto(code)
     expect(total(mia)).to_have_text("₹940")
     assert sitting(mia).bounding_box()["y"] < mia.page.locator("order-menu").bounding_box()["y"]
+    expect(sitting(mia).get_by_role("button")).to_have_text(["Bill, please"])
     sitting(mia).get_by_text("2 rounds · 4 items").click()
     expect(sitting(mia).get_by_text("Mutton Curry")).to_be_visible()
     check(mia.page)
@@ -194,10 +197,13 @@ window.fetch = async (path, options) => {
   if (!/\\/(sitting|orders|bill)\\b/.test(path)) return send(path, options);
   asked.count++;
   asked.most = Math.max(asked.most, ++asked.open);
-  const answer = await send(path, options);
-  const content = await answer.json();
-  asked.open--;
-  return Object.assign(answer, { json: async () => content });
+  try {
+    const answer = await send(path, options);
+    const content = await answer.json();
+    return Object.assign(answer, { json: async () => content });
+  } finally {
+    asked.open--;
+  }
 };
 Object.defineProperty(document, "hidden", { get: () => window.isHidden === true });
 """

@@ -35,7 +35,7 @@ def test_everybody_has_their_money_when_the_restaurant_cancels(server, stripe, r
 
     press(asha.page, "I'll pay for Noor")
     press(asha.page, "Add it to my share")
-    choose(asha, "Pay ₹105", "At the till In cash or by card, at the restaurant")
+    choose(asha, "Pay ₹105", "At the counter Pay at the restaurant")
     expect(share(asha)).to_contain_text("Pay at the counter. Just give your name: Asha.")
     take(server, asha, "card")
     expect_after_a_look(asha, "Includes the share of Noor", "You have paid.")
