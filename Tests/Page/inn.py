@@ -1,4 +1,4 @@
-"""A restaurant that asks for tokens, and what its staff do while guests look at their receipts."""
+"""A restaurant that asks for tokens, what its staff do over HTTP, and the parts of a guest's receipt."""
 
 import re
 from collections.abc import Callable
