@@ -75,8 +75,7 @@ export class Heading {
     this.#progress.show(isCancelled ? { ...shown, status: "cancelled" } : shown);
     write(this.#reason, isCancelled ? because(reason ?? first?.reason) : "");
     if (isWaiting) write(this.#hint, bill ? kitchenRule(bill, me.id, isAlone) : "");
-    else if (isCancelled) write(this.#hint, bill ? fate(bill) : "");
-    else write(this.#hint, shown.status === "pending" ? words.placedHint : "");
+    else write(this.#hint, isCancelled && bill ? fate(bill) : "");
     return isCancelled ? "cancelled" : isWaiting ? "waiting" : "placed";
   }
 

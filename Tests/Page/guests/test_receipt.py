@@ -110,7 +110,7 @@ def test_a_changed_line_has_its_reason_and_who_has_paid_for_it_gets_the_differen
     glance(asha, ravi)
     for one in [asha, ravi]:
         expect(receipt(one).locator(".changes li")).to_have_text(
-            "1 × Mutton Curry was replaced with 1 × Chicken CurryRavi · Reason: Out of mutton"  # noqa: RUF001
+            "1 × Mutton Curry was replaced with 1 × Chicken CurryRavi · Reason: Out of mutton"
         )
         expect(receipt(one).locator(".bill")).to_have_text("Total₹340")
         expect(receipt(one).locator(".owed")).not_to_contain_text("Mutton")

@@ -66,7 +66,7 @@ def test_everybody_has_their_money_when_the_restaurant_cancels(server, stripe, r
     expect(share(mia)).to_contain_text(re.compile("refund of ₹279 is on its way|₹279 has been refunded"))
     for one in people:
         one.page.reload()
-        expect(one.page.locator("order-receipt")).to_contain_text("Sent to the restaurant.")
+        expect(one.page.locator("order-receipt")).to_contain_text("Order #1")
 
     server.ask("POST", f"{BASE}/bills/{order}/cancel")
     known = refunded(server, order)

@@ -75,7 +75,7 @@ def test_each_pays_their_share_and_then_the_kitchen_begins(server, order):
     [payment] = [payment for payment in bill(server)["payments"] if payment["status"] == "claimed"]
     server.ask("POST", f"{BASE}/payments/{payment['id']}/confirm")
     for one in [asha, ravi]:
-        expect(one.page.locator("order-receipt")).to_contain_text("Sent to the restaurant.")
+        expect(one.page.locator("order-receipt")).to_contain_text("Order #1")
         expect(one.page.locator("order-receipt .owed")).not_to_contain_text("not paid yet")
 
 
@@ -97,7 +97,7 @@ def test_the_host_vouches_and_the_kitchen_begins(order):
     press(asha.page, "Start cooking now")
     press(asha.page, "I guarantee it")
     for one in [asha, ravi]:
-        expect(one.page.locator("order-receipt")).to_contain_text("Sent to the restaurant.")
+        expect(one.page.locator("order-receipt")).to_contain_text("Order #1")
     # He can still pay.
     expect(ravi.page.get_by_role("button", name="Pay ₹249.50")).to_be_visible()
 

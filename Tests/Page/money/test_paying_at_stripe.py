@@ -23,6 +23,6 @@ def test_guests_come_back_from_the_providers_page(stripe, order):  # noqa: F811
     press(ravi.page, "I have not paid yet")
     press(ravi.page, "Pay")
     expect(share(ravi)).to_contain_text("You have paid")
-    expect(asha.page.locator("order-receipt")).to_contain_text("Sent to the restaurant.")
+    expect(asha.page.locator("order-receipt")).to_contain_text("Order #1")
     # Ravi has come back to the same payment.
     assert len(stripe.sessions) == 2
