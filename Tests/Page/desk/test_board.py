@@ -1,6 +1,8 @@
 """The kitchen's board: ticks, times, changes, orders for later, and pausing."""
 
+import os
 import re
+import shutil
 import time
 
 import pytest
@@ -26,8 +28,8 @@ NEW_ORDER, CHANGE = 1319, 988
 class Kitchen(Inn):
     """An inn that delivers, and whose till takes the orders."""
 
-    def __init__(self, serve) -> None:
-        super().__init__(serve)
+    def __init__(self, serve, *options: str) -> None:
+        super().__init__(serve, *options)
         dishes = [{"id": f"d{index}", "name": name, "type": "veg", "price": 100} for index, name in enumerate(DISHES)]
         self.ask("PUT", "/menu", {"dishes": dishes})
         service = {"orderTypes": ["dine-in", "takeaway", "delivery"]}
@@ -275,3 +277,17 @@ def test_a_cook_switches_the_desk_to_hindi(hill, staff):
     expect(card(page, 1)).to_contain_text("टेबल 4")
     press(page, "English")
     expect(card(page, 1)).to_contain_text("Table 4")
+
+
+def test_texts_from_an_earlier_release_leave_the_board_its_new_ones(serve, staff, tmp_path):
+    if changed := os.environ.get("STONEPOT_PAGE"):
+        shutil.copytree(changed, tmp_path, dirs_exist_ok=True)
+    own = tmp_path / "desk/words/en.js"
+    own.parent.mkdir(parents=True, exist_ok=True)
+    own.write_text('export default { next_pending: "Take it", sitting: {} };')
+    hill = Kitchen(serve, "--page", str(tmp_path))
+    hill.take("4", (DAL, 1))
+    page = hill.sign_in(staff, "till")
+    expect(card(page, 1).locator("footer")).to_contain_text("+5 minTake it")
+    page.get_by_role("link", name="Tables").click()
+    expect(page.get_by_role("link", name="Table 4")).to_contain_text("₹100")

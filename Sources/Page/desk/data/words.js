@@ -6,7 +6,25 @@
 
 import "../../shared/all-words.js";
 import { speak, words as pageWords } from "../../shared/text.js";
-import en from "../words/en.js";
+import own from "../words/en.js";
+import builtIn from "../words/en/all.js";
+
+/**
+ * A file of an earlier release lacks newer texts, also within a group of texts.
+ *
+ * @param {typeof builtIn} texts
+ * @param {Record<string, any>} others Those that replace some of them.
+ */
+function replaced(texts, others) {
+  /** @type {Record<string, any>} */
+  const all = { ...texts };
+  for (const [name, text] of Object.entries(others)) {
+    all[name] = text?.constructor === Object ? { ...all[name], ...text } : text;
+  }
+  return /** @type {typeof builtIn} */ (all);
+}
+
+const en = replaced(builtIn, own);
 
 /** Also the order page's texts, unless the desk has its own. */
 export const words = { ...pageWords, ...en };
@@ -15,5 +33,6 @@ export const words = { ...pageWords, ...en };
 export async function speakDesk() {
   await speak(new URLSearchParams(location.search).get("lang"));
   const language = document.documentElement.lang.split("-")[0];
-  if (language !== "en") Object.assign(words, pageWords, en, (await import(`../words/${language}.js`)).default);
+  if (language === "en") return;
+  Object.assign(words, pageWords, replaced(en, (await import(`../words/${language}.js`)).default));
 }

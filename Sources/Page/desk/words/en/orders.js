@@ -1,0 +1,64 @@
+/** The board and its cards. */
+export default {
+  search: "Number, table, name or dish",
+  status_pending: "New",
+  status_confirmed: "Accepted",
+  status_preparing: "Cooking",
+  status_ready: "Ready",
+  status_delivered: "Served",
+  status_cancelled: "Cancelled",
+  next_pending: "Accept",
+  next_confirmed: "Cook",
+  next_preparing: "Ready",
+  next_ready: "Served",
+  back: "Move back",
+  /** @param {string} number @param {string} status */
+  moved: (number, status) => `${number} · ${status}`,
+  undo: "Undo",
+  /** @param {string} number */
+  changedElsewhere: (number) => `Somebody else has just changed ${number}. Please check it.`,
+  empty: "Nothing here",
+  /** @param {string} table */
+  atTable: (table) => `Table ${table}`,
+  "type_dine-in": "Dine-in",
+  type_takeaway: "Takeaway",
+  type_delivery: "Delivery",
+  /** @param {number} minutes */
+  waiting: (minutes) =>
+    minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${String(minutes % 60).padStart(2, "0")}`,
+  more: "More",
+  pile_open: "Open",
+  pile_later: "Later",
+  pile_ended: "History",
+  stillToMake: "Still to make",
+  /** @param {number} count */
+  moreOrders: (count) => `${count} more`,
+  /** @param {number} round */
+  roundNumber: (round) => `Round ${round}`,
+  /** @param {string} time */
+  wantedFor: (time) => `For ${time}`,
+  /** @param {string} time */
+  startAt: (time) => `Start ${time}`,
+  startNow: "Start now",
+  /** @param {string} time */
+  lateBy: (time) => `${time} late`,
+  expected: "Expected",
+  /** @param {number} minutes */
+  moreMinutes: (minutes) => `${minutes < 0 ? "−" : "+"}${Math.abs(minutes)} min`,
+  /** @param {string} number @param {string} time */
+  guestsExpect: (number, time) => `${number} · Guests now see ${time}`,
+  allergy: "Allergy",
+  orderChanged: "Changed",
+  lineRemoved: "Removed",
+  gotIt: "Got it",
+  recall: "Recall",
+  noteOfContact: "Note",
+  pauseOrders: "Pause orders",
+  resumeOrders: "Resume",
+  /** @param {string} time */
+  onlinePaused: (time) => `Paused until ${time}`,
+  cancelOrder: "Cancel this order",
+  tillCancels: "This order has a bill. Only the till or a manager can cancel it.",
+  phone: "Phone",
+  address: "Address",
+};

@@ -1,0 +1,20 @@
+/** @type {Partial<typeof import("../en/paper.js").default>} */
+export default {
+  printTicket: "KOT",
+  printLabels: "पैकेट के लेबल",
+  printBill: "बिल",
+  bag: (index, count) => `पैकेट ${index}, कुल ${count}`,
+  forAll: "सबके लिए",
+  tax: "टैक्स",
+  taxNumber: "GST नंबर",
+  thanks: "धन्यवाद!",
+  paper: {
+    round: (round) => `राउंड ${round}`,
+    wantedAt: (time) => `${time} के लिए`,
+    startAt: (time) => `${time} पर शुरू करें`,
+    forRider: (note) => `निर्देश: ${note}`,
+    changed: "बदलाव",
+    removed: "हटाया",
+    signature: "अधिकृत हस्ताक्षर",
+  },
+};
