@@ -1,5 +1,5 @@
 import { orderFiles } from "./order/open.js";
-import { same } from "./shared/testing.js";
+import { same } from "./shared/tests/testing.js";
 import menuWords from "./words/en/menu.js";
 
 const root = new URL(".", import.meta.url);

@@ -1,5 +1,5 @@
 import { heirs, places, processesAfter, state, totals, visible } from "./cluster.js";
-import { same } from "../shared/testing.js";
+import { same } from "../shared/tests/testing.js";
 
 /** @import { Member } from "./api.js" */
 

@@ -279,13 +279,3 @@ export async function remindOthers(entry) {
     return { told: [], missed: [] };
   }
 }
-
-/**
- * The placed orders of an order.
- *
- * @param {Entry} entry
- * @returns {Promise<{ id: string, status: PlacedStatus }[]>}
- */
-export async function placedOrders(entry) {
-  return (await call(`/v1/rooms/${entry.sessionId}/orders`, null, await token(entry))).orders;
-}

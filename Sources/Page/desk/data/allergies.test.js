@@ -1,4 +1,4 @@
-import { same } from "../../shared/testing.js";
+import { same } from "../../shared/tests/testing.js";
 import { isAllergy, otherAllergies } from "./allergies.js";
 
 Deno.test("allergies are known in English and Hindi, also when they are misspelled", () => {

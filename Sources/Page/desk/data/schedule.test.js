@@ -1,4 +1,4 @@
-import { same } from "../../shared/testing.js";
+import { same } from "../../shared/tests/testing.js";
 import { isCalling, isLater, minute, minutesLate, movedEstimate, stillToMake, surpriseOf } from "./schedule.js";
 
 /** @import { Placed, Status } from "../../client/placed.js" */

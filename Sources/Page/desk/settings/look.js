@@ -4,7 +4,7 @@
  * @module
  */
 
-import { button, icon, make, write } from "../../shared/dom.js";
+import { button, make, write } from "../../shared/dom.js";
 import { say } from "../../shared/sheet.js";
 import { words } from "../data/words.js";
 import { changed } from "../parts/fields.js";
@@ -129,7 +129,7 @@ export class Preview {
       `div.page.branded.${time}`,
       null,
       make("p", null, logo, name),
-      make("span.button.main", null, icon("people"), words.orderTogether),
+      make("span.button.main", null, words.place),
       make("p.dish", null, make("span", null, words.sampleDish), make("span.button", null, words.add)),
     );
     return { element, logo, name };

@@ -1,4 +1,4 @@
-import { dayAfter, minuteOfWeek, opening } from "./hours.js";
+import { dayAfter, minuteOfWeek, opening } from "../hours.js";
 import { same } from "./testing.js";
 
 const week = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];

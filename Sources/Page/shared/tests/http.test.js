@@ -1,6 +1,6 @@
-import hindi from "../words/hi.js";
-import { reason, Refused, request, Unanswered } from "./http.js";
-import { words } from "./text.js";
+import hindi from "../../words/hi.js";
+import { reason, Refused, request, Unanswered } from "../http.js";
+import { words } from "../text.js";
 import { same } from "./testing.js";
 
 /** @param {string} detail */

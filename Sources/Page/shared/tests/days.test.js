@@ -1,4 +1,4 @@
-import { day, hour, instantOf, midnight, monday, wallTime } from "./days.js";
+import { day, hour, instantOf, midnight, monday, wallTime } from "../days.js";
 import { same } from "./testing.js";
 
 /** The length of a local day in hours. @param {string} date @param {string} zone */

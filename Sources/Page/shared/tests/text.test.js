@@ -1,5 +1,5 @@
-import { isSameDay, keepTimeOf } from "./days.js";
-import { clock, dayAndTime, dialled } from "./text.js";
+import { isSameDay, keepTimeOf } from "../days.js";
+import { clock, dayAndTime, dialled } from "../text.js";
 import { same } from "./testing.js";
 
 Deno.test("times and days are the restaurant's", () => {

@@ -1,6 +1,6 @@
-import { shares, taxed } from "../client/bill.js";
-import "./all-words.js";
-import { byRate, linesOf } from "./lines.js";
+import { shares, taxed } from "../../client/bill.js";
+import "../all-words.js";
+import { byRate, linesOf } from "../lines.js";
 import { same } from "./testing.js";
 
 /**

@@ -1,4 +1,4 @@
-import { typedNumber } from "./number.js";
+import { typedNumber } from "../number.js";
 
 Deno.test("amounts are read as people type them", () => {
   const cases = /** @type {const} */ ([
