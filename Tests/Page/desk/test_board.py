@@ -76,7 +76,9 @@ def rush(hill: Kitchen, count: int) -> None:
         hill.move(order, "confirmed", "preparing")
 
 
-@pytest.mark.parametrize(("width", "height", "locale"), [(1024, 768, "en-IN"), (1024, 768, "hi-IN"), (1180, 820, "en-IN")])
+@pytest.mark.parametrize(
+    ("width", "height", "locale"), [(1024, 768, "en-IN"), (1024, 768, "hi-IN"), (1180, 820, "en-IN")]
+)
 def test_a_tablet_shows_twelve_whole_orders(hill, person, width, height, locale):
     rush(hill, 15)
     page = hill.sign_in(person("Meera", viewport={"width": width, "height": height}, locale=locale), "manager")
