@@ -75,6 +75,10 @@ def after_tour(page: Page, server: Server, press: Callable[[str], None]) -> Iter
     server.ask("POST", f"{BASE}/bills/{bill}/payments", {"all": True, "method": "cash"})
     show("table-sitting .come-back")
     yield "table-paid"
+    press("viewInvoice")
+    page.locator("dialog .invoice").wait_for()
+    yield "invoice"
+    press("close")
 
     page.goto(server.url)
     add_first_dish()

@@ -114,6 +114,7 @@ import { call } from "../shared/http.js";
  * @property {PaymentRules["kitchenBegins"]} kitchenBegins
  * @property {PaymentRules["unpaid"]} unpaid
  * @property {number} [dueAt] Missing if nothing happens by itself.
+ * @property {boolean} hasDeadline Whether the reader must mind `dueAt`. Not at a table, nor for who has chosen the till.
  * @property {Way[]} ways
  * @property {Share[]} shares
  * @property {Payment[]} payments

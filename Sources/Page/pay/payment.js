@@ -74,7 +74,7 @@ export class OrderPayment extends HTMLElement {
     if (kind === "till" && isAlone) return words.payAtCounter;
     if (kind === "owes" && isAtTable) return words.payWhenReady;
     // Only a kitchen that waits makes the time matter to somebody who has nobody to take their share over.
-    const dueAt = isAlone && bill.isPlaced ? undefined : bill.dueAt;
+    const dueAt = !bill.hasDeadline || isAlone && bill.isPlaced ? undefined : bill.dueAt;
     return words.shareIs[kind](name, dueAt ? clock(dueAt) : undefined);
   }
 

@@ -66,7 +66,7 @@ const nameOf = (id, shares) => shares.find(({ participantId }) => participantId 
  */
 export function consequence(bill, me) {
   const { dueAt, hostId, isPlaced, unpaid, shares } = bill;
-  if (!dueAt || bill.status !== "open") return "";
+  if (!dueAt || !bill.hasDeadline || bill.status !== "open") return "";
   const time = clock(dueAt);
   // Once only the host owes, nobody else can keep a waiting order.
   const isHosts = debtors(bill).every(({ participantId }) => participantId === hostId);

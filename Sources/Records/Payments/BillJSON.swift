@@ -41,7 +41,9 @@ extension JSONWriter {
     field("unpaid", bill.terms.unpaid.rawValue)
     field("isVouched", bill.vouchedAt != nil)
     if bill.terms.isOfSitting { field("sittingId", bill.id) }
-    if let time = bill.dueAt, reader.hasDeadline(in: bill) { field("dueAt", time.millis) }
+    // Released clients expect a time with every bill that is open.
+    if let time = bill.dueAt ?? shown.endsAt { field("dueAt", time.millis) }
+    field("hasDeadline", bill.dueAt != nil && reader.hasDeadline(in: bill))
     array("ways", shown.ways) { $0.string($1.rawValue) }
     objects("shares", bill.people) { writer, person in
       writer.field("participantId", person.value)

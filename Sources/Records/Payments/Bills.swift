@@ -11,6 +11,8 @@ package struct ShownBill: Sendable {
   package let ways: [PaymentWay]
   /// Those of all rounds of a sitting.
   var names: [ParticipantID: String] = [:]
+  /// When its sitting ends unless something happens.
+  var endsAt: Timestamp?
 }
 
 extension Directory {
@@ -237,11 +239,14 @@ extension RecordTransaction {
   }
 
   func shown(_ bill: OrderBill) throws -> ShownBill {
-    let rounds = bill.terms.isOfSitting ? try self.rounds(of: try requireSitting(bill.tenant, bill.id)) : []
+    let sitting = bill.terms.isOfSitting ? try requireSitting(bill.tenant, bill.id) : nil
+    let rounds = try sitting.map { try self.rounds(of: $0) } ?? []
     guard let order = try rounds.first?.order ?? collaborativeOrder(bill.tenant, bill.id) else {
       throw StoreError.corrupt("the order of bill \(bill.id) is missing")
     }
-    return ShownBill(bill: bill, order: order, ways: try paymentSettings(of: bill.tenant).ways, names: rounds.names)
+    return ShownBill(
+      bill: bill, order: order, ways: try paymentSettings(of: bill.tenant).ways, names: rounds.names,
+      endsAt: bill.status == .open ? sitting?.endsAt : nil)
   }
 }
 

@@ -112,6 +112,7 @@ struct DocumentTests {
         headers: ["Authorization: Bearer \(Self.token)"])
       try await payments.check(&caller)
       try await guests(&caller, circle, port)
+      try await DocumentedSittings(port: port).check(&caller)
       try await ownRecords(&caller)
       try await DocumentedVisits(port: port, subscription: Self.subscription).check(&caller)
       try await deliveries(&caller)

@@ -26,27 +26,31 @@ struct SittingRoutes: Sendable {
       return .object { $0.sitting(found) }
     }
     router.answerGuest(.post, "sitting/rounds", authority) { request, context, body in
-      let guest = try await seated(request, context, try SittingRequest(orEmpty: body).participant)
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+      let guest = try await seated(caller, request, try SittingRequest(orEmpty: body).participant)
       let (person, tenant) = (guest.person, guest.sitting.tenant)
       let room = try await guests.nextRound(of: guest.sitting, for: person)
       let url = try await urls.url(of: room, person, tenant: tenant, asked: request)
       return .object { $0.place(tenant, room, person, url) }
     }
     router.answerGuest(.post, "sitting/bill-request", authority) { request, context, body in
-      let guest = try await seated(request, context, try SittingRequest(orEmpty: body).participant)
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+      let guest = try await seated(caller, request, try SittingRequest(orEmpty: body).participant)
       try await directory.requestBill(guest.sitting.tenant, ofSitting: guest.sitting.id.name, by: guest.person)
       return try await answer(to: guest)
     }
     router.answerGuest(.put, "sitting/split", authority) { request, context, body in
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       let asked = try SittingSplitRequest(body)
-      let guest = try await seated(request, context, asked.participant)
+      let guest = try await seated(caller, request, asked.participant)
       try await directory.split(
         guest.sitting.tenant, sitting: guest.sitting.id.name, asked.split, by: .guest(guest.person))
       return try await answer(to: guest)
     }
     router.answerGuest(.put, "sitting/pay-for", authority) { request, context, body in
+      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       let asked = try PayForRequest(body)
-      let guest = try await seated(request, context, asked.participant)
+      let guest = try await seated(caller, request, asked.participant)
       try await directory.pay(
         guest.sitting.tenant, sitting: guest.sitting.id.name, for: asked.guest, as: guest.person, asked.isPaying,
         by: .guest(guest.person))
@@ -89,8 +93,7 @@ struct SittingRoutes: Sendable {
   }
 
   /// - Parameter said: who the body says the caller is.
-  private func seated(_ request: Request, _ context: GatewayContext, _ said: ParticipantID?) async throws -> Seated {
-    let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+  private func seated(_ caller: RoomCaller, _ request: Request, _ said: ParticipantID?) async throws -> Seated {
     let person = try caller.participant ?? said ?? caller.participant(of: request)
     return Seated(room: caller.room, person: person, sitting: try await sitting(of: caller, for: person).shown.sitting)
   }

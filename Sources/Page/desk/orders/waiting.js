@@ -35,7 +35,7 @@ export function waitingOrders(bills) {
       ), (row, bill) =>
       refill(row.firstElementChild, [
         make("b", null, groupOf(bill)),
-        bill.dueAt && make("time", null, words.until(clock(bill.dueAt))),
+        bill.hasDeadline && make("time", null, words.until(clock(Number(bill.dueAt)))),
         make("span", null, words.missing(money(bill.owed, bill.currency))),
       ]));
   });

@@ -28,8 +28,9 @@ const paysAtTill = ({ payments }, id) =>
 
 /** When the kitchen begins, and what happens to unpaid shares by itself. @param {Bill} bill */
 function nextOf(bill) {
-  const { status, isPlaced, kitchenBegins, unpaid, dueAt, shares, hostId } = bill;
+  const { status, isPlaced, kitchenBegins, unpaid, shares, hostId } = bill;
   if (status !== "open") return "";
+  const dueAt = bill.hasDeadline && bill.dueAt;
   const host = hostIn(bill);
   const othersOwe = shares.some(({ owed, participantId: id }) => owed > 0 && id !== hostId && !paysAtTill(bill, id));
   const isCancelled = !isPlaced && (unpaid === "cancel" || !othersOwe);
