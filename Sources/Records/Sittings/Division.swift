@@ -10,8 +10,8 @@ struct Division: Equatable, Sendable {
   var split: Split?
   /// Who pays for whom: the key is who is paid for.
   var payers: [ParticipantID: ParticipantID] = [:]
-  /// What each person's rounds cost when they were last divided.
-  var costs: [ParticipantID: Money] = [:]
+  /// What each round cost each person when the rounds were last divided.
+  var costs: [[ParticipantID: Money]] = []
   /// What that made each person's part, before anybody pays for others.
   var parts: [ParticipantID: Money] = [:]
 
@@ -37,11 +37,12 @@ struct Division: Equatable, Sendable {
     case .custom: return
     case nil, .itemized:
       costs = costs(of: rounds)
-      parts = costs
+      parts = costs.reduce(into: [:]) { $0.merge($1, uniquingKeysWith: +) }
       return
     case .equal:
-      // A round that staff have taken adds nobody to the party.
-      let guests = Set(rounds.guests)
+      // A round that staff have taken adds nobody to the party. Those of a cancelled one may have left.
+      let served = rounds.filter { !$0.isCancelled }.guests
+      let guests = Set(served.isEmpty ? rounds.guests : served)
       weights = people.map { guests.contains($0) ? 1 : 0 }
     case .percentage(let numbers), .shares(let numbers): weights = people.map { Int64(numbers[$0] ?? 0) }
     }
@@ -53,21 +54,42 @@ struct Division: Equatable, Sendable {
   ///
   /// What was added since the last division is owed by whose it is. What was taken away is taken off as it was divided.
   func shares(of rounds: [PlacedRound]) -> [ParticipantID: Money] {
-    let (people, now) = (rounds.people, costs(of: rounds))
-    let growth = people.map { (now[$0] ?? .zero) - (costs[$0] ?? .zero) }
-    var less = growth.map { max(.zero, .zero - $0) }
+    let people = rounds.people
+    var more = people.map { _ in Money.zero }
+    var less = more
+    // Round by round, because what somebody adds and what is taken from them may be paid by different people.
+    for (number, round) in rounds.enumerated() {
+      let growth = growth(of: round, since: number < costs.count ? costs[number] : [:], among: people)
+      for (index, amount) in growth.enumerated() {
+        if amount > .zero { more[index] += amount } else { less[index] -= amount }
+      }
+    }
     if let split, split != .itemized {
       less = Apportionment.divide(less.reduce(.zero, +), by: people.map { parts[$0]?.minorUnits ?? 0 })
     }
     var shares: [ParticipantID: Money] = [:]
     for (index, person) in people.enumerated() {
       shares[payers[person] ?? person, default: .zero] += (parts[person] ?? .zero) - less[index]
-      shares[person, default: .zero] += max(.zero, growth[index])
+      shares[person, default: .zero] += more[index]
     }
     return shares
   }
 
-  private func costs(of rounds: [PlacedRound]) -> [ParticipantID: Money] {
-    rounds.reduce(into: [:]) { $0.merge(split == .itemized ? $1.itemizedShares : $1.shares, uniquingKeysWith: +) }
+  private func growth(
+    of round: PlacedRound, since before: [ParticipantID: Money], among people: [ParticipantID]
+  ) -> [Money] {
+    let now = costs(of: round)
+    let growth = people.map { (now[$0] ?? .zero) - (before[$0] ?? .zero) }
+    guard split == .itemized, round.state.split != .itemized else { return growth }
+    // Its tip and other charges are divided anew with each change. That must not move the shares of the others.
+    let sum = growth.reduce(.zero, +)
+    if sum >= .zero { return Apportionment.divide(sum, by: growth.map { max(0, $0.minorUnits) }) }
+    return Apportionment.divide(.zero - sum, by: growth.map { max(0, -$0.minorUnits) }).map { .zero - $0 }
+  }
+
+  private func costs(of rounds: [PlacedRound]) -> [[ParticipantID: Money]] { rounds.map { costs(of: $0) } }
+
+  private func costs(of round: PlacedRound) -> [ParticipantID: Money] {
+    split == .itemized ? round.itemizedShares : round.shares
   }
 }

@@ -181,8 +181,12 @@ extension RecordTransaction {
   fileprivate func isNextParty(_ key: String, after sitting: Sitting, _ found: TableRoom, at now: Timestamp) throws
     -> Bool
   {
-    guard sitting.seemsLeft(at: now) else { return false }
-    let party = try rounds(of: sitting).people + (found.order?.participants.map(\.id) ?? [])
+    let rounds = try rounds(of: sitting)
+    let hasNothing = !rounds.isEmpty && rounds.allSatisfy(\.isCancelled) && found.order == nil
+    guard sitting.seemsLeft(at: now) || hasNothing && sitting.activeAt.advanced(by: .seconds(600)) <= now else {
+      return false
+    }
+    let party = rounds.people + (found.order?.participants.map(\.id) ?? [])
     return !party.contains(Entry(tenant: sitting.tenant, room: sitting.id, key: key).participant)
   }
 }

@@ -131,6 +131,47 @@ struct SittingTests {
     }
   }
 
+  @Test("a later round does not swallow what goes back to somebody who has paid for its guest")
+  func refundBesideLaterRound() async throws {
+    try await TableScene.with { scene in
+      let room = try await scene.round(("asha", 100), ("bela", 300), ("chitra", 50))
+      try await scene.pay(room, for: "bela", as: "asha")
+      try await scene.take(from: "asha", room)
+      try await scene.round(("bela", 300))
+      try await scene.change(line: 1, of: try await scene.sitting(room).rounds[0].placed[0], to: nil)
+      #expect(try await scene.owed(room, "asha", "bela", "chitra") == [0, 300, 50])
+      #expect(try await scene.sitting(room).bill?.refunds.map(\.amount.minorUnits) == [300_00])
+    }
+  }
+
+  @Test("removing somebody's dish does not move their tip to one who has paid")
+  func tipStays() async throws {
+    try await TableScene.with { scene in
+      let room = try await scene.scan("asha")
+      try await scene.fill(room, [("asha", 100), ("bela", 400)])
+      try await scene.send(.updateSplit(.equal), as: "asha", in: room)
+      try await scene.send(.setCharges(.init(tip: .init(amount: 50))), as: "asha", in: room)
+      try await scene.place(room, as: "asha")
+      try await scene.split(room, .itemized)
+      try await scene.take(from: "asha", room)
+      try await scene.change(line: 1, of: try await scene.sitting(room).rounds[0].placed[0], to: nil)
+      #expect(try await scene.owed(room, "asha", "bela") == [0, 40])
+    }
+  }
+
+  @Test("who has left after a cancelled round pays nothing of the next party's", arguments: [1, 10])
+  func leftAfterCancelling(minutes: Int) async throws {
+    try await TableScene.with { scene in
+      let first = try await scene.round(("asha", 100))
+      _ = try await scene.directory.cancelBill("t", first.name)
+      scene.wait(minutes: minutes)
+      let room = try await scene.round(("bela", 100), ("chitra", 200))
+      try await scene.split(room, .equal, by: "bela")
+      #expect(try await scene.owed(room, "bela", "chitra") == [150, 150])
+      #expect((room.sitting == first.sitting) == (minutes < 10))
+    }
+  }
+
   @Test("a round that staff take opens the table, and adds nobody to an equal split")
   func staff() async throws {
     try await TableScene.with(service: #"{"staffOpenTables": true}"#) { scene in
