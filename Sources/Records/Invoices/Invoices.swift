@@ -45,11 +45,16 @@ extension Directory {
 
   /// Those of a room's order, or of the sitting that the room belongs to. Oldest first.
   ///
-  /// - Parameter state: the room's present order; nil if nobody has joined it.
-  package func invoices(_ tenant: TenantID, in room: RoomID, _ state: CollaborativeOrder?) async throws -> [Invoice] {
-    let subjects = [room.sitting, state.map { CollaborativeOrderRecord(room: room, $0).id }].compactMap(\.self)
-    return try await store.readRecords { records in
-      try Set(subjects).sorted().flatMap { try records.invoices(tenant, of: $0) }
+  /// - Parameters:
+  ///   - state: the room's present order; nil if nobody has joined it.
+  ///   - person: who asks. The next party may have got a room of a sitting that has ended since.
+  package func invoices(
+    _ tenant: TenantID, in room: RoomID, _ state: CollaborativeOrder?, for person: ParticipantID?
+  ) async throws -> [Invoice] {
+    try await store.readRecords { records in
+      let sitting = try records.sitting(of: room, for: person)?.sitting.id.name
+      let subjects = [sitting, state.map { CollaborativeOrderRecord(room: room, $0).id }].compactMap(\.self)
+      return try Set(subjects).sorted().flatMap { try records.invoices(tenant, of: $0) }
     }
   }
 

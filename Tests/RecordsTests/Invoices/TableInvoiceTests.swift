@@ -1,4 +1,5 @@
 import Ordering
+import RecordsTesting
 import RoomCore
 import Store
 import StoreTesting
@@ -21,10 +22,11 @@ struct TableInvoiceTests {
       let later = try await scene.round(("asha", 250))
       #expect(try await scene.faults() == [])
       try await scene.take(from: nil, room)
-      let invoices = try await scene.directory.invoices("t", in: later, nil)
+      let invoices = try await scene.directory.invoices("t", in: later, nil, for: scene.id("asha", in: room))
+      #expect(try await scene.directory.invoices("t", in: later, nil, for: scene.id("mina", in: room)) == [])
       #expect(invoices.map(\.supply.total.minorUnits) == (asksEarly ? [10000, 25000] : [35000]))
       #expect(invoices.last?.table == "4" && invoices.last?.orders.count == 2)
-      #expect(try await scene.directory.invoices("t", in: try await scene.scan("mina"), nil) == [])
+      #expect(try await scene.directory.invoices("t", in: try await scene.scan("mina"), nil, for: nil) == [])
       #expect(try await scene.faults() == [])
       guard asksEarly else { return }
       // Without the second one, a number is missing and the sums differ.

@@ -20,7 +20,8 @@ struct InvoiceRoutes: Sendable {
       let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
       guard let owner = caller.order?.tenant ?? caller.tenant else { return Self.all([]) }
       guard caller.tenant == nil || caller.tenant == owner else { throw Problem.forbidden }
-      return Self.all(try await directory.invoices(owner, in: caller.room, caller.order))
+      let person = caller.participant ?? request.query("participantId").map { ParticipantID(String($0)) }
+      return Self.all(try await directory.invoices(owner, in: caller.room, caller.order, for: person))
     }
     ofOrders(tenant)
     ofPeriods(tenant)
