@@ -7,14 +7,15 @@ import Store
 /// A place is counted and taken in one serializable transaction, so the limit holds for any number of processes.
 ///
 /// Nobody gives a place back. Whether it counts follows from its order: a placed one counts unless it is cancelled, and a
-/// hold counts until it ends, or as long as a bill that began before then is not cancelled. Whoever takes a place deletes
+/// hold counts until it ends, or as long as a bill that began before then waits for its deadline. Whoever takes a place deletes
 /// the holds of that quarter that have ended, so that a report that is processed late cannot bring one back.
 private enum PlaceQueries {
   /// `$1` is the present time.
   static let isHeld = """
     (held_until > $1 OR EXISTS (
       SELECT 1 FROM bills
-      WHERE bills.id = quarter_places.id AND bills.status <> 'cancelled' AND bills.created_at < held_until))
+      WHERE bills.id = quarter_places.id AND bills.status <> 'cancelled' AND bills.created_at < held_until
+        AND coalesce(bills.due_at, bills.placed_at) IS NOT NULL))
     """
 
   static let counts = """

@@ -237,12 +237,13 @@ extension OrderBill {
   /// - Parameter refundDelay: how long refunds wait, because the change may be a mistake.
   /// - Returns: whether the kitchen now gets the order.
   mutating func settle(at now: Timestamp, refundDelay: Duration = .zero) -> Bool {
+    let isRepriced = entries.last?.kind == .due
     settleSurpluses(at: now, refundDelay: refundDelay)
     let before = status
     status = earnedStatus
     if status != .open { dueAt = nil }
-    // Somebody has taken back a payment, or a cancellation.
-    if status == .open, before != .open, !terms.isOfSitting { dueAt = now.advanced(by: terms.time) }
+    // Somebody has taken back a payment, or a cancellation. A dearer dish has no deadline, or it would become the host's.
+    if status == .open, before != .open, !terms.isOfSitting, !isRepriced { dueAt = now.advanced(by: terms.time) }
     guard placedAt == nil, status != .cancelled, mayBegin else { return false }
     placedAt = now
     return true

@@ -138,6 +138,26 @@ struct QuarterTests {
     await scene.node.stop()
   }
 
+  @Test("an order that waits for a payment at the till keeps its place only until the deadline")
+  func atTheTill() async throws {
+    let scene = try await Scene(.sqlite, #""ordersPerQuarter":1"#)
+    let payments = Payments(scene.directory, box: { nil }, send: { _ in .failure(.cancelled) })
+    _ = try await payments.change(
+      "t", try PaymentSettingsRequest(Array(#"{"ways":["till"],"kitchenBegins":"paid"}"#.utf8)))
+    let room = try await takeaways(1, scene)[0]
+    try await scene.hold(room)
+    try await scene.finalize(room)
+    await scene.go(to: "18:20")
+    #expect(try await scene.isFull("19:30") == true)
+    let shown = try await scene.directory.changeBill("t", try await scene.id(room)) { bill, now in
+      _ = try bill.beginPayment(by: Scene.host, with: .cash, id: "cash", at: now)
+      bill.expire(at: bill.dueAt ?? now)
+    }
+    #expect(shown.bill.status == .open)
+    #expect(try await scene.isFull("19:30") == false)
+    await scene.node.stop()
+  }
+
   @Test("orders for now count in the quarter in which they are ready, but those of tables do not")
   func forNow() async throws {
     let scene = try await Scene(.sqlite, #""ordersPerQuarter":1"#)

@@ -57,6 +57,7 @@ struct LineChangeTests {
       try await scene.change(order.id, 0, #""dishName":"Chicken","chargesExtra":true"#)
       let bill = try await scene.bill(dinner.id)
       #expect(dinner.people.map { bill.owed(by: $0).minorUnits } == [252_00, 0, 0] && bill.status == .open)
+      #expect(bill.dueAt == nil)
       #expect(try await scene.faults() == [])
     }
   }
