@@ -16,7 +16,7 @@ extension Tool {
     let orders = try await call.directory.orders(call.tenant, of: try call.customer(), size: limit).entries
     return ToolOutcome(
       .done("ok", orders.first.map { "Your last order was \($0.spoken)." } ?? "You have not ordered yet.") { writer in
-        writer.objects("orders", orders) { writer, order in writer.order(order) }
+        writer.objects("orders", orders) { writer, order in writer.order(order.withoutContact) }
       })
   }
 

@@ -80,15 +80,17 @@ extension RecordTransaction {
   }
 
   /// The customer with a contact's number, who is created if the number is new. A typed number proves nothing, so one
-  /// who is known stays as they are.
+  /// who is known stays as they are, and only staff give a new one an address.
   private func customer(with entered: OrderContact, at now: Timestamp) throws -> PhoneNumber? {
     guard let phone = entered.contact.phone else { return nil }
     if try self.customer(entered.tenant, phone) != nil { return phone }
-    guard let name = entered.contact.name else { return nil }
     var customer = Customer(
-      tenant: entered.tenant, phone: phone, name: name, isVerified: entered.enteredBy == nil, createdAt: now,
+      tenant: entered.tenant, phone: phone, name: entered.contact.name ?? Redaction.guest,
+      isVerified: entered.enteredBy == nil, createdAt: now,
       updatedAt: now)
-    if let address = entered.contact.address { try customer.save(SavedAddress(label: .home, address: address)) }
+    if customer.isVerified, let address = entered.contact.address {
+      try customer.save(SavedAddress(label: .home, address: address))
+    }
     try insert(customer)
     return phone
   }

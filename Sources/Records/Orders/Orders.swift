@@ -17,7 +17,8 @@ extension Directory {
         tenant, draft, id: number, phone: phone, currency: currency,
         charges: try records.menu(tenant, withDishes: false)?.charges(of: draft.kind) ?? Charges(), at: now)
       if id != nil, let known = try records.order(tenant, order.id) {
-        guard (known.orderer, known.currency, known.draft) == (order.orderer, currency, draft) else {
+        let isSame = known.draft == draft || !known.changes.isEmpty
+        guard known.orderer == order.orderer, known.currency == currency, isSame else {
           throw RecordRejection(otherRequest: "an order")
         }
         return known
@@ -95,8 +96,7 @@ extension Directory {
       let own = try records.page(OrderQueries.ofCustomer, tenant, phone, size: size, after: after)
       let all = (own.entries + (try records.ordersOfOthers(tenant, with: phone, after)))
         .sorted { ($0.createdAt, $0.id) > ($1.createdAt, $1.id) }
-      var entries = Array(all.prefix(size))
-      for index in entries.indices { entries[index].contact = nil }
+      let entries = all.prefix(size).map(\.withoutContact)
       let hasMore = all.count > size || own.next != nil
       return Page(
         entries: entries, next: hasMore ? entries.last.map { PageToken(time: $0.createdAt.millis, id: $0.id) } : nil)

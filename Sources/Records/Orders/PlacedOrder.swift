@@ -78,6 +78,12 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
     return order
   }
 
+  /// For its customer. Anybody may have typed their number.
+  package var withoutContact: PlacedOrder {
+    var order = self
+    order.contact = nil
+    return order
+  }
   /// The voice session or room in which it was ordered.
   package internal(set) var session: String?
   /// The table at which it was ordered, as the room's name has it: `table-12.…`.

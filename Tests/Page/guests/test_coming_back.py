@@ -142,8 +142,8 @@ def test_a_stranger_who_types_her_number_sees_and_changes_nothing(tokens, person
             expect(one.page.locator(part)).to_contain_text(re.compile(seen, re.DOTALL))
             expect(one.page.locator(part)).not_to_contain_text(re.compile(unseen))
     customer = str(tokens.ask("GET", f"{BASE}/customers/{CONTACT['phone']}", None, ADMIN))
-    assert "12 Hill Road" in customer
-    assert "Other" not in customer
+    assert "Asha" in customer
+    assert not re.search("Hill Road|Other", customer)
 
 
 def test_a_customers_link_adds_to_the_same_view(server, person):

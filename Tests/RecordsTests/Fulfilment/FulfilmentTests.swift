@@ -56,7 +56,7 @@ struct FulfilmentTests {
     }
     #expect(placed.map(\.orderer) == (orders == .group ? [.customer(meera)] : [.customer(meera), .unknown]))
     let customer = try await scene.directory.customer("t", meera)
-    #expect(customer.name == "Meera" && customer.deliveryAddress == home && !customer.isVerified)
+    #expect(customer.name == "Meera" && customer.addresses == [] && !customer.isVerified)
     #expect(try await scene.directory.contact(of: state, shownTo: Scene.host) == contact)
     #expect(try await Scene.refusal { try await scene.choose(.takeaway, in: room) } == "order_ended")
     await scene.node.stop()

@@ -37,6 +37,7 @@ export async function newOrder(member, customer) {
   const caller = new Caller((found) => destination.know(found), (last) => {
     tray.repeat(last.items);
     destination.choose(last.orderType);
+    destination.suggest(last.contact?.deliveryAddress);
   });
   if (customer) caller.take(customer);
   const key = crypto.getRandomValues(new Uint32Array(4)).join("-");

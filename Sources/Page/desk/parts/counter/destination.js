@@ -87,6 +87,13 @@ export class Destination {
     this.#offerSaving();
   }
 
+  /** Fills in the address of an earlier order, unless there is one. @param {Customer["deliveryAddress"]} address */
+  suggest(address) {
+    if (this.#parts.some(({ value }) => value)) return;
+    for (const [index, part] of addressParts.entries()) this.#parts[index].value = address?.[part] ?? "";
+    this.#offerSaving();
+  }
+
   #typed = () => Object.fromEntries(this.#parts.map(({ name, value }) => [name, value.trim() || undefined]));
 
   /** Whether the address is not the customer's stored one. */
