@@ -105,7 +105,7 @@ struct EventFeedTests {
   func webhooks() async throws {
     #expect(
       RecordEventType.allCases.filter { !$0.isOfOrders } == [
-        .menuUpdated, .settingsUpdated, .billUpdated, .guestNotified,
+        .menuUpdated, .settingsUpdated, .billUpdated, .guestNotified, .orderUpdated, .sittingUpdated, .invoiceIssued,
       ])
   }
 

@@ -85,7 +85,12 @@ struct PushMessageTests {
   }
 
   @Test("what guests must answer within minutes wakes their phones")
-  func urgency() { #expect(NoticeKind.allCases.filter(\.isUrgent) == [.choose, .deadline, .due, .leftOut, .ready]) }
+  func urgency() {
+    #expect(
+      NoticeKind.allCases.filter(\.isUrgent) == [
+        .choose, .deadline, .due, .leftOut, .round, .changed, .ready, .cancelled,
+      ])
+  }
 
   private static func object(_ part: Substring) throws -> NSDictionary {
     try #require(JSONSerialization.jsonObject(with: Data(try bytes(String(part)))) as? NSDictionary)
