@@ -77,7 +77,7 @@ def ordering(client, tenant, scene):
 def paying(client, tenant, scene):
     status, bills, _ = call(payments.list_bills, tenant, client=client)
     expect((status, [bill.order_id for bill in bills.bills]), (200, [scene["bill"]]))
-    taken = models.TakenPaymentRequest(scene["payer"], models.TakenPaymentRequestMethod.CASH)
+    taken = models.TakenPaymentRequest(participant_id=scene["payer"], method=models.TakenPaymentRequestMethod.CASH)
     status, bill, _ = call(payments.take_payment, tenant, scene["bill"], client=client, body=taken)
     expect((status, bill.status, bill.owed, len(bill.entries)), (200, models.BillStatus.SETTLED, 0, 4))
     change = models.PaymentSettingsChange(kitchen_begins=models.KitchenStart.PAID)

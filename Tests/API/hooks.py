@@ -66,7 +66,9 @@ def before_call(context, case, kwargs):
     case.body = improved(case.body)
     if SCENE["isOpen"] and case.path.startswith("/v1/rooms/{room}/") and "/invitations" not in case.path:
         # Without tokens, guests have to say who they are.
-        if isinstance(case.body, dict) and case.body.get("participantId") in (None, ""):
+        if case.path.endswith("/fulfilment"):
+            case.query = {"participantId": SCENE["payer"]} | (case.query or {})
+        elif isinstance(case.body, dict) and case.body.get("participantId") in (None, ""):
             case.body["participantId"] = SCENE["payer"]
         elif isinstance(case.query, dict):
             case.query.setdefault("participantId", SCENE["payer"])
