@@ -7,38 +7,27 @@ import Rooms
 
 /// Who asks about a room over HTTP, without a key: a participant, with the room's token.
 struct RoomCaller: Sendable {
+  let request: Request
+  let context: GatewayContext
   let room: RoomID
-  /// Nil if the server uses no tokens.
-  let participant: ParticipantID?
-  /// The only tenant whose orders the token is for; nil: any.
-  let tenant: TenantID?
   /// Nil if nobody has joined yet.
   let order: CollaborativeOrder?
+  /// Nil if the server uses no tokens.
+  fileprivate let identity: TokenIdentity?
 
-  /// - Throws: `unauthorized`, `forbidden`, `removed`.
-  init(_ request: Request, _ context: GatewayContext, _ tokens: RoomTokens?, _ guests: GuestAccess) async throws {
-    guard let room = context.parameter("room").flatMap({ RoomID($0) }) else { throw Problem.misnamedRoom }
-    self.room = room
-    let identity: TokenIdentity?
-    do throws(TokenRefusal) {
-      identity = try await tokens?.identify(
-        query: Query(""), authorization: request.headers[.authorization], protocols: [], room: room)
-    } catch {
-      throw Problem(error)
-    }
-    (participant, tenant) = (identity?.participant, identity?.tenant)
-    order = try await guests.order(in: room)
-    try identity?.requireValid(in: order)
+  /// The only tenant whose orders the token is for; nil: any.
+  var tenant: TenantID? { identity?.tenant }
+
+  /// Who calls. Without tokens the request says it.
+  ///
+  /// - Parameter said: who the body names. It counts before the query.
+  func participant(orSaid said: ParticipantID? = nil) -> ParticipantID? {
+    identity?.participant ?? said
+      ?? request.query("participantId").map { ParticipantID($0) }.flatMap { $0.isWellFormed ? $0 : nil }
   }
 
-  /// Who calls. Without tokens the query says it.
-  func participant(of request: Request) throws(Problem) -> ParticipantID {
-    try participant(otherwise: request.query("participantId").map { ParticipantID(String($0)) })
-  }
-
-  /// - Parameter said: who the caller says to be, which counts only without tokens.
-  func participant(otherwise said: ParticipantID?) throws(Problem) -> ParticipantID {
-    guard let participant = participant ?? said else {
+  func requireParticipant(orSaid said: ParticipantID? = nil) throws(Problem) -> ParticipantID {
+    guard let participant = participant(orSaid: said) else {
       throw Problem(
         status: 422, code: "invalid_field", title: "The request was refused; nothing has changed",
         detail: "participantId is missing")
@@ -46,15 +35,56 @@ struct RoomCaller: Sendable {
     return participant
   }
 
+  /// Refuses a token that is for another tenant. The room's order is checked already, but records outlive it.
+  func requireAccess(to owner: TenantID) throws(Problem) {
+    guard tenant == nil || tenant == owner else { throw .forbidden }
+  }
+
+  func requireOrder() throws(RecordRejection) -> CollaborativeOrder {
+    guard let order else { throw RecordRejection(.orderNotFound, "nobody has started an order in this room") }
+    return order
+  }
+
   /// The room's order, if the caller is its host. Without tokens everybody counts as the host.
   func hostedOrder() throws(RecordRejection) -> CollaborativeOrder {
-    guard let order else {
-      throw RecordRejection(.orderNotFound, "nobody has started an order in this room")
-    }
-    guard participant == nil || participant == order.owner else {
+    let order = try requireOrder()
+    guard identity == nil || identity?.participant == order.owner else {
       throw RecordRejection(.notOwner, "only the order's host may do this")
     }
     return order
+  }
+}
+
+/// Adds routes below a room's path, for its participants.
+struct RoomAccess: Sendable {
+  let guests: GuestAccess
+  let urls: RoomURLs
+  let authority: Authority
+
+  /// `body` also gets the request's body. It is not called after `unauthorized`, `forbidden` or `removed`.
+  func answer(
+    _ method: HTTPRequest.Method, _ path: String, in router: Router<GatewayContext>,
+    _ body: @escaping @Sendable (RoomCaller, [UInt8]) async throws -> Response
+  ) {
+    router.answerGuest(method, RouterPath("v1/rooms/{room}/" + path), authority) { request, context, bytes in
+      try await body(try await caller(request, context), bytes)
+    }
+  }
+
+  private func caller(_ request: Request, _ context: GatewayContext) async throws -> RoomCaller {
+    guard let room = context.parameter("room").flatMap({ RoomID($0) }) else { throw Problem.misnamedRoom }
+    let identity: TokenIdentity?
+    do throws(TokenRefusal) {
+      identity = try await urls.settings.tokens?.identify(
+        query: Query(""), authorization: request.headers[.authorization], protocols: [], room: room)
+    } catch {
+      throw Problem(error)
+    }
+    let order = try await guests.order(in: room)
+    try identity?.requireValid(in: order)
+    let caller = RoomCaller(request: request, context: context, room: room, order: order, identity: identity)
+    if let order { try caller.requireAccess(to: order.tenant) }
+    return caller
   }
 }
 

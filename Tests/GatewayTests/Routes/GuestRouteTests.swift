@@ -61,6 +61,12 @@ struct GuestRouteTests {
       let asHost = call.bearing(try token(of: host))
       #expect(try await call("POST \(room)", "{}", status: 401)["code"] == "unauthorized")
       #expect(try await call.bearing(try token(of: ravi))("POST \(room)", "{}", status: 403)["code"] == "not_owner")
+      let (ownRoom, claims) = (host["sessionId"].string ?? "", #""sub":"\#(id)","tenant":"other","exp":4102444800"#)
+      let elsewhere = ForgedToken(header: #"{"alg":"HS256"}"#, claims: #"{"room":"\#(ownRoom)",\#(claims)}"#)
+      for path in ["invitations", "notices", "orders", "fulfilment", "invoices", "bill", "sitting"] {
+        let asOther = call.bearing(elsewhere.signed(secret: Self.secret.utf8))
+        #expect(try await asOther("GET /v1/rooms/\(ownRoom)/\(path)", status: 403)["code"] == "forbidden")
+      }
       let narrow = try await asHost("POST \(room)", #"{"maxGuests":1}"#, status: 201)
       let mia = Self.guest("Mia", #""code":"\#(try Self.code(of: narrow))""#)
       _ = try await call("POST /v1/guests", mia)

@@ -7,23 +7,18 @@ import RoomCore
 struct GuestPaymentRoutes: Sendable {
   let payments: Payments
   let orders: CollaborativeOrders
-  let guests: GuestAccess
-  let urls: RoomURLs
-  let authority: Authority
+  let rooms: RoomAccess
 
   private var directory: Directory { payments.directory }
 
   func add(to router: Router<GatewayContext>) {
-    let room = router.group("v1/rooms/{room}")
-    payers(room)
-    host(room)
+    payers(router)
+    host(router)
   }
 
-  private func payers(_ router: RouteGroup) {
-    router.answerGuest(.get, "bill", authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
-      let said = request.query("participantId").map { ParticipantID(String($0)) }
-      let person = caller.participant ?? said
+  private func payers(_ router: Router<GatewayContext>) {
+    rooms.answer(.get, "bill", in: router) { caller, _ in
+      let person = caller.participant()
       return answer(try await bill(of: caller, for: person), to: person)
     }
     asPayer(router, "payments") { asked in
@@ -52,7 +47,7 @@ struct GuestPaymentRoutes: Sendable {
     }
   }
 
-  private func host(_ router: RouteGroup) {
+  private func host(_ router: Router<GatewayContext>) {
     asPayer(router, "bill/cover") { asked in
       let (host, covered) = (asked.participant, asked.body.covers)
       return try await change(asked) { bill, now in
@@ -81,27 +76,23 @@ struct GuestPaymentRoutes: Sendable {
 
   /// A participant's request about their room's bill.
   private struct Asked: Sendable {
-    let request: Request
-    let room: RoomID
+    let caller: RoomCaller
     let bill: ShownBill
     let participant: ParticipantID
     let body: BillRequest
+
     /// The payment in the path.
-    let payment: String
+    var payment: String { caller.context.parameter("payment") ?? "" }
   }
 
   private func asPayer(
-    _ router: RouteGroup, _ path: RouterPath, _ body: @escaping @Sendable (Asked) async throws -> Response
+    _ router: Router<GatewayContext>, _ path: String, _ body: @escaping @Sendable (Asked) async throws -> Response
   ) {
-    router.answerGuest(.post, path, authority) { request, context, bytes in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+    rooms.answer(.post, path, in: router) { caller, bytes in
       let asked = try BillRequest(bytes.isEmpty ? Array("{}".utf8) : bytes)
-      let shown = try await bill(of: caller, for: caller.participant ?? asked.participant)
-      return try await body(
-        Asked(
-          request: request, room: caller.room, bill: shown,
-          participant: try caller.participant(otherwise: asked.participant), body: asked,
-          payment: context.parameter("payment") ?? ""))
+      let shown = try await bill(of: caller, for: caller.participant(orSaid: asked.participant))
+      let participant = try caller.requireParticipant(orSaid: asked.participant)
+      return try await body(Asked(caller: caller, bill: shown, participant: participant, body: asked))
     }
   }
 
@@ -121,7 +112,7 @@ struct GuestPaymentRoutes: Sendable {
   private func bill(of caller: RoomCaller, for person: ParticipantID?) async throws -> ShownBill {
     try await orders.update(caller.room)
     let shown = try await directory.bill(in: caller.room, caller.order, for: person)
-    guard caller.tenant == nil || caller.tenant == shown.bill.tenant else { throw Problem.forbidden }
+    try caller.requireAccess(to: shown.bill.tenant)
     return shown
   }
 
@@ -134,7 +125,7 @@ struct GuestPaymentRoutes: Sendable {
   }
 
   private func orderURL(_ asked: Asked) -> String {
-    "\(urls.pages(of: asked.request))/at/\(asked.bill.bill.tenant)/order/\(asked.room.name)"
+    "\(rooms.urls.pages(of: asked.caller.request))/at/\(asked.bill.bill.tenant)/order/\(asked.caller.room.name)"
   }
 }
 

@@ -13,11 +13,13 @@ import Rooms
 /// bodies, never in a path, which is logged.
 struct GuestRoutes: Sendable {
   let services: RecordServices
-  let guests: GuestAccess
-  let urls: RoomURLs
-  let authority: Authority
+  let rooms: RoomAccess
   /// Nil: no limit.
   let starts: OrderStarts?
+
+  private var guests: GuestAccess { rooms.guests }
+  private var urls: RoomURLs { rooms.urls }
+  private var authority: Authority { rooms.authority }
 
   func add(to router: Router<GatewayContext>) {
     router.answerGuest(.post, "v1/guests", authority) { request, context, body in
@@ -38,7 +40,7 @@ struct GuestRoutes: Sendable {
         }
       }
     }
-    ofRooms(router.group("v1/rooms/{room}/invitations"))
+    ofRooms(router)
     ofTenants(router.ofTenant)
   }
 
@@ -61,24 +63,21 @@ struct GuestRoutes: Sendable {
 
   // MARK: For those who are in an order
 
-  private func ofRooms(_ router: RouteGroup) {
-    router.answerGuest(.get, "", authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+  private func ofRooms(_ router: Router<GatewayContext>) {
+    rooms.answer(.get, "invitations", in: router) { caller, _ in
       _ = try caller.hostedOrder()
-      return list(try await services.directory.invitations(to: caller.room), request)
+      return list(try await services.directory.invitations(to: caller.room), caller.request)
     }
-    router.answerGuest(.post, "", authority) { request, context, body in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+    rooms.answer(.post, "invitations", in: router) { caller, body in
       let order = try caller.hostedOrder()
       let invitation = try await services.directory.invite(
         order.tenant, to: caller.room, try InvitationRequest(body).terms)
-      return answer(invitation, request, status: .created)
+      return answer(invitation, caller.request, status: .created)
     }
-    router.answerGuest(.delete, "{invitation}", authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+    rooms.answer(.delete, "invitations/{invitation}", in: router) { caller, _ in
       let invitation = try await services.directory.withdraw(
-        try caller.hostedOrder().tenant, context.parameter("invitation") ?? "", at: .order(caller.room))
-      return answer(invitation, request)
+        try caller.hostedOrder().tenant, caller.context.parameter("invitation") ?? "", at: .order(caller.room))
+      return answer(invitation, caller.request)
     }
   }
 

@@ -7,27 +7,19 @@ import RoomCore
 /// Subscriptions of participants' and customers' browsers, and the host's reminder.
 struct NoticeRoutes: Sendable {
   let notices: Notices
-  let guests: GuestAccess
+  let rooms: RoomAccess
   let own: OwnRecordRoutes
 
-  private var urls: RoomURLs { own.urls }
-
   func add(to router: Router<GatewayContext>) {
-    let ofRoom = router.group("v1/rooms/{room}/notices")
-    ofRoom.answerGuest(.get, "", own.authority) { request, context, _ in
-      try await list(try await RoomCaller(request, context, urls.settings.tokens, guests).reader(request.participant))
-    }
-    ofRoom.answerGuest(.put, "", own.authority) { request, context, body in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+    rooms.answer(.get, "notices", in: router) { caller, _ in try await list(try caller.reader()) }
+    rooms.answer(.put, "notices", in: router) { caller, body in
       let asked = try PushRequest(body)
-      return try await subscribe(try caller.reader(asked.participant ?? request.participant), asked, request)
+      return try await subscribe(try caller.reader(orSaid: asked.participant), asked, caller.request)
     }
-    ofRoom.answerGuest(.delete, "{browser}", own.authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
-      return try await unsubscribe(try caller.reader(request.participant), context.parameter("browser"))
+    rooms.answer(.delete, "notices/{browser}", in: router) { caller, _ in
+      return try await unsubscribe(try caller.reader(), caller.context.parameter("browser"))
     }
-    ofRoom.answerGuest(.post, "reminders", own.authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+    rooms.answer(.post, "notices/reminders", in: router) { caller, _ in
       let reminder = try await notices.remind(try caller.hostedOrder(), in: caller.room)
       return .object { writer in
         writer.array("told", reminder.told) { writer, id in writer.string(id.value) }
@@ -58,7 +50,7 @@ struct NoticeRoutes: Sendable {
   }
 
   func subscribe(_ reader: PushReader, _ asked: PushRequest, _ request: Request) async throws -> Response {
-    let subscription = try await notices.subscribe(reader, asked, pages: urls.pages(of: request))
+    let subscription = try await notices.subscribe(reader, asked, pages: rooms.urls.pages(of: request))
     return .object { $0.subscription(subscription) }
   }
 
@@ -69,15 +61,7 @@ struct NoticeRoutes: Sendable {
 }
 
 extension RoomCaller {
-  /// - Parameter said: who the caller says to be, which counts only without tokens.
-  fileprivate func reader(_ said: ParticipantID?) throws(Problem) -> PushReader {
-    .participant(try participant(otherwise: said), in: room)
-  }
-}
-
-extension Request {
-  /// Who the caller says to be.
-  fileprivate var participant: ParticipantID? {
-    query("participantId").map { ParticipantID($0) }.flatMap { $0.isWellFormed ? $0 : nil }
+  fileprivate func reader(orSaid said: ParticipantID? = nil) throws(Problem) -> PushReader {
+    .participant(try requireParticipant(orSaid: said), in: room)
   }
 }

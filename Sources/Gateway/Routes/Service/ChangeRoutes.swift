@@ -8,20 +8,13 @@ import RoomCore
 /// What becomes of an order after its cart: staff's own orders, ticks, estimates and changes, and what guests see of them.
 struct ChangeRoutes: Sendable {
   let services: RecordServices
-  let guests: GuestAccess
-  let urls: RoomURLs
-  let authority: Authority
+  let rooms: RoomAccess
 
   private var directory: Directory { services.directory }
 
   func add(to router: Router<GatewayContext>, tenant: RouteGroup) {
-    router.answerGuest(.get, "v1/rooms/{room}/orders", authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
-      guard caller.order == nil || caller.tenant == nil || caller.tenant == caller.order?.tenant else {
-        throw Problem.forbidden
-      }
-      let reader = caller.participant ?? request.query("participantId").map { ParticipantID($0) }
-      let outcome = try await services.orders.outcome(in: caller.room, caller.order, for: reader)
+    rooms.answer(.get, "orders", in: router) { caller, _ in
+      let outcome = try await services.orders.outcome(in: caller.room, caller.order, for: caller.participant())
       return .object { $0.outcome(outcome) }
     }
     tenant.answer(.post, "counter-orders", staff: .till) { call in
@@ -67,8 +60,4 @@ extension RecordCall {
 
   /// What is no number matches no line.
   fileprivate var line: Int { Int(parameter("index")) ?? -1 }
-
-  fileprivate func answer(_ order: PlacedOrder) -> Response {
-    .entity(order.version) { $0.order(order, showsCustomer: showsCustomers) }
-  }
 }

@@ -7,21 +7,16 @@ import RoomCore
 /// Invoices and credit notes, for guests and for staff, and the figures that they add up to.
 struct InvoiceRoutes: Sendable {
   let services: RecordServices
-  let guests: GuestAccess
-  let urls: RoomURLs
-  let authority: Authority
+  let rooms: RoomAccess
   let queue = FileQueue()
 
   private var directory: Directory { services.directory }
 
   /// - Parameter tenant: the routes below a tenant's path.
   func add(to router: Router<GatewayContext>, tenant: RouteGroup) {
-    router.group("v1/rooms/{room}").answerGuest(.get, "invoices", authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+    rooms.answer(.get, "invoices", in: router) { caller, _ in
       guard let owner = caller.order?.tenant ?? caller.tenant else { return Self.all([]) }
-      guard caller.tenant == nil || caller.tenant == owner else { throw Problem.forbidden }
-      let person = caller.participant ?? request.query("participantId").map { ParticipantID(String($0)) }
-      return Self.all(try await directory.invoices(owner, in: caller.room, caller.order, for: person))
+      return Self.all(try await directory.invoices(owner, in: caller.room, caller.order, for: caller.participant()))
     }
     ofOrders(tenant)
     ofPeriods(tenant)
@@ -47,8 +42,9 @@ struct InvoiceRoutes: Sendable {
       return .list("invoices", page) { $0.invoice($1) }
     }
     router.answer(.get, "invoices/export", staff: .manager) { call in
+      let selection = try await selection(of: call)
       let place = try queue.place(for: call.tenant)
-      let table = try await directory.invoiceTable(call.tenant, try await selection(of: call))
+      let table = try await directory.invoiceTable(call.tenant, selection)
       return .download(try await place.run { table.file }, .csv, name: "\(call.tenant)-invoices")
     }
     router.answer(.get, "figures", staff: .manager) { call in
@@ -66,6 +62,8 @@ struct InvoiceRoutes: Sendable {
     .list("invoices", Page(entries: invoices)) { $0.invoice($1) }
   }
 
+  /// Not inlined, because the optimizer of Swift 6.3.1 crashes on the result.
+  @inline(never)
   private func selection(of call: RecordCall) async throws -> InvoiceSelection {
     InvoiceSelection(try await period(of: call), by: try InvoiceSelection.Time(call.query("by") ?? "issued", of: "by"))
   }

@@ -6,51 +6,43 @@ import RoomCore
 /// The sittings at tables, for their guests and for staff.
 struct SittingRoutes: Sendable {
   let services: RecordServices
-  let guests: GuestAccess
-  let urls: RoomURLs
-  let authority: Authority
+  let rooms: RoomAccess
 
   private var directory: Directory { services.directory }
 
   /// - Parameter tenant: the routes below a tenant's path.
   func add(to router: Router<GatewayContext>, tenant: RouteGroup) {
-    ofGuests(router.group("v1/rooms/{room}"))
+    ofGuests(router)
     ofStaff(tenant)
   }
 
-  private func ofGuests(_ router: RouteGroup) {
-    router.answerGuest(.get, "sitting", authority) { request, context, _ in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
-      let person = caller.participant ?? request.query("participantId").map { ParticipantID($0) }
-      let found = try await sitting(of: caller, for: person)
+  private func ofGuests(_ router: Router<GatewayContext>) {
+    rooms.answer(.get, "sitting", in: router) { caller, _ in
+      let found = try await sitting(of: caller, for: caller.participant())
       return .object { $0.sitting(found) }
     }
-    router.answerGuest(.post, "sitting/rounds", authority) { request, context, body in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
-      let guest = try await seated(caller, request, try SittingRequest(orEmpty: body).participant)
+    rooms.answer(.post, "sitting/rounds", in: router) { caller, body in
+      let guest = try await seated(caller, try SittingRequest(orEmpty: body).participant)
       let (person, tenant) = (guest.person, guest.sitting.tenant)
-      let room = try await guests.nextRound(of: guest.sitting, for: person)
-      let url = try await urls.url(of: room, person, tenant: tenant, asked: request)
+      let room = try await rooms.guests.nextRound(of: guest.sitting, for: person)
+      let url = try await rooms.urls.url(of: room, person, tenant: tenant, asked: caller.request)
       return .object { $0.place(tenant, room, person, url) }
     }
-    router.answerGuest(.post, "sitting/bill-request", authority) { request, context, body in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
-      let guest = try await seated(caller, request, try SittingRequest(orEmpty: body).participant)
+    rooms.answer(.post, "sitting/bill-request", in: router) { caller, body in
+      let guest = try await seated(caller, try SittingRequest(orEmpty: body).participant)
       try await directory.requestBill(guest.sitting.tenant, ofSitting: guest.sitting.id.name, by: guest.person)
       return try await answer(to: guest)
     }
-    router.answerGuest(.put, "sitting/split", authority) { request, context, body in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+    rooms.answer(.put, "sitting/split", in: router) { caller, body in
       let asked = try SittingSplitRequest(body)
-      let guest = try await seated(caller, request, asked.participant)
+      let guest = try await seated(caller, asked.participant)
       try await directory.split(
         guest.sitting.tenant, sitting: guest.sitting.id.name, asked.split, by: .guest(guest.person))
       return try await answer(to: guest)
     }
-    router.answerGuest(.put, "sitting/pay-for", authority) { request, context, body in
-      let caller = try await RoomCaller(request, context, urls.settings.tokens, guests)
+    rooms.answer(.put, "sitting/pay-for", in: router) { caller, body in
       let asked = try PayForRequest(body)
-      let guest = try await seated(caller, request, asked.participant)
+      let guest = try await seated(caller, asked.participant)
       try await directory.pay(
         guest.sitting.tenant, sitting: guest.sitting.id.name, for: asked.guest, as: guest.person, asked.isPaying,
         by: .guest(guest.person))
@@ -93,19 +85,19 @@ struct SittingRoutes: Sendable {
   }
 
   /// - Parameter said: who the body says the caller is.
-  private func seated(_ caller: RoomCaller, _ request: Request, _ said: ParticipantID?) async throws -> Seated {
-    let person = try caller.participant ?? said ?? caller.participant(of: request)
+  private func seated(_ caller: RoomCaller, _ said: ParticipantID?) async throws -> Seated {
+    let person = try caller.requireParticipant(orSaid: said)
     return Seated(room: caller.room, person: person, sitting: try await sitting(of: caller, for: person).shown.sitting)
   }
 
   private func sitting(of caller: RoomCaller, for person: ParticipantID?) async throws -> GuestSitting {
-    let found = try await guests.sitting(of: caller.room, caller.order, for: person)
-    guard caller.tenant == nil || caller.tenant == found.shown.sitting.tenant else { throw Problem.forbidden }
+    let found = try await rooms.guests.sitting(of: caller.room, caller.order, for: person)
+    try caller.requireAccess(to: found.shown.sitting.tenant)
     return found
   }
 
   private func answer(to guest: Seated) async throws -> Response {
-    let found = try await guests.sitting(of: guest.room, nil, for: guest.person)
+    let found = try await rooms.guests.sitting(of: guest.room, nil, for: guest.person)
     return .object { $0.sitting(found) }
   }
 

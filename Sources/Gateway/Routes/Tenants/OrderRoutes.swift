@@ -18,7 +18,7 @@ struct OrderRoutes: Sendable {
       let order = try await directory.createOrder(
         call.tenant, try tenant.phone(asked.phone, "phone"), asked.draft, currency: currency,
         id: try call.repeatable("order"), by: call.member)
-      return .entity(order.version, status: .created) { $0.order(order, showsCustomer: call.showsCustomers) }
+      return call.answer(order, status: .created)
     }
     router.answer(.get, "orders", staff: .kitchen) { call in
       let status = try PlacedOrder.Status(call.query("status") ?? "", of: "status")
@@ -28,12 +28,12 @@ struct OrderRoutes: Sendable {
     }
     router.answer(.get, "orders/{order}", staff: .kitchen) { call in
       let order = try await directory.order(call.tenant, call.parameter("order"))
-      return .entity(order.version) { $0.order(order, showsCustomer: call.showsCustomers) }
+      return call.answer(order)
     }
     router.answer(.post, "orders/{order}/reorder", staff: .till) { call in
       let order = try await directory.reorder(
         call.tenant, call.parameter("order"), id: try call.repeatable("order"), by: call.member)
-      return .entity(order.version, status: .created) { $0.order(order, showsCustomer: call.showsCustomers) }
+      return call.answer(order, status: .created)
     }
     router.answer(.put, "orders/{order}/status", staff: .kitchen) { call in
       let asked = try StatusRequest(try await call.body())
@@ -41,7 +41,13 @@ struct OrderRoutes: Sendable {
         call.tenant, call.parameter("order"), to: asked.status, takesBack: asked.takesBack, because: asked.reason,
         by: call.member,
         if: call.condition)
-      return .entity(order.version) { $0.order(order, showsCustomer: call.showsCustomers) }
+      return call.answer(order)
     }
+  }
+}
+
+extension RecordCall {
+  func answer(_ order: PlacedOrder, status: HTTPResponse.Status = .ok) -> Response {
+    .entity(order.version, status: status) { $0.order(order, showsCustomer: showsCustomers) }
   }
 }

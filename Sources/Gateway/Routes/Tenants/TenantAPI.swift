@@ -30,20 +30,19 @@ struct TenantAPI: Sendable {
     AssistantRoutes(services: services, urls: urls).add(to: tenant)
 
     let starts = settings.ordersPerAddress.map { OrderStarts(perHour: $0, time: time) }
-    GuestRoutes(services: services, guests: guests, urls: urls, authority: authority, starts: starts).add(to: router)
+    let rooms = RoomAccess(guests: guests, urls: urls, authority: authority)
+    GuestRoutes(services: services, rooms: rooms, starts: starts).add(to: router)
     let own = OwnRecordRoutes(services: services, urls: urls, authority: authority)
     own.add(to: router.group("v1/me"))
-    let notices = NoticeRoutes(notices: services.notices, guests: guests, own: own)
+    let notices = NoticeRoutes(notices: services.notices, rooms: rooms, own: own)
     notices.add(to: router)
     VisitRoutes(visits: Visits(services.orders, guests: guests), notices: notices, authority: authority, starts: starts)
       .add(to: router)
-    GuestPaymentRoutes(payments: payments, orders: services.orders, guests: guests, urls: urls, authority: authority)
-      .add(to: router)
-    FulfilmentRoutes(services: services, guests: guests, urls: urls, authority: authority).add(
-      to: router, tenant: tenant)
-    SittingRoutes(services: services, guests: guests, urls: urls, authority: authority).add(to: router, tenant: tenant)
-    ChangeRoutes(services: services, guests: guests, urls: urls, authority: authority).add(to: router, tenant: tenant)
-    InvoiceRoutes(services: services, guests: guests, urls: urls, authority: authority).add(to: router, tenant: tenant)
+    GuestPaymentRoutes(payments: payments, orders: services.orders, rooms: rooms).add(to: router)
+    FulfilmentRoutes(services: services, rooms: rooms).add(to: router, tenant: tenant)
+    SittingRoutes(services: services, rooms: rooms).add(to: router, tenant: tenant)
+    ChangeRoutes(services: services, rooms: rooms).add(to: router, tenant: tenant)
+    InvoiceRoutes(services: services, rooms: rooms).add(to: router, tenant: tenant)
     ProviderRoutes(payments: payments, authority: authority).add(to: router)
   }
 }
