@@ -308,5 +308,7 @@ package enum DirectorySchema {
     SittingSchema.migration,
     InvoiceSchema.migration,
     GuestCircleSchema.migration,
+    // Each order reads the settings, and a logo is a hundred times as large as the rest.
+    RecordMigration(number: 20, sql: "ALTER TABLE tenants ADD COLUMN logo text;"),
   ]
 }

@@ -165,4 +165,23 @@ struct DeskTests {
     #expect(try await directory.tenant("t") == later)
     await harness.store.close()
   }
+
+  @Test("a logo that a release has stored stays, and rules read the settings without it", arguments: Engine.allCases)
+  func logo(engine: Engine) async throws {
+    let harness = try await DirectoryHarness(engine)
+    let (directory, logo) = (harness.directory, "data:image/png;base64,AAAA")
+    func change(_ text: String) async throws {
+      _ = try await directory.changeSettings(of: "t", try SettingsRequest(Array(text.utf8)))
+    }
+    try await change(#"{"phone":"080 1"}"#)
+    try await harness.store.writeRecords { _ = try $0.run("UPDATE tenants SET settings = $1", #"{"logo":"\#(logo)"}"#) }
+    #expect(try await directory.tenant("t").settings.logo == logo)
+    try await change(#"{"phone":"080 2"}"#)
+    #expect(try await directory.tenant("t").settings.logo == logo)
+    let forRules = try await harness.store.readRecords { try $0.settings(of: "t") }
+    #expect(forRules.logo == nil && forRules.phone == "080 2")
+    try await change(#"{"logo":""}"#)
+    #expect(try await directory.tenant("t").settings.logo == nil)
+    await harness.store.close()
+  }
 }

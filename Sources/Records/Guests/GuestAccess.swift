@@ -1,5 +1,6 @@
 package import Ordering
 package import RoomCore
+import Store
 
 /// Lets people without an account into orders.
 package struct GuestAccess: Sendable {
@@ -22,7 +23,11 @@ package struct GuestAccess: Sendable {
   /// - Parameter tenant: nil if it has no record.
   package func rule(of tenant: Tenant?) -> GuestRule { tenant?.guests ?? rule }
 
-  private func rule(of tenant: TenantID) async throws -> GuestRule { rule(of: try await directory.tenantIfAny(tenant)) }
+  private func rule(of tenant: TenantID) async throws -> GuestRule {
+    try await directory.store.readWithOneStatement {
+      try $0.first(GuestRule.self, "SELECT guests FROM tenants WHERE id = $1", tenant)
+    } ?? rule
+  }
 
   /// Starts an order for a visitor of the tenant's page, with an invitation for others.
   ///

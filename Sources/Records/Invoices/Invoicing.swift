@@ -19,14 +19,13 @@ extension RecordTransaction {
     guard let (kind, supply) = earlier.next(toReach: try sold(orders).supply), let first = orders.first else {
       return nil
     }
-    let stored = try self.tenant(tenant)
-    let settings = stored?.settings ?? .none
+    let settings = try settings(of: tenant)
     let (number, issuedAt) = try nextNumber(tenant, kind, settings, at: now)
     let invoice = Invoice(
       id: shortDigest("\(tenant)\n\(subject)\n\(earlier.count)"), tenant: tenant, subject: subject,
       place: earlier.count, kind: kind, number: number, issuedAt: issuedAt, orderedAt: first.createdAt,
       seller: Invoice.Seller(
-        name: stored?.name ?? Tenant.nameWithoutRecord(tenant), address: settings.address, phone: settings.phone,
+        name: try name(ofTenant: tenant), address: settings.address, phone: settings.phone,
         taxNumber: settings.taxNumber, timeZone: settings.timeZone, footer: settings.invoices.footer),
       orders: orders.filter { kind == .creditNote || $0.status != .cancelled }.map {
         Invoice.Order(id: $0.id, number: $0.number)

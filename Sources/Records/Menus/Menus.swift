@@ -141,12 +141,6 @@ extension RecordTransaction {
       Menu.init(row:))
   }
 
-  /// The taxes that the prices of a new order include. One that is charged tax has none.
-  func includedTaxes(of order: PlacedOrder) throws -> [TaxRate] {
-    guard order.charges?.tax.isNone ?? true else { return [] }
-    return try first([TaxRate].self, "SELECT included_taxes FROM menus WHERE tenant = $1", order.tenant) ?? []
-  }
-
   func requireMenu(_ tenant: TenantID) throws -> Menu {
     guard let menu = try menu(tenant) else { throw RecordRejection(.menuNotFound, "this tenant has no menu") }
     return menu

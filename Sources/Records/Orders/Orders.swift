@@ -13,9 +13,10 @@ extension Directory {
   ) async throws -> PlacedOrder {
     let (number, now) = (id ?? makeID(), now())
     return try await store.writeRecords { records in
+      let menu = try records.menu(tenant, withDishes: false)
       var order = try PlacedOrder.place(
         tenant, draft, id: number, phone: phone, currency: currency,
-        charges: try records.menu(tenant, withDishes: false)?.charges(of: draft.kind) ?? Charges(), at: now)
+        charges: menu?.charges(of: draft.kind) ?? Charges(), at: now)
       if id != nil, let known = try records.order(tenant, order.id) {
         let isSame = known.draft == draft || !known.changes.isEmpty
         guard known.orderer == order.orderer, known.currency == currency, isSame else {
@@ -27,7 +28,7 @@ extension Directory {
       let customer = try records.requireCustomer(tenant, phone)
       order.customerName = customer.name
       try records.log(StaffAction(.orderCreated, order.id), by: staff, at: now)
-      return try records.place(try records.fulfilled(order, for: customer, by: staff))
+      return try records.place(try records.fulfilled(order, for: customer, by: staff), from: menu)
     }
   }
 
@@ -67,7 +68,7 @@ extension Directory {
         charges: menu?.charges(of: draft.kind) ?? Charges(), at: now)
       order.customerName = customer.name
       try records.log(StaffAction(.orderCreated, order.id), by: staff, at: now)
-      return try records.place(try records.fulfilled(order, for: customer, by: staff))
+      return try records.place(try records.fulfilled(order, for: customer, by: staff), from: menu)
     }
   }
 

@@ -10,19 +10,22 @@ extension RecordTransaction {
   ) throws {
     let people = try people(of: state, in: order)
     let orders = PlacedOrder.placed(of: order, state, at: now) { people[$0].map { .customer($0) } ?? .unknown }
+    let menu = try menu(order.tenant, withDishes: false)
     for var placed in try fulfilled(orders, of: order, state, at: now) {
       placed.sitting = sitting
-      try place(placed)
+      try place(placed, from: menu)
     }
   }
 
   /// Gives an order its number, and stores and publishes it.
   ///
+  /// - Parameter menu: the tenant's; it needs no dishes.
   /// - Returns: the order with its number.
   @discardableResult
-  func place(_ order: PlacedOrder) throws -> PlacedOrder {
+  func place(_ order: PlacedOrder, from menu: Menu?) throws -> PlacedOrder {
     var order = order
-    order.includedTaxes = try includedTaxes(of: order)
+    // The prices of an order that is charged tax include none.
+    order.includedTaxes = order.charges?.tax.isNone ?? true ? menu?.includedTaxes ?? [] : []
     order.number = try first(
       Int64.self,
       """

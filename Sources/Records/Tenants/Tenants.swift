@@ -96,9 +96,14 @@ extension RecordTransaction {
   }
 
   /// The name for people.
-  func name(ofTenant id: TenantID) throws -> String { try tenant(id)?.name ?? Tenant.nameWithoutRecord(id) }
+  func name(ofTenant id: TenantID) throws -> String {
+    try first(String.self, "SELECT name FROM tenants WHERE id = $1", id) ?? Tenant.nameWithoutRecord(id)
+  }
 
-  func settings(of id: TenantID) throws -> TenantSettings { try tenant(id)?.settings ?? .none }
+  /// The settings for rules, which need no logo.
+  func settings(of id: TenantID) throws -> TenantSettings {
+    try first(TenantSettings.self, "SELECT settings FROM tenants WHERE id = $1", id) ?? .none
+  }
 
   func tenant(_ id: TenantID) throws -> Tenant? {
     try select(Tenant.self, "WHERE id = $1", id).first
@@ -114,7 +119,7 @@ extension RecordEvent {
 
 extension Tenant: StoredRecord {
   enum Column: Int, TableColumn {
-    case id, name, guests, settings, version, createdAt, updatedAt
+    case id, name, guests, settings, logo, version, createdAt, updatedAt
   }
 
   static let table = Table<Column>("tenants", key: [.id], fixed: [.createdAt])
@@ -125,7 +130,8 @@ extension Tenant: StoredRecord {
     case .id: id
     case .name: name
     case .guests: guests
-    case .settings: settings
+    case .settings: settings.withoutLogo
+    case .logo: settings.logo
     case .version: version
     case .createdAt: createdAt
     case .updatedAt: updatedAt
@@ -136,5 +142,15 @@ extension Tenant: StoredRecord {
     try self.init(
       id: row[.id], name: row[.name], guests: row[.guests], settings: row[.settings] ?? TenantSettings(),
       createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
+    // Settings that an earlier release has written contain the logo.
+    if settings.logo == nil { settings.logo = try row[.logo] }
+  }
+}
+
+extension TenantSettings {
+  fileprivate var withoutLogo: TenantSettings {
+    var settings = self
+    settings.logo = nil
+    return settings
   }
 }
