@@ -1,10 +1,10 @@
 /// What a notice says. Everybody near the phone may read it, so it has no names of people, no dishes and no amounts.
 enum NoticeTexts {
-  /// What staff have written for the guests of a cancelled order.
+  /// Why an order was cancelled.
   static func reason(_ text: String, in language: NoticeLanguage) -> String {
     switch language {
     case .en: "Reason: \(text)"
-    case .hi: "वजह: \(text)"
+    case .hi: "वजह: \(CommonReason(rawValue: text)?.inHindi ?? text)"
     }
   }
 
@@ -21,7 +21,7 @@ enum NoticeTexts {
     case (.en, .ready): "Your order is ready."
     case (.en, .round): "Your table is ordering another round. Would you like anything?"
     case (.en, .changed): "The restaurant has changed a dish. Please check your order."
-    case (.en, .cancelled): "Sorry, the restaurant has cancelled your order."
+    case (.en, .cancelled): "Sorry, your order was cancelled."
     case (.hi, .invited) where isOfCircle: "आपको साथ में ऑर्डर करने वाले एक ग्रुप में बुलाया गया है।"
     case (.hi, .invited): "आपका ग्रुप ऑर्डर कर रहा है। आपको क्या चाहिए?"
     case (.hi, .choose): "सब आपका इंतज़ार कर रहे हैं। आपको क्या चाहिए?"
@@ -32,7 +32,7 @@ enum NoticeTexts {
     case (.hi, .ready): "आपका ऑर्डर तैयार है।"
     case (.hi, .round): "आपकी टेबल पर अगला ऑर्डर हो रहा है। आपको कुछ चाहिए?"
     case (.hi, .changed): "रेस्टोरेंट ने एक डिश बदली है। कृपया अपना ऑर्डर देखें।"
-    case (.hi, .cancelled): "माफ़ कीजिए, रेस्टोरेंट ने आपका ऑर्डर रद्द कर दिया है।"
+    case (.hi, .cancelled): "माफ़ कीजिए, आपका ऑर्डर कैंसल हो गया है।"
     }
   }
 }

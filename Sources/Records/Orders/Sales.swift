@@ -14,7 +14,7 @@ package struct Sales: Equatable, Sendable {
     package fileprivate(set) var tax = Money.zero
     package fileprivate(set) var delivery = Money.zero
     package fileprivate(set) var tips = Money.zero
-    /// What guests have got back for these orders: from a provider's dashboard, in disputes, or twice.
+    /// What was written off, and what guests have got back: from a provider's dashboard, in disputes, or twice.
     package fileprivate(set) var refunded = Money.zero
     package fileprivate(set) var cancelled = 0
     /// All refunds that are done, also for cancelled orders and changed lines.
@@ -46,6 +46,8 @@ package struct Sales: Equatable, Sendable {
   package fileprivate(set) var steps: [Step]
   /// Most sold first.
   package fileprivate(set) var dishes: [Dish] = []
+  /// The money that came in this time, less what was paid back in it, and before fees.
+  package fileprivate(set) var received: [PaymentMethod: Money] = [:]
 }
 
 extension Directory {
@@ -96,6 +98,12 @@ extension Directory {
         try $0.page(Amount.paidBack, tenant, currency, start, status, size: Sale.pageSize, after: $1)
       } each: {
         sales.steps[step($0.at)].paidBack += $0.amount
+      }
+      let oldest = start.advanced(by: .zero - Received.oldestBill)
+      try await inPages(before: end) {
+        try $0.page(Received.query, tenant, currency, status, oldest, start, end, size: Sale.pageSize, after: $1)
+      } each: {
+        sales.received.merge($0, uniquingKeysWith: +)
       }
     }
     for (kind, sum) in [(Invoice.Kind.invoice, \Sales.Step.invoiced), (.creditNote, \Sales.Step.credited)] {
@@ -164,6 +172,29 @@ private struct Amount: Sendable {
     "SELECT ordered_at, id, total FROM invoices",
     where: "tenant = $1 AND currency = $2 AND ordered_at >= $3 AND kind = $4", by: "ordered_at", "id"
   ) { try Amount(at: $0["ordered_at"], amount: $0["total"]) }
+}
+
+/// What each bill has taken in a time, by method.
+private enum Received {
+  /// The ledger has no index by time, so it is read through the bills that are at most this much older than the time.
+  static let oldestBill = Duration.seconds(31 * 24 * 3600)
+
+  private static let sums = PaymentMethod.allCases.map { method in
+    """
+    (SELECT CAST(coalesce(sum(amount), 0) AS int8) FROM ledger
+      WHERE bill = bills.id AND account = '\(Account.money(method).text)' AND kind IN ('payment', 'refund')
+        AND at >= $5 AND at < $6) AS \(method.rawValue)
+    """
+  }
+
+  static let query = PageQuery<[PaymentMethod: Money]>(
+    "SELECT created_at, id, \(sums.joined(separator: ", ")) FROM bills",
+    where:
+      "tenant = $1 AND currency = $2 AND status = $3 AND created_at >= $4 AND updated_at >= $5 AND created_at < $6",
+    by: "created_at", "id"
+  ) { row in
+    try [.cash: row["cash"], .card: row["card"], .upi: row["upi"], .stripe: row["stripe"], .razorpay: row["razorpay"]]
+  }
 }
 
 extension RecordTransaction {

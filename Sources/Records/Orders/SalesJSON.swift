@@ -18,6 +18,10 @@ extension JSONWriter {
       ]
       for (name, amount) in amounts { writer.money(name, amount, sales.currency) }
     }
+    objects("received", PaymentMethod.allCases.filter { sales.received[$0] ?? .zero != .zero }) { writer, method in
+      writer.field("method", method.rawValue)
+      writer.money("amount", sales.received[method] ?? .zero, sales.currency)
+    }
     objects("dishes", sales.dishes) { writer, dish in
       writer.field("dishName", dish.name)
       writer.field("quantity", dish.quantity)

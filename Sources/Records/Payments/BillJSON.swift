@@ -36,6 +36,7 @@ extension JSONWriter {
     field("hostId", bill.host.value)
     money("total", bill.people.reduce(.zero) { $0 + bill.share(of: $1) }, currency)
     money("owed", bill.owed, currency)
+    if bill.writtenOff > .zero { money("writtenOff", bill.writtenOff, currency) }
     field("isPlaced", bill.placedAt != nil)
     field("kitchenBegins", bill.terms.start.rawValue)
     field("unpaid", bill.terms.unpaid.rawValue)
@@ -126,7 +127,10 @@ extension JSONWriter {
 
 extension ShownBill {
   func name(of person: ParticipantID) -> String? {
-    names[person] ?? order.state?.shares?.first { $0.participant == person }?.name
+    for round in rounds.reversed() {
+      if let guest = round.state.participants.first(where: { $0.id == person }) { return guest.name }
+    }
+    return order.state?.shares?.first { $0.participant == person }?.name
       ?? order.state?.participants.first { $0.id == person }?.name
   }
 }
@@ -152,8 +156,8 @@ package struct BillRequest: RecordRequest, Equatable {
   }
 }
 
-/// `{amount?}`: what staff have paid back; missing: all of the refund.
-package struct PaidRefund: RecordRequest, Equatable {
+/// `{amount?}`: what staff have seen of a refund or a bill; missing: whatever it is.
+package struct SeenAmount: RecordRequest, Equatable {
   package let amount: DecimalNumber?
 
   package init(from body: inout InputObject) throws(WireError) {

@@ -9,8 +9,8 @@ package struct ShownBill: Sendable {
   /// With the participants' names. For a sitting it is the first round.
   package let order: CollaborativeOrderRecord
   package let ways: [PaymentWay]
-  /// Those of all rounds of a sitting.
-  var names: [ParticipantID: String] = [:]
+  /// Those of its sitting.
+  var rounds: [PlacedRound] = []
   /// When its sitting ends unless something happens.
   var endsAt: Timestamp?
 }
@@ -107,6 +107,22 @@ extension Directory {
     }
   }
 
+  /// Cancels an order that the kitchen has not got, for its host.
+  ///
+  /// - Throws: `invalid_transition`.
+  package func cancelBillAsHost(_ tenant: TenantID, _ id: String) async throws -> ShownBill {
+    try await writeNow { records, now in
+      let old = try records.requireBill(tenant, id)
+      guard old.placedAt == nil else {
+        throw RecordRejection(.invalidTransition, "the kitchen has begun; only the restaurant can cancel the order")
+      }
+      if old.status != .cancelled {
+        try records.refused(old, because: CommonReason.hostCancelled.rawValue, by: old.host, at: now)
+      }
+      return try records.shown(try records.change(old, at: now) { $0.cancel(at: now) })
+    }
+  }
+
   /// - Throws: `payment_not_found`.
   package func bill(_ tenant: TenantID, ofPayment id: String) async throws -> String {
     try await store.readRecords { records in
@@ -143,7 +159,9 @@ extension Directory {
     try await writeNow { records, now in
       let old = try records.requireBill(tenant, id)
       let bill = try records.change(old, at: now) { $0.expire(at: now, isCertain: isCertain) }
-      if bill.status == .cancelled, old.status != .cancelled { try records.refused(bill, because: nil, at: now) }
+      if bill.status == .cancelled, old.status != .cancelled {
+        try records.refused(bill, because: CommonReason.notPaid.rawValue, at: now)
+      }
       guard bill.owed(by: bill.host) > old.owed(by: bill.host) else { return }
       try records.notify(.due, of: try records.shown(bill).order, to: [bill.host], at: now)
     }
@@ -178,10 +196,13 @@ extension RecordTransaction {
 
   /// Stores a changed bill and what follows from the change.
   ///
-  /// - Parameter placesOrders: false if the caller does it.
+  /// - Parameters:
+  ///   - rounds: those of its sitting, if the caller has read them.
+  ///   - placesOrders: false if the caller does it.
   @discardableResult
   func settle(
-    _ changed: OrderBill, insteadOf old: OrderBill?, at now: Timestamp, refundDelay: Duration = .zero,
+    _ changed: OrderBill, insteadOf old: OrderBill?, rounds: [PlacedRound]? = nil, at now: Timestamp,
+    refundDelay: Duration = .zero,
     placesOrders: Bool = true
   ) throws -> OrderBill {
     var bill = changed
@@ -193,8 +214,9 @@ extension RecordTransaction {
     }
     try write(bill, insteadOf: old)
     if begins, placesOrders { try placeOrders(of: bill, at: now) }
-    try publish(RecordEvent(of: try shown(bill)))
-    if bill.terms.isOfSitting { try billChanged(ofSitting: bill, at: now) }
+    let shown = try shown(bill, rounds: rounds)
+    try publish(RecordEvent(of: shown))
+    if bill.terms.isOfSitting { try billChanged(ofSitting: bill, with: shown.rounds, at: now) }
     let isPaidNow = bill.status == .settled && old?.status != .settled
     if let old, isPaidNow || bill.earned != old.earned, let first = try placedOrders(bill.tenant, ofBill: bill.id).first
     {
@@ -212,11 +234,13 @@ extension RecordTransaction {
   }
 
   /// Tells the guests that the kitchen will not get their order.
-  fileprivate func refused(_ bill: OrderBill, because reason: String?, at now: Timestamp) throws {
+  fileprivate func refused(_ bill: OrderBill, because reason: String?, by host: ParticipantID? = nil, at now: Timestamp)
+    throws
+  {
     var order = try shown(bill).order
     order.reason = reason
     try update(order)
-    try notify(.cancelled, of: order, to: order.state?.participants.map(\.id) ?? [], at: now)
+    try notify(.cancelled, of: order, to: order.state?.participants.map(\.id).filter { $0 != host } ?? [], at: now)
   }
 
   /// Changes the bill when the restaurant cancels a placed order, or takes that back.
@@ -238,14 +262,14 @@ extension RecordTransaction {
     }
   }
 
-  func shown(_ bill: OrderBill) throws -> ShownBill {
+  func shown(_ bill: OrderBill, rounds known: [PlacedRound]? = nil) throws -> ShownBill {
     let sitting = bill.terms.isOfSitting ? try requireSitting(bill.tenant, bill.id) : nil
-    let rounds = try sitting.map { try self.rounds(of: $0) } ?? []
+    let rounds = try known ?? sitting.map { try self.rounds(of: $0) } ?? []
     guard let order = try rounds.first?.order ?? collaborativeOrder(bill.tenant, bill.id) else {
       throw StoreError.corrupt("the order of bill \(bill.id) is missing")
     }
     return ShownBill(
-      bill: bill, order: order, ways: try paymentSettings(of: bill.tenant).ways, names: rounds.names,
+      bill: bill, order: order, ways: try paymentSettings(of: bill.tenant).ways, rounds: rounds,
       endsAt: bill.status == .open ? sitting?.endsAt : nil)
   }
 }

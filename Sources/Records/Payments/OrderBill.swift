@@ -1,3 +1,4 @@
+package import JSONText
 package import Ordering
 package import RoomCore
 
@@ -155,6 +156,24 @@ extension OrderBill {
     dueAt = nil
   }
 
+  /// The restaurant gives up what is still owed. Orders and payments stay as they are.
+  ///
+  /// - Parameter amount: what staff have seen.
+  /// - Throws: `nothing_owed`, `amount_changed`, `invalid_transition`.
+  package mutating func writeOff(_ amount: DecimalNumber? = nil, at now: Timestamp) throws(RecordRejection) {
+    guard owed > .zero else { throw RecordRejection(.nothingOwed, "there is nothing to pay") }
+    guard placedAt != nil else {
+      throw RecordRejection(.invalidTransition, "the kitchen has not got this order: cancel it instead")
+    }
+    guard !payments.contains(where: { $0.status == .claimed }) else {
+      throw RecordRejection(.invalidTransition, "a guest says they have paid: check that payment first")
+    }
+    try require(amount, is: owed, in: currency, of: "bill")
+    for person in people { waive(owed(by: person), of: person, "\(id)/written-off/\(version)", at: now) }
+  }
+
+  var writtenOff: Money { sum { $0.account == .sales && $0.cause.hasPrefix("\(id)/written-off/") } }
+
   /// Takes back a part of the bill because a placed order was cancelled.
   ///
   /// - Parameter person: who has to pay this order; nil if it is everybody's.
@@ -251,7 +270,7 @@ extension OrderBill {
 
   /// The status that the entries have led to.
   var earnedStatus: Status {
-    if people.allSatisfy({ share(of: $0) == .zero }) { return .cancelled }
+    if people.allSatisfy({ share(of: $0) == .zero }), writtenOff == .zero { return .cancelled }
     return owed == .zero ? .settled : .open
   }
 

@@ -58,10 +58,8 @@ extension RecordTransaction {
     let before = try shown(sitting)
     if !before.isSplitFixed { sitting.division.divide(before.rounds) }
     guard sitting.hasBill, let host = before.rounds.guests.first ?? before.rounds.people.first else {
-      return try store(sitting, at: now)
+      return try store(sitting, with: before.rounds, before.bill, at: now)
     }
-    sitting.touch(at: now)
-    try update(sitting)
     var bill = before.bill ?? OrderBill(of: sitting, in: before.rounds.currency, host: host, at: now)
     let shares = sitting.division.shares(of: before.rounds)
     // One by one, so that the bill lists people in the order in which they came.
@@ -70,17 +68,20 @@ extension RecordTransaction {
       guard difference != .zero else { continue }
       bill.reprice(by: [person: difference], cause: "\(bill.id)/divided/\(bill.entries.count)", at: now)
     }
-    try settle(bill, insteadOf: before.bill, at: now, refundDelay: refundDelay, placesOrders: false)
-    // The bill may have ended it.
-    return try announce(try requireSitting(sitting.tenant, sitting.id.name))
+    // A bill that changes stores its sitting again, and may end it.
+    try update(sitting)
+    bill = try settle(
+      bill, insteadOf: before.bill, rounds: before.rounds, at: now, refundDelay: refundDelay, placesOrders: false)
+    guard bill != before.bill else { return try store(sitting, with: before.rounds, bill, at: now) }
+    return ShownSitting(sitting: try requireSitting(sitting.tenant, sitting.id.name), rounds: before.rounds, bill: bill)
   }
 
   /// Paying ends a sitting. Taking a payment back opens it again only at once, because the party may have gone.
-  func billChanged(ofSitting bill: OrderBill, at now: Timestamp) throws {
+  func billChanged(ofSitting bill: OrderBill, with rounds: [PlacedRound], at now: Timestamp) throws {
     var sitting = try requireSitting(bill.tenant, bill.id)
     if bill.status == .settled, sitting.isOpen { return try end(sitting, as: .paid, at: now) }
     if bill.status == .open, sitting.wasPaid(within: .seconds(60), at: now) { try resume(&sitting, in: nil) }
-    try store(sitting, at: now)
+    try store(sitting, with: rounds, bill, at: now)
   }
 
   /// Frees the table. What is not paid stays on the bill.
@@ -94,19 +95,26 @@ extension RecordTransaction {
   /// Stores a change that leaves the shares as they are.
   @discardableResult
   func store(_ changed: Sitting, at now: Timestamp) throws -> ShownSitting {
-    var sitting = changed
-    sitting.touch(at: now)
-    try update(sitting)
-    return try announce(sitting)
+    let present = try shown(changed)
+    return try store(changed, with: present.rounds, present.bill, at: now)
   }
 
   @discardableResult
-  func announce(_ sitting: Sitting) throws -> ShownSitting {
-    let shown = try shown(sitting)
-    let data = JSONWriter.object { $0.sitting(shown) }
+  private func store(
+    _ changed: Sitting, with rounds: [PlacedRound], _ bill: OrderBill?, at now: Timestamp
+  ) throws -> ShownSitting {
+    var sitting = changed
+    sitting.touch(at: now)
+    try update(sitting)
+    let shown = ShownSitting(sitting: sitting, rounds: rounds, bill: bill)
+    try announce(shown)
+    return shown
+  }
+
+  func announce(_ shown: ShownSitting) throws {
+    let (sitting, data) = (shown.sitting, JSONWriter.object { $0.sitting(shown) })
     let key = "\(sitting.id)/\(sitting.version)"
     try publish(RecordEvent(.sittingUpdated, tenant: sitting.tenant, key: key, at: sitting.updatedAt, data: data))
-    return shown
   }
 
   /// In open mode anybody may name a room like a round that was never given out.

@@ -167,7 +167,7 @@ extension RecordTransaction {
       createdAt: now, updatedAt: now)
     try insert(sitting)
     try assign(sitting.hasRounds ? room : nil, toTable: table, of: tenant)
-    try announce(sitting)
+    try announce(ShownSitting(sitting: sitting, rounds: [], bill: nil))
     return sitting
   }
 

@@ -11,8 +11,11 @@ package struct ShownSitting: Sendable {
 
   var shares: [ParticipantID: Money] { sitting.division.shares(of: rounds) }
 
-  /// Whether somebody has paid, or says so.
-  var isSplitFixed: Bool { bill?.payments.contains { $0.status == .paid || $0.status == .claimed } ?? false }
+  /// Whether somebody has paid, or says so, or the bill was written off.
+  var isSplitFixed: Bool {
+    guard let bill else { return false }
+    return bill.writtenOff > .zero || bill.payments.contains { $0.status == .paid || $0.status == .claimed }
+  }
 
   /// Whether somebody with access to one of its rooms may see it. After the end that is only the party itself.
   ///

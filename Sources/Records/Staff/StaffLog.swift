@@ -30,6 +30,7 @@ package struct StaffAction: Equatable, Sendable {
     case refundRetried = "refund.retried"
     case taskEnded = "task.ended"
     case billCancelled = "bill.cancelled"
+    case billWrittenOff = "bill.written_off"
     case settingsChanged = "settings.changed"
     case staffAdded = "staff.added"
     case staffChanged = "staff.changed"

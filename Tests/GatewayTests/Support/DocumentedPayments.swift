@@ -116,8 +116,15 @@ struct DocumentedPayments {
     let bill = try await caller.call("getBillOfTenant", 200, dinner.order)
     let seen = headers + [#"If-None-Match: "\#(try #require(bill["version"].int))""#]
     try await caller.call("getBillOfTenant", 304, dinner.order, headers: seen)
+    try await caller.call("writeOffBill", 409, dinner.order, #"{"amount":0.01}"#)
+    try await caller.call("writeOffBill", 422, dinner.order, #"{"amount":"1"}"#)
     try await caller.call("cancelBillOfTenant", 200, dinner.order)
-    for id in ["getBillOfTenant", "cancelBillOfTenant"] { try await caller.call(id, 404, ["order": "nothing"]) }
+    let unpaid = try await begin(&caller)
+    try await caller.call("vouchForShares", 200, unpaid.room, headers: unpaid.asHost)
+    #expect(try await caller.call("writeOffBill", 200, unpaid.order)["writtenOff"] != .missing)
+    for id in ["getBillOfTenant", "cancelBillOfTenant", "writeOffBill"] {
+      try await caller.call(id, 404, ["order": "nothing"])
+    }
     try await caller.call("listBills", 200, query: "?status=cancelled")
     try await caller.call("listBills", 422, query: "?status=lost")
   }

@@ -1,3 +1,4 @@
+import JSONText
 import Ordering
 import RecordsTesting
 import RoomCore
@@ -32,6 +33,40 @@ struct TableInvoiceTests {
       // Without the second one, a number is missing and the sums differ.
       _ = try await scene.node.store.writeRecords { try $0.run("DELETE FROM invoices WHERE serial = 2") }
       #expect(try await scene.faults().count == 2)
+    }
+  }
+
+  @Test(
+    "a bill that is written off frees its table, and invoice and figures have only what was paid",
+    arguments: Engine.allCases, [true, false])
+  func writtenOff(engine: Engine, onePays: Bool) async throws {
+    try await TableScene.with(engine) { scene in
+      let start = scene.directory.now()
+      let room = try await scene.round(("asha", 100), ("bela", 250))
+      scene.wait(minutes: 90)
+      if onePays { try await scene.take(from: "asha", room, in: .card) }
+      func writeOff(_ amount: Int64) async throws {
+        _ = try await scene.directory.changeBill("t", room.sitting ?? "") {
+          try $0.writeOff(DecimalNumber(significand: amount), at: $1)
+        }
+      }
+      #expect(try await scene.refusal { try await writeOff(1) } == "amount_changed")
+      try await writeOff(onePays ? 250 : 350)
+      #expect(try await scene.refusal { try await writeOff(0) } == "nothing_owed")
+      #expect(try await scene.refusal { try await scene.split(room, .equal) } != nil)
+      let (shown, paid) = (try await scene.sitting(room), Money(minorUnits: onePays ? 10000 : 0))
+      #expect(!shown.sitting.isOpen && shown.bill?.status == .settled && shown.bill?.refunds == [])
+      #expect(try await scene.directory.invoices("t", in: room, nil, for: nil).map(\.supply.total) == [paid])
+      #expect(try await scene.faults() == [])
+
+      // A sale counts when it was ordered, and money when it came.
+      func figures(ofHour hour: Int) async throws -> Sales {
+        let (from, to) = (start.advanced(by: .seconds(hour * 3600)), start.advanced(by: .seconds((hour + 1) * 3600)))
+        return try await scene.directory.sales(of: "t", from: from, to: to, stepMillis: 3_600_000, in: .inr)
+      }
+      let (first, second) = (try await figures(ofHour: 0), try await figures(ofHour: 1))
+      #expect(first.steps.map(\.total) == [paid] && first.steps.map(\.refunded) == [Money(minorUnits: 35000) - paid])
+      #expect(first.received.values.allSatisfy { $0 == .zero } && second.received[.card] == paid)
     }
   }
 }

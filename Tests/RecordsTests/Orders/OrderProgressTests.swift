@@ -77,7 +77,7 @@ struct OrderProgressTests {
       #expect(outcome.status == .cancelled && outcome.reason == "Too busy" && outcome.cart.items.count == 3)
       try await scene.base.sendAll()
       let told = try scene.base.texts(minas, "/mina")
-      #expect(told == ["Sorry, the restaurant has cancelled your order. Reason: Too busy"])
+      #expect(told == ["Sorry, your order was cancelled. Reason: Too busy"])
 
       _ = try await scene.directory.updateOrderStatus("t", id, to: .pending, takesBack: true)
       #expect(try await scene.directory.order("t", id).reason == nil)
@@ -97,6 +97,21 @@ struct OrderProgressTests {
       #expect(outcome.status == .cancelled && outcome.reason == "No rider")
       try await scene.base.sendAll()
       #expect(try scene.base.texts(minas, "/mina").map { $0.hasSuffix("Reason: No rider") } == [true])
+    }
+  }
+
+  @Test("the others hear that the host has cancelled, in their own language")
+  func cancelledByHost() async throws {
+    try await ChangeScene.run(.sqlite, payments: #"{"ways":["till"],"kitchenBegins":"paid"}"#) { scene in
+      let dinner = try await scene.dinner()
+      try await scene.base.sendAll()
+      let minas = try await scene.base.subscribe(.customer(NoticeScene.mina, of: "t"), "/mina", [.placed])
+      for _ in 1...2 { _ = try await scene.directory.cancelBillAsHost("t", dinner.id) }
+      let reason = try #require(try await scene.outcome(dinner).reason)
+      try await scene.base.sendAll()
+      #expect(
+        try scene.base.texts(minas, "/mina") == ["Sorry, your order was cancelled. Reason: The host cancelled it"])
+      #expect(NoticeTexts.reason(reason, in: .hi) == "वजह: होस्ट ने कैंसल किया")
     }
   }
 }

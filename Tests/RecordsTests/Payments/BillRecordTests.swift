@@ -111,6 +111,7 @@ struct BillRecordTests {
     #expect(try await scene.directory.lateBills().isEmpty)
     let bill = try await scene.directory.bill("t", id).bill
     #expect(bill.status == .cancelled && bill.refunds.map(\.amount.minorUnits) == [25_000])
+    #expect(try await scene.directory.bill("t", id).order.reason == "Not paid in time")
     #expect(try await scene.directory.bills("t", in: nil).entries.map(\.bill.id) == [id])
     let refund = try #require(bill.refunds.first?.id)
     #expect(try await scene.directory.bill("t", ofRefund: refund) == id)

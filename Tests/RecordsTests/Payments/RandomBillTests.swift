@@ -30,13 +30,14 @@ struct RandomBillTests: BillTesting {
 
     mutating func one<Element>(of elements: [Element]) -> Element? { elements.isEmpty ? nil : random.pick(elements) }
 
-    mutating func change(_ change: (inout OrderBill, Timestamp) throws -> Void) throws {
-      let (now, wasCancelled, placedAt) = (self.now, bill.status == .cancelled, bill.placedAt)
+    mutating func change(isRound: Bool = false, _ change: (inout OrderBill, Timestamp) throws -> Void) throws {
+      let (now, wasCancelled, placedAt) = (self.now, bill.status == .cancelled && !isRound, bill.placedAt)
       try bill.apply(at: now) { try change(&$0, now) }
       var again = bill
       _ = again.settle(at: now)
       try #require(again == bill, "settling again changes something")
       try #require(bill.faults == [])
+      try #require(!bill.terms.isOfSitting || bill.dueAt == nil, "a table has a deadline")
       try #require(
         !wasCancelled || bill.status == .cancelled && bill.placedAt == placedAt, "it is not cancelled any more")
       for person in bill.people {
@@ -142,6 +143,7 @@ struct RandomBillTests: BillTesting {
       case 3, 4, 5, 6: try pay()
       case 7, 8, 9: if let message = one(of: messages) { try hear(message) }
       case 10: try change { isRare ? $0.cover(person, at: $1) : $0.expire(at: $1) }
+      case 11 where bill.terms.isOfSitting, 19 where bill.terms.isOfSitting: try divide(isRound: !isRare)
       case 11: try change { if isRare { $0.cancel(at: $1) } else { try $0.vouch(at: $1) } }
       case 12: if !isOrderly, let last = bill.payments.last { try change { try $0.reject(last.id, at: $1) } }
       case 13, 14, 15:
@@ -176,6 +178,18 @@ struct RandomBillTests: BillTesting {
       repriced.reprice(by: [person: new - due], cause: cause, at: now)
       try #require(repriced.due(of: person) == new && others.map(repriced.share) == before)
       try change { $0.reprice(by: [person: new - due], cause: cause, at: $1) }
+    }
+
+    /// A table orders another round, or divides its total in another way. Even a bill of nothing gets a new round.
+    mutating func divide(isRound: Bool) throws {
+      let (dues, cause) = (Self.people.map(bill.due), name())
+      let new = isRound ? dues.map { $0 + Money(minorUnits: Int64(random.below(300))) } : dues.shuffled(using: &random)
+      try change(isRound: isRound) { bill, now in
+        for (person, due) in zip(Self.people, new) {
+          bill.reprice(by: [person: due - bill.due(of: person)], cause: cause, at: now)
+        }
+      }
+      try #require(Self.people.map(bill.due) == new)
     }
 
     /// A guest finishes a payment, however late.
@@ -247,13 +261,15 @@ struct RandomBillTests: BillTesting {
 
   @Test(
     "no share is negative, everybody gets their money back, and nobody more without a task",
-    arguments: 0..<(150 * rounds))
+    arguments: 0..<(200 * rounds))
   func walk(seed: Int) throws {
     var random = SplitMix64(seed: UInt64(seed))
-    let terms = PaymentTerms(
+    let ofOrder = PaymentTerms(
       start: random.pick(PaymentTerms.Start.allCases), unpaid: random.pick(PaymentTerms.Unpaid.allCases))
+    let terms = seed % 4 == 1 ? PaymentTerms(isOfSitting: true) : ofOrder
     let shares = [1, 2, 3].map { Int64(2 + random.below(500) * $0) }
     var world = World(random: random, bill: try Self.bill(shares, terms), isOrderly: seed.isMultiple(of: 3))
+    if terms.isOfSitting { world.bill.dueAt = nil }
     try world.change { _, _ in }
     for _ in 0..<90 {
       world.minute += Int64(world.random.below(2))

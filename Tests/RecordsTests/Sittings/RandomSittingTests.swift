@@ -2,6 +2,7 @@ import JSONText
 import Ordering
 import RecordsTesting
 import RoomCore
+import Store
 import TestSupport
 import Testing
 
@@ -77,10 +78,11 @@ struct RandomSittingTests {
 
     mutating func changeBill(of shown: ShownSitting) async throws {
       let (payment, refund) = (one(of: shown.bill?.payments ?? []), one(of: shown.bill?.refunds ?? []))
-      let choice = random.below(3)
+      let choice = random.below(4)
       _ = try await scene.directory.changeBill("t", shown.sitting.id.name) { bill, now in
         if choice == 0, let payment { return try bill.reject(payment.id, at: now) }
         if choice == 1, let refund { return try bill.refundedByHand(refund.id, at: now) }
+        if choice == 2 { return try bill.writeOff(at: now) }
         bill.cover(at: now)
       }
     }
@@ -101,8 +103,19 @@ struct RandomSittingTests {
         for order in try await scene.directory.orders("t", in: status, size: 200).entries { sold += order.total }
       }
       let bills = try await scene.directory.billsToAudit(of: nil, after: "").map(\.bill)
-      try #require(bills.reduce(Money.zero) { $0 + $1.earned } == sold, "the bills ask for what the kitchen has got")
+      // What is written off may be cancelled later, too.
+      let (earned, writtenOff) = (bills.map(\.earned).reduce(.zero, +), bills.map(\.writtenOff).reduce(.zero, +))
+      try #require(earned <= sold && sold <= earned + writtenOff, "the bills ask for what the kitchen has got")
       try #require(bills.allSatisfy { !$0.terms.isOfSitting || $0.dueAt == nil })
+      if let id = sittings.last {
+        let shown = try await scene.directory.sitting("t", id)
+        let (key, data) = ("\(id)/\(shown.sitting.version)", JSONWriter.object { $0.sitting(shown) })
+        let event = RecordEvent(.sittingUpdated, tenant: "t", key: key, at: shown.sitting.updatedAt, data: data)
+        let told = try await scene.directory.store.readRecords {
+          try $0.first(String.self, "SELECT data FROM events WHERE id = $1", event.id)
+        }
+        try #require(told == String(decoding: data, as: UTF8.self), "desks have heard how the sitting stands")
+      }
       let present = try await scene.directory.invitation(withCode: scene.code.code).room
       let open = try await scene.directory.openSittings(of: "t").entries.map(\.sitting.id.name)
       try #require(

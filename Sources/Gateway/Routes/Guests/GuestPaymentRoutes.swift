@@ -63,14 +63,10 @@ struct GuestPaymentRoutes: Sendable {
       }
     }
     asPayer(router, "bill/cancel") { asked in
-      let host = asked.participant
-      return try await change(asked) { bill, now in
-        try bill.requireHost(host)
-        guard bill.placedAt == nil else {
-          throw RecordRejection(.invalidTransition, "the kitchen has begun; only the restaurant can cancel the order")
-        }
-        bill.cancel(at: now)
-      }
+      let bill = asked.bill.bill
+      try await count(asked)
+      try bill.requireHost(asked.participant)
+      return answer(try await directory.cancelBillAsHost(bill.tenant, bill.id), to: asked.participant)
     }
   }
 

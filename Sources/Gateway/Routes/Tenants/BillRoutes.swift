@@ -45,6 +45,11 @@ struct BillRoutes: Sendable {
       let shown = try await directory.cancelBill(call.tenant, call.parameter("order"), because: reason, by: call.member)
       return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
     }
+    router.answer(.post, "bills/{order}/write-off", staff: .manager) { call in
+      let body = try await call.body()
+      let amount = body.isEmpty ? nil : try SeenAmount(body).amount
+      return try await change(call, call.parameter("order"), .billWrittenOff) { try $0.writeOff(amount, at: $1) }
+    }
     router.answer(.post, "payments/{payment}/confirm", staff: .till) { call in
       let payment = call.parameter("payment")
       let order = try await directory.bill(call.tenant, ofPayment: payment)
@@ -57,7 +62,7 @@ struct BillRoutes: Sendable {
     }
     router.answer(.post, "refunds/{refund}/done", staff: .till) { call in
       let (refund, body) = (call.parameter("refund"), try await call.body())
-      let amount = body.isEmpty ? nil : try PaidRefund(body).amount
+      let amount = body.isEmpty ? nil : try SeenAmount(body).amount
       let order = try await directory.bill(call.tenant, ofRefund: refund)
       return try await change(call, order, .refundPaid) { bill, now in
         try bill.refundedByHand(refund, amount, at: now)
