@@ -8,6 +8,7 @@ import { setEstimate, setStatus, tickLine } from "../../client/placed.js";
 import { Refused } from "../../shared/http.js";
 import { readStorage } from "../../shared/text.js";
 import { ask, askAll, restaurant } from "./api.js";
+import { words } from "./words.js";
 
 /**
  * @import { Line, Placed, Status as PlacedStatus } from "../../client/placed.js"
@@ -42,6 +43,9 @@ export const previous = ({ status, timeline }) =>
 
 /** The number to call out. @param {PlacedOrder} order */
 export const nameOf = ({ number, id }) => number === undefined ? id.slice(-4) : `#${number}`;
+
+/** Where an order goes. @param {Pick<Placed, "table" | "orderType">} order */
+export const placeOf = ({ table, orderType }) => table ? words.atTable(table) : words[`type_${orderType}`];
 
 /** The number to call. @param {PlacedOrder} order */
 export const phoneOf = ({ contact, customerId }) => contact?.phone ?? customerId?.match(/_(\+?\d+)$/)?.[1];

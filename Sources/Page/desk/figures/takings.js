@@ -13,6 +13,7 @@ import { amountRow, effect, exactly, invoiceSheet, titleOf } from "../../shared/
 import { attempt, sheet } from "../../shared/sheet.js";
 import { dayAndTime } from "../../shared/text.js";
 import { ask, restaurant } from "../data/api.js";
+import { placeOf } from "../data/orders.js";
 import { words } from "../data/words.js";
 import { saveFile } from "../parts/save-file.js";
 
@@ -132,8 +133,7 @@ export class InvoiceList {
 
 /** @param {Invoice} invoice */
 function row(invoice) {
-  const place = invoice.table ? words.atTable(invoice.table) : words[`type_${invoice.orderType}`];
-  const detail = [invoice.kind === "credit_note" && titleOf(invoice), place, dayAndTime(invoice.issuedAt)];
+  const detail = [invoice.kind === "credit_note" && titleOf(invoice), placeOf(invoice), dayAndTime(invoice.issuedAt)];
   const label = [
     make("span", null, invoice.number, make("small", null, detail.filter(Boolean).join(" · "))),
     make("b", null, exactly(effect(invoice), invoice.currency)),

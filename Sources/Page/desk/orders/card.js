@@ -4,7 +4,7 @@ import { button, icon, list, make, write } from "../../shared/dom.js";
 import { locale, money, wishes } from "../../shared/text.js";
 import { isAllergy, otherAllergies } from "../data/allergies.js";
 import { hasTestMoney, missingFor, when } from "../data/bill-facts.js";
-import { after, nameOf, phoneOf } from "../data/orders.js";
+import { after, nameOf, phoneOf, placeOf } from "../data/orders.js";
 import {
   estimateOf,
   hasEnded,
@@ -63,9 +63,6 @@ function shortTime(time) {
   clocks.set(timeZone, clock);
   return clock.formatToParts(time).filter(({ type }) => type !== "dayPeriod").map(({ value }) => value).join("").trim();
 }
-
-/** Where an order goes. @param {PlacedOrder} order */
-export const place = ({ table, orderType }) => table ? words.atTable(table) : words[`type_${orderType}`];
 
 /** @param {Line} line */
 const lineText = (line) =>
@@ -167,7 +164,7 @@ export class Card {
     const { status, changes = [] } = order;
     const name = nameOf(order);
     const isCancelled = status === "cancelled";
-    write(this.#place, place(order));
+    write(this.#place, placeOf(order));
     write(this.#number, name);
     this.#news.hidden = !isCancelled && changes.length === 0;
     refill(this.#news, [
@@ -298,7 +295,7 @@ export const searchText = (order) =>
     order.customerName,
     order.contact?.name,
     phoneOf(order),
-    place(order),
+    placeOf(order),
     addressText(order.contact?.deliveryAddress),
     ...order.items.flatMap(({ dishName, addedBy }) => [dishName, addedBy]),
   ].filter(Boolean).join(" ").toLocaleLowerCase();

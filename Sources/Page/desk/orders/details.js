@@ -6,14 +6,14 @@ import { dayAndTime, dialled } from "../../shared/text.js";
 import { ask, may } from "../data/api.js";
 import { when } from "../data/bill-facts.js";
 import { addressOf, pathOf } from "../data/customers.js";
-import { nameOf, phoneOf } from "../data/orders.js";
+import { nameOf, phoneOf, placeOf } from "../data/orders.js";
 import { estimateOf, hasEnded, isUnfinished } from "../data/schedule.js";
 import { words } from "../data/words.js";
 import { billPart } from "../parts/bill-shares.js";
 import { billLink } from "../parts/bill-sheet.js";
 import { askReason } from "../parts/cancel-order.js";
 import { dishLine } from "../parts/dish-line.js";
-import { place, step } from "./card.js";
+import { step } from "./card.js";
 
 /**
  * @import { Line } from "../../client/placed.js"
@@ -48,7 +48,7 @@ export async function show(order, board) {
   const print = async (kind) =>
     (await import("../parts/paper.js")).print(kind, board.orders.present(order), board.bills.of(order));
   const facts = [
-    place(order),
+    placeOf(order),
     order.round && words.roundNumber(order.round),
     dayAndTime(order.createdAt),
     order.wantedAt && words.wantedFor(when(order.wantedAt)),

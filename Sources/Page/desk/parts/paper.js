@@ -13,7 +13,7 @@ import { dayAndTime, locale, wishes } from "../../shared/text.js";
 import { ask } from "../data/api.js";
 import { paid } from "../data/bill-facts.js";
 import { addressOf, pathOf } from "../data/customers.js";
-import { nameOf, phoneOf } from "../data/orders.js";
+import { nameOf, phoneOf, placeOf } from "../data/orders.js";
 import { words } from "../data/words.js";
 
 /**
@@ -43,8 +43,9 @@ const clock = (time) =>
   new Intl.DateTimeFormat(locale, { timeStyle: "short", timeZone: zones.shown || undefined }).format(time);
 
 /** Where it goes, and when. @param {PlacedOrder} order */
-function whereAndWhen({ table, orderType, round, wantedAt, createdAt }) {
-  const place = table ? words.atTable(table) : words[`type_${orderType}`];
+function whereAndWhen(order) {
+  const { round, wantedAt, createdAt } = order;
+  const place = placeOf(order);
   const time = wantedAt && (isSameDay(wantedAt, createdAt) ? clock : dayAndTime)(wantedAt);
   return [
     make("p.where", null, round && round > 1 ? `${place} · ${words.paper.round(round)}` : place),
