@@ -21,7 +21,7 @@ function sentence({ before, after }) {
 }
 
 /** @param {string} [reason] */
-export const because = (reason) => reason ? words.because(reason) : "";
+export const because = (reason) => reason ? words.because(words.commonReason(reason)) : "";
 
 /** A list for `showChanges`. What is added to it is read out. */
 export const changeList = () => make("ul.changes", { "aria-live": "polite" });

@@ -283,6 +283,16 @@ export default {
   quantityChanged: (dish, before, after) => `${dish}: ${before} की जगह ${after}`,
   orderCancelled: (number) => `${number ? `ऑर्डर #${number}` : "एक ऑर्डर"} रद्द हो गया`,
   because: (reason) => `वजह: ${reason}`,
+  commonReason: (reason) =>
+    new Map([
+      ["The kitchen is too busy", "किचन में बहुत भीड़ है"],
+      ["Items are sold out", "आइटम ख़त्म हो गए हैं"],
+      ["We are closing", "रेस्टोरेंट बंद हो रहा है"],
+      ["No rider is available", "कोई राइडर नहीं है"],
+      ["The guest asked for it", "कस्टमर ने कहा"],
+      ["Sold out", "ख़त्म हो गया"],
+      ["Our mistake", "हमारी ग़लती"],
+    ]).get(reason) ?? reason,
   restoreCart: "कार्ट वापस लाएँ",
   restoreAll: "सबके आइटम वापस लाएँ",
   restoreTogether: "एक टैप से सबको अपने आइटम एक ही कार्ट में वापस मिल जाएँगे।",

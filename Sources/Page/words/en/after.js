@@ -65,6 +65,8 @@ export default {
   orderCancelled: (number) => `${number ? `Order #${number}` : "An order"} was cancelled`,
   /** @param {string} reason */
   because: (reason) => `Reason: ${reason}`,
+  /** The desk stores its common reasons in English. Other texts stay as they are. @param {string} reason */
+  commonReason: (reason) => reason,
   restoreCart: "Restore cart",
   restoreAll: "Restore everyone's items",
   restoreTogether: "Each of you gets your own items back with one tap, in one shared cart.",
