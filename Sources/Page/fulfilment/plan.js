@@ -5,6 +5,7 @@
  */
 
 import { defaultService, times } from "../client/fulfilment.js";
+import { areaOf } from "../shared/address.js";
 import { request } from "../shared/http.js";
 import { keepContact, ownContact } from "../shared/remembered.js";
 import { readStorage } from "../shared/text.js";
@@ -34,10 +35,6 @@ import { readStorage } from "../shared/text.js";
 
 /** The first that is offered is proposed. @type {OrderType[]} */
 const allTypes = ["delivery", "takeaway", "dine-in"];
-
-/** As the server compares postal codes. @param {string} code */
-const plain = (code) =>
-  code.replace(/[०-९]/g, (digit) => `${digit.charCodeAt(0) - 0x966}`).replace(/[^\p{L}\p{N}]/gu, "").toUpperCase();
 
 /** Sends the event `change`. */
 export class Plan extends EventTarget {
@@ -105,7 +102,7 @@ export class Plan extends EventTarget {
 
   /** @param {string} [pincode] */
   areaOf(pincode = "") {
-    return this.service.deliveryAreas.find(({ pincodes }) => pincodes.some((one) => plain(one) === plain(pincode)));
+    return areaOf(this.service.deliveryAreas, pincode);
   }
 
   /** All that the reader has entered, for this order or an earlier one. @returns {Contact} */
