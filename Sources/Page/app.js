@@ -1,20 +1,18 @@
 /**
  * The order page: a restaurant's menu, from which an order starts, or an order.
  *
- * The menu is shown first. What an order needs is loaded if the address names one, or at the first tap.
+ * The menu is shown first, and does not wait for the choice of where and when above it. What an order needs is loaded if
+ * the address names one, or at the first tap.
  *
  * @module
  */
 
-import { Plan } from "./fulfilment/plan.js";
-import { OrderPlan } from "./fulfilment/summary.js";
 import { OrderMenu } from "./menu/menu.js";
 import { loadOrder, preload } from "./order/open.js";
 import { keepTimeOf } from "./shared/days.js";
 import { button, icon, make, write } from "./shared/dom.js";
 import { dayAfter, minuteOfWeek, opening, timeOfDay } from "./shared/hours.js";
 import { languageSwitch } from "./shared/languages.js";
-import { takeDishes } from "./shared/remembered.js";
 import { dialled, names, readStorage, speak, words } from "./shared/text.js";
 import english from "./words/en/menu.js";
 
@@ -46,7 +44,9 @@ await Promise.all([
 document.title = restaurant.name;
 document.body.prepend(make("header.top", null, logo, make("h1", null, restaurant.name), languageSwitch()));
 const menu = new OrderMenu();
-const plan = new Plan(restaurant);
+/** Keeps the place of where and when, so that the menu does not move. */
+const planPlace = make("div.plan-place", { hidden: true });
+const planning = import("./fulfilment/summary.js").then(({ showPlan }) => showPlan(restaurant, planPlace), cutOff);
 /** The running order, to which dishes from this page are added. @type {string | undefined} */
 let running;
 
@@ -68,19 +68,32 @@ async function showOwnRecords() {
   (await import("./me/me.js")).open(restaurant, code, wanted);
 }
 
+/** A file could not be loaded. Browsers only try again after a reload. @param {unknown} error @returns {never} */
+function cutOff(error) {
+  const again = button(words.tryAgain, () => location.reload());
+  document.body.append(make("p.state", { role: "alert" }, words.offline, again));
+  throw error;
+}
+
 /** @param {string} [trouble] Why they are not in an order. */
 function welcome(trouble) {
   document.body.classList.remove("in-order");
   running = readStorage(lastOrder);
   // A running order has its own plan.
-  plan.applies = restaurant.letsGuestsBegin && !running;
-  plan.tell();
-  plan.renew();
-  const again = takeDishes();
-  if (again.length > 0 && !trouble) begin({ again }, running);
+  const applies = restaurant.letsGuestsBegin && !running;
+  const types = about.service?.orderTypes ?? [];
+  planPlace.hidden = !applies || types.every((type) => type === "dine-in");
+  planPlace.classList.toggle("with-types", types.length > 1);
+  planning.then(async (plan) => {
+    plan.applies = applies;
+    plan.tell();
+    plan.renew();
+    const again = (await import("./shared/remembered.js")).takeDishes();
+    if (again.length > 0 && !trouble) begin({ again }, running);
+  });
   if (restaurant.letsGuestsBegin) {
     const invite = button(
-      [icon("person"), make("span", null, words.invite)],
+      [icon("person"), make("span.caption", null, words.invite)],
       () => begin({ invites: true }, running),
       "invite",
     );
@@ -105,16 +118,11 @@ function welcome(trouble) {
 
 async function openOrder() {
   document.body.classList.add("in-order");
-  try {
-    const session = await (await import("./order/join.js")).join(restaurant, menu, plan, { room, code });
-    if (typeof session !== "string") return session;
-    welcome(session);
-  } catch (error) {
-    // A file could not be loaded. Browsers only try again after a reload.
-    const again = button(words.tryAgain, () => location.reload());
-    document.body.append(make("p.state", { role: "alert" }, words.offline, again));
-    throw error;
-  }
+  const plan = await planning;
+  const session = await import("./order/join.js")
+    .then(({ join }) => join(restaurant, menu, plan, { room, code })).catch(cutOff);
+  if (typeof session !== "string") return session;
+  welcome(session);
 }
 
 /** After this time the order is not offered any more. */
@@ -158,7 +166,7 @@ function showMenu() {
   const hours = openingHours && showHours();
   const main = /** @type {HTMLElement} */ (document.querySelector("main"));
   if (hours) main.append(hours.closed);
-  main.append(new OrderPlan(plan), make("div.columns", null, menu));
+  main.append(planPlace, make("div.columns", null, menu));
   if (address || phone || hours) {
     main.append(make(
       "address",

@@ -19,9 +19,20 @@ function reached(first, imports, isEnd = (/** @type {string} */ _path) => false)
   return files;
 }
 
-Deno.test("the files that an order needs beyond the menu's are loaded all at once", () => {
-  const [menu, order] = ["app.js", "order/join.js"].map((file) => reached(file, /(?:from|import) "(\.[^"]+)"/g));
-  same(orderFiles.map((name) => `${name}.js`), [...order.difference(menu)].sort());
+const [menu, plan, order] = ["app.js", "fulfilment/summary.js", "order/join.js"]
+  .map((file) => reached(file, /(?:from|import) "(\.[^"]+)"/g));
+
+Deno.test("the menu and its styles come in two round trips of a browser's six connections", () => {
+  same([...menu].slice(2 * 6 - 1), []);
+});
+
+Deno.test("the document names the files of where and when, which come after the menu's", () => {
+  const named = [...code("index.html").matchAll(/modulepreload.*latest\/(.*)"/g)].map(([, file]) => file);
+  same(named, [...plan.difference(menu)].sort());
+});
+
+Deno.test("the files that an order needs beyond those are loaded all at once", () => {
+  same(orderFiles.map((name) => `${name}.js`), [...order.difference(menu).difference(plan)].sort());
 });
 
 Deno.test("what can be shown without all-words.js uses only the menu's texts", () => {

@@ -124,6 +124,7 @@ export class OrderCart extends HTMLElement {
         const shown = /** @type {HTMLElement | null} */ (lines[place].querySelector(".lacking"));
         if (shown?.dataset.name === one?.name) continue;
         shown?.remove();
+        lines[place].classList.toggle("unavailable", one !== undefined);
         if (one) lines[place].append(lack(session, one));
       }
     }

@@ -3,11 +3,12 @@ import { icon, list, make, write } from "../shared/dom.js";
 import { capital } from "../shared/http.js";
 import { attempt, loaded } from "../shared/sheet.js";
 import { clock, words } from "../shared/text.js";
+import { Plan } from "./plan.js";
 import { dayName, obstacleText, termsText, timeName } from "./texts.js";
 
 /**
  * @import { OrderType } from "../client/fulfilment.js"
- * @import { Plan } from "./plan.js"
+ * @import { Restaurant } from "../shared/restaurant.js"
  */
 
 /** Each summary has its own group of radio buttons. */
@@ -85,6 +86,13 @@ export class OrderPlan extends HTMLElement {
 }
 
 customElements.define("order-plan", OrderPlan);
+
+/** Makes the page's plan, and shows it instead of `place`. @param {Restaurant} restaurant @param {Element} place */
+export function showPlan(restaurant, place) {
+  const plan = new Plan(restaurant);
+  place.replaceWith(new OrderPlan(plan));
+  return plan;
+}
 
 /** @param {string} kind @param {() => unknown} onclick */
 const fact = (kind, onclick) =>

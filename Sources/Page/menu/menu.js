@@ -1,6 +1,5 @@
 import { countOf, dietMark, dishStepper, folded, hasChoices } from "../shared/dishes.js";
 import { icon, make, searchField } from "../shared/dom.js";
-import { loaded } from "../shared/sheet.js";
 import { money, words } from "../shared/text.js";
 
 /**
@@ -226,7 +225,10 @@ export class OrderMenu extends HTMLElement {
     const newest = () => /** @type {Shop} */ (this.#shop).mine.findLast(({ dishName }) => dishName === name);
     const more = async () => {
       const last = newest();
-      if (hasChoices(dish)) return (await loaded(import("../shared/choose-dish.js")))?.chooseDish(shop, dish);
+      if (hasChoices(dish)) {
+        const { loaded } = await import("../shared/sheet.js");
+        return (await loaded(import("../shared/choose-dish.js")))?.chooseDish(shop, dish);
+      }
       if (last) shop.setQuantity(last, last.quantity + 1);
       else shop.add(dish, { quantity: 1, options: [] });
     };

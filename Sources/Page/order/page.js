@@ -92,7 +92,7 @@ export class OrderPage {
       this.#deadline,
       this.#options,
       this.#notices,
-      button([icon("person"), make("span", null, words.invite)], () => this.invite(), "invite"),
+      button([icon("person"), make("span.caption", null, words.invite)], () => this.invite(), "invite"),
     );
     document.querySelector("main")?.prepend(this.#people, hostNews(session));
     if (session.table) this.#people.before(make("h2.at-table", null, words.atTable(session.table)));

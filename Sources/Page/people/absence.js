@@ -66,7 +66,8 @@ export function hostNews(session) {
       if (isOwn && wasHost) localStorage.removeItem(hostedKey);
       if (isMine || isOwn || !wasHost) say(isMine ? words.youAreHost : words.isHostNow(hostName()));
     }
-    draw();
+    // Quantities change often, and say nothing about a host who is there.
+    if (message?.type !== "quantity_updated" || !place.hidden) draw();
   });
   room.on("status", draw);
   draw();

@@ -4,9 +4,10 @@ import os
 import re
 import shutil
 
+import pytest
 from playwright.sync_api import expect
 
-from conftest import press, settle, until
+from conftest import press, settle, until, until
 
 BASE = "/v1/tenants/~sample"
 SETTINGS = {"timeZone": "Asia/Kolkata", "service": {"orderTypes": ["takeaway", "delivery"]}}
@@ -111,6 +112,20 @@ def test_the_first_load_is_at_most_60_kilobytes(server, person):
     asha.page.wait_for_load_state("networkidle")
     sizes = [request.sizes() for request in loaded]
     assert 30_000 < sum(size["responseHeadersSize"] + size["responseBodySize"] for size in sizes) <= 60_000
+
+
+@pytest.mark.parametrize("width", [390, 768])
+def test_the_menu_does_not_wait_for_where_and_when_and_keeps_its_place(server, person, width):
+    server.ask("PATCH", f"{BASE}/settings", SETTINGS)
+    page = person("Asha", service_workers="block", viewport={"width": width, "height": 844}).page
+    held = []
+    page.route("**/fulfilment/summary.js", lambda route: held.append(route))
+    page.goto(server.url, wait_until="commit")
+    first = page.locator("order-menu .add").first
+    before = first.bounding_box()["y"]
+    until(lambda: page.evaluate("true") and held)[0].continue_()
+    expect(page.get_by_text("Arrives around")).to_be_visible()
+    assert first.bounding_box()["y"] == pytest.approx(before, abs=3)
 
 
 def test_a_restaurants_own_english_needs_only_the_texts_that_differ(serve, person, tmp_path):
