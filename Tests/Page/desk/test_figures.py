@@ -1,7 +1,9 @@
 """The figures of the day and the week, at a restaurant's desk."""
 
+import re
 import sqlite3
 import time
+from operator import itemgetter
 
 import pytest
 from playwright.sync_api import expect
@@ -63,6 +65,17 @@ def test_today_beside_the_same_time_a_week_ago(desk, person):
     expect(rows).to_have_count(8)
     manager.page.get_by_role("button", name="Earlier").click()
     expect(tile(manager.page, "Sales")).to_contain_text("₹1,300")
+
+
+def test_invoices_are_listed_by_their_numbers(desk, staff):
+    sell(desk, *[(-minutes * 60_000, 1, "Dosa") for minutes in range(12)])
+    for order in sorted(desk.ask("GET", "/v1/tenants/t/orders?status=pending")["orders"], key=itemgetter("number")):
+        desk.ask("POST", f"/v1/tenants/t/orders/{order['id']}/invoices")
+    staff.page.goto(f"{desk.url}/at/t/desk#figures")
+    numbers = [re.compile(f"/{number:06}") for number in range(12, 0, -1)]
+    expect(staff.page.locator(".invoices li")).to_have_text(numbers[:10])
+    staff.page.locator(".invoices").get_by_role("button", name="Show more").click()
+    expect(staff.page.locator(".invoices li")).to_have_text(numbers)
 
 
 def test_new_and_cancelled_orders_appear(desk, person):

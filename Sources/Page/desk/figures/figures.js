@@ -118,7 +118,7 @@ class FiguresView {
       const start = beginning(span, wallTime(Date.now(), this.#zone), dayEnd(settings)) - ago * length(span);
       this.#name(start);
       const sales = await readSales(span, start, this.#zone);
-      if (isWanted()) await this.#invoices.load(sales.period, this.#zone);
+      if (isWanted()) await this.#invoices.load(sales, this.#zone);
       if (!isWanted()) return;
       this.#show(sales, start);
       this.#readAt = Date.now();

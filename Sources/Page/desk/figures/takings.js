@@ -4,7 +4,7 @@
  * @module
  */
 
-import { invoiceFile, invoices } from "../../client/invoices.js";
+import { invoiceFile } from "../../client/invoices.js";
 import { sum } from "../../client/money.js";
 import { day, instantOf, wallTime } from "../../shared/days.js";
 import { button, list, make, write } from "../../shared/dom.js";
@@ -12,12 +12,15 @@ import { reason } from "../../shared/http.js";
 import { amountRow, effect, exactly, invoiceSheet, titleOf } from "../../shared/invoice.js";
 import { attempt, sheet } from "../../shared/sheet.js";
 import { dayAndTime } from "../../shared/text.js";
-import { ask, restaurant } from "../data/api.js";
+import { ask, askAll, restaurant } from "../data/api.js";
 import { placeOf } from "../data/orders.js";
 import { words } from "../data/words.js";
 import { saveFile } from "../parts/save-file.js";
 
-/** @import { Invoice, Sums } from "../../client/invoices.js" */
+/**
+ * @import { Invoice, Sums } from "../../client/invoices.js"
+ * @import { Sales } from "../data/sales.js"
+ */
 
 const pageSize = 10;
 
@@ -82,12 +85,16 @@ function saveForAccountant(zone) {
   });
 }
 
-/** The invoices and credit notes for the orders of some time, newest order first. */
+/** The invoices and credit notes for the orders of some time, the highest number first. */
 export class InvoiceList {
   #list = make("ul");
   #none = make("p.hint", null, words.takings.noInvoices);
-  #more = button(words.showMore, () => attempt(() => this.#read(this.#shown + 5 * pageSize)), "quiet");
-  #period = { from: 0, to: 0 };
+  #more = button(words.showMore, () => this.#show(this.#shown + 5 * pageSize), "quiet");
+  /** @type {Invoice[]} */
+  #all = [];
+  #period = "";
+  /** The period and its sums when all were read. */
+  #known = "";
   #zone = "";
   #shown = pageSize;
   element = make(
@@ -99,35 +106,32 @@ export class InvoiceList {
     make("div.ways", null, this.#more, button(words.takings.download, () => saveForAccountant(this.#zone))),
   );
 
-  /** @param {{ from: number, to: number }} period @param {string} zone */
-  load(period, zone) {
-    const isSame = period.from === this.#period.from && period.to === this.#period.to;
-    if (!isSame) this.#period = period;
-    this.#zone = zone;
-    return this.#read(isSame ? this.#shown : pageSize);
+  /**
+   * The server lists them by their orders, so one page would have gaps in its numbers. All are read, if the sums have changed.
+   *
+   * @param {Sales} sales
+   * @param {string} zone
+   */
+  async load({ period: { from, to }, sum }, zone) {
+    const period = `from=${from}&to=${to}`;
+    const state = `${period} ${sum.invoiced} ${sum.credited}`;
+    if (period !== this.#period) this.#shown = pageSize;
+    [this.#period, this.#zone] = [period, zone];
+    if (state === this.#known) return;
+    /** @type {Invoice[]} */
+    const all = await askAll(`/invoices?${period}&by=ordered`, "invoices");
+    if (period !== this.#period) return;
+    const { compare } = new Intl.Collator("en", { numeric: true });
+    [this.#all, this.#known] = [all.sort((one, other) => compare(other.number, one.number)), state];
+    this.#show(this.#shown);
   }
 
   /** @param {number} count */
-  async #read(count) {
-    const period = this.#period;
+  #show(count) {
     this.#shown = count;
-    /** @type {Invoice[]} */
-    const found = [];
-    /** @type {string | undefined} */
-    let token;
-    do {
-      const page = await invoices(ask, { ...period, by: "ordered" }, {
-        size: Math.min(count - found.length, 200),
-        token,
-      });
-      found.push(...page.invoices);
-      token = page.nextPageToken;
-    } while (token && found.length < count);
-    if (period !== this.#period || count !== this.#shown) return;
-    found.sort((one, other) => other.orderedAt - one.orderedAt || other.issuedAt - one.issuedAt);
-    this.#none.hidden = found.length > 0;
-    this.#more.hidden = !token;
-    list(this.#list, found, ({ id }) => id, row, () => {});
+    this.#none.hidden = this.#all.length > 0;
+    this.#more.hidden = this.#all.length <= count;
+    list(this.#list, this.#all.slice(0, count), ({ id }) => id, row, () => {});
   }
 }
 
