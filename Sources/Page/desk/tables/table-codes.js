@@ -46,7 +46,7 @@ export async function showCodes(member, sittings) {
       rows,
       codes,
       ({ id }) => id,
-      (code) => row(code, sittings, may(member, "manager") ? replace : undefined),
+      (code) => row(code, sittings, may(member, "manager") ? { replace, remove } : undefined),
       () => {},
     );
   };
@@ -57,6 +57,15 @@ export async function showCodes(member, sittings) {
     await attempt(async () => {
       const made = await ask(`/tables/${encodeURIComponent(table)}/replace`, { method: "POST" });
       showCode(made);
+      await read();
+    });
+  };
+  /** @param {Code} code */
+  const remove = async ({ id, table }) => {
+    const lines = [unpaidWarning(sittings.at(table)), words.sureToRemoveTable];
+    if (!await confirm(`${words.atTable(table)}: ${words.removeTable}`, lines, words.removeTable)) return;
+    await attempt(async () => {
+      await ask(`/invitations/${encodeURIComponent(id)}`, { method: "DELETE" });
       await read();
     });
   };
@@ -72,12 +81,16 @@ export async function showCodes(member, sittings) {
       /** @param {SubmitEvent} event */
       onsubmit: async (event) => {
         event.preventDefault();
+        /** @type {string} */
         const table = name.value.trim();
         await attempt(async () => {
-          const made = await ask(`/tables/${encodeURIComponent(table)}`, { method: "PUT" });
-          form.reset();
+          await ask(`/tables/${encodeURIComponent(table)}`, { method: "PUT" });
+          // Tables are mostly numbered, so one tap adds the next.
+          name.value = /\d$/.test(table)
+            ? table.replace(/\d+$/, (last) => `${Number(last) + 1}`.padStart(last.length, "0"))
+            : "";
           await read();
-          showCode(made);
+          say(words.tableAdded(words.atTable(table)));
         });
       },
     },
@@ -92,8 +105,12 @@ export async function showCodes(member, sittings) {
   ]);
 }
 
-/** @param {Code} code @param {Sittings} sittings @param {(table: string) => void} [replace] */
-const row = (code, sittings, replace) => {
+/**
+ * @param {Code} code
+ * @param {Sittings} sittings
+ * @param {{ replace: (table: string) => void, remove: (code: Code) => void }} [manager] What only a manager may do.
+ */
+const row = (code, sittings, manager) => {
   const { table } = code;
   const of = () => make("span.unseen", null, words.atTable(table));
   return make(
@@ -102,7 +119,10 @@ const row = (code, sittings, replace) => {
     make("b", null, words.atTable(table)),
     button([words.sitting.clear, of()], () => clear(table, sittings)),
     button([words.showCode, of()], () => showCode(code)),
-    replace && button([words.replaceCode, of()], () => replace(table)),
+    manager && [
+      button([words.replaceCode, of()], () => manager.replace(table)),
+      button([words.removeTable, of()], () => manager.remove(code)),
+    ],
   );
 };
 

@@ -5,6 +5,10 @@ export default {
   noCodes: "No table has a code yet.",
   tableName: "Table",
   makeCode: "Create code",
+  /** @param {string} table */
+  tableAdded: (table) => `${table} has a code now`,
+  removeTable: "Remove",
+  sureToRemoveTable: "The printed code stops working at once. The table is cleared, and an unpaid bill stays open.",
   replaceCode: "Replace code",
   sureToReplaceCode:
     "The printed code stops working at once, so print the new one. The table is cleared, and an unpaid bill stays open.",
