@@ -114,6 +114,42 @@ def test_the_till_divides_by_amounts_takes_everything_and_undoes_it(inn, four, t
     assert [sitting["owed"] for sitting in inn.ask("GET", "/sittings")["sittings"]] == [240]
 
 
+def test_wrong_taps_at_the_till_are_ignored_or_taken_back_later(inn, four, till):
+    four.order({"Asha": "Samosa", "Bela": "Dal"})
+    page = till.page
+    look_at(page, "4")
+    press(page, "Cash ₹40 from Asha")
+    expect(page.locator(".shares")).to_contain_text("Paid · Cash")
+    page.get_by_role("button", name="Cash ₹200 from Bela").dispatch_event("click", {"detail": 2})
+    page.reload()
+    press(page, "Undo payment ₹40 from Asha · Cash")
+    check(page)
+    press(page, "Undo payment")
+    press(page, "Card ₹40 from Asha")
+    expect(page.locator(".shares")).to_contain_text("Paid · Card")
+    [bill] = inn.ask("GET", "/bills?status=open")["bills"]
+    assert [(one["way"], one["status"]) for one in bill["payments"]] == [("cash", "ended"), ("card", "paid")]
+
+
+def test_a_served_line_is_changed_after_a_payment(inn, four, till):
+    four.order({"Asha": "Samosa", "Bela": "Dal"})
+    four.order({"Bela": "Lassi"})
+    inn.move(inn.order(1), "confirmed", "preparing", "ready", "delivered")
+    page = till.page
+    look_at(page, "4")
+    press(page, "Cash ₹40 from Asha")
+    press(page, "Change Samosa")
+    expect(page.locator(".effects")).to_have_text("Asha gets ₹40 back.")
+    press(page, "Change the order")
+    expect(page.locator(".tasks")).to_contain_text("₹40 back to Asha")
+    page.evaluate("window.print = () => {}")
+    press(page, "Print bill")
+    expect(page.locator(".paper tfoot")).to_contain_text("Total₹260.00Paid₹40.00To be refunded₹40.00To pay₹260.00")
+    page.get_by_role("link", name="Payment details").click()
+    expect(page.get_by_role("heading", name="#1 #2 Table 4")).to_be_visible()
+    expect(page.get_by_role("button", name="Cancel this order")).to_be_hidden()
+
+
 def test_a_party_that_has_left_without_paying_keeps_its_bill(four, till):
     four.order({"Asha": "Dal"})
     page = till.page

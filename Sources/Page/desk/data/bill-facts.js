@@ -19,6 +19,10 @@ import { words } from "./words.js";
 /** What has come. @param {Bill} bill */
 export const paid = ({ shares, currency }) => sum(shares.map(({ paid }) => paid), currency);
 
+/** What has come too much, and has not gone back yet. @param {Bill} bill */
+export const overpaid = ({ shares, currency }) =>
+  sum(shares.flatMap(({ paid, share }) => paid > share ? [paid, -share] : []), currency);
+
 /** What is missing for an order in the kitchen. @param {Bill} bill @param {PlacedOrder} order */
 export function missingFor({ shares, owed, total }, order) {
   // In some groups everybody has an order of their own.
@@ -42,7 +46,8 @@ export function groupOf(bill) {
 }
 
 /** With the numbers of its orders in the kitchen. @param {Bill} bill @param {Orders} orders */
-export const titleOf = (bill, orders) => [...orders.of(bill.orderId).map(nameOf), groupOf(bill)].join(" ");
+export const titleOf = (bill, orders) =>
+  [...orders.of(bill.orderId).sort((a, b) => a.createdAt - b.createdAt).map(nameOf), groupOf(bill)].join(" ");
 
 /** A time, with its day unless that is the same. @param {number} at @param {number} [other] */
 export const when = (at, other = Date.now()) => (isSameDay(at, other) ? clock : dayAndTime)(at);

@@ -3,7 +3,7 @@ import { button, list, make, write } from "../../shared/dom.js";
 import { clock, money } from "../../shared/text.js";
 import { claims, hasTestMoney, hostIn, nameIn } from "../data/bill-facts.js";
 import { words } from "../data/words.js";
-import { acting, tasks } from "./bill-tasks.js";
+import { acting, tasks, undoPayment, withoutDoubleTaps } from "./bill-tasks.js";
 import { refill } from "./refill.js";
 
 /**
@@ -102,6 +102,7 @@ const person = (bill, share, act) => [
   make("b", null, share.participantName),
   make("span", null, money(share.share, bill.currency)),
   make(share.owed > 0 ? "strong" : "small", null, shareText(bill, share)),
+  undoPayment(bill, share, act),
   canPay(bill, share) && ways(bill, [share], act),
 ];
 
@@ -144,5 +145,6 @@ export function billPart(id, bills) {
     );
   };
   update();
-  return { element: make("div.bill-part", null, state, next, toDo, all, people), end: bills.listen(update) };
+  const element = withoutDoubleTaps(make("div.bill-part", null, state, next, toDo, all, people));
+  return { element, end: bills.listen(update) };
 }

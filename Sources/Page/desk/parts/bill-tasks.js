@@ -7,7 +7,7 @@ import { words } from "../data/words.js";
 import { confirm } from "./confirm.js";
 
 /**
- * @import { Bill, Outcome, Payment, Task } from "../../pay/bill.js"
+ * @import { Bill, Outcome, Payment, Share, Task } from "../../pay/bill.js"
  * @import { Bills } from "../data/bills.js"
  */
 
@@ -51,6 +51,33 @@ export function acting(id, bills) {
     sent.delete(request);
   };
   return act;
+}
+
+/**
+ * When money is taken, the next person's button moves under the finger, where the second half of a double tap would hit it.
+ *
+ * @param {HTMLElement} element
+ */
+export function withoutDoubleTaps(element) {
+  element.addEventListener("click", (event) => event.detail > 1 && event.stopPropagation(), { capture: true });
+  return element;
+}
+
+/**
+ * Takes back somebody's last payment, if staff have entered it and nothing of it goes back.
+ *
+ * @param {Bill} bill
+ * @param {Share} share
+ * @param {Act} act
+ */
+export function undoPayment(bill, { participantId: id, participantName: name, share, paid, refunded }, act) {
+  const payment = bill.payments.findLast(({ participantId, status }) => participantId === id && status === "paid");
+  if (!payment || !["cash", "card", "upi"].includes(payment.way) || paid > share || refunded > 0) return undefined;
+  const what = `${words.moneyFrom(money(payment.amount, bill.currency), name)} · ${words[`method_${payment.way}`]}`;
+  return button([words.undoPayment, make("span.unseen", null, what)], async () => {
+    if (!await confirm(words.undoPayment, [what, words.sureToUndoPayment], words.undoPayment)) return;
+    act(`${pathOf(payment)}/reject`, words.undone);
+  }, "quiet");
 }
 
 /**

@@ -11,7 +11,7 @@ import { amountRow, balance, invoiceSheet, recipientOf } from "../../shared/invo
 import { attempt } from "../../shared/sheet.js";
 import { dayAndTime, locale, wishes } from "../../shared/text.js";
 import { ask } from "../data/api.js";
-import { paid } from "../data/bill-facts.js";
+import { overpaid, paid } from "../data/bill-facts.js";
 import { addressOf, pathOf } from "../data/customers.js";
 import { nameOf, phoneOf, placeOf } from "../data/orders.js";
 import { words } from "../data/words.js";
@@ -90,7 +90,7 @@ function changes({ changes = [] }) {
       null,
       make("s", null, text(before)),
       ` → ${after ? text(after) : words.paper.removed}`,
-      make("small", null, reason),
+      reason && make("small", null, words.commonReason(reason)),
     )
   );
   return rows.length > 0 && make("div.amended", null, make("h2", null, words.paper.changed), rows);
@@ -152,7 +152,11 @@ async function invoicePages(invoices, order, bill) {
     const rows = index < invoices.length - 1 ? [] : [
       ...index > 0 ? [amountRow(words.invoice.balance, balance(invoices), currency)] : [],
       ...bill && paid(bill) > 0
-        ? [amountRow(words.isPaid, paid(bill), currency), amountRow(words.toPay, bill.owed, currency)]
+        ? [
+          amountRow(words.isPaid, paid(bill), currency),
+          ...overpaid(bill) > 0 ? [amountRow(words.toRefund, overpaid(bill), currency)] : [],
+          amountRow(words.toPay, bill.owed, currency),
+        ]
         : [],
     ];
     page.querySelector("tfoot")?.append(...rows);

@@ -3,6 +3,7 @@ import { reason } from "../../shared/http.js";
 import { dayAndTime } from "../../shared/text.js";
 import { restaurant } from "../data/api.js";
 import { nameIn, titleOf } from "../data/bill-facts.js";
+import { isUnfinished } from "../data/schedule.js";
 import { words } from "../data/words.js";
 import { billPart } from "../parts/bill-shares.js";
 import { cancelBill } from "../parts/bill-sheet.js";
@@ -99,7 +100,9 @@ export function billPage(id, bills, orders) {
         bill.status !== "cancelled" && (bill.isPlaced ? words.kitchenHasIt : words.waitForPayment),
       ].filter(Boolean).join(" · "),
     );
-    cancel.hidden = bill.status === "cancelled";
+    // The desk only forgets orders that have ended.
+    const placed = orders.of(id).filter(({ status }) => status !== "cancelled");
+    cancel.hidden = bill.status === "cancelled" || bill.isPlaced && !(placed.length > 0 && placed.every(isUnfinished));
     // Events come without the ledger.
     if (!bill.entries) return version < bill.version ? read() : undefined;
     refill(details, [
@@ -127,6 +130,7 @@ export function billPage(id, bills, orders) {
       part.element,
       details,
     ),
+    update,
     end: () => {
       part.end();
       end();

@@ -4,7 +4,7 @@ import { money } from "../../shared/text.js";
 import { titleOf, when } from "../data/bill-facts.js";
 import { words } from "../data/words.js";
 import { stateOf } from "../parts/bill-shares.js";
-import { acting, tasks } from "../parts/bill-tasks.js";
+import { acting, tasks, withoutDoubleTaps } from "../parts/bill-tasks.js";
 import { choice } from "../parts/choice.js";
 import { refill } from "../parts/refill.js";
 import { billPage } from "./bill-page.js";
@@ -31,6 +31,7 @@ export function open(_member, { bills, orders }) {
       element.replaceChildren(page?.element ?? overview);
       scrollTo(0, 0);
     },
+    event: ({ type }) => type.startsWith("order.") && page?.update(),
   };
 }
 
@@ -46,7 +47,7 @@ const searchText = (bill, orders) =>
 function billList(bills, orders) {
   /** @type {Bill["status"]} */
   let status = "open";
-  const toDo = make("ul.tasks");
+  const toDo = withoutDoubleTaps(make("ul.tasks"));
   const urgent = make("section.to-do", { "aria-labelledby": "to-do" }, make("h2", { id: "to-do" }, words.toDo), toDo);
   const found = make("ul.bills");
   const nothing = make("p.hint", { role: "status" });

@@ -1,7 +1,7 @@
 import { readSitting } from "../../client/sitting.js";
 import { button, list, make, write } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
-import { attempt } from "../../shared/sheet.js";
+import { attempt, loaded, say } from "../../shared/sheet.js";
 import { clock, money, wishes } from "../../shared/text.js";
 import { ask } from "../data/api.js";
 import { when } from "../data/bill-facts.js";
@@ -17,7 +17,7 @@ import { showSplit } from "./split.js";
  * @import { Round, Sitting } from "../../client/sitting.js"
  * @import { PlacedStatus } from "../../shared/entry.js"
  * @import { Bills } from "../data/bills.js"
- * @import { Orders } from "../data/orders.js"
+ * @import { Orders, PlacedOrder } from "../data/orders.js"
  * @import { Sittings } from "../data/sittings.js"
  */
 
@@ -32,19 +32,42 @@ function stateOf({ status, ending, openedAt, billRequestedAt = 0 }) {
   return [since(when(openedAt)), now].filter(Boolean).join(" · ");
 }
 
+/**
+ * The board may have forgotten a round that was served long ago, so its orders are read.
+ *
+ * @param {Round["orders"]} placed
+ * @param {Round["items"][number]} item
+ */
+async function change(placed, { dishName, addedByName, ...item }) {
+  const file = await loaded(import("../parts/change-line.js"));
+  for (const { id } of placed) {
+    /** @type {PlacedOrder} */
+    const order = await ask(`/orders/${encodeURIComponent(id)}`);
+    const index = order.items.findIndex((line) =>
+      line.dishName === dishName && line.quantity === item.quantity && (line.addedBy ?? addedByName) === addedByName &&
+      wishes(line) === wishes(item)
+    );
+    if (index >= 0) return file?.changeLine(order, index);
+  }
+  say(words.changedElsewhere(dishName));
+}
+
 /** @param {Round} round @param {string} currency @param {Orders} orders */
 function roundOf({ round, placedAt, orders: placed, items, total }, currency, orders) {
   // A sitting's events leave out the kitchen's progress.
   const progress = placed.map(({ id, number, status }) =>
     `#${number} ${words[`status_${orders.all.get(id)?.status ?? /** @type {PlacedStatus} */ (status)}`]}`
   );
-  const dishes = items.map((item) =>
-    line(
+  const dishes = items.map((item) => {
+    const row = line(
       `${item.quantity} × ${item.dishName}`,
       money(item.itemTotal, currency),
       [item.addedByName, wishes(item)].filter(Boolean).join(" · "),
-    )
-  );
+    );
+    const label = [words.changeIt, make("span.unseen", null, item.dishName)];
+    if (total > 0) row.append(button(label, () => attempt(() => change(placed, item)), "quiet"));
+    return row;
+  });
   return [
     make("h3", null, words.sitting.round(round), make("small", null, [clock(placedAt), ...progress].join(" · "))),
     make(total === 0 ? "ul.lines.void" : "ul.lines", null, ...dishes),

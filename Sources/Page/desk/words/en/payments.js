@@ -8,6 +8,7 @@ export default {
   /** @param {string} amount */
   paidPart: (amount) => `${amount} paid`,
   toPay: "To pay",
+  toRefund: "To be refunded",
   nothingToPay: "Nothing to pay",
   /** @param {string} amount */
   getsBack: (amount) => `Gets ${amount} back`,
@@ -41,6 +42,9 @@ export default {
   /** @param {string} name */
   sureNotArrived: (name) => `${name} will see that the payment was not received, and can pay again.`,
   undone: "Undone. It is due again.",
+  undoPayment: "Undo payment",
+  sureToUndoPayment:
+    "Only for a payment that was entered by mistake. The amount is due again, and nothing is refunded.",
   /** @param {string} name */
   mustPayAgain: (name) => `${name} must pay again`,
   paidBack: "Refunded",
@@ -117,7 +121,7 @@ export default {
   wentBackTwice: (name) => `${name} was refunded twice`,
   testMode: "Test mode: no real money",
   replaceTestKeys: "Anybody can pay with a test card. Enter your live keys before guests order.",
-  wholeBill: "Full bill",
+  wholeBill: "Payment details",
   allBills: "All payments",
   print: "Print",
   toDo: "To do",
