@@ -216,7 +216,8 @@ class Person:
         is_unreached = "ERR_" in text or "WebSocket connection" in text
         # The records get an order a moment after it is final. Until then its page asks in vain.
         is_early = status == 404 and re.search(r"/v1/rooms/[^/]+/(bill|orders)(\?|$)", url)
-        if not (is_unreached or is_early or status in self.expected):
+        has_no_menu = status == 404 and re.search(r"/v1/tenants/[^/]+/menu$", url)
+        if not (is_unreached or is_early or has_no_menu or status in self.expected):
             self.faults.append(f"{text} ({url})")
 
     def wait(self, expression: str) -> None:

@@ -72,7 +72,7 @@ const tabs = make(
   "nav.views",
   { "aria-label": words.views },
   ...views.filter(({ role }) => may(member, role)).map(({ name }) =>
-    make("a", { href: `${location.pathname}#${name}`, "data-view": name, onclick: leave }, words[name])
+    make("a", { href: `#${name}`, "data-view": name, onclick: leave }, words[name])
   ),
 );
 bills.listen(() => {
@@ -131,6 +131,9 @@ async function show() {
     if (tab.dataset.view === wanted) tab.setAttribute("aria-current", "page");
     else tab.removeAttribute("aria-current");
   }
+  // A phone shows only some of the tabs.
+  const current = tabs.querySelector("[aria-current]").getBoundingClientRect();
+  tabs.scrollBy({ left: current.left + current.width / 2 - innerWidth / 2 });
   if (!opened.has(wanted)) {
     const { hash } = location;
     const file = await loaded(import(`./${wanted}/${wanted}.js`));
@@ -198,7 +201,7 @@ function showAway() {
   if (!away.textContent) write(away, words.away(clock(Date.now())));
 }
 
-/** Reads orders, settings, bills and sittings, and once more if it is called meanwhile. */
+/** Reads orders, settings, menu, bills and sittings, and once more if it is called meanwhile. */
 async function load() {
   isOld = true;
   if (isLoading) return;
@@ -206,7 +209,7 @@ async function load() {
   try {
     while (isOld) {
       isOld = false;
-      await Promise.all([orders.load(), ask("/settings").then(takeSettings)]);
+      await Promise.all([orders.load(), ask("/settings").then(takeSettings), soldOut.read()]);
       // Bills are called by the numbers of their orders.
       if (may(member, "till")) await Promise.all([bills.load(), sittings.load()]);
     }

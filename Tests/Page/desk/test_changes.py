@@ -75,8 +75,14 @@ def test_the_bar_goes_if_the_kitchen_has_enough_for_the_open_orders(desk, staff)
     take(desk, ("Mutton", 1))
     page = open_view(desk, staff, "menu")
     page.get_by_role("switch", name="Mutton").click()
+    expect(page.locator(".sold-out")).to_be_visible()
+    page.reload()
     press(page, "We have enough")
     expect(page.locator(".sold-out")).to_be_hidden()
+    page.reload()
+    take(desk, ("Dal", 1))
+    desk.ask("PATCH", f"{BASE}/menu/dishes/Dal", {"available": False})
+    expect(page.locator(".sold-out p")).to_have_text("Sold out, but in 1 open order: Dal")
 
 
 def test_a_line_is_reduced_although_a_cook_has_ticked_another_meanwhile(desk, staff):
@@ -142,6 +148,17 @@ def test_an_order_is_refused_with_a_reason(desk, staff, begins):
     assert (outcome["status"], outcome["reason"]) == ("cancelled", "The kitchen is too busy")
 
 
+def test_a_common_reason_is_stored_in_english_and_read_in_hindi(desk, person):
+    order = take(desk, ("Dal", 1), ("Soup", 1))
+    page = open_view(desk, person("Meera", **TABLET, locale="hi-IN"))
+    page.locator(".card footer .round").click()
+    press(page, "बदलें Soup")
+    press(page, "हमारी ग़लती")
+    page.locator(".change-line > .main").click()
+    expect(page.locator(".card .news")).to_contain_text("हमारी ग़लती")
+    assert read(desk, order)["changes"][0]["reason"] == "Our mistake"
+
+
 def test_a_caller_gets_her_last_order_again_without_the_soup(desk, staff):
     desk.ask("POST", f"{BASE}/customers", MEERA)
     take(desk, ("Dal", 2), ("Soup", 1), ("Mutton", 1), orderType="delivery", phone=MEERA["phone"])
@@ -167,6 +184,7 @@ def test_a_caller_gets_her_last_order_again_without_the_soup(desk, staff):
 
 
 def test_a_new_caller_is_added_and_orders_for_later(desk, staff):
+    desk.ask("PATCH", f"{BASE}/settings", {"service": {"deliveryAreas": [{"pincodes": ["560001"], "fee": 40}]}})
     page = open_view(desk, staff)
     press(page, "New order")
     form = page.locator("form.counter")
@@ -183,16 +201,22 @@ def test_a_new_caller_is_added_and_orders_for_later(desk, staff):
     page.locator("form.choice button.main").click()
     press(page, "Delivery")
     form.get_by_label("Street").fill("3 Hill Road")
-    [time] = form.get_by_label("Time").select_option(index=8)
+    for code, terms in [("560099", "outside your delivery areas"), ("560 001", "Delivery fee ₹40")]:
+        form.get_by_label("PIN code").fill(code)
+        expect(form).to_contain_text(terms)
+    [time] = form.get_by_label("Time").select_option(index=120)
+    day = form.get_by_label("Time").locator(":checked").text_content()
+    page.keyboard.press("Escape")
+    press(page, "Reopen")
     staff.expects(422)
     press(page, "Place order")
     expect(form.get_by_label("Name")).to_be_focused()
     form.get_by_label("Name").fill("Meera")
     press(page, "Place order")
-    expect(page.get_by_role("dialog", name="Order #1 is placed")).to_contain_text("₹280")
+    expect(page.get_by_role("dialog", name="Order #1 is placed")).to_contain_text(f"₹320Arrives at about {day}")
     order = newest(desk)
     assert (order["wantedAt"], order["items"][0]["customization"]) == (int(time), "no peanuts")
-    assert desk.ask("GET", f"{BASE}/customers/9845012345")["deliveryAddress"] == {"street": "3 Hill Road"}
+    assert desk.ask("GET", f"{BASE}/customers/9845012345")["deliveryAddress"]["street"] == "3 Hill Road"
 
 
 @pytest.mark.parametrize("saves", [False, True])

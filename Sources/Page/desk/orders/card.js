@@ -75,7 +75,7 @@ const changeRow = ({ before, after, reason }) =>
     null,
     make("del", null, lineText(before)),
     make("ins", null, after ? `→ ${lineText(after)}` : words.lineRemoved),
-    reason && make("small", null, reason),
+    reason && make("small", null, words.commonReason(reason)),
   );
 
 /** @param {string} note @param {string | false} [name] */
@@ -169,7 +169,9 @@ export class Card {
     this.#news.hidden = !isCancelled && changes.length === 0;
     refill(this.#news, [
       make("b", null, isCancelled ? words.status_cancelled : words.orderChanged),
-      isCancelled ? make("p", null, order.reason) : make("ul", null, ...changes.map(changeRow)),
+      isCancelled
+        ? make("p", null, words.commonReason(order.reason ?? ""))
+        : make("ul", null, ...changes.map(changeRow)),
       this.#isSurprise && !isCancelled &&
       button([words.gotIt, make("span.unseen", null, name)], () => this.#actions.acknowledge(this.#order)),
     ]);

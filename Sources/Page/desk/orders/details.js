@@ -64,7 +64,11 @@ export async function show(order, board) {
     return [
       make("p.hint", null, facts.filter(Boolean).join(" · ")),
       order.status === "cancelled" &&
-      make("p.warning", null, [words.status_cancelled, order.reason].filter(Boolean).join(": ")),
+      make(
+        "p.warning",
+        null,
+        [words.status_cancelled, words.commonReason(order.reason ?? "")].filter(Boolean).join(": "),
+      ),
       payments?.element,
       dishes(order, order.status === "cancelled" ? undefined : change),
       !hasEnded(order) && estimate(order, board),

@@ -3,7 +3,7 @@ import { button, make } from "../../shared/dom.js";
 import { say, sheet } from "../../shared/sheet.js";
 import { ask } from "../data/api.js";
 import { words } from "../data/words.js";
-import { effects, reasonField, whyNot } from "./reason.js";
+import { effects, reasonField, storedReason, whyNot } from "./reason.js";
 
 /** @import { Placed } from "../../client/placed.js" */
 
@@ -34,7 +34,7 @@ export const confirmCancelling = (lines) =>
         /** @param {SubmitEvent} event */
         onsubmit: (event) => {
           event.preventDefault();
-          close(`${new FormData(form).get("reason")}`.trim());
+          close(storedReason(`${new FormData(form).get("reason")}`.trim()));
         },
       },
       reasonField(words.cancelReasons),

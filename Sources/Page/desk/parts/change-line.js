@@ -9,7 +9,7 @@ import { nameOf } from "../data/orders.js";
 import { words } from "../data/words.js";
 import { sendForm } from "./form.js";
 import { dishList, quickChoice, readMenu } from "./pick-dish.js";
-import { effects, reasonField, whyNot } from "./reason.js";
+import { effects, reasonField, storedReason, whyNot } from "./reason.js";
 
 /** @import { Line, Placed, WantedChange } from "../../client/placed.js" */
 
@@ -97,12 +97,12 @@ export function changeLine(order, index) {
       ),
       make("div.becomes", null, result, counter),
       extra,
-      reasonField(words.changeReasons, { required: true, value: words.changeReasons[0] }),
+      reasonField(words.changeReasons, { required: true, value: words.commonReason(words.changeReasons[0]) }),
       outcome,
     ];
     return [sendForm("form.change-line", content, words.saveChange, async (typed) => {
       try {
-        const changed = await send(ask, order, index, wanted(typed("reason")));
+        const changed = await send(ask, order, index, wanted(storedReason(typed("reason"))));
         close(changed);
         say(words.moved(nameOf(order), changed.status === "cancelled" ? words.status_cancelled : words.lineChanged));
       } catch (error) {

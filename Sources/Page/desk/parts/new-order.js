@@ -1,9 +1,10 @@
 import { placeAtCounter } from "../../client/placed.js";
 import { button, make } from "../../shared/dom.js";
 import { Refused } from "../../shared/http.js";
-import { attempt, sheet } from "../../shared/sheet.js";
-import { clock, money } from "../../shared/text.js";
+import { attempt, say, sheet } from "../../shared/sheet.js";
+import { money } from "../../shared/text.js";
 import { ask, may } from "../data/api.js";
+import { when } from "../data/bill-facts.js";
 import { Bills } from "../data/bills.js";
 import { nameOf } from "../data/orders.js";
 import { words } from "../data/words.js";
@@ -33,7 +34,7 @@ export async function newOrder(member, customer) {
   const menu = may(member, "till") && await readMenu();
   if (!menu) return undefined;
   const tray = new Tray(menu);
-  const destination = new Destination();
+  const destination = new Destination(menu.currency);
   const caller = new Caller((found) => destination.know(found), (last) => {
     tray.repeat(last.items);
     destination.choose(last.orderType);
@@ -42,15 +43,20 @@ export async function newOrder(member, customer) {
   if (customer) caller.take(customer);
   const key = crypto.getRandomValues(new Uint32Array(4)).join("-");
 
-  const order = await sheet(words.counterOrder, (/** @type {(order?: Taken) => void} */ close) => [
-    sendForm("form.counter", [caller.element, tray.element, destination.element], words.sendOrder, async () => {
-      if (tray.items.length === 0) throw new Refused({ detail: words.noDishYet });
-      await destination.saveAddress();
-      close(await placeAtCounter(ask, { ...caller.wanted, ...destination.wanted, items: tray.items }, key));
-    }),
-  ]);
-  if (order) await showTaken(order);
-  return order;
+  const fill = async () => {
+    const order = await sheet(words.counterOrder, (/** @type {(order?: Taken) => void} */ close) => [
+      sendForm("form.counter", [caller.element, tray.element, destination.element], words.sendOrder, async () => {
+        if (tray.items.length === 0) throw new Refused({ detail: words.noDishYet });
+        await destination.saveAddress();
+        close(await placeAtCounter(ask, { ...caller.wanted, ...destination.wanted, items: tray.items }, key));
+      }),
+    ]);
+    if (order) await showTaken(order);
+    // A tap beside the dialog must not lose what a caller has dictated.
+    else if (tray.items.length > 0) say(words.orderClosed, { label: words.reopenOrder, act: fill });
+    return order;
+  };
+  return fill();
 }
 
 /** What the caller is told, and the payment. @param {Taken} order */
@@ -62,7 +68,7 @@ async function showTaken(order) {
   await sheet(words.isInKitchen(nameOf(order)), (close) => [
     make("p.taken", null, words.total, make("b", null, money(order.total, order.currency))),
     order.expectedAt &&
-    make("p", null, words[order.orderType === "delivery" ? "tellArrival" : "tellReady"](clock(order.expectedAt))),
+    make("p", null, words[order.orderType === "delivery" ? "tellArrival" : "tellReady"](when(order.expectedAt))),
     order.sittingId && make("p.hint", null, words.onTablesBill),
     payment?.element,
     button(words.close, () => close(), "main"),

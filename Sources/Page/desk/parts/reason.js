@@ -12,7 +12,7 @@ import { words } from "../data/words.js";
 /** @import { Preview } from "../../client/placed.js" */
 
 /**
- * A field named `reason`, which one tap on a common reason fills.
+ * A field named `reason`, which one tap on a common reason fills. `storedReason` says what to send for its text.
  *
  * @param {string[]} common
  * @param {{ required?: boolean, value?: string }} [properties]
@@ -22,7 +22,7 @@ export function reasonField(common, properties) {
     for (const one of buttons) one.setAttribute("aria-pressed", `${one.textContent === input.value}`);
   };
   const input = make("input", { name: "reason", maxLength: 200, autocomplete: "off", oninput: mark, ...properties });
-  const buttons = common.map((text) =>
+  const buttons = common.map(words.commonReason).map((text) =>
     button(text, () => {
       input.value = text;
       mark();
@@ -36,6 +36,10 @@ export function reasonField(common, properties) {
     make("div.chips", { role: "group", "aria-label": words.commonReasons }, ...buttons),
   );
 }
+
+/** A common reason is stored in English, and each reader sees it in their own language. @param {string} typed */
+export const storedReason = (typed) =>
+  [...words.cancelReasons, ...words.changeReasons].find((one) => words.commonReason(one) === typed) ?? typed;
 
 /** A sentence for each share that changes. @param {Preview} preview */
 export function effects({ currency, difference, shares }) {

@@ -1,8 +1,9 @@
 import { folded } from "../../shared/dishes.js";
 import { button, make, write } from "../../shared/dom.js";
+import { Refused } from "../../shared/http.js";
 import { loaded, sheet } from "../../shared/sheet.js";
-import { names, wishes } from "../../shared/text.js";
-import { ask } from "../data/api.js";
+import { names, readStorage, wishes } from "../../shared/text.js";
+import { ask, restaurant } from "../data/api.js";
 import { nameOf } from "../data/orders.js";
 import { words } from "../data/words.js";
 import { refill } from "./refill.js";
@@ -15,8 +16,13 @@ import { refill } from "./refill.js";
 
 const unfinished = /** @type {const} */ (["pending", "confirmed", "preparing"]);
 
+const storageKey = `stonepot:desk-enough:${restaurant.tenant}`;
+
 /** @param {{ id: string }} order @param {Line} line */
 const keyOf = ({ id }, line) => [id, line.dishName, line.addedBy, line.quantity, wishes(line)].join("\n");
+
+/** It is stored on the device, so it has no name or note. @param {{ order: { id: string }, line: Line }} one */
+const dishIn = ({ order, line }) => `${order.id} ${line.dishName}`;
 
 /** A bar for every desk when open orders have a dish that was marked as sold out: cooks mark it, and the till changes it. */
 export class SoldOut {
@@ -33,7 +39,7 @@ export class SoldOut {
   /** @type {Set<string>} */
   #gone = new Set();
   /** The last portions may be for these very orders. @type {Set<string>} */
-  #dismissed = new Set();
+  #dismissed = new Set(JSON.parse(readStorage(() => localStorage.getItem(storageKey)) ?? "[]"));
   #version = 0;
 
   /** @param {Orders} orders */
@@ -41,10 +47,13 @@ export class SoldOut {
     this.orders = orders;
   }
 
-  /** Call it when the menu has changed. */
+  /** Call it when the menu may have changed. */
   async read() {
     /** @type {{ dishes: Dish[], version: number }} */
-    const { dishes, version } = await ask("/menu");
+    const { dishes, version } = await ask("/menu").catch((error) => {
+      if (error instanceof Refused && error.code === "menu_not_found") return { dishes: [], version: this.#version };
+      throw error;
+    });
     if (version < this.#version) return;
     this.#version = version;
     this.#gone = new Set(dishes.filter(({ available }) => !available).map(({ name }) => folded(name)));
@@ -55,7 +64,8 @@ export class SoldOut {
     if (this.#gone.size === 0) return [];
     return unfinished.flatMap((status) => this.orders.in(status)).sort((a, b) => a.createdAt - b.createdAt)
       .flatMap((order) => order.items.map((line, index) => ({ order, line, index, key: keyOf(order, line) })))
-      .filter(({ line, key }) => !line.isDone && this.#gone.has(folded(line.dishName)) && !this.#dismissed.has(key));
+      .filter(({ line }) => !line.isDone && this.#gone.has(folded(line.dishName)))
+      .filter((one) => !this.#dismissed.has(dishIn(one)));
   }
 
   /** Call it when an order has changed. */
@@ -95,7 +105,8 @@ export class SoldOut {
   }
 
   #dismiss() {
-    for (const { key } of this.#lines()) this.#dismissed.add(key);
+    for (const one of this.#lines()) this.#dismissed.add(dishIn(one));
+    readStorage(() => localStorage.setItem(storageKey, JSON.stringify([...this.#dismissed].slice(-200))));
     this.update();
   }
 }

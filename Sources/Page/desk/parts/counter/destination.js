@@ -1,12 +1,13 @@
-import { button, make } from "../../../shared/dom.js";
+import { areaOf } from "../../../shared/address.js";
+import { button, make, write } from "../../../shared/dom.js";
 import { attempt } from "../../../shared/sheet.js";
-import { clock, dayAndTime } from "../../../shared/text.js";
+import { clock, dayAndTime, money } from "../../../shared/text.js";
 import { ask } from "../../data/api.js";
 import { addressParts } from "../../data/customers.js";
 import { words } from "../../data/words.js";
 
 /**
- * @import { OrderType } from "../../../client/fulfilment.js"
+ * @import { DeliveryArea, OrderType } from "../../../client/fulfilment.js"
  * @import { Customer } from "../../data/customers.js"
  */
 
@@ -33,12 +34,17 @@ export class Destination {
     make("input", { name, autocomplete: "off", maxLength: 120, required: name === "street" })
   );
   #note = make("input", { name: "note", autocomplete: "off", maxLength: 200 });
+  /** @type {DeliveryArea[]} */
+  #areas = [];
+  #terms = make("p.wide.hint", { role: "status" });
+  #currency;
   #saves = make("input", { type: "checkbox" });
   #saving = make("label.saves", { hidden: true }, this.#saves, words.keepAddress);
   #address = make(
     "fieldset.pair",
-    { "aria-label": words.address, oninput: () => this.#offerSaving() },
+    { "aria-label": words.address, oninput: () => this.#addressChanged() },
     ...this.#parts.map((input, index) => make("label", null, words[addressParts[index]], input)),
+    this.#terms,
     make("label.wide", null, words.counterNote, this.#note),
     this.#saving,
   );
@@ -55,7 +61,13 @@ export class Destination {
     this.#when,
   );
 
-  constructor() {
+  /** @param {string} currency */
+  constructor(currency) {
+    this.#currency = currency;
+    attempt(async () => {
+      this.#areas = (await ask("/settings")).service?.deliveryAreas ?? [];
+      this.#addressChanged();
+    });
     this.choose(this.#type);
     attempt(async () => {
       /** @type {{ invitations: { table: string }[] }} */
@@ -84,14 +96,14 @@ export class Destination {
     }
     this.#customer = customer;
     this.#saves.checked = !customer?.deliveryAddress;
-    this.#offerSaving();
+    this.#addressChanged();
   }
 
   /** Fills in the address of an earlier order, unless there is one. @param {Customer["deliveryAddress"]} address */
   suggest(address) {
     if (this.#parts.some(({ value }) => value)) return;
     for (const [index, part] of addressParts.entries()) this.#parts[index].value = address?.[part] ?? "";
-    this.#offerSaving();
+    this.#addressChanged();
   }
 
   #typed = () => Object.fromEntries(this.#parts.map(({ name, value }) => [name, value.trim() || undefined]));
@@ -102,8 +114,16 @@ export class Destination {
     return addressParts.some((part) => typed[part] !== this.#customer?.deliveryAddress?.[part]);
   }
 
-  #offerSaving() {
+  /** The server refuses staff no address, so they must see beforehand what it means. */
+  #addressChanged() {
     this.#saving.hidden = !this.#customer || !this.#isOther();
+    if (this.#areas.length === 0) return;
+    const { pincode } = this.#typed();
+    const area = areaOf(this.#areas, pincode);
+    const amount = (/** @type {number} */ value) => money(value, this.#currency);
+    const terms = area && words.areaTerms(amount(area.fee), area.minimum > 0 ? amount(area.minimum) : undefined);
+    write(this.#terms, terms ?? (pincode ? words.outsideAreas : words.areaUnknown));
+    this.#terms.classList.toggle("warning", Boolean(pincode) && !area);
   }
 
   /** A known customer's address changes only if staff say so. A new one gets it with the order. */

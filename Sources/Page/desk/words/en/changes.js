@@ -2,6 +2,7 @@
 export default {
   reasonForGuests: "Reason (the guests see it)",
   commonReasons: "Common reasons",
+  /** Other languages have these and the next in `commonReason` of the order page’s texts. */
   cancelReasons: [
     "The kitchen is too busy",
     "Items are sold out",
@@ -57,6 +58,12 @@ export default {
   noDishYet: "Add at least one item.",
   counterType: "Order type",
   counterNote: "Note for the rider",
+  /** @param {string} fee @param {string} [minimum] */
+  areaTerms: (fee, minimum) => `Delivery fee ${fee}${minimum ? `, minimum order ${minimum}` : ""}`,
+  areaUnknown: "The delivery fee depends on the PIN code.",
+  outsideAreas: "This is outside your delivery areas, so no area’s fee is charged.",
+  orderClosed: "You closed the new order",
+  reopenOrder: "Reopen",
   keepAddress: "Save as this customer’s address",
   counterTable: "Table",
   noTable: "No table",
