@@ -95,6 +95,8 @@
  * @property {string} currency
  * @property {(Sums & { from: number })[]} steps
  * @property {{ dishName: string, quantity: number, total: number }[]} dishes Most sold first.
+ * @property {{ method: "cash" | "card" | "upi" | "stripe" | "razorpay", amount: number }[]} received What was paid in this time,
+ *   less what was paid back in it.
  */
 
 /** @param {Record<string, string | number | undefined>} fields */

@@ -156,3 +156,13 @@ export const setPayer = (send, id, who) =>
  */
 export const takePayment = (send, billId, taken, key) =>
   send(`/bills/${encodeURIComponent(billId)}/payments`, { body: taken, key });
+
+/**
+ * For managers: gives up all that is still owed on any bill, and returns that bill. It cannot be undone.
+ *
+ * @param {Send} send
+ * @param {string} billId
+ * @param {number} [amount] It is refused with `amount_changed` if something else is owed.
+ */
+export const writeOff = (send, billId, amount) =>
+  send(`/bills/${encodeURIComponent(billId)}/write-off`, { body: { amount } });

@@ -110,6 +110,7 @@ import { call } from "../shared/http.js";
  * @property {string} hostId
  * @property {number} total
  * @property {number} owed What is missing.
+ * @property {number} [writtenOff] What the restaurant has given up. It is no part of `total`.
  * @property {boolean} isPlaced Whether the kitchen has the order.
  * @property {PaymentRules["kitchenBegins"]} kitchenBegins
  * @property {PaymentRules["unpaid"]} unpaid
