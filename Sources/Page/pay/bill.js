@@ -4,8 +4,7 @@
  * @module
  */
 
-import { token } from "../shared/entry.js";
-import { call } from "../shared/http.js";
+import { ofRoom } from "../shared/entry.js";
 
 /**
  * @import { Entry } from "../shared/entry.js"
@@ -130,26 +129,11 @@ import { call } from "../shared/http.js";
 
 /**
  * @param {Entry} entry
- * @param {string} path The path after the room's.
- * @param {object | null} body
- */
-async function ask(entry, path, body) {
-  const { sessionId, participantId } = entry;
-  const address = `/v1/rooms/${sessionId}/${path}`;
-  const code = await token(entry);
-  if (code) return call(address, body, code);
-  // Without a token, the request says who sends it.
-  if (body) return call(address, { ...body, participantId });
-  return call(`${address}?${new URLSearchParams({ participantId })}`, null);
-}
-
-/**
- * @param {Entry} entry
  * @returns {Promise<Bill | undefined>} Undefined if there is none, or not yet.
  */
 export async function billOf(entry) {
   try {
-    return await ask(entry, "bill", null);
+    return await ofRoom(entry)("/bill");
   } catch (error) {
     if (["bill_not_found", "not_found"].includes(/** @type {Refused} */ (error).code)) return undefined;
     throw error;
@@ -163,7 +147,7 @@ export async function billOf(entry) {
  * @param {Way} way
  * @returns {Promise<Payment>}
  */
-export const begin = (entry, way) => ask(entry, "payments", { way });
+export const begin = (entry, way) => ofRoom(entry)("/payments", { body: { way } });
 
 /**
  * Lets the server ask the provider at once what has happened.
@@ -172,7 +156,7 @@ export const begin = (entry, way) => ask(entry, "payments", { way });
  * @param {string} payment
  * @returns {Promise<Bill>}
  */
-export const check = (entry, payment) => ask(entry, `payments/${payment}/check`, {});
+export const check = (entry, payment) => ofRoom(entry)(`/payments/${payment}/check`, { body: {} });
 
 /**
  * @param {Entry} entry
@@ -180,7 +164,8 @@ export const check = (entry, payment) => ask(entry, `payments/${payment}/check`,
  * @param {string} reference The bank's.
  * @returns {Promise<Bill>}
  */
-export const refer = (entry, payment, reference) => ask(entry, `payments/${payment.id}/reference`, { reference });
+export const refer = (entry, payment, reference) =>
+  ofRoom(entry)(`/payments/${payment.id}/reference`, { body: { reference } });
 
 /**
  * The host's decisions about shares that others have not paid.
@@ -190,4 +175,4 @@ export const refer = (entry, payment, reference) => ask(entry, `payments/${payme
  * @param {string} [covers] The participant whose share the host covers; everybody's if missing.
  * @returns {Promise<Bill>}
  */
-export const decide = (entry, deed, covers) => ask(entry, `bill/${deed}`, covers ? { covers } : {});
+export const decide = (entry, deed, covers) => ofRoom(entry)(`/bill/${deed}`, { body: { covers } });
