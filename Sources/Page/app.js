@@ -22,7 +22,9 @@ import english from "./words/en/menu.js";
 const restaurant = JSON.parse(/** @type {HTMLElement} */ (document.getElementById("restaurant")).textContent);
 const room = location.pathname.match(/\/order\/([^/]+)\/?$/)?.[1];
 const isOwn = !room && location.pathname.endsWith("/me");
-const code = location.hash.length > 20 ? location.hash.slice(1) : undefined;
+/** The secret in the address. Chats add punctuation to a link, and one that was cut must not pass for the plain menu. */
+const secret = () => location.hash.match(/^#(.{20,}?|(?=.*\d)[a-z\d]{10,})[).,!]*$/)?.[1];
+const code = secret();
 
 if (room || code) loadOrder();
 else addEventListener("pointerdown", loadOrder, { once: true });
@@ -60,7 +62,7 @@ addEventListener(
 );
 
 // An invitation was opened in the same tab.
-addEventListener("hashchange", () => location.hash.length > 20 && location.reload());
+addEventListener("hashchange", () => secret() && location.reload());
 
 async function showOwnRecords() {
   const wanted = Object.fromEntries(new URLSearchParams(location.search));
@@ -102,7 +104,6 @@ function welcome(trouble) {
   const greeting = make(
     "section.welcome",
     null,
-    trouble && make("p.warning", { role: "alert" }, trouble),
     running && make("a.button.main", { href: `${restaurant.path}order/${running}` }, words.backToOrder),
     running && restaurant.letsGuestsBegin && button(words.newOrder, () => begin({})),
     readStorage(() => localStorage.getItem(`stonepot:me:${restaurant.tenant}`)) &&
@@ -110,6 +111,7 @@ function welcome(trouble) {
     restaurant.isSample && make("p.hint", null, words.sampleMenu),
   );
   menu.parentElement?.before(greeting);
+  if (trouble) document.querySelector("main")?.prepend(make("p.warning.closed", { role: "alert" }, trouble));
   if (readStorage(() => Object.keys(localStorage).some((name) => name.startsWith("stonepot:entry:")))) {
     // The menu works without it.
     import("./me/welcome.js").then(({ welcomeBack }) => welcomeBack(restaurant, greeting), () => {});

@@ -82,6 +82,7 @@ export class OrderReceipt extends HTMLElement {
       session.isAlone ? dishName : `${dishName} (${addedBy === me.id ? words.you : addedByName})`;
     if (restore) this.#offerCart(restore);
     this.append(
+      ...this.#isOutside && order.status === "finalized" ? [make("p.warning", null, words.placedWithoutYou)] : [],
       ...this.#heading.elements,
       this.#late,
       ...order.leftOut ? [make("p.warning", { role: "alert" }, words.leftOut(names(order.leftOut.map(whose))))] : [],
@@ -101,6 +102,12 @@ export class OrderReceipt extends HTMLElement {
   regret(dishes) {
     this.#late.hidden = dishes.length === 0;
     write(this.#late, words.tooLate(names(dishes)));
+  }
+
+  /** Whether the reader has opened the link too late. At a table they join the next round. */
+  get #isOutside() {
+    const { room, mine, table } = this.#session;
+    return !room.me && mine.length === 0 && !table;
   }
 
   /** The order with the restaurant's changes. @returns {Order} */
@@ -165,7 +172,7 @@ export class OrderReceipt extends HTMLElement {
     const { isAlone, restaurant } = this.#session;
     const { isRound, outcome: { orders } } = this.#placed;
     const hasBill = this.#order.status === "finalized" && !isRound;
-    if (hasBill && restaurant.payments && !this.#watch) this.#followBill();
+    if (hasBill && restaurant.payments && !this.#isOutside && !this.#watch) this.#followBill();
     const state = this.#heading.draw(this.#placed, this.#watch);
     const status = slowest(orders)?.status;
     const bill = this.#watch?.bill;

@@ -55,6 +55,13 @@ export function askContact(plan, isDue = false) {
     /** @param {Field} name */
     const typed = (name) => inputs.get(name)?.value.trim() || undefined;
     const terms = make("p.terms", { role: "status" });
+    const pickUp = button(words.pickUpInstead, () =>
+      attempt(async () => {
+        await plan.choose({ orderType: "takeaway" });
+        close();
+        await plan.renew();
+      }));
+    pickUp.hidden = true;
     const warning = make("p.warning", { role: "alert" });
     const save = make("button.main", null, isDue ? words.saveAndGo : words.saveDetails);
 
@@ -66,7 +73,9 @@ export function askContact(plan, isDue = false) {
       const refusal = pincode && !area ? words.notServed(pincode) : "";
       const mayGoOn = !isWhole && codes.some((code) => code.length > pincode.length);
       inputs.get("pincode")?.setCustomValidity(refusal);
-      terms.classList.toggle("danger", !area && !mayGoOn && pincode !== "");
+      const isOutside = !area && !mayGoOn && pincode !== "";
+      terms.classList.toggle("danger", isOutside);
+      pickUp.hidden = !isOutside || !plan.types.includes("takeaway");
       write(terms, area ? termsText(area, plan) : !mayGoOn && refusal || words.feeDepends);
     };
     const codes = plan.service.deliveryAreas.flatMap(({ pincodes }) => pincodes);
@@ -106,7 +115,7 @@ export function askContact(plan, isDue = false) {
       { onsubmit, oninput: () => showArea(false), onchange: () => showArea(true) },
       plan.order?.isForeign && make("p.hint", null, words.replacesContact),
       isDelivery && [
-        make("div", null, field("pincode", hasAreas), terms),
+        make("div", null, field("pincode", hasAreas), terms, pickUp),
         field("street", isDue),
         make("div.pair", null, field("apartment"), field("landmark")),
         make("div.pair", null, field("city"), field("state")),

@@ -1,7 +1,8 @@
 import { fulfilment, holdTime, setFulfilment } from "../client/fulfilment.js";
 import { hasEnded } from "../client/stonepot.js";
 import { ofRoom } from "../shared/entry.js";
-import { reason, Refused } from "../shared/http.js";
+import { reason, Refused, refusedField } from "../shared/http.js";
+import { keepContact, ownContact } from "../shared/remembered.js";
 import { attempt, say } from "../shared/sheet.js";
 
 /**
@@ -115,7 +116,10 @@ export class Following {
       } catch (error) {
         const code = error instanceof Refused ? error.code : "";
         if (timeRefusals.has(code) && change.wantedAt !== null) change = { ...change, wantedAt: null };
-        else if (/^(invalid_|outside_area)/.test(code) && !change.contact) change = { ...change, contact: {} };
+        else if (refusedField(error)?.path.at(-1) === "phone" && ownContact()?.phone) {
+          // A number that is remembered would be sent again with each change of the type.
+          keepContact({ ...ownContact(), phone: undefined });
+        } else if (/^(invalid_|outside_area)/.test(code) && !change.contact) change = { ...change, contact: {} };
         else throw error;
         say(reason(error));
       }

@@ -2,6 +2,7 @@ import { button, make } from "../shared/dom.js";
 import { attempt } from "../shared/sheet.js";
 import { names, words } from "../shared/text.js";
 import { askFor } from "../visits/ask-for.js";
+import { isSureToLeave } from "./saved.js";
 
 /** @import { Customer } from "./customer.js" */
 
@@ -18,7 +19,7 @@ import { askFor } from "../visits/ask-for.js";
  * The customer's circles.
  *
  * @param {Customer} customer
- * @param {(circle: string) => Promise<void>} order Opens the circle's order.
+ * @param {(circle: string, name: string) => Promise<void>} order Opens the circle's order.
  * @param {string} [wanted] The circle whose running order is opened at once.
  */
 export async function circles({ ask }, order, wanted) {
@@ -30,7 +31,7 @@ export async function circles({ ask }, order, wanted) {
     all.replaceChildren(...circles.filter(({ status }) => status === "active").map(row));
     const running = circles.find(({ id, activeOrders }) => id === wanted && activeOrders.length > 0);
     wanted = undefined;
-    if (running) await order(running.id);
+    if (running) await order(running.id, running.name);
   };
 
   /**
@@ -49,7 +50,7 @@ export async function circles({ ask }, order, wanted) {
         member.name ?? words.numberEnding(member.phone?.replace(/\*+/, "") ?? "")
       );
     const [friends, asked] = [others("accepted"), others("invited")];
-    const leave = act(() => ask(path, null, "DELETE"));
+    const leave = act(async () => (isInvited || await isSureToLeave(name)) && ask(path, null, "DELETE"));
     const invite = act(async () => {
       const guest = await askFor(words.inviteTo(name), words.invite, {
         phone: { label: words.phone, type: "tel", required: true, autocomplete: "off" },
@@ -68,7 +69,7 @@ export async function circles({ ask }, order, wanted) {
         null,
         isInvited
           ? button(words.accept, act(() => ask(`${path}/accept`, {})), "main")
-          : button(activeOrders.length > 0 ? words.joinOrder : words.orderTogether, act(() => order(id)), "main"),
+          : button(activeOrders.length > 0 ? words.joinOrder : words.orderTogether, act(() => order(id, name)), "main"),
         !isInvited && button(words.invite, invite),
         button(isInvited ? words.decline : words.leave, leave, "quiet"),
       ),

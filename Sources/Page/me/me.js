@@ -9,11 +9,12 @@ import { reason, Refused } from "../shared/http.js";
 import { ownContact } from "../shared/remembered.js";
 import { attempt, say, sheet } from "../shared/sheet.js";
 import { words } from "../shared/text.js";
+import { askFor } from "../visits/ask-for.js";
 import { forget, ownVisits } from "../visits/browser.js";
 import { ofCircles } from "../visits/offer.js";
 import { circles } from "./circles.js";
 import { history } from "./history.js";
-import { orderWith, savedCircle } from "./saved.js";
+import { goTogether, orderWith, savedCircle } from "./saved.js";
 
 /**
  * @import { Visit } from "../client/visits.js"
@@ -41,7 +42,7 @@ export async function open(restaurant, code, { circle, order } = {}) {
     const [visits, customer] = await Promise.all([ownVisits(tenant), customerOf(restaurant)]);
     if (customer && wanted && order) return go(restaurant, await returnToOrder(tenant, wanted, order), {});
     const saved = visits.find(({ sessionId }) => sessionId === wanted)?.circle;
-    if (wanted && saved?.isOrdering) await attempt(() => orderWith(restaurant, wanted));
+    if (wanted && saved?.isOrdering) await attempt(() => orderWith(restaurant, wanted, saved.name));
     else if (saved) say(words.problems.order_ended);
     const name = ownName() ?? ownName(customer?.name);
     place.replaceChildren(...[
@@ -95,10 +96,8 @@ async function circlesOf(restaurant, visits, customer, wanted, redraw) {
     section.append(offerOfSavedCircles(ofCircles(tenant, saved)));
     return section;
   }
-  const enterOrder = async (/** @type {string} */ circle) => {
-    const entry = await enterCircle(tenant, circle);
-    go(restaurant, entry, { isNew: entry.isNew });
-  };
+  const enterOrder = async (/** @type {string} */ circle, /** @type {string} */ name) =>
+    goTogether(restaurant, await enterCircle(tenant, circle), name);
   renew(ofCustomer(tenant), "circles");
   section.append(...await circles(customer, enterOrder, wanted), offerOfCircles(tenant));
   return section;
@@ -121,6 +120,13 @@ function device({ tenant, path }, visits) {
     await forget(tenant, visits);
     location.replace(`${path}me`);
   };
+  const rename = async () => {
+    const name = { label: words.yourName, value: ownName() ?? "", required: true, maxLength: 60 };
+    const answer = await askFor(words.changeName, words.saveDetails, { name });
+    if (!answer?.name) return;
+    ownName(answer.name);
+    location.reload();
+  };
   return make(
     "section.device",
     null,
@@ -128,6 +134,6 @@ function device({ tenant, path }, visits) {
     contact && make("p", null, [contact.name, contact.phone].filter(Boolean).join(" · ")),
     contact?.deliveryAddress && make("p", null, addressText(contact.deliveryAddress)),
     make("p.hint", null, words.onlyHere),
-    button(words.forgetDevice, forgetAll, "danger"),
+    make("div.ways", null, button(words.changeName, rename), button(words.forgetDevice, forgetAll, "danger")),
   );
 }

@@ -1,6 +1,8 @@
 import { leaveCircle, saveCircle } from "../client/visits.js";
 import { go } from "../order/begin.js";
+import { confirm } from "../shared/confirm.js";
 import { button, make } from "../shared/dom.js";
+import { keep } from "../shared/entry.js";
 import { attempt } from "../shared/sheet.js";
 import { names, words } from "../shared/text.js";
 import { enterNextOrder, ofBrowser } from "../visits/browser.js";
@@ -8,6 +10,7 @@ import { askCircleName } from "../visits/offer.js";
 
 /**
  * @import { Visit } from "../client/visits.js"
+ * @import { Entry } from "../shared/entry.js"
  * @import { Restaurant } from "../shared/restaurant.js"
  */
 
@@ -16,11 +19,25 @@ import { askCircleName } from "../visits/offer.js";
  *
  * @param {Restaurant} restaurant
  * @param {string} room
+ * @param {string} circleName
  */
-export async function orderWith(restaurant, room) {
-  const entry = await enterNextOrder(restaurant.tenant, room);
-  go(restaurant, entry, { isNew: entry.isNew });
+export const orderWith = async (restaurant, room, circleName) =>
+  goTogether(restaurant, await enterNextOrder(restaurant.tenant, room), circleName);
+
+/**
+ * Opens a circle's order, whose page names the circle.
+ *
+ * @param {Restaurant} restaurant
+ * @param {Entry & { isNew?: boolean }} place
+ * @param {string} circleName
+ */
+export function goTogether(restaurant, { isNew, ...entry }, circleName) {
+  keep({ ...entry, circleName });
+  go(restaurant, entry, { isNew });
 }
+
+/** Nobody can come back by themselves. @param {string} name The circle's. */
+export const isSureToLeave = (name) => confirm(words.leaveTitle(name), [], words.leave, words.notNow, "danger");
 
 /**
  * A circle that was saved from an order.
@@ -37,12 +54,15 @@ export function savedCircle(restaurant, { sessionId, circle }, redraw) {
     // A second tap would join the order that the first has started, and not set its split.
     if (order.ariaBusy === "true") return;
     order.ariaBusy = "true";
-    await attempt(() => orderWith(restaurant, sessionId));
+    await attempt(() => orderWith(restaurant, sessionId, name));
     order.ariaBusy = "false";
   }, "main");
   const rename = async () => {
     const wanted = await askCircleName(words.rename, words.saveCircle, name);
     if (wanted) await saveCircle(send, sessionId, wanted).then(redraw);
+  };
+  const leave = async () => {
+    if (await isSureToLeave(name)) await leaveCircle(send, sessionId).then(redraw);
   };
   return make(
     "li",
@@ -59,7 +79,7 @@ export function savedCircle(restaurant, { sessionId, circle }, redraw) {
       null,
       (isOrdering || restaurant.letsGuestsBegin) && order,
       redraw && button(words.rename, () => attempt(rename)),
-      redraw && button(words.leave, () => attempt(() => leaveCircle(send, sessionId).then(redraw)), "quiet"),
+      redraw && button(words.leave, () => attempt(leave), "quiet"),
     ),
   );
 }

@@ -1,9 +1,7 @@
 import { begin } from "../order/begin.js";
 import "../shared/all-words.js";
-import { addressText } from "../shared/address.js";
 import { button, make } from "../shared/dom.js";
-import { ownCode } from "../shared/entry.js";
-import { ownContact } from "../shared/remembered.js";
+import { ownCode, tableOf } from "../shared/entry.js";
 import { names, words } from "../shared/text.js";
 import { isUnderWay, ownVisits } from "../visits/browser.js";
 import { savedCircle } from "./saved.js";
@@ -12,6 +10,9 @@ import { savedCircle } from "./saved.js";
  * @import { Visit } from "../client/visits.js"
  * @import { Restaurant } from "../shared/restaurant.js"
  */
+
+/** How long after a round its guests may still be at the table. */
+const sittingMillis = 3 * 3600_000;
 
 /**
  * Shows somebody who comes back their circles and their last order, above the menu.
@@ -38,8 +39,6 @@ function draw(place, restaurant, visits) {
   const isOrdering = (/** @type {Visit} */ { circle }) => Number(circle?.isOrdering);
   const circles = visits.filter(({ circle }) => circle).sort((a, b) => isOrdering(b) - isOrdering(a)).slice(0, 2);
   const last = visits.find(({ placed }) => placed.some(({ status }) => status !== "cancelled"));
-  const { deliveryAddress } = ownContact() ?? {};
-  const address = deliveryAddress?.street && addressText(deliveryAddress);
   const isCustomer = ownCode(restaurant.tenant) !== undefined;
   place.hidden = !last && circles.length === 0;
   place.replaceChildren(
@@ -55,7 +54,6 @@ function draw(place, restaurant, visits) {
       null,
       ...circles.map((visit) => savedCircle(restaurant, visit)),
       last && lastOrder(restaurant, last, isCustomer || restaurant.letsGuestsBegin),
-      address && make("li", null, make("p.hint", null, words.deliversTo(address))),
     ),
   );
 }
@@ -69,6 +67,9 @@ function lastOrder(restaurant, visit, mayOrder) {
   const { order: { items }, participantId, sessionId } = visit;
   const mine = items.filter(({ addedBy }) => addedBy === participantId);
   const again = mine.length > 0 ? mine : items;
+  // Until the table has paid, there are more rounds and a bill.
+  const table = Date.now() < visit.order.updatedAt + sittingMillis ? tableOf(sessionId) : undefined;
+  const href = `${restaurant.path}order/${sessionId}`;
   return make(
     "li",
     null,
@@ -76,7 +77,9 @@ function lastOrder(restaurant, visit, mayOrder) {
     make(
       "div.ways",
       null,
-      isUnderWay(visit) && make("a.button", { href: `${restaurant.path}order/${sessionId}` }, words.trackOrder),
+      table
+        ? make("a.button.main", { href }, words.backToTable(table))
+        : isUnderWay(visit) && make("a.button", { href }, words.trackOrder),
       mayOrder && button(words.orderAgain, () => begin(restaurant, { again })),
     ),
   );

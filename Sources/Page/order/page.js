@@ -11,7 +11,7 @@ import { closeOnBack, loaded, say } from "../shared/sheet.js";
 import { clock, money, names, words } from "../shared/text.js";
 
 /**
- * @import { ServerMessage } from "../client/stonepot.d.ts"
+ * @import { Order, ServerMessage } from "../client/stonepot.d.ts"
  * @import { Plan } from "../fulfilment/plan.js"
  * @import { OrderMenu } from "../menu/menu.js"
  * @import { Session } from "../shared/session.js"
@@ -44,12 +44,13 @@ export class OrderPage {
   #share = make("output");
   #about = make("span");
   #dishes = make("span");
-  #short = make("p", { role: "status" });
+  /** What keeps the order from being placed. */
+  #hint = make("p", { role: "status" });
   #done = make("button.main", { type: "button", onclick: () => this.#finish() });
   #bar = make(
     "footer.bar",
     { hidden: true },
-    this.#short,
+    this.#hint,
     button(
       [make("span", null, this.#share, make("small", null, this.#about, this.#dishes)), icon("more")],
       () => this.#toggleCart(),
@@ -64,12 +65,9 @@ export class OrderPage {
   #receipt;
   /** The reader's items when they were last drawn. @type {Map<string, string>} */
   #mine = new Map();
-  /** The ids of the reader's items that cannot be ordered. @type {Set<string>} */
-  #lacking = new Set();
   /** Whether an update is scheduled for the next frame. */
   #isDue = false;
   #drawnAt = 0;
-  #refusedAt = 0;
   /** Whether notifications were offered. */
   #hasOffered = false;
   /** Whether the server knows of this browser what its user wants to be told of all orders. */
@@ -95,7 +93,9 @@ export class OrderPage {
       button([icon("person"), make("span.caption", null, words.invite)], () => this.invite(), "invite"),
     );
     document.querySelector("main")?.prepend(this.#people, hostNews(session));
-    if (session.table) this.#people.before(make("h2.at-table", null, words.atTable(session.table)));
+    const { table, entry: { circleName } } = session;
+    const title = table ? words.atTable(table) : circleName && words.orderingWith(circleName);
+    if (title) this.#people.before(make("h2.at-table", null, title));
     menu.after(this.#cart);
     document.body.append(this.#state, this.#bar, this.#news);
     // The bar is higher if its text does not fit on one line.
@@ -112,13 +112,13 @@ export class OrderPage {
         if (message.data.participantId === session.me.id) this.#putOut();
       }
       if (message?.type === "order_finalized") {
-        const isDue = session.restaurant.payments && !session.isRound;
+        const { kitchenBegins = "finalized" } = session.restaurant.payments ?? {};
+        const isDue = kitchenBegins !== "finalized" && !session.isRound;
         say(!isDue ? `${words.placed} ${words.placedHint}` : session.isAlone ? words.nowPayAlone : words.nowPay);
       }
       this.#drawSoon(isOwn);
     });
     room.on("refused", ({ operation }) => {
-      this.#refusedAt = Date.now();
       if (operation.type !== "add_item") return;
       if (!room.order || !hasEnded(room.order)) return this.#renewMenu();
       session.missed.push(/** @type {{ dishName: string }} */ (operation.data).dishName);
@@ -136,6 +136,8 @@ export class OrderPage {
       const why = refusal &&
         (refusal.code === "unauthorized" ? words.askForLink : `${words.refused}: ${refusal.message}`);
       write(this.#state, why ?? (navigator.onLine ? words.comingBack : words.offline));
+      const { path, letsGuestsBegin } = session.restaurant;
+      if (why && letsGuestsBegin) this.#state.append(make("a", { href: path }, words.newOrder));
     });
     addEventListener("notices", () => this.#drawSoon(true));
     setInterval(() => this.#tick(), 10_000);
@@ -168,15 +170,19 @@ export class OrderPage {
     await this.#plan.renew();
   }
 
-  /** Tells the reader once of each of their items that cannot be ordered any more. */
-  #tellOfLacks() {
-    const lacking = unavailable(this.#session).filter(({ item }) => item.addedBy === this.#session.me.id);
-    const news = lacking.filter(({ item }) => !item.isPending && !this.#lacking.has(item.id));
-    this.#lacking = new Set(lacking.map(({ item }) => item.id));
-    if (news.length === 0) return;
-    const text = words.soldOutInCart(names([...new Set(news.map(({ name }) => name))]));
-    // The reason for a refusal is read first.
-    setTimeout(() => say(text), this.#refusedAt + 5000 - Date.now());
+  /** Names the reader's items that cannot be ordered any more; empty if there are none. */
+  #lacks() {
+    const own = unavailable(this.#session).filter(({ item }) =>
+      item.addedBy === this.#session.me.id && !item.isPending
+    );
+    return own.length > 0 ? words.soldOutInCart(names([...new Set(own.map(({ name }) => name))])) : "";
+  }
+
+  /** Tells a guest who is done that the order is not placed yet. @param {Order} order */
+  #awaited({ participants }) {
+    const { room, isHost, isRound } = this.#session;
+    const host = participants.find(({ role }) => role === "owner");
+    return host && !isHost && room.me?.ready ? (isRound ? words.hostSends : words.hostPlaces)(host.name) : "";
   }
 
   async invite() {
@@ -282,7 +288,6 @@ export class OrderPage {
     write(this.#about, `${hasSplit ? words.yourShare : words.viewCart} · `);
     this.#about.classList.toggle("viewing", !hasSplit);
     write(this.#dishes, words.dishes(countOf(hasSplit ? session.mine : order.items)));
-    write(this.#short, shortfall(order));
     this.#mine = new Map(session.mine.map(({ id, dishName }) => [id, dishName]));
     write(
       this.#share,
@@ -292,7 +297,9 @@ export class OrderPage {
     const place = session.isRound ? words.sendRound : words.place;
     write(this.#done, session.isHost ? place : me?.ready ? words.stillChoosing : words.imDone);
     const isOver = hasEnded(order);
-    if (!isOver) this.#tellOfLacks();
+    const short = shortfall(order);
+    write(this.#hint, isOver ? "" : this.#lacks() || short || this.#awaited(order));
+    this.#hint.classList.toggle("in-cart", this.#hint.textContent === short);
     const { classList } = document.body;
     // Somebody who is left alone must still be able to lift what they have set.
     const hasOptions = !session.isAlone || order.status === "locked" || order.deadline;

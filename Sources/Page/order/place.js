@@ -71,6 +71,11 @@ async function review(session, plan) {
       goOn = act;
     };
     plan.addEventListener("change", draw, { signal: closed.signal });
+    // Another tab, the deadline or a new host may place the order meanwhile.
+    const stop = room.on("change", () => {
+      if (!room.order?.items.length || hasEnded(room.order) || !session.isHost) close();
+    });
+    closed.signal.addEventListener("abort", stop);
     draw();
     return [
       warnings,
@@ -101,7 +106,8 @@ async function review(session, plan) {
 function nextStep(session, plan, order, close) {
   if (shortfall(order)) return [words.addMore, () => close()];
   if (plan.applies && !plan.order?.isComplete) {
-    return [plan.orderType === "delivery" ? words.addAddress : words.addContact, () => askContact(plan, true)];
+    const lacksAddress = plan.orderType === "delivery" && !plan.order?.contact?.deliveryAddress?.street;
+    return [lacksAddress ? words.addAddress : words.addContact, () => askContact(plan, true)];
   }
   if (plan.obstacle && !plan.wantedAt) return [words.chooseTime, () => askTime(plan)];
   const label = plan.wantedAt ? words.orderFor(timeName(plan.wantedAt)) : words.orderNow;

@@ -32,6 +32,7 @@ import { call } from "./http.js";
  * @property {Invitation} [invitation]
  * @property {number} [at] When it was issued.
  * @property {string} [circle] The circle, if they joined as one of its members.
+ * @property {string} [circleName] What the people are called whose order they have opened.
  */
 
 /** @typedef {"pending" | "confirmed" | "preparing" | "ready" | "delivered" | "cancelled"} PlacedStatus */
@@ -94,8 +95,8 @@ export async function enter(asked, tenant) {
 /** @param {Entry} entry */
 export function keep(entry) {
   // Keep the invitation of an earlier visit.
-  const { invitation, circle } = entryTo(entry.sessionId, entry.tenantId);
-  localStorage.setItem(keys.entry(entry.sessionId), JSON.stringify({ invitation, circle, ...entry }));
+  const { invitation, circle, circleName } = entryTo(entry.sessionId, entry.tenantId);
+  localStorage.setItem(keys.entry(entry.sessionId), JSON.stringify({ invitation, circle, circleName, ...entry }));
 }
 
 /**
@@ -146,6 +147,9 @@ export const entryTo = (room, tenantId) =>
     participantId: `guest_${guest().slice(0, 12)}`,
     roomUrl: `/parties/collaborative_order/${room}`,
   };
+
+/** The table at which a room is, if any. @param {string} room */
+export const tableOf = (room) => room.match(/^table-(.+)\./)?.[1];
 
 /** The room of the first round at a table, which names the sitting. Other rooms are their own. @param {string} room */
 export const firstRound = (room) => room.replace(/^(table-.*):\d+$/, "$1");

@@ -1,6 +1,6 @@
 import { hasEnded, Room } from "../client/stonepot.js";
 import { itemOf } from "./dishes.js";
-import { introduce, ownName, token } from "./entry.js";
+import { introduce, ownName, tableOf, token } from "./entry.js";
 import { reason, Refused } from "./http.js";
 import { hush, say } from "./sheet.js";
 import { words } from "./text.js";
@@ -71,7 +71,7 @@ export class Session {
 
   /** The table's name, if the order is at one. */
   get table() {
-    return this.entry.invitation?.table ?? this.entry.sessionId.match(/^table-(.+)\./)?.[1];
+    return this.entry.invitation?.table ?? tableOf(this.entry.sessionId);
   }
 
   /** Whether the order is a round of a sitting, which has the split and the bill. */
@@ -88,7 +88,8 @@ export class Session {
     if (order?.participants.some(({ id }) => id !== me) || order?.items.some(({ addedBy }) => addedBy !== me)) {
       return false;
     }
-    return order && hasEnded(order) || !this.entry.circle && !sessionStorage.getItem(this.#invitedKey);
+    const { circle, circleName } = this.entry;
+    return order && hasEnded(order) || !circle && !circleName && !sessionStorage.getItem(this.#invitedKey);
   }
 
   /** Whether the cart shows who pays what. */

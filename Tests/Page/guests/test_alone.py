@@ -7,7 +7,7 @@ import shutil
 import pytest
 from playwright.sync_api import expect
 
-from conftest import press, settle, until, until
+from conftest import press, settle, until
 
 BASE = "/v1/tenants/~sample"
 SETTINGS = {"timeZone": "Asia/Kolkata", "service": {"orderTypes": ["takeaway", "delivery"]}}

@@ -46,7 +46,7 @@ def test_a_family_is_one_tap_away(tokens, person):
     check(asha.page)
     expect(asha.page.get_by_role("link", name="Track order")).to_have_attribute("href", re.compile("/order/"))
     press(asha.page, "Order with Family")
-    expect(asha.page).to_have_url(re.compile("/order/"))
+    expect(asha.page.get_by_role("heading", name="Ordering with Family")).to_be_visible()
     asha.add("Palak Paneer")
 
     ravi.page.goto(tokens.url)
@@ -103,6 +103,14 @@ def test_forgetting_leaves_the_group_and_nothing_in_the_browser(server, person):
 
     asha.page.goto(f"{server.url}/me")
     expect(asha.page.locator(".circles")).to_contain_text("Only you so far")
+    press(asha.page, "Leave")
+    expect(asha.page.get_by_role("dialog")).to_contain_text("Leave Lunch?")
+    press(asha.page, "Leave")
+    expect(asha.page.locator(".circles")).to_have_count(0)
+    press(asha.page, "Change my name")
+    asha.page.get_by_label("Your name").fill("Asha Rao")
+    press(asha.page, "Save")
+    expect(asha.page.get_by_role("heading", name="Hello, Asha Rao")).to_be_visible()
 
 
 def order_as_asha(server: Server, one: Person, dish: str, street: str) -> None:
@@ -133,13 +141,14 @@ def test_a_stranger_who_types_her_number_sees_and_changes_nothing(tokens, person
     order_as_asha(tokens, stranger, "Dal Makhani", "7 Other Lane")
     until(lambda: len(tokens.ask("GET", f"{BASE}/orders?status=pending", None, ADMIN)["orders"]) == 2)
 
-    for one, seen, unseen in [
-        (asha, "Samosa.*12 Hill Road", "Dal|Other"),
-        (stranger, "Dal.*7 Other", "Samosa|Hill Road"),
+    for one, dish, street, unseen in [
+        (asha, "Samosa", "12 Hill Road", "Dal|Other"),
+        (stranger, "Dal", "7 Other", "Samosa|Hill Road"),
     ]:
         for path, part in [("", ".again"), ("me", ".own")]:
             one.page.goto(f"{tokens.url}/{path}")
-            expect(one.page.locator(part)).to_contain_text(re.compile(seen, re.DOTALL))
+            expect(one.page.locator(part)).to_contain_text(dish)
+            expect(one.page.get_by_text(street)).to_have_count(1)
             expect(one.page.locator(part)).not_to_contain_text(re.compile(unseen))
     customer = str(tokens.ask("GET", f"{BASE}/customers/{CONTACT['phone']}", None, ADMIN))
     assert "Asha" in customer

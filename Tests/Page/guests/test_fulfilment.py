@@ -183,6 +183,24 @@ def test_a_wrong_number_from_before_the_order_does_not_lose_type_and_time(inn, g
     assert placed(inn)[0]["orderType"] == "takeaway"
 
 
+def test_a_wrong_number_does_not_lose_the_address_and_who_lives_too_far_can_pick_up(inn, guest):
+    asha = guest("Asha")
+    asha.expects(422)
+    asha.page.goto(inn.url)
+    plan(asha).locator(".where").click()
+    fill(asha, ADDRESS | {"Phone number": "98765 4321"})
+    press(asha.page, "Save")
+    start(asha, inn)
+    expect(asha.page.get_by_text("Enter a valid phone number")).to_be_visible()
+    expect(plan(asha)).to_contain_text("Deliver to 7 Lake View")
+    press(asha.page, "Checkout")
+    expect(asha.page.locator("dialog .ways .main")).to_have_text("Add name and phone")
+    plan(asha).locator(".where").click()
+    fill(asha, {"Postal code": "110001"})
+    press(asha.page, "Switch to takeaway")
+    expect(asha.page.get_by_role("radio", name="Takeaway").last).to_be_checked()
+
+
 def test_whoever_misses_the_last_place_is_offered_the_next_time(inn, guest):
     inn.ask("PATCH", f"{BASE}/settings", {"service": SERVICE | {"ordersPerQuarter": 1}})
     asha, ravi = guest("Asha"), guest("Ravi")

@@ -25,17 +25,43 @@ def test_from_the_link_to_the_receipt(server, person):
     for guest in [ravi, mia]:
         guest.page.get_by_role("button", name="I'm done").click()
     expect(asha.page.locator("order-people li.ready")).to_have_count(2)
+    expect(mia.page.locator(".bar")).to_contain_text("Waiting for Asha to place the order")
+    other = asha.tab()
+    other.goto(asha.page.url)
+    other.get_by_role("button", name="Checkout").click()
+    other.get_by_role("button", name="Place order").wait_for()
+    asha.page.bring_to_front()
     asha.page.get_by_role("button", name="Checkout").click()
     asha.page.get_by_role("button", name="Place order").click()
     for one in [asha, ravi, mia]:
         expect(one.page.locator("order-receipt")).to_contain_text("Samosa")
         expect(one.page.locator("order-receipt")).to_contain_text("573.50")
+    other.bring_to_front()
+    expect(other.get_by_role("dialog")).to_have_count(0)
     # The restaurant's own programs report the progress.
     orders = "/v1/tenants/~sample/orders"
     [order] = until(lambda: server.ask("GET", f"{orders}?status=pending")["orders"])
     for status in ["confirmed", "preparing", "ready", "delivered"]:
         server.ask("PUT", f"{orders}/{order['id']}/status", {"status": status})
     expect(mia.page.get_by_text("Enjoy your meal")).to_be_visible()
+
+
+def test_a_link_that_a_chat_has_damaged_and_one_that_is_opened_too_late(server, person):
+    server.ask("PATCH", "/v1/tenants/~sample/payment-settings", {"ways": ["till"]})
+    asha, ravi = person("Asha"), person("Ravi")
+    link = asha.begin(server)
+    asha.add("Samosa")
+    ravi.expects(404)
+    ravi.page.goto(link[:-8].replace("#", "#1"))
+    expect(ravi.page.get_by_role("alert")).to_contain_text("This link no longer works")
+    ravi.page.goto(f"{link}).")
+    expect(ravi.cart).to_contain_text("Samosa")
+    asha.page.get_by_role("button", name="Checkout").click()
+    asha.page.get_by_role("button", name="Place order").click()
+    expect(asha.page.locator("order-payment")).to_be_visible()
+    expect(asha.page.get_by_text("Almost done")).to_have_count(0)
+    expect(ravi.page.locator("order-receipt")).to_contain_text("This order was placed before you joined")
+    expect(ravi.page.locator("order-payment")).to_have_count(0)
 
 
 def test_each_tax_is_named_in_the_cart_and_on_the_receipt(server, person):

@@ -50,6 +50,8 @@ def test_three_rounds_have_one_total_and_nobody_is_asked_to_pay_in_between(code,
     asha, ravi = party
     expect(receipt(asha).locator("> header")).to_have_text("Order #1Table 4 · Round 1")
     check(asha.page)
+    ravi.page.goto(code.split("#")[0])
+    ravi.page.get_by_role("link", name="Back to table 4").click()
     order_more(ravi, "Mutton Curry")
     glance(asha)
     expect(sitting(asha)).to_contain_text("Ravi has started round 2")

@@ -34,6 +34,8 @@ def test_what_is_sold_out_is_marked_and_must_be_changed_or_removed(server, perso
 
     put_menu(server, dal=False, large=False)
     expect(ravi.page.get_by_text("Just sold out: Curry (Large)")).to_be_visible()
+    asha.page.reload()
+    expect(asha.page.locator(".bar")).to_contain_text("Just sold out: Dal")
     ravi.page.locator(".bar .open").click()
     expect(ravi.cart).to_contain_text("Sold out: Large")
     check(ravi.page)

@@ -130,6 +130,7 @@ def test_a_cancelled_order_that_nobody_had_paid(order):
     press(asha.page, "Cancel order")
     press(asha.page, "Cancel order")
     for one in [asha, ravi]:
+        expect(one.page.locator("order-receipt")).to_contain_text("Reason: The host cancelled it")
         expect(one.page.locator("order-receipt")).to_contain_text("No payments were made.")
         expect(one.page.locator("order-receipt .total")).to_have_text("Total₹0")
 

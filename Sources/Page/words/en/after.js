@@ -236,10 +236,10 @@ export default {
   welcomeBack: "Welcome back",
   /** @param {string} dishes */
   lastOrder: (dishes) => `Last order: ${dishes}`,
-  /** @param {string} address */
-  deliversTo: (address) => `Saved address: ${address}`,
   orderAgain: "Order again",
   trackOrder: "Track order",
+  /** @param {string} table */
+  backToTable: (table) => `Back to table ${table}`,
   pastOrders: "Past orders",
   completed: "Completed",
   savePeople: "Save these people as a group",
@@ -250,10 +250,13 @@ export default {
   orderWith: (name) => `Order with ${name}`,
   /** @param {string} name */
   joinCircle: (name) => `Join ${name}`,
+  /** @param {string} name */
+  orderingWith: (name) => `Ordering with ${name}`,
   orderingNow: "Ordering now",
   rename: "Rename",
   onThisDevice: "On this device",
   onlyHere: "This browser remembers your name, address and orders. Typing your number elsewhere does not show them.",
+  changeName: "Change my name",
   forgetDevice: "Forget me on this device",
   forgetTitle: "Forget you on this device?",
   forgetMeans: "Your name, address, groups and orders are removed from this browser, also any open or unpaid order. " +
@@ -271,6 +274,8 @@ export default {
   accept: "I'm in",
   decline: "No, thanks",
   leave: "Leave",
+  /** @param {string} circle */
+  leaveTitle: (circle) => `Leave ${circle}?`,
   /** @param {string} circle */
   inviteTo: (circle) => `Invite to ${circle}`,
   phone: "Phone number",

@@ -89,6 +89,7 @@ export default {
   contact_phone: "Phone number",
   contact_note: "Delivery instructions (optional)",
   detailsHint: "Only you and the restaurant see this. It is saved on this device for next time.",
+  pickUpInstead: "Switch to takeaway",
   forgetDetails: "Remove saved details",
   saveDetails: "Save",
   saveAndGo: "Save and continue",

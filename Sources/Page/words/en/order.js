@@ -18,6 +18,10 @@ export default {
   emptyCart: "Your cart is empty. Add something from the menu.",
   yourShare: "Your share",
   imDone: "I'm done",
+  /** @param {string} host */
+  hostPlaces: (host) => `Waiting for ${host} to place the order`,
+  /** @param {string} host */
+  hostSends: (host) => `Waiting for ${host} to send it to the kitchen`,
   stillChoosing: "Add more",
   total: "Total",
   /** @param {string} dish */
@@ -187,6 +191,7 @@ export default {
     dish_unavailable: "This item is sold out",
     not_your_item: "Only the person who added this item can change it",
   },
+  placedWithoutYou: "This order was placed before you joined. Nothing in it is yours.",
   takenOut: "The host removed you from this order",
   /** @param {string} dishes */
   tooLate: (dishes) => `Added too late, so not ordered: ${dishes}`,
