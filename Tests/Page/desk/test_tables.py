@@ -164,9 +164,29 @@ def test_a_party_that_has_left_without_paying_keeps_its_bill(four, till):
     expect(page.get_by_role("heading", name="Left without paying")).to_be_visible()
     check(page)
     page.get_by_role("link", name=re.compile("Table 4 ₹200 to pay")).click()
+    expect(page.get_by_role("button", name="Cash ₹200 from Asha")).to_be_visible()
+    expect(page.get_by_role("button", name="Write off")).to_be_hidden()
     press(page, "Cash ₹200 from Asha")
     page.get_by_role("link", name="All tables").click()
     expect(page.get_by_role("heading", name="Left without paying")).to_be_hidden()
+
+
+def test_a_manager_writes_off_what_was_not_paid_and_counts_the_till(inn, four, staff):
+    four.order({"Asha": "Samosa", "Bela": "Dal"})
+    page = staff.page
+    page.goto(inn.ask("POST", "/staff", {"name": "Meera", "role": "manager"})["url"])
+    look_at(page, "4")
+    press(page, "Cash ₹40 from Asha")
+    expect(page.locator(".shares")).to_contain_text("Paid · Cash")
+    inn.ask("POST", "/tables/4/clear")
+    press(page, "Write off")
+    expect(page.locator("dialog")).to_contain_text("the missing ₹200")
+    press(page, "Write off")
+    expect(page.locator(".bill-part > p").first).to_have_text("₹200 written off")
+    page.get_by_role("link", name="Figures").click()
+    sums = ["Total₹40.00", "Invoices₹240.00", "Credit notes-₹200.00", "Cash₹40.00"]
+    expect(page.locator(".takings tr")).to_contain_text(sums)
+    check(page)
 
 
 def test_a_code_works_once_staff_have_opened_its_table(inn, four, till):

@@ -19,6 +19,7 @@ import { ask } from "./api.js";
  * @property {Sums} sum
  * @property {Sums} before The same time a week earlier: until this moment, if the day or week is not over.
  * @property {Dish[]} dishes
+ * @property {Figures["received"]} received
  * @property {{ from: number, to: number }} period
  */
 
@@ -108,7 +109,7 @@ export async function readSales(span, start, zone, now = Date.now()) {
     return { ...found, steps, end };
   };
   const [present, past] = await Promise.all([read(start), read(start - week)]);
-  const { currency, dishes } = present;
+  const { currency, dishes, received = [] } = present;
   const isOver = present.end <= now;
   const [from, to] = [past.steps[0].from, instantOf(wallTime(now, zone) - week, zone)];
   const before = isOver ? past.steps : to - from < 60_000 ? [] : (await figures(ask, { from, to }, to - from)).steps;
@@ -124,5 +125,5 @@ export async function readSales(span, start, zone, now = Date.now()) {
     return { ...step, before: sum(same, currency) };
   });
   const period = { from: steps[0].from, to: present.end };
-  return { currency, steps, sum: sum(steps, currency), before: sum(before, currency), dishes, period };
+  return { currency, steps, sum: sum(steps, currency), before: sum(before, currency), dishes, received, period };
 }

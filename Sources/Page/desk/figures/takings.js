@@ -24,8 +24,8 @@ import { saveFile } from "../parts/save-file.js";
 
 const pageSize = 10;
 
-/** @param {Sums} sums @param {string} currency */
-export function takings(sums, currency) {
+/** @param {Sums} sums @param {Sales["received"]} received @param {string} currency */
+export function takings(sums, received, currency) {
   const { takings: texts } = words;
   /** @param {keyof Sums & keyof typeof texts} name */
   const row = (name) => amountRow(texts[name], sums[name], currency);
@@ -41,6 +41,10 @@ export function takings(sums, currency) {
       open !== 0 && amountRow(texts.notInvoiced, open, currency),
     ]),
     table([amountRow(texts.paidBack, sums.paidBack, currency, texts.paidBackHint)]),
+    ...received.length === 0 ? [] : [
+      make("h3", null, texts.received, make("small", null, texts.receivedHint)),
+      table(received.map(({ method, amount }) => amountRow(words[`method_${method}`], amount, currency))),
+    ],
   ];
 }
 

@@ -17,6 +17,7 @@ import {
   startOf,
 } from "../data/schedule.js";
 import { words } from "../data/words.js";
+import { stateOf } from "../parts/bill-shares.js";
 import { refill } from "../parts/refill.js";
 
 /**
@@ -286,7 +287,8 @@ export class Card {
     const rest = missingFor(bill, this.#order);
     const isTest = hasTestMoney(bill);
     this.#paid.classList.toggle("missing", rest > 0 || isTest);
-    write(this.#paid, rest > 0 ? words.missing(money(rest, bill.currency)) : isTest ? words.testMode : words.isPaid);
+    const done = bill.writtenOff ? stateOf(bill) : isTest ? words.testMode : words.isPaid;
+    write(this.#paid, rest > 0 ? words.missing(money(rest, bill.currency)) : done);
   }
 }
 

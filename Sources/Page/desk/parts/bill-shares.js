@@ -16,6 +16,7 @@ import { refill } from "./refill.js";
 export function stateOf(bill) {
   if (bill.status === "cancelled") return words.status_cancelled;
   const { owed, total, currency } = bill;
+  if (owed === 0 && bill.writtenOff) return words.writtenOff(money(bill.writtenOff, currency));
   if (owed === 0) return hasTestMoney(bill) ? words.testMode : words.isPaid;
   return owed < total
     ? words.missingOf(money(owed, currency), money(total, currency))

@@ -1,19 +1,40 @@
+import { writeOff } from "../../client/sitting.js";
 import { button, make } from "../../shared/dom.js";
 import { attempt, say, sheet } from "../../shared/sheet.js";
 import { money } from "../../shared/text.js";
-import { groupOf } from "../data/bill-facts.js";
+import { ask, may } from "../data/api.js";
+import { claims, groupOf } from "../data/bill-facts.js";
 import { words } from "../data/words.js";
 import { billPart } from "./bill-shares.js";
 import { confirmCancelling } from "./cancel-order.js";
+import { confirm } from "./confirm.js";
 
 /**
  * @import { Bill } from "../../pay/bill.js"
+ * @import { Member } from "../data/api.js"
  * @import { Bills } from "../data/bills.js"
  */
 
 /** A link to the page with everything about a bill. @param {string} id @param {() => void} [close] */
 export const billLink = (id, close) =>
   make("a.button", { href: `#payments/${id}`, onclick: () => close?.() }, words.wholeBill);
+
+/** Whether what a bill lacks can be given up. @param {Member} member @param {Bill} [bill] */
+export const canWriteOff = (member, bill) =>
+  may(member, "manager") && bill?.status === "open" && bill.isPlaced && claims(bill).length === 0;
+
+/** Gives up what guests have not paid. @param {string} id @param {Bills} bills */
+export const writeOffButton = (id, bills) =>
+  button(words.writeOff, async () => {
+    const bill = /** @type {Bill} */ (bills.get(id));
+    const amount = money(bill.owed, bill.currency);
+    const lines = [words.sureToWriteOff(amount), words.cannotBeUndone];
+    if (!await confirm(`${groupOf(bill)}: ${words.writeOff}`, lines, words.writeOff)) return;
+    await attempt(async () => {
+      bills.take(await writeOff(ask, id, bill.owed));
+      say(words.writtenOff(amount));
+    });
+  }, "danger");
 
 /** Cancels an order, and pays everybody back. @param {Bill} bill @param {Bills} bills */
 export async function cancelBill(bill, bills) {

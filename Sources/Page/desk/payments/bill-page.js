@@ -6,12 +6,13 @@ import { nameIn, titleOf } from "../data/bill-facts.js";
 import { isUnfinished } from "../data/schedule.js";
 import { words } from "../data/words.js";
 import { billPart } from "../parts/bill-shares.js";
-import { cancelBill } from "../parts/bill-sheet.js";
+import { cancelBill, canWriteOff, writeOffButton } from "../parts/bill-sheet.js";
 import { refill } from "../parts/refill.js";
 import { movement, movements, received } from "./ledger.js";
 
 /**
  * @import { Bill } from "../../pay/bill.js"
+ * @import { Member } from "../data/api.js"
  * @import { Bills } from "../data/bills.js"
  * @import { Orders } from "../data/orders.js"
  */
@@ -63,10 +64,11 @@ const refunds = (bill) =>
  * Everything about one bill, for the screen and for paper.
  *
  * @param {string} id
+ * @param {Member} member
  * @param {Bills} bills
  * @param {Orders} orders
  */
-export function billPage(id, bills, orders) {
+export function billPage(id, member, bills, orders) {
   const part = billPart(id, bills);
   const title = make("h2");
   const facts = make("p.hint");
@@ -76,6 +78,8 @@ export function billPage(id, bills, orders) {
     const bill = bills.get(id);
     if (bill) cancelBill(bill, bills);
   }, "danger");
+  const writeOff = writeOffButton(id, bills);
+  writeOff.hidden = true;
 
   /** The last version that was read with its ledger. */
   let version = 0;
@@ -100,6 +104,7 @@ export function billPage(id, bills, orders) {
         bill.status !== "cancelled" && (bill.isPlaced ? words.kitchenHasIt : words.waitForPayment),
       ].filter(Boolean).join(" · "),
     );
+    writeOff.hidden = !canWriteOff(member, bill);
     // The desk only forgets orders that have ended.
     const placed = orders.of(id).filter(({ status }) => status !== "cancelled");
     cancel.hidden = bill.status === "cancelled" || bill.isPlaced && !(placed.length > 0 && placed.every(isUnfinished));
@@ -122,6 +127,7 @@ export function billPage(id, bills, orders) {
         null,
         make("a.button", { href: "#payments" }, words.allBills),
         button(words.print, () => print()),
+        writeOff,
         cancel,
       ),
       title,

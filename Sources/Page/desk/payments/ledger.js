@@ -60,6 +60,7 @@ function unusual(giver, { cause, kind, account }, from, to) {
     return account === "sales" ? words.bankTook : words.bankReturned;
   }
   if (cause.endsWith("/waived")) return words.needNotPayAgain(from);
+  if (cause.includes("/written-off/")) return words.writtenOffFor(from);
   if (cause.includes("/uncover/")) return words.paysAfterAll(to);
   if (kind !== "refund") return undefined;
   if (cause.endsWith("/returned")) return words.refundReturned(from);

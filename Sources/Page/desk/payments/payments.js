@@ -17,8 +17,8 @@ import { billPage } from "./bill-page.js";
  * @import { View } from "../parts/view.js"
  */
 
-/** All bills, or one of them. @param {Member} _member @param {{ bills: Bills, orders: Orders }} known @returns {View} */
-export function open(_member, { bills, orders }) {
+/** All bills, or one of them. @param {Member} member @param {{ bills: Bills, orders: Orders }} known @returns {View} */
+export function open(member, { bills, orders }) {
   const overview = billList(bills, orders);
   const element = make("div.payments");
   /** @type {ReturnType<typeof billPage> | undefined} */
@@ -27,7 +27,7 @@ export function open(_member, { bills, orders }) {
     element,
     turn: (id) => {
       page?.end();
-      page = id ? billPage(id, bills, orders) : undefined;
+      page = id ? billPage(id, member, bills, orders) : undefined;
       element.replaceChildren(page?.element ?? overview);
       scrollTo(0, 0);
     },

@@ -7,7 +7,7 @@ import { ask } from "../data/api.js";
 import { when } from "../data/bill-facts.js";
 import { words } from "../data/words.js";
 import { billPart } from "../parts/bill-shares.js";
-import { billLink } from "../parts/bill-sheet.js";
+import { billLink, canWriteOff, writeOffButton } from "../parts/bill-sheet.js";
 import { print } from "../parts/paper.js";
 import { refill } from "../parts/refill.js";
 import { clear } from "./clear.js";
@@ -16,6 +16,7 @@ import { showSplit } from "./split.js";
 /**
  * @import { Round, Sitting } from "../../client/sitting.js"
  * @import { PlacedStatus } from "../../shared/entry.js"
+ * @import { Member } from "../data/api.js"
  * @import { Bills } from "../data/bills.js"
  * @import { Orders, PlacedOrder } from "../data/orders.js"
  * @import { Sittings } from "../data/sittings.js"
@@ -94,9 +95,10 @@ const sharesOf = ({ people, currency = "" }) =>
  * One sitting at the till: its rounds, and who pays what.
  *
  * @param {string} id
+ * @param {Member} member
  * @param {{ bills: Bills, orders: Orders, sittings: Sittings }} known
  */
-export function sittingPage(id, { bills, orders, sittings }) {
+export function sittingPage(id, member, { bills, orders, sittings }) {
   const title = make("h2");
   const state = make("p.hint", { role: "status" });
   const trouble = make("p.warning", { role: "status" });
@@ -113,7 +115,8 @@ export function sittingPage(id, { bills, orders, sittings }) {
   const free = button(words.sitting.clear, () => clear(sittings.get(id)?.table ?? "", sittings));
   const paying = make("section.paying", null, split, part.element, shares, ledger);
   const content = make("div.columns", { hidden: true }, paying, make("section", null, rounds, sums));
-  paper.hidden = free.hidden = true;
+  const writeOff = writeOffButton(id, bills);
+  paper.hidden = free.hidden = writeOff.hidden = true;
 
   const update = () => {
     const sitting = sittings.get(id);
@@ -123,6 +126,7 @@ export function sittingPage(id, { bills, orders, sittings }) {
     nothing.hidden = sitting.rounds.length > 0;
     content.hidden = paper.hidden = !nothing.hidden;
     free.hidden = sitting.status === "ended";
+    writeOff.hidden = !free.hidden || !canWriteOff(member, bills.get(id));
     split.hidden = !sitting.canChangeSplit || sitting.people.length < 2;
     part.element.hidden = ledger.hidden = !sitting.billId;
     refill(shares, sitting.billId ? [] : sharesOf(sitting));
@@ -139,16 +143,16 @@ export function sittingPage(id, { bills, orders, sittings }) {
       write(trouble, reason(error));
     }
   };
-  const end = sittings.listen(update);
+  const ends = [sittings.listen(update), bills.listen(update)];
   update();
   read();
-  const header = make("header", null, make("a.button", { href: "#tables" }, words.sitting.all), paper, free);
+  const header = make("header", null, make("a.button", { href: "#tables" }, words.sitting.all), paper, free, writeOff);
   return {
     element: make("article.sitting", null, header, title, state, trouble, nothing, content),
     update,
     end: () => {
       part.end();
-      end();
+      for (const end of ends) end();
     },
   };
 }

@@ -34,7 +34,7 @@ export function open(member, known) {
     element,
     turn: (id) => {
       page?.end();
-      page = id ? sittingPage(id, known) : undefined;
+      page = id ? sittingPage(id, member, known) : undefined;
       element.replaceChildren(page?.element ?? floor.element);
       if (!page) floor.read();
       scrollTo(0, 0);

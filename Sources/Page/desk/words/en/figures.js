@@ -37,6 +37,8 @@ export default {
     notInvoiced: "Not invoiced yet",
     paidBack: "Refunds paid",
     paidBackHint: "Not part of the total",
+    received: "Money received",
+    receivedHint: "By the time of the payment, less refunds.",
     invoices: "Invoices",
     noInvoices: "An order gets its invoice when it is paid or served.",
     download: "Download for the accountant",

@@ -42,6 +42,14 @@ export default {
   /** @param {string} name */
   sureNotArrived: (name) => `${name} will see that the payment was not received, and can pay again.`,
   undone: "Undone. It is due again.",
+  writeOff: "Write off",
+  /** @param {string} amount */
+  sureToWriteOff: (amount) =>
+    `Nobody will owe the missing ${amount} any more. It is taken off your sales, with a credit note if there is an invoice.`,
+  /** @param {string} amount */
+  writtenOff: (amount) => `${amount} written off`,
+  /** @param {string} name */
+  writtenOffFor: (name) => `Written off: ${name}`,
   undoPayment: "Undo payment",
   sureToUndoPayment:
     "Only for a payment that was entered by mistake. The amount is due again, and nothing is refunded.",

@@ -72,6 +72,8 @@ export default {
     "task.ended": (_, order) => `closed a payment task for ${order}`,
     /** @param {string} _ @param {string} order */
     "bill.cancelled": (_, order) => `cancelled ${order}`,
+    /** @param {string} _ @param {string} order */
+    "bill.written_off": (_, order) => `wrote off the bill of ${order}`,
     "settings.changed": "changed the settings",
     "orders.paused": "paused online orders",
     "orders.resumed": "resumed online orders",

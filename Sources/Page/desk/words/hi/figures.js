@@ -32,6 +32,8 @@ export default {
     notInvoiced: "इनवॉइस बनना बाकी",
     paidBack: "दिए गए रिफ़ंड",
     paidBackHint: "कुल में शामिल नहीं",
+    received: "मिले पैसे",
+    receivedHint: "पेमेंट के समय के हिसाब से, रिफ़ंड घटाकर।",
     invoices: "इनवॉइस",
     noInvoices: "पेमेंट होने या ऑर्डर परोसने पर उसका इनवॉइस बनता है।",
     download: "अकाउंटेंट के लिए डाउनलोड करें",

@@ -25,6 +25,11 @@ export default {
   arrived: "पैसे आ गए",
   notArrived: "पैसे नहीं आए",
   sureNotArrived: (name) => `${name} को दिखेगा कि पैसे नहीं आए, और वे फिर से दे पाएँगे।`,
+  writeOff: "राइट ऑफ़ करें",
+  sureToWriteOff: (amount) =>
+    `बाक़ी ${amount} अब किसी को नहीं देने होंगे। यह रक़म बिक्री से घटेगी, और इनवॉइस हो तो क्रेडिट नोट बनेगा।`,
+  writtenOff: (amount) => `${amount} राइट ऑफ़`,
+  writtenOffFor: (name) => `राइट ऑफ़: ${name}`,
   undoPayment: "पेमेंट हटाएँ",
   sureToUndoPayment: "सिर्फ़ ग़लती से दर्ज हुए पेमेंट के लिए। रक़म फिर से बाक़ी हो जाएगी, और कोई रिफ़ंड नहीं होगा।",
   undone: "वापस लिया। फिर से पैसे देने होंगे।",

@@ -53,6 +53,7 @@ export default {
     "refund.paid": (_, order) => `ने ${order} के पैसे वापस दिए`,
     "refund.retried": (_, order) => `ने ${order} का रिफ़ंड फिर से भेजा`,
     "task.ended": (_, order) => `ने ${order} के पैसों का एक काम निपटाया`,
+    "bill.written_off": (_, order) => `ने ${order} का बिल राइट ऑफ़ किया`,
     "bill.cancelled": (_, order) => `ने ${order} को कैंसल किया`,
     "settings.changed": "ने सेटिंग बदली",
     "orders.paused": "ने ऑनलाइन ऑर्डर रोके",
