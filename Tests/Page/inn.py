@@ -13,15 +13,22 @@ PRICES = {"Samosa": 40, "Dal": 200, "Mutton Curry": 400, "Chicken Curry": 300, "
 CALM = {"reduced_motion": "reduce"}
 
 
-class Inn:
-    def __init__(self, serve: Callable[..., Server], *options: str) -> None:
-        self.server = serve("--auth", "token", "--token-secret", "x" * 32, "--admin-token", OPERATOR, *options)
-        dishes = [{"id": name, "name": name, "type": "veg", "price": price} for name, price in PRICES.items()]
-        self.ask("PUT", "", {"name": "The Inn", "guests": "anybody"})
+class Restaurant:
+    """Anybody may order there. The server must know `OPERATOR`."""
+
+    def __init__(
+        self, server: Server, base: str, name: str, prices: dict[str, int], meat: tuple[str, ...] = ()
+    ) -> None:
+        self.server, self.base = server, base
+        dishes = [
+            {"id": dish, "name": dish, "type": "non-veg" if dish in meat else "veg", "price": price}
+            for dish, price in prices.items()
+        ]
+        self.ask("PUT", "", {"name": name, "guests": "anybody"})
         self.ask("PUT", "/menu", {"dishes": dishes})
 
     def ask(self, method: str, path: str, body: dict | None = None) -> dict:
-        return self.server.ask(method, BASE + path, body, OPERATOR)
+        return self.server.ask(method, self.base + path, body, OPERATOR)
 
     def takes(self, *ways: str, **rules: object) -> None:
         self.ask("PATCH", "/payment-settings", {"ways": ways, **rules})
@@ -47,6 +54,12 @@ class Inn:
         """Somebody pays at the till."""
         path = f"/bills/{order.get('sittingId', order['collaborativeOrderId'])}"
         self.ask("POST", f"{path}/payments", {"participantId": entry(one)["participantId"], "method": method})
+
+
+class Inn(Restaurant):
+    def __init__(self, serve: Callable[..., Server], *options: str) -> None:
+        server = serve("--auth", "token", "--token-secret", "x" * 32, "--admin-token", OPERATOR, *options)
+        super().__init__(server, BASE, "The Inn", PRICES)
 
 
 def entry(one: Person) -> dict:

@@ -6,7 +6,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from bills import BASE, SETTINGS, bill_of, finish
-from conftest import TABLET, Person, Server, check, press
+from conftest import TABLET, Server, check, press
+from desks import open_view
 
 PRICES = {"Dal": 100, "Soup": 80, "Mutton": 420, "Chicken": 340, "Prawns": 500}
 MEERA = {"phone": "9845012345", "name": "Meera", "deliveryAddress": {"street": "12 Lake Road", "pincode": "560001"}}
@@ -20,11 +21,6 @@ def desk(serve) -> Server:
     server.ask("PUT", f"{BASE}/menu", {"dishes": dishes})
     server.ask("PATCH", SETTINGS, {"ways": ["till"]})
     return server
-
-
-def open_view(desk: Server, staff: Person, view: str = "orders") -> Page:
-    staff.page.goto(f"{desk.url}/at/t/desk#{view}")
-    return staff.page
 
 
 def take(desk: Server, *dishes: tuple[str, int], **more: object) -> dict:

@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 from conftest import TABLET
+from desks import line, open_view, send_order
 
 HOUR = 3_600_000
 WEEK = 7 * 24 * HOUR
@@ -32,12 +33,7 @@ def desk(server):
 def sell(server, *orders: tuple[int, int, str]) -> None:
     """Places orders of some dishes for ₹100 each, that many milliseconds after today's noon."""
     noon = make_it_noon(server)
-    server.ask("POST", "/v1/tenants/t/customers", {"phone": "9876543210", "name": "Asha"})
-    placed = []
-    for after, quantity, dish in orders:
-        item = {"dishName": dish, "quantity": quantity, "price": 100, "dishType": "veg"}
-        body = {"phone": "9876543210", "orderType": "dine-in", "items": [item]}
-        placed.append((noon + after, server.ask("POST", "/v1/tenants/t/orders", body)["id"]))
+    placed = [(noon + after, send_order(server, line(dish, count))["id"]) for after, count, dish in orders]
     server.kill()
     with sqlite3.connect(server.folder / "stonepot.sqlite") as store:
         store.executemany("UPDATE orders SET created_at = ? WHERE id = ?", placed)
@@ -53,7 +49,7 @@ def test_today_beside_the_same_time_a_week_ago(desk, person):
     # Of last week's orders, the one in the evening does not count yet.
     sell(desk, (-HOUR, 3, "Dosa"), (0, 2, "Idli"), (-WEEK - HOUR, 4, "Idli"), (8 * HOUR - WEEK, 9, "Idli"))
     manager = person("Meera", **TABLET)
-    manager.page.goto(f"{desk.url}/at/t/desk#figures")
+    open_view(desk, manager, "figures")
     expect(tile(manager.page, "Sales")).to_contain_text("₹50025% more")
     expect(tile(manager.page, "Sales")).to_contain_text(": ₹400")
     expect(tile(manager.page, "Orders")).to_contain_text("2100% more")
@@ -71,7 +67,7 @@ def test_invoices_are_listed_by_their_numbers(desk, staff):
     sell(desk, *[(-minutes * 60_000, 1, "Dosa") for minutes in range(12)])
     for order in sorted(desk.ask("GET", "/v1/tenants/t/orders?status=pending")["orders"], key=itemgetter("number")):
         desk.ask("POST", f"/v1/tenants/t/orders/{order['id']}/invoices")
-    staff.page.goto(f"{desk.url}/at/t/desk#figures")
+    open_view(desk, staff, "figures")
     numbers = [re.compile(f"/{number:06}") for number in range(12, 0, -1)]
     expect(staff.page.locator(".invoices li")).to_have_text(numbers[:10])
     staff.page.locator(".invoices").get_by_role("button", name="Show more").click()
@@ -80,19 +76,16 @@ def test_invoices_are_listed_by_their_numbers(desk, staff):
 
 def test_new_and_cancelled_orders_appear(desk, person):
     manager = person("Meera", **TABLET)
-    manager.page.goto(f"{desk.url}/at/t/desk#figures")
+    open_view(desk, manager, "figures")
     expect(manager.page.get_by_text("No orders yet")).to_be_visible()
-    item = {"dishName": "Dosa", "quantity": 1, "price": 100, "dishType": "veg"}
-    desk.ask("POST", "/v1/tenants/t/customers", {"phone": "9876543210", "name": "Asha"})
-    body = {"phone": "9876543210", "orderType": "dine-in", "items": [item]}
-    order = desk.ask("POST", "/v1/tenants/t/orders", body)["id"]
+    order = send_order(desk)["id"]
     desk.ask("PUT", f"/v1/tenants/t/orders/{order}/status", {"status": "cancelled"})
     expect(tile(manager.page, "Cancelled").locator("b")).to_have_text("1")
 
 
 def test_figures_stay_without_a_network(desk, person):
     manager = person("Meera", **TABLET)
-    manager.page.goto(f"{desk.url}/at/t/desk#figures")
+    open_view(desk, manager, "figures")
     expect(tile(manager.page, "Orders")).to_be_visible()
     manager.wait_for_worker()
     manager.context.set_offline(True)

@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from conftest import TABLET, Server, check, press
+from desks import open_view
 
 BASE = "/v1/tenants/t"
 SIZES = [{"name": "Half", "price": 299}, {"name": "Full", "price": 549}]
@@ -38,9 +39,7 @@ def order(desk) -> str:
 
 
 def open_desk(desk: Server, person, **options: object) -> Page:
-    page = person("Staff", **TABLET | options).page
-    page.goto(f"{desk.url}/at/t/desk#groups")
-    return page
+    return open_view(desk, person("Staff", **TABLET | options), "groups")
 
 
 def test_staff_choose_and_order_for_a_group(desk, person, order):

@@ -7,8 +7,8 @@ from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from conftest import TABLET, Person, Server, meet
+from desks import line, send_order
 
-CUSTOMER = {"phone": "9876543210", "name": "Asha"}
 OPERATOR = "the operator's token of the tests"
 
 
@@ -20,13 +20,6 @@ def at_desk(person, server: Server, name: str = "Ravi", tenant: str = "t") -> Pe
 
 def cards(one: Person, status: str):
     return one.page.locator(f".card.{status}")
-
-
-def place(server: Server, *items: dict, session: str | None = None) -> dict:
-    server.ask("POST", "/v1/tenants/t/customers", CUSTOMER)
-    dishes = items or ({"dishName": "Dal", "quantity": 2, "price": 100},)
-    order = {"phone": CUSTOMER["phone"], "orderType": "takeaway", "items": list(dishes), "sessionId": session}
-    return server.ask("POST", "/v1/tenants/t/orders", order)
 
 
 def test_from_the_guests_tap_to_the_kitchen_and_back(server, person):
@@ -50,7 +43,7 @@ def test_from_the_guests_tap_to_the_kitchen_and_back(server, person):
 
 
 def test_a_step_can_be_taken_back(server, person):
-    place(server)
+    send_order(server)
     ravi = at_desk(person, server)
     ravi.page.get_by_role("button", name="Accept #1").click()
     ravi.page.get_by_role("button", name="Undo").click()
@@ -63,7 +56,7 @@ def test_a_step_can_be_taken_back(server, person):
 
 
 def test_two_desks_change_one_order_at_the_same_moment(server, person):
-    place(server)
+    send_order(server)
     ravi, mia = at_desk(person, server), at_desk(person, server, "Mia")
     mia.expects(412)
     for one in [ravi, mia]:
@@ -90,7 +83,7 @@ def test_two_desks_change_one_order_at_the_same_moment(server, person):
 
 
 def test_a_desk_without_a_network_shows_what_it_knew(server, person):
-    place(server)
+    send_order(server)
     ravi = at_desk(person, server)
     expect(cards(ravi, "pending")).to_contain_text("Asha")
     ravi.wait_for_worker()
@@ -102,7 +95,7 @@ def test_a_desk_without_a_network_shows_what_it_knew(server, person):
     ravi.page.reload()
     expect(cards(ravi, "pending")).to_contain_text("Asha")
     server.start()
-    place(server, {"dishName": "Naan", "quantity": 1, "price": 50})
+    send_order(server, line("Naan", price=50))
     expect(cards(ravi, "pending").last).to_contain_text("Naan")
     expect(ravi.page.get_by_text("No connection since")).to_be_hidden()
 
@@ -115,7 +108,7 @@ def test_tickets_labels_and_bills_fit_on_paper_of_80_mm(server, person):
     server.ask("PUT", "/v1/tenants/t/menu/charges", {"tax": {"rates": rates}})
     dal = {"dishName": "Dal", "price": 100.1, "customization": "<b>less</b> spicy"}
     dishes = [{**dal, "quantity": 1, "addedBy": "Asha"}, {**dal, "quantity": 2, "addedBy": "Mia"}]
-    place(server, *dishes, session="table-7.x")
+    send_order(server, *dishes, sessionId="table-7.x")
     ravi = at_desk(person, server)
     ravi.page.evaluate("() => { window.print = () => window.isPrinted = true; }")
     ravi.page.get_by_role("button", name="More: #1").click()
@@ -133,8 +126,8 @@ def test_tickets_labels_and_bills_fit_on_paper_of_80_mm(server, person):
     assert "<b>less</b> spicy" in ticket
     assert ["Asha" in labels[0], "Mia" in labels[1], len(labels)] == [True, True, 2]
     # 5 % of 300.30, in two equal parts.
-    for line in ["Spice Garden", "29ABCDE1234F1Z5", "CGST 2.5 %", "SGST 2.5 %", "₹7.51", "₹315.32"]:
-        assert line in bill, bill
+    for text in ["Spice Garden", "29ABCDE1234F1Z5", "CGST 2.5 %", "SGST 2.5 %", "₹7.51", "₹315.32"]:
+        assert text in bill, bill
 
 
 def test_guests_see_at_once_what_is_sold_out(server, person):

@@ -3,10 +3,11 @@
 import re
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import expect
 
 from bills import BASE, SETTINGS, UPI, bill_of, claim, finish
-from conftest import TABLET, Person, Server, check, press
+from conftest import TABLET, Server, check, press
+from desks import open_view
 
 OPERATOR = "the operator's token of the tests"
 # Each has to pay ₹150.
@@ -21,11 +22,6 @@ def desk(serve) -> Server:
     server.ask("PUT", f"{BASE}/menu", {"dishes": DISHES})
     server.ask("PATCH", SETTINGS, {"ways": ["till", "upi"], "upi": UPI})
     return server
-
-
-def open_view(desk: Server, staff: Person, view: str) -> Page:
-    staff.page.goto(f"{desk.url}/at/t/desk#{view}")
-    return staff.page
 
 
 def test_the_till_takes_money(desk, person, staff):

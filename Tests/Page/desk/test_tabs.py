@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from conftest import Person, Server, until
+from desks import line, send_order
 
 BASE = "/v1/tenants/t"
 
@@ -21,12 +22,6 @@ window.fetch = (path, options) => {
 """
 
 
-def place(server: Server, dish: str) -> None:
-    server.ask("POST", f"{BASE}/customers", {"phone": "9876543210", "name": "Asha"})
-    items = [{"dishName": dish, "quantity": 1, "price": 100}]
-    server.ask("POST", f"{BASE}/orders", {"phone": "9876543210", "orderType": "takeaway", "items": items})
-
-
 def open_tab(server: Server, staff: Person) -> Page:
     page = staff.tab()
     page.goto(f"{server.url}/at/t/desk")
@@ -40,12 +35,12 @@ def leader(pages: list[Page]) -> Page:
 
 
 def test_tabs_share_one_stream_and_go_on_when_its_tab_closes_or_hangs(server, staff):
-    place(server, "Dal")
+    send_order(server, line("Dal"))
     staff.context.add_init_script(STREAMS)
     pages = [open_tab(server, staff) for _ in range(7)]
 
     def reaches_all(dish: str) -> None:
-        place(server, dish)
+        send_order(server, line(dish))
         for page in pages:
             expect(page.locator(".card", has_text=dish)).to_be_visible()
 
@@ -69,7 +64,7 @@ def test_tabs_share_one_stream_and_go_on_when_its_tab_closes_or_hangs(server, st
 @pytest.fixture
 def held(server, staff) -> Page:
     """A desk whose stream never opens, and whose taps never arrive."""
-    place(server, "Dal")
+    send_order(server, line("Dal"))
     staff.context.route(f"**{BASE}/events", lambda _: None)
     staff.context.route(f"**{BASE}/orders/*/status", lambda _: None)
     staff.context.clock.install()
@@ -77,7 +72,7 @@ def held(server, staff) -> Page:
 
 
 def test_orders_come_without_a_stream(server, staff, held):
-    place(server, "Naan")
+    send_order(server, line("Naan"))
     staff.context.clock.fast_forward(10_000)
     expect(held.locator(".card", has_text="Naan")).to_be_visible()
 

@@ -4,9 +4,10 @@ import re
 from collections.abc import Callable
 
 from playwright.sync_api import Locator, Page, expect
-from stage import OPERATOR, Stage
+from stage import Stage
 
 from conftest import TABLET, Person, press, until
+from inn import Restaurant
 
 BASE = "/v1/tenants/hill"
 PRICES = {"Samosa": 40, "Soup": 100, "Dal": 200, "Biryani": 300, "Mutton": 400, "Chicken": 300, "Naan": 40, "Lassi": 60}
@@ -25,27 +26,18 @@ SETTINGS = {
 STATUSES = ["pending", "confirmed", "preparing", "ready", "delivered"]
 
 
-class HillKitchen:
+class HillKitchen(Restaurant):
     def __init__(self, stage: Stage, person: Callable[..., Person]) -> None:
         self.stage, self.person = stage, person
-        self.ask("PUT", "", {"name": "Hill Kitchen", "guests": "anybody"})
+        super().__init__(stage.server, BASE, "Hill Kitchen", PRICES, meat=("Biryani", "Mutton", "Chicken"))
         self.ask("PATCH", "/settings", SETTINGS)
-        dishes = [
-            {"id": name, "name": name, "price": price, "type": "non-veg" if price >= 300 else "veg"}
-            for name, price in PRICES.items()
-        ]
-        self.ask("PUT", "/menu", {"dishes": dishes})
         rates = [{"name": name, "rate": 2.5} for name in ["CGST", "SGST"]]
         self.ask("PUT", "/menu/charges", {"tax": {"rates": rates}})
-        upi = {"address": "hill@okbank", "name": "Hill Kitchen"}
-        self.ask("PATCH", "/payment-settings", {"ways": ["upi", "till"], "upi": upi})
+        self.takes("upi", "till", upi={"address": "hill@okbank", "name": "Hill Kitchen"})
         self.tables = {number: self.ask("PUT", f"/tables/{number}")["url"] for number in range(1, 9)}
         self.url = f"{stage.server.url}/at/hill/"
         self.kitchen = self.sign_in("Kabir", "kitchen")
         self.till = self.sign_in("Meera", "manager", viewport={"width": 1366, "height": 768})
-
-    def ask(self, method: str, path: str, body: dict | None = None) -> dict:
-        return self.stage.server.ask(method, BASE + path, body, OPERATOR)
 
     def sign_in(self, name: str, role: str, **options: object) -> Page:
         page = self.guest(name, **TABLET | options).page
@@ -89,8 +81,7 @@ class HillKitchen:
 
     def serve_all(self) -> None:
         for order in self.orders(*STATUSES[:-1]):
-            for status in STATUSES[STATUSES.index(order["status"]) + 1 :]:
-                self.ask("PUT", f"/orders/{order['id']}/status", {"status": status})
+            self.move(order, *STATUSES[STATUSES.index(order["status"]) + 1 :])
 
 
 def choose(one: Person, dish: str) -> None:

@@ -15,10 +15,10 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from conftest import BUILT, Person, Server, free_port
+from inn import OPERATOR
 
 FAULTS = Path(__file__).parents[3] / "cluster/faults"
 ZONE = ZoneInfo("Asia/Kolkata")
-OPERATOR = "the operator's token of the evening"
 
 # The drill names a store. The evening then runs on a cluster, and a node is killed in each scene.
 CLUSTER_STORE = os.environ.get("EVENING_STORE")
