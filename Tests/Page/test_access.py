@@ -31,14 +31,19 @@ def test_the_desk_fits_on_phones_and_tablets(server, person, width):
     assert out == {}
 
 
-@pytest.mark.parametrize("direction", ["ltr", "rtl"])
-def test_nothing_sticks_out_of_a_small_screen(server, person, direction):
-    asha = person("Asha", viewport={"width": 320, "height": 640})
+@pytest.mark.parametrize(("direction", "locale", "size"), [("ltr", "hi-IN", "125%"), ("rtl", "en-IN", "100%")])
+def test_nothing_sticks_out_of_a_small_screen(server, person, direction, locale, size):
+    asha = person("Asha", viewport={"width": 320, "height": 640}, locale=locale)
     out = {}
     for name in tour(asha.page, server):
         width = asha.page.evaluate(
-            "direction => { document.documentElement.dir = direction; return document.documentElement.scrollWidth; }",
-            direction,
+            """([direction, size]) => {
+              const root = document.documentElement;
+              root.dir = direction;
+              root.style.fontSize = size;
+              return root.scrollWidth;
+            }""",
+            [direction, size],
         )
         if width > 320:
             out[name] = width

@@ -156,7 +156,9 @@ export class OrderReceipt extends HTMLElement {
     const watch = this.#watch = new BillWatch(session.entry);
     keepFocus(watch, this.#heading.title);
     const setting = { isAlone: session.isAlone, isDelivery: this.#order.fulfilment?.orderType === "delivery" };
-    this.#restore.before(new OrderPayment(session.entry, watch, setting), new OrderMissing(session, watch));
+    if (!this.#isOutside) {
+      this.#restore.before(new OrderPayment(session.entry, watch, setting), new OrderMissing(session, watch));
+    }
     let known = "";
     watch.addEventListener("change", () => {
       const { isPlaced, status, total } = watch.bill ?? {};
@@ -172,7 +174,7 @@ export class OrderReceipt extends HTMLElement {
     const { isAlone, restaurant } = this.#session;
     const { isRound, outcome: { orders } } = this.#placed;
     const hasBill = this.#order.status === "finalized" && !isRound;
-    if (hasBill && restaurant.payments && !this.#isOutside && !this.#watch) this.#followBill();
+    if (hasBill && restaurant.payments && !this.#watch) this.#followBill();
     const state = this.#heading.draw(this.#placed, this.#watch);
     const status = slowest(orders)?.status;
     const bill = this.#watch?.bill;

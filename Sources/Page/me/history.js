@@ -23,12 +23,12 @@ const charged = /** @type {const} */ (["tax", "delivery", "tip", "discount"]);
  * @property {(Pick<Item, "dishName" | "quantity" | "price" | "size" | "options" | "customization"> & { addedBy?: string, isMine?: boolean })[]} items
  * @property {Partial<Record<typeof charged[number], { amount: number }>>} [charges]
  * @property {number} total
- * @property {Visit["placed"][number]["status"]} status
+ * @property {Visit["placed"][number]["status"]} [status] Missing if the kitchen has not got it, for lack of payment.
  * @property {number} createdAt
  */
 
 /**
- * @param {Visit} visit One that has placed an order.
+ * @param {Visit} visit One whose order is final.
  * @returns {Placed}
  */
 function placedIn({ order, participantId, placed }) {
@@ -38,7 +38,7 @@ function placedIn({ order, participantId, placed }) {
     addedBy: isShared ? item.addedByName : undefined,
     isMine: item.addedBy === participantId,
   }));
-  const { id, status } = placed.find(({ status }) => status !== "cancelled") ?? placed[0];
+  const { id, status } = placed.find(({ status }) => status !== "cancelled") ?? placed[0] ?? { id: order.sessionId };
   return { ...order, id, items, status, createdAt: order.finalizedAt ?? order.updatedAt };
 }
 
@@ -102,7 +102,7 @@ export async function history(restaurant, visits, customer, saved) {
   /** @param {Placed} order @param {(HTMLElement | false)[]} [buttons] */
   const rowOf = ({ items, charges = {}, total, currency, status, createdAt }, buttons = []) => {
     const mine = items.filter(({ isMine }) => isMine);
-    const state = status === "delivered" ? words.completed : words[`status_${status}`];
+    const state = !status ? words.unpaid : status === "delivered" ? words.completed : words[`status_${status}`];
     const dishes = names([...new Set(items.map(({ dishName }) => dishName))]);
     /** @param {Placed["items"]} again @param {string} text */
     const repeat = (again, text) =>
@@ -152,7 +152,7 @@ export async function history(restaurant, visits, customer, saved) {
     );
   };
 
-  for (const visit of visits.filter(({ placed }) => placed.length > 0)) {
+  for (const visit of visits.filter((visit) => visit.placed.length > 0 || isUnderWay(visit))) {
     const maySave = restaurant.letsGuestsBegin && visit.order.participants.length > 1 && !circleOf(visit.order, visits);
     add(placedIn(visit), [
       isUnderWay(visit) && make("a.button", { href: `${restaurant.path}order/${visit.sessionId}` }, words.trackOrder),

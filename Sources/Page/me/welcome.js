@@ -38,7 +38,7 @@ export function welcomeBack(restaurant, welcome) {
 function draw(place, restaurant, visits) {
   const isOrdering = (/** @type {Visit} */ { circle }) => Number(circle?.isOrdering);
   const circles = visits.filter(({ circle }) => circle).sort((a, b) => isOrdering(b) - isOrdering(a)).slice(0, 2);
-  const last = visits.find(({ placed }) => placed.some(({ status }) => status !== "cancelled"));
+  const last = visits.find((visit) => isUnderWay(visit) || visit.placed.some(({ status }) => status !== "cancelled"));
   const isCustomer = ownCode(restaurant.tenant) !== undefined;
   place.hidden = !last && circles.length === 0;
   place.replaceChildren(

@@ -53,7 +53,7 @@ async function review(session, plan) {
   const closed = new AbortController();
   const answer = await sheet(words.placeTitle, (/** @type {(answer?: Order | "split") => void} */ close) => {
     const warnings = make("div.placing");
-    const dishes = make("p.description");
+    const dishes = make("p.hint");
     const costs = make("div.costs");
     /** @type {() => unknown} */
     let goOn;

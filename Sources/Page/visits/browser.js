@@ -47,12 +47,13 @@ export async function ownVisits(tenant) {
 }
 
 /**
- * Whether an order's guests still wait for their food.
+ * Whether an order's guests still wait for their food. The kitchen may not have it yet, because it waits for payment.
  *
  * @param {Visit} visit
  */
 export const isUnderWay = ({ order, placed }) =>
-  placed.some(({ status }) => status !== "delivered" && status !== "cancelled") &&
+  order.status === "finalized" &&
+  (placed.length === 0 || placed.some(({ status }) => status !== "delivered" && status !== "cancelled")) &&
   // Not every kitchen says that it has served an order.
   Date.now() < (order.fulfilment?.wantedAt ?? order.updatedAt) + 3 * 3600_000;
 

@@ -125,8 +125,13 @@ def test_the_host_cancels_and_everybody_gets_their_money_back(server, order):
     expect(receipt.locator(".owed > li", has_text="Ravi")).to_contain_text("₹249.50 refunded")
 
 
-def test_a_cancelled_order_that_nobody_had_paid(order):
+def test_a_cancelled_order_that_nobody_had_paid(server, order):
     asha, ravi = order(ways=["till"], kitchenBegins="paid")
+    # Both lead back to an order that the kitchen does not have yet.
+    asha.page.goto(f"{server.url}/me")
+    expect(asha.page.locator(".history")).to_contain_text("Not paid")
+    asha.page.goto(server.url)
+    asha.page.get_by_role("link", name="Track order").click()
     press(asha.page, "Cancel order")
     press(asha.page, "Cancel order")
     for one in [asha, ravi]:

@@ -241,6 +241,7 @@ export default {
   /** @param {string} table */
   backToTable: (table) => `Back to table ${table}`,
   pastOrders: "Past orders",
+  unpaid: "Not paid",
   completed: "Completed",
   savePeople: "Save these people as a group",
   saveCircle: "Save",
