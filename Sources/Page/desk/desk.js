@@ -68,11 +68,16 @@ const bills = new Bills();
 const board = new Board(orders, bills, member, bell);
 opened.set("orders", { element: board.element });
 
+// A link with only a fragment counts as a skip link, and one without the query would load the page again.
 const tabs = make(
   "nav.views",
   { "aria-label": words.views },
   ...views.filter(({ role }) => may(member, role)).map(({ name }) =>
-    make("a", { href: `#${name}`, "data-view": name, onclick: leave }, words[name])
+    make(
+      "a",
+      { href: `${location.pathname}${location.search}#${name}`, "data-view": name, onclick: leave },
+      words[name],
+    )
   ),
 );
 bills.listen(() => {
