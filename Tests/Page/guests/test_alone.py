@@ -42,7 +42,7 @@ def test_somebody_who_orders_alone_reads_nothing_about_groups(server, person):
     page.get_by_label("Phone number").fill("9876543210")
     press(page, "Save and continue")
     press(page, "Place order")
-    read("You can pay now")
+    read("Please pay now")
     [order] = until(lambda: server.ask("GET", f"{BASE}/orders?status=pending")["orders"])
     assert (order["orderType"], order["contact"]["name"]) == ("takeaway", "Ravi")
 
