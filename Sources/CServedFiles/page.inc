@@ -193,6 +193,8 @@
 #include "file.inc"
 #define FILE "../Page/desk/parts/dish-line.js"
 #include "file.inc"
+#define FILE "../Page/desk/parts/double-taps.js"
+#include "file.inc"
 #define FILE "../Page/desk/parts/drop-area.js"
 #include "file.inc"
 #define FILE "../Page/desk/parts/fields.js"

@@ -166,3 +166,22 @@ export const takePayment = (send, billId, taken, key) =>
  */
 export const writeOff = (send, billId, amount) =>
   send(`/bills/${encodeURIComponent(billId)}/write-off`, { body: { amount } });
+
+/**
+ * For staff: takes back a payment that was booked by mistake, or says that a UPI payment has not come. Returns its bill.
+ *
+ * @param {Send} send
+ * @param {string} paymentId
+ */
+export const undoPayment = (send, paymentId) =>
+  send(`/payments/${encodeURIComponent(paymentId)}/reject`, { method: "POST" });
+
+/**
+ * For staff: cancels all orders of a bill, also one that waits for payment, and returns that bill.
+ *
+ * @param {Send} send
+ * @param {string} billId
+ * @param {string} [reason] For the guests.
+ */
+export const cancelBill = (send, billId, reason) =>
+  send(`/bills/${encodeURIComponent(billId)}/cancel`, { body: { reason } });

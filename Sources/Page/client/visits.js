@@ -22,6 +22,7 @@
  * @property {string} participantId
  * @property {Order} order
  * @property {{ id: string, number?: number, status: "pending" | "confirmed" | "preparing" | "ready" | "delivered" | "cancelled" }[]} placed
+ * @property {boolean} [isWaiting] While the kitchen waits for payments.
  * @property {{ name: string, members: { name: string, isYou: boolean }[], isOrdering: boolean }} [circle] If its people
  *   were saved, and the browser has not left them.
  */

@@ -51,9 +51,8 @@ export async function ownVisits(tenant) {
  *
  * @param {Visit} visit
  */
-export const isUnderWay = ({ order, placed }) =>
-  order.status === "finalized" &&
-  (placed.length === 0 || placed.some(({ status }) => status !== "delivered" && status !== "cancelled")) &&
+export const isUnderWay = ({ order, placed, isWaiting }) =>
+  (isWaiting || placed.some(({ status }) => status !== "delivered" && status !== "cancelled")) &&
   // Not every kitchen says that it has served an order.
   Date.now() < (order.fulfilment?.wantedAt ?? order.updatedAt) + 3 * 3600_000;
 

@@ -14,6 +14,8 @@ package struct Visit: Sendable {
   /// The browser's user.
   let guest: Participant
   let placed: [PlacedOrder]
+  /// Whether the kitchen waits for payments.
+  let isWaiting: Bool
   /// It is not stored until it has a name or an order.
   var circle: GuestCircle
   /// The invitation to the circle's running order, as far as the records know.
@@ -33,6 +35,7 @@ package struct Visit: Sendable {
     self.state = state
     self.guest = guest
     placed = try records.ordersPlaced(entry.tenant, by: record.id)
+    isWaiting = try placed.isEmpty && records.bill(entry.tenant, record.id)?.status == .open
     circle =
       try records.select(GuestCircle.self, "WHERE collaborative_order = $1", record.id).first
       ?? GuestCircle(order: record.id, tenant: entry.tenant, usedAt: now)

@@ -45,6 +45,7 @@ extension JSONWriter {
       if let number = order.number { writer.field("number", number) }
       writer.field("status", order.status.rawValue)
     }
+    if visit.isWaiting { field("isWaiting", true) }
     guard let name = visit.circle.name, visit.isMember else { return }
     object("circle") { writer in
       writer.field("name", name)

@@ -19,8 +19,8 @@ enum CommonReason: String {
     case .guestAsked: "कस्टमर ने कहा"
     case .soldOut: "ख़त्म हो गया"
     case .mistake: "हमारी ग़लती"
-    case .notPaid: "समय पर पेमेंट नहीं हुआ"
-    case .hostCancelled: "होस्ट ने कैंसल किया"
+    case .notPaid: "समय पर भुगतान नहीं हुआ"
+    case .hostCancelled: "होस्ट ने रद्द किया"
     }
   }
 }

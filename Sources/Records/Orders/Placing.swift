@@ -24,8 +24,8 @@ extension RecordTransaction {
   @discardableResult
   func place(_ order: PlacedOrder, from menu: Menu?) throws -> PlacedOrder {
     var order = order
-    // The prices of an order that is charged tax include none.
-    order.includedTaxes = order.charges?.tax.isNone ?? true ? menu?.includedTaxes ?? [] : []
+    let isChargedTax = order.charges?.tax.isNone == false
+    order.includedTaxes = isChargedTax ? [] : menu?.includedTaxes ?? []
     order.number = try first(
       Int64.self,
       """

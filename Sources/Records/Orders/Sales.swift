@@ -193,7 +193,7 @@ private enum Received {
       "tenant = $1 AND currency = $2 AND status = $3 AND created_at >= $4 AND updated_at >= $5 AND created_at < $6",
     by: "created_at", "id"
   ) { row in
-    try [.cash: row["cash"], .card: row["card"], .upi: row["upi"], .stripe: row["stripe"], .razorpay: row["razorpay"]]
+    Dictionary(uniqueKeysWithValues: try PaymentMethod.allCases.map { ($0, try row[$0.rawValue] as Money) })
   }
 }
 

@@ -116,7 +116,8 @@ extension Directory {
       guard old.placedAt == nil else {
         throw RecordRejection(.invalidTransition, "the kitchen has begun; only the restaurant can cancel the order")
       }
-      if old.status != .cancelled {
+      // Who orders alone needs no reason, and has not heard of a host.
+      if old.status != .cancelled, try records.shown(old).order.state?.participants.count != 1 {
         try records.refused(old, because: CommonReason.hostCancelled.rawValue, by: old.host, at: now)
       }
       return try records.shown(try records.change(old, at: now) { $0.cancel(at: now) })

@@ -11,6 +11,10 @@ extension OrderBill {
   ///   - differences: by participant, who may be new to the bill. No share of the order may become negative.
   ///   - cause: unique in this bill. The same cause changes nothing again.
   mutating func reprice(by differences: [ParticipantID: Money], cause: String, at now: Timestamp) {
+    beforeWriteOff(at: now) { $0.changeDues(by: differences, cause: cause, at: now) }
+  }
+
+  private mutating func changeDues(by differences: [ParticipantID: Money], cause: String, at now: Timestamp) {
     let changed = differences.sorted { $0.key < $1.key }
     for (person, difference) in changed {
       postSigned(.due, "\(cause)/due/\(person)", difference, from: .sales, to: .person(person), at: now)

@@ -1,4 +1,3 @@
-package import JSONText
 package import Ordering
 package import RoomCore
 
@@ -152,32 +151,21 @@ extension OrderBill {
 
   /// Nobody has to pay any more. `settle` then sends everybody's money back.
   package mutating func cancel(at now: Timestamp) {
-    for person in people { waive(share(of: person), of: person, "\(id)/cancelled/\(version)", at: now) }
+    let cause = "\(id)/cancelled/\(version)"
+    beforeWriteOff(at: now) { bill in
+      for person in bill.people { bill.waive(bill.share(of: person), of: person, cause, at: now) }
+    }
     dueAt = nil
   }
-
-  /// The restaurant gives up what is still owed. Orders and payments stay as they are.
-  ///
-  /// - Parameter amount: what staff have seen.
-  /// - Throws: `nothing_owed`, `amount_changed`, `invalid_transition`.
-  package mutating func writeOff(_ amount: DecimalNumber? = nil, at now: Timestamp) throws(RecordRejection) {
-    guard owed > .zero else { throw RecordRejection(.nothingOwed, "there is nothing to pay") }
-    guard placedAt != nil else {
-      throw RecordRejection(.invalidTransition, "the kitchen has not got this order: cancel it instead")
-    }
-    guard !payments.contains(where: { $0.status == .claimed }) else {
-      throw RecordRejection(.invalidTransition, "a guest says they have paid: check that payment first")
-    }
-    try require(amount, is: owed, in: currency, of: "bill")
-    for person in people { waive(owed(by: person), of: person, "\(id)/written-off/\(version)", at: now) }
-  }
-
-  var writtenOff: Money { sum { $0.account == .sales && $0.cause.hasPrefix("\(id)/written-off/") } }
 
   /// Takes back a part of the bill because a placed order was cancelled.
   ///
   /// - Parameter person: who has to pay this order; nil if it is everybody's.
   mutating func waive(order: PlacedOrder, of person: ParticipantID?, at now: Timestamp) {
+    beforeWriteOff(at: now) { $0.waiveShares(in: order, of: person, at: now) }
+  }
+
+  private mutating func waiveShares(in order: PlacedOrder, of person: ParticipantID?, at now: Timestamp) {
     let cause = "\(order.id)/cancelled/\(version)"
     var rest = order.total
     // What the host pays for others is not cancelled with the host's own order.
@@ -256,8 +244,8 @@ extension OrderBill {
   /// - Parameter refundDelay: how long refunds wait, because the change may be a mistake.
   /// - Returns: whether the kitchen now gets the order.
   mutating func settle(at now: Timestamp, refundDelay: Duration = .zero) -> Bool {
-    let isRepriced = entries.last?.kind == .due
-    settleSurpluses(at: now, refundDelay: refundDelay)
+    let isRepriced = entries.last { !isWriteOff($0) }?.kind == .due
+    beforeWriteOff(at: now) { $0.settleSurpluses(at: now, refundDelay: refundDelay) }
     let before = status
     status = earnedStatus
     if status != .open { dueAt = nil }

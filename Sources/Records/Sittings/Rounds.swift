@@ -79,7 +79,9 @@ extension RecordTransaction {
   /// Paying ends a sitting. Taking a payment back opens it again only at once, because the party may have gone.
   func billChanged(ofSitting bill: OrderBill, with rounds: [PlacedRound], at now: Timestamp) throws {
     var sitting = try requireSitting(bill.tenant, bill.id)
-    if bill.status == .settled, sitting.isOpen { return try end(sitting, as: .paid, at: now) }
+    if bill.status == .settled, sitting.isOpen {
+      return try end(sitting, as: bill.writtenOff > .zero ? .cleared : .paid, at: now)
+    }
     if bill.status == .open, sitting.wasPaid(within: .seconds(60), at: now) { try resume(&sitting, in: nil) }
     try store(sitting, with: rounds, bill, at: now)
   }

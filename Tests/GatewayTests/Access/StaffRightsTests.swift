@@ -103,6 +103,8 @@ struct StaffRightsTests {
       let paid = try await restaurant.operators(
         "POST \(bill)/payments", #"{"participantId":"\#(host)","method":"cash"}"#)
       #expect(try await move(.kitchen, order, "cancelled") == 403)
+      let replaced = #"{"reason":"Our mistake","dishName":"Lobster","options":["butter"]}"#
+      #expect(try await restaurant.status(.kitchen, "POST", "/orders/\(order)/lines/0/change", replaced) == 403)
       for status in ["confirmed", "preparing", "ready", "delivered"] {
         #expect(try await move(.kitchen, order, status) == 200)
       }

@@ -55,7 +55,7 @@ struct TableInvoiceTests {
       #expect(try await scene.refusal { try await writeOff(0) } == "nothing_owed")
       #expect(try await scene.refusal { try await scene.split(room, .equal) } != nil)
       let (shown, paid) = (try await scene.sitting(room), Money(minorUnits: onePays ? 10000 : 0))
-      #expect(!shown.sitting.isOpen && shown.bill?.status == .settled && shown.bill?.refunds == [])
+      #expect(shown.sitting.ending == .cleared && shown.bill?.status == .settled && shown.bill?.refunds == [])
       #expect(try await scene.directory.invoices("t", in: room, nil, for: nil).map(\.supply.total) == [paid])
       #expect(try await scene.faults() == [])
 
@@ -67,6 +67,20 @@ struct TableInvoiceTests {
       let (first, second) = (try await figures(ofHour: 0), try await figures(ofHour: 1))
       #expect(first.steps.map(\.total) == [paid] && first.steps.map(\.refunded) == [Money(minorUnits: 35000) - paid])
       #expect(first.received.values.allSatisfy { $0 == .zero } && second.received[.card] == paid)
+    }
+  }
+
+  @Test("a dish that is removed after a write-off makes that smaller, and sends no money back")
+  func changedAfterWriteOff() async throws {
+    try await TableScene.with { scene in
+      let room = try await scene.round(("asha", 100), ("bela", 50))
+      try await scene.take(from: "asha", room)
+      try await scene.round(("asha", 200))
+      let shown = try await scene.directory.changeBill("t", room.sitting ?? "") { try $0.writeOff(at: $1) }
+      try await scene.change(line: 0, of: shown.rounds[1].placed[0], to: nil)
+      let bill = try #require(try await scene.sitting(room).bill)
+      #expect(bill.status == .settled && bill.refunds == [] && bill.writtenOff.minorUnits == 5000)
+      #expect(try await scene.faults() == [])
     }
   }
 }

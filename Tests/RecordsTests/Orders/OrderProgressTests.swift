@@ -111,7 +111,7 @@ struct OrderProgressTests {
       try await scene.base.sendAll()
       #expect(
         try scene.base.texts(minas, "/mina") == ["Sorry, your order was cancelled. Reason: The host cancelled it"])
-      #expect(NoticeTexts.reason(reason, in: .hi) == "वजह: होस्ट ने कैंसल किया")
+      #expect(NoticeTexts.reason(reason, in: .hi) == "वजह: होस्ट ने रद्द किया")
     }
   }
 }

@@ -42,6 +42,8 @@ struct RandomBillTests: BillTesting {
         !wasCancelled || bill.status == .cancelled && bill.placedAt == placedAt, "it is not cancelled any more")
       for person in bill.people {
         try #require(bill.share(of: person) >= .zero && bill.paid(by: person) >= .zero)
+        let isExcused = bill.sum { $0.account == .person(person) && bill.isWriteOff($0) } != .zero
+        try #require(!isExcused || bill.surplus(of: person) == .zero, "\(person) gets back what was written off")
         let waiting = bill.refundTotal { $0.participant == person && $0.canBeWithdrawn }
         let sent = bill.refundTotal { $0.participant == person && $0.status == .sent }
         try #require(waiting <= max(.zero, bill.surplus(of: person) - sent), "\(person) is to get too much back")
@@ -141,6 +143,7 @@ struct RandomBillTests: BillTesting {
           if method.hasProvider { try bill.changePayment(payment.id, at: now) { $0.checkout = payment.id } }
         }
       case 3, 4, 5, 6: try pay()
+      case 9 where isRare: try change { try $0.writeOff(at: $1) }
       case 7, 8, 9: if let message = one(of: messages) { try hear(message) }
       case 10: try change { isRare ? $0.cover(person, at: $1) : $0.expire(at: $1) }
       case 11 where bill.terms.isOfSitting, 19 where bill.terms.isOfSitting: try divide(isRound: !isRare)

@@ -103,9 +103,8 @@ struct RandomSittingTests {
         for order in try await scene.directory.orders("t", in: status, size: 200).entries { sold += order.total }
       }
       let bills = try await scene.directory.billsToAudit(of: nil, after: "").map(\.bill)
-      // What is written off may be cancelled later, too.
-      let (earned, writtenOff) = (bills.map(\.earned).reduce(.zero, +), bills.map(\.writtenOff).reduce(.zero, +))
-      try #require(earned <= sold && sold <= earned + writtenOff, "the bills ask for what the kitchen has got")
+      let asked = bills.reduce(Money.zero) { $0 + $1.earned + $1.writtenOff }
+      try #require(asked == sold, "the bills ask for what the kitchen has got")
       try #require(bills.allSatisfy { !$0.terms.isOfSitting || $0.dueAt == nil })
       if let id = sittings.last {
         let shown = try await scene.directory.sitting("t", id)

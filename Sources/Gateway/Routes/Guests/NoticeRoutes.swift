@@ -17,7 +17,7 @@ struct NoticeRoutes: Sendable {
       return try await subscribe(try caller.reader(orSaid: asked.participant), asked, caller.request)
     }
     rooms.answer(.delete, "notices/{browser}", in: router) { caller, _ in
-      return try await unsubscribe(try caller.reader(), caller.context.parameter("browser"))
+      try await unsubscribe(try caller.reader(), caller.context.parameter("browser"))
     }
     rooms.answer(.post, "notices/reminders", in: router) { caller, _ in
       let reminder = try await notices.remind(try caller.hostedOrder(), in: caller.room)

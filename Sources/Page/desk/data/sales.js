@@ -109,7 +109,7 @@ export async function readSales(span, start, zone, now = Date.now()) {
     return { ...found, steps, end };
   };
   const [present, past] = await Promise.all([read(start), read(start - week)]);
-  const { currency, dishes, received = [] } = present;
+  const { currency, dishes, received } = present;
   const isOver = present.end <= now;
   const [from, to] = [past.steps[0].from, instantOf(wallTime(now, zone) - week, zone)];
   const before = isOver ? past.steps : to - from < 60_000 ? [] : (await figures(ask, { from, to }, to - from)).steps;

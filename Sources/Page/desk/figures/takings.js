@@ -4,7 +4,7 @@
  * @module
  */
 
-import { invoiceFile } from "../../client/invoices.js";
+import { invoiceFile, invoices } from "../../client/invoices.js";
 import { sum } from "../../client/money.js";
 import { day, instantOf, wallTime } from "../../shared/days.js";
 import { button, list, make, write } from "../../shared/dom.js";
@@ -12,7 +12,7 @@ import { reason } from "../../shared/http.js";
 import { amountRow, effect, exactly, invoiceSheet, titleOf } from "../../shared/invoice.js";
 import { attempt, sheet } from "../../shared/sheet.js";
 import { dayAndTime } from "../../shared/text.js";
-import { ask, askAll, restaurant } from "../data/api.js";
+import { ask, restaurant } from "../data/api.js";
 import { placeOf } from "../data/orders.js";
 import { words } from "../data/words.js";
 import { saveFile } from "../parts/save-file.js";
@@ -118,12 +118,19 @@ export class InvoiceList {
    */
   async load({ period: { from, to }, sum }, zone) {
     const period = `from=${from}&to=${to}`;
-    const state = `${period} ${sum.invoiced} ${sum.credited}`;
+    const state = `${period} ${sum.invoiced} ${sum.credited} ${sum.refunded}`;
     if (period !== this.#period) this.#shown = pageSize;
     [this.#period, this.#zone] = [period, zone];
     if (state === this.#known) return;
     /** @type {Invoice[]} */
-    const all = await askAll(`/invoices?${period}&by=ordered`, "invoices");
+    const all = [];
+    /** @type {string | undefined} */
+    let token;
+    do {
+      const page = await invoices(ask, { from, to, by: "ordered" }, { size: 200, token });
+      all.push(...page.invoices);
+      token = page.nextPageToken;
+    } while (token);
     if (period !== this.#period) return;
     const { compare } = new Intl.Collator("en", { numeric: true });
     [this.#all, this.#known] = [all.sort((one, other) => compare(other.number, one.number)), state];

@@ -3,7 +3,8 @@ import { button, list, make, write } from "../../shared/dom.js";
 import { clock, money } from "../../shared/text.js";
 import { claims, hasTestMoney, hostIn, nameIn } from "../data/bill-facts.js";
 import { words } from "../data/words.js";
-import { acting, tasks, undoPayment, withoutDoubleTaps } from "./bill-tasks.js";
+import { acting, tasks, undoPayment } from "./bill-tasks.js";
+import { withoutDoubleTaps } from "./double-taps.js";
 import { refill } from "./refill.js";
 
 /**

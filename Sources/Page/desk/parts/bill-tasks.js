@@ -54,16 +54,6 @@ export function acting(id, bills) {
 }
 
 /**
- * When money is taken, the next person's button moves under the finger, where the second half of a double tap would hit it.
- *
- * @param {HTMLElement} element
- */
-export function withoutDoubleTaps(element) {
-  element.addEventListener("click", (event) => event.detail > 1 && event.stopPropagation(), { capture: true });
-  return element;
-}
-
-/**
  * Takes back somebody's last payment, if staff have entered it and nothing of it goes back.
  *
  * @param {Bill} bill

@@ -4,6 +4,7 @@ import { attempt, say, sheet } from "../../shared/sheet.js";
 import { locale } from "../../shared/text.js";
 import { ask, may, restaurant } from "../data/api.js";
 import { words } from "../data/words.js";
+import { withoutDoubleTaps } from "../parts/double-taps.js";
 import { confirm } from "../parts/confirm.js";
 import { printPages } from "../parts/paper.js";
 import { clear, unpaidWarning } from "./clear.js";
@@ -95,7 +96,7 @@ export async function showCodes(member, sittings) {
       },
     },
     make("label", null, words.tableName, name),
-    make("button", null, words.makeCode),
+    withoutDoubleTaps(make("button", null, words.makeCode)),
   );
   await sheet(words.tableCodes, () => [
     make("p.hint", null, words.codesHint),
