@@ -1,25 +1,7 @@
 import { bill, Room, RoomError, shares, taxParts, toMajor } from "./stonepot.js";
-import { chance, memoryStorage, Server, until } from "./testing.js";
+import { chance, equal, memoryStorage, Server, until } from "./testing.js";
 
 /** @import { Order } from "./stonepot.d.ts" */
-
-/**
- * @param {unknown} actual
- * @param {unknown} expected
- * @param {string} [what]
- */
-function equal(actual, expected, what = "") {
-  const [left, right] = [actual, expected].map((value) => JSON.stringify(sorted(value), null, 1));
-  if (left !== right) throw new Error(`${what}\n${left}\nis not\n${right}`);
-}
-
-/** @param {any} value @returns {any} */
-const sorted = (value) =>
-  value && typeof value === "object" && !Array.isArray(value)
-    ? Object.fromEntries(Object.keys(value).sort().map((key) => [key, sorted(value[key])]))
-    : Array.isArray(value)
-    ? value.map(sorted)
-    : value;
 
 /** @param {Order | null} order */
 const withoutPresence = (order) =>

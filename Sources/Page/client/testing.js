@@ -145,3 +145,21 @@ export function until(room, isSo) {
     ends.push(room.on("change", look), room.on("status", look));
   });
 }
+
+/**
+ * @param {unknown} actual
+ * @param {unknown} expected
+ * @param {string} [what]
+ */
+export function equal(actual, expected, what = "") {
+  const [left, right] = [actual, expected].map((value) => JSON.stringify(sorted(value), null, 1));
+  if (left !== right) throw new Error(`${what}\n${left}\nis not\n${right}`);
+}
+
+/** @param {any} value @returns {any} */
+const sorted = (value) =>
+  value && typeof value === "object" && !Array.isArray(value)
+    ? Object.fromEntries(Object.keys(value).sort().map((key) => [key, sorted(value[key])]))
+    : Array.isArray(value)
+    ? value.map(sorted)
+    : value;
