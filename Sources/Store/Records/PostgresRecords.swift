@@ -28,6 +28,8 @@ extension PostgresStore: RecordStore {
 
   /// How long a transaction is repeated after conflicts.
   private static let patience = Duration.seconds(3)
+  /// The end of that time, in which the pauses are short.
+  private static let lastChances = Duration.seconds(2)
 
   /// - Parameter begin: how the transaction begins; nil for a single statement without one.
   private func run<Value: Sendable>(
@@ -52,7 +54,8 @@ extension PostgresStore: RecordStore {
             guard failure.isConflict || failure.isDuplicate, clock.now < deadline else { throw failure }
             // The delay differs between connections, so that they do not collide again.
             Thread.sleep(forTimeInterval: pause * (1 + connection.share))
-            pause = min(pause * 2, 0.05)
+            // One that has lost for long tries more often, or it would starve beside those that never pause.
+            pause = clock.now + Self.lastChances < deadline ? min(pause * 2, 0.05) : 0.003
           }
         }
       }
