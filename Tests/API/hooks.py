@@ -3,8 +3,10 @@
 Values that are invalid on purpose stay unchanged.
 """
 
+import functools
 import hashlib
 import json
+import operator
 import os
 import re
 import time
@@ -21,15 +23,14 @@ KEY = re.compile(r"[!-~]([ -~]{0,198}[!-~])?")
 MADE = re.compile(r"[0-9a-z]{25}(-[0-9]+)?|[0-9a-f]{32}(-[0-9]+)?")
 MONEY = {"price", "amount", "maxTotal", "tax", "delivery", "tip", "discount"}
 ERASURES = []
-# The names of all fields in the document.
-FIELDS: set[str] = set()
+DOCUMENT: dict = {}
 YEAR_2100_MILLIS = 4102444800000
 
 
 @schemathesis.hook
 def before_load_schema(context, raw_schema):
     """In open mode no request needs a key."""
-    FIELDS.update(fields_in(raw_schema))
+    DOCUMENT.update(raw_schema)
     if SCENE["isOpen"]:
         del raw_schema["components"]["securitySchemes"], raw_schema["security"]
         for item in raw_schema["paths"].values():
@@ -38,21 +39,28 @@ def before_load_schema(context, raw_schema):
                     operation.pop("security", None)
 
 
-def fields_in(part: object) -> set[str]:
-    if isinstance(part, list):
-        return set().union(*map(fields_in, part))
-    if not isinstance(part, dict):
-        return set()
-    return set(part.get("properties", ())) | fields_in(list(part.values()))
+def alternatives(part: dict) -> list[dict]:
+    """A part of the document, with all that it refers to or consists of."""
+    inner = [other for word in ("allOf", "anyOf", "oneOf") for other in part.get(word, [])]
+    if "$ref" in part:
+        inner.append(functools.reduce(operator.getitem, part["$ref"].split("/")[1:], DOCUMENT))
+    return [part, *(found for other in inner for found in alternatives(other))]
 
 
-def without_invented(body: object) -> object:
+def body_schemas(path: str, method: str) -> list[dict]:
+    body = DOCUMENT["paths"][path].get(method.lower(), {}).get("requestBody", {})
+    return [content.get("schema", {}) for part in alternatives(body) for content in part.get("content", {}).values()]
+
+
+def without_invented(body: object, schemas: list[dict]) -> object:
     """The schemas allow other fields, because answers get new ones. Most requests refuse them."""
+    schemas = [found for schema in schemas for found in alternatives(schema)]
     if isinstance(body, list):
-        return [without_invented(element) for element in body]
+        return [without_invented(element, [one["items"] for one in schemas if "items" in one]) for element in body]
     if not isinstance(body, dict):
         return body
-    return {name: without_invented(value) for name, value in body.items() if name in FIELDS}
+    fields = {name: [one["properties"][name] for one in schemas if name in one.get("properties", {})] for name in body}
+    return {name: without_invented(value, fields[name]) for name, value in body.items() if fields[name]}
 
 
 @schemathesis.hook
@@ -62,16 +70,12 @@ def before_call(context, case, kwargs):
     if isinstance(case.query, dict) and "by" in case.query:
         case.query["by"] = phone(case.query["by"])
     if not re.search("/(operations|split|assistant|mcp)", case.path):
-        case.body = without_invented(case.body)
+        case.body = without_invented(case.body, body_schemas(case.path, case.method))
     case.body = improved(case.body)
     if SCENE["isOpen"] and case.path.startswith("/v1/rooms/{room}/") and "/invitations" not in case.path:
         # Without tokens, guests have to say who they are.
-        if case.path.endswith("/fulfilment"):
-            case.query = {"participantId": SCENE["payer"]} | (case.query or {})
-        elif isinstance(case.body, dict) and case.body.get("participantId") in (None, ""):
-            case.body["participantId"] = SCENE["payer"]
-        elif isinstance(case.query, dict):
-            case.query.setdefault("participantId", SCENE["payer"])
+        if not case.path.endswith("/reminders") and isinstance((case.query or {}).get("participantId", ""), str):
+            case.query = (case.query or {}) | {"participantId": SCENE["payer"]}
     if case.method == "DELETE" and case.path.endswith("/customers/{phone}"):
         ERASURES.append(case.path_parameters)
     if case.path.endswith("/customers") and isinstance(case.body, dict) and case.body.get("name") is None:
