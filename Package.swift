@@ -42,6 +42,7 @@ let collections = Target.Dependency.product(name: "DequeModule", package: "swift
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
 let metrics = Target.Dependency.product(name: "Metrics", package: "swift-metrics")
 let coreMetrics = Target.Dependency.product(name: "CoreMetrics", package: "swift-metrics")
+let tracing = Target.Dependency.product(name: "Tracing", package: "swift-distributed-tracing")
 let nio: [Target.Dependency] = [
   .product(name: "NIOCore", package: "swift-nio"),
   .product(name: "NIOPosix", package: "swift-nio"),
@@ -68,6 +69,7 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-nio-http2.git", from: "1.46.0"),
     .package(url: "https://github.com/apple/swift-http-types.git", from: "1.8.0"),
     .package(url: "https://github.com/apple/swift-metrics.git", from: "2.13.0"),
+    .package(url: "https://github.com/apple/swift-distributed-tracing.git", from: "1.7.3"),
     .package(url: "https://github.com/apple/swift-log.git", from: "1.16.2"),
     .package(url: "https://github.com/apple/swift-collections.git", from: "1.6.0"),
     .package(url: "https://github.com/apple/swift-system.git", from: "1.8.1"),
@@ -75,9 +77,11 @@ let package = Package(
     .package(url: "https://github.com/HdrHistogram/hdrhistogram-swift.git", from: "0.2.0"),
   ],
   targets: [
-    // Floor 0: rooms without food, and JSON.
+    // Floor 0: rooms without food, JSON, and traces.
     .target(name: "JSONText", swiftSettings: quick),
     .target(name: "RoomCore", dependencies: ["JSONText"], swiftSettings: quick),
+    .target(
+      name: "Traces", dependencies: ["RoomCore", "JSONText", logging, metrics, tracing], swiftSettings: settings),
     // Floor 1: membership of the cluster; the rules of orders; tables in files; requests to other servers.
     .target(name: "Membership", dependencies: ["RoomCore"], swiftSettings: quick),
     .target(name: "Ordering", dependencies: ["RoomCore", "JSONText"], swiftSettings: quick),
@@ -87,7 +91,7 @@ let package = Package(
     .target(
       name: "Outgoing",
       dependencies: [
-        "RoomCore", logging, metrics,
+        "RoomCore", "Traces", logging, metrics, tracing,
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
@@ -104,7 +108,7 @@ let package = Package(
       swiftSettings: quick),
     // Floor 3: rooms that run.
     .target(
-      name: "Rooms", dependencies: ["RoomCore", "JSONText", "Store", collections, logging, metrics],
+      name: "Rooms", dependencies: ["RoomCore", "JSONText", "Store", "Traces", collections, logging, metrics],
       swiftSettings: quick),
     // Floor 4: connections to rooms.
     .target(
@@ -122,7 +126,7 @@ let package = Package(
       name: "Records",
       dependencies: [
         "RoomCore", "JSONText", "Ordering", "Spreadsheets", "Outgoing", "Wire", "Store", "Rooms", "Link", logging,
-        metrics, .product(name: "Crypto", package: "swift-crypto"),
+        metrics, "Traces", tracing, .product(name: "Crypto", package: "swift-crypto"),
       ],
       swiftSettings: settings),
     .target(
@@ -140,7 +144,7 @@ let package = Package(
       name: "Gateway",
       dependencies: [
         "CQREncode", "CServedFiles", "CZlib", "JSONText", "RoomCore", "Ordering", "Wire", "Store",
-        "Rooms", "Link", "Outgoing", "Records", "Assistant",
+        "Rooms", "Link", "Outgoing", "Records", "Assistant", "Traces", tracing,
         collections, logging, metrics, coreMetrics,
         .product(name: "Hummingbird", package: "hummingbird"),
         .product(name: "HummingbirdCore", package: "hummingbird"),
@@ -181,7 +185,7 @@ let package = Package(
         "JSONText", "RoomCore", "Membership", "Ordering", "Wire", "Store", "Rooms", "Link", "Records", "Assistant",
         "Outgoing", "Gateway", logging, metrics, .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
-        .product(name: "UnixSignals", package: "swift-service-lifecycle"),
+        "Traces", .product(name: "UnixSignals", package: "swift-service-lifecycle"),
         .product(name: "Configuration", package: "swift-configuration"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -213,6 +217,7 @@ let package = Package(
     .testTarget(
       name: "OrderingTests", dependencies: ["Ordering", "RoomCore", "JSONText", "TestSupport"],
       swiftSettings: settings),
+    .testTarget(name: "TracesTests", dependencies: ["Traces", "RoomCore", logging, tracing], swiftSettings: settings),
     .testTarget(name: "SpreadsheetsTests", dependencies: ["Spreadsheets"], swiftSettings: settings),
     .testTarget(
       name: "OutgoingTests", dependencies: ["Outgoing", "RoomCore", .product(name: "NIOCore", package: "swift-nio")],

@@ -167,11 +167,14 @@ public struct Operation<Command: RoomCommand>: Sendable {
   /// operation cannot have been sent before.
   public let after: SequenceNumber?
   public let command: Command
+  /// Nil unless the operation is traced. It has no part in what is decided.
+  public var trace: TraceParent?
 
-  public init(id: OperationID, after: SequenceNumber?, command: Command) {
+  public init(id: OperationID, after: SequenceNumber?, command: Command, trace: TraceParent? = nil) {
     self.id = id
     self.after = after
     self.command = command
+    self.trace = trace
   }
 
   var fingerprint: UInt64 {
