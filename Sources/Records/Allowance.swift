@@ -101,7 +101,8 @@ extension Timestamp {
 extension Directory {
   /// - Throws: the allowance's refusal if no use is left.
   package func use(_ allowance: Allowance) async throws {
-    try await writeNow { try $0.use(allowance, at: $1) }
+    let now = now()
+    try await store.writeRecords { try $0.use(allowance, at: now) }
   }
 
   /// Deletes the counts of periods that have ended.

@@ -1,11 +1,12 @@
 import Crypto
+package import Link
 package import Ordering
 package import RoomCore
 package import Store
 
 /// The records of all tenants: customers, circles, orders, menus, and the tenants themselves with their keys.
 ///
-/// A change reads and writes in one transaction, so none is lost. A record's `version` counts its changes, and a
+/// A change reads and writes in one transaction, in its tenant's turn, so none is lost. A record's `version` counts its changes, and a
 /// `Precondition` limits a change to a version that the caller has seen.
 package struct Directory: Sendable {
   let store: any RecordStore
@@ -15,17 +16,22 @@ package struct Directory: Sendable {
   let makeSecret: @Sendable () -> [UInt8]
   /// For tenants without a menu.
   let sampleMenu: Menu?
+  package let news: NewsExchange
+  private let turns: TenantTurns
 
   /// - Parameter makeSecret: returns 32 unpredictable bytes.
   package init(
     store: any RecordStore, now: @escaping @Sendable () -> Timestamp, makeID: @escaping @Sendable () -> String,
-    makeSecret: @escaping @Sendable () -> [UInt8] = Directory.drawSecret, sampleMenu: Menu? = nil
+    makeSecret: @escaping @Sendable () -> [UInt8] = Directory.drawSecret, sampleMenu: Menu? = nil,
+    news: NewsExchange = NewsExchange()
   ) {
     self.store = store
     self.now = now
     self.makeID = makeID
     self.makeSecret = makeSecret
     self.sampleMenu = sampleMenu
+    self.news = news
+    turns = TenantTurns(store: store, news: news)
   }
 
   /// From the system's random number generator.
@@ -38,12 +44,22 @@ extension Directory {
   /// How many rows one transaction changes. A long transaction would delay the rooms in the same store.
   static let partSize = 200
 
-  /// Runs `body` in a transaction. It gets the same time if it is repeated.
+  /// Changes a tenant's records, after the changes before it. If `body` throws, nothing of it is written. It may run more
+  /// than once, so it must have no other effects.
+  ///
+  /// - Throws: `StoreError`, or an error of `body`. After `.unavailable` it is unknown whether the change was made.
+  package func write<Value: Sendable>(
+    _ tenant: TenantID, _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+  ) async throws -> Value {
+    try await turns.write(tenant, body)
+  }
+
+  /// The same with the time, which stays the same if `body` is repeated.
   func writeNow<Value: Sendable>(
-    _ body: @escaping @Sendable (any RecordTransaction, _ now: Timestamp) throws -> Value
+    _ tenant: TenantID, _ body: @escaping @Sendable (any RecordTransaction, _ now: Timestamp) throws -> Value
   ) async throws -> Value {
     let now = now()
-    return try await store.writeRecords { try body($0, now) }
+    return try await write(tenant) { try body($0, now) }
   }
 
   /// Repeats a change in separate transactions until it finds fewer than `partSize` rows.

@@ -209,7 +209,7 @@ package enum DirectorySchema {
           PRIMARY KEY (invitation, participant)
         );
         """),
-    // An event has no `number` until streams read it. Of the codes and tokens of staff only digests are stored.
+    // Of the codes and tokens of staff only digests are stored.
     // `processes` has what each process of a cluster last wrote about itself, as JSON.
     RecordMigration(
       number: 8,
@@ -310,5 +310,6 @@ package enum DirectorySchema {
     GuestCircleSchema.migration,
     // Each order reads the settings, and a logo is a hundred times as large as the rest.
     RecordMigration(number: 20, sql: "ALTER TABLE tenants ADD COLUMN logo text;"),
+    EventSchema.migration,
   ]
 }

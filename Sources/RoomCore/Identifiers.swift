@@ -112,9 +112,14 @@ public struct Slot: Hashable, Sendable, Comparable, CustomStringConvertible {
   }
 
   /// The slot of a room: XXH64 of its name, modulo the number of slots.
-  public init(of room: RoomID) {
+  public init(of room: RoomID) { self.init(hashing: room.name) }
+
+  /// The slot whose node does a tenant's background work.
+  public init(ofTenant tenant: TenantID) { self.init(hashing: tenant.value) }
+
+  private init(hashing name: String) {
     var hasher = StableHasher()
-    hasher.combine(bytesOf: room.name)
+    hasher.combine(bytesOf: name)
     self.number = Int(hasher.finish() % UInt64(Self.count))
   }
 

@@ -311,7 +311,7 @@ public actor Room<Encoder: RoomEncoder> {
       case .set(let due): armed = due
       case .clear: armed = nil
       }
-      if !turn.reported.isEmpty { environment.reported(id) }
+      if let last = turn.reported.last { environment.reported(id, Logic.tenant(of: last.state)) }
       return .committed
     case .stale: return .deposed
     case .conflict:

@@ -60,7 +60,7 @@ final class RoomEnvironment<Encoder: RoomEncoder>: Sendable {
   let unloadedHosts = UnloadedHosts()
   let witness: any OwnershipWitness
   /// Called by a room that has written a report.
-  let reported: @Sendable (RoomID) -> Void
+  let reported: @Sendable (RoomID, TenantID?) -> Void
   /// Called by a room whose write was refused because another node owns its slot.
   let deposed: @Sendable (Slot, Epoch) -> Void
   /// Called by a room that leaves memory.
@@ -69,7 +69,7 @@ final class RoomEnvironment<Encoder: RoomEncoder>: Sendable {
   init(
     store: any RoomStore, encoder: Encoder, settings: RoomSettings, time: any TimeSource,
     contexts: TenantContexts<Encoder.Logic.Context>, logger: Logger, metrics: RoomMetrics, memory: MemoryBudget,
-    creations: CreationLimits, witness: any OwnershipWitness, reported: @escaping @Sendable (RoomID) -> Void,
+    creations: CreationLimits, witness: any OwnershipWitness, reported: @escaping @Sendable (RoomID, TenantID?) -> Void,
     deposed: @escaping @Sendable (Slot, Epoch) -> Void, retired: @escaping @Sendable (Room<Encoder>) -> Void
   ) {
     self.store = store

@@ -39,7 +39,7 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   let ownership: SlotOwnership
   private let witness: any OwnershipWitness
   private let contexts: TenantContexts<Logic.Context>
-  private let reported: @Sendable (RoomID) -> Void
+  private let reported: @Sendable (RoomID, TenantID?) -> Void
   let logger: Logger
   let metrics = RoomMetrics()
   let memory: MemoryBudget
@@ -56,7 +56,7 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   public init(
     store: any RoomStore, encoder: Encoder, settings: RoomSettings, time: any TimeSource, lanes: [any RoomLane],
     ownership: SlotOwnership, witness: any OwnershipWitness = SoleOwner(), logger: Logger,
-    reported: @escaping @Sendable (RoomID) -> Void = { _ in },
+    reported: @escaping @Sendable (RoomID, TenantID?) -> Void = { _, _ in },
     contexts: TenantContexts<Logic.Context>
   ) {
     precondition(!lanes.isEmpty, "rooms need a lane to run on")

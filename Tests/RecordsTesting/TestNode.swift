@@ -43,7 +43,7 @@ package final class TestNode: Sendable {
     registry = OrderRegistry(
       store: store, encoder: OrderEncoder(history: "history"), settings: RoomSettings(), time: time,
       lanes: [TestRoomLane()],
-      ownership: ownership, logger: logger, reported: { if projects { projector.reported($0) } },
+      ownership: ownership, logger: logger, reported: { if projects { projector.reported($0, of: $1) } },
       contexts: menuCache.contexts)
     link = WatchedLink(LocalLink(to: registry))
     orders = CollaborativeOrders(

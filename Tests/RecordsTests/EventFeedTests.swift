@@ -17,48 +17,68 @@ struct EventFeedTests {
     return try await directory.createOrder(tenant, Self.asha, draft, currency: .inr)
   }
 
+  private static func feed(_ directory: Directory) -> EventFeed {
+    EventFeed(directory: directory, history: "history", logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
+  }
+
   private func withFeed(_ engine: Engine, _ body: (Directory, EventFeed) async throws -> Void) async throws {
     let harness = try await DirectoryHarness(engine)
     for tenant: TenantID in ["t", "u"] {
       _ = try await harness.directory.upsertCustomer(tenant, Self.asha, CustomerChange(name: "Asha"))
     }
-    let feed = EventFeed(
-      directory: harness.directory, logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
-    try await feed.streaming { try await body(harness.directory, feed) }
+    let feed = Self.feed(harness.directory)
+    let running = Task { await feed.run(clock: ContinuousClock()) }
+    defer { running.cancel() }
+    try await body(harness.directory, feed)
     await harness.store.close()
+  }
+
+  private static func stored(_ directory: Directory, _ tenant: TenantID = "t") async throws -> [RecordEvent] {
+    try await directory.events(of: tenant, after: .start, limit: 1000)?.compactMap(\.event) ?? []
+  }
+
+  /// Fewer if the stream ends.
+  private static func read(_ count: Int, from stream: EventStream) async throws -> [RecordEvent] {
+    var seen: [RecordEvent] = []
+    while seen.count < count, let events = try await stream.next() { seen += events }
+    return seen
+  }
+
+  private static func event(_ key: String, at millis: Int64 = 5, of tenant: TenantID = "t") -> RecordEvent {
+    RecordEvent(.menuUpdated, tenant: tenant, key: key, at: Timestamp(millis: millis), data: Array("{}".utf8))
   }
 
   @Test("each event of concurrent transactions comes once, and only to its own tenant", arguments: Engine.allCases)
   func order(engine: Engine) async throws {
     try await withFeed(engine) { directory, feed in
-      let beginning = try await feed.begin(after: nil)
+      let beginning = try await feed.begin("t", after: nil)
       #expect(beginning.event == "0" && !beginning.hasGap)
-      await feed.look()
-      let placed = try await withThrowingTaskGroup(of: [String].self) { group in
-        for client in 0..<4 {
-          group.addTask {
-            var ids: [String] = []
-            for _ in 0..<10 { ids.append(try await Self.place(directory, client == 0 ? "u" : "t").id) }
-            return client == 0 ? [] : ids
-          }
+      // As another process, whose news does not arrive.
+      let other = Directory(store: directory.store, now: directory.now, makeID: directory.makeID)
+      async let seen = feed.following(beginning) { try await Self.read(30, from: $0) }
+      let numbers = try await withThrowingTaskGroup(of: Int64?.self) { group in
+        for client in 0..<40 {
+          let tenant: TenantID = client < 10 ? "u" : "t"
+          group.addTask { try await Self.place(client.isMultiple(of: 2) ? directory : other, tenant).number }
         }
-        group.addTask {
-          for _ in 0..<20 { await feed.look() }
-          return []
-        }
-        return try await group.reduce(into: []) { $0 += $1 }
+        return try await group.reduce(into: [Int64]()) { $0.append($1 ?? 0) }
       }
-      await feed.look()
-      var (seen, number) = ([RecordEvent](), beginning.number)
-      while seen.count < 30, let batch = try await feed.next(of: "t", after: number) {
-        seen += batch.events
-        number = batch.end
+      #expect(numbers.sorted() == (Array(1...10) + Array(1...30)).sorted())
+      let stored = try await Self.stored(directory)
+      #expect(try await seen == stored && Set(stored.map(\.id)).count == 30)
+    }
+  }
+
+  @Test("a stream gets more events than one read has, live and afterwards")
+  func many() async throws {
+    try await withFeed(.sqlite) { directory, feed in
+      let events = (0..<EventFeed.mostAtOnce * 6).map { Self.event("\($0)") }
+      let live = try await feed.following("t", after: nil) { stream in
+        try await directory.write("t") { for event in events { try $0.publish(event) } }
+        return try await Self.read(events.count, from: stream)
       }
-      #expect(seen.count == 30 && Set(seen.map(\.id)).count == 30 && seen.allSatisfy { $0.tenant == "t" })
-      for id in placed { #expect(seen.contains { $0.data.contains(id) }) }
-      // The same events from the store, as after a restart.
-      let again = try await directory.events(of: "t", after: beginning.number, limit: 100)
-      #expect(again.events.map(\.event) == seen && again.end >= number)
+      let later = try await feed.following("t", after: "0") { try await Self.read(events.count, from: $0) }
+      #expect(live == events && later == events)
     }
   }
 
@@ -66,38 +86,90 @@ struct EventFeedTests {
   func resuming(engine: Engine) async throws {
     try await withFeed(engine) { directory, feed in
       for _ in 0..<3 { _ = try await Self.place(directory) }
-      let all = try await directory.events(after: 0, limit: 10).events
-      let later = try await feed.begin(after: all[0].event.id)
-      #expect(later.number == all[0].number && !later.hasGap && later.event == nil)
-      await feed.look()
-      #expect(try await feed.next(of: "t", after: later.number)?.events == all.dropFirst().map(\.event))
-      let fresh = try await feed.begin(after: nil)
-      #expect(fresh.number == all[2].number && fresh.event == all[2].event.id && !fresh.hasGap)
-      #expect(try await feed.begin(after: "0") == EventFeed.Beginning(number: 0, event: nil, hasGap: false))
-      #expect(try await feed.begin(after: "evt_nothing").hasGap)
-      // The last event stays, so that later ones get higher numbers.
-      #expect(try await directory.deleteEvents(olderThan: .seconds(-3600)) == 2)
-      for id in [all[0].event.id, "0"] { #expect(try await feed.begin(after: id).hasGap) }
-      _ = try await Self.place(directory)
-      #expect(
-        try await directory.events(after: 0, limit: 10).events.map(\.number) == [all[2].number, all[2].number + 1])
+      let all = try await Self.stored(directory)
+      let later = try await feed.begin("t", after: all[0].id)
+      #expect(!later.hasGap && later.event == nil)
+      #expect(try await feed.following(later) { try await Self.read(2, from: $0) } == Array(all.dropFirst()))
+      let fresh = try await feed.begin("t", after: nil)
+      #expect(fresh.event == all[2].id && !fresh.hasGap)
+      #expect(try await feed.begin("t", after: "0").mark == .start)
+      #expect(try await feed.begin("t", after: "evt_nothing").hasGap)
+      #expect(try await feed.begin("u", after: all[0].id).hasGap)
+      // Of the last event the place stays, so that a client can continue after it.
+      #expect(try await directory.deleteEvents(olderThan: .seconds(-3600)) == 3)
+      #expect(try await directory.deleteEvents(olderThan: .seconds(-3600)) == 0)
+      #expect(try await Self.stored(directory).isEmpty)
+      for id in [all[0].id, "0"] { #expect(try await feed.begin("t", after: id).hasGap) }
+      let next = try await Self.place(directory)
+      try await feed.following("t", after: all[2].id) { stream in
+        let events = try await Self.read(1, from: stream)
+        #expect(events.map { $0.data.contains(next.id) } == [true] && !stream.hasGap)
+      }
     }
   }
 
-  @Test("a stream waits for its tenant's next event, and ends with the process")
-  func waiting() async throws {
+  @Test("events of released programs come in their order, and their ids keep working", arguments: Engine.allCases)
+  func released(engine: Engine) async throws {
+    let place = try await RecordPlace(engine, records: DirectorySchema.migrations)
+    let old = try await place.open(DirectorySchema.migrations.filter { $0.number < EventSchema.migration.number })
+    @Sendable func write(_ event: RecordEvent, number: Int?) async throws {
+      _ = try await old.writeRecords { records in
+        try records.run(
+          "INSERT INTO events (id, tenant, type, at, data, number) VALUES ($1, $2, $3, $4, $5, $6)", event.id,
+          event.tenant, event.type.rawValue, event.at, event.data, number)
+      }
+    }
+    let events = ["a", "b", "c", "d"].enumerated().map { Self.event($1, at: 9 - Int64($0)) }
+    let others = Self.event("a", of: "u")
+    for (event, number) in [(events[0], 7), (others, 8), (events[1], 9), (events[2], nil)] {
+      try await write(event, number: number)
+    }
+    let store = try await place.open()
+    let feed = Self.feed(Directory(store: WatchedPlans(store), now: { Timestamp(millis: 0) }, makeID: { "id" }))
+    let running = Task { await feed.run(clock: ContinuousClock()) }
+    defer { running.cancel() }
+    // The released program still runs.
+    try await write(events[3], number: nil)
+    for id in [events[0].id, others.id] {
+      #expect(try await feed.following("t", after: id) { try await Self.read(3, from: $0) } == Array(events[1...]))
+    }
+    #expect(try await feed.begin("t", after: "0").hasGap)
+    await old.close()
+    await store.close()
+  }
+
+  @Test("a stream ends with a gap if the store has lost its last event, also if another has its place")
+  func lostCommits() async throws {
     try await withFeed(.sqlite) { directory, feed in
-      await feed.look()
-      async let next = feed.next(of: "t", after: 0)
-      _ = try await Self.place(directory, "u")
-      await feed.look()
-      let wanted = try await Self.place(directory)
-      await feed.look()
-      let batch = try #require(try await next)
-      #expect(batch.events.count == 1 && batch.events[0].data.contains(wanted.id))
-      async let end = feed.next(of: "t", after: batch.end)
-      feed.finish()
-      #expect(try await end == nil)
+      try await feed.following("t", after: nil) { stream in
+        _ = try await Self.place(directory)
+        let first = try await Self.read(1, from: stream)
+        _ = try await directory.store.writeRecords { try $0.run("UPDATE events SET id = 'evt_other' WHERE id <> ''") }
+        let rest = try await Self.read(1, from: stream)
+        #expect(first.count == 1 && rest.isEmpty && stream.hasGap)
+      }
+    }
+  }
+
+  @Test("a new history ends streams with a gap; a store that is gone and a process that stops end them without")
+  func endings() async throws {
+    try await withFeed(.sqlite) { directory, feed in
+      let early = try await feed.begin("t", after: nil)
+      func hasGap(_ beginning: EventFeed.Beginning, after cause: () async -> Void) async throws -> Bool {
+        try await feed.following(beginning) { stream in
+          await cause()
+          let events = try await Self.read(1, from: stream)
+          #expect(events.isEmpty)
+          return stream.hasGap
+        }
+      }
+      #expect(try await hasGap(early) { feed.beginAnew(in: "next") })
+      #expect(try await hasGap(early) {})
+      let late = try await feed.begin("t", after: nil)
+      #expect(late.history == "next")
+      _ = try await directory.store.writeRecords { try $0.run("ALTER TABLE events RENAME TO gone") }
+      #expect(try await !hasGap(late) { for _ in 0..<2 { await feed.look() } })
+      #expect(try await !hasGap(late) { feed.finish() })
     }
   }
 
@@ -113,7 +185,7 @@ struct EventFeedTests {
   func kitchen() async throws {
     try await withFeed(.sqlite) { directory, _ in
       _ = try await Self.place(directory)
-      let event = try #require(try await directory.events(after: 0, limit: 1).events.first?.event)
+      let event = try #require(try await Self.stored(directory).first)
       let (whole, part) = (try event.body(), try event.body(showsCustomer: false))
       #expect(String(decoding: whole, as: UTF8.self).contains(Self.asha.text))
       let text = String(decoding: part, as: UTF8.self)

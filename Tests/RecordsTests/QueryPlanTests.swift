@@ -46,12 +46,14 @@ struct QueryPlanTests {
         \(numbers) SELECT 'c' || i, 'p' || i, 't', '', '', i FROM n
         """)
       try records.run(
-        "INSERT INTO events (id, tenant, number, type, at, data) \(numbers) SELECT 'e' || i, 't', i, '', i, '' FROM n")
+        "INSERT INTO events (id, tenant, position, type, at, data) \(numbers) SELECT 'e' || i, 't', i, '', i, '' FROM n"
+      )
       if engine == .postgres { try records.run("ANALYZE orders, order_participants, events") }
     }
     let own = OrderQueries.ofOthers.replacing("$1", with: "'t'").replacing("$2", with: "'p7'")
       .replacing("$3", with: "9000").replacing("$4", with: "''")
-    for (sql, index) in [(own, "orders_by_collaborative_order"), (EventQueries.lastNumber, "events_by_number")] {
+    let news = EventQueries.withNews.replacing(#/\$\d+/#, with: "'t'")
+    for (sql, index) in [(own, "orders_by_collaborative_order"), (news, "events_by_position")] {
       let explained = (engine == .sqlite ? "EXPLAIN QUERY PLAN " : "EXPLAIN ") + sql
       let plan = try await harness.store.readRecords { records in
         try records.run(explained).map { $0.values.compactMap(\.text).joined() }.joined(separator: "\n")

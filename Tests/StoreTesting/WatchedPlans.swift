@@ -1,3 +1,4 @@
+package import RoomCore
 package import Store
 import Synchronization
 import Testing
@@ -37,6 +38,22 @@ package struct WatchedPlans: RecordStore {
     let findings = Findings()
     defer { findings.all.withLock { $0 }.forEach(report) }
     return try await store.writeRecords { try body(Watched(records: $0, findings: findings)) }
+  }
+
+  package func writeRecords<Value: Sendable>(
+    inTurnOf tenant: TenantID, _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+  ) async throws -> Value {
+    let findings = Findings()
+    defer { findings.all.withLock { $0 }.forEach(report) }
+    return try await store.writeRecords(inTurnOf: tenant) { try body(Watched(records: $0, findings: findings)) }
+  }
+
+  package func writeWithOneStatement<Value: Sendable>(
+    _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+  ) async throws -> Value {
+    let findings = Findings()
+    defer { findings.all.withLock { $0 }.forEach(report) }
+    return try await store.writeWithOneStatement { try body(Watched(records: $0, findings: findings)) }
   }
 }
 
@@ -83,6 +100,8 @@ private struct Watched: RecordTransaction {
 
   var catalog: String { records.catalog }
 
+  func expect(_ reads: (any RecordTransaction) throws -> Void) throws { try records.expect(reads) }
+
   func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
     if catalog.contains("sqlite_schema"), sql != catalog, Self.seen.withLock({ $0.insert(sql).inserted }),
       !Self.searches.contains(where: { sql.contains($0) })
@@ -101,7 +120,7 @@ private struct Watched: RecordTransaction {
     guard words.count > 1, ["SCAN", "SEARCH"].contains(words[0]) else { return false }
     let source = words[1]
     let isResult = plan.contains("MATERIALIZE \(source)") || plan.contains("CO-ROUTINE \(source)")
-    if isResult || source == "CONSTANT" || source.hasPrefix("(") { return false }
+    if isResult || words.contains("CONSTANT") || source.hasPrefix("(") { return false }
     if step.contains("AUTOMATIC") { return true }
     if step.matches(of: #/(\w+)=\?/#).contains(where: { !Self.wideColumns.contains($0.1) }) { return false }
     // The first entries of an index, in its order.

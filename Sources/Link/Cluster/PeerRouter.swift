@@ -4,9 +4,13 @@ package import Membership
 /// agent.
 package final class PeerRouter: PeerDelegate {
   private let agent: ClusterAgent
+  private let news: NewsExchange
   private var server: RoomServer? { agent.rooms?.server }
 
-  package init(for agent: ClusterAgent) { self.agent = agent }
+  package init(for agent: ClusterAgent, news: NewsExchange = NewsExchange()) {
+    self.agent = agent
+    self.news = news
+  }
 
   package func connected(_ connection: any PeerLine) {
     switch connection.direction {
@@ -44,6 +48,7 @@ package final class PeerRouter: PeerDelegate {
     case .gossip(let bytes): agent.received(gossip: bytes, on: connection)
     case .move(let slot, let node): agent.received(move: slot, to: node)
     case .drain(let isDraining): agent.received(drain: isDraining)
+    case .news(let told): news.receive(told)
     case .output, .full, .reply, .reading, .notOwner: receivedAnswer(frame, on: connection)
     case .hello, .authenticate, .refused, .ping, .pong, .goodbye: break
     }

@@ -58,6 +58,17 @@ package final class RoutingTable: RoomRouting {
     return PeerOwner(epoch: record?.epoch, node: record?.owner)
   }
 
+  // MARK: - For news
+
+  func isOwn(_ slot: Slot) -> Bool { state.withLock { $0.records[slot.number]?.owner == me } }
+
+  func line(toOwnerOf slot: Slot) -> (any PeerLine)? {
+    state.withLock { state in
+      guard let owner = state.records[slot.number]?.owner, !state.gone.contains(owner) else { return nil }
+      return state.remotes[owner]?.connection
+    }
+  }
+
   // MARK: - Updates
 
   /// - Returns: whether anything has changed.

@@ -32,6 +32,10 @@ extension PeerFrame {
     case .move:
       return try .move(Slot(reader.int(in: 0...(Slot.count - 1))), to: NodeID(reader.name()))
     case .drain: return .drain(try reader.flag())
+    case .news:
+      var news = try TenantNews(tenant: TenantID(reader.name()), topics: TenantNews.Topics(rawValue: reader.byte()))
+      for _ in 0..<(try reader.int(in: 0...TenantNews.mostRooms)) { news.rooms.append(try reader.room()) }
+      return .news(news)
     case .open: return try .request(room: reader.room(), .open(SessionOpening(from: &reader)))
     case .operation:
       let room = try reader.room()

@@ -14,6 +14,7 @@ enum PeerFrameType: UInt8, CaseIterable {
   case goodbye = 7
   case move = 8
   case drain = 9
+  case news = 10
 
   case open = 16
   case operation = 17
@@ -112,6 +113,13 @@ extension PeerFrame {
     case .drain(let isDraining):
       writer.write(type: .drain)
       writer.write(isDraining)
+    case .news(let news):
+      writer.write(type: .news)
+      writer.write(name: news.tenant.value, &bounds)
+      writer.write(byte: news.topics.rawValue)
+      bounds.check(news.rooms.count, atMost: TenantNews.mostRooms, "news of rooms")
+      writer.write(UInt64(news.rooms.count))
+      for room in news.rooms { writer.write(room.name) }
     case .request(let room, let request, let ordinal): request.write(to: &writer, room, ordinal, &bounds)
     case .read(let number, let room):
       writer.write(type: .read)

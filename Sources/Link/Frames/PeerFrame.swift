@@ -26,6 +26,8 @@ package enum PeerFrame: Sendable, Equatable {
   case move(Slot, to: NodeID)
   /// An operator wants the receiver to hand off all its slots and to claim none, or ends that.
   case drain(Bool)
+  /// The store has something new for a tenant.
+  case news(TenantNews)
 
   /// From a session at the dialer to a room at the acceptor. Sessions are numbered per connection.
   ///

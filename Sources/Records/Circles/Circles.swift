@@ -12,7 +12,7 @@ extension Directory {
     staff: StaffMember? = nil
   ) async throws -> Circle {
     let circle = try Circle.make(id: id ?? makeID(), tenant: tenant, name: name, kind: kind, owner: owner, at: now())
-    return try await store.writeRecords { records in
+    return try await write(tenant) { records in
       if id != nil, let known = try records.circle(tenant, circle.id) {
         guard (known.name, known.kind, known.createdBy) == (name, kind, .customer(owner)) else {
           throw RecordRejection(otherRequest: "a circle")
@@ -108,7 +108,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, by staff: StaffMember?, if condition: Precondition,
     _ change: @escaping @Sendable (inout Circle, _ now: Timestamp, any RecordTransaction) throws -> Bool
   ) async throws -> Circle {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       let before = try records.requireCircle(tenant, id)
       try condition.check(before.version)
       var circle = before

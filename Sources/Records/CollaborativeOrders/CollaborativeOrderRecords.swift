@@ -26,7 +26,7 @@ extension Directory {
   ) async throws -> OrderAdmission {
     let (now, id, participant) = (now(), makeID(), makeID())
     guard let room = RoomID(id) else { preconditionFailure("'\(id)' is not a room's name") }
-    return try await store.writeRecords { records in
+    return try await write(tenant) { records in
       let circle = try records.requireCircle(tenant, circle)
       try circle.requireMember(phone)
       guard circle.status == .active else { throw RecordRejection(.circleClosed, "the circle is closed") }
@@ -52,7 +52,7 @@ extension Directory {
   /// - Throws: `order_not_found`, `order_ended`, `not_member`, `customer_not_found`.
   package func joinOrder(_ tenant: TenantID, _ id: String, _ phone: PhoneNumber) async throws -> OrderAdmission {
     let (now, participant) = (now(), makeID())
-    return try await store.writeRecords { records in
+    return try await write(tenant) { records in
       let order = try records.requireCollaborativeOrder(tenant, id, for: phone)
       if order.status.isTerminal { throw RecordRejection(.orderEnded, "the order is \(order.status.rawValue)") }
       return try records.admit(phone, to: order, as: ParticipantID(participant), at: now)
@@ -113,7 +113,7 @@ extension Directory {
 
   /// Records that an order's room exists.
   package func opened(_ order: CollaborativeOrderRecord) async throws {
-    try await store.writeRecords { records in
+    try await write(order.tenant) { records in
       try records.run("UPDATE collaborative_orders SET is_open = 1 WHERE id = $1", order.id)
       return
     }

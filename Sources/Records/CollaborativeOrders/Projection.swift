@@ -4,40 +4,96 @@ package import RoomCore
 import Store
 
 extension Directory {
-  /// Updates the records from a room's reports: the order's state, and the placed orders if it was finalized.
+  /// Updates the records from the reports of a tenant's rooms: the orders' states, and the placed orders of those that were
+  /// finalized.
   ///
   /// This happens in the transaction that removes the reports, so each report takes effect once, even if several
   /// processes try.
   ///
-  /// - Returns: the number of reports, at most `mostReportsAtOnce`.
-  @discardableResult
-  package func project(_ room: RoomID) async throws -> Int {
-    try await store.writeRecords { records in
-      let reports = try records.reports(of: room, limit: Self.mostReportsAtOnce)
-      for report in reports {
-        try records.project(report, of: room)
-        try records.remove(report)
+  /// - Returns: the number of reports, and whether the rooms may have more.
+  func project(_ rooms: [RoomID], of tenant: TenantID) async throws -> (count: Int, hasMore: Bool) {
+    try await write(tenant) { records in
+      var (count, hasMore) = (0, false)
+      for start in stride(from: 0, to: rooms.count, by: StoredReport.mostRooms) {
+        let reports = try records.reports(of: rooms[start...].prefix(StoredReport.mostRooms), limit: Self.mostReports)
+        // The name of a deleted room can be used again, by any tenant.
+        var others: Set<RoomID> = []
+        for stored in reports where !others.contains(stored.room) {
+          let report = try Report(stored)
+          if report.state.tenant == tenant {
+            try records.project(report)
+            count += 1
+          } else {
+            others.insert(stored.room)
+          }
+        }
+        hasMore = hasMore || reports.count == Self.mostReports
       }
-      return reports.count
+      return (count, hasMore)
     }
   }
 
-  package static let mostReportsAtOnce = 100
+  private static let mostReports = 100
+
+  /// Processes a room's reports. The records are up to date when this returns.
+  ///
+  /// - Returns: the number of reports.
+  @discardableResult
+  package func project(_ room: RoomID) async throws -> Int {
+    var count = 0
+    while let tenant = try await tenant(reportingIn: room) { count += try await project([room], of: tenant).count }
+    return count
+  }
+
+  /// The tenant of a room's first report; nil if it has none.
+  func tenant(reportingIn room: RoomID) async throws -> TenantID? {
+    try await store.readWithOneStatement { try $0.reports(of: room, limit: 1) }.first.map { try Report($0) }?.state
+      .tenant
+  }
 
   /// Rooms with reports, each with a number for continuing after it.
-  package func reportingRooms(after: Int64, limit: Int) async throws -> [(room: RoomID, number: Int64)] {
-    try await store.readRecords { try $0.reportingRooms(after: after, limit: limit) }
+  package func reportingRooms(after: Int64, limit: Int) async throws -> [(room: RoomID, number: Int64, at: Timestamp)] {
+    try await store.readWithOneStatement { try $0.reportingRooms(after: after, limit: limit) }
+  }
+}
+
+private struct Report {
+  let stored: StoredReport
+  let event: OrderEvent
+  let state: CollaborativeOrder
+
+  init(_ stored: StoredReport) throws(StoreError) {
+    let read: (event: OrderEvent, state: OrderRoom)
+    do throws(JSONError) {
+      read = try RoomReport.read(stored.text, OrderEvent.self, OrderRoom.self)
+    } catch {
+      throw .corrupt("what room \(stored.room) reported at \(stored.sequence) cannot be read: \(error.reason)")
+    }
+    guard let state = read.state.order else { throw .corrupt("room \(stored.room) has reported an event of no order") }
+    (self.stored, event, self.state) = (stored, read.event, state)
   }
 }
 
 extension RecordTransaction {
-  fileprivate func project(_ report: StoredReport, of room: RoomID) throws {
-    let (event, state) = try read(report, of: room)
-    guard let whole = state.order else { throw StoreError.corrupt("room \(room) has reported an event of no order") }
-    var reported = try withoutErased(whole, in: room, isLast: RecordEventType(event) != nil)
+  /// Everything that an order without a table needs is read with one statement.
+  private func expectReads(of report: Report) throws {
+    let order = CollaborativeOrderRecord(room: report.stored.room, report.state)
+    try expect { records in
+      _ = try (records.collaborativeOrder(order.tenant, order.id), records.phones(in: order))
+      _ = try (records.hasGuests(in: order.room), records.sitting(of: order.room))
+      guard case .finalized = report.event else { return }
+      _ = try (records.paymentSettings(of: order.tenant), records.hasBill(order.id), records.contact(of: report.state))
+    }
+    if case .finalized = report.event { try expectOrders() } else { try expectEvents() }
+  }
+
+  fileprivate func project(_ report: Report) throws {
+    let (room, event, sequence) = (report.stored.room, report.event, report.stored.sequence)
+    try expectReads(of: report)
+    var reported = try withoutErased(report.state, in: room, isLast: RecordEventType(event) != nil)
     let first = CollaborativeOrderRecord(room: room, reported)
     let known = try collaborativeOrder(reported.tenant, first.id)
-    if !reported.isForMembers { try takeOverGuests(of: room, into: first) }
+    if !reported.isForMembers, try hasGuests(in: room) { try takeOverGuests(of: room, into: first) }
     var order = known ?? first
     let people = try people(of: reported, in: order)
     // Members whom an earlier version has erased were not noted.
@@ -52,12 +108,13 @@ extension RecordTransaction {
       try notify(.leftOut, of: order, to: hungry, at: order.updatedAt)
     }
     if case .created = event, !reported.isForMembers {
-      try publish(RecordEvent(.collaborativeOrderStarted, of: order, reported, at: report.sequence), toWebhooks: false)
+      try publish(RecordEvent(.collaborativeOrderStarted, of: order, reported, at: sequence), toWebhooks: false)
       try beginRound(order, reported)
     }
     if let type = RecordEventType(event) {
-      try publish(RecordEvent(type, of: order, reported, at: report.sequence))
+      try publish(RecordEvent(type, of: order, reported, at: sequence))
     }
+    try remove(report.stored)
   }
 
   /// - Returns: false if the kitchen waits until the guests have paid.
@@ -68,6 +125,10 @@ extension RecordTransaction {
     if try beginBill(of: order, state, at: now) { return false }
     try placeOrders(of: order, state, at: now)
     return true
+  }
+
+  private func hasGuests(in room: RoomID) throws -> Bool {
+    try !run("SELECT 1 FROM order_participants WHERE collaborative_order = $1 LIMIT 1", room).isEmpty
   }
 
   /// Guests who are customers were noted under the room's name, because the order had no record yet.
@@ -81,15 +142,6 @@ extension RecordTransaction {
       ON CONFLICT (collaborative_order, phone) DO NOTHING
       """, order.id, room, order.tenant)
     try run("DELETE FROM order_participants WHERE collaborative_order = $1 AND tenant || '' = $2", room, order.tenant)
-  }
-
-  private func read(_ report: StoredReport, of room: RoomID) throws(StoreError) -> (event: OrderEvent, state: OrderRoom)
-  {
-    do throws(JSONError) {
-      return try RoomReport.read(report.text, OrderEvent.self, OrderRoom.self)
-    } catch {
-      throw .corrupt("what room \(room) reported at \(report.sequence) cannot be read: \(error.reason)")
-    }
   }
 
   /// The customers among the participants: confirmed ones, and in open mode those who joined under a customer's id.

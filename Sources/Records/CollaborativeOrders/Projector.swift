@@ -1,87 +1,151 @@
+import Link
 package import Logging
 import Metrics
 package import RoomCore
+import Store
 import Synchronization
 
 /// Updates the records soon after rooms have reported changes.
 ///
-/// Any process may do it, and the others then find nothing left. The room's owner does it at once, whoever needs the
-/// result does it first, and all check regularly for reports that a stopped process has left.
+/// A room's node tells the node that owns the tenant's slot, which processes the reports of all waiting rooms in one
+/// transaction. If that news is lost, the room's node finds the report in the store and tells again. Whoever needs the result
+/// sooner processes the report itself.
 package final class Projector: Sendable {
+  /// Rooms with reports, in the order of their news.
+  private struct Queue {
+    var rooms: ArraySlice<RoomID> = []
+    var members: Set<RoomID> = []
+  }
+
+  /// What one look into the store remembers for the next.
+  private struct Look {
+    /// The last report that it has seen. Later ones are probably on their way.
+    var last = Int64.max
+    var tenants: [Int64: TenantID] = [:]
+  }
+
   private let directory: Directory
   private let logger: Logger
-  private let waiting = Mutex<Set<RoomID>>([])
-  private let bell: AsyncStream<Void>
-  private let ring: AsyncStream<Void>.Continuation
+  /// A tenant has an entry while a task works for it, or is about to.
+  private let waiting = Mutex<[TenantID: Queue]>([:])
+  private let (busy, markBusy) = AsyncStream<TenantID>.makeStream()
   private let projected = Counter(label: "stonepot_reports_projected_total")
   private let failures = Counter(label: "stonepot_reports_failed_total")
+  private let oldest = Gauge(label: "stonepot_oldest_report_age_seconds")
 
-  /// More are found by the next full check.
+  /// For each tenant. More are found by a later look.
   private static let mostWaiting = 10_000
-  private static let lookInterval = Duration.seconds(2)
-  private static let roomsPerLook = 100
+  private static let roomsAtOnce = 100
+  private static let lookInterval = Duration.seconds(1)
 
   package init(directory: Directory, logger: Logger) {
     self.directory = directory
     self.logger = logger
-    (bell, ring) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
   }
 
   /// A room has written a report. Called on the room's executor.
-  package func reported(_ room: RoomID) {
-    waiting.withLock { waiting in
-      if waiting.count < Self.mostWaiting { waiting.insert(room) }
-    }
-    ring.yield()
+  package func reported(_ room: RoomID, of tenant: TenantID?) {
+    if let tenant { directory.news.tell(TenantNews(tenant: tenant, topics: .reports, rooms: [room])) }
   }
 
   /// Processes a room's reports. The records are up to date when this returns.
-  package func project(_ room: RoomID) async throws {
-    while true {
-      let count = try await directory.project(room)
-      projected.increment(by: count)
-      if count < Directory.mostReportsAtOnce { return }
-    }
-  }
+  package func project(_ room: RoomID) async throws { projected.increment(by: try await directory.project(room)) }
 
   /// Runs until the task is cancelled.
   package func run(clock: some Clock<Duration>) async {
-    await withTaskGroup { group in
+    directory.news.listen(to: .reports) { [weak self] in self?.add($0.rooms, of: $0.tenant) }
+    await withDiscardingTaskGroup { group in
       group.addTask {
-        for await _ in self.bell { await self.projectWaiting() }
+        var last = Look()
+        await clock.repeatEvery(Self.lookInterval) { last = await self.look(after: last) }
       }
-      group.addTask {
-        await clock.repeatEvery(Self.lookInterval) { await self.lookAtAll() }
-      }
+      for await tenant in busy { group.addTask { await self.work(for: tenant) } }
     }
   }
 
-  private func projectWaiting() async {
-    while !Task.isCancelled, let room = waiting.withLock({ $0.popFirst() }) { await attempt(room) }
+  private func add(_ rooms: [RoomID], of tenant: TenantID) {
+    let isNew = waiting.withLock { waiting in
+      let isNew = waiting[tenant] == nil
+      var queue = waiting.removeValue(forKey: tenant) ?? Queue()
+      for room in rooms where queue.members.count < Self.mostWaiting && queue.members.insert(room).inserted {
+        queue.rooms.append(room)
+      }
+      waiting[tenant] = queue
+      return isNew
+    }
+    if isNew { markBusy.yield(tenant) }
   }
 
-  /// Reports that are found here were left behind or are being processed elsewhere. A report that cannot be processed
-  /// is skipped until the next check.
-  private func lookAtAll() async {
-    var after: Int64 = 0
+  private func work(for tenant: TenantID) async {
+    while !Task.isCancelled, let rooms = take(of: tenant) { await attempt(rooms, of: tenant) }
+  }
+
+  private func take(of tenant: TenantID) -> [RoomID]? {
+    waiting.withLock { waiting in
+      guard var queue = waiting.removeValue(forKey: tenant), !queue.rooms.isEmpty else { return nil }
+      let rooms = Array(queue.rooms.prefix(Self.roomsAtOnce))
+      queue.rooms.removeFirst(rooms.count)
+      queue.members.subtract(rooms)
+      waiting[tenant] = queue
+      return rooms
+    }
+  }
+
+  /// What fails here is found by a later look.
+  private func attempt(_ rooms: [RoomID], of tenant: TenantID) async {
     do {
-      while !Task.isCancelled {
-        let found = try await directory.reportingRooms(after: after, limit: Self.roomsPerLook)
-        for room in Set(found.map(\.room)) where !Task.isCancelled { await attempt(room) }
-        guard found.count == Self.roomsPerLook, let last = found.last else { return }
-        after = last.number
+      let (count, hasMore) = try await directory.project(rooms, of: tenant)
+      projected.increment(by: count)
+      if hasMore, count > 0 { add(rooms, of: tenant) }
+    } catch StoreError.unavailable(let reason) {
+      fail(rooms[0], reason)
+    } catch {
+      guard rooms.count > 1 else { return fail(rooms[0], "\(error)") }
+      // One report must not keep the others from the kitchen.
+      await attempt(Array(rooms.prefix(rooms.count / 2)), of: tenant)
+      await attempt(Array(rooms.dropFirst(rooms.count / 2)), of: tenant)
+    }
+  }
+
+  private func fail(_ room: RoomID, _ reason: String) {
+    failures.increment()
+    logger.warning("a report cannot be processed yet", metadata: ["room": "\(room)", "reason": "\(reason)"])
+  }
+
+  // MARK: Looking
+
+  /// Tells again of this node's rooms whose reports the previous look has seen already.
+  private func look(after previous: Look) async -> Look {
+    var look = Look(last: 0)
+    let now = directory.now()
+    var (rooms, first) = (Set<RoomID>(), now)
+    do {
+      var count = Directory.partSize
+      while count == Directory.partSize, !Task.isCancelled {
+        let found = try await directory.reportingRooms(after: look.last, limit: Directory.partSize)
+        (count, look.last) = (found.count, found.last?.number ?? look.last)
+        for report in found where directory.news.owns(report.room) && rooms.insert(report.room).inserted {
+          first = min(first, report.at)
+          guard report.number <= previous.last else { continue }
+          let known = previous.tenants[report.number]
+          look.tenants[report.number] = if let known { known } else { await tenant(of: report.room) }
+          reported(report.room, of: look.tenants[report.number])
+        }
       }
+      oldest.record(Double(now.millis - first.millis) / 1000)
+      return look
     } catch {
       logger.warning("reports of rooms cannot be read", metadata: ["reason": "\(error)"])
+      return Look()
     }
   }
 
-  private func attempt(_ room: RoomID) async {
+  private func tenant(of room: RoomID) async -> TenantID? {
     do {
-      try await project(room)
+      return try await directory.tenant(reportingIn: room)
     } catch {
-      failures.increment()
-      logger.warning("a report cannot be processed yet", metadata: ["room": "\(room)", "reason": "\(error)"])
+      fail(room, "\(error)")
+      return nil
     }
   }
 }

@@ -18,7 +18,7 @@ extension Directory {
   /// - Returns: the connection's id, which cannot be guessed.
   package func beginConnection(_ tenant: TenantID, orderState: String) async throws -> String {
     let (now, id, conversation) = (now(), Self.prefix + makeID(), makeID())
-    return try await store.writeRecords { records in
+    return try await write(tenant) { records in
       try records.insert(AssistantSession(id: conversation, tenant: tenant, orderState: orderState, at: now))
       try records.insert(AssistantSession(id: id, tenant: tenant, orderState: "\"\(conversation)\"", at: now))
       return id
@@ -30,7 +30,7 @@ extension Directory {
   /// - Returns: the conversation's id.
   /// - Throws: `session_not_found`.
   package func joinConversation(_ tenant: TenantID, _ id: String) async throws -> String {
-    try await store.writeRecords { records in
+    try await write(tenant) { records in
       let conversation = try records.requireSession(tenant, id).id
       try records.run("UPDATE assistant_sessions SET joins = joins + 1 WHERE id = $1", conversation)
       return conversation
@@ -57,7 +57,7 @@ extension Directory {
     // Updated often enough that the connection does not expire.
     let now = now()
     if connection.updatedAt < now.advanced(by: .seconds(-24 * 3600)) {
-      try await store.writeRecords { records in
+      try await write(tenant) { records in
         _ = try records.run("UPDATE assistant_sessions SET updated_at = $1 WHERE id = $2", now, id)
       }
     }
@@ -69,7 +69,7 @@ extension Directory {
   /// - Returns: the new conversation's id.
   package func renewConversation(_ tenant: TenantID, of connection: String, orderState: String) async throws -> String {
     let (now, id) = (now(), makeID())
-    return try await store.writeRecords { records in
+    return try await write(tenant) { records in
       _ = try records.requireStored(tenant, connection)
       try records.insert(AssistantSession(id: id, tenant: tenant, orderState: orderState, at: now))
       try records.run(
@@ -83,7 +83,7 @@ extension Directory {
   /// - Parameter id: ignored if it is not a connection's.
   /// - Throws: `session_not_found`.
   package func endConnection(_ tenant: TenantID, _ id: String) async throws {
-    try await store.writeRecords { records in
+    try await write(tenant) { records in
       let stored = try records.requireStored(tenant, id)
       guard Self.isConnection(id) else { return }
       try records.deleteSession(id)

@@ -40,7 +40,7 @@ extension Directory {
     _ tenant: TenantID, phone: PhoneNumber?, orderState: String
   ) async throws -> AssistantSession {
     let session = AssistantSession(id: makeID(), tenant: tenant, phone: phone, orderState: orderState, at: now())
-    return try await store.writeRecords { records in
+    return try await write(tenant) { records in
       try records.insert(session)
       return session
     }
@@ -74,7 +74,7 @@ extension Directory {
     _ tenant: TenantID, _ call: AnsweredCall?, in id: String,
     changing change: @escaping @Sendable (String, PhoneNumber?) throws -> (orderState: String, phone: PhoneNumber?)
   ) async throws -> AnsweredCall? {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       let session = try records.requireSession(tenant, id)
       if let call, let known = try records.answeredCall(call.id, in: session.id) { return known }
       let (orderState, phone) = try change(session.orderState, session.phone)

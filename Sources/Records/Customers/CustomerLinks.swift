@@ -91,7 +91,7 @@ extension Directory {
   ///
   /// - Throws: `customer_not_found`.
   package func revokeLinks(_ tenant: TenantID, _ phone: PhoneNumber, by staff: StaffMember? = nil) async throws {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       // A time that no link has, whatever this node's clock says.
       let millis = max(now.millis, try records.requireCustomer(tenant, phone).linksBeginAt.millis + 1)
       try records.run(

@@ -11,7 +11,7 @@ extension Directory {
     if condition: Precondition = .none
   ) async throws -> (customer: Customer, isNew: Bool) {
     try change.check()
-    return try await writeNow { records, now in
+    return try await writeNow(tenant) { records, now in
       try records.log(StaffAction(.customerChanged), by: staff, at: now)
       guard var customer = try records.customer(tenant, phone) else {
         guard let name = change.name else { throw RecordRejection(.invalidField, "name must be given") }

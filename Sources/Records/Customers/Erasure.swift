@@ -69,7 +69,7 @@ extension Directory {
       return (forms, try records.search(for: customer, forms, since: Timestamp(millis: 0)))
     }
     let since = now.advanced(by: .zero - Self.clockSkew)
-    try await store.writeRecords { records in
+    try await write(tenant) { records in
       let customer = try records.requireCustomer(tenant, phone)
       try condition.check(customer.version)
       var findings = try records.search(for: customer, [phone], since: since)

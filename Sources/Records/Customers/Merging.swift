@@ -16,7 +16,7 @@ extension Directory {
     // The slow search runs before the write transaction, which then only looks at newer records.
     let earlier = try await store.readRecords { try $0.traces(tenant, of: old, since: Timestamp(millis: 0)) }
     let since = now.advanced(by: .zero - Self.clockSkew)
-    return try await store.writeRecords { records in
+    return try await write(tenant) { records in
       let before = try records.requireCustomer(tenant, old)
       try condition.check(before.version)
       let other = try records.customer(tenant, new)

@@ -1,193 +1,176 @@
 import Link
 package import Logging
+import Metrics
 package import RoomCore
 import Synchronization
 
 /// Passes events on to the streams of this process, in order.
 ///
-/// One look into the store serves all streams. It happens only while there are any.
+/// It reads only the events of tenants that have streams here, once for all of a tenant's streams. It reads when it gets
+/// news, and until there is no more. News can be lost, so it also asks every second which of these tenants have some.
 package final class EventFeed: Sendable {
-  /// What a stream sends next.
-  package struct Batch: Sendable {
-    /// Empty after a pause.
-    package let events: [RecordEvent]
-    /// The number with which the next batch is requested.
-    package let end: Int64
-  }
-
-  fileprivate enum Wake: Sendable { case news, pause }
-
-  fileprivate enum Step {
-    case ready(Batch)
-    /// The next events are only in the store.
-    case behind
-    case wait(Latch<Wake>)
-    case over
-  }
-
-  fileprivate struct State {
-    var streams = 0
-    /// The last events of all tenants, complete between `start` and `end`.
-    var recent: [NumberedEvent] = []
-    var start: Int64 = 0
-    /// Nil until the first look.
-    var end: Int64?
-    var waiting: [TenantID: Latch<Wake>] = [:]
-    var isOver = false
-  }
-
-  private let directory: Directory
-  private let logger: Logger
-  private let state = Mutex(State())
-
-  private static let lookInterval = Duration.milliseconds(250)
-  private static let looksPerPause = 4
-  /// How long a stream without events waits for its next batch.
-  package static let pauseInterval = lookInterval * looksPerPause
-  private static let mostRecent = 1000
-  private static let mostAtOnce = 200
-
-  package init(directory: Directory, logger: Logger) {
-    self.directory = directory
-    self.logger = logger
-  }
-
-  // MARK: Streams
-
-  /// Counts a stream while `body` runs.
-  package func streaming<Result>(_ body: () async throws -> Result) async rethrows -> Result {
-    state.withLock { $0.streams += 1 }
-    defer { state.withLock { $0.streams -= 1 } }
-    return try await body()
-  }
-
   /// Where a stream begins.
-  package struct Beginning: Sendable, Equatable {
-    /// The number with which the first batch is requested.
-    package let number: Int64
+  package struct Beginning: Sendable {
+    let tenant: TenantID
+    let mark: EventMark
+    fileprivate let last: EventMark
     /// The id from which the client can continue if the stream breaks before its first event. Nil: the one it has.
     package let event: String?
     /// Whether events are missing between the client's last one and the first of this stream.
     package let hasGap: Bool
+    package let history: String
   }
 
-  /// The id before the first event of all.
-  private static let beforeAll = "0"
+  private struct State {
+    var tails: [TenantID: EventTail] = [:]
+    var history: String
+    var isOver = false
+    /// The number of looks in a row that have failed.
+    var failures = 0
+    /// When the store has last answered, or nothing was asked.
+    var answeredAt: Timestamp
+    /// The greatest lag in each of the last seconds, in milliseconds.
+    var lags = [Int64](repeating: 0, count: 10)
+  }
+
+  let directory: Directory
+  private let logger: Logger
+  private let state: Mutex<State>
+  /// A tail is in here once at most.
+  private let (stale, markStale) = AsyncStream<EventTail>.makeStream()
+  private let lag = Gauge(label: "stonepot_event_stream_lag_seconds")
+
+  /// How long a stream without events waits for its next batch.
+  package static let pauseInterval = Duration.seconds(1)
+  /// The time between two reads for a tenant, in which its events gather.
+  private static let readingPause = Duration.milliseconds(25)
+  static let mostAtOnce = 200
+  /// A stream that stays open must not be silent because the store is gone.
+  private static let mostFailures = 2
+
+  /// - Parameter history: the store's.
+  package init(directory: Directory, history: String, logger: Logger) {
+    self.directory = directory
+    self.logger = logger
+    state = Mutex(State(history: history, answeredAt: directory.now()))
+    directory.news.listen(to: .events) { [weak self] in self?.wake($0.tenant) }
+  }
+
+  // MARK: Streams
 
   /// - Parameter event: the last event that the client has; nil: only later ones are sent.
-  package func begin(after event: String?) async throws -> Beginning {
-    if event == Self.beforeAll, try await directory.hasAllEvents() {
-      return Beginning(number: 0, event: nil, hasGap: false)
-    }
-    if let event, let number = try await directory.number(ofEvent: event) {
-      return Beginning(number: number, event: nil, hasGap: false)
-    }
-    let last = try await directory.lastEvent()
-    return Beginning(number: last?.number ?? 0, event: last?.id ?? Self.beforeAll, hasGap: event != nil)
+  package func begin(_ tenant: TenantID, after event: String?) async throws -> Beginning {
+    let history = state.withLock { $0.history }
+    let (last, resumed) = try await directory.marks(of: tenant, after: event)
+    return Beginning(
+      tenant: tenant, mark: resumed ?? last, last: last, event: resumed == nil ? last.id : nil,
+      hasGap: event != nil && resumed == nil, history: history)
   }
 
-  /// Waits for a tenant's next events.
-  ///
-  /// - Returns: nil if the stream must end, because the process stops.
-  package func next(of tenant: TenantID, after number: Int64) async throws -> Batch? {
-    var isPause = false
-    while true {
-      switch state.withLock({ $0.step(tenant, number, isPause: isPause) }) {
-      case .over: return nil
-      case .ready(let batch): return batch
-      case .behind:
-        let (found, end) = try await directory.events(of: tenant, after: number, limit: Self.mostAtOnce)
-        return Batch(events: found.map(\.event), end: end)
-      case .wait(let latch):
-        guard let wake = await latch.wait() else { return nil }
-        isPause = wake == .pause
+  /// Gives `body` the events after the beginning.
+  package func following<Result>(
+    _ beginning: Beginning, _ body: (EventStream) async throws -> Result
+  ) async rethrows -> Result {
+    let tenant = beginning.tenant
+    let tail = state.withLock { state in
+      let ending: EventTail.Ending? = state.history != beginning.history ? .gap : state.isOver ? .stop : nil
+      guard ending == nil else { return EventTail(of: tenant, at: beginning.last, ending: ending) }
+      let tail = state.tails[tenant] ?? EventTail(of: tenant, at: beginning.last)
+      state.tails[tenant] = tail
+      // There may have been news since the beginning was read.
+      if tail.join() { markStale.yield(tail) }
+      return tail
+    }
+    defer {
+      state.withLock { state in
+        if tail.leave(), state.tails[tenant] === tail { state.tails[tenant] = nil }
       }
     }
+    return try await body(EventStream(beginning, tail, directory))
   }
 
-  /// Makes all streams check whether their clients still have access.
-  private func pause() { wakeAll(.pause) }
-
-  /// Ends all streams.
-  package func finish() {
-    wakeAll(.news) { $0.isOver = true }
+  package func following<Result>(
+    _ tenant: TenantID, after event: String?, _ body: (EventStream) async throws -> Result
+  ) async throws -> Result {
+    try await following(try await begin(tenant, after: event), body)
   }
 
-  private func wakeAll(_ wake: Wake, _ change: (inout State) -> Void = { _ in }) {
-    let waiting = state.withLock { state in
+  /// Ends all streams, because the process stops.
+  package func finish() { endAll(.stop) { $0.isOver = true } }
+
+  /// Ends all streams with a gap, because the store has lost commits.
+  package func beginAnew(in history: String) { endAll(.gap) { $0.history = history } }
+
+  private func endAll(_ ending: EventTail.Ending, _ change: (inout State) -> Void = { _ in }) {
+    let tails = state.withLock { state in
       change(&state)
-      defer { state.waiting = [:] }
-      return state.waiting
+      defer { state.tails = [:] }
+      return state.tails
     }
-    for latch in waiting.values { latch.open(wake) }
+    for tail in tails.values { tail.end(ending) }
   }
 
-  // MARK: Looking
+  // MARK: Reading
 
   /// Runs until the task is cancelled.
   package func run(clock: some Clock<Duration>) async {
-    var looks = 0
-    await clock.repeatEvery(Self.lookInterval) {
-      looks += 1
-      await look()
-      if looks.isMultiple(of: Self.looksPerPause) { pause() }
+    await withDiscardingTaskGroup { group in
+      group.addTask { await clock.repeatEvery(Self.pauseInterval) { self.pause() } }
+      group.addTask { await clock.repeatEvery(Self.pauseInterval) { await self.look() } }
+      for await tail in stale { group.addTask { await self.read(tail, clock) } }
     }
     finish()
   }
 
-  package func look() async {
-    let (isNeeded, end) = state.withLock { ($0.streams > 0, $0.end) }
-    guard isNeeded else {
-      return state.withLock { state in
-        state.recent = []
-        state.end = nil
+  private func wake(_ tenant: TenantID) {
+    if let tail = state.withLock({ $0.tails[tenant] }), tail.hearNews() { markStale.yield(tail) }
+  }
+
+  private func read(_ tail: EventTail, _ clock: some Clock<Duration>) async {
+    while let last = tail.nextRead() {
+      do {
+        guard let events = try await directory.events(of: tail.tenant, after: last, limit: Self.mostAtOnce) else {
+          state.withLock { if $0.tails[tail.tenant] === tail { $0.tails[tail.tenant] = nil } }
+          return tail.end(.gap)
+        }
+        let isDone = events.count < Self.mostAtOnce
+        tail.add(events, hasMore: !isDone)
+        if let oldest = events.compactMap(\.event?.at).min() {
+          let millis = directory.now().millis - oldest.millis
+          state.withLock { $0.lags[0] = max($0.lags[0], millis) }
+        }
+        if isDone, !events.isEmpty { try await clock.sleep(for: Self.readingPause) }
+      } catch {
+        // The next look finds the events, or that the store is gone.
+        logger.debug("events cannot be read now", metadata: ["reason": "\(error)"])
       }
     }
+  }
+
+  /// Finds events of which no news has come.
+  func look() async {
+    let marks = state.withLock { $0.tails }.values.map { (tenant: $0.tenant, last: $0.last) }
     do {
-      guard let end else {
-        let last = try await directory.lastEvent()?.number ?? 0
-        return wakeAll(.news) { state in (state.start, state.end) = (last, last) }
-      }
-      let found = try await directory.events(after: end, limit: Self.mostAtOnce)
-      guard found.end < end else { return add(found.events, until: found.end) }
-      // The store has lost commits. Its next events get the same numbers again.
-      wakeAll(.news) { state in
-        state.recent = []
-        (state.start, state.end) = (found.end, found.end)
-      }
+      for tenant in try await directory.tenantsWithNews(since: marks) { wake(tenant) }
+      state.withLock { ($0.failures, $0.answeredAt) = (0, directory.now()) }
     } catch {
       logger.warning("events cannot be read now", metadata: ["reason": "\(error)"])
+      let failures = state.withLock { state in
+        state.failures += 1
+        return state.failures
+      }
+      if failures >= Self.mostFailures { endAll(.stop) }
     }
   }
 
-  private func add(_ events: [NumberedEvent], until end: Int64) {
-    let oldest = directory.now().advanced(by: .seconds(-60))
-    let latches = state.withLock { state in
-      state.recent += events
-      state.end = end
-      // Older ones are read from the store, where data of erased customers is removed.
-      let old = state.recent.prefix { $0.event.at < oldest }.count
-      let dropped = state.recent.prefix(max(old, state.recent.count - Self.mostRecent))
-      state.start = dropped.last?.number ?? state.start
-      state.recent.removeFirst(dropped.count)
-      return Set(events.map(\.event.tenant)).compactMap { state.waiting.removeValue(forKey: $0) }
+  /// Makes all streams check whether their clients still have access.
+  private func pause() {
+    let (tails, millis) = state.withLock { state in
+      let silence = directory.now().millis - state.answeredAt.millis - Self.pauseInterval.clampedMillis
+      defer { state.lags = [0] + state.lags.dropLast() }
+      return (state.tails, state.lags.reduce(max(0, silence), max))
     }
-    for latch in latches { latch.open(.news) }
-  }
-}
-
-extension EventFeed.State {
-  fileprivate mutating func step(_ tenant: TenantID, _ number: Int64, isPause: Bool) -> EventFeed.Step {
-    if isOver { return .over }
-    if let end, number < end {
-      guard number >= start else { return .behind }
-      let events = recent.filter { $0.number > number && $0.event.tenant == tenant }.map(\.event)
-      if isPause || !events.isEmpty { return .ready(EventFeed.Batch(events: events, end: end)) }
-    } else if isPause {
-      return .ready(EventFeed.Batch(events: [], end: number))
-    }
-    let latch = waiting[tenant] ?? Latch<EventFeed.Wake>()
-    waiting[tenant] = latch
-    return .wait(latch)
+    lag.record(Double(millis) / 1000)
+    for tail in tails.values { tail.pause() }
   }
 }

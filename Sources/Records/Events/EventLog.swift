@@ -1,111 +1,177 @@
+import Link
 import RoomCore
 import Store
 
-/// An event with its place among those of all tenants. Later events have higher numbers.
-package struct NumberedEvent: Equatable, Sendable {
-  package let number: Int64
-  package let event: RecordEvent
+/// A place in a tenant's events. The id shows whether the store still has the same event there.
+struct EventMark: Equatable, Sendable {
+  let position: Int64
+  let id: String
+
+  /// Before the first event. Clients can send its id, too.
+  static let start = EventMark(position: 0, id: "0")
+}
+
+struct LoggedEvent: Equatable, Sendable {
+  let mark: EventMark
+  /// Nil for a type of a later version, and for what is left of an old event.
+  let event: RecordEvent?
 }
 
 /// The events of the last day, for streams.
 ///
-/// A transaction adds its event without a number, so that transactions do not wait for each other. Events get their
-/// numbers when a stream reads them. So no event can appear before one that was already sent.
-extension Directory {
-  /// The events after a number, in order, and the number up to which the list is complete.
+/// An event gets its position in its tenant's turn, so none can appear before one that was already sent. An event that a
+/// released program has written gets one when a stream finds it.
+extension RecordTransaction {
+  func append(_ event: RecordEvent) throws {
+    try run(
+      """
+      INSERT INTO events (id, tenant, type, at, data, position) VALUES ($1, $2, $3, $4, $5, $6)
+      ON CONFLICT (id) DO NOTHING
+      """, event.id, event.tenant, event.type.rawValue, event.at, event.data,
+      turn?.tenant == event.tenant ? try turn?.takePosition() : nil)
+    tell(.events)
+  }
+
+  func lastEvent(of tenant: TenantID, before position: Int64 = .max) throws -> EventMark {
+    try run(
+      "SELECT position, id FROM events WHERE tenant = $1 AND position < $2 ORDER BY position DESC LIMIT 1", tenant,
+      position
+    ).first.map { try EventMark(position: $0["position"], id: $0["id"]) } ?? .start
+  }
+
+  /// Where a client continues that has this event.
   ///
-  /// - Parameter tenant: nil for all tenants.
-  func events(
-    of tenant: TenantID? = nil, after number: Int64, limit: Int
-  ) async throws -> (events: [NumberedEvent], end: Int64) {
-    try await numberEvents()
-    return try await store.readRecords { records in
-      let end = try records.first(Int64.self, EventQueries.lastNumber) ?? 0
-      let rows =
-        if let tenant {
-          try records.run(EventQueries.ofTenant, number, limit, tenant)
-        } else {
-          try records.run(EventQueries.ofAll, number, limit)
+  /// - Returns: nil if events after it may be missing.
+  fileprivate func mark(after id: String, of tenant: TenantID) throws -> EventMark? {
+    if id == EventMark.start.id {
+      let first = try run(
+        "SELECT position, type FROM events WHERE tenant = $1 AND position > 0 ORDER BY position LIMIT 1", tenant)
+      return try first.allSatisfy { try $0["position"] == 1 && $0["type"] != EventQueries.noType } ? .start : nil
+    }
+    guard let row = try run("SELECT tenant, position, number FROM events WHERE id = $1", id).first else { return nil }
+    // A released gateway has read it. Its order may have been another, and it began streams with any tenant's last event.
+    if let number = try row["number"] as Int64? {
+      let unseen = try first(
+        Int64.self,
+        """
+        SELECT position FROM events WHERE tenant = $1 AND position > 0 AND coalesce(number, $2 + 1) > $2
+        ORDER BY position LIMIT 1
+        """, tenant, number)
+      return try lastEvent(of: tenant, before: unseen ?? .max)
+    }
+    guard try row["tenant"] == tenant, let position = try row["position"] as Int64? else { return nil }
+    return EventMark(position: position, id: id)
+  }
+}
+
+extension Directory {
+  /// A tenant's events after a mark, in order.
+  ///
+  /// - Returns: nil if the store no longer has the mark's event, because it was deleted or its commit was lost.
+  func events(of tenant: TenantID, after mark: EventMark, limit: Int) async throws -> [LoggedEvent]? {
+    let isFirst = mark == .start
+    let rows = try await store.readWithOneStatement { records in
+      try records.run(EventQueries.from, tenant, mark.position, isFirst ? limit : limit + 1)
+    }
+    let events = try rows.map { row in
+      let mark = try EventMark(position: row["position"], id: row["id"])
+      let event = try RecordEventType(rawValue: row["type"]).map { type in
+        try RecordEvent(stored: mark.id, type, tenant: tenant, at: row["at"], data: row["data"])
+      }
+      return LoggedEvent(mark: mark, event: event)
+    }
+    if isFirst { return events }
+    return events.first?.mark == mark ? Array(events.dropFirst()) : nil
+  }
+
+  /// A tenant's last event, and where a client continues that has the given one: nil if that is not possible.
+  func marks(of tenant: TenantID, after id: String?) async throws -> (last: EventMark, resumed: EventMark?) {
+    guard let id else { return (try await store.readWithOneStatement { try $0.lastEvent(of: tenant) }, nil) }
+    return try await store.readRecords { try ($0.lastEvent(of: tenant), $0.mark(after: id, of: tenant)) }
+  }
+
+  /// Those of these tenants whose last event is another one, after giving a position to events that have none.
+  func tenantsWithNews(since marks: [(tenant: TenantID, last: EventMark)]) async throws -> [TenantID] {
+    var found: [TenantID] = []
+    for start in stride(from: 0, to: marks.count, by: EventQueries.tenantsAtOnce) {
+      let rows = try await store.readWithOneStatement { records in
+        let some = marks[start...].prefix(EventQueries.tenantsAtOnce).flatMap { [$0.tenant.value, $0.last.id] }
+        let rest = repeatElement(EventMark.start.id, count: EventQueries.tenantsAtOnce - some.count / 2)
+        return try records.run(EventQueries.withNews, with: some + rest.flatMap { ["", $0] })
+      }
+      for row in rows {
+        let tenant: TenantID = try row["tenant"]
+        if try row["without_position"] as String? != nil { try await positionEvents(of: tenant) }
+        found.append(tenant)
+      }
+    }
+    return found
+  }
+
+  private func positionEvents(of tenant: TenantID) async throws {
+    var count = Self.partSize
+    while count == Self.partSize {
+      count = try await write(tenant) { records in
+        let ids = try records.values(String.self, EventQueries.withoutPosition, tenant, Self.partSize)
+        for id in ids {
+          try records.run("UPDATE events SET position = $2 WHERE id = $1", id, try records.turn?.takePosition())
+          records.tell(.events)
         }
-      let events = try rows.compactMap { try NumberedEvent($0) }
-      return (events, rows.count == limit ? try rows.last.map { try $0["number"] as Int64 } ?? end : end)
+        return ids.count
+      }
     }
   }
 
-  /// - Returns: nil if there is none.
-  func lastEvent() async throws -> (number: Int64, id: String)? {
-    try await numberEvents()
-    return try await store.readRecords { records in
-      try records.run("SELECT number, id FROM events WHERE number IS NOT NULL ORDER BY number DESC LIMIT 1").first
-        .map { try ($0["number"], $0["id"]) }
-    }
-  }
-
-  /// Whether no event has been deleted yet.
-  func hasAllEvents() async throws -> Bool {
-    try await store.readRecords { records in
-      try records.first(Int64.self, "SELECT number FROM events WHERE number IS NOT NULL ORDER BY number LIMIT 1") ?? 1
-        == 1
-    }
-  }
-
-  /// - Returns: nil if the event is unknown or was deleted.
-  func number(ofEvent id: String) async throws -> Int64? {
-    try await store.readRecords { try $0.first(Int64.self, "SELECT number FROM events WHERE id = $1", id) }
-  }
-
-  /// Events that have waited for a stream are numbered in parts, so that others need not wait.
-  private func numberEvents() async throws {
-    while try await store.readRecords({ records in
-      try !records.run("SELECT id FROM events WHERE number IS NULL LIMIT 1").isEmpty
-    }) {
-      _ = try await store.writeRecords { try $0.run(EventQueries.numbering) }
-    }
-  }
-
-  /// Deletes old events, but never the last one, after which the next is numbered.
+  /// Deletes old events. Of a tenant's last one the id and the position stay, so that streams can continue after it.
   ///
   /// - Returns: the number of deleted events, at most `count`.
   package func deleteEvents(
     olderThan age: Duration = .seconds(24 * 3600), atMost count: Int = 200
   ) async throws -> Int {
     let limit = now().advanced(by: .zero - age)
-    return try await store.writeRecords { records in
-      try records.run(
-        """
-        DELETE FROM events WHERE id IN (
-          SELECT id FROM events
-          WHERE at < $1 AND (number IS NULL OR number < (\(EventQueries.lastNumber))) ORDER BY at LIMIT $2)
-        RETURNING id
-        """, limit, count
-      ).count
-    }
+    let deleted = try await store.writeWithOneStatement { try $0.run(EventQueries.deleteOld, limit, count).count }
+    guard deleted < count else { return deleted }
+    let emptied = try await store.writeWithOneStatement { try $0.run(EventQueries.emptyOld, limit, count - deleted) }
+    return deleted + emptied.count
   }
 }
 
 enum EventQueries {
-  private static let select = "SELECT \(RecordEvent.table.columns), number FROM events"
+  static let noType = ""
+  static let tenantsAtOnce = 50
 
-  static let ofAll = "\(select) WHERE number > $1 ORDER BY number LIMIT $2"
-  static let ofTenant = "\(select) WHERE tenant = $3 AND number > $1 ORDER BY number LIMIT $2"
-
-  /// The index only serves a query that has its condition.
-  static let lastNumber = "SELECT max(number) FROM events WHERE number IS NOT NULL"
-
-  static let numbering = """
-    UPDATE events SET number = new.number
-    FROM (
-      SELECT id AS event,
-        row_number() OVER (ORDER BY at, id) + coalesce((\(lastNumber)), 0) AS number
-      FROM events WHERE number IS NULL ORDER BY at, id LIMIT 1000) AS new
-    WHERE events.id = new.event
+  /// Begins with the event at the position, without its data.
+  static let from = """
+    SELECT position, id, type, at, CASE WHEN position = $2 THEN '' ELSE data END AS data FROM events
+    WHERE tenant = $1 AND position >= $2 ORDER BY position LIMIT $3
     """
-}
 
-extension NumberedEvent {
-  /// - Returns: nil for a type of a later version.
-  fileprivate init?(_ row: RecordRow) throws {
-    guard RecordEventType(rawValue: try row["type"]) != nil else { return nil }
-    try self.init(number: row["number"], event: RecordEvent(row: row))
-  }
+  static let withoutPosition = """
+    SELECT id FROM events WHERE tenant = $1 AND position IS NULL ORDER BY number IS NULL, number, at, id LIMIT $2
+    """
+
+  /// The last event's id is compared, and not its position, which a store that has lost commits gives again.
+  static let withNews = """
+    WITH known (tenant, id) AS (VALUES \((0..<tenantsAtOnce).map { "($\(2 * $0 + 1), $\(2 * $0 + 2))" }.joined(separator: ", ")))
+    SELECT tenant, \(oneWithoutPosition) AS without_position FROM known
+    WHERE \(oneWithoutPosition) IS NOT NULL OR id <> coalesce((
+      SELECT id FROM events WHERE tenant = known.tenant AND position > 0 ORDER BY position DESC LIMIT 1), '0')
+    """
+
+  private static let oneWithoutPosition =
+    "(SELECT id FROM events WHERE tenant = known.tenant AND position IS NULL LIMIT 1)"
+
+  static let deleteOld = """
+    DELETE FROM events WHERE id IN (
+      SELECT id FROM events AS old WHERE at < $1
+        AND (position IS NULL OR position < (SELECT max(position) FROM events WHERE tenant = old.tenant))
+      ORDER BY at LIMIT $2)
+    RETURNING id
+    """
+
+  static let emptyOld = """
+    UPDATE events SET type = '\(noType)', data = '{}'
+    WHERE id IN (SELECT id FROM events WHERE at < $1 AND type <> '\(noType)' ORDER BY at LIMIT $2)
+    RETURNING id
+    """
 }

@@ -1,3 +1,4 @@
+import Link
 package import RoomCore
 package import Store
 
@@ -52,25 +53,9 @@ package struct RecordEvent: Equatable, Sendable {
   }
 }
 
-extension RecordEvent: StoredRecord {
-  enum Column: Int, TableColumn {
-    case id, tenant, type, at, data
-  }
-
-  static let table = Table<Column>("events", key: [.id])
-
-  func value(of column: Column) -> any ColumnValue {
-    switch column {
-    case .id: id
-    case .tenant: tenant
-    case .type: type
-    case .at: at
-    case .data: data
-    }
-  }
-
-  init(_ row: Row<Column>) throws {
-    (id, tenant, type, at, data) = try (row[.id], row[.tenant], row[.type], row[.at], row[.data])
+extension RecordEvent {
+  init(stored id: String, _ type: RecordEventType, tenant: TenantID, at: Timestamp, data: String) {
+    (self.id, self.tenant, self.type, self.at, self.data) = (id, tenant, type, at, data)
   }
 }
 
@@ -78,7 +63,7 @@ extension RecordTransaction {
   /// Adds an event for the tenant's streams, and for each webhook that subscribes to it. Call this in the transaction
   /// that causes the event, so that it is sent if and only if that transaction commits. An event is added once.
   package func publish(_ event: RecordEvent, toWebhooks: Bool = true) throws {
-    try insert(event, onConflict: .ignore)
+    try append(event)
     if toWebhooks { try deliver(event) }
   }
 
@@ -95,6 +80,7 @@ extension RecordTransaction {
         status: .waiting,
         nextAttemptAt: event.at, attemptCount: 0, attempts: [])
       try insert(delivery, onConflict: .ignore)
+      tell(.deliveries)
     }
   }
 }

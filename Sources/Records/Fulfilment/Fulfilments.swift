@@ -40,7 +40,7 @@ extension CollaborativeOrders {
     // Erasing and deleting a contact go by the record of its order.
     try await update(room)
     let listed = try await directory.menuIfAny(tenant)?.charges(of: type) ?? Charges()
-    let command = try await directory.writeNow { records, now in
+    let command = try await directory.writeNow(tenant) { records, now in
       let schedule = Schedule(try records.settings(of: tenant))
       try schedule.service.requireOffers(type)
       if let wanted = change.wantedAt, wanted != state.fulfilment?.wantedAt {
@@ -69,7 +69,7 @@ extension CollaborativeOrders {
   func areaCommand(for admission: OrderAdmission, _ listed: Charge, in currency: Currency) async throws -> OrderCommand?
   {
     let (order, initiator) = (admission.order, admission.initiator)
-    return try await directory.writeNow { records, now in
+    return try await directory.writeNow(order.tenant) { records, now in
       let service = try records.settings(of: order.tenant).service
       guard let customer = try records.customer(order.tenant, initiator.phone),
         let area = service.area(of: customer.deliveryAddress)
@@ -108,7 +108,7 @@ extension Directory {
   package func holdTime(in room: RoomID, _ state: CollaborativeOrder, by host: ParticipantID) async throws -> Timestamp
   {
     try state.requireRunning(hostedBy: host)
-    return try await writeNow { records, now in
+    return try await writeNow(state.tenant) { records, now in
       let fulfilment = try records.fulfilment(in: room, state)
       let booking = Booking(
         order: CollaborativeOrderRecord(room: room, state).id, tenant: state.tenant, type: fulfilment.type,

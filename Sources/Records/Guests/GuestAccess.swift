@@ -42,7 +42,7 @@ package struct GuestAccess: Sendable {
       throw RecordRejection(.noGuests, "only the restaurant and its customers may start an order")
     }
     let entry = directory.beginOrder(tenant, key: key)
-    return (entry, try await directory.invite(tenant, to: entry.room))
+    return (entry, try await directory.invite(toNew: entry))
   }
 
   /// Lets in somebody with an invitation's code.

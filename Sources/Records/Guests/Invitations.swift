@@ -36,7 +36,7 @@ extension Directory {
     _ tenant: TenantID, to room: RoomID, _ terms: Invitation.Terms = .none, atMost most: Int = Invitation.maxOfHost
   ) async throws -> Invitation {
     let invitation = try make(tenant, .order(room), terms)
-    try await store.writeRecords { records in
+    try await write(tenant) { records in
       let made = try records.run(
         "SELECT id FROM invitations WHERE session_id = $1 AND table_name IS NULL LIMIT $2", room, most)
       guard made.count < most else {
@@ -48,6 +48,13 @@ extension Directory {
     return invitation
   }
 
+  /// The first invitation to a room that nobody knows yet. It need not wait for the tenant's turn.
+  func invite(toNew entry: Entry) async throws -> Invitation {
+    let invitation = try make(entry.tenant, .order(entry.room), .none)
+    try await store.writeWithOneStatement { try $0.insert(InvitationRow(invitation: invitation, room: entry.room)) }
+    return invitation
+  }
+
   /// The invitation at a table, which stays the same.
   package func inviteToTable(_ tenant: TenantID, _ table: String) async throws -> (invitation: Invitation, isNew: Bool)
   {
@@ -55,7 +62,7 @@ extension Directory {
       throw RecordRejection(.invalidField, "a table's name has 1 to 64 bytes without control characters")
     }
     let new = try make(tenant, .table(table), .none)
-    return try await store.writeRecords { records in
+    return try await write(tenant) { records in
       if let known = try records.code(tenant, atTable: table)?.invitation { return (known, false) }
       try records.insert(InvitationRow(invitation: new))
       return (new, true)
@@ -70,7 +77,7 @@ extension Directory {
     _ tenant: TenantID, ofTable table: String, by staff: StaffMember? = nil
   ) async throws -> Invitation {
     let new = try make(tenant, .table(table), .none)
-    try await store.writeRecords { records in
+    try await write(tenant) { records in
       try records.withdraw(try records.requireInvitation(tenant, atTable: table), at: new.createdAt)
       try records.insert(InvitationRow(invitation: new))
       try records.log(StaffAction(.tableCodeReplaced, table, table), by: staff, at: new.createdAt)
@@ -82,7 +89,7 @@ extension Directory {
   ///
   /// - Throws: `invitation_not_found` if the table has no code.
   package func clearTable(_ tenant: TenantID, _ table: String, by staff: StaffMember? = nil) async throws {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       _ = try records.requireInvitation(tenant, atTable: table)
       try records.clear(tenant, table: table, at: now)
       try records.log(StaffAction(.tableCleared, table), by: staff, at: now)
@@ -118,7 +125,7 @@ extension Directory {
   package func withdraw(
     _ tenant: TenantID, _ id: String, at place: Invitation.Place? = nil, by staff: StaffMember? = nil
   ) async throws -> Invitation {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       let found = try records.invitations("id = $1", id).first?.invitation
       guard var invitation = found, invitation.tenant == tenant, place == nil || invitation.place == place else {
         throw RecordRejection(.invitationNotFound, "there is no such invitation")
@@ -136,7 +143,7 @@ extension Directory {
   /// - Throws: `invitation_not_found`, `invitation_ended`.
   package func invitation(withCode code: String) async throws -> (invitation: Invitation, room: RoomID?) {
     let now = now()
-    return try await store.readRecords { records in
+    return try await store.readWithOneStatement { records in
       guard let found = try records.invitations("code = $1", code).first else {
         throw RecordRejection(.invitationNotFound, "there is no such invitation: ask for a new link")
       }
@@ -152,7 +159,7 @@ extension Directory {
   package func enter(_ room: RoomID, by invitation: Invitation, key: String) async throws -> Entry {
     let (now, entry) = (now(), Entry(tenant: invitation.tenant, room: room, key: key))
     guard let most = invitation.mostGuests.map({ min($0, Invitation.maxCounted) }) else { return entry }
-    try await store.writeRecords { records in
+    try await write(invitation.tenant) { records in
       let guests = try records.values(
         ParticipantID.self, "SELECT participant FROM invitation_guests WHERE invitation = $1", invitation.id)
       if guests.contains(entry.participant) { return }
@@ -188,7 +195,7 @@ extension Directory {
 
   /// Remembers that a guest is a customer, so that the order is among the customer's own.
   package func note(_ entry: Entry, is phone: PhoneNumber) async throws {
-    try await writeNow { records, now in
+    try await writeNow(entry.tenant) { records, now in
       let name = try records.requireCustomer(entry.tenant, phone).name
       let known = KnownParticipant(
         order: entry.room.name, tenant: entry.tenant, phone: phone, id: entry.participant, name: name, joinedAt: now)

@@ -41,7 +41,7 @@ package struct Visits: Sendable {
   package func saveCircle(_ entry: Entry, name: String) async throws -> Visit {
     try TextRule.name.require(name, "name")
     _ = try await visit(entry)
-    return try await directory.writeNow { records, now in
+    return try await directory.writeNow(entry.tenant) { records, now in
       var visit = try records.requireVisit(entry, at: now)
       visit.circle.name = name
       visit.circle.leavers.removeAll { $0 == entry.participant }
@@ -55,7 +55,7 @@ package struct Visits: Sendable {
   ///
   /// - Throws: `order_not_found`.
   package func leaveCircle(_ entry: Entry) async throws {
-    try await directory.writeNow { records, now in
+    try await directory.writeNow(entry.tenant) { records, now in
       var visit = try records.requireVisit(entry, at: now)
       guard visit.isMember else { return }
       visit.circle.leavers.append(entry.participant)
@@ -105,7 +105,7 @@ package struct Visits: Sendable {
   private func start(
     _ invitation: Invitation, in room: RoomID, by entry: Entry, replacing last: String?
   ) async throws -> Invitation {
-    try await directory.writeNow { records, now in
+    try await directory.writeNow(entry.tenant) { records, now in
       var visit = try records.requireVisit(entry, at: now)
       if let faster = visit.running, faster.id != last { return faster }
       try records.use(.orders(ofGuestCircle: visit.circle.order), at: now)

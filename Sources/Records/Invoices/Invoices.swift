@@ -23,7 +23,7 @@ extension Directory {
   /// - Throws: `order_not_found`, or `invalid_transition` if it was cancelled without an invoice.
   package func issueInvoice(_ tenant: TenantID, for id: String, by staff: StaffMember? = nil) async throws -> [Invoice]
   {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       let order = try records.requireOrder(tenant, id)
       if let new = try records.reconcileInvoices(of: order, issuing: true, at: now) {
         try records.log(StaffAction(.invoiceIssued, order.id, new.number.text), by: staff, at: now)

@@ -13,6 +13,12 @@ extension RecordTransaction {
   @discardableResult
   func reconcileInvoices(of order: PlacedOrder, issuing: Bool, at now: Timestamp) throws -> Invoice? {
     let (tenant, subject) = (order.tenant, order.invoiceSubject)
+    if issuing {
+      try expect { records in
+        _ = try (records.ordersInvoiced(with: order), records.salesEntries(of: subject))
+        _ = try (records.settings(of: tenant), records.name(ofTenant: tenant))
+      }
+    }
     let earlier = try invoices(tenant, of: subject)
     guard issuing || !earlier.isEmpty else { return nil }
     let orders = try ordersInvoiced(with: order)
@@ -71,10 +77,14 @@ extension RecordTransaction {
   /// What is left of the orders that share an invoice, after all that was taken off their bill.
   func sold(_ orders: [PlacedOrder]) throws -> [SoldCart] {
     guard let first = orders.first else { return [] }
-    let entries = try run("SELECT kind, amount FROM ledger WHERE bill = $1 AND account = 'sales'", first.invoiceSubject)
-      .map { try (kind: $0["kind"] as LedgerEntry.Kind, amount: $0["amount"] as Money) }
+    let entries = try salesEntries(of: first.invoiceSubject)
     let isReduced = entries.contains { $0.kind != .due }
     return SoldCart.all(of: orders, earned: isReduced ? entries.reduce(Money.zero) { $0 - $1.amount } : nil)
+  }
+
+  private func salesEntries(of bill: String) throws -> [(kind: LedgerEntry.Kind, amount: Money)] {
+    try run("SELECT kind, amount FROM ledger WHERE bill = $1 AND account = 'sales'", bill)
+      .map { try ($0["kind"], $0["amount"]) }
   }
 
   /// Replaces a customer's number in the names of dishes, the only place where an invoice can have it.

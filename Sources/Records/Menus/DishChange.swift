@@ -77,7 +77,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, _ change: DishChange, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> (dish: Menu.Dish, menu: Menu)? {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       let known = try records.requireMenu(tenant)
       try condition.check(known.version)
       var dishes = known.dishes

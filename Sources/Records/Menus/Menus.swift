@@ -13,7 +13,7 @@ extension Directory {
   ) async throws -> Menu {
     let now = now()
     try Menu(tenant: tenant, currency: currency, dishes: dishes, updatedAt: now, version: 1).check()
-    return try await store.writeRecords { records in
+    return try await write(tenant) { records in
       let known = try records.menu(tenant)
       try condition.check(known?.version)
       let menu = Menu(
@@ -39,7 +39,7 @@ extension Directory {
     _ tenant: TenantID, _ request: OrderCommand.ChargesRequest, taxRates: [TaxRate] = [], areIncluded: Bool = false,
     by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Menu {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       let known = try records.requireMenu(tenant)
       try condition.check(known.version)
       var charges = try Charges(ofMenu: request, taxRates, in: known.currency)

@@ -51,7 +51,7 @@ extension Directory {
 
   /// - Parameter state: the room's present state.
   func tellOfDeadline(_ order: CollaborativeOrderRecord, _ state: CollaborativeOrder?) async throws {
-    try await writeNow { records, now in
+    try await writeNow(order.tenant) { records, now in
       let told = try records.first(
         Timestamp.self,
         """

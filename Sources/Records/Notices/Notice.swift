@@ -1,3 +1,4 @@
+import Link
 import Ordering
 package import RoomCore
 package import Store
@@ -94,7 +95,10 @@ extension RecordTransaction {
         kind: kind, tenant: placed.tenant, subject: placed.id, participant: nil, phone: phone, circle: nil, at: now))
   }
 
-  private func add(_ notice: Notice) throws { try insert(notice, onConflict: .ignore) }
+  private func add(_ notice: Notice) throws {
+    try insert(notice, onConflict: .ignore)
+    tell(.notices)
+  }
 
   func remove(_ notice: Notice) throws { try run("DELETE FROM notices WHERE id = $1", notice.id) }
 

@@ -79,7 +79,7 @@ extension Directory {
     _ tenant: TenantID, _ asked: CounterRequest, rule: PhoneRule, id: String? = nil, by staff: StaffMember? = nil
   ) async throws -> (order: PlacedOrder, bill: String?) {
     let (contact, id, sitting) = (try asked.checked(rule: rule), id ?? makeID(), makeID())
-    return try await writeNow { records, now in
+    return try await writeNow(tenant) { records, now in
       guard let menu = try records.menu(tenant, or: sampleMenu) else {
         throw RecordRejection(.menuNotFound, "orders at the counter need a menu, which has the prices")
       }

@@ -42,6 +42,7 @@ extension CollaborativeOrders {
 
 extension RecordTransaction {
   fileprivate func outcome(_ tenant: TenantID, _ id: String, for reader: ParticipantID?) throws -> OrderOutcome? {
+    try expect { _ = try $0.ordersPlaced(tenant, by: id) }
     guard let order = try collaborativeOrder(tenant, id), order.status == .finalized, let state = order.state else {
       return nil
     }

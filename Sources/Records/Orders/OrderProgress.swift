@@ -14,7 +14,8 @@ extension Directory {
     because reason: String? = nil, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> PlacedOrder {
     if let reason, status == .cancelled { try TextRule.reason.require(reason, "reason") }
-    return try await writeNow { records, now in
+    return try await writeNow(tenant) { records, now in
+      try records.expectEvents()
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
       let before = order.status
@@ -32,7 +33,8 @@ extension Directory {
   package func tickLine(
     _ tenant: TenantID, _ id: String, _ index: Int, _ asked: TickRequest, if condition: Precondition = .none
   ) async throws -> PlacedOrder {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
+      try records.expectEvents()
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
       if let seen = asked.changes, seen != order.changes.count {
@@ -52,7 +54,8 @@ extension Directory {
     _ tenant: TenantID, _ id: String, _ asked: EstimateRequest, if condition: Precondition = .none
   ) async throws -> PlacedOrder {
     let time = Timestamp(millis: asked.millis)
-    return try await writeNow { records, now in
+    return try await writeNow(tenant) { records, now in
+      try records.expectEvents()
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
       guard !order.status.isEnd else {

@@ -12,7 +12,9 @@ extension Directory {
     by staff: StaffMember? = nil
   ) async throws -> PlacedOrder {
     let (number, now) = (id ?? makeID(), now())
-    return try await store.writeRecords { records in
+    return try await write(tenant) { records in
+      try records.expectOrders()
+      try records.expect { _ = try $0.customer(tenant, phone) }
       let menu = try records.menu(tenant, withDishes: false)
       var order = try PlacedOrder.place(
         tenant, draft, id: number, phone: phone, currency: currency,
@@ -44,7 +46,7 @@ extension Directory {
     by staff: StaffMember? = nil
   ) async throws -> PlacedOrder {
     let (number, now) = (id ?? makeID(), now())
-    return try await store.writeRecords { records in
+    return try await write(tenant) { records in
       let before = try records.requireOrder(tenant, earlier)
       if id != nil, let known = try records.order(tenant, number) {
         guard known.repeats == earlier else { throw RecordRejection(otherRequest: "an order") }

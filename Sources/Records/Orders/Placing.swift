@@ -26,12 +26,8 @@ extension RecordTransaction {
     var order = order
     let isChargedTax = order.charges?.tax.isNone == false
     order.includedTaxes = isChargedTax ? [] : menu?.includedTaxes ?? []
-    order.number = try first(
-      Int64.self,
-      """
-      INSERT INTO order_numbers (tenant, last) VALUES ($1, 1)
-      ON CONFLICT (tenant) DO UPDATE SET last = order_numbers.last % \(PlacedOrder.maxNumber) + 1 RETURNING last
-      """, order.tenant)
+    guard let turn else { preconditionFailure("an order is placed outside of its tenant's turn") }
+    order.number = try turn.takeOrderNumber()
     try insert(order, onConflict: .ignore)
     try publish(RecordEvent(.orderCreated, of: order))
     return order

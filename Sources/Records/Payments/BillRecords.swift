@@ -5,12 +5,22 @@ import Store
 /// The SQL of bills. A bill is read and written whole: it has few rows.
 extension RecordTransaction {
   func bill(_ tenant: TenantID, _ id: String) throws -> OrderBill? {
-    try select(OrderBill.self, "WHERE tenant = $1 AND id = $2", tenant, id).first.map(withParts)
+    try expect { _ = try $0.parts(ofBill: id) }
+    return try select(OrderBill.self, "WHERE tenant = $1 AND id = $2", tenant, id).first.map(withParts)
+  }
+
+  func hasBill(_ id: String) throws -> Bool { try !run("SELECT 1 FROM bills WHERE id = $1", id).isEmpty }
+
+  /// For `shown`.
+  func expectOrder(_ tenant: TenantID, ofBill id: String) throws {
+    try expect { _ = try ($0.collaborativeOrder(tenant, id), $0.paymentSettings(of: tenant)) }
   }
 
   /// - Parameter id: the bill's, or that of one of its rounds.
   /// - Throws: `bill_not_found`.
   func requireBill(_ tenant: TenantID, _ id: String) throws -> OrderBill {
+    try expectOrder(tenant, ofBill: id)
+    try expectEvents()
     guard let bill = try bill(tenant, id) ?? sitting(ofRound: id).flatMap({ try bill(tenant, $0.id.name) }) else {
       throw RecordRejection.noBill
     }
@@ -32,10 +42,17 @@ extension RecordTransaction {
   /// A bill with what other tables have of it.
   func withParts(_ bill: OrderBill) throws -> OrderBill {
     var bill = bill
-    bill.entries = try select(LedgerRow.self, "WHERE bill = $1 ORDER BY number", bill.id).map(\.entry)
-    bill.payments = try select(PaymentRow.self, "WHERE bill = $1 ORDER BY created_at, id", bill.id).map(\.payment)
-    bill.refunds = try select(RefundRow.self, "WHERE bill = $1 ORDER BY created_at, id", bill.id).map(\.refund)
+    try expect { _ = try $0.parts(ofBill: bill.id) }
+    (bill.entries, bill.payments, bill.refunds) = try parts(ofBill: bill.id)
     return bill
+  }
+
+  private func parts(ofBill id: String) throws -> (entries: [LedgerEntry], payments: [Payment], refunds: [Refund]) {
+    try (
+      select(LedgerRow.self, "WHERE bill = $1 ORDER BY number", id).map(\.entry),
+      select(PaymentRow.self, "WHERE bill = $1 ORDER BY created_at, id", id).map(\.payment),
+      select(RefundRow.self, "WHERE bill = $1 ORDER BY created_at, id", id).map(\.refund)
+    )
   }
 
   /// Writes what differs from the stored bill.

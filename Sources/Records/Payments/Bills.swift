@@ -25,10 +25,11 @@ extension Directory {
     refundDelay: Duration = .zero,
     _ change: @escaping @Sendable (inout OrderBill, Timestamp) throws -> Void
   ) async throws -> ShownBill {
-    try await writeNow { records, now in
-      if let action { try records.log(action, by: staff, at: now) }
+    try await writeNow(tenant) { records, now in
       let old = try records.requireBill(tenant, id)
-      return try records.shown(try records.change(old, at: now, refundDelay: refundDelay) { try change(&$0, now) })
+      let bill = try records.change(old, at: now, refundDelay: refundDelay) { try change(&$0, now) }
+      if let action { try records.log(action, by: staff, at: now) }
+      return try records.shown(bill)
     }
   }
 
@@ -51,7 +52,11 @@ extension Directory {
     -> ShownBill
   {
     try await store.readRecords { records in
-      let own = try state.flatMap { try records.bill($0.tenant, CollaborativeOrderRecord(room: room, $0).id) }
+      let own = try state.flatMap { state in
+        let id = CollaborativeOrderRecord(room: room, state).id
+        try records.expectOrder(state.tenant, ofBill: id)
+        return try records.bill(state.tenant, id)
+      }
       guard let bill = try own ?? records.sitting(of: room, for: person)?.bill else { throw RecordRejection.noBill }
       return try records.shown(bill)
     }
@@ -82,7 +87,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, because reason: String? = nil, by staff: StaffMember? = nil
   ) async throws -> ShownBill {
     if let reason { try TextRule.reason.require(reason, "reason") }
-    return try await writeNow { records, now in
+    return try await writeNow(tenant) { records, now in
       let old = try records.requireBill(tenant, id)
       let id = old.id
       var placed = try records.placedOrders(tenant, ofBill: id)
@@ -111,7 +116,7 @@ extension Directory {
   ///
   /// - Throws: `invalid_transition`.
   package func cancelBillAsHost(_ tenant: TenantID, _ id: String) async throws -> ShownBill {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       let old = try records.requireBill(tenant, id)
       guard old.placedAt == nil else {
         throw RecordRejection(.invalidTransition, "the kitchen has begun; only the restaurant can cancel the order")
@@ -157,7 +162,7 @@ extension Directory {
   ///
   /// - Parameter isCertain: whether the providers have told about all open payments.
   func expireBill(_ tenant: TenantID, _ id: String, isCertain: Bool) async throws {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       let old = try records.requireBill(tenant, id)
       let bill = try records.change(old, at: now) { $0.expire(at: now, isCertain: isCertain) }
       if bill.status == .cancelled, old.status != .cancelled {
@@ -175,11 +180,11 @@ extension RecordTransaction {
   /// - Returns: whether the kitchen waits for payments.
   func beginBill(of order: CollaborativeOrderRecord, _ state: CollaborativeOrder, at now: Timestamp) throws -> Bool {
     let settings = try paymentSettings(of: order.tenant)
-    guard !settings.ways.isEmpty, try bill(order.tenant, order.id) == nil,
+    guard !settings.ways.isEmpty, try !hasBill(order.id),
       let bill = OrderBill(
         of: order, state.shares ?? [], in: state.currency, host: state.owner, terms: settings.terms, at: now)
     else { return false }
-    let waits = try settle(bill, insteadOf: nil, at: now, placesOrders: false).placedAt == nil
+    let waits = try settle(bill, insteadOf: nil, of: order, at: now, placesOrders: false).placedAt == nil
     let owing = state.participantsWhoDidNotPlaceIt.filter { bill.owed(by: $0) > .zero }
     try notify(.due, of: order, to: owing, at: order.updatedAt)
     return waits
@@ -198,11 +203,13 @@ extension RecordTransaction {
   /// Stores a changed bill and what follows from the change.
   ///
   /// - Parameters:
+  ///   - order: its order, if the caller has it.
   ///   - rounds: those of its sitting, if the caller has read them.
   ///   - placesOrders: false if the caller does it.
   @discardableResult
   func settle(
-    _ changed: OrderBill, insteadOf old: OrderBill?, rounds: [PlacedRound]? = nil, at now: Timestamp,
+    _ changed: OrderBill, insteadOf old: OrderBill?, of order: CollaborativeOrderRecord? = nil,
+    rounds: [PlacedRound]? = nil, at now: Timestamp,
     refundDelay: Duration = .zero,
     placesOrders: Bool = true
   ) throws -> OrderBill {
@@ -215,7 +222,7 @@ extension RecordTransaction {
     }
     try write(bill, insteadOf: old)
     if begins, placesOrders { try placeOrders(of: bill, at: now) }
-    let shown = try shown(bill, rounds: rounds)
+    let shown = try shown(bill, of: order, rounds: rounds)
     try publish(RecordEvent(of: shown))
     if bill.terms.isOfSitting { try billChanged(ofSitting: bill, with: shown.rounds, at: now) }
     let isPaidNow = bill.status == .settled && old?.status != .settled
@@ -263,10 +270,12 @@ extension RecordTransaction {
     }
   }
 
-  func shown(_ bill: OrderBill, rounds known: [PlacedRound]? = nil) throws -> ShownBill {
+  func shown(_ bill: OrderBill, of order: CollaborativeOrderRecord? = nil, rounds known: [PlacedRound]? = nil) throws
+    -> ShownBill
+  {
     let sitting = bill.terms.isOfSitting ? try requireSitting(bill.tenant, bill.id) : nil
     let rounds = try known ?? sitting.map { try self.rounds(of: $0) } ?? []
-    guard let order = try rounds.first?.order ?? collaborativeOrder(bill.tenant, bill.id) else {
+    guard let order = try order ?? rounds.first?.order ?? collaborativeOrder(bill.tenant, bill.id) else {
       throw StoreError.corrupt("the order of bill \(bill.id) is missing")
     }
     return ShownBill(

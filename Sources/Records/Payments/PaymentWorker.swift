@@ -108,7 +108,7 @@ package struct PaymentWorker: Sendable {
   ///
   /// - Returns: its payment; nil if another worker was quicker.
   private func claim(_ refund: Due) async throws -> Payment? {
-    try await directory.writeNow { records, now -> Payment? in
+    try await directory.writeNow(refund.tenant) { records, now -> Payment? in
       let old = try records.requireBill(refund.tenant, refund.bill)
       let bill = try records.change(old, at: now) { $0.claimRefund(refund.id, at: now, lease: Self.lease) }
       guard let claimed = bill.refunds.first(where: { $0.id == refund.id }), !old.refunds.contains(claimed) else {
@@ -142,7 +142,7 @@ package struct PaymentWorker: Sendable {
 
   /// - Returns: nil if nothing is to be sent.
   private func begin(_ due: Due, of payment: String, unlessIn listed: [PaymentFact]) async throws -> RefundRequest? {
-    try await directory.writeNow { records, now -> RefundRequest? in
+    try await directory.writeNow(due.tenant) { records, now -> RefundRequest? in
       let old = try records.requireBill(due.tenant, due.bill)
       let reference = old.refunds.first { $0.id == due.id }?.reference
       for case .refund(let told) in listed where told.request == due.id || told.id == reference { return nil }

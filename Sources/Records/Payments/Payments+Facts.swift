@@ -137,7 +137,7 @@ extension Payments {
     guard
       let id = try await directory.store.readRecords({ try $0.bill(tenant, ofFact: fact, from: name) })
     else { return .unknown }
-    return try await directory.writeNow { records, now in
+    return try await directory.writeNow(tenant) { records, now in
       let old = try records.requireBill(tenant, id)
       guard let fact = fact.converted(to: old.currency) else {
         try records.change(old, at: now) { try $0.learn(inOtherCurrency: fact, at: now) }

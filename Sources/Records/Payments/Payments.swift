@@ -79,7 +79,7 @@ package struct Payments: Sendable {
       sealed.append((name, try box.seal(text, of: "\(tenant)/\(name)"), StoredKeys.hint(of: keys)))
     }
     let (now, stored) = (directory.now(), sealed)
-    let changed = try await directory.store.writeRecords { records in
+    let changed = try await directory.write(tenant) { records in
       var settings = try records.paymentSettings(of: tenant)
       // Settings that are not stored yet can be read, with version 0.
       try condition.check(settings.version == 0 && condition.match == nil ? nil : settings.version)

@@ -47,7 +47,7 @@ extension Directory {
   ) async throws -> RoomID {
     guard case .table(let table) = invitation.place else { preconditionFailure("\(invitation.id) is no table's code") }
     let (tenant, new) = (invitation.tenant, RoomID(table: table, id: makeID()))
-    return try await writeNow { records, now in
+    return try await writeNow(tenant) { records, now in
       let code = try records.invitations("id = $1", invitation.id).first
       try code?.invitation.requireGood(at: now)
       let present = code?.room
@@ -88,7 +88,7 @@ extension Directory {
   package func openTable(_ tenant: TenantID, _ table: String, by staff: StaffMember? = nil) async throws -> ShownSitting
   {
     let id = makeID()
-    return try await writeNow { records, now in
+    return try await writeNow(tenant) { records, now in
       _ = try records.requireInvitation(tenant, atTable: table)
       if let open = try records.openSitting(tenant, atTable: table) { return try records.shown(open) }
       try records.log(StaffAction(.tableOpened, table), by: staff, at: now)
@@ -110,7 +110,7 @@ extension Directory {
   ///
   /// - Parameter activeAt: when its running round was last changed.
   func endIfOverdue(_ found: Sitting, activeAt: Timestamp?) async throws {
-    try await writeNow { records, now in
+    try await writeNow(found.tenant) { records, now in
       let old = try records.requireSitting(found.tenant, found.id.name)
       var sitting = old
       sitting.noteActivity(at: activeAt)

@@ -63,7 +63,7 @@ extension Directory {
   ///
   /// - Throws: `sitting_not_found`, `sitting_ended`, `nothing_owed`.
   package func requestBill(_ tenant: TenantID, ofSitting id: String, by guest: ParticipantID) async throws {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       let old = try records.requireSitting(tenant, id)
       var sitting = old
       try sitting.requestBill(at: now)
@@ -105,7 +105,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, by actor: SittingActor,
     _ change: @escaping @Sendable (inout Division, [PlacedRound]) throws -> Void
   ) async throws -> ShownSitting {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       let old = try records.shown(try records.requireSitting(tenant, id))
       guard !old.rounds.isEmpty else { throw RecordRejection.nothingOrdered }
       var sitting = old.sitting

@@ -80,8 +80,8 @@ extension RecordTransaction {
 extension Directory {
   /// Writes down an action that changes no record, before it takes effect: a reading, or an operation in a room.
   package func log(_ action: StaffAction, by staff: StaffMember?) async throws {
-    guard staff != nil else { return }
-    try await writeNow { try $0.log(action, by: staff, at: $1) }
+    guard let staff else { return }
+    try await writeNow(staff.tenant) { try $0.log(action, by: staff, at: $1) }
   }
 
   /// What a tenant's staff have done, newest first.

@@ -11,7 +11,7 @@ extension Directory {
   ) async throws -> (member: StaffMember, code: SignInCode) {
     let (now, code) = (now(), SignInCode(random: makeSecret()))
     let member = try StaffMember.make(id: makeID(), tenant: tenant, name: name, role: role, at: now)
-    try await store.writeRecords { records in
+    try await write(tenant) { records in
       guard try records.staff(of: tenant).count < Self.mostStaff else {
         throw RecordRejection(.limitExceeded, "a tenant has at most \(Self.mostStaff) members of staff")
       }
@@ -44,7 +44,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, name: String?, role: StaffRole?, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> StaffMember {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       var member = try records.requireStaff(tenant, id)
       try condition.check(member.version)
       try member.change(name: name, role: role, at: now)
@@ -61,7 +61,7 @@ extension Directory {
   package func removeStaff(
     _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> [String] {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       var member = try records.requireStaff(tenant, id)
       try condition.check(member.version)
       member.removedAt = now
@@ -82,7 +82,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil
   ) async throws -> (member: StaffMember, code: SignInCode) {
     let (now, code) = (now(), SignInCode(random: makeSecret()))
-    let member = try await store.writeRecords { records in
+    let member = try await write(tenant) { records in
       let member = try records.requireStaff(tenant, id)
       try records.set(code, of: member, at: now)
       try records.log(StaffAction(.codeCreated, id, member.name), by: staff, at: now)

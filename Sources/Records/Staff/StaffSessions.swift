@@ -37,7 +37,7 @@ extension Directory {
   ///
   /// - Throws: `staff_not_found`.
   package func endSession(_ tenant: TenantID, _ id: String, by staff: StaffMember? = nil) async throws {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       guard let session = try records.sessions("s.id = $1", id).first?.session, session.member.tenant == tenant else {
         throw RecordRejection(.staffNotFound, "there is no such session")
       }

@@ -11,7 +11,7 @@ extension Directory {
   ) async throws -> (key: ApiKey, text: CredentialText) {
     let key = try ApiKey.make(id: credentialID(), tenant: tenant, label: label, expiresAt: expiresAt, at: now())
     let text = CredentialText(.apiKey, id: key.id, secret: makeSecret())
-    try await store.writeRecords { records in
+    try await write(tenant) { records in
       _ = try records.requireTenant(tenant)
       try records.insert(KeyRow(key: key, digest: Base64URL.text(of: text.digest)))
     }
@@ -30,7 +30,7 @@ extension Directory {
   ///
   /// - Throws: `key_not_found`.
   package func revokeKey(_ tenant: TenantID, _ id: String) async throws -> ApiKey {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       guard var key = try records.key(id)?.key, key.tenant == tenant else {
         throw RecordRejection(.keyNotFound, "there is no such API key")
       }

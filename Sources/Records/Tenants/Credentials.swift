@@ -121,7 +121,7 @@ extension Directory {
       case .key: "api_keys"
       case .staff: "staff_sessions"
       }
-    _ = try await store.writeRecords { records in
+    _ = try await store.writeWithOneStatement { records in
       try records.run("UPDATE \(table) SET last_used_at = $1 WHERE id = $2", now, holder.id)
     }
   }

@@ -11,7 +11,7 @@ extension Directory {
     _ id: TenantID, name: String, guests: GuestRule? = nil, if condition: Precondition = .none
   ) async throws -> (tenant: Tenant, isNew: Bool) {
     let new = try Tenant.make(id: id, name: name, guests: guests, at: now())
-    return try await store.writeRecords { records in
+    return try await write(id) { records in
       guard var tenant = try records.tenant(id) else {
         try condition.check(nil)
         try records.insert(new)
@@ -46,7 +46,7 @@ extension Directory {
     _ change: @escaping @Sendable (inout Tenant, any RecordTransaction) throws -> Void
   ) async throws -> Tenant {
     let new = try unsavedTenant(id)
-    return try await store.writeRecords { records in
+    return try await write(id) { records in
       let known = try records.tenant(id)
       var tenant = known ?? new
       // Settings can be read before they are stored, and the version that they have then is the one to send back.

@@ -30,7 +30,7 @@ extension Webhooks {
   ///
   /// - Throws: `webhook_not_found`, `delivery_not_found`, `webhook_disabled`.
   package func redeliver(_ tenant: TenantID, _ endpoint: String, _ event: String) async throws -> WebhookDelivery {
-    try await directory.writeNow { records, now in
+    try await directory.writeNow(tenant) { records, now in
       guard try records.requireWebhook(tenant, endpoint).isEnabled else {
         throw RecordRejection(.webhookDisabled, "the webhook is disabled")
       }

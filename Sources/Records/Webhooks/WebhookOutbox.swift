@@ -41,7 +41,7 @@ extension Webhooks: DeliveryQueue {
   package func settle(_ claim: WebhookClaim, _ attempt: DeliveryAttempt, as verdict: DeliveryVerdict) async throws
     -> Bool
   {
-    try await directory.writeNow { records, now in
+    try await directory.writeNow(claim.endpoint.tenant) { records, now in
       guard
         let earlier = try records.first(
           [DeliveryAttempt].self,

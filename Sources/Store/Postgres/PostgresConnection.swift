@@ -10,8 +10,7 @@ final class PostgresConnection {
   var prepared: Set<String> = []
   /// Only in a pipeline.
   var unanswered: [Unanswered] = []
-  /// Statements for records, by their SQL.
-  private var recordStatements: [String: (reading: PostgresStatement, writing: PostgresStatement)] = [:]
+  let recordStatements = RecordStatements()
   let clock = ContinuousClock()
   /// The timeout for a statement.
   var answerTimeout: Duration
@@ -116,14 +115,6 @@ final class PostgresConnection {
     }
     try run("COMMIT")
     return value
-  }
-
-  /// The prepared statement for this SQL. Transactions that write have their own, because PostgreSQL keeps plans, and
-  /// one with a full scan would conflict with all other transactions.
-  func statement(for sql: String, isWriting: Bool) -> PostgresStatement {
-    if let known = recordStatements[sql] { return isWriting ? known.writing : known.reading }
-    recordStatements[sql] = (PostgresStatement("read", sql), PostgresStatement("write", sql))
-    return statement(for: sql, isWriting: isWriting)
   }
 
   // MARK: Waiting

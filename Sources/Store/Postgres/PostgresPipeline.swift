@@ -17,17 +17,18 @@ extension PostgresConnection {
   private static let rollback = PostgresStatement("rollback", "ROLLBACK")
 
   /// Runs `body` in a transaction, which is rolled back if it throws.
-  func pipelinedTransaction<Value>(_ begin: [PostgresStatement], _ body: () throws -> Value) throws -> Value {
+  func pipelinedTransaction<Value>(_ begin: PostgresBeginning, _ body: () throws -> Value) throws -> Value {
     guard PQenterPipelineMode(pointer) == 1 else { throw lost }
     let value: Value
     do {
-      for statement in begin { try post(statement) }
+      for (statement, parameters) in begin.statements { try post(statement, parameters) }
       value = try body()
       try post(Self.commit)
       try answer()
     } catch {
       if let failure = error as? PostgresFailure, failure.isConnectionLost { throw failure }
       try rollBack()
+      if let cleanup = begin.cleanup { try clean(by: cleanup) }
       try leavePipeline()
       throw error
     }
@@ -98,6 +99,16 @@ extension PostgresConnection {
       try answer()
     } catch {
       if error.isConnectionLost { throw error }
+    }
+  }
+
+  /// If that fails, only closing the connection frees its locks.
+  private func clean(by statement: PostgresStatement) throws(PostgresFailure) {
+    do throws(PostgresFailure) {
+      try post(statement)
+      try answer()
+    } catch {
+      throw .lost(error.message)
     }
   }
 

@@ -6,15 +6,11 @@ struct PostgresStatement: Sendable {
   let name: String
   let sql: String
 
-  /// Whether its answer need not be waited for.
-  let returnsNoRows: Bool
-
   init(_ name: String, _ sql: String) {
     var hasher = StableHasher()
     hasher.combine(bytesOf: sql)
     self.name = "\(name)_\(String(hasher.finish(), radix: 36))"
     self.sql = sql
-    returnsNoRows = ["INSERT", "UPDATE", "DELETE"].contains { sql.hasPrefix($0) } && !sql.contains("RETURNING")
   }
 }
 
@@ -36,7 +32,9 @@ struct PostgresParameters {
 
   init(reserving capacity: Int = 0) { bytes.reserveCapacity(capacity) }
 
-  init(_ values: [RecordValue]) {
+  init(_ values: [RecordValue]) { add(each: values) }
+
+  mutating func add(each values: [RecordValue]) {
     for value in values {
       switch value {
       case .null: places.append(nil)
@@ -86,12 +84,28 @@ struct PostgresParameters {
     }
   }
 
+  /// An array with the values of one column.
+  mutating func add(column values: [RecordValue], isInteger: Bool) {
+    addArray(of: isInteger ? TypeID.int8 : TypeID.text, values, mayHaveNulls: true) { parameters, value in
+      switch value {
+      case .null: parameters.put(-1 as Int32)
+      case .integer(let number):
+        parameters.put(8 as Int32)
+        parameters.put(number)
+      case .text(let text):
+        parameters.put(Int32(text.utf8.count))
+        parameters.bytes += text.utf8
+      }
+    }
+  }
+
   private mutating func addArray<Values: Collection>(
-    of type: Int32, _ values: Values, put: (inout PostgresParameters, Values.Element) -> Void
+    of type: Int32, _ values: Values, mayHaveNulls: Bool = false,
+    put: (inout PostgresParameters, Values.Element) -> Void
   ) {
     add { parameters in
       parameters.put((values.isEmpty ? 0 : 1) as Int32)
-      parameters.put(0 as Int32)
+      parameters.put((mayHaveNulls ? 1 : 0) as Int32)
       parameters.put(type)
       guard !values.isEmpty else { return }
       parameters.put(Int32(values.count))

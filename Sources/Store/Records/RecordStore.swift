@@ -1,3 +1,4 @@
+public import RoomCore
 internal import Synchronization
 
 /// Tables for records, beside those for rooms.
@@ -26,12 +27,32 @@ public protocol RecordStore: Sendable {
   func writeRecords<Value: Sendable>(
     _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
   ) async throws -> Value
+
+  /// The same for a tenant's rows. Transactions of one tenant run one after another, in all processes, so they do not
+  /// abort each other. Against other transactions only the rows that both change are protected.
+  func writeRecords<Value: Sendable>(
+    inTurnOf tenant: TenantID, _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+  ) async throws -> Value
+
+  /// Runs a `body` with a single statement, which needs no transaction. If the statement waits for a row that another
+  /// transaction changes, it checks its conditions against the new row.
+  func writeWithOneStatement<Value: Sendable>(
+    _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+  ) async throws -> Value
 }
 
 extension RecordStore {
   public func readWithOneStatement<Value: Sendable>(
     _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
   ) async throws -> Value { try await readRecords(body) }
+
+  public func writeRecords<Value: Sendable>(
+    inTurnOf tenant: TenantID, _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+  ) async throws -> Value { try await writeRecords(body) }
+
+  public func writeWithOneStatement<Value: Sendable>(
+    _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+  ) async throws -> Value { try await writeRecords(body) }
 }
 
 /// A transaction, valid during its body only.
@@ -42,9 +63,19 @@ public protocol RecordTransaction {
   /// A query for the columns of all tables: `table_name`, `column_name`, `is_integer`, and `key_place`, which is the
   /// position in the primary key or 0.
   var catalog: String { get }
+
+  /// Names reads that will probably follow, so that a store across a network fetches them with the next one. It
+  /// changes no result.
+  ///
+  ///     try records.expect { _ = try ($0.menu(tenant), $0.settings(of: tenant)) }
+  ///
+  /// - Parameter reads: may be called with a transaction that notes its statements and has no rows.
+  func expect(_ reads: (any RecordTransaction) throws -> Void) throws
 }
 
 extension RecordTransaction {
+  public func expect(_ reads: (any RecordTransaction) throws -> Void) throws {}
+
   @discardableResult
   package func run(_ sql: String, _ parameters: any ColumnValue...) throws -> [RecordRow] {
     try run(sql, with: parameters)

@@ -30,7 +30,7 @@ struct NodeRooms: Sendable {
     let registry = OrderRegistry(
       store: store, encoder: OrderEncoder(history: store.identity.history), settings: settings.rooms, time: time,
       lanes: lanes, ownership: ownership, witness: witness, logger: logger,
-      reported: { records.projector.reported($0) }, contexts: records.menuCache.contexts)
+      reported: { records.projector.reported($0, of: $1) }, contexts: records.menuCache.contexts)
     self.registry = registry
     // Ends with the process.
     Task { for await tenant in records.menuCache.changes { registry.announceSettings(of: tenant) } }
@@ -39,7 +39,8 @@ struct NodeRooms: Sendable {
     if let peers = settings.peers {
       member = ClusterMember(
         peers, cluster: settings.cluster, rooms: (registry, store, numbers, witness as? StoreWitness),
-        history: store.identity.history, credentials: credentials, lane: lanes[0], group: group, logger: logger)
+        history: store.identity.history, news: records.directory.news, takesClients: settings.gateway.takesClients,
+        credentials: credentials, lane: lanes[0], group: group, logger: logger)
     } else {
       member = nil
       ownership.gain(try await claims.claimAll())

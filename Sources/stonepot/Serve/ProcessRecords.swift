@@ -28,13 +28,16 @@ struct ProcessRecords: Sendable {
   private let time: WallClock
 
   init(
-    in store: any RecordStore, _ settings: ServeSettings, group: any EventLoopGroup, time: WallClock,
+    in store: any RoomStore & RecordStore, _ histories: StoreHistories, _ news: NewsExchange, _ settings: ServeSettings,
+    group: any EventLoopGroup, time: WallClock,
     logger: Logger
   ) async throws {
     directory = Directory(
-      store: store, now: { time.now() }, makeID: randomName, sampleMenu: (settings.gateway.page ?? .own).sample)
+      store: store, now: { time.now() }, makeID: randomName, sampleMenu: (settings.gateway.page ?? .own).sample,
+      news: news)
     try await directory.requireReach(of: settings.tenant.phoneRule, in: settings.store, logger: logger)
-    feed = EventFeed(directory: directory, logger: logger)
+    feed = EventFeed(directory: directory, history: store.identity.history, logger: logger)
+    histories.listen { [feed] in feed.beginAnew(in: $0) }
     projector = Projector(directory: directory, logger: logger)
     menuCache = MenuCache(directory: directory, base: settings.tenant, logger: logger)
     webhooks = Webhooks(directory, allowsPrivateAddresses: settings.outgoing.allowsPrivateAddresses)

@@ -110,7 +110,8 @@ struct ServerProcess {
     async throws
   {
     let group = makeLoops()
-    let records = try await ProcessRecords(in: store, settings, group: group, time: time, logger: logger)
+    let records = try await ProcessRecords(
+      in: store, histories, NewsExchange(), settings, group: group, time: time, logger: logger)
     let rooms = try await NodeRooms(
       in: store, settings, records: records, credentials: beginning.peers, group: group, time: time, logger: logger)
     rooms.follow(histories, logger)
@@ -153,17 +154,21 @@ struct ServerProcess {
     let beginning = try await begin()
     let group = makeLoops()
     let lane = EventLoopLane(group.next())
+    let (news, histories) = (NewsExchange(), StoreHistories())
     let member = ClusterMember(
-      peers, cluster: settings.cluster, rooms: nil, history: nil, credentials: beginning.peers, lane: lane,
+      peers, cluster: settings.cluster, rooms: nil, history: nil, news: news, takesClients: true,
+      credentials: beginning.peers, lane: lane,
       group: group, logger: logger)
     try await member.listen()
     let taking = Task { await member.agent.run(on: member.network) }
     logger.notice("looking for a node")
     try await beginning.wait.value(saying: "waiting for a node") { _ in await member.agent.meetNode() }
     // Records are accessed here, and rooms at their owners.
-    let store = settings.isStoreGiven ? try await openStore(telling: StoreHistories(), beginning) : nil
+    let store = settings.isStoreGiven ? try await openStore(telling: histories, beginning) : nil
     var records: ProcessRecords?
-    if let store { records = try await ProcessRecords(in: store, settings, group: group, time: time, logger: logger) }
+    if let store {
+      records = try await ProcessRecords(in: store, histories, news, settings, group: group, time: time, logger: logger)
+    }
     let stats = ClusterStats(
       name: peers.name, node: member.agent.me, metrics: beginning.metrics, records: records, startedAt: time.now())
     let gateway = try await Gateway(

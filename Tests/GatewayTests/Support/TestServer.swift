@@ -83,7 +83,7 @@ final class TestServer: Sendable {
       RoomRegistry(
         store: store, encoder: OrderEncoder(history: Self.history), settings: settings.rooms, time: settings.time,
         lanes: Self.loops.makeIterator().map { EventLoopLane($0) }, ownership: SlotOwnership(), logger: logger,
-        reported: { projector.reported($0) }, contexts: menuCache.contexts)
+        reported: { projector.reported($0, of: $1) }, contexts: menuCache.contexts)
     }
     registry = registries[0]
     owners = TestOwners(registries, in: store)
@@ -104,7 +104,7 @@ final class TestServer: Sendable {
     let notices = Notices(
       directory, key: try #require(VapidKey(VapidKey.draw())), links: assistant.links, pages: "http://127.0.0.1",
       allowsPrivateAddresses: false)
-    let feed = EventFeed(directory: directory, logger: logger)
+    let feed = EventFeed(directory: directory, history: Self.history, logger: logger)
     let gateway = try await Gateway(
       settings: settings.gateway, link: link, group: Self.loops, numbers: numbers,
       operationPrefix: "\(UInt64.random(in: .min ... .max))", time: settings.time, metrics: metrics, logger: logger,

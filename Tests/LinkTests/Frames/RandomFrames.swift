@@ -10,7 +10,7 @@ struct RandomFrames {
   var generator: SplitMix64
 
   /// The number of kinds that `frame` makes.
-  static let kinds = 21
+  static let kinds = 22
 
   mutating func frame() -> PeerFrame { frame(of: generator.below(Self.kinds)) }
 
@@ -44,6 +44,11 @@ struct RandomFrames {
           generator.once(in: 2) ? operation() : nil, reader: generator.once(in: 2) ? ParticipantID("p") : nil))
     case 19: .reply(number: number(), reply())
     case 20: .drain(generator.once(in: 2))
+    case 21:
+      .news(
+        TenantNews(
+          tenant: TenantID(generator.text()), topics: .init(rawValue: UInt8(generator.below(256))),
+          rooms: (0..<generator.below(3)).map { _ in room() }))
     default: .output(room: room(), RoomOutput(epoch: Epoch(position().number), items: []))
     }
   }

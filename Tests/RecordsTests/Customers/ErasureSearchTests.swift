@@ -39,7 +39,7 @@ struct ErasureSearchTests {
 
     /// Lets the records hear of everything, and turns notices into pushes and deliveries.
     func catchUp() async throws {
-      for (room, _) in try await directory.reportingRooms(after: 0, limit: 100) { try await orders.update(room) }
+      for (room, _, _) in try await directory.reportingRooms(after: 0, limit: 100) { try await orders.update(room) }
       try await scene.notices.passOn()
     }
 

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import JSONText
 import NIOCore
 import Records
 
@@ -10,7 +11,8 @@ struct EventRoutes: Sendable {
 
   func add(to router: RouteGroup) {
     router.answer(.get, "events", staff: .kitchen) { call in
-      let beginning = try await feed.begin(after: call.request.headers[.lastEventID] ?? call.query("last_event_id"))
+      let beginning = try await feed.begin(
+        call.tenant, after: call.request.headers[.lastEventID] ?? call.query("last_event_id"))
       call.allowLongResponse()
       return Response(
         status: .ok,
@@ -20,35 +22,48 @@ struct EventRoutes: Sendable {
           .accelBuffering: "no",
         ],
         body: ResponseBody { writer in
-          try await feed.streaming { try await send(beginning, call, to: &writer) }
+          try await writer.write(opening(beginning, hasGap: beginning.hasGap))
+          if try await feed.following(beginning, { try await send($0, call, to: &writer) }) {
+            try await writer.write(opening(try await feed.begin(call.tenant, after: nil), hasGap: true))
+          }
           try await writer.finish(nil)
         })
     }
   }
 
+  private func opening(_ beginning: EventFeed.Beginning, hasGap: Bool) -> ByteBuffer {
+    var buffer = ByteBuffer(string: "retry: 1000\n")
+    if let event = beginning.event { buffer.writeString("id: \(event)\n") }
+    buffer.writeString("event: stream.opened\ndata: ")
+    buffer.writeBytes(
+      JSONWriter.object { writer in
+        writer.field("hasGap", hasGap)
+        writer.field("history", beginning.history)
+      })
+    buffer.writeString("\n\n")
+    return buffer
+  }
+
+  /// - Returns: whether it has ended because the store no longer has what was sent.
   private func send(
-    _ beginning: EventFeed.Beginning, _ call: RecordCall, to writer: inout any ResponseBodyWriter
-  ) async throws {
-    var first = ByteBuffer(string: "retry: 1000\n")
-    if let event = beginning.event { first.writeString("id: \(event)\n") }
-    first.writeString("event: stream.opened\ndata: {\"hasGap\":\(beginning.hasGap)}\n\n")
-    try await writer.write(first)
-    guard var caller = call.caller else { return }
-    var (number, writtenAt) = (beginning.number, NIODeadline.now())
-    while let batch = try await feed.next(of: call.tenant, after: number) {
-      number = batch.end
+    _ stream: EventStream, _ call: RecordCall, to writer: inout any ResponseBodyWriter
+  ) async throws -> Bool {
+    guard var caller = call.caller else { return false }
+    var writtenAt = NIODeadline.now()
+    while let events = try await stream.next() {
       do throws(Problem) {
         caller = try await authority.renew(caller, of: call.request)
       } catch {
-        // While the store does not answer, a stream stays open as long as it has nothing to tell.
-        guard error.status == 503, batch.events.isEmpty else { return }
+        // If the store is gone, the feed ends the stream.
+        guard error.status == 503, events.isEmpty else { return false }
       }
-      let buffer = try text(of: batch.events, for: caller.member?.role)
+      let buffer = try text(of: events, for: caller.member?.role)
       guard buffer.readableBytes > 0 || writtenAt + Self.longestSilence <= .now() else { continue }
       // A comment also shows whether the client is still there.
       try await writer.write(buffer.readableBytes > 0 ? buffer : ByteBuffer(string: ":\n\n"))
       writtenAt = .now()
     }
+    return stream.hasGap
   }
 
   /// A proxy must not take a quiet stream for a dead one.

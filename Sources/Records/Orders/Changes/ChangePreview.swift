@@ -54,7 +54,7 @@ extension Directory {
     _ step: @escaping @Sendable (any RecordTransaction, PlacedOrder, Timestamp) throws -> Void
   ) async throws -> ChangePreview {
     do {
-      return try await writeNow { records, now -> ChangePreview in
+      return try await writeNow(tenant) { records, now -> ChangePreview in
         let order = try records.requireOrder(tenant, id)
         let before = try records.money(of: order)
         try step(records, order, now)

@@ -11,7 +11,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, _ index: Int, _ asked: LineRequest, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> PlacedOrder {
-    try await writeNow { records, now in
+    try await writeNow(tenant) { records, now in
       let order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
       try records.changeLine(index, of: order, asked, sample: sampleMenu, by: staff, at: now)

@@ -25,6 +25,8 @@ struct ClusterMember: Sendable {
   let agent: ClusterAgent
   let network: PeerNetwork
   private let listening: PeerAddress
+  /// Those that do not change.
+  private let features: [String]
 
   /// - Parameters:
   ///   - rooms: nil for a gateway.
@@ -32,7 +34,8 @@ struct ClusterMember: Sendable {
   init(
     _ peers: ServeSettings.Peers, cluster: String,
     rooms: (registry: OrderRegistry, store: any RoomStore, numbers: SessionNumbers, witness: StoreWitness?)?,
-    history: String?, credentials: PeerCredentials, lane: EventLoopLane, group: any EventLoopGroup, logger: Logger
+    history: String?, news: NewsExchange, takesClients: Bool, credentials: PeerCredentials, lane: EventLoopLane,
+    group: any EventLoopGroup, logger: Logger
   ) {
     let clock: @Sendable () -> MonotonicTime = { SteadyClock.now }
     let me = NodeID(peers.name, life: randomName())
@@ -49,14 +52,16 @@ struct ClusterMember: Sendable {
       seed: .random(in: .min ... .max), table: table, link: ClusterLink(routing: table, scheduler: lane),
       rooms: serving,
       witness: rooms?.witness, clock: clock, logger: logger)
+    features = NewsExchange.features(takesClients: takesClients)
     let identity = PeerHello(
       cluster: cluster, node: me, name: peers.name, kind: rooms == nil ? .gateway : .node,
       address: peers.address.description,
-      features: history.map { [StoreHistory.feature($0)] } ?? [])
+      features: features + (history.map { [StoreHistory.feature($0)] } ?? []))
     network = PeerNetwork(
       identity,
       credentials: credentials, group: group,
-      random: SystemRandomNumberGenerator(), delegate: PeerRouter(for: agent), logger: logger)
+      random: SystemRandomNumberGenerator(), delegate: PeerRouter(for: agent, news: news), logger: logger)
+    news.join(table, network)
     listening = peers.listen
   }
 
@@ -70,7 +75,7 @@ struct ClusterMember: Sendable {
 
   /// The store has a new history. Sessions of other processes end here and open again, and are told the new history.
   func historyChanged(to history: String) {
-    network.replaceFeatures([StoreHistory.feature(history)], reason: "the store has a new history")
+    network.replaceFeatures(features + [StoreHistory.feature(history)], reason: "the store has a new history")
     agent.roomsBeganAnew()
   }
 }

@@ -1,0 +1,82 @@
+package import RoomCore
+import Synchronization
+
+/// Passes news of tenants to those who work on it, in this process and in others.
+///
+/// A tenant belongs to a slot, and that slot's node does its background work. Ownership is only a hint here: for a moment
+/// two nodes may think that they own a tenant, or none.
+package final class NewsExchange: Sendable {
+  private struct State {
+    var listeners: [(topics: TenantNews.Topics, handler: @Sendable (TenantNews) -> Void)] = []
+    var peers: NewsPeers?
+  }
+
+  private let ownsAlone: @Sendable (Slot) -> Bool
+  private let state = Mutex(State())
+
+  /// - Parameter owns: what this process owns while it is in no cluster.
+  package init(owns: @escaping @Sendable (Slot) -> Bool = { _ in true }) { ownsAlone = owns }
+
+  /// From now on the cluster decides what this process owns, and gets its news.
+  package func join(_ table: RoutingTable, _ network: PeerNetwork) {
+    state.withLock { $0.peers = NewsPeers(table: table, network: network) }
+  }
+
+  package func owns(_ slot: Slot) -> Bool { state.withLock { $0.peers }?.table.isOwn(slot) ?? ownsAlone(slot) }
+  package func owns(_ tenant: TenantID) -> Bool { owns(Slot(ofTenant: tenant)) }
+  package func owns(_ room: RoomID) -> Bool { owns(Slot(of: room)) }
+
+  /// - Parameter handler: is called on any thread, and must not block.
+  package func listen(to topics: TenantNews.Topics, _ handler: @escaping @Sendable (TenantNews) -> Void) {
+    state.withLock { $0.listeners.append((topics, handler)) }
+  }
+
+  /// Call this after the commit.
+  package func tell(_ news: TenantNews) {
+    let peers = state.withLock { $0.peers }
+    var own = news
+    if news.topics.contains(.events) { peers?.sendToClients(TenantNews(tenant: news.tenant, topics: .events)) }
+    var work = news
+    work.topics.remove(.events)
+    if !work.topics.isEmpty, !owns(news.tenant) {
+      // An order must not wait for a slot to get its next owner.
+      own.topics.formIntersection(peers?.sendToOwner(work) == true ? .events : [.events, .reports])
+    }
+    receive(own)
+  }
+
+  /// Tells only this process.
+  func receive(_ news: TenantNews) {
+    for listener in state.withLock({ $0.listeners }) where !listener.topics.isDisjoint(with: news.topics) {
+      listener.handler(news)
+    }
+  }
+
+  /// What a process tells its peers, because released ones ignore news.
+  package static func features(takesClients: Bool) -> [String] {
+    [NewsPeers.worksOnNews] + (takesClients ? [NewsPeers.wantsEvents] : [])
+  }
+}
+
+private struct NewsPeers {
+  static let worksOnNews = "news"
+  static let wantsEvents = "events"
+
+  let table: RoutingTable
+  let network: PeerNetwork
+
+  func sendToClients(_ news: TenantNews) {
+    for line in network.connections where line.direction != .incoming && line.peer.features.contains(Self.wantsEvents) {
+      if !line.isOverloaded { line.send(.news(news)) }
+    }
+  }
+
+  /// - Returns: false if there is no owner that listens.
+  func sendToOwner(_ news: TenantNews) -> Bool {
+    guard let line = table.line(toOwnerOf: Slot(ofTenant: news.tenant)), line.peer.features.contains(Self.worksOnNews),
+      !line.isOverloaded
+    else { return false }
+    line.send(.news(news))
+    return true
+  }
+}

@@ -1,0 +1,44 @@
+import Link
+
+/// One reader's way through a tenant's events.
+package final class EventStream {
+  private let tail: EventTail
+  private let directory: Directory
+  private var mark: EventMark
+  /// Whether events are missing: before the first one, or after the end why it has ended.
+  package private(set) var hasGap: Bool
+
+  init(_ beginning: EventFeed.Beginning, _ tail: EventTail, _ directory: Directory) {
+    (self.tail, self.directory, mark, hasGap) = (tail, directory, beginning.mark, beginning.hasGap)
+  }
+
+  /// Waits for the next events. After `EventFeed.pauseInterval` there may be none.
+  ///
+  /// - Returns: nil if the stream must end: the process stops, or the store does not answer or has lost commits.
+  package func next() async throws -> [RecordEvent]? {
+    while true {
+      switch tail.step(after: mark.position) {
+      case .over(let ending): return end(ending)
+      case .ready(let events): return pass(events)
+      case .behind:
+        let events = try await directory.events(of: tail.tenant, after: mark, limit: EventFeed.mostAtOnce)
+        // The tail has seen later ones.
+        guard let events, !events.isEmpty else { return end(.gap) }
+        return pass(events[...])
+      case .wait(let latch):
+        guard let wake = await latch.wait() else { return end(.stop) }
+        if wake == .pause { return [] }
+      }
+    }
+  }
+
+  private func pass(_ events: ArraySlice<LoggedEvent>) -> [RecordEvent] {
+    mark = events.last?.mark ?? mark
+    return events.compactMap(\.event)
+  }
+
+  private func end(_ ending: EventTail.Ending) -> [RecordEvent]? {
+    hasGap = ending == .gap
+    return nil
+  }
+}

@@ -1,0 +1,84 @@
+import Link
+import RoomCore
+import Store
+
+/// A transaction in a tenant's turn. Nobody else changes the tenant's counters meanwhile, so each is read once.
+final class TenantTurn: RecordTransaction {
+  let tenant: TenantID
+  private let records: any RecordTransaction
+  /// What others are told after the commit.
+  fileprivate(set) var topics: TenantNews.Topics = []
+  /// Whether a change that throws now leaves something behind: it has written, or a statement has failed.
+  var isSpoiled = false
+  private var lastPosition: Int64?
+  private var lastOrderNumber: Int64?
+
+  init(_ tenant: TenantID, in records: any RecordTransaction) {
+    self.tenant = tenant
+    self.records = records
+  }
+
+  var catalog: String { records.catalog }
+
+  func expect(_ reads: (any RecordTransaction) throws -> Void) throws { try records.expect(reads) }
+
+  func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
+    let wasSpoiled = isSpoiled
+    isSpoiled = true
+    let rows = try records.execute(sql, parameters)
+    isSpoiled = wasSpoiled || !sql.utf8.starts(with: "SELECT".utf8)
+    return rows
+  }
+
+  /// For a change that will publish events.
+  fileprivate func expectOwnEvents() throws {
+    try expect { records in
+      if lastPosition == nil { _ = try records.lastEvent(of: tenant) }
+      _ = try records.webhooks(of: tenant)
+    }
+  }
+
+  /// For a change that will place orders.
+  fileprivate func expectOwnOrders() throws {
+    try expectOwnEvents()
+    try expect { records in
+      if lastOrderNumber == nil { _ = try records.storedOrderNumber(of: tenant) }
+      _ = try (records.settings(of: tenant), records.menu(tenant, withDishes: false))
+    }
+  }
+
+  /// The position of the tenant's next event.
+  func takePosition() throws -> Int64 {
+    let position = try (lastPosition ?? lastEvent(of: tenant).position) + 1
+    lastPosition = position
+    return position
+  }
+
+  func takeOrderNumber() throws -> Int64 {
+    let number = try (lastOrderNumber ?? storedOrderNumber(of: tenant)) % Int64(PlacedOrder.maxNumber) + 1
+    (lastOrderNumber, isSpoiled) = (number, true)
+    return number
+  }
+
+  func finish() throws {
+    guard let lastOrderNumber else { return }
+    try run(
+      "INSERT INTO order_numbers (tenant, last) VALUES ($1, $2) ON CONFLICT (tenant) DO UPDATE SET last = excluded.last",
+      tenant, lastOrderNumber)
+  }
+}
+
+extension RecordTransaction {
+  /// Nil for a transaction that belongs to no tenant.
+  var turn: TenantTurn? { self as? TenantTurn }
+
+  /// Wakes those who work on these topics, after the commit. Outside of a turn they find it with their next look.
+  func tell(_ topics: TenantNews.Topics) { turn?.topics.formUnion(topics) }
+
+  func expectEvents() throws { try turn?.expectOwnEvents() }
+  func expectOrders() throws { try turn?.expectOwnOrders() }
+
+  fileprivate func storedOrderNumber(of tenant: TenantID) throws -> Int64 {
+    try first(Int64.self, "SELECT last FROM order_numbers WHERE tenant = $1", tenant) ?? 0
+  }
+}

@@ -1,0 +1,179 @@
+/// Runs a transaction's statements with few statements and round trips.
+///
+/// A transaction sees one snapshot and its own writes. So a read gives the same rows until the transaction changes one of
+/// its tables, and is answered from memory. Expected reads are fetched with the next one. Writes without a result are held
+/// back until something needs their tables, and are sent together.
+final class PostgresTransaction: RecordTransaction {
+  private struct Read: Hashable {
+    let statement: RecordStatements.Statement
+    let parameters: [RecordValue]
+
+    static func == (one: Read, other: Read) -> Bool {
+      one.statement === other.statement && one.parameters == other.parameters
+    }
+
+    func hash(into hasher: inout Hasher) {
+      hasher.combine(statement.number)
+      hasher.combine(parameters)
+    }
+  }
+
+  private let connection: PostgresConnection
+  private let isPipelined: Bool
+  private let isWriting: Bool
+  private var hasRun = false
+  private var held = HeldWrites()
+  private var expected: [Read] = []
+  private var known: [Read: [RecordRow]] = [:]
+
+  /// So many changes that one timeout is enough for all, and that the server's answers to them fit its buffer.
+  private static let mostUnanswered = 200
+  private static let mostExpected = 16
+  private static let mostKnown = 64
+  private static let mostKnownRows = 100
+  /// The column before those of each read in a combination. It numbers that read's rows.
+  private static let mark = "#"
+
+  init(_ connection: PostgresConnection, isPipelined: Bool, isWriting: Bool) {
+    self.connection = connection
+    self.isPipelined = isPipelined
+    self.isWriting = isWriting
+  }
+
+  let catalog = """
+    SELECT t.relname AS table_name, c.attname AS column_name, (c.atttypid IN (20, 21, 23))::int AS is_integer,
+      coalesce(array_position(string_to_array(k.indkey::text, ' '), c.attnum::text), 0) AS key_place
+    FROM pg_class t JOIN pg_attribute c ON c.attrelid = t.oid AND c.attnum > 0 AND NOT c.attisdropped
+    LEFT JOIN pg_index k ON k.indrelid = t.oid AND k.indisprimary
+    WHERE t.relnamespace = '\(PostgresSchema.name)'::regnamespace AND t.relkind = 'r' ORDER BY t.relname, c.attnum
+    """
+
+  private var statements: RecordStatements { connection.recordStatements }
+
+  func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
+    let statement = statements[sql]
+    guard isPipelined else {
+      assert(!hasRun, "a second statement would see another state: \(sql)")
+      hasRun = true
+      return try connection.run(statement.prepared(isWriting: isWriting), PostgresParameters(parameters)).records()
+    }
+    switch statement.outline.kind {
+    case .read: return try rows(of: Read(statement: statement, parameters: parameters))
+    case .write(let table, let returnsRows):
+      known = known.filter { !$0.key.statement.outline.tables.contains(table) }
+      guard !returnsRows else { break }
+      while !held.add(statement, to: table, parameters) { try sendWrites() }
+      return []
+    case .other: known = [:]
+    }
+    try sendWrites()
+    return try fetch(statement, parameters)
+  }
+
+  private func fetch(_ statement: RecordStatements.Statement, _ parameters: [RecordValue]) throws -> [RecordRow] {
+    try connection.post(statement.prepared(isWriting: isWriting), PostgresParameters(parameters))
+    return try connection.answer().records()
+  }
+
+  // MARK: Reads
+
+  func expect(_ reads: (any RecordTransaction) throws -> Void) throws {
+    guard isPipelined else { return }
+    try reads(
+      Rehearsal(catalog: catalog) { [self] sql, parameters in
+        let read = Read(statement: statements[sql], parameters: parameters)
+        precondition(read.statement.outline.kind == .read, "only reads can be expected: \(sql)")
+        if expected.count < Self.mostExpected, !expected.contains(read) { expected.append(read) }
+      })
+  }
+
+  private struct Rehearsal: RecordTransaction {
+    let catalog: String
+    let note: (String, [RecordValue]) -> Void
+
+    func execute(_ sql: String, _ parameters: [RecordValue]) -> [RecordRow] {
+      note(sql, parameters)
+      return []
+    }
+  }
+
+  private func rows(of read: Read) throws -> [RecordRow] {
+    if let rows = known[read] { return rows }
+    let reads = [read] + expected.filter { $0 != read && known[$0] == nil }
+    expected = []
+    if reads.contains(where: { held.change(anyOf: $0.statement.outline.tables) }) { try sendWrites() }
+    let results = try fetchTogether(reads) ?? [fetch(read.statement, read.parameters)]
+    if known.count > Self.mostKnown { known = [:] }
+    for (read, rows) in zip(reads, results) where rows.count <= Self.mostKnownRows { known[read] = rows }
+    return results[0]
+  }
+
+  /// A join in which no rows match has the rows of all its sides, each in columns of its own.
+  ///
+  /// - Returns: nil if they cannot be one statement.
+  private func fetchTogether(_ reads: [Read]) throws -> [[RecordRow]]? {
+    guard reads.count > 1 else { return nil }
+    let combination = statements.combination(of: reads.map(\.statement), isWriting: isWriting) {
+      var offset = 0
+      return reads.enumerated().reduce(into: "SELECT * FROM") { text, entry in
+        let sql = SQLOutline.shifting(entry.element.statement.sql, by: offset)
+        let side = "(SELECT row_number() OVER () AS \"\(Self.mark)\", * FROM (\(sql)) r) r\(entry.offset)"
+        text += entry.offset == 0 ? " \(side)" : " FULL JOIN \(side) ON false"
+        offset += entry.element.parameters.count
+      }
+    }
+    guard let combination else { return nil }
+    try connection.post(combination, PostgresParameters(reads.flatMap(\.parameters)))
+    let result = try connection.answer()
+    let marks = (0..<result.columns).filter { result.name($0) == Self.mark }
+    return try zip(marks, marks.dropFirst() + [result.columns]).map { mark, end in
+      let rows = result.rows.filter { !result.isNull($0, mark) }
+      return try result.records(rows.sorted { result.int64($0, mark) < result.int64($1, mark) }, mark + 1..<end)
+    }
+  }
+
+  // MARK: Writes
+
+  /// Sends what is held back, without waiting for the answer.
+  func sendWrites() throws {
+    let (writes, sent) = (held.writes, held)
+    held = HeldWrites()
+    if writes.count > 1 || writes.contains(where: { $0.rows.count > 1 }) {
+      let integers = try integerColumns()
+      if writes.allSatisfy({ integers[$0.table] != nil }),
+        let combination = statements.combination(of: writes.map(\.statement), isWriting: true, { sent.sql(integers) })
+      {
+        return try post(combination, sent.parameters(integers))
+      }
+    }
+    for write in writes {
+      for row in write.rows { try post(write.statement.prepared(isWriting: true), PostgresParameters(row)) }
+    }
+  }
+
+  private func post(_ statement: PostgresStatement, _ parameters: PostgresParameters) throws {
+    try connection.post(statement, parameters)
+    if connection.unanswered.count >= Self.mostUnanswered { try connection.answer() }
+  }
+
+  private func integerColumns() throws -> [String: Set<String>] {
+    if let known = statements.integerColumns { return known }
+    var columns: [String: Set<String>] = [:]
+    for row in try fetch(statements[catalog], []) {
+      columns[try row["table_name"], default: []].formUnion(try row["is_integer"] ? [try row["column_name"]] : [])
+    }
+    statements.integerColumns = columns
+    return columns
+  }
+}
+
+extension PostgresResult {
+  fileprivate func records() throws(StoreError) -> [RecordRow] { try records(rows, 0..<columns) }
+
+  fileprivate func records(_ rows: some Collection<Int32>, _ columns: Range<Int32>) throws(StoreError) -> [RecordRow] {
+    let names = rows.isEmpty ? [] : columns.map { name($0) }
+    return try rows.map { row throws(StoreError) in
+      RecordRow(names: names, values: try columns.map { column throws(StoreError) in try value(row, column) })
+    }
+  }
+}

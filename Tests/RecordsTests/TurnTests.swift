@@ -1,0 +1,76 @@
+import Link
+import RoomCore
+import Store
+import StoreTesting
+import Synchronization
+import Testing
+
+@testable import Records
+
+@Suite("Tenants' turns, in each store", .timeLimit(.minutes(10)))
+struct TurnTests {
+  private struct Refused: Error {}
+
+  private final class Tally: Sendable { let count = Mutex(0) }
+
+  private static let add = "INSERT INTO secrets (name, value) VALUES ($1, $2)"
+
+  @Test("changes of a tenant in two processes see each other, and none is repeated", arguments: Engine.allCases)
+  func oneAfterAnother(engine: Engine) async throws {
+    let place = try await RecordPlace(engine, records: DirectorySchema.migrations)
+    let stores = [try await place.open(), try await place.open()]
+    let directories = stores.map { Directory(store: $0, now: { Timestamp(millis: 0) }, makeID: { "id" }) }
+    let runs = Tally()
+    try await withThrowingTaskGroup(of: Void.self) { group in
+      for client in 0..<8 {
+        group.addTask {
+          for step in 0..<10 {
+            try await directories[client % 2].write("t") { records in
+              runs.count.withLock { $0 += 1 }
+              // No two change the same row, so only the turn keeps them from counting the same.
+              let count = try records.first(Int.self, "SELECT count(*) FROM secrets") ?? 0
+              try records.run(Self.add, "\(client)/\(step)", "\(count)")
+            }
+          }
+        }
+      }
+      try await group.waitForAll()
+    }
+    let counts = try await stores[0].readRecords { try $0.values(String.self, "SELECT value FROM secrets") }
+    let total = runs.count.withLock { $0 }
+    #expect(counts.compactMap { Int($0) }.sorted() == Array(0..<80) && total == 80)
+    for store in stores { await store.close() }
+  }
+
+  @Test("changes that wait share a transaction, and one that fails takes no other with it", arguments: Engine.allCases)
+  func shared(engine: Engine) async throws {
+    let harness = try await DirectoryHarness(engine)
+    let told = Tally()
+    let directory = harness.directory
+    directory.news.listen(to: .notices) { _ in told.count.withLock { $0 += 1 } }
+    let failed = await withTaskGroup(of: Int?.self) { group in
+      for number in 0..<60 {
+        group.addTask {
+          do {
+            try await directory.write("t") { records in
+              if number % 10 == 1 { throw Refused() }
+              try records.run(Self.add, "\(number)", number == 33 ? nil : "" as String?)
+              records.tell(.notices)
+              if number == 52 { throw Refused() }
+            }
+            return nil
+          } catch {
+            #expect(number == 33 ? error is StoreError : error is Refused)
+            return number
+          }
+        }
+      }
+      return await group.reduce(into: Set<Int>()) { if let number = $1 { $0.insert(number) } }
+    }
+    #expect(failed == [1, 11, 21, 31, 33, 41, 51, 52])
+    let names = try await harness.store.readRecords { try $0.values(String.self, "SELECT name FROM secrets") }
+    #expect(Set(names.compactMap { Int($0) }) == Set(0..<60).subtracting(failed))
+    #expect(told.count.withLock { $0 } > 0)
+    await harness.store.close()
+  }
+}
