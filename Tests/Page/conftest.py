@@ -49,6 +49,14 @@ TABLET = {"viewport": {"width": 1180, "height": 820}, "reduced_motion": "reduce"
 expect.set_options(timeout=60_000)
 
 
+def pytest_configure(config: pytest.Config) -> None:
+    config.addinivalue_line(
+        "markers",
+        "intercepts: the test routes requests of an open page. Its browsers have no service worker, because requests "
+        "that pass one can miss a new route.",
+    )
+
+
 def until(look: Callable[[], object]):
     """Polls until the result is true, and returns it."""
     end = time.monotonic() + 300
@@ -290,11 +298,13 @@ def check(page: Page) -> None:
 
 
 @pytest.fixture
-def person(browser: Browser, serve) -> Iterator[object]:  # noqa: ARG001
+def person(browser: Browser, serve, request) -> Iterator[object]:  # noqa: ARG001
     """Creates people, and checks that their browsers have reported no errors. They leave before the servers stop."""
     people: list[Person] = []
 
     def make(name: str, **options: object) -> Person:
+        if request.node.get_closest_marker("intercepts"):
+            options["service_workers"] = "block"
         people.append(Person(browser, name, **options))
         return people[-1]
 

@@ -73,6 +73,7 @@ def test_a_guest_gets_the_way_that_works_for_the_upi_address(server, person, add
     assert page.evaluate("navigator.clipboard.readText()") == "q123@ybl"
 
 
+@pytest.mark.intercepts
 def test_a_tables_code_outlives_a_limit(server, person):
     asha = person("Asha")
     asha.expects(429)

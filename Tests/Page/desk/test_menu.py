@@ -172,6 +172,7 @@ def test_nobodys_change_is_lost_between_preview_and_confirmation(desk, staff, pa
     assert dishes(desk)["dal"]["price"] == 270
 
 
+@pytest.mark.intercepts
 def test_a_lost_answer_leaves_no_doubt(desk, page):
     def lose(route) -> None:
         route.fetch()
