@@ -1,4 +1,5 @@
 package import RoomCore
+package import Traces
 
 /// Limits for clients. Each comment says what changing the value costs.
 package struct GatewaySettings: Sendable {
@@ -87,6 +88,8 @@ package struct GatewaySettings: Sendable {
   package var tokens: RoomTokens?
   /// For changing the cluster; nil: nobody may.
   package var adminToken: AdminToken?
+  /// Chooses the requests and operations that are traced; nil: none are.
+  package var sampler: TraceSampler?
 
   package init() {}
 

@@ -150,6 +150,14 @@ extension Mailbox.Mail {
     }
   }
 
+  var trace: TraceParent? {
+    switch self {
+    case .request(.operation(let operation, _, _), _): operation.trace
+    case .ask(let question, _): question.operation?.trace
+    default: nil
+    }
+  }
+
   var isTimer: Bool { if case .timer = self { true } else { false } }
 
   var isDeposition: Bool { if case .depose = self { true } else { false } }

@@ -11,6 +11,7 @@ extension Room {
     while next < letters.endIndex, !turn.isLast, turn.saidBytes < environment.settings.turnBytes {
       let mail = letters[next].mail
       if mail.isOperation || mail.isTimer, !hasContext(for: mail, on: machine, in: &turn) { break }
+      if let parent = mail.trace { beginSpan(under: parent, arrivedAt: letters[next].arrivedAt, in: &turn) }
       switch mail {
       case .request(let request, let subscriber): decide(request, from: subscriber, on: &machine, in: &turn)
       case .ask(let question, let answer):
@@ -29,11 +30,18 @@ extension Room {
         turn.isMove = isMove
       case .depose: preconditionFailure("a room that lost its slot decides nothing")
       }
+      turn.trace?.endDeciding()
       watchHost(of: machine, at: turn.now)
       next += 1
     }
     turn.timerDue = Logic.timerDue(machine.state)
     return letters[next...]
+  }
+
+  @inline(never)
+  private func beginSpan(under parent: TraceParent, arrivedAt: Timestamp, in turn: inout Turn<Logic>) {
+    if turn.trace == nil { turn.trace = TurnTrace() }
+    turn.trace?.beginDeciding(parent, in: slot, waitedMillis: turn.now.millis - arrivedAt.millis)
   }
 
   /// - Returns: false if this turn has determined the room's tenant. The next turn then loads that tenant's settings
@@ -246,6 +254,7 @@ extension Room {
     case .settled(let sequence): return .stands(at: sequence, machine.state)
     case .rejected(let refusal):
       environment.metrics.refusals.increment()
+      turn.trace?.refuse(refusal.code)
       if let lost = turn.lost, lost.operations.contains(operation.id) { return .refused(lost.notice) }
       return .refused(RefusalNotice(code: refusal.code, message: refusal.message))
     }
@@ -347,6 +356,7 @@ extension Room {
     let text = environment.encoder.refusal(notice.naming(sender.opId), now: turn.now)
     turn.say(.to(sender.session, .message(text)), to: sender.subscriber)
     environment.metrics.refusals.increment()
+    turn.trace?.refuse(notice.code)
   }
 
   func sync(

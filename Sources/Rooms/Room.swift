@@ -131,6 +131,7 @@ public actor Room<Encoder: RoomEncoder> {
       isTenantKnown = true
     }
     publish()
+    turn.trace?.end()
     if isProven { timeOperations() }
     undo = nil
   }
@@ -213,6 +214,7 @@ public actor Room<Encoder: RoomEncoder> {
   @inline(never)
   private func putBackTurn() {
     guard let undo = undo.take() else { preconditionFailure("there is no turn to put back") }
+    turn.trace?.end(failure: "abandoned")
     sessions = undo.sessions
     mailbox.putBack(undo.letters)
   }
@@ -283,6 +285,7 @@ public actor Room<Encoder: RoomEncoder> {
       room: id, slot: slot, epoch: epoch, first: first.sequence, count: turn.records.count,
       text: JournalText.write(turn.records), at: first.at, timer: timerChange(to: turn.timerDue), reports: turn.reports,
       lane: lane)
+    turn.trace?.beginCommit(ofEvents: turn.records.count)
     environment.store.commit(commit, completion: completion)
   }
 
@@ -304,6 +307,7 @@ public actor Room<Encoder: RoomEncoder> {
 
   @inline(never)
   private func conclude(_ outcome: CommitOutcome) -> TurnOutcome {
+    turn.trace?.endCommit(outcome)
     switch outcome {
     case .committed:
       switch timerChange(to: turn.timerDue) {

@@ -18,7 +18,7 @@ struct Turn<Logic: RoomLogic> {
   var records: [Recorded<Logic.Event>] = []
   /// Events to report, each with the state right after it. Except for ends, only the last one is kept, because its
   /// state includes the others.
-  private(set) var reported: [(record: Recorded<Logic.Event>, state: Logic.State)] = []
+  private(set) var reported: [(record: Recorded<Logic.Event>, state: Logic.State, trace: TraceParent?)] = []
   /// When the room's timer should fire after this turn.
   var timerDue: Timestamp?
   var timerWasDue = false
@@ -43,6 +43,7 @@ struct Turn<Logic: RoomLogic> {
   private(set) var subscribers: [any RoomSubscriber] = []
   /// Whether a client has seen a later position than this room has. Then another node may own the room.
   var isInDoubt = false
+  var trace: TurnTrace?
 
   struct Lost {
     /// The answer for the operations' senders.
@@ -68,10 +69,10 @@ struct Turn<Logic: RoomLogic> {
 
   mutating func report(_ record: Recorded<Logic.Event>, _ state: Logic.State) {
     if let last = reported.last, !Logic.hasEnded(last.state) { reported.removeLast() }
-    reported.append((record, state))
+    reported.append((record, state, trace?.cause))
   }
 
-  var reports: [RoomReport] { reported.map { RoomReport($0.record, $0.state) } }
+  var reports: [RoomReport] { reported.map { RoomReport($0.record, $0.state, trace: $0.trace) } }
 
   mutating func reply(
     _ reply: RoomReply<Logic.State>, through answer: @escaping @Sendable (RoomReply<Logic.State>) -> Void

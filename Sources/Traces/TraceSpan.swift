@@ -6,11 +6,10 @@ package import Tracing
 ///     let span = operation.trace.map { TraceSpan("room turn", parent: $0) }
 ///     defer { span?.end() }
 ///
-/// Work that is not traced has no parent, and so gets no span: it costs one test for nil. In a process without a tracer
-/// a span records nothing, and passes its parent on.
+/// Work that is not traced has no parent, and so gets no span: it costs one test for nil.
 ///
 /// Spans leave the system. Their names and attributes must hold nothing that a client wrote, no text of an error, no
-/// path or URL, and no name of a room, which lets its holder join.
+/// path or URL, and no name of a room, which may let its holder join.
 package final class TraceSpan: Sendable {
   private let span: any Span
 
@@ -24,8 +23,9 @@ package final class TraceSpan: Sendable {
   /// A span for work inside this process.
   package convenience init(_ name: String, parent: TraceParent) { self.init(name, kind: .internal, parent: parent) }
 
-  /// The parent of its children.
-  package var asParent: TraceParent? { span.context.traceParent }
+  /// The parent of its children. Nil in a process without a tracer, and after the end: a task that a request has
+  /// started inherits the request's span, and may outlive it by hours.
+  package var asParent: TraceParent? { span.isRecording ? span.context.traceParent : nil }
 
   package func set(_ name: String, _ value: String) { span.attributes[name] = value }
   package func set(_ name: String, _ value: Int) { span.attributes[name] = value }
@@ -42,11 +42,17 @@ package final class TraceSpan: Sendable {
   /// Only the first call counts.
   package func end() { span.end() }
 
-  /// Runs `body` with this span as `TraceParent.current`, and ends the span.
+  /// - Parameter type: as for `fail`; nil if the work has succeeded.
+  package func end(failing type: String?) {
+    if let type { fail(type) }
+    end()
+  }
+
+  /// Runs `body` with this span as `TraceParent.current`, also on a thread without tasks, and ends the span.
   package func run<Value>(_ body: () throws -> Value) rethrows -> Value {
     defer { end() }
     do {
-      return try InstrumentationContext.$current.withValue(span.context, operation: body)
+      return try InstrumentationContext.$current.withValue(context, operation: body)
     } catch {
       fail(error)
       throw error
@@ -59,32 +65,34 @@ package final class TraceSpan: Sendable {
   ) async rethrows -> Value {
     defer { end() }
     do {
-      return try await InstrumentationContext.withValue(span.context, isolation: isolation, operation: body)
+      return try await InstrumentationContext.withValue(context, isolation: isolation, operation: body)
     } catch {
       fail(error)
       throw error
     }
   }
+
+  private var context: InstrumentationContext {
+    var context = span.context
+    context[RunningKey.self] = self
+    return context
+  }
 }
 
 extension TraceParent {
   /// The span that this task or thread works for; nil if its work is not traced.
-  package static var current: TraceParent? { InstrumentationContext.current?.traceParent }
+  package static var current: TraceParent? { InstrumentationContext.current?[RunningKey.self]?.asParent }
+}
 
-  /// Runs `body` with `parent` as `current`, also on a thread without tasks.
-  package static func with<Value>(_ parent: TraceParent?, _ body: () throws -> Value) rethrows -> Value {
-    guard let parent else { return try body() }
-    var context = InstrumentationContext.topLevel
-    context.traceParent = parent
-    return try InstrumentationContext.$current.withValue(context, operation: body)
-  }
+private enum RunningKey: InstrumentationContextKey {
+  typealias Value = TraceSpan
+}
+
+private enum ParentKey: InstrumentationContextKey {
+  typealias Value = TraceParent
 }
 
 extension InstrumentationContext {
-  private enum ParentKey: InstrumentationContextKey {
-    typealias Value = TraceParent
-  }
-
   var traceParent: TraceParent? {
     get { self[ParentKey.self] }
     set { self[ParentKey.self] = newValue }

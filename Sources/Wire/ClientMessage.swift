@@ -2,7 +2,7 @@ import JSONText
 public import Ordering
 public import RoomCore
 
-/// A message from a client: `{type, participantId, participantName, timestamp, data, opId, after}`.
+/// A message from a client: `{type, participantId, participantName, timestamp, data, opId, after, traceparent}`.
 public struct ClientMessage: Sendable, Equatable {
   public enum Body: Sendable, Equatable {
     /// A change for the room to decide and store.
@@ -13,12 +13,22 @@ public struct ClientMessage: Sendable, Equatable {
     case ping
   }
 
+  /// What the span of a message needs.
+  public struct TraceFields: Sendable, Equatable {
+    /// One of the known types.
+    public let type: String
+    /// Nil if there is none, or it is invalid.
+    public let parent: TraceParent?
+  }
+
   public let participant: ParticipantID
   /// The client's id for the operation; nil: the gateway creates one.
   public let opId: String?
   /// The last position that the client had seen when it first sent this; nil: the gateway knows it.
   public let after: SequenceNumber?
   public let body: Body
+  /// Nil unless it was asked for.
+  public private(set) var trace: TraceFields?
 
   public init(
     participant: ParticipantID, opId: String? = nil, after: SequenceNumber? = nil, body: Body
@@ -36,13 +46,17 @@ public struct ClientMessage: Sendable, Equatable {
     return try result.get()
   }
 
+  /// - Parameter readsTrace: whether `traceparent` is read, or skipped like an unknown field.
   /// - Throws: `invalid_json` if the text is not JSON, else what is wrong with a field. The error contains `opId` if
   ///   that can be read.
-  public static func decode(_ text: UnsafeRawBufferPointer) throws(WireError) -> ClientMessage {
+  public static func decode(_ text: UnsafeRawBufferPointer, readsTrace: Bool = false) throws(WireError) -> ClientMessage
+  {
     var reader = JSONReader(borrowing: text)
     do throws(WireError) {
       guard try reader.kind() == .object else { throw WireError(.invalidMessage, "a message must be an object") }
-      let message = try reader.inputObject { envelope throws(WireError) in try ClientMessage(from: &envelope) }
+      let message = try reader.inputObject { envelope throws(WireError) in
+        try ClientMessage(from: &envelope, readsTrace: readsTrace)
+      }
       try reader.strictly { reader throws(JSONError) in try reader.finish() }
       return message
     } catch {
@@ -66,7 +80,7 @@ public struct ClientMessage: Sendable, Equatable {
   }
 
   /// Reads fields in the order in which clients usually send them.
-  private init(from envelope: inout InputObject) throws(WireError) {
+  private init(from envelope: inout InputObject, readsTrace: Bool) throws(WireError) {
     let word: String = try envelope.required("type")
     // A `ping` needs no sender.
     if word == "ping" {
@@ -90,6 +104,18 @@ public struct ClientMessage: Sendable, Equatable {
     if type == .join { body = body.naming(participantName ?? "") }
     self.init(
       participant: participant, opId: name?.text, after: after.map { SequenceNumber($0) }, body: body)
+    if readsTrace { trace = TraceFields(type: type.rawValue, parent: try Self.parent(in: &envelope)) }
+  }
+
+  /// An invalid value is no error (W3C Trace Context, section 4.3).
+  @inline(never)
+  private static func parent(in envelope: inout InputObject) throws(WireError) -> TraceParent? {
+    let text = try envelope.value("traceparent") { reader throws(WireError) -> String? in
+      if let text = try String.read(reader.kind(), from: &reader) { return text }
+      try reader.strictly { reader throws(JSONError) in try reader.skip() }
+      return nil
+    }
+    return text?.flatMap { TraceParent($0) }
   }
 }
 

@@ -99,6 +99,20 @@ struct SpanExporterTests {
     #expect(bodies == [expected])
   }
 
+  @Test func aTaskThatOutlivesItsSpanIsNotTraced() async {
+    let (ended, end) = AsyncStream<Void>.makeStream()
+    let task = withTracer(ExportingTracer(exporter: Collector().exporter(withSpans: 0)) { 7 }) {
+      TraceSpan("work", kind: .server, parent: nil).run {
+        Task {
+          for await _ in ended {}
+          return TraceParent.current
+        }
+      }
+    }
+    end.finish()
+    #expect(await task.value == nil)
+  }
+
   @Test func aBatchIsRepeatedOnlyIfThatMayHelp() async {
     let collector = Collector([503, 400])
     let exporter = collector.exporter(withSpans: 513)

@@ -45,10 +45,10 @@ struct CrossOriginRule: RouterMiddleware {
 
   private static let methods = "GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS"
 
-  /// Request headers in openapi.json.
+  /// Request headers in openapi.json, and those of W3C Trace Context.
   private static let sendable = """
     Authorization, Content-Type, If-Match, If-None-Match, Idempotency-Key, Last-Event-ID, MCP-Protocol-Version, Mcp-Session-Id, \
-    Mcp-Method, Mcp-Name, Stonepot-Session
+    Mcp-Method, Mcp-Name, Stonepot-Session, traceparent, tracestate
     """
 
   /// Response headers that pages may read.

@@ -62,9 +62,10 @@ struct UpgradeAdmission: Sendable {
     let protocols = head.headers[canonicalForm: "sec-websocket-protocol"].map(String.init)
     let dialect: Dialect = query["v"] == "2" || protocols.contains(Subprotocol.delta) ? .delta : .full
     let since = query["since"].flatMap { Int64($0) }.flatMap { $0 >= 0 ? SequenceNumber($0) : nil }
-    let stranger = RoomEntry(
+    var stranger = RoomEntry(
       room: room, dialect: dialect, since: since, history: query["history"], identity: nil,
       address: address?.rateLimitKey)
+    if hub.settings.sampler != nil { stranger.trace = TraceParent(head.headers["traceparent"].joined(separator: ",")) }
     guard let tokens = hub.settings.tokens else { return admit(stranger) }
     return .check(
       TokenCheck(

@@ -11,6 +11,7 @@ extension HTTPField.Name {
   static let rateLimitPolicy = known("RateLimit-Policy")
   static let referrerPolicy = known("Referrer-Policy")
   static let serviceWorkerAllowed = known("Service-Worker-Allowed")
+  static let traceparent = known("traceparent")
 
   static let mcpVersion = known("MCP-Protocol-Version")
   static let mcpSession = known("Mcp-Session-Id")

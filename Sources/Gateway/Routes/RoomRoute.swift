@@ -84,4 +84,6 @@ struct RoomEntry: Sendable {
   var identity: TokenIdentity?
   /// Nil if the client has a token.
   var address: String?
+  /// The upgrade's `traceparent`, for operations without their own.
+  var trace: TraceParent?
 }

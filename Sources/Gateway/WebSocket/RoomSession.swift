@@ -6,6 +6,8 @@ import NIOWebSocket
 import Ordering
 import RoomCore
 import Rooms
+import Traces
+import Tracing
 import Wire
 
 /// One client in one room: turns its messages into requests and the room's output into frames, in order.
@@ -44,6 +46,7 @@ final class RoomSession: WebSocketApplication {
       now: NIODeadline.now().uptimeNanoseconds)
   }
 
+  private var sampler: TraceSampler? { hub.settings.sampler }
   private var loopContext: LoopContext { hub.loops[loopIndex].onLoop }
 
   // MARK: - Socket
@@ -96,7 +99,7 @@ final class RoomSession: WebSocketApplication {
       return
     }
     do throws(WireError) {
-      handle(try ClientMessage.decode(message))
+      handle(try ClientMessage.decode(message, readsTrace: sampler != nil))
     } catch {
       if error.code == .invalidJSON, String(validating: message, as: UTF8.self) == nil {
         connection?.close(.dataInconsistentWithMessage, reason: "text must be UTF-8")
@@ -121,6 +124,7 @@ final class RoomSession: WebSocketApplication {
     connection = nil
     loopContext.remove(self)
     send(.close(number))
+    for entry in unsettled.removeAll() { entry.span?.end(failing: "closed") }
     if let fanOut { hub.leave(room, fanOut, loopAt: loopIndex) }
     fanOut = nil
     if let usage { hub.tenants?.leave(usage) }
@@ -146,9 +150,11 @@ final class RoomSession: WebSocketApplication {
       }
       operationCount += 1
       let name = message.opId ?? "\(hub.operationPrefix).\(number.number).\(operationCount)"
+      let span = sampler.flatMap { beginSpan(of: message, $0) }
       let operation = Operation(
-        id: OperationID(participant: message.participant, value: name), after: after(of: message), command: command)
-      submit(operation, named: message.opId)
+        id: OperationID(participant: message.participant, value: name), after: after(of: message), command: command,
+        trace: span?.asParent)
+      submit(operation, named: message.opId, span: span)
     case .speaking(let isSpeaking):
       let text = ServerMessage.speaking(message.participant, isSpeaking: isSpeaking, now: hub.time.now())
       send(.relay(text, by: message.participant, session: number))
@@ -156,18 +162,34 @@ final class RoomSession: WebSocketApplication {
     }
   }
 
-  private func submit(_ operation: Operation<OrderCommand>, named opId: String?) {
-    let overloaded = RefusalNotice.overloaded.naming(opId)
+  /// - Returns: nil if the operation is not sampled.
+  @inline(never)
+  private func beginSpan(of message: ClientMessage, _ sampler: TraceSampler) -> TraceSpan? {
+    let parent = message.trace?.parent ?? entry.trace
+    guard sampler.samples(parent, now: NIODeadline.now().uptimeNanoseconds) else { return nil }
+    return TraceSpan("operation \(message.trace?.type ?? "")", kind: .server, parent: parent)
+  }
+
+  private func submit(_ operation: Operation<OrderCommand>, named opId: String?, span: TraceSpan?) {
     if hub.link.movesRooms {
       // When the operation is sent again, the room may have forgotten it. Then the position before the first attempt
       // matters.
-      let copy = Operation(id: operation.id, after: operation.after ?? feed.seen, command: operation.command)
-      guard unsettled.append(copy, named: opId) else { return refuse(overloaded) }
+      let copy = Operation(
+        id: operation.id, after: operation.after ?? feed.seen, command: operation.command, trace: operation.trace)
+      guard unsettled.append(copy, named: opId, span: span) else { return refuseAsOverloaded(opId, span) }
     }
     if send(.operation(operation, session: number, opId: opId)) == .full {
       if hub.link.movesRooms { unsettled.removeLast() }
-      refuse(overloaded)
+      refuseAsOverloaded(opId, span)
+    } else if !hub.link.movesRooms {
+      // A room that cannot move does not say when an operation is settled. Its turn has a span of its own.
+      span?.end()
     }
+  }
+
+  private func refuseAsOverloaded(_ opId: String?, _ span: TraceSpan?) {
+    span?.end(failing: RefusalNotice.overloaded.code)
+    refuse(RefusalNotice.overloaded.naming(opId))
   }
 
   /// An id that was created here just now is new, so the operation cannot be too old.
@@ -241,7 +263,7 @@ final class RoomSession: WebSocketApplication {
     case .settled(let count): unsettled.settle(count)
     case .bound(let participant): self.participant = participant
     case .overflowed(let ordinal):
-      if let entry = unsettled.remove(ordinal: ordinal) { refuse(RefusalNotice.overloaded.naming(entry.opId)) }
+      if let entry = unsettled.remove(ordinal: ordinal) { refuseAsOverloaded(entry.opId, entry.span) }
     case .revoked:
       if let participant { hub.revocations.note(participant, in: room) }
       refuse(.removed)
@@ -262,7 +284,7 @@ final class RoomSession: WebSocketApplication {
   private func goToNextOwner() {
     guard fanOut != nil else { return }
     open(rehomedAt: feed.moved())
-    for entry in unsettled.removeAll() { submit(entry.operation, named: entry.opId) }
+    for entry in unsettled.removeAll() { submit(entry.operation, named: entry.opId, span: entry.span) }
   }
 
   private func end(_ ending: RoomEnding) {

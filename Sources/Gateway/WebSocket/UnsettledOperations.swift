@@ -1,6 +1,7 @@
 import DequeModule
 import Ordering
 import RoomCore
+import Traces
 
 /// A session's operations without an answer, in the order in which they were sent. In a cluster they are sent again to
 /// the room's next owner.
@@ -11,6 +12,8 @@ struct UnsettledOperations {
     let operation: Operation<OrderCommand>
     /// The client's own id for it, if there is one.
     let opId: String?
+    /// Ends with the answer; nil unless the operation is traced.
+    let span: TraceSpan?
   }
 
   private let maxCount: Int
@@ -27,11 +30,11 @@ struct UnsettledOperations {
   /// A client that keeps sending while its room has no owner must not fill memory or the connection to the next owner.
   ///
   /// - Returns: false if the limit is reached; then the operation is not added.
-  mutating func append(_ operation: Operation<OrderCommand>, named opId: String?) -> Bool {
+  mutating func append(_ operation: Operation<OrderCommand>, named opId: String?, span: TraceSpan? = nil) -> Bool {
     let size = operation.command.sizeBytes
     guard entries.count < maxCount, bytes + size <= maxBytes else { return false }
     sent += 1
-    entries.append(Entry(ordinal: sent, operation: operation, opId: opId))
+    entries.append(Entry(ordinal: sent, operation: operation, opId: opId, span: span))
     bytes += size
     return true
   }
@@ -44,7 +47,11 @@ struct UnsettledOperations {
 
   /// `count` more operations have been answered.
   mutating func settle(_ count: Int) {
-    for _ in 0..<min(count, entries.count) { bytes -= entries.removeFirst().operation.command.sizeBytes }
+    for _ in 0..<min(count, entries.count) {
+      let entry = entries.removeFirst()
+      bytes -= entry.operation.command.sizeBytes
+      entry.span?.end()
+    }
   }
 
   /// The owner reports that it did not accept an operation.

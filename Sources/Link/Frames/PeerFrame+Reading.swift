@@ -42,8 +42,9 @@ extension PeerFrame {
       let session = try reader.session()
       let ordinal = try reader.unsigned()
       let opId = try reader.optionalName()
-      return .request(
-        room: room, .operation(try Operation(from: &reader), session: session, opId: opId), ordinal: ordinal)
+      var operation = try Operation<OrderCommand>(from: &reader)
+      operation.trace = reader.trace()
+      return .request(room: room, .operation(operation, session: session, opId: opId), ordinal: ordinal)
     case .relay:
       let room = try reader.room()
       let session = try reader.session()
@@ -55,11 +56,12 @@ extension PeerFrame {
     case .ask:
       let number = try reader.unsigned()
       let room = try reader.room()
-      let operation = try reader.optional { (reader) throws(BinaryError) in
+      var operation = try reader.optional { (reader) throws(BinaryError) in
         try Operation<OrderCommand>(from: &reader)
       }
       // Released gateways end the frame here.
       let participant = reader.isAtEnd ? nil : try reader.optionalName()
+      operation?.trace = reader.trace()
       return .ask(number: number, room: room, RoomQuestion(operation, reader: participant.map { ParticipantID($0) }))
     case .output: return try .output(room: reader.room(), RoomOutput(from: &reader))
     case .full: return try .full(room: reader.room(), session: reader.session(), ordinal: reader.unsigned())
@@ -75,6 +77,12 @@ extension BinaryReader {
 
   fileprivate mutating func optionalName() throws(BinaryError) -> String? {
     try optional { (reader) throws(BinaryError) in try reader.name() }
+  }
+
+  /// A frame's last field. An operation does not need it, so one that cannot be read is no reason to refuse the frame.
+  fileprivate mutating func trace() -> TraceParent? {
+    guard !isAtEnd else { return nil }
+    do { return try optionalName().flatMap { TraceParent($0) } } catch { return nil }
   }
 
   fileprivate mutating func room() throws(BinaryError) -> RoomID {

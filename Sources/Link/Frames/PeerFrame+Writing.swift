@@ -132,6 +132,7 @@ extension PeerFrame {
       writer.write(question.operation != nil)
       question.operation?.write(to: &writer, &bounds)
       writer.write(name: question.reader?.value, &bounds)
+      writer.write(last: question.operation?.trace)
     case .output(let room, let output):
       writer.write(type: .output)
       writer.write(room.name)
@@ -185,6 +186,13 @@ extension BinaryWriter {
 
   fileprivate mutating func write(_ position: SequenceNumber?) {
     write(optional: position) { $0.write(signed: $1.number) }
+  }
+
+  /// A frame's last field, which is left out if there is no trace.
+  fileprivate mutating func write(last trace: TraceParent?) {
+    guard let trace else { return }
+    write(true)
+    write(trace.text)
   }
 
   fileprivate mutating func write(text: [UInt8]?) {
@@ -244,6 +252,7 @@ extension RoomRequest<OrderCommand> {
       writer.write(ordinal)
       writer.write(name: opId, &bounds)
       operation.write(to: &writer, &bounds)
+      writer.write(last: operation.trace)
     case .relay(let text, let participant, _):
       begin(.relay)
       writer.write(name: participant.value, &bounds)

@@ -3,7 +3,10 @@ package import NIOCore
 import NIOHTTP1
 import NIOPosix
 import NIOSSL
+import RoomCore
 import Synchronization
+import Traces
+import Tracing
 
 /// Sends requests over HTTP/1.1, with a new connection for each.
 ///
@@ -66,6 +69,24 @@ package final class OutgoingClient: Sendable {
   package func send(
     _ request: OutgoingRequest, isTrusted: Bool = false
   ) async -> Result<HTTPAnswer, AttemptFailure> {
+    guard let parent = request.trace ?? TraceParent.current else { return await attempt(request, isTrusted: isTrusted) }
+    // Without the URL, which may be a secret down to its host.
+    let span = TraceSpan(request.method.rawValue, kind: .client, parent: parent)
+    defer { span.end() }
+    span.set("http.request.method", request.method.rawValue)
+    var request = request
+    if request.trace != nil { request.headers.append(("traceparent", (span.asParent ?? parent).text)) }
+    let result = await attempt(request, isTrusted: isTrusted)
+    switch result {
+    case .success(let answer):
+      span.set("http.response.status_code", answer.status)
+      if answer.status >= 300 { span.fail("\(answer.status)") }
+    case .failure(let failure): span.fail(failure == .timedOut ? "timeout" : "no_answer")
+    }
+    return result
+  }
+
+  private func attempt(_ request: OutgoingRequest, isTrusted: Bool) async -> Result<HTTPAnswer, AttemptFailure> {
     let allowsLocal = isTrusted || settings.allowsPrivateAddresses
     guard request.url.isSecure || allowsLocal else { return .failure(.insecure) }
     let loop = group.next()

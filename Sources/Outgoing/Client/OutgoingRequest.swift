@@ -1,4 +1,5 @@
 import NIOHTTP1
+package import RoomCore
 
 /// A request to a server of somebody else.
 package struct OutgoingRequest: Sendable {
@@ -9,10 +10,12 @@ package struct OutgoingRequest: Sendable {
 
   package let url: OutgoingURL
   let method: Method
-  let headers: [(name: String, value: String)]
+  var headers: [(name: String, value: String)]
   let body: [UInt8]
   /// How much of the answer's body is read and kept, in bytes; nil: as the client's settings say.
   let keptBytes: Int?
+  /// The trace that the receiver is told of, with `traceparent`.
+  package var trace: TraceParent?
 
   /// - Parameter headers: besides those that each request has.
   package init(

@@ -4,6 +4,7 @@ package import Ordering
 package import RoomCore
 import Rooms
 import Store
+import Traces
 
 /// Circles' collaborative orders, for HTTP and assistants. The records decide who may take part, and the order's room
 /// does everything else.
@@ -292,10 +293,16 @@ package struct CollaborativeOrders: Sendable {
   func ask(
     _ operation: Operation<OrderCommand>?, _ room: RoomID, reader: ParticipantID? = nil
   ) async throws -> (sequence: SequenceNumber, state: CollaborativeOrder?) {
+    let span = TraceParent.current.map { TraceSpan("ask room", parent: $0) }
+    defer { span?.end() }
+    var operation = operation
+    operation?.trace = span?.asParent
     switch await link.ask(RoomQuestion(operation, reader: reader), of: room) {
     case .stands(let sequence, let state): return (sequence, state.order)
     case .refused(let notice): throw notice
-    case .unavailable: throw StoreError.unavailable("the order's room cannot be reached")
+    case .unavailable:
+      span?.fail("unavailable")
+      throw StoreError.unavailable("the order's room cannot be reached")
     }
   }
 }

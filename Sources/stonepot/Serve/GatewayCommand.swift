@@ -17,6 +17,6 @@ struct GatewayCommand: AsyncParsableCommand {
   @OptionGroup var options: ServeCommand
 
   func run() async throws {
-    try await ServerProcess(options: options).runGateway()
+    try await ServerProcess(options: options, service: "stonepot-gateway").runGateway()
   }
 }

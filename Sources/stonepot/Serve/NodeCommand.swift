@@ -18,6 +18,6 @@ struct NodeCommand: AsyncParsableCommand {
   @OptionGroup var options: ServeCommand
 
   func run() async throws {
-    try await ServerProcess(options: options, takesClients: false).run()
+    try await ServerProcess(options: options, takesClients: false, service: "stonepot-node").run()
   }
 }

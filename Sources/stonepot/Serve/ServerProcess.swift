@@ -13,6 +13,7 @@ import RoomCore
 import Rooms
 import ServiceLifecycle
 import Store
+import Traces
 import UnixSignals
 
 /// A process that owns rooms, serves clients, or both.
@@ -21,8 +22,11 @@ struct ServerProcess {
   /// Created when the log settings are known.
   let logger: Logger
   private let time = WallClock()
+  /// The kind of process, as traces name it.
+  private let service: String
 
-  init(options: ServeCommand, takesClients: Bool = true) async throws {
+  init(options: ServeCommand, takesClients: Bool = true, service: String = "stonepot") async throws {
+    self.service = service
     let settings = try await ServeSettings(options: options, takesClients: takesClients)
     LoggingSystem.bootstrap { label in
       var handler = StreamLogHandler.standardError(label: label)
@@ -74,6 +78,9 @@ struct ServerProcess {
     var gatewaySettings = settings.gateway
     gatewaySettings.maxConnections = connections(within: descriptors)
     gatewaySettings.maxTurnedAway = Descriptors.turnedAway(of: descriptors)
+    gatewaySettings.sampler = settings.traces.map { traces in
+      TraceSampler(ratio: traces.ratio, perSecond: traces.perSecond) { Double.random(in: 0..<1) }
+    }
     for limit in settings.limits(connections: gatewaySettings.maxConnections) + [("descriptors", descriptors)] {
       Meter(label: "stonepot_limit", dimensions: [("name", limit.name)]).set(limit.value)
     }
@@ -192,6 +199,7 @@ struct ServerProcess {
   ) async throws {
     // Services stop in reverse order: rooms finish and clients are told before the sockets close.
     var running: [any Service] = [GatewayService(gateway: gateway, logger: logger, settings: settings)] + own
+    if let traces = try traceService() { running.insert(traces, at: 0) }
     if let hangups = beginning.hangups {
       running.append(CredentialsService(gateway: gateway, network: member?.network, hangups: hangups))
     }
@@ -216,6 +224,12 @@ struct ServerProcess {
     } catch let error as Superseded {
       logger.critical("\(error)")
       throw ExitCode(Superseded.exitCode)
+    }
+  }
+
+  private func traceService() throws -> TraceService? {
+    try settings.traces.map { traces in
+      try TraceService(traces, service: service, instance: settings.peers?.name ?? SoleControl.name, logger: logger)
     }
   }
 

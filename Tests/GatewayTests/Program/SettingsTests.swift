@@ -3,6 +3,7 @@ import Foundation
 import Gateway
 import Logging
 import Ordering
+import Outgoing
 import RoomCore
 import StoreTesting
 import Testing
@@ -56,6 +57,21 @@ struct SettingsTests {
   func unusableOrigins(text: String) async {
     let refusal = await Self.refusal(["--origins", text])
     #expect(refusal.contains("--origins") && refusal.contains(text), "\(refusal)")
+  }
+
+  @Test("traces are off without a collector, whose URL and headers stay out of the log and of messages")
+  func traces() async throws {
+    #expect(try await Self.settings([], ["STONEPOT_TRACE_ENDPOINT": ""]).traces == nil)
+    let settings = try await Self.settings(["--trace-endpoint", "https://a.example/key", "--trace-headers", "A=key"])
+    #expect(settings.traces?.endpoint.text == "https://a.example/key")
+    #expect(!settings.summary.contains { $0.name.hasPrefix("trace") && $0.value.contains("key") })
+    for (name, value) in [
+      ("endpoint", "hidden:4318"), ("headers", "hidden"), ("headers", "A=hidden%0D%0A"), ("ratio", "nan"),
+      ("ratio", "2"), ("rate", "0"),
+    ] {
+      let refusal = await Self.refusal(["--trace-\(name)", value])
+      #expect(refusal.contains("trace-\(name)") && !refusal.contains("hidden"), "\(refusal)")
+    }
   }
 
   @Test(

@@ -32,6 +32,8 @@ struct ServeSettings {
   var peers: Peers?
   var loops: Int?
   var logLevel: Logger.Level
+  /// Nil: nothing is traced.
+  var traces: TraceSettings?
   var isOpen: Bool
 
   /// Settings for the cluster.
@@ -177,6 +179,7 @@ struct ServeSettings {
     let level = sources.string("log.level", options.logLevel, default: "info").lowercased()
     guard let level = Logger.Level(rawValue: level) else { throw ValidationError("--log-level has no level \(level)") }
     logLevel = level
+    traces = try TraceSettings(&sources, options.traces)
     warnings += try sources.checkNames().map { "\($0) is not a setting and has no effect" }
     summary = sources.summary
   }

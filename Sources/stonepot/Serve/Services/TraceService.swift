@@ -1,0 +1,55 @@
+import Gateway
+import Logging
+import NIOPosix
+import Outgoing
+import RoomCore
+import ServiceLifecycle
+import Traces
+
+/// Exports the process's spans each second, and once more when it stops.
+struct TraceService: Service {
+  private let exporter: SpanExporter
+  private let client: OutgoingClient
+  /// Its own, so that a collector's TLS never delays a room.
+  private let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+
+  /// How long a collector may delay the stop.
+  private static let lastFlushLimit = Duration.seconds(2)
+
+  /// Installs the process's tracer.
+  ///
+  /// - Parameters:
+  ///   - service: the kind of process.
+  ///   - instance: its name.
+  init(_ settings: TraceSettings, service: String, instance: String, logger: Logger) throws {
+    var requests = OutgoingSettings()
+    requests.concurrency = 1
+    requests.attemptLimit = .seconds(10)
+    let client = try OutgoingClient.make(requests, group)
+    self.client = client
+    let resource = ["service.name": service, "service.instance.id": instance, "service.version": serverVersion]
+    exporter = SpanExporter(resource: resource, logger: logger) { body in
+      let headers = settings.headers + [("Content-Type", "application/json")]
+      switch await client.send(OutgoingRequest(.post, settings.endpoint, headers: headers, body: body), isTrusted: true)
+      {
+      case .success(let answer): return .answered(status: answer.status)
+      case .failure(let failure): return .unanswered(reason: failure.description)
+      }
+    }
+    ExportingTracer(exporter: exporter) { UInt64.random(in: .min ... .max) }.install()
+  }
+
+  func run() async throws {
+    let (exporter, clock) = (exporter, ContinuousClock())
+    await cancelWhenGracefulShutdown { await clock.repeatEvery(.seconds(1)) { await exporter.flush() } }
+    let flushing = Task { await exporter.flush() }
+    let patience = Task {
+      try await clock.sleep(for: Self.lastFlushLimit)
+      flushing.cancel()
+    }
+    await flushing.value
+    patience.cancel()
+    // The event loop ends with the process, because an abandoned lookup may still answer on it.
+    client.stop()
+  }
+}
