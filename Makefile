@@ -145,7 +145,8 @@ endif
 
 # Tests of the built program.
 try-cluster:
-	$(CLUSTER) up; status=$$?; $(CLUSTER) down && rm -r '$(SCRATCH)-cluster' && exit $$status
+	$(CLUSTER) up && Tests/first-order place http://127.0.0.1:13198 && Tests/first-order find http://127.0.0.1:13199; \
+	  status=$$?; $(CLUSTER) down && rm -r '$(SCRATCH)-cluster' && exit $$status
 
 try-released:
 	BUILT="$(BUILT)" Tests/Released/run

@@ -14,7 +14,7 @@ LIMITS = "--address-limits off --address-rooms off --message-rate off"
 ALONE = f"bin/stonepot serve --listen 127.0.0.1:{{port}} --store {{store}} {LIMITS}"
 NODE = (f"bin/stonepot serve --listen 127.0.0.1:{{port}} --store {{store}} {LIMITS}"
         " --peer-listen 127.0.0.1:{peer} --join 127.0.0.1:{join} --name {name}")
-GATEWAY = (f"bin/stonepot gateway --listen 127.0.0.1:{{port}} {LIMITS}"
+GATEWAY = (f"bin/stonepot gateway --listen 127.0.0.1:{{port}} --store {{store}} {LIMITS}"
            " --peer-listen 127.0.0.1:{peer} --join 127.0.0.1:{join} --name {name}")
 BALANCE_TIMEOUT_SECONDS = 60
 # The least fraction of its fair share that each node must own. Small differences do not affect the results.
@@ -35,9 +35,9 @@ def alone(scratch, _, store=None):
 
 @contextlib.contextmanager
 def behind_gateway(scratch, nodes=1, store=None):
-    """Nodes on one store, behind a gateway. Yields the processes, the gateway first, and the gateway's port.
+    """Nodes and a gateway on one store. Yields the processes, the gateway first, and the gateway's port.
 
-    By default the nodes share a SQLite file."""
+    By default they share a SQLite file."""
     store = store or f"sqlite:{scratch}/rooms.sqlite"
     peers = [servers.free_port() for _ in range(nodes + 1)]
     with contextlib.ExitStack() as stack:

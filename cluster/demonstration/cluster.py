@@ -26,7 +26,7 @@ class Ended(Exception):
 
 
 class Cluster:
-    """All ports are on loopback. From `port` on: the page, clients, 2 gateways; from 5, 10, 30 and 40 on: the nodes.
+    """All ports are on loopback. From `port` on: the page, clients, 2 gateways; from 5, 10, 30 and 40 on: the processes.
 
     Everything is in one temporary folder. A janitor, which survives this process, removes it.
     """
@@ -40,7 +40,7 @@ class Cluster:
             *range(port, port + 8),
             *range(port + 10, port + 15),
             *range(port + 30, port + 35),
-            *range(port + 40, port + 43),
+            *range(port + 40, port + 45),
         ]:
             if not is_free(each):
                 raise Failed(f"port {each} is in use; choose others, such as: make demo DEMO_PORT={port + 100}")
@@ -51,14 +51,13 @@ class Cluster:
             "CLUSTER_FOLDER": self.folder,
             "STONEPOT": stonepot,
             "STORE": self.store,
+            "AUTH": "open",
             "NETWORK": "proxies",
             "GATEWAY_PORT": str(port + 2),
             "NODE_PORT": str(port + 5),
             "PEER_PORT": str(port + 10),
             "POSTGRES_PORT": str(port + 20),
             "PATIENCE": "30",
-            # Gateways serve records because they have the store, too.
-            "STONEPOT_STORE": self.store,
             "STONEPOT_ORIGINS": f"http://127.0.0.1:{port},http://localhost:{port}",
             # All guests have the same address.
             "STONEPOT_ADDRESS_LIMITS": "off",
