@@ -44,8 +44,8 @@ help:
 	@echo 'make simulate-mutants  the same with planted bugs, each of which must be found'
 	@echo 'make build        build bin/stonepot, and bin/stonepot-load for load tests and drills'
 	@echo 'make package      build packages that need no Swift toolchain, and the npm package of the client library, in bin/packages'
-	@echo 'make install      install the program and its systemd units below PREFIX=/usr/local'
-	@echo 'make try-package  install, upgrade and remove the Debian package on a bare Debian, as root'
+	@echo 'make install      install the programs and systemd units below PREFIX=/usr/local'
+	@echo 'make try-package  install, upgrade and remove the Debian packages on a bare Debian, as root'
 	@echo 'make fuzz         fuzz the parsers, SECONDS=60 for each target'
 	@echo 'make conformance  test the protocols with third-party clients'
 	@echo 'make bench        measure, beside a plain Node server, and compare with the baseline; SCENARIOS=all for everything'
@@ -83,18 +83,20 @@ soak: setup-drill build
 drills: setup-drill setup-page build
 	@PATH='$(TOOLS)/bin':"$$PATH" cluster/all-drills
 
-package: setup-package server
+package: setup-package build
 	@CHECKOUTS='$(SCRATCH)/checkouts' cluster/package/build
 
-# The package that make package has made.
-try-package: setup-package build
+# The packages that make package has made.
+try-package: setup-package
 	@Tests/Packages/run
 
-# Builds only if nothing is built yet, so that root need not compile.
-install: $(if $(wildcard bin/swift-backtrace),,server)
+# Builds only if nothing is built yet, so that root need not compile. After `make server` there is no load generator.
+install: $(if $(wildcard bin/swift-backtrace),,build)
 	@test -z "$$(find Package.swift Sources -newer bin/stonepot -print -quit)" || \
 	  { echo 'bin/stonepot is older than its sources: run `make server` first' >&2; exit 1; }
-	@PREFIX='$(PREFIX)' DESTDIR='$(DESTDIR)' cluster/package/install
+	@test ! -e bin/stonepot-load || test -z "$$(find benchmarks/load -newer bin/stonepot-load -print -quit)" || \
+	  { echo 'bin/stonepot-load is older than its sources: run `make build` first' >&2; exit 1; }
+	@PREFIX='$(PREFIX)' DESTDIR='$(DESTDIR)' cluster/package/install server $$(test ! -e bin/stonepot-load || echo load)
 
 # The files that the program embeds. The list is committed for builds without make, and touched only if it changes.
 PAGE_LIST = Sources/CServedFiles/page.inc

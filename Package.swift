@@ -28,7 +28,7 @@ let settings: [SwiftSetting] = [
 /// For code that tests run millions of times: optimized in debug builds, too.
 let quick = settings + [.unsafeFlags(["-O"], .when(configuration: .debug))]
 
-/// Puts Swift's runtime into the released program, so that it runs where there is no toolchain. The libraries named here are
+/// Puts Swift's runtime into a released program, so that it runs where there is no toolchain. The libraries named here are
 /// those that Foundation needs and does not name itself; lld takes them in any order. `--disable-new-dtags`
 /// lets the libraries beside the program find each other, too.
 let withRuntime = LinkerSetting.unsafeFlags(
@@ -177,7 +177,7 @@ let package = Package(
     .executableTarget(
       name: "stonepot-load",
       dependencies: ["Load", .product(name: "ArgumentParser", package: "swift-argument-parser")],
-      path: "benchmarks/load/Command", swiftSettings: settings),
+      path: "benchmarks/load/Command", swiftSettings: settings, linkerSettings: [withRuntime]),
     // Floor 7: the program.
     .executableTarget(
       name: "stonepot",
