@@ -14,8 +14,8 @@
 /**
  * @typedef {object} EventListeners
  * @property {(event: TenantEvent) => void} event
- * @property {() => void} gap Some events are lost, because the connection was away for more than a day. Read everything
- * again.
+ * @property {() => void} gap Some events are lost, because the connection was away for more than a day, or because the
+ * store has lost changes. Read everything again, and accept it even if its version is lower.
  * @property {(status: "open" | "away" | "refused") => void} status
  */
 
@@ -25,6 +25,8 @@ const times = { firstPause: 500, longestPause: 15_000, /** The server sends some
 export class TenantEvents {
   /** @type {string | undefined} */
   #last;
+  /** The store's history id when the stream last opened. @type {string | undefined} */
+  #history;
   #attempts = 0;
   #isOver = false;
   #stop = new AbortController();
@@ -122,7 +124,11 @@ export class TenantEvents {
     this.#last = fields.get("id") ?? this.#last;
     if (!data) return;
     if (fields.get("event") !== "stream.opened") return this.listeners.event(JSON.parse(data));
-    if (JSON.parse(data).hasGap) this.listeners.gap();
+    // Older servers name no history.
+    const { hasGap, history = this.#history } = JSON.parse(data);
+    const isOtherHistory = this.#history !== undefined && history !== this.#history;
+    this.#history = history;
+    if (hasGap || isOtherHistory) this.listeners.gap();
     this.listeners.status("open");
   }
 }

@@ -13,10 +13,12 @@ import { ask, base, keepToken, may, restaurant, token } from "./data/api.js";
 import { Bills } from "./data/bills.js";
 import { SharedEvents } from "./data/events.js";
 import { forgetOrders, Orders } from "./data/orders.js";
+import { doubtSettings } from "./data/settings.js";
 import { Sittings } from "./data/sittings.js";
 import { speakDesk, words } from "./data/words.js";
 import { Bell } from "./orders/bell.js";
 import { Board } from "./orders/board.js";
+import { lostOrders } from "./orders/lost.js";
 import { BillCalls } from "./parts/bill-calls.js";
 import { SoldOut } from "./parts/sold-out.js";
 import { remember, signIn } from "./sign-in.js";
@@ -102,7 +104,7 @@ const top = make(
 document.body.prepend(top);
 // What sticks below the header must know its height, which depends on language and type size.
 new ResizeObserver(() => main.style.setProperty("--top", `${top.offsetHeight}px`)).observe(top);
-main.replaceChildren(away, calls.element, soldOut.element);
+main.replaceChildren(away, lostOrders(orders.losses), calls.element, soldOut.element);
 showSound();
 
 /** Whether new orders are heard. The first tap anywhere wakes the sound, so nothing may move then. */
@@ -176,6 +178,8 @@ let isStreaming = false;
 let isLoading = false;
 /** Whether what was read may be out of date. */
 let isOld = true;
+/** Whether it may even be newer than what the store has now. */
+let hasGap = false;
 
 new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.role}`, `${base}/events`, {
   event: (event) => {
@@ -186,7 +190,11 @@ new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.rol
     if (event.type === "settings.updated") takeSettings(event.data);
     for (const view of opened.values()) view.event?.(event);
   },
-  gap: load,
+  gap: () => {
+    hasGap = true;
+    load();
+    for (const view of opened.values()) view.gap?.();
+  },
   status: (status) => {
     if (status === "refused") return location.reload();
     isStreaming = status === "open";
@@ -196,7 +204,7 @@ new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.rol
   },
 }, token);
 
-/** @param {import("./orders/board.js").Settings & { timeZone?: string }} settings */
+/** @param {import("./data/settings.js").Settings & { timeZone?: string }} settings */
 function takeSettings(settings) {
   keepTimeOf(settings.timeZone);
   board.takeSettings(settings);
@@ -204,6 +212,13 @@ function takeSettings(settings) {
 
 function showAway() {
   if (!away.textContent) write(away, words.away(clock(Date.now())));
+}
+
+/** Only between two readings, because an answer from before the gap must not settle the doubt. */
+function doubt() {
+  hasGap = false;
+  doubtSettings();
+  for (const records of [orders, bills, sittings, soldOut]) records.doubt();
 }
 
 /** Reads orders, settings, menu, bills and sittings, and once more if it is called meanwhile. */
@@ -214,6 +229,7 @@ async function load() {
   try {
     while (isOld) {
       isOld = false;
+      if (hasGap) doubt();
       await Promise.all([orders.load(), ask("/settings").then(takeSettings), soldOut.read()]);
       // Bills are called by the numbers of their orders.
       if (may(member, "till")) await Promise.all([bills.load(), sittings.load()]);

@@ -79,7 +79,7 @@ export async function request(path, options, patience = 45_000) {
   let response, answer;
   try {
     response = await fetch(path, { ...options, signal: stop.signal }).finally(() => clearTimeout(timer));
-    if (response.status === 204) return undefined;
+    if (response.status === 204 || response.status === 304) return undefined;
     answer = response.headers.get("content-type")?.includes("json") ? await response.json() : await response.blob();
   } catch {
     throw new Unanswered(isChange && stop.signal.aborted);

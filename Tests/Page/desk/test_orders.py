@@ -1,12 +1,16 @@
 """Orders between guests, the desk and the kitchen."""
 
 import io
+import re
+import sqlite3
+import subprocess
+from contextlib import closing
 
 import pytest
 from playwright.sync_api import expect
 from pypdf import PdfReader
 
-from conftest import TABLET, Person, Server, meet
+from conftest import BUILT, TABLET, Person, Server, check, meet
 from desks import line, send_order
 
 OPERATOR = "the operator's token of the tests"
@@ -82,8 +86,13 @@ def test_two_desks_change_one_order_at_the_same_moment(server, person):
     assert order["version"] == 2
 
 
-def test_a_desk_without_a_network_shows_what_it_knew(server, person):
-    send_order(server)
+def copy_store(source: str, target: str) -> None:
+    with closing(sqlite3.connect(source)) as one, closing(sqlite3.connect(target)) as other:
+        one.backup(other)
+
+
+def test_a_desk_without_a_network_shows_what_it_knew_and_names_what_the_store_has_lost(server, person):
+    first = send_order(server)
     ravi = at_desk(person, server)
     expect(cards(ravi, "pending")).to_contain_text("Asha")
     ravi.wait_for_worker()
@@ -98,6 +107,34 @@ def test_a_desk_without_a_network_shows_what_it_knew(server, person):
     send_order(server, line("Naan", price=50))
     expect(cards(ravi, "pending").last).to_contain_text("Naan")
     expect(ravi.page.get_by_text("No connection since")).to_be_hidden()
+
+    def move(order: dict, status: str) -> None:
+        server.ask("PUT", f"/v1/tenants/t/orders/{order['id']}/status", {"status": status})
+
+    store, backup = f"{server.folder}/stonepot.sqlite", f"{server.folder}/backup.sqlite"
+    ending = send_order(server, line("Roti"))
+    copy_store(store, backup)
+    move(first, "confirmed")
+    send_order(server, line("Lassi", 3), sessionId="table-7.x")
+    expect(cards(ravi, "pending").last).to_contain_text("Lassi")
+    server.kill()
+    copy_store(backup, store)
+    subprocess.run([BUILT, "store", "new-history", "--store", f"sqlite:{store}"], check=True)
+    ravi.expects(404)
+    ravi.context.set_offline(True)
+    server.start()
+    move(ending, "cancelled")
+    assert send_order(server, line("Chai"))["number"] == 4
+    ravi.context.set_offline(False)
+    lost = [re.compile("#1.*Asha.*2 × Dal.*Accepted.*back as #1, “New”"), re.compile("#4 · Table 7.*3 × Lassi.*gone")]
+    notice = ravi.page.locator(".losses")
+    expect(notice.locator("li")).to_have_text(lost)
+    expect(cards(ravi, "pending")).to_contain_text(["Dal", "Naan", "Chai"])
+    check(ravi.page)
+    ravi.page.reload()
+    expect(notice.locator("li")).to_have_text(lost)
+    ravi.page.get_by_role("button", name="I have checked them").click()
+    expect(notice).to_be_hidden()
 
 
 def test_tickets_labels_and_bills_fit_on_paper_of_80_mm(server, person):

@@ -54,16 +54,17 @@ export const may = (member, role) => roles.indexOf(member.role) >= roles.indexOf
  * seen. Version 0 is of a record that does not exist yet.
  *
  * @param {string} path The path below the tenant's, such as `/orders`.
- * @param {{ method?: string, body?: object | Blob, version?: number, key?: string, patience?: number }} [options] `patience`: how long
- * the answer may take, in milliseconds.
+ * @param {{ method?: string, body?: object | Blob, version?: number, unless?: number, key?: string, patience?: number }} [options]
+ * `unless`: a version for which the answer is undefined. `patience`: how long the answer may take, in milliseconds.
  * @returns {Promise<any>}
  * @throws {import("../../shared/http.js").Refused | import("../../shared/http.js").Unanswered}
  */
-export function ask(path, { body, method = body ? "POST" : "GET", version, key, patience } = {}) {
+export function ask(path, { body, method = body ? "POST" : "GET", version, unless, key, patience } = {}) {
   const headers = new Headers();
   const bearer = token();
   if (bearer) headers.set("authorization", `Bearer ${bearer}`);
   if (key) headers.set("idempotency-key", key);
+  if (unless) headers.set("if-none-match", `"${unless}"`);
   if (version === 0) headers.set("if-none-match", "*");
   else if (version !== undefined) headers.set("if-match", `"${version}"`);
   const isFile = body instanceof Blob;

@@ -1,4 +1,5 @@
 import { ask } from "./api.js";
+import { Known } from "./known.js";
 
 /**
  * @import { Bill } from "../../pay/bill.js"
@@ -9,8 +10,8 @@ import { ask } from "./api.js";
 
 /** The restaurant's bills. They follow the stream of events. */
 export class Bills {
-  /** @type {Map<string, Bill>} */
-  #all = new Map();
+  /** @type {Known<Bill>} */
+  #known = new Known();
   /** Where the next page of a list begins; undefined if there is none. @type {Map<Kind, string | undefined>} */
   #next = new Map();
   /** @type {Set<() => void>} */
@@ -24,7 +25,7 @@ export class Bills {
 
   /** @param {string} id The group order's, or the sitting's. */
   get(id) {
-    return this.#all.get(id);
+    return this.#known.get(id);
   }
 
   /** The bill to which an order in the kitchen belongs. @param {PlacedOrder} order */
@@ -34,7 +35,7 @@ export class Bills {
 
   /** The newest first. @param {Bill["status"]} status */
   in(status) {
-    return [...this.#all.values()].filter((bill) => bill.status === status).sort((a, b) => b.createdAt - a.createdAt);
+    return this.#known.all.filter((bill) => bill.status === status).sort((a, b) => b.createdAt - a.createdAt);
   }
 
   /** Those that the kitchen does not have yet, the most urgent first. */
@@ -45,7 +46,7 @@ export class Bills {
 
   /** Those in which staff must do something, the oldest first. */
   get forStaff() {
-    return [...this.#all.values()].filter(({ tasks = [] }) => tasks.length > 0)
+    return this.#known.all.filter(({ tasks = [] }) => tasks.length > 0)
       .sort((a, b) => a.createdAt - b.createdAt);
   }
 
@@ -53,6 +54,13 @@ export class Bills {
   async load() {
     this.#next.clear();
     await Promise.all([this.more("attention"), this.more("open"), this.more("settled")]);
+    this.#known.dropDoubted();
+    this.take();
+  }
+
+  /** Call it before `load` if the store may have lost changes. */
+  doubt() {
+    this.#known.doubt();
   }
 
   /** Whether there are older ones that were not read yet. @param {Kind} kind */
@@ -72,10 +80,7 @@ export class Bills {
 
   /** @param {...Bill} bills */
   take(...bills) {
-    for (const bill of bills) {
-      const known = this.#all.get(bill.orderId);
-      if (!known || bill.version >= known.version) this.#all.set(bill.orderId, bill);
-    }
+    for (const bill of bills) this.#known.take(bill.orderId, bill);
     for (const listener of this.#listeners) listener();
   }
 

@@ -89,7 +89,10 @@ export class Dishes {
     while (this.#isOld) {
       this.#isOld = false;
       try {
-        this.take(await ask("/menu"));
+        const [before, found] = [this.menu, await ask("/menu")];
+        // Then it is no late answer, and a lower version means that the store has lost changes.
+        if (this.menu === before) this.menu = found;
+        this.take(found);
       } catch (error) {
         if (/** @type {Refused} */ (error).code !== "menu_not_found") throw error;
         this.take({ version: 0, dishes: [] });

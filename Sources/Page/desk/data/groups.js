@@ -105,11 +105,16 @@ export class Groups {
   /** Reads all running orders. @throws {Error} */
   async read() {
     const number = ++this.#reads;
+    const before = new Map(this.#known);
     const all = await askAll("/collaborative-orders?", "collaborativeOrders");
     if (number !== this.#reads) return;
     this.readAt = Date.now();
     this.#running = all.map(({ id }) => id);
-    for (const id of this.#known.keys()) if (!this.#running.includes(id)) this.#known.delete(id);
+    for (const [id, group] of this.#known) {
+      // Only what has changed meanwhile can be newer than the list. Else a lower `seq` means that the store has lost changes.
+      const found = all.find((one) => one.id === id);
+      if (!found || group === before.get(id) && Number(found.seq) < Number(group.seq)) this.#known.delete(id);
+    }
     for (const group of all) this.#take(group);
     this.#tell();
   }

@@ -8,6 +8,7 @@ import { setEstimate, setStatus, tickLine } from "../../client/placed.js";
 import { Refused } from "../../shared/http.js";
 import { readStorage } from "../../shared/text.js";
 import { ask, askAll, restaurant } from "./api.js";
+import { forgetLosses, isSamePlacing, Losses } from "./losses.js";
 import { words } from "./words.js";
 
 /**
@@ -41,7 +42,7 @@ export const after = { pending: "confirmed", confirmed: "preparing", preparing: 
 export const previous = ({ status, timeline }) =>
   before[status] ?? timeline.findLast((moment) => moment.status !== "cancelled")?.status ?? "pending";
 
-/** The number to call out. @param {PlacedOrder} order */
+/** The number to call out. @param {Pick<Placed, "number" | "id">} order */
 export const nameOf = ({ number, id }) => number === undefined ? id.slice(-4) : `#${number}`;
 
 /** Where an order goes. @param {Pick<Placed, "table" | "orderType">} order */
@@ -55,6 +56,7 @@ const storageKey = `stonepot:desk:${restaurant.tenant}`;
 export class Orders {
   /** @type {Map<string, PlacedOrder>} */
   all = new Map();
+  losses = new Losses();
   #changed;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #saving;
@@ -66,30 +68,83 @@ export class Orders {
     for (const order of JSON.parse(saved ?? "[]")) this.all.set(order.id, order);
   }
 
-  /** Orders that have changed while all are read. @type {PlacedOrder[]} */
-  #news = [];
+  /** Orders that have changed while all are read. @type {PlacedOrder[] | undefined} */
+  #news;
+  /** Orders that were shown and are in no list any more: they have ended, or are lost. @type {Map<string, PlacedOrder>} */
+  #missing = new Map();
+  #isDoubted = false;
 
-  /** Reads all orders again. */
+  /** Makes the next `load` also look for the orders that had ended, because the store may have lost changes. */
+  doubt() {
+    this.#isDoubted = true;
+  }
+
+  /** Reads all orders again, and notes what the store has lost of those that were shown. */
   async load() {
-    this.#news = [];
+    const [shown, isDoubted] = [[...this.all.values()], this.#isDoubted];
+    const found = await this.#readAll();
+    this.#isDoubted = false;
+    this.all = found;
+    for (const order of shown) {
+      const present = found.get(order.id);
+      if (present) this.#compare(order, present);
+      else if (isDoubted || !ended.some((status) => status === order.status)) this.#missing.set(order.id, order);
+    }
+    for (const order of found.values()) this.losses.notice(order);
+    this.#note();
+    for (const order of this.#missing.values()) await this.#lookFor(order);
+  }
+
+  async #readAll() {
+    /** @type {PlacedOrder[]} */
+    const news = this.#news = [];
     const lists = await Promise.all([
       ...open.map((status) => askAll(`/orders?status=${status}`, "orders")),
       ...ended.map((status) => askAll(`/orders?status=${status}`, "orders", mostEnded)),
-    ]);
-    this.all = new Map();
+    ]).finally(() => this.#news = undefined);
+    /** @type {Map<string, PlacedOrder>} */
+    const found = new Map();
     // An order may be in two lists, and an event may be newer than both.
-    for (const order of [...lists.flat(), ...this.#news]) {
-      if (!(Number(this.all.get(order.id)?.version) >= order.version)) this.all.set(order.id, order);
+    for (const order of [...lists.flat(), ...news]) {
+      if (!(Number(found.get(order.id)?.version) >= order.version)) found.set(order.id, order);
     }
-    this.#note();
+    return found;
+  }
+
+  /** @param {PlacedOrder} shown */
+  async #lookFor(shown) {
+    try {
+      const present = await ask(`/orders/${encodeURIComponent(shown.id)}`);
+      this.#compare(shown, present);
+      this.take(present);
+    } catch (error) {
+      if (!(error instanceof Refused) || error.code !== "order_not_found") throw error;
+      this.#lose(shown, this.all.get(shown.id));
+    }
+    this.#missing.delete(shown.id);
+  }
+
+  /** @param {PlacedOrder} shown @param {PlacedOrder} present Read after that was shown. */
+  #compare(shown, present) {
+    const hasGoneBack = present.version <= shown.version && present.status !== shown.status;
+    if (hasGoneBack || !isSamePlacing(shown, present)) this.#lose(shown, present);
+  }
+
+  /** @param {PlacedOrder} shown @param {PlacedOrder} [present] */
+  #lose(shown, present) {
+    this.losses.add(shown, present);
+    // Else a reload would find it lost once more.
+    this.#save();
   }
 
   /** @param {PlacedOrder} order */
   take(order) {
+    this.#news?.push(order);
     const known = this.all.get(order.id);
-    if (known && known.version >= order.version) return;
-    this.#news.push(order);
+    if (known && known.version >= order.version && isSamePlacing(known, order)) return;
     this.all.set(order.id, order);
+    if (known) this.#compare(known, order);
+    this.losses.notice(order);
     this.#note();
   }
 
@@ -192,4 +247,7 @@ export class Orders {
 }
 
 /** Removes what this browser knows of orders. */
-export const forgetOrders = () => localStorage.removeItem(storageKey);
+export function forgetOrders() {
+  localStorage.removeItem(storageKey);
+  forgetLosses();
+}

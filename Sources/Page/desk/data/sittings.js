@@ -1,12 +1,14 @@
 import { openSittings, readSitting } from "../../client/sitting.js";
+import { Refused } from "../../shared/http.js";
 import { ask } from "./api.js";
+import { Known } from "./known.js";
 
 /** @import { Sitting } from "../../client/sitting.js" */
 
 /** The open sittings, and those that have ended since they were read. They follow the stream of events. */
 export class Sittings {
-  /** @type {Map<string, Sitting>} */
-  #all = new Map();
+  /** @type {Known<Sitting>} */
+  #known = new Known();
   /** @type {Set<() => void>} */
   #listeners = new Set();
 
@@ -21,11 +23,11 @@ export class Sittings {
 
   /** @param {string} id */
   get(id) {
-    return this.#all.get(id);
+    return this.#known.get(id);
   }
 
   get open() {
-    return [...this.#all.values()].filter(({ status }) => status !== "ended");
+    return this.#known.all.filter(({ status }) => status !== "ended");
   }
 
   /** @param {string} table */
@@ -44,17 +46,30 @@ export class Sittings {
     const before = this.open;
     const found = await openSittings(ask);
     const gone = before.filter(({ id }) => !found.some((sitting) => sitting.id === id));
-    const ended = await Promise.all(gone.map(({ id }) => readSitting(ask, id)));
+    const ended = await Promise.all(gone.map(({ id }) => this.#read(id)));
     this.isLoaded = true;
-    this.take(...found, ...ended);
+    this.take(...found, ...ended.flat());
+  }
+
+  /** @param {string} id @returns {Promise<Sitting[]>} None if the store has lost it. */
+  async #read(id) {
+    try {
+      return [await readSitting(ask, id)];
+    } catch (error) {
+      if (!(error instanceof Refused) || error.code !== "sitting_not_found") throw error;
+      this.#known.drop(id);
+      return [];
+    }
+  }
+
+  /** Call it before `load` if the store may have lost changes. */
+  doubt() {
+    this.#known.doubt();
   }
 
   /** @param {...Sitting} sittings */
   take(...sittings) {
-    for (const sitting of sittings) {
-      const known = this.#all.get(sitting.id);
-      if (!known || sitting.version >= known.version) this.#all.set(sitting.id, sitting);
-    }
+    for (const sitting of sittings) this.#known.take(sitting.id, sitting);
     for (const listener of this.#listeners) listener();
   }
 }

@@ -82,6 +82,8 @@ class MenuView {
     this.drop?.close();
   }
 
+  gap = () => this.#read();
+
   /** @type {View["event"]} */
   event = ({ type, data }) => {
     if (type === "menu.updated" && !(data.version <= (this.#dishes.menu?.version ?? -1))) this.#read();

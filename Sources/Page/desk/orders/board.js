@@ -5,6 +5,7 @@ import { readStorage } from "../../shared/text.js";
 import { may, restaurant } from "../data/api.js";
 import { after, previous } from "../data/orders.js";
 import { hasEnded, isCalling, isLater, movedAt, startOf, stillToMake, surpriseOf } from "../data/schedule.js";
+import { keepSettings, settings } from "../data/settings.js";
 import { words } from "../data/words.js";
 import { refill } from "../parts/refill.js";
 import { Card, searchText } from "./card.js";
@@ -14,16 +15,14 @@ import { waitingOrders } from "./waiting.js";
 import { Wall } from "./wall.js";
 
 /**
- * @import { Service } from "../../client/fulfilment.js"
  * @import { Status } from "../../client/placed.js"
  * @import { Member } from "../data/api.js"
  * @import { Bills } from "../data/bills.js"
  * @import { Orders, PlacedOrder } from "../data/orders.js"
+ * @import { Settings } from "../data/settings.js"
  * @import { Bell } from "./bell.js"
  * @import { CardActions } from "./card.js"
  */
-
-/** @typedef {{ version: number, service?: Service, pausedUntil?: number }} Settings */
 
 const piles = /** @type {const} */ (["open", "later", "ended"]);
 
@@ -53,8 +52,6 @@ export class Board {
   /** @type {Pile} */
   #pile = "open";
   #tabs = piles.map((pile) => button("", () => this.#turnTo(pile)));
-  /** @type {Settings} */
-  #settings = { version: -1 };
   /** Changes and cancellations that were acknowledged on this device. @type {Set<string>} */
   #seen = new Set(JSON.parse(readStorage(() => localStorage.getItem(storageKey)) ?? "[]"));
   /** The surprises and the new orders for later for which the bell has rung. @type {Set<string>} */
@@ -75,7 +72,7 @@ export class Board {
     this.member = member;
     this.#bell = bell;
     this.#steps = new Steps(orders, () => this.update());
-    this.#pause = new Pause(member, (settings) => this.takeSettings(settings));
+    this.#pause = new Pause(member, (found) => this.takeSettings(found));
     this.element.append(
       make(
         "div.tools",
@@ -96,13 +93,12 @@ export class Board {
 
   /** How long cooking and delivering take. */
   get pace() {
-    return this.#settings.service ?? defaultService;
+    return settings.service ?? defaultService;
   }
 
-  /** @param {Settings} settings The restaurant's. */
-  takeSettings(settings) {
-    if (settings.version < this.#settings.version) return;
-    this.#settings = settings;
+  /** @param {Settings} found The restaurant's. */
+  takeSettings(found) {
+    keepSettings(found);
     this.update();
   }
 
@@ -132,7 +128,7 @@ export class Board {
       ]);
     }
     write(this.#heading, search ? words.orders : words[`pile_${this.#pile}`]);
-    this.#pause.show(this.#settings.pausedUntil);
+    this.#pause.show(settings.pausedUntil);
     refill(
       this.#tally,
       stillToMake(this.#pile === "later" && !search ? later : open)

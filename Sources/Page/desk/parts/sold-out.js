@@ -47,16 +47,21 @@ export class SoldOut {
     this.orders = orders;
   }
 
+  /** The store may have lost changes, so the next menu counts. */
+  doubt() {
+    this.#version = 0;
+  }
+
   /** Call it when the menu may have changed. */
   async read() {
-    /** @type {{ dishes: Dish[], version: number }} */
-    const { dishes, version } = await ask("/menu").catch((error) => {
+    /** @type {{ dishes: Dish[], version: number } | undefined} */
+    const menu = await ask("/menu", { unless: this.#version }).catch((error) => {
       if (error instanceof Refused && error.code === "menu_not_found") return { dishes: [], version: this.#version };
       throw error;
     });
-    if (version < this.#version) return;
-    this.#version = version;
-    this.#gone = new Set(dishes.filter(({ available }) => !available).map(({ name }) => folded(name)));
+    if (!menu || menu.version < this.#version) return;
+    this.#version = menu.version;
+    this.#gone = new Set(menu.dishes.filter(({ available }) => !available).map(({ name }) => folded(name)));
     this.update();
   }
 

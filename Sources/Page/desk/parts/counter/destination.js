@@ -4,10 +4,11 @@ import { attempt } from "../../../shared/sheet.js";
 import { clock, dayAndTime, money } from "../../../shared/text.js";
 import { ask } from "../../data/api.js";
 import { addressParts } from "../../data/customers.js";
+import { settings } from "../../data/settings.js";
 import { words } from "../../data/words.js";
 
 /**
- * @import { DeliveryArea, OrderType } from "../../../client/fulfilment.js"
+ * @import { OrderType } from "../../../client/fulfilment.js"
  * @import { Customer } from "../../data/customers.js"
  */
 
@@ -34,8 +35,7 @@ export class Destination {
     make("input", { name, autocomplete: "off", maxLength: 120, required: name === "street" })
   );
   #note = make("input", { name: "note", autocomplete: "off", maxLength: 200 });
-  /** @type {DeliveryArea[]} */
-  #areas = [];
+  #areas = settings.service?.deliveryAreas ?? [];
   #terms = make("p.wide.hint", { role: "status" });
   #currency;
   #saves = make("input", { type: "checkbox" });
@@ -64,10 +64,7 @@ export class Destination {
   /** @param {string} currency */
   constructor(currency) {
     this.#currency = currency;
-    attempt(async () => {
-      this.#areas = (await ask("/settings")).service?.deliveryAreas ?? [];
-      this.#addressChanged();
-    });
+    this.#addressChanged();
     this.choose(this.#type);
     attempt(async () => {
       /** @type {{ invitations: { table: string }[] }} */

@@ -59,6 +59,14 @@ export default {
   onlinePaused: (time) => `Paused until ${time}`,
   cancelOrder: "Cancel this order",
   tillCancels: "This order has a bill. Only the till or a manager can cancel it.",
+  lostOrders: "The server has lost some orders, or their last steps",
+  lostHint: "Check each with the kitchen and the guests, and check its payment. New orders may get the same numbers.",
+  /** @param {string} time @param {string} status */
+  lostWas: (time, status) => `Ordered at ${time}, last shown as “${status}”.`,
+  lostIsGone: "It is gone: take it again if it is still wanted.",
+  /** @param {string} number @param {string} status */
+  lostIsBack: (number, status) => `It is back as ${number}, “${status}”: do not cook it twice.`,
+  lostChecked: "I have checked them",
   phone: "Phone",
   address: "Address",
 };
