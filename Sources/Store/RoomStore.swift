@@ -67,7 +67,7 @@ public protocol RoomStore: Sendable {
     of room: RoomID, after: SequenceNumber, through: SequenceNumber
   ) async throws(StoreError) -> [JournalRow]?
 
-  /// Saves a snapshot, unless there is a newer one.
+  /// Saves a snapshot, unless there is a newer one. A crash of the database may lose it, but not the journal that it covers.
   ///
   /// - Returns: false if another epoch is present.
   /// - Throws: `.refused` if the room does not exist, is in another slot, or ends before the snapshot.

@@ -144,7 +144,9 @@ struct EventFeedTests {
       try await feed.following("t", after: nil) { stream in
         _ = try await Self.place(directory)
         let first = try await Self.read(1, from: stream)
-        _ = try await directory.store.writeRecords { try $0.run("UPDATE events SET id = 'evt_other' WHERE id <> ''") }
+        _ = try await directory.store.writeRecords {
+          try $0.run("UPDATE events SET id = 'other' WHERE id = $1", first.first?.id)
+        }
         let rest = try await Self.read(1, from: stream)
         #expect(first.count == 1 && rest.isEmpty && stream.hasGap)
       }

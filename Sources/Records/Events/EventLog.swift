@@ -54,7 +54,7 @@ extension RecordTransaction {
       let unseen = try first(
         Int64.self,
         """
-        SELECT position FROM events WHERE tenant = $1 AND position > 0 AND coalesce(number, $2 + 1) > $2
+        SELECT position FROM events WHERE tenant = $1 AND position > 0 AND (number IS NULL OR number > $2)
         ORDER BY position LIMIT 1
         """, tenant, number)
       return try lastEvent(of: tenant, before: unseen ?? .max)

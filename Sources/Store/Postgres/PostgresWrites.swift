@@ -126,6 +126,8 @@ enum PostgresWrites {
     """
   }
 
+  /// Does not wait for the disk, which would take a connection for as long as a commit, for each order. The journal has
+  /// the same, and is only trimmed by a later commit.
   private static let saveSnapshot = PostgresStatement(
     "save_snapshot",
     """
@@ -138,7 +140,7 @@ enum PostgresWrites {
       SET sequence = excluded.sequence, at = excluded.at, oldest = excluded.oldest, text = excluded.text
       WHERE excluded.sequence >= snapshots.sequence
     )
-    \(finding)
+    \(finding), set_config('synchronous_commit', 'off', true)
     """)
 
   static func save(
