@@ -311,5 +311,6 @@ package enum DirectorySchema {
     // Each order reads the settings, and a logo is a hundred times as large as the rest.
     RecordMigration(number: 20, sql: "ALTER TABLE tenants ADD COLUMN logo text;"),
     EventSchema.migration,
+    DeliverySchema.migration,
   ]
 }

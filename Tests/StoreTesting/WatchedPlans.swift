@@ -121,6 +121,8 @@ private struct Watched: RecordTransaction {
     let source = words[1]
     let isResult = plan.contains("MATERIALIZE \(source)") || plan.contains("CO-ROUTINE \(source)")
     if isResult || words.contains("CONSTANT") || source.hasPrefix("(") { return false }
+    // The rows of a parameter.
+    if source == "json_each" { return false }
     if step.contains("AUTOMATIC") { return true }
     if step.matches(of: #/(\w+)=\?/#).contains(where: { !Self.wideColumns.contains($0.1) }) { return false }
     // The first entries of an index, in its order.

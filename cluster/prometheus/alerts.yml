@@ -86,7 +86,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Webhooks are {{ $value | humanizeDuration }} late."
-          action: "Check `deliveries` of the endpoints for slow receivers. If all nodes have 16 attempts under way, add a node."
+          action: "Check `deliveries` of the endpoints for slow receivers. If nodes have nearly 64 attempts under way, add a node."
           runbook: docs/metrics.md#webhooks-and-pushes
 
       # --- What runs out ---

@@ -19,8 +19,8 @@ package final class OutgoingClient: Sendable {
 
   private let settings: OutgoingSettings
   private let group: any EventLoopGroup
-  /// Lookups may block for longer than an attempt may take. They have their own threads, more than there are
-  /// simultaneous attempts, so that abandoned ones do not delay others.
+  /// Lookups may block for longer than an attempt may take. They have their own threads, more than one tenant has
+  /// attempts that hang, so that abandoned ones do not delay others.
   private let lookups: NIOThreadPool
   private let lookUp: LookUp
   /// Created for the first `https` request, because loading the system's certificate authorities is slow and most

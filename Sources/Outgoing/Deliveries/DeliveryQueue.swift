@@ -9,25 +9,31 @@ package protocol DeliveryQueue: Sendable {
   /// Whether people can look up an attempt later. If not, one that fails is logged.
   static var keepsAttempts: Bool { get }
 
+  /// Whether this process counts what waits and deletes what has ended, for all tenants.
+  var doesChores: Bool { get }
+
+  /// Calls `wake` when deliveries may have been added. It must not block.
+  func listen(_ wake: @escaping @Sendable () -> Void)
+
+  /// The lanes of this process's tenants in which something is due.
+  func dueLanes() async throws -> [DeliveryLane]
+
   /// Claims due deliveries, longest due first. If one is not settled before its lease ends, another worker may claim
   /// it.
   ///
-  /// - Parameters:
-  ///   - limit: the maximum number.
-  ///   - perEndpoint: the maximum number of simultaneous deliveries per receiver.
-  ///   - busy: the present number per receiver.
-  func claim(_ limit: Int, perEndpoint: Int, busy: [String: Int], lease: Duration) async throws -> [Claim]
+  /// - Parameter shares: the maximum number for each of at most `DeliveryLimits.lanes` lanes.
+  func claim(_ shares: [DeliveryLane: Int], lease: Duration) async throws -> [Claim]
 
   /// The request of one attempt.
   func request(for claim: Claim, at now: Timestamp) throws -> OutgoingRequest
 
-  /// Stores the result of an attempt.
+  /// Stores results together, and ends their leases. Doing it again changes nothing.
   ///
-  /// - Returns: false if the lease has ended and another worker has claimed the delivery, which then stores the result.
-  func settle(_ claim: Claim, _ attempt: DeliveryAttempt, as verdict: DeliveryVerdict) async throws -> Bool
+  /// - Returns: what has become of each.
+  func settle(_ results: [DeliveryResult<Claim>]) async throws -> [Settlement]
 
-  /// Cancels what waits for a receiver that wants nothing more.
-  func cancelWaiting(for receiver: String) async throws
+  /// Ends all deliveries to a receiver that has answered that it wants nothing more.
+  func endDeliveries(like claim: Claim) async throws
 
   /// The number of waiting deliveries, counted up to 10 000, and when the oldest was due.
   func backlog() async throws -> (waiting: Int, oldestDue: Timestamp?)
@@ -38,18 +44,53 @@ package protocol DeliveryQueue: Sendable {
 
 extension DeliveryQueue {
   package static var keepsAttempts: Bool { true }
+}
 
-  /// For queues that do it when they store the result.
-  package func cancelWaiting(for receiver: String) async throws {}
+package enum DeliveryLimits {
+  /// How many deliveries are claimed or settled at once.
+  package static let batch = 256
+  /// Of how many lanes they are claimed.
+  package static let lanes = 64
+}
+
+/// The deliveries of one tenant to one receiver. They wait behind each other, and behind no others.
+package struct DeliveryLane: Hashable, Sendable {
+  package let tenant: TenantID
+  package let receiver: String
+
+  package init(tenant: TenantID, receiver: String) { (self.tenant, self.receiver) = (tenant, receiver) }
 }
 
 /// A delivery that belongs to one worker until its lease ends.
 package protocol DeliveryClaim: Sendable {
+  var lane: DeliveryLane { get }
+  /// For the log.
   var receiver: String { get }
-  /// Identifies what is delivered.
-  var event: String { get }
   /// The number of the attempt, from 1.
   var number: Int { get }
+}
+
+/// How a claim ends.
+package struct DeliveryResult<Claim: DeliveryClaim>: Sendable {
+  package enum Outcome: Sendable {
+    case attempted(DeliveryAttempt, DeliveryVerdict)
+    /// Nothing was sent. The delivery is due again, and the claim does not count as an attempt.
+    case released
+  }
+
+  package let claim: Claim
+  package let outcome: Outcome
+
+  package init(_ claim: Claim, _ outcome: Outcome) { (self.claim, self.outcome) = (claim, outcome) }
+}
+
+/// What has become of a result.
+package enum Settlement: Sendable {
+  case stored
+  /// The lease has ended and another worker has claimed the delivery, or it was replaced or deleted.
+  case lost
+  /// It must be offered again.
+  case later
 }
 
 /// What to do after an attempt.

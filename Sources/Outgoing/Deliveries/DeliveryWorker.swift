@@ -2,21 +2,25 @@ package import Logging
 package import RoomCore
 import Synchronization
 
-/// Sends due deliveries, several at once, and stores the results.
+/// Sends the due deliveries of this process's tenants, many at once, and stores the results.
 ///
-/// Several processes may run a worker on the same store. A lease gives each delivery to one of them. If a worker
-/// crashes, its leases end and another one sends the events again, so each is delivered at least once, always with the
-/// same id. Attempts per receiver are limited, so that a slow one does not block others.
+/// One loop visits the store: it stores all results, and claims more. Another begins attempts, so that they never wait
+/// for a commit. `DeliveryPlan` decides for both.
+///
+/// Two processes may think that a tenant is theirs. A lease gives each delivery to one of them. If a worker crashes, its
+/// leases end and another one sends the events again, so each is delivered at least once, always with the same id.
 package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
   private struct State {
-    /// The number of attempts in progress per receiver.
-    var busy: [String: Int] = [:]
+    var plan: DeliveryPlan<Queue.Claim>
+    /// Whether something may be due that the last look has not claimed.
+    var mustLook = true
     var isStopping = false
     /// Attempts in progress are cancelled.
     var isLate = false
-
-    var count: Int { busy.values.reduce(0, +) }
   }
+
+  /// The time since the worker began.
+  private typealias Elapsed = @Sendable () -> Duration
 
   private let queue: Queue
   private let client: OutgoingClient
@@ -25,8 +29,10 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
   private let chance: @Sendable () -> Double
   private let logger: Logger
   private let metrics = DeliveryMetrics(of: Queue.item)
-  private let state = Mutex(State())
-  private let (nudges, nudge): (AsyncStream<Void>, AsyncStream<Void>.Continuation)
+  private let state: Mutex<State>
+  // One pending signal is enough, because each turn of a loop does all that there is.
+  private let sending = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
+  private let visiting = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
 
   /// How often waiting deliveries are counted, and old ones deleted.
   private static var countingPeriod: Duration { .seconds(10) }
@@ -47,30 +53,25 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
     self.now = now
     self.chance = chance
     self.logger = logger
-    // One pending signal is enough, because each look finds everything that is due.
-    (nudges, nudge) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
+    state = Mutex(State(plan: DeliveryPlan(settings)))
   }
 
   /// Runs until `stop` is called. Attempts that then take too long are cancelled, and their events are sent again after
   /// their leases have ended.
   package func run(clock: some Clock<Duration>) async {
+    let begin = clock.now
+    let elapsed: Elapsed = { begin.duration(to: clock.now) }
+    queue.listen { [weak self] in self?.wake() }
     await withDiscardingTaskGroup { group in
       // Cancelled when the worker has finished.
-      group.addTask { await clock.repeatEvery(self.settings.pollInterval) { self.nudge.yield() } }
+      group.addTask { await clock.repeatEvery(self.settings.pollInterval) { self.wake() } }
       group.addTask { await self.runHousekeeping(clock) }
-      var rounds = Rounds()
-      for await _ in nudges {
-        let state = state.withLock { $0 }
-        if state.isStopping {
-          if state.busy.isEmpty || state.isLate { break }
-          if !rounds.isEnding {
-            rounds.isEnding = true
-            group.addTask { await self.stopWaiting(clock) }
-          }
-          continue
-        }
-        for claim in await claims(&rounds) { group.addTask { await self.carryOut(claim, clock) } }
-      }
+      async let visits: Void = visitStore(clock, elapsed)
+      await send(clock, elapsed)
+      visiting.continuation.finish()
+      await visits
+      state.withLock { $0.plan.releaseAll() }
+      await storeLastResults(clock, elapsed)
       group.cancelAll()
     }
   }
@@ -78,64 +79,150 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
   /// Stops claiming deliveries. May be called at any time from any thread.
   package func stop() {
     state.withLock { $0.isStopping = true }
-    nudge.yield()
+    sending.continuation.yield()
+  }
+
+  private func wake() {
+    state.withLock { $0.mustLook = true }
+    visiting.continuation.yield()
+  }
+
+  // MARK: The store
+
+  private func visitStore(_ clock: some Clock<Duration>, _ elapsed: Elapsed) async {
+    // Errors of the store are logged once.
+    var isTroubled = false
+    for await _ in visiting.stream {
+      var isBehind = false
+      do {
+        let hasResults = try await storeResults(at: elapsed())
+        isBehind = try await claim(elapsed) || hasResults
+        isTroubled = false
+      } catch {
+        if !isTroubled {
+          logger.warning("deliveries cannot be made now", metadata: ["of": "\(Queue.item)", "reason": "\(error)"])
+        }
+        isTroubled = true
+      }
+      if isBehind { visiting.continuation.yield() }
+      let isShort = isBehind || state.withLock { $0.isStopping }
+      do { try await clock.sleep(for: isShort ? settings.gathering / 10 : settings.gathering) } catch { return }
+    }
+  }
+
+  /// Results that cannot be stored are kept for the next visit.
+  ///
+  /// - Returns: whether some are left.
+  private func storeResults(at now: Duration) async throws -> Bool {
+    let (results, count) = state.withLock { state in
+      state.plan.pass(to: now)
+      return (Array(state.plan.results.prefix(DeliveryLimits.batch)), state.plan.results.count)
+    }
+    guard !results.isEmpty else { return false }
+    var later: [DeliveryResult<Queue.Claim>] = []
+    for (result, settlement) in zip(results, try await queue.settle(results)) {
+      switch (settlement, result.outcome) {
+      case (.later, _): later.append(result)
+      case (_, .released): break
+      // The delivery itself may have ended with its receiver.
+      case (_, .attempted(_, .gone)): metrics.count(.gone)
+      case (.stored, .attempted(_, let verdict)): metrics.count(verdict)
+      case (.lost, .attempted): metrics.countLostLease()
+      }
+    }
+    state.withLock { [later] in $0.plan.stored(results.count, except: later) }
+    return count > results.count || !later.isEmpty
+  }
+
+  private func storeLastResults(_ clock: some Clock<Duration>, _ elapsed: Elapsed) async {
+    let end = elapsed() + .seconds(1)
+    do {
+      while !Task.isCancelled, try await storeResults(at: elapsed()), elapsed() < end {
+        try await clock.sleep(for: settings.gathering / 10)
+      }
+    } catch {
+      // The deliveries are due again when their leases end.
+      logger.warning("results of deliveries cannot be stored", metadata: ["of": "\(Queue.item)", "reason": "\(error)"])
+    }
+  }
+
+  /// - Returns: whether it has claimed some, and had to leave others.
+  private func claim(_ elapsed: Elapsed) async throws -> Bool {
+    let looks = state.withLock { state in
+      defer { state.mustLook = false }
+      return state.mustLook && !state.isStopping
+    }
+    guard looks else { return false }
+    let due = try await queue.dueLanes()
+    let begin = elapsed()
+    let shares = state.withLock { $0.plan.shares(of: due, at: begin) }
+    let claims = shares.isEmpty ? [] : try await queue.claim(shares, lease: settings.lease)
+    let counts = Dictionary(claims.map { ($0.lane, 1) }, uniquingKeysWith: +)
+    let hasLeft = due.contains { counts[$0] ?? 0 >= shares[$0] ?? 0 }
+    state.withLock { state in
+      state.plan.add(claims, askedAt: begin, at: elapsed())
+      if hasLeft { state.mustLook = true }
+    }
+    sending.continuation.yield()
+    return hasLeft && !claims.isEmpty
+  }
+
+  // MARK: Attempts
+
+  private func send(_ clock: some Clock<Duration>, _ elapsed: @escaping Elapsed) async {
+    await withDiscardingTaskGroup { group in
+      var isEnding = false
+      for await _ in sending.stream {
+        let (claims, isStopping, isDone) = state.withLock { state in
+          let claims = state.isStopping ? [] : state.plan.start(at: elapsed())
+          metrics.underWay(state.plan.underWay)
+          return (claims, state.isStopping, state.plan.underWay == 0 || state.isLate)
+        }
+        if isStopping, isDone { break }
+        if isStopping, !isEnding {
+          isEnding = true
+          group.addTask { await self.stopWaiting(clock) }
+        }
+        for claim in claims { group.addTask { await self.carryOut(claim, elapsed) } }
+      }
+      group.cancelAll()
+    }
   }
 
   private func stopWaiting(_ clock: some Clock<Duration>) async {
-    guard (try? await clock.sleep(for: settings.stopLimit)) != nil else { return }
+    do { try await clock.sleep(for: settings.stopLimit) } catch { return }
     state.withLock { $0.isLate = true }
-    nudge.yield()
+    sending.continuation.yield()
   }
 
-  /// State kept between two looks.
-  private struct Rounds {
-    var isEnding = false
-    /// Whether the last look has failed. Store errors are logged once.
-    var isTroubled = false
-  }
-
-  private func claims(_ rounds: inout Rounds) async -> [Queue.Claim] {
-    let (busy, free) = state.withLock { ($0.busy, settings.requests.concurrency - $0.count) }
-    guard free > 0 else { return [] }
-    do {
-      let claims = try await queue.claim(
-        free, perEndpoint: settings.concurrencyPerEndpoint, busy: busy, lease: settings.lease)
-      rounds.isTroubled = false
-      state.withLock { state in
-        for claim in claims { state.busy[claim.receiver, default: 0] += 1 }
-        metrics.underWay(state.count)
+  private func carryOut(_ claim: Queue.Claim, _ elapsed: Elapsed) async {
+    let outcome = await attempt(claim, elapsed)
+    if case .attempted(_, .gone) = outcome {
+      do {
+        try await queue.endDeliveries(like: claim)
+      } catch {
+        // The next attempt gets the same answer.
+        logger.warning(
+          "deliveries to a receiver cannot be ended", metadata: ["receiver": "\(claim.receiver)", "reason": "\(error)"])
       }
-      return claims
-    } catch {
-      if !rounds.isTroubled {
-        logger.warning("deliveries cannot be made now", metadata: ["of": "\(Queue.item)", "reason": "\(error)"])
-      }
-      rounds.isTroubled = true
-      return []
     }
+    state.withLock { $0.plan.finish(claim, outcome, at: elapsed()) }
+    sending.continuation.yield()
+    visiting.continuation.yield()
   }
 
-  private func carryOut(_ claim: Queue.Claim, _ clock: some Clock<Duration>) async {
-    await attempt(claim, clock)
-    state.withLock { state in
-      state.busy[claim.receiver] = state.busy[claim.receiver].flatMap { $0 > 1 ? $0 - 1 : nil }
-      metrics.underWay(state.count)
-    }
-    // There may be more for this receiver.
-    nudge.yield()
-  }
-
-  private func attempt(_ claim: Queue.Claim, _ clock: some Clock<Duration>) async {
-    let (begin, start) = (now(), clock.now)
+  /// - Returns: nil if it was cancelled.
+  private func attempt(_ claim: Queue.Claim, _ elapsed: Elapsed) async -> DeliveryResult<Queue.Claim>.Outcome? {
+    let (begin, start) = (now(), elapsed())
     let result: Result<HTTPAnswer, AttemptFailure>
     do {
       result = await client.send(try queue.request(for: claim, at: begin))
     } catch {
       result = .failure(AttemptFailure(error))
     }
-    if case .failure(.cancelled) = result { return }
+    if case .failure(.cancelled) = result { return nil }
     let end = now()
-    var attempt = DeliveryAttempt(at: begin, durationMillis: start.duration(to: clock.now).clampedMillis)
+    var attempt = DeliveryAttempt(at: begin, durationMillis: (elapsed() - start).clampedMillis)
     let outcome: RetrySchedule.Outcome
     switch result {
     case .success(let answer):
@@ -149,16 +236,7 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
     }
     let verdict = settings.schedule.verdict(after: claim.number, outcome, at: end, chance: chance())
     if !Queue.keepsAttempts, verdict != .delivered { log(attempt, of: claim, verdict) }
-    do {
-      guard try await queue.settle(claim, attempt, as: verdict) else { return metrics.countLostLease() }
-      metrics.count(verdict)
-      if verdict == .gone { try await queue.cancelWaiting(for: claim.receiver) }
-    } catch {
-      // The delivery is due again when the lease ends.
-      logger.warning(
-        "the result of a delivery cannot be stored",
-        metadata: ["event": "\(claim.event)", "receiver": "\(claim.receiver)", "reason": "\(error)"])
-    }
+    return .attempted(attempt, verdict)
   }
 
   /// Names the receiver by its host, because the rest of its URL is a secret.
@@ -175,11 +253,17 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
       ])
   }
 
-  /// Runs beside the sending.
+  // MARK: Chores
+
+  /// One process counts for all. The gauges of the others are 0, so that their sum and their maximum are both right.
   private func runHousekeeping(_ clock: some Clock<Duration>) async {
     var (countsNext, clearsNext) = (Timestamp(millis: 0), Timestamp(millis: 0))
     await clock.repeatEvery(settings.pollInterval) {
       let now = now()
+      guard queue.doesChores else {
+        countsNext = now
+        return metrics.backlog((0, nil), at: now)
+      }
       do {
         if countsNext <= now {
           countsNext = now.advanced(by: Self.countingPeriod)

@@ -119,16 +119,24 @@ extension Directory {
     }
   }
 
-  /// Orders started before `time` whose rooms do not exist yet, because whoever started them never got there.
-  package func unopenedOrders(before time: Timestamp, limit: Int = 100) async throws -> [OrderAdmission] {
+  /// Orders started before `$1` whose rooms do not exist yet, because whoever started them never got there.
+  private static let unopened = """
+    c WHERE is_open = 0 AND created_at < $1 AND status IN ('active', 'locked') AND EXISTS (
+      SELECT 1 FROM order_participants p WHERE p.collaborative_order = c.id AND p.participant = c.initiated_by)
+    """
+
+  /// Of this process's tenants.
+  func tenantsWithUnopenedOrders(before time: Timestamp) async throws -> [TenantID] {
+    try await ownTenants("SELECT DISTINCT tenant || '' AS tenant FROM collaborative_orders \(Self.unopened)", time)
+  }
+
+  package func unopenedOrders(of tenant: TenantID, before time: Timestamp, limit: Int = 100) async throws
+    -> [OrderAdmission]
+  {
     try await store.readRecords { records in
       try records.select(
-        CollaborativeOrderRecord.self,
-        """
-        c WHERE is_open = 0 AND created_at < $1 AND status IN ('active', 'locked') AND EXISTS (
-          SELECT 1 FROM order_participants p WHERE p.collaborative_order = c.id AND p.participant = c.initiated_by)
-        ORDER BY created_at LIMIT $2
-        """, time, limit
+        CollaborativeOrderRecord.self, "\(Self.unopened) AND tenant || '' = $3 ORDER BY created_at LIMIT $2", time,
+        limit, tenant
       ).map { try records.admission(try records.initiator(of: $0), $0) }
     }
   }

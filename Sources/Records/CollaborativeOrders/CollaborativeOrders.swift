@@ -95,22 +95,20 @@ package struct CollaborativeOrders: Sendable {
   }
 
   /// Opens the rooms of orders that were started some time ago and never opened, until the task is cancelled.
-  package func openLeftBehind(clock: some Clock<Duration>, now: @Sendable () -> Timestamp, logger: Logger) async {
-    await clock.repeatEvery(Self.patience) {
-      do {
-        let before = now().advanced(by: .zero - Self.patience)
-        for admission in try await directory.unopenedOrders(before: before) where !Task.isCancelled {
-          do {
-            try await open(admission)
-          } catch {
-            logger.warning(
-              "an order's room cannot be opened yet",
-              metadata: ["order": "\(admission.order.id)", "reason": "\(error)"])
-          }
+  package func openLeftBehind(clock: some Clock<Duration>, logger: Logger) async {
+    let before: @Sendable () -> Timestamp = { [directory] in directory.now().advanced(by: .zero - Self.patience) }
+    await TenantWork("orders without rooms", mostAtOnce: 4, logger: logger).run(clock: clock, every: Self.patience) {
+      try await directory.tenantsWithUnopenedOrders(before: before())
+    } work: { tenant in
+      for admission in try await directory.unopenedOrders(of: tenant, before: before()) where !Task.isCancelled {
+        do {
+          try await open(admission)
+        } catch {
+          logger.warning(
+            "an order's room cannot be opened yet", metadata: ["order": "\(admission.order.id)", "reason": "\(error)"])
         }
-      } catch {
-        logger.warning("orders without rooms cannot be read", metadata: ["reason": "\(error)"])
       }
+      return false
     }
   }
 

@@ -1,25 +1,81 @@
+import Outgoing
 import RoomCore
 import Store
 
-extension RecordTransaction {
-  /// The number of waiting deliveries in a table, counted up to 10 000, and when the oldest was due.
-  func backlog(of table: StaticString) throws -> (waiting: Int, oldestDue: Timestamp?) {
-    let count = try first(
-      Int.self,
-      """
-      SELECT count(*) FROM (
-        SELECT 1 FROM \(table) WHERE due_at IS NOT NULL ORDER BY due_at LIMIT 10000) AS waiting
-      """)
-    let oldest = try first(
-      Timestamp.self, "SELECT due_at FROM \(table) WHERE due_at IS NOT NULL ORDER BY due_at LIMIT 1")
-    return (count ?? 0, oldest)
-  }
-}
+/// The statements about a table of work that waits in lanes. It has an index on the lane and `due_at`.
+///
+/// None of them reads more than it returns, except for a row or two of each lane. So a lane's length costs others
+/// nothing.
+struct LaneTable: Sendable {
+  /// Defines `lanes (name)`: those with waiting rows, and NULL. It jumps through the index from one to the next.
+  private let lanes: String
+  private let table, lane, key: String
 
-extension Collection<String> {
-  /// A fixed number of parameters for `NOT IN`. Missing ones are empty texts, which no receiver has as its name.
-  func parameters(_ count: Int) -> [any ColumnValue] {
-    let names = sorted()
-    return (0..<count).map { $0 < names.count ? names[$0] : "" }
+  /// - Parameter key: the columns that identify a row.
+  init(_ table: String, lane: String, key: String) {
+    (self.table, self.lane, self.key) = (table, lane, key)
+    lanes = Self.lanes(of: table, by: lane, where: "due_at IS NOT NULL")
+  }
+
+  static func lanes(of table: String, by lane: String, where condition: String) -> String {
+    """
+    WITH RECURSIVE lanes (name) AS (
+      SELECT (SELECT \(lane) FROM \(table) WHERE \(condition) ORDER BY \(lane) LIMIT 1)
+      UNION ALL
+      SELECT (SELECT \(lane) FROM \(table) WHERE \(condition) AND \(lane) > lanes.name ORDER BY \(lane) LIMIT 1)
+      FROM lanes WHERE name IS NOT NULL)
+    """
+  }
+
+  private var firstDue: String {
+    "(SELECT due_at FROM \(table) WHERE \(lane) = lanes.name AND due_at IS NOT NULL ORDER BY \(lane), due_at LIMIT 1)"
+  }
+
+  /// Selects `columns` for the lanes in which something is due at `$1`.
+  func dueLanes(_ columns: String) -> String { "\(lanes) SELECT \(columns) FROM lanes WHERE \(firstDue) <= $1" }
+
+  /// The number of waiting rows, counted up to 10 000, and when the oldest was due.
+  func backlog(in store: any RecordStore) async throws -> (waiting: Int, oldestDue: Timestamp?) {
+    let sql = """
+      \(lanes) SELECT min(\(firstDue)) AS oldest, (
+        SELECT count(*) FROM (
+          SELECT 1 FROM \(table) WHERE due_at IS NOT NULL ORDER BY \(lane), due_at LIMIT 10000) AS first) AS waiting
+      FROM lanes
+      """
+    guard let row = try await store.readWithOneStatement({ try $0.run(sql) }).first else { return (0, nil) }
+    return try (row["waiting"], row["oldest"])
+  }
+
+  /// Gives the first due rows of some lanes to `owner`, in one statement.
+  ///
+  /// - Parameters:
+  ///   - changes: what is set beside the lease.
+  ///   - columns: what is returned.
+  func claim(
+    _ shares: [(lane: String, count: Int)], in store: any RecordStore, as owner: String, at now: Timestamp,
+    lease: Duration, setting changes: String, returning columns: String
+  ) async throws -> [RecordRow] {
+    precondition(shares.count <= DeliveryLimits.lanes, "a claim of \(shares.count) lanes")
+    guard !shares.isEmpty else { return [] }
+    // Each connection prepares each statement, so there are few sizes.
+    let size = [1, 4, 16].first { $0 >= shares.count } ?? DeliveryLimits.lanes
+    let firsts = (0..<size).map { place in
+      """
+      SELECT \(key) FROM (
+        SELECT \(key) FROM \(table) WHERE \(lane) = $\(4 + 2 * place) AND due_at <= $1
+        ORDER BY \(lane), due_at LIMIT $\(5 + 2 * place)) AS first\(place)
+      """
+    }
+    // The time is checked again if another worker has changed the row. `coalesce` keeps that from using an index.
+    let sql = """
+      WITH chosen AS MATERIALIZED (\(firsts.joined(separator: " UNION ALL ")))
+      UPDATE \(table) SET owner = $2, due_at = $3, \(changes)
+      WHERE (\(key)) IN (SELECT \(key) FROM chosen) AND coalesce(due_at, $3) <= $1
+      RETURNING \(columns)
+      """
+    let padded = shares + Array(repeating: (lane: "", count: 0), count: size - shares.count)
+    let parameters =
+      [now.stored, owner.stored, now.advanced(by: lease).stored] + padded.flatMap { [$0.lane.stored, $0.count.stored] }
+    return try await store.writeWithOneStatement { try $0.execute(sql, parameters) }
   }
 }

@@ -5,25 +5,27 @@ import Store
 
 /// Tells participants that their order's deadline is near.
 ///
-/// A room reports its deadline when it is set, and does no more. Any process then finds the order in the records, asks
-/// the room who is still choosing, and writes the notices down together with the deadline of which they tell.
+/// A room reports its deadline when it is set, and does no more. The tenant's node then finds the order in the records,
+/// asks the room who is still choosing, and writes the notices down together with the deadline of which they tell.
 extension CollaborativeOrders {
   private static let lead = Duration.seconds(10 * 60)
   private static let lookInterval = Duration.seconds(10)
 
   /// Runs until the task is cancelled.
   package func watchDeadlines(clock: some Clock<Duration>, logger: Logger) async {
-    await clock.repeatEvery(Self.lookInterval) {
-      do {
-        try await tellOfDeadlines(logger: logger)
-      } catch {
-        logger.warning("deadlines cannot be read", metadata: ["reason": "\(error)"])
-      }
+    await TenantWork("deadlines", mostAtOnce: 4, logger: logger).run(clock: clock, every: Self.lookInterval) {
+      let now = directory.now()
+      return try await directory.ownTenants(
+        "SELECT DISTINCT tenant || '' AS tenant FROM collaborative_orders WHERE \(Directory.endsUntold)", now,
+        now.advanced(by: Self.lead))
+    } work: { tenant in
+      try await tellOfDeadlines(of: tenant, logger: logger)
+      return false
     }
   }
 
-  func tellOfDeadlines(logger: Logger) async throws {
-    for order in try await directory.ordersEnding(within: Self.lead) where !Task.isCancelled {
+  func tellOfDeadlines(of tenant: TenantID, logger: Logger) async throws {
+    for order in try await directory.ordersEnding(of: tenant, within: Self.lead) where !Task.isCancelled {
       do {
         try await directory.tellOfDeadline(order, try await ask(nil, order.room).state)
       } catch {
@@ -35,17 +37,20 @@ extension CollaborativeOrders {
 }
 
 extension Directory {
-  /// Running orders whose participants have not been told of their deadline.
-  func ordersEnding(within time: Duration, atMost limit: Int = 100) async throws -> [CollaborativeOrderRecord] {
+  /// Running orders whose participants have not been told of their deadline, which is between `$1` and `$2`.
+  fileprivate static let endsUntold = """
+    deadline > $1 AND deadline <= $2 AND status IN ('active', 'locked')
+      AND (deadline_told IS NULL OR deadline_told <> deadline)
+    """
+
+  func ordersEnding(of tenant: TenantID, within time: Duration, atMost limit: Int = 100) async throws
+    -> [CollaborativeOrderRecord]
+  {
     let now = now()
-    return try await store.readRecords { records in
+    return try await store.readWithOneStatement { records in
       try records.select(
-        CollaborativeOrderRecord.self,
-        """
-        WHERE deadline > $1 AND deadline <= $2 AND status IN ('active', 'locked')
-          AND (deadline_told IS NULL OR deadline_told <> deadline)
-        ORDER BY deadline LIMIT $3
-        """, now, now.advanced(by: time), limit)
+        CollaborativeOrderRecord.self, "WHERE \(Self.endsUntold) AND tenant || '' = $4 ORDER BY deadline LIMIT $3", now,
+        now.advanced(by: time), limit, tenant)
     }
   }
 

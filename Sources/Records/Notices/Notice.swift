@@ -99,14 +99,6 @@ extension RecordTransaction {
     try insert(notice, onConflict: .ignore)
     tell(.notices)
   }
-
-  func remove(_ notice: Notice) throws { try run("DELETE FROM notices WHERE id = $1", notice.id) }
-
-  /// Notices that nobody has passed on yet, oldest first. Those of a later version wait for its nodes.
-  func notices(atMost limit: Int) throws -> [Notice] {
-    let kinds = NoticeKind.allCases.map { "'\($0.rawValue)'" }.joined(separator: ", ")
-    return try select(Notice.self, "WHERE kind IN (\(kinds)) ORDER BY at, id LIMIT $1", limit)
-  }
 }
 
 extension Notice: StoredRecord {

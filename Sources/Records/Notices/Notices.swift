@@ -1,4 +1,6 @@
 import JSONText
+import Link
+package import Logging
 import Ordering
 import RoomCore
 import Store
@@ -16,6 +18,7 @@ package struct Notices: Sendable {
   /// Whether push services may be in the operator's own network, and use plain HTTP.
   let allowsPrivateAddresses: Bool
   let drawChance: @Sendable () -> PushMessage.Chance
+  let gate = PushGate()
 
   package init(
     _ directory: Directory, key: VapidKey, links: CustomerLinks, pages: String, allowsPrivateAddresses: Bool,
@@ -29,30 +32,64 @@ package struct Notices: Sendable {
     self.drawChance = drawChance
   }
 
-  /// Passes on all notices that wait. Each is removed in the transaction that turns it into pushes and an event, so that
-  /// it takes effect once, even if several processes try.
-  func passOn() async throws {
-    let now = directory.now()
-    try await directory.inParts { records in
-      let notices = try records.notices(atMost: Directory.partSize)
-      for var notice in notices {
-        try records.remove(notice)
-        guard now < notice.end else { continue }
-        if notice.kind == .cancelled {
-          notice.reason = try records.reason(notice.tenant, forCancelling: notice.subject)
-        }
-        let restaurant = try records.name(ofTenant: notice.tenant)
-        let subscriptions = try records.subscriptions(to: notice)
-        for subscription in subscriptions where subscription.kinds.contains(notice.topic) {
-          try records.add(notice, to: subscription, from: restaurant, at: now)
-        }
-        guard try records.isEventWanted(notice.tenant, .guestNotified) else { continue }
-        let customer = try notice.phone.flatMap { try records.customer(notice.tenant, $0) }
-        let language = customer?.language ?? subscriptions.first?.language ?? .en
-        try records.deliver(event(for: notice, customer, from: restaurant, in: language, at: now))
-      }
-      return notices.count
+  /// Passes on the notices of this process's tenants, until the task is cancelled.
+  package func run(clock: some Clock<Duration>, logger: Logger) async {
+    // Each turn takes a connection to the store, which orders need more.
+    let work = TenantWork("notices", mostAtOnce: 2, logger: logger)
+    directory.news.listen(to: .notices) { [weak work] in work?.wake($0.tenant) }
+    await work.run(clock: clock, every: .seconds(1)) {
+      try await directory.ownTenants(NoticeQueries.tenants)
+    } work: {
+      try await passOn($0)
     }
+  }
+
+  /// Passes on a tenant's oldest notices. They are removed in the transaction that turns them into pushes and events, so
+  /// that each takes effect once, even if several processes try.
+  ///
+  /// - Returns: whether more may wait.
+  @discardableResult
+  func passOn(_ tenant: TenantID) async throws -> Bool {
+    guard gate.enter([tenant]) == [tenant] else { return true }
+    var hasPushes = false
+    defer {
+      gate.leave([tenant])
+      if hasPushes { tellOfPushes(tenant) }
+    }
+    let (notices, pushes) = try await directory.writeNow(tenant) { records, now in
+      try passOn(tenant, in: records, at: now)
+    }
+    hasPushes = pushes > 0
+    return notices == Directory.partSize
+  }
+
+  private func passOn(
+    _ tenant: TenantID, in records: any RecordTransaction, at now: Timestamp
+  ) throws -> (notices: Int, pushes: Int) {
+    try records.expect { _ = try ($0.name(ofTenant: tenant), $0.webhooks(of: tenant)) }
+    let all = try records.select(Notice.self, NoticeQueries.oldest, tenant)
+    guard !all.isEmpty else { return (0, 0) }
+    let notices = all.filter { now < $0.end }
+    let browsers = try records.subscriptions(of: Set(notices.flatMap(\.readers)))
+    let (restaurant, isEventWanted) = try (
+      records.name(ofTenant: tenant), records.isEventWanted(tenant, .guestNotified)
+    )
+    var pushes: [(notice: Notice, to: PushSubscription)] = []
+    var events: [RecordEvent] = []
+    for var notice in notices {
+      if notice.kind == .cancelled { notice.reason = try records.reason(tenant, forCancelling: notice.subject) }
+      var seen: Set<String> = []
+      let subscriptions = notice.readers.flatMap { browsers[$0] ?? [] }.filter { seen.insert($0.browser).inserted }
+      pushes += subscriptions.filter { $0.kinds.contains(notice.topic) }.map { (notice, $0) }
+      guard isEventWanted else { continue }
+      let customer = try notice.phone.flatMap { try records.customer(tenant, $0) }
+      let language = customer?.language ?? subscriptions.first?.language ?? .en
+      events.append(event(for: notice, customer, from: restaurant, in: language, at: now))
+    }
+    try records.run(NoticeQueries.delete, tenant)
+    if !pushes.isEmpty { try records.add(pushes, from: restaurant, at: now) }
+    for event in events { try records.deliver(event) }
+    return (all.count, pushes.count)
   }
 
   private func event(
@@ -79,15 +116,23 @@ package struct Notices: Sendable {
   }
 }
 
-extension RecordTransaction {
-  /// The browsers that the person reads, each once.
-  fileprivate func subscriptions(to notice: Notice) throws -> [PushSubscription] {
-    var found: [PushSubscription] = []
-    if let (room, id) = notice.participant { found += try subscriptions(of: .participant(id, in: room)) }
-    if let phone = notice.phone {
-      let others = try subscriptions(of: .customer(phone, of: notice.tenant))
-      found += others.filter { other in !found.contains { $0.browser == other.browser } }
-    }
-    return found
+private enum NoticeQueries {
+  /// Notices of a later version wait for its nodes.
+  private static let isKnown = "kind IN (\(NoticeKind.allCases.map { "'\($0.rawValue)'" }.joined(separator: ", ")))"
+
+  static let tenants = """
+    \(LaneTable.lanes(of: "notices", by: "tenant", where: isKnown))
+    SELECT name AS tenant FROM lanes WHERE name IS NOT NULL
+    """
+
+  static let oldest = "WHERE tenant = $1 AND \(isKnown) ORDER BY at, id LIMIT \(Directory.partSize)"
+  /// The same rows, as the transaction sees no others.
+  static let delete = "DELETE FROM notices WHERE id IN (SELECT id FROM notices \(oldest))"
+}
+
+extension Notice {
+  /// As whom the person may have subscribed.
+  fileprivate var readers: [PushReader] {
+    [participant.map { .participant($0.id, in: $0.room) }, phone.map { .customer($0, of: tenant) }].compactMap { $0 }
   }
 }

@@ -150,11 +150,12 @@ extension Directory {
   }
 
   /// Bills with shares that were not paid in time.
-  func lateBills(atMost count: Int = 50) async throws -> [OrderBill] {
+  func lateBills(of tenant: TenantID, atMost count: Int = 50) async throws -> [OrderBill] {
     let now = now()
     return try await store.readRecords { records in
-      try records.select(OrderBill.self, "WHERE due_at <= $1 ORDER BY due_at LIMIT $2", now, count).map(
-        records.withParts)
+      try records.select(
+        OrderBill.self, "WHERE due_at <= $1 AND tenant || '' = $3 ORDER BY due_at LIMIT $2", now, count, tenant
+      ).map(records.withParts)
     }
   }
 

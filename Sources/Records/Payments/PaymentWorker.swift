@@ -1,3 +1,4 @@
+import Link
 package import Logging
 import Metrics
 import Ordering
@@ -7,8 +8,9 @@ import Store
 /// Does what nobody asks for: decides about late shares, asks providers for payments whose messages did not come, closes
 /// their pages when nothing is owed, and sends refunds.
 ///
-/// Several processes may run a worker on the same store. A refund belongs to one of them for a minute. If that one crashes,
-/// another sends the refund again with the same id, and the provider pays once.
+/// It works for the tenants of its process. Two processes may think that a tenant is theirs, so a question or a refund is
+/// claimed first. A refund belongs to one of them for a minute. If that one crashes, another sends the refund again with
+/// the same id, and the provider pays once.
 package struct PaymentWorker: Sendable {
   private let payments: Payments
   private let logger: Logger
@@ -17,8 +19,9 @@ package struct PaymentWorker: Sendable {
 
   private static let interval = Duration.seconds(1)
   private static let lease = Duration.seconds(60)
-  private static let mostAtOnce = 20
-  /// How long a deadline waits for a provider. Other restaurants' next deadlines wait as long.
+  /// For each kind of work: of one tenant, and tenants.
+  private static let (mostAtOnce, mostTenants) = (20, 16)
+  /// How long a deadline waits for a provider. The restaurant's next deadlines wait as long.
   private static let deadlinePatience = Duration.seconds(5)
   /// After this time nobody pays at a provider's page any more.
   private static let pagesLast = Duration.seconds(24 * 3600)
@@ -30,26 +33,56 @@ package struct PaymentWorker: Sendable {
 
   private var directory: Directory { payments.directory }
 
+  /// Each has its own places, so that a provider that does not answer delays no deadline.
+  enum Work: String, CaseIterable {
+    case lateShares = "late shares"
+    case refunds
+    case openPayments = "open payments"
+  }
+
   /// Runs until the task is cancelled.
   package func run(clock: some Clock<Duration>) async {
+    let queues = Dictionary(
+      uniqueKeysWithValues: Work.allCases.map { work in
+        (work, TenantWork(work.rawValue, mostAtOnce: Self.mostTenants, logger: logger))
+      })
     await withDiscardingTaskGroup { group in
-      // A provider that does not answer delays no deadline.
-      group.addTask { await self.repeatedly(clock, "late shares") { try await expireBills() } }
-      group.addTask { await self.repeatedly(clock, "refunds") { try await sendRefunds() } }
-      group.addTask { await self.repeatedly(clock, "open payments") { try await askForPayments() } }
+      for (work, queue) in queues {
+        group.addTask {
+          await queue.run(clock: clock) { tenant in
+            switch work {
+            case .lateShares: try await expireBills(of: tenant)
+            case .refunds: try await sendRefunds(of: tenant)
+            case .openPayments: try await askForPayments(of: tenant)
+            }
+            return false
+          }
+        }
+      }
+      await clock.repeatEvery(Self.interval) {
+        do {
+          for (work, tenant) in try await dueWork() { queues[work]?.wake(tenant) }
+        } catch {
+          logger.warning("payments that are due cannot be read now", metadata: ["reason": "\(error)"])
+        }
+      }
     }
   }
 
-  private func repeatedly(
-    _ clock: some Clock<Duration>, _ what: String, _ body: @Sendable () async throws -> Void
-  ) async {
-    await clock.repeatEvery(Self.interval) {
-      do {
-        try await body()
-      } catch {
-        logger.warning("\(what) cannot be handled now", metadata: ["reason": "\(error)"])
-      }
+  /// What is due for this process's tenants. There is no `LIMIT`, which the tenants of other processes could fill.
+  func dueWork() async throws -> [(work: Work, tenant: TenantID)] {
+    let now = directory.now()
+    // `|| ''` keeps indexes that begin with the tenant from being used, here and in the other queries for what is due.
+    let rows = try await directory.store.readWithOneStatement { records in
+      try records.run(
+        """
+        SELECT DISTINCT 0 AS work, tenant || '' AS tenant FROM bills WHERE due_at <= $1
+        UNION ALL SELECT DISTINCT 1, tenant || '' FROM refunds WHERE send_at <= $1
+        UNION ALL SELECT DISTINCT 2, tenant || '' FROM payments WHERE ask_at <= $1
+        """, now)
     }
+    return try rows.map { try (work: Work.allCases[$0["work"] as Int], tenant: $0["tenant"] as TenantID) }
+      .filter { directory.news.owns($0.tenant) }
   }
 
   /// A payment or refund whose time has come.
@@ -59,10 +92,10 @@ package struct PaymentWorker: Sendable {
     let id: String
   }
 
-  private func due(_ query: String) async throws -> [Due] {
+  private func due(_ query: String, of tenant: TenantID) async throws -> [Due] {
     let now = directory.now()
-    return try await directory.store.readRecords { records in
-      try records.run(query, now, Self.mostAtOnce)
+    return try await directory.store.readWithOneStatement { records in
+      try records.run(query, now, Self.mostAtOnce, tenant)
         .map { try Due(bill: $0["bill"], tenant: $0["tenant"], id: $0["id"]) }
     }
   }
@@ -70,8 +103,8 @@ package struct PaymentWorker: Sendable {
   // MARK: Late shares
 
   /// Decides about shares that were not paid in time, after asking the providers about open payments.
-  package func expireBills() async throws {
-    try await payments.all(try await directory.lateBills()) { bill in
+  func expireBills(of tenant: TenantID) async throws {
+    try await payments.all(try await directory.lateBills(of: tenant)) { bill in
       var isCertain = true
       do {
         try await payments.all(bill.payments.filter { $0.status == .open }) { payment in
@@ -90,9 +123,10 @@ package struct PaymentWorker: Sendable {
   // MARK: Refunds
 
   /// Sends refunds that are due, and asks about those that a provider has not ended.
-  package func sendRefunds() async throws {
-    let query = "SELECT bill, tenant, id FROM refunds WHERE send_at <= $1 ORDER BY send_at LIMIT $2"
-    try await payments.all(try await due(query)) { refund in
+  func sendRefunds(of tenant: TenantID) async throws {
+    let query =
+      "SELECT bill, tenant, id FROM refunds WHERE send_at <= $1 AND tenant || '' = $3 ORDER BY send_at LIMIT $2"
+    try await payments.all(try await due(query, of: tenant)) { refund in
       guard let payment = try await claim(refund) else { return }
       do {
         try await send(refund, of: payment)
@@ -173,13 +207,23 @@ package struct PaymentWorker: Sendable {
   // MARK: Payments
 
   /// Asks providers for payments of which nothing was heard, and closes pages whose money is not needed any more.
-  package func askForPayments() async throws {
-    let query = "SELECT bill, tenant, id FROM payments WHERE ask_at <= $1 ORDER BY ask_at LIMIT $2"
-    try await payments.all(try await due(query)) { open in
-      let bill = try await directory.changeBill(open.tenant, open.bill) { bill, now in
-        try bill.postponeQuestion(open.id, at: now, until: Self.pagesLast)
-      }.bill
+  func askForPayments(of tenant: TenantID) async throws {
+    let query =
+      "SELECT bill, tenant, id FROM payments WHERE ask_at <= $1 AND tenant || '' = $3 ORDER BY ask_at LIMIT $2"
+    try await payments.all(try await due(query, of: tenant)) { open in
+      guard let bill = try await claimQuestion(open) else { return }
       try await ask(about: try bill.payment(open.id), of: bill)
+    }
+  }
+
+  /// Keeps other workers from asking, too.
+  ///
+  /// - Returns: the payment's bill; nil if another worker was quicker.
+  private func claimQuestion(_ open: Due) async throws -> OrderBill? {
+    try await directory.writeNow(open.tenant) { records, now -> OrderBill? in
+      let old = try records.requireBill(open.tenant, open.bill)
+      guard let askAt = try old.payment(open.id).askAt, askAt <= now else { return nil }
+      return try records.change(old, at: now) { try $0.postponeQuestion(open.id, at: now, until: Self.pagesLast) }
     }
   }
 

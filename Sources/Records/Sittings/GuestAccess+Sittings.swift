@@ -75,17 +75,17 @@ extension GuestAccess {
 extension CollaborativeOrders {
   /// Ends the sittings in which nothing has happened for too long, until the task is cancelled.
   package func watchSittings(clock: some Clock<Duration>, logger: Logger) async {
-    await clock.repeatEvery(.seconds(30)) {
-      do {
-        try await endOverdueSittings()
-      } catch {
-        logger.warning("sittings that were left cannot be ended now", metadata: ["reason": "\(error)"])
-      }
+    await TenantWork("sittings that were left", mostAtOnce: 4, logger: logger).run(clock: clock, every: .seconds(30)) {
+      try await directory.ownTenants(
+        "SELECT DISTINCT tenant || '' AS tenant FROM sittings WHERE ends_at <= $1", directory.now())
+    } work: { tenant in
+      try await endOverdueSittings(of: tenant)
+      return false
     }
   }
 
-  package func endOverdueSittings() async throws {
-    for (sitting, present) in try await directory.overdueSittings() {
+  func endOverdueSittings(of tenant: TenantID) async throws {
+    for (sitting, present) in try await directory.overdueSittings(of: tenant) {
       var activeAt: Timestamp?
       // Carts are not reported, so only the room knows whether somebody is still choosing.
       if sitting.hasRounds, let present {

@@ -97,10 +97,14 @@ extension Directory {
   }
 
   /// Open sittings whose time has passed, each with the room in which its guests order.
-  func overdueSittings(atMost count: Int = 50) async throws -> [(sitting: Sitting, present: RoomID?)] {
+  func overdueSittings(of tenant: TenantID, atMost count: Int = 50) async throws -> [(
+    sitting: Sitting, present: RoomID?
+  )] {
     let now = now()
     return try await store.readRecords { records in
-      try records.select(Sitting.self, "WHERE ends_at <= $1 ORDER BY ends_at LIMIT $2", now, count).map { sitting in
+      try records.select(
+        Sitting.self, "WHERE ends_at <= $1 AND tenant || '' = $3 ORDER BY ends_at LIMIT $2", now, count, tenant
+      ).map { sitting in
         (sitting, try records.code(sitting.tenant, atTable: sitting.table)?.room)
       }
     }

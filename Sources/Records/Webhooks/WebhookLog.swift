@@ -1,3 +1,5 @@
+import Link
+import Outgoing
 package import RoomCore
 import Store
 
@@ -34,12 +36,15 @@ extension Webhooks {
       guard try records.requireWebhook(tenant, endpoint).isEnabled else {
         throw RecordRejection(.webhookDisabled, "the webhook is disabled")
       }
-      _ = try records.requireDelivery(endpoint, event)
+      // Workers only append attempts, and those that nobody sees any more are dropped here.
+      let attempts = try records.requireDelivery(endpoint, event).attempts
       try records.run(
         """
-        UPDATE webhook_deliveries SET status = 'waiting', due_at = $3, owner = NULL, tries = 0, ended_at = NULL
+        UPDATE webhook_deliveries SET status = 'waiting', due_at = $3, owner = NULL, tries = 0, ended_at = NULL,
+          attempts = $4
         WHERE endpoint = $1 AND event = $2 AND (owner IS NULL OR due_at <= $3)
-        """, endpoint, event, now)
+        """, endpoint, event, now, attempts)
+      records.tell(.deliveries)
       return try records.requireDelivery(endpoint, event)
     }
   }
@@ -84,6 +89,6 @@ extension WebhookDelivery: StoredRecord {
     try self.init(
       endpoint: row[.endpoint], event: row[.event], type: row[.type], at: row[.at], data: row[.data],
       status: row[.status], nextAttemptAt: worker == nil ? row[.dueAt] as Timestamp? : nil,
-      attemptCount: row[.attemptCount], attempts: row[.attempts])
+      attemptCount: row[.attemptCount], attempts: (row[.attempts] as [DeliveryAttempt]).suffix(DeliveryAttempt.maxKept))
   }
 }

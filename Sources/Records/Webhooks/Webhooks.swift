@@ -24,7 +24,7 @@ package struct Webhooks: Sendable {
     let endpoint = WebhookEndpoint(
       id: id ?? directory.makeID(), tenant: tenant, url: draft.url, events: draft.events.map(\.rawValue),
       secret: draft.secret ?? WebhookSecret(random: directory.makeSecret()), createdAt: now, updatedAt: now)
-    return try await directory.store.writeRecords { records in
+    return try await directory.write(tenant) { records in
       let all = try records.webhooks(of: tenant)
       if id != nil, let known = all.first(where: { $0.id == endpoint.id }) {
         guard known.url == draft.url, known.events == endpoint.events, draft.secret ?? known.secret == known.secret
@@ -63,7 +63,7 @@ package struct Webhooks: Sendable {
   ) async throws -> WebhookEndpoint {
     if let url = change.url { try require(url) }
     let now = directory.now()
-    let endpoint = try await directory.store.writeRecords { records in
+    let endpoint = try await directory.write(tenant) { records in
       var endpoint = try records.requireWebhook(tenant, id)
       try condition.check(endpoint.version)
       if endpoint.apply(change, at: now) { try records.update(endpoint) }
@@ -80,7 +80,7 @@ package struct Webhooks: Sendable {
     -> WebhookEndpoint
   {
     let (now, secret) = (directory.now(), WebhookSecret(random: directory.makeSecret()))
-    return try await directory.store.writeRecords { records in
+    return try await directory.write(tenant) { records in
       var endpoint = try records.requireWebhook(tenant, id)
       try condition.check(endpoint.version)
       endpoint.rotate(to: secret, at: now)
@@ -93,19 +93,16 @@ package struct Webhooks: Sendable {
   ///
   /// - Throws: `webhook_not_found`, `version_mismatch`.
   package func delete(_ tenant: TenantID, _ id: String, if condition: Precondition = .none) async throws {
-    try await directory.store.writeRecords { records in
+    try await directory.write(tenant) { records in
       try condition.check(try records.requireWebhook(tenant, id).version)
       try records.run("DELETE FROM webhook_endpoints WHERE id = $1", id)
     }
-    try await directory.inParts { records in
-      try records.run(
-        """
-        DELETE FROM webhook_deliveries WHERE endpoint = $1 AND event IN (
-          SELECT event FROM webhook_deliveries WHERE endpoint = $1 ORDER BY at, event LIMIT \(Directory.partSize))
-        RETURNING event
-        """, id
-      ).count
-    }
+    try await directory.inParts(
+      """
+      DELETE FROM webhook_deliveries WHERE endpoint = $1 AND event IN (
+        SELECT event FROM webhook_deliveries WHERE endpoint = $1 ORDER BY at, event LIMIT \(Directory.partSize))
+      RETURNING event
+      """, id)
   }
 
   private func require(_ url: OutgoingURL) throws(RecordRejection) {
@@ -120,14 +117,6 @@ enum WebhookQueries {
   static let endpointsOfTenant = WebhookEndpoint.pages(where: "tenant = $1")
   static let deliveries = WebhookDelivery.pages(where: "endpoint = $1", by: "at", "event")
   static let deliveriesInStatus = WebhookDelivery.pages(where: "endpoint = $1 AND status = $2", by: "at", "event")
-
-  /// Due deliveries, longest due first, without those of webhooks at their limit, which are skipped in the index.
-  static let due = """
-    SELECT endpoint, event FROM webhook_deliveries
-    WHERE due_at <= $1 AND endpoint NOT IN ($3, $4, $5, $6, $7, $8, $9, $10)
-    ORDER BY due_at, endpoint, event LIMIT $2
-    """
-  static let maxPassedOver = 8
 
   static let ended = """
     SELECT endpoint, event FROM webhook_deliveries WHERE ended_at < $1 ORDER BY ended_at LIMIT $2

@@ -118,7 +118,8 @@ enum PostgresDatabase {
   private static func label(_ connection: PostgresConnection, _ settings: PostgresConfiguration) -> StoreLabel {
     StoreLabel(
       place: "the store", cluster: settings.cluster, history: settings.history, steps: settings.migrations,
-      records: settings.records, execute: { _ = try connection.run($0) },
+      records: settings.records.map { RecordMigration(number: $0.number, sql: $0.sql + $0.postgres) },
+      execute: { _ = try connection.run($0) },
       read: { try meta($0, on: connection) }, write: { try setMeta($0, $1, on: connection) })
   }
 

@@ -101,10 +101,13 @@ extension RecordTransaction {
 public struct RecordMigration: Sendable {
   public let number: Int
   public let sql: String
+  /// Follows `sql` in PostgreSQL. It may change how rows are stored, but not what statements see.
+  public let postgres: String
 
-  public init(number: Int, sql: String) {
+  public init(number: Int, sql: String, postgres: String = "") {
     self.number = number
     self.sql = sql
+    self.postgres = postgres
   }
 }
 

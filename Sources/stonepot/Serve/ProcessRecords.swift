@@ -102,16 +102,21 @@ struct ProcessRecords: Sendable {
       group.addTask { await projector.run(clock: clock) }
       group.addTask { await menuCache.run(clock: clock) }
       group.addTask { await deleteOldRecords(clock: clock) }
+      group.addTask { await notices.run(clock: clock, logger: logger) }
       group.addTask { await PaymentWorker(payments, logger: logger).run(clock: clock) }
       group.addTask { await orders(link: link).watchSittings(clock: clock, logger: logger) }
       group.addTask { await orders(link: link).watchDeadlines(clock: clock, logger: logger) }
-      group.addTask { await orders(link: link).openLeftBehind(clock: clock, now: { time.now() }, logger: logger) }
+      group.addTask { await orders(link: link).openLeftBehind(clock: clock, logger: logger) }
     }
   }
 
-  /// Deletes conversations that were not used for a month, and other records that nobody needs any more.
+  /// Deletes conversations that were not used for a month, and other records that nobody needs any more. One node does it,
+  /// when it gets the task and then each hour.
   private func deleteOldRecords(clock: some Clock<Duration>) async {
-    await clock.repeatEvery(.seconds(3600)) {
+    var next = clock.now
+    await clock.repeatEvery(.seconds(10)) {
+      guard next <= clock.now, directory.doesChores else { return }
+      next = clock.now.advanced(by: .seconds(3600))
       do {
         while try await directory.deleteSessions() > 0 {}
         while try await directory.deleteInvitations() > 0 {}

@@ -40,7 +40,7 @@ struct ErasureSearchTests {
     /// Lets the records hear of everything, and turns notices into pushes and deliveries.
     func catchUp() async throws {
       for (room, _, _) in try await directory.reportingRooms(after: 0, limit: 100) { try await orders.update(room) }
-      try await scene.notices.passOn()
+      try await scene.notices.passOn("t")
     }
 
     func serve(_ order: PlacedOrder) async throws {
@@ -117,7 +117,7 @@ struct ErasureSearchTests {
           ($0, $1)
         }
       }
-      for claim in try await day.scene.webhooks.claim(200, perEndpoint: 200, busy: [:], lease: .seconds(9)) {
+      for claim in try await day.scene.webhooks.claim(200) {
         let echo = claim.type == RecordEventType.guestNotified.rawValue && claim.data.contains("Zebulon")
         let attempt = DeliveryAttempt(at: directory.now(), status: 200, response: echo ? "sent to Zebulon" : "ok")
         _ = try await day.scene.webhooks.settle(claim, attempt, as: .delivered)

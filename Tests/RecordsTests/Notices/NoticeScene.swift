@@ -88,6 +88,7 @@ final class NoticeScene: Sendable {
 
   /// Sends all that is due now.
   func sendAll() async throws {
+    while try await notices.passOn("t") {}
     try await withWorker {
       try await eventually("everything to be sent") {
         try await self.node.store.readRecords { [clock] records in

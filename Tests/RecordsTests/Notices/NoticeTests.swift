@@ -99,15 +99,34 @@ struct NoticeTests {
     try await withNotices(engine) { scene in
       let (order, browser) = try await scene.guest()
       try await scene.notify([.placed], order)
+      try await scene.notices.passOn("t")
       let first = try #require(
-        try await scene.notices.claim(9, perEndpoint: 9, busy: [:], lease: .seconds(60)).first)
+        try await scene.notices.claim(9).first)
       scene.clock.advance(by: .seconds(1))
       try await scene.notify([.ready], order)
-      try await scene.notices.passOn()
+      try await scene.notices.passOn("t")
       let isOwn = try await scene.notices.settle(first, DeliveryAttempt(at: scene.clock.now), as: .delivered)
       #expect(!isOwn)
       try await scene.sendAll()
       #expect(try scene.texts(browser, "/phone") == ["Your order is ready."])
+    }
+  }
+
+  @Test("the workers pass on notices, and send the pushes of an earlier version", arguments: Engine.allCases)
+  func running(engine: Engine) async throws {
+    try await withNotices(engine) { scene in
+      let (order, browser) = try await scene.guest()
+      try await scene.notify([.placed], order)
+      try await scene.notices.passOn("t")
+      _ = try await scene.node.store.writeRecords { try $0.run("UPDATE pushes SET lane = '' WHERE lane > ''") }
+      try await scene.withWorker {
+        try await eventually("the first push") { scene.service.requests.count == 1 }
+        try await scene.notify([.ready], order)
+        // It is cancelled at the end of the scope.
+        async let _: Void = scene.notices.run(clock: ContinuousClock(), logger: Logger(label: "test"))
+        try await eventually("the second push") { scene.service.requests.count == 2 }
+      }
+      #expect(try scene.texts(browser, "/phone") == ["The order is placed.", "Your order is ready."])
     }
   }
 
@@ -158,9 +177,10 @@ struct NoticeTests {
     try await withNotices(engine) { scene in
       let (order, browser) = try await scene.guest()
       try await scene.notify([.placed], order)
-      let lost = try await scene.notices.claim(9, perEndpoint: 9, busy: [:], lease: .seconds(60))
+      try await scene.notices.passOn("t")
+      let lost = try await scene.notices.claim(9)
       #expect(lost.count == 1)
-      #expect(try await scene.notices.claim(9, perEndpoint: 9, busy: [:], lease: .seconds(60)).isEmpty)
+      #expect(try await scene.notices.claim(9).isEmpty)
       scene.clock.advance(by: .seconds(60))
       try await scene.sendAll()
       #expect(try scene.messages(browser, "/phone").map { $0["id"] as? String } == [lost[0].event])
@@ -224,11 +244,11 @@ struct NoticeTests {
         }
       }
       scene.clock.advance(by: .seconds(299))
-      try await orders.tellOfDeadlines(logger: Logger(label: "test"))
+      try await orders.tellOfDeadlines(of: "t", logger: Logger(label: "test"))
       #expect(try await told().isEmpty)
       scene.clock.advance(by: .seconds(1))
       for _ in 0..<2 {
-        try await orders.tellOfDeadlines(logger: Logger(label: "test"))
+        try await orders.tellOfDeadlines(of: "t", logger: Logger(label: "test"))
         scene.clock.advance(by: .seconds(1))
       }
       #expect(try await told() == [start.participant.id.value, seat.participant.id.value].sorted())
@@ -254,9 +274,11 @@ struct NoticeTests {
     }
   }
 
-  @Test("a browser that has not opened the page for long is forgotten, and nobody subscribes without end")
-  func limits() async throws {
-    try await withNotices(.sqlite) { scene in
+  @Test(
+    "a browser that has not opened the page for long is forgotten, and nobody subscribes without end",
+    arguments: Engine.allCases)
+  func limits(engine: Engine) async throws {
+    try await withNotices(engine) { scene in
       for number in 0..<PushSubscription.maxPerReader { _ = try await scene.subscribe(scene.reader, "/\(number)") }
       #expect(
         try await DirectoryHarness.refusal { _ = try await scene.subscribe(scene.reader, "/more") } == .limitExceeded)

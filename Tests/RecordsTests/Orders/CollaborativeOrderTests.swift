@@ -156,11 +156,14 @@ struct CollaborativeOrderTests {
     let node = try await TestNode(try await RecordPlace(.sqlite, records: DirectorySchema.migrations))
     let circle = try await Self.circle(node.directory)
     let left = try await node.directory.startOrder("t", circle: circle.id, by: try Self.phone(0), kind: .dineIn)
-    #expect(try await node.directory.unopenedOrders(before: Timestamp(millis: .max)).map(\.order.id) == [left.order.id])
+    #expect(
+      try await node.directory.unopenedOrders(of: "t", before: Timestamp(millis: .max)).map(\.order.id) == [
+        left.order.id
+      ])
     let seat = try await node.orders.join("t", left.order.id, by: try Self.phone(1))
     #expect(seat.view.state.participants.map(\.name) == ["Asha", "Ravi"])
     #expect(seat.view.state.owner == left.participant.id)
-    #expect(try await node.directory.unopenedOrders(before: Timestamp(millis: .max)).isEmpty)
+    #expect(try await node.directory.unopenedOrders(of: "t", before: Timestamp(millis: .max)).isEmpty)
     await node.stop()
   }
 

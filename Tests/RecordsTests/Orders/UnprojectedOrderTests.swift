@@ -89,7 +89,7 @@ struct UnprojectedOrderTests {
     let circle = try await circle(node.directory)
     let left = try await node.directory.startOrder("t", circle: circle.id, by: ravi, kind: .dineIn)
     try await node.directory.eraseCustomer("t", ravi)
-    #expect(try await node.directory.unopenedOrders(before: Timestamp(millis: .max)).isEmpty)
+    #expect(try await node.directory.unopenedOrders(of: "t", before: Timestamp(millis: .max)).isEmpty)
     #expect(try await code { _ = try await node.orders.join("t", left.order.id, by: asha) } == "order_ended")
     let seat = try await node.orders.start("t", circle: circle.id, by: asha)
     #expect(seat.isNew && seat.order.id != left.order.id)

@@ -105,10 +105,10 @@ struct BillRecordTests {
       Payments(scene.directory, box: { nil }, send: { _ in .failure(.cancelled) }),
       logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
     scene.seconds.withLock { $0 = 19 * 60 }
-    #expect(try await scene.directory.lateBills().isEmpty)
+    #expect(try await scene.directory.lateBills(of: "t").isEmpty)
     scene.seconds.withLock { $0 = 20 * 60 + 30 }
-    try await worker.expireBills()
-    #expect(try await scene.directory.lateBills().isEmpty)
+    try await worker.expireBills(of: "t")
+    #expect(try await scene.directory.lateBills(of: "t").isEmpty)
     let bill = try await scene.directory.bill("t", id).bill
     #expect(bill.status == .cancelled && bill.refunds.map(\.amount.minorUnits) == [25_000])
     #expect(try await scene.directory.bill("t", id).order.reason == "Not paid in time")

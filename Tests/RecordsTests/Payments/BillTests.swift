@@ -68,10 +68,10 @@ struct BillTests {
     #expect(shown.bill.owed.minorUnits == 24_000 && shown.bill.placedAt != nil)
     let begun = try await payments.begin(shown, .stripe, by: guest, title: "Dal", returnURL: "https://orders.example")
     #expect(begun.payment.url == "https://pay.example/cs_1")
-    try await worker.askForPayments()
+    try await worker.askForPayments(of: "t")
     #expect(try await directory.bill("t", id).bill.owed.minorUnits == 24_000)
     clock.advance(by: .seconds(61))
-    try await worker.askForPayments()
+    try await worker.askForPayments(of: "t")
     #expect(try await directory.bill("t", id).bill.paid(by: guest).minorUnits == 12_000)
 
     _ = try await directory.changeBill("t", id) { bill, now in
@@ -82,7 +82,7 @@ struct BillTests {
     let cancelled = try await directory.cancelBill("t", id).bill
     let sent = try #require(cancelled.refunds.first { !$0.isByHand })
     let mock = ProviderMock(.answer(#"{"data":[]}"#), .answer(Self.refunded(sent)))
-    for _ in 1...2 { try await self.worker(directory, mock).worker.sendRefunds() }
+    for _ in 1...2 { try await self.worker(directory, mock).worker.sendRefunds(of: "t") }
     #expect(mock.requests.count == 2)
     let byHand = try #require(cancelled.refunds.first { $0.isByHand })
     #expect(try await directory.bills("t", in: nil).entries.map(\.bill.id) == [id])

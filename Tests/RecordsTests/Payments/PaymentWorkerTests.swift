@@ -1,5 +1,6 @@
 import Crypto
 import JSONText
+import Link
 import Logging
 import Ordering
 import RecordsTesting
@@ -103,7 +104,7 @@ struct PaymentWorkerTests {
     @discardableResult
     func sendRefunds(_ mock: ProviderMock) async throws -> [String] {
       clock.advance(by: .seconds(3600))
-      try await worker(mock.send).sendRefunds()
+      try await worker(mock.send).sendRefunds(of: "t")
       return mock.requests.map(\.method.rawValue)
     }
 
@@ -188,13 +189,36 @@ struct PaymentWorkerTests {
     await scene.node.stop()
   }
 
+  @Test("an open payment is its tenant's node's, and two that think so ask once", arguments: Engine.allCases)
+  func askedOnce(engine: Engine) async throws {
+    let scene = try await Scene(engine)
+    for number in 1...3 { _ = try await scene.order(number) }
+    scene.clock.advance(by: .seconds(61))
+    let mock = ProviderMock()
+    #expect(
+      try await scene.worker(mock.send).dueWork().map { "\($0.tenant): \($0.work.rawValue)" } == ["t: open payments"])
+    let clock = scene.clock
+    let elsewhere = Directory(
+      store: scene.directory.store, now: { clock.now }, makeID: { "other" }, news: NewsExchange { _ in false })
+    let box = KeyBox(secrets: [String(repeating: "x", count: 32)])
+    let other = PaymentWorker(
+      Payments(elsewhere, box: { box }, send: mock.send),
+      logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
+    #expect(try await other.dueWork().isEmpty)
+    async let first: Void = other.askForPayments(of: "t")
+    try await scene.worker(mock.send).askForPayments(of: "t")
+    try await first
+    #expect(mock.requests.count == 3)
+    await scene.node.stop()
+  }
+
   @Test("the provider's page is closed when its order is cancelled")
   func closed() async throws {
     let scene = try await Scene()
     let id = try await scene.order()
     _ = try await scene.directory.cancelBill("t", id)
     let mock = ProviderMock(.answer("{}"), .answer(#"{"id":"cs_1","status":"expired"}"#))
-    try await scene.worker(mock.send).askForPayments()
+    try await scene.worker(mock.send).askForPayments(of: "t")
     #expect(mock.requests.first?.line == "POST https://api.stripe.com/v1/checkout/sessions/cs_1/expire")
     #expect(try await scene.bill(id).payments.map(\.status) == [.ended])
     await scene.node.stop()
@@ -208,7 +232,7 @@ struct PaymentWorkerTests {
     let other = try await scene.order(2)
     try await scene.hear(.ended(checkout: "cs_2"))
     scene.clock.advance(by: .seconds(15 * 60))
-    try await scene.worker(Self.hanging, clock: Impatient()).expireBills()
+    try await scene.worker(Self.hanging, clock: Impatient()).expireBills(of: "t")
     #expect(try await scene.bill(waiting).dueAt == scene.clock.now.advanced(by: .seconds(300)))
     let bill = try await scene.bill(other)
     #expect(bill.owed(by: bill.host).minorUnits == 24000)
@@ -227,7 +251,8 @@ struct PaymentWorkerTests {
     #expect(try await scene.bill(id).balance(.money(.stripe)) == 12000 && outcome == .applied)
     scene.clock.advance(by: .seconds(60))
     let payment = #"{"id":"pi_1","latest_charge":{"balance_transaction":{"fee":360,"currency":"inr"}}}"#
-    try await scene.worker(ProviderMock(.answer(#"{\#(session),"payment_intent":\#(payment)}"#)).send).askForPayments()
+    try await scene.worker(ProviderMock(.answer(#"{\#(session),"payment_intent":\#(payment)}"#)).send).askForPayments(
+      of: "t")
     #expect(try await scene.bill(id).balance(.fees) == 360)
     await scene.node.stop()
   }

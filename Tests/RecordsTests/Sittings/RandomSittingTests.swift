@@ -41,7 +41,7 @@ struct RandomSittingTests {
       default:
         if random.once(in: 3) { try await scene.directory.clearTable("t", "4") }
         scene.wait(minutes: random.pick([1, 10, 130]))
-        try await scene.node.orders.endOverdueSittings()
+        try await scene.node.orders.endOverdueSittings(of: "t")
       }
     }
 

@@ -143,7 +143,7 @@ struct SittingEndTests {
       let room = try await scene.scan("asha")
       func isOpen(after minutes: Int) async throws -> Bool {
         scene.wait(minutes: minutes)
-        try await scene.node.orders.endOverdueSittings()
+        try await scene.node.orders.endOverdueSittings(of: "t")
         return try await scene.sitting(room).sitting.isOpen
       }
       #expect(try await isOpen(after: 50))
@@ -152,7 +152,7 @@ struct SittingEndTests {
       try await scene.place(room, as: "asha")
       #expect(try await isOpen(after: 119))
       #expect(try await !isOpen(after: 1))
-      #expect(try await scene.directory.overdueSittings().isEmpty)
+      #expect(try await scene.directory.overdueSittings(of: "t").isEmpty)
     }
   }
 }

@@ -27,7 +27,7 @@ struct SittingTests {
       #expect(try await scene.directory.bill("t", shown.rounds[1].order.id).bill.id == first.name)
 
       scene.wait(minutes: 70)
-      #expect(try await scene.directory.lateBills().isEmpty)
+      #expect(try await scene.directory.lateBills(of: "t").isEmpty)
       #expect(try await scene.told(.due).isEmpty)
       try await scene.directory.requestBill("t", ofSitting: first.name, by: scene.id("asha", in: first))
       #expect(try await scene.told(.due) == Set(["bela", "chitra", "dev"].map { scene.id($0, in: first) }))

@@ -103,6 +103,7 @@ final class WebhookScene: Sendable {
     var settings = DeliverySettings()
     settings.requests.allowsPrivateAddresses = true
     settings.pollInterval = .milliseconds(5)
+    settings.gathering = .milliseconds(2)
     return settings
   }
 

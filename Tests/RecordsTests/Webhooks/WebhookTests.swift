@@ -1,3 +1,4 @@
+import Link
 import Ordering
 import Outgoing
 import RoomCore
@@ -190,7 +191,7 @@ struct WebhookTests {
       // Some events have the same time.
       if number % 2 == 0 { scene.time.millis.withLock { $0 += 1 } }
     }
-    for claim in try await webhooks.claim(3, perEndpoint: 3, busy: [:], lease: .seconds(1)) {
+    for claim in try await webhooks.claim(3) {
       #expect(try await webhooks.settle(claim, DeliveryAttempt(at: scene.time.now, status: 200), as: .delivered))
     }
     for (status, count) in [(WebhookDelivery.Status?.none, 7), (.waiting, 4), (.delivered, 3), (.failed, 0)] {
@@ -207,24 +208,37 @@ struct WebhookTests {
     await scene.harness.store.close()
   }
 
-  @Test(
-    "an endpoint at its limit does not delay others, even if many of its deliveries are due first",
-    arguments: Engine.allCases)
-  func fairness(engine: Engine) async throws {
+  @Test("a node sees its own tenants' lanes, and claims of each what it asks for", arguments: Engine.allCases)
+  func lanes(engine: Engine) async throws {
     let scene = try await Scene(engine)
     let webhooks = scene.webhooks
-    let (first, second) = try await (scene.endpoint(), scene.endpoint("t", [.orderStatusUpdated]))
-    for number in 0..<100 { try await scene.enqueue("\(number)") }
+    let (long, short) = try await (scene.endpoint(), scene.endpoint("u"))
+    for number in 0..<9 { try await scene.enqueue("\(number)") }
     scene.time.millis.withLock { $0 += 1 }
-    for number in 0..<6 { try await scene.enqueue("\(number)", .orderStatusUpdated) }
-    func claimed(_ limit: Int, _ busy: [String: Int]) async throws -> [String] {
-      try await webhooks.claim(limit, perEndpoint: 4, busy: busy, lease: .seconds(60)).map(\.endpoint.id)
-    }
-    // Both endpoints have attempts under way, and neither gets more than its limit.
-    #expect(try await claimed(16, [first.id: 3]) == [first.id] + Array(repeating: second.id, count: 4))
-    #expect(try await claimed(16, [first.id: 4, second.id: 3]) == [second.id])
-    #expect(try await claimed(16, [first.id: 4, second.id: 4]).isEmpty)
-    #expect(try await claimed(1, [:]) == [first.id])
+    for number in 0..<2 { try await scene.enqueue("\(number)", tenant: "u") }
+    let (first, second) = (DeliveryLane(tenant: "t", receiver: long.id), DeliveryLane(tenant: "u", receiver: short.id))
+    #expect(Set(try await webhooks.dueLanes()) == [first, second])
+    let time = scene.time.now
+    let node = Directory(
+      store: WatchedPlans(scene.harness.store), now: { time }, makeID: { "other" },
+      news: NewsExchange { $0 == Slot(ofTenant: "u") })
+    let other = Webhooks(node, allowsPrivateAddresses: false)
+    #expect(try await other.dueLanes() == [second] && !other.doesChores)
+
+    let claims = try await other.claim([first: 3, second: 3], lease: .seconds(60))
+    #expect(claims.map(\.lane) == [first, first, first, second, second])
+    #expect(try await webhooks.dueLanes() == [first])
+    #expect(try await other.backlog().waiting == 11)
+    // What is given back is due again, and was no attempt.
+    let results = [
+      DeliveryResult(claims[3], .released),
+      DeliveryResult(claims[4], .attempted(DeliveryAttempt(at: time, status: 200), .delivered)),
+    ]
+    #expect(try await other.settle(results) == [.stored, .stored])
+    #expect(try await other.settle(results) == [.lost, .lost])
+    let released = try await webhooks.delivery("u", short.id, claims[3].event)
+    #expect(released.status == .waiting && released.attemptCount == 0 && released.attempts.isEmpty)
+    #expect(try await other.claim(9).map { "\($0.event) \($0.number)" } == ["\(claims[3].event) 1"])
     await scene.harness.store.close()
   }
 
@@ -240,7 +254,7 @@ struct WebhookTests {
       }
     }
     let underWay = try #require(
-      try await webhooks.claim(1, perEndpoint: 1, busy: [second.id: 1], lease: .seconds(60)).first)
+      try await webhooks.claim([DeliveryLane(tenant: "t", receiver: first.id): 1], lease: .seconds(60)).first)
     #expect(underWay.endpoint.id == first.id)
     _ = try await webhooks.change("t", first.id, WebhookChange(isEnabled: false))
     #expect(try await webhooks.backlog().waiting == 451)
@@ -268,7 +282,7 @@ struct WebhookTests {
       try records.run("UPDATE webhook_endpoints SET disabled_reason = 'x' WHERE id = $1", disabled.id)
       try records.run("DELETE FROM webhook_endpoints WHERE id = $1", deleted.id)
     }
-    #expect(try await webhooks.claim(16, perEndpoint: 4, busy: [:], lease: .seconds(60)).isEmpty)
+    #expect(try await webhooks.claim(16).isEmpty)
     #expect(try await webhooks.backlog().waiting == 0)
     #expect(try await webhooks.deliveries("t", disabled.id, in: .cancelled, size: 50).entries.count == 20)
     let left = try await scene.harness.store.readRecords { try $0.run("SELECT event FROM webhook_deliveries").count }
@@ -292,13 +306,12 @@ struct WebhookTests {
       }
       if engine == .postgres { try records.run("ANALYZE webhook_deliveries") }
     }
-    let none = Array(repeating: "'e-1'", count: 8)
     let plans: [(String, String, [String])] = [
       (WebhookQueries.deliveries.sql, "webhook_deliveries_by_time", ["'e-3'", "5000", "'evt-5000'", "21"]),
       (
         WebhookQueries.deliveriesInStatus.sql, "webhook_deliveries_by_status",
         ["'e-3'", "'delivered'", "5000", "'evt-5000'", "21"]
-      ), (WebhookQueries.due, "webhook_deliveries_by_due", ["5000", "16"] + none),
+      ),
       (WebhookQueries.ended, "webhook_deliveries_by_end", ["5000", "200"]),
     ]
     for (query, index, values) in plans {

@@ -174,7 +174,7 @@ struct WebhookWorkerTests {
     }
   }
 
-  @Test("a worker has at most sixteen attempts under way, even if all receivers stall")
+  @Test("a tenant has at most sixteen attempts under way if all its receivers stall")
   func bounded() async throws {
     try await withScene(.sqlite) { scene in
       let receiver = try await Receiver.start()
@@ -189,7 +189,7 @@ struct WebhookWorkerTests {
         receiver.answerStalled(nil)
         // No attempt has ended, so no new one starts. The store shows how many deliveries are claimed.
         #expect(try await scene.webhooks.backlog().waiting == 40)
-        #expect(try await scene.webhooks.claim(100, perEndpoint: 100, busy: [:], lease: .seconds(60)).count == 24)
+        #expect(try await scene.webhooks.claim(100).count == 24)
         receiver.at("/stall", .answer(200))
         #expect(receiver.requests.count == 16)
       }
@@ -238,7 +238,7 @@ struct WebhookWorkerTests {
         receiver.at("/gone", .answer(410, body: "go away"))
         let last = try await scene.happen()[0]
         try await eventually("the end") { try await scene.count(.cancelled, at: gone) == 3 }
-        let delivery = try await scene.delivery(gone, last)
+        let delivery = try await scene.attempts(1, of: last, at: gone)
         #expect(delivery.status == .failed && delivery.attempts.map(\.status) == [410])
         #expect(delivery.attempts[0].response == "go away")
         #expect(try await scene.webhooks.endpoint("t", gone.id).disabledReason == "the receiver has answered 410 Gone")
@@ -342,7 +342,7 @@ struct WebhookWorkerTests {
       let endpoint = try await scene.endpoint("https://example.com/")
       let event = try await scene.happen()[0]
       func claim() async throws -> [WebhookClaim] {
-        try await scene.webhooks.claim(1, perEndpoint: 1, busy: [:], lease: .seconds(60))
+        try await scene.webhooks.claim(1)
       }
       let first = try #require(try await claim().first)
       #expect(try await claim().isEmpty)

@@ -1,14 +1,16 @@
 import JSONText
+import Link
 package import Outgoing
 package import RoomCore
 import Store
 
 /// A push that belongs to one worker until its lease ends.
 package struct PushClaim: DeliveryClaim {
+  package let lane: DeliveryLane
   let browser: String
   let subject: String
   /// The notice's id, by which the browser recognizes a push that it has shown.
-  package let event: String
+  let event: String
   package let number: Int
   let url: OutgoingURL
   let keys: PushKeys
@@ -20,7 +22,7 @@ package struct PushClaim: DeliveryClaim {
   let text: [UInt8]
   let owner: String
 
-  /// The push service, so that a slow one does not block others.
+  /// The push service.
   package var receiver: String { url.host }
 }
 
@@ -31,25 +33,42 @@ extension Notices: DeliveryQueue {
   /// So that the size does not say which text it is.
   private static let paddingBytes = 512
 
-  /// Passes on what waits, and claims due pushes.
-  package func claim(
-    _ limit: Int, perEndpoint: Int, busy: [String: Int], lease: Duration
-  ) async throws -> [PushClaim] {
+  package var doesChores: Bool { directory.doesChores }
+
+  package func listen(_ wake: @escaping @Sendable () -> Void) { directory.news.listen(to: .deliveries) { _ in wake() } }
+
+  package func dueLanes() async throws -> [DeliveryLane] {
+    let now = directory.now()
+    return try await directory.store.readWithOneStatement { try $0.values(String.self, PushQueries.dueLanes, now) }
+      .map { DeliveryLane(ofPushes: $0) }.filter { directory.news.owns($0.tenant) }
+  }
+
+  package func claim(_ shares: [DeliveryLane: Int], lease: Duration) async throws -> [PushClaim] {
+    let tenants = gate.enter(shares.keys.map(\.tenant))
+    defer { gate.leave(tenants) }
     let (now, owner) = (directory.now(), directory.makeID())
-    let full = busy.filter { $0.value >= perEndpoint }.map(\.key)
-    let (hasNotices, hasPushes) = try await directory.store.readRecords { records in
-      (try !records.notices(atMost: 1).isEmpty, try !records.duePushes(at: now, passingOver: full, 1).isEmpty)
-    }
-    if hasNotices { try await passOn() }
-    guard hasNotices || hasPushes else { return [] }
-    return try await directory.store.writeRecords { records in
-      var busy = busy
-      return try records.duePushes(at: now, passingOver: full, limit).compactMap { browser, subject, host in
-        guard busy[host, default: 0] < perEndpoint else { return nil }
-        busy[host, default: 0] += 1
-        return try records.claim(browser, subject, at: now, until: now.advanced(by: lease), as: owner)
+    let rows = try await PushQueries.table.claim(
+      shares.filter { tenants.contains($0.key.tenant) }.map { ($0.key.nameForPushes, $0.value) }, in: directory.store,
+      as: owner, at: now, lease: lease, setting: "tries = tries + 1", returning: PushQueries.claimed)
+    var claims: [PushClaim] = []
+    var useless: [[any ColumnValue]] = []
+    for row in rows {
+      guard let url: String = try row["url"], try now < row["ends_at"] as Timestamp else {
+        // It is too late, or the browser was forgotten.
+        useless.append(try [row["browser"] as String, row["subject"] as String, owner])
+        continue
       }
+      claims.append(
+        try PushClaim(
+          lane: DeliveryLane(ofPushes: row["lane"]), browser: row["browser"], subject: row["subject"],
+          event: row["notice"], number: row["tries"], url: OutgoingURL(url),
+          keys: PushKeys(key: row["key"], secret: row["secret"]), contact: row["pages"], end: row["ends_at"],
+          isUrgent: row["is_urgent"], text: Array((row["text"] as String).utf8), owner: owner))
     }
+    _ = try await change(useless, by: PushQueries.delete)
+    // More may follow behind them.
+    if !useless.isEmpty { for tenant in tenants { tellOfPushes(tenant) } }
+    return claims
   }
 
   package func request(for claim: PushClaim, at now: Timestamp) throws -> OutgoingRequest {
@@ -65,28 +84,47 @@ extension Notices: DeliveryQueue {
       ], body: try PushMessage.encrypt(claim.text, for: claim.keys, paddedTo: Self.paddingBytes, drawChance()))
   }
 
-  /// The attempt itself is not kept.
-  package func settle(_ claim: PushClaim, _: DeliveryAttempt, as verdict: DeliveryVerdict) async throws -> Bool {
-    try await directory.store.writeRecords { records in
-      if verdict == .gone { try records.forget(browser: claim.browser) }
-      if case .retry(let time) = verdict, time < claim.end {
-        let rows = try records.run(
-          """
-          UPDATE pushes SET due_at = $4, owner = NULL WHERE browser = $1 AND subject = $2 AND owner = $3
-          RETURNING browser
-          """, claim.browser, claim.subject, claim.owner, time)
-        return !rows.isEmpty
+  /// The attempts themselves are not kept.
+  package func settle(_ results: [DeliveryResult<PushClaim>]) async throws -> [Settlement] {
+    let tenants = gate.enter(results.map(\.claim.lane.tenant))
+    defer { gate.leave(tenants) }
+    let now = directory.now()
+    var (ended, postponed): ([[any ColumnValue]], [[any ColumnValue]]) = ([], [])
+    for result in results where tenants.contains(result.claim.lane.tenant) {
+      let key: [any ColumnValue] = [result.claim.browser, result.claim.subject, result.claim.owner]
+      switch result.outcome {
+      case .released: postponed.append(key + [now, result.claim.number - 1])
+      case .attempted(_, .retry(let time)) where time < result.claim.end:
+        postponed.append(key + [time, result.claim.number])
+      case .attempted: ended.append(key)
       }
-      let rows = try records.run(
-        "DELETE FROM pushes WHERE browser = $1 AND subject = $2 AND owner = $3 RETURNING browser", claim.browser,
-        claim.subject, claim.owner)
-      return !rows.isEmpty || verdict == .gone
+    }
+    let stored = try await change(ended, by: PushQueries.delete).union(change(postponed, by: PushQueries.postpone))
+    return results.map { result in
+      guard tenants.contains(result.claim.lane.tenant) else { return .later }
+      return stored.contains([result.claim.browser.stored, result.claim.subject.stored]) ? .stored : .lost
+    }
+  }
+
+  /// - Returns: the keys of the pushes that were changed.
+  private func change(_ pushes: [[any ColumnValue]], by sql: String) async throws -> Set<[RecordValue]> {
+    guard !pushes.isEmpty else { return [] }
+    let list = RowList(pushes).text
+    return Set(try await directory.store.writeWithOneStatement { try $0.run(sql, list) }.map(\.values))
+  }
+
+  /// Forgets the browser. That is frequent, so it takes no transaction, which could conflict with those of other nodes.
+  package func endDeliveries(like claim: PushClaim) async throws {
+    for sql in PushQueries.forgetting {
+      _ = try await directory.store.writeWithOneStatement { try $0.run(sql, claim.browser) }
     }
   }
 
   package func backlog() async throws -> (waiting: Int, oldestDue: Timestamp?) {
-    try await directory.store.readRecords { try $0.backlog(of: "pushes") }
+    try await PushQueries.table.backlog(in: directory.store)
   }
+
+  func tellOfPushes(_ tenant: TenantID) { directory.news.tell(TenantNews(tenant: tenant, topics: .deliveries)) }
 
   /// Forgets browsers that have not opened the page since `time`. Sent pushes are deleted at once.
   package func deleteEnded(before time: Timestamp) async throws {
@@ -124,48 +162,72 @@ extension Notice {
   }
 }
 
+extension DeliveryLane {
+  /// - Parameter name: a host and a tenant; empty for the pushes of earlier versions.
+  fileprivate init(ofPushes name: String) {
+    let host = name.prefix { $0 != " " }
+    self.init(tenant: TenantID(String(name.dropFirst(host.count + 1))), receiver: String(host))
+  }
+
+  fileprivate var nameForPushes: String { receiver.isEmpty ? "" : "\(receiver) \(tenant)" }
+}
+
 extension RecordTransaction {
-  /// Adds a push to a browser. One that waits there about the same subject is replaced, also while it is being sent.
-  func add(_ notice: Notice, to subscription: PushSubscription, from restaurant: String, at now: Timestamp) throws {
-    try run(
-      """
-      INSERT INTO pushes (browser, subject, notice, host, text, is_urgent, ends_at, due_at, tries)
-      VALUES ($1, $2, $3, $4, $5, $6, $7, $8, 0)
-      ON CONFLICT (browser, subject) DO UPDATE SET notice = excluded.notice, text = excluded.text,
-        is_urgent = excluded.is_urgent, ends_at = excluded.ends_at, due_at = excluded.due_at, owner = NULL, tries = 0
-      """, subscription.browser, notice.subject, notice.id, subscription.host,
-      String(decoding: notice.message(to: subscription, from: restaurant), as: UTF8.self), notice.kind.isUrgent,
-      notice.end, now)
-  }
-
-  fileprivate func duePushes(
-    at now: Timestamp, passingOver hosts: [String], _ limit: Int
-  ) throws -> [(browser: String, subject: String, host: String)] {
-    try run(
-      """
-      SELECT browser, subject, host FROM pushes WHERE due_at <= $1 AND host NOT IN ($3, $4, $5, $6)
-      ORDER BY due_at, browser, subject LIMIT $2
-      """, with: [now, limit] + hosts.parameters(4)
-    ).map { try ($0["browser"], $0["subject"], $0["host"]) }
-  }
-
-  /// - Returns: nil if it is too late, or the browser was forgotten.
-  fileprivate func claim(
-    _ browser: String, _ subject: String, at now: Timestamp, until lease: Timestamp, as owner: String
-  ) throws -> PushClaim? {
-    let rows = try run(
-      """
-      UPDATE pushes SET owner = $3, due_at = $4, tries = tries + 1 WHERE browser = $1 AND subject = $2
-      RETURNING notice, text, is_urgent, ends_at, tries
-      """, browser, subject, owner, lease)
-    let known = try run("SELECT url, key, secret, pages FROM push_browsers WHERE id = $1", browser)
-    guard let push = rows.first, let known = known.first, try now < push["ends_at"] as Timestamp else {
-      try run("DELETE FROM pushes WHERE browser = $1 AND subject = $2", browser, subject)
-      return nil
+  /// Adds pushes. One that waits for the same browser about the same subject is replaced, also while it is being sent.
+  ///
+  /// - Parameter pushes: oldest first.
+  func add(_ pushes: [(notice: Notice, to: PushSubscription)], from restaurant: String, at now: Timestamp) throws {
+    let newest = Dictionary(pushes.map { ([$0.to.browser, $0.notice.subject], $0) }) { _, later in later }
+    let rows = newest.values.map { notice, subscription -> [any ColumnValue] in
+      [
+        subscription.browser, notice.subject, notice.id, subscription.host,
+        DeliveryLane(tenant: notice.tenant, receiver: subscription.host).nameForPushes,
+        String(decoding: notice.message(to: subscription, from: restaurant), as: UTF8.self), notice.kind.isUrgent,
+        notice.end,
+      ]
     }
-    return try PushClaim(
-      browser: browser, subject: subject, event: push["notice"], number: push["tries"], url: OutgoingURL(known["url"]),
-      keys: PushKeys(key: known["key"], secret: known["secret"]), contact: known["pages"], end: push["ends_at"],
-      isUrgent: push["is_urgent"], text: Array((push["text"] as String).utf8), owner: owner)
+    try run(PushQueries.add, RowList(rows).text, now)
   }
+}
+
+enum PushQueries {
+  fileprivate static let table = LaneTable("pushes", lane: "lane", key: "browser, subject")
+  fileprivate static let dueLanes = table.dueLanes("name")
+
+  fileprivate static let claimed =
+    "lane, browser, subject, notice, text, is_urgent, ends_at, tries, "
+    + ["url", "key", "secret", "pages"].map { "(SELECT \($0) FROM push_browsers WHERE id = pushes.browser) AS \($0)" }
+    .joined(separator: ", ")
+
+  private static let added = RowList.select(
+    "$1", "browser text", "subject text", "notice text", "host text", "lane text", "message text", "is_urgent int8",
+    "ends_at int8")
+
+  /// Without a `WHERE`, SQLite takes `ON` for that of a join.
+  fileprivate static let add = """
+    INSERT INTO pushes (browser, subject, notice, host, lane, text, is_urgent, ends_at, due_at, tries)
+    SELECT given.*, CAST($2 AS int8), 0 FROM (\(added)) AS given WHERE true
+    ON CONFLICT (browser, subject) DO UPDATE SET notice = excluded.notice, text = excluded.text,
+      is_urgent = excluded.is_urgent, ends_at = excluded.ends_at, due_at = excluded.due_at, owner = NULL, tries = 0
+    """
+
+  fileprivate static let delete = """
+    WITH result AS MATERIALIZED (\(RowList.select("$1", "reader text", "about text", "worker text")))
+    DELETE FROM pushes WHERE (browser, subject, owner) IN (SELECT reader, about, worker FROM result)
+    RETURNING browser, subject
+    """
+
+  fileprivate static let postpone = """
+    WITH result AS MATERIALIZED (
+      \(RowList.select("$1", "reader text", "about text", "worker text", "next_at int8", "tried int8")))
+    UPDATE pushes SET owner = NULL, due_at = next_at, tries = tried
+    FROM result WHERE browser = reader AND subject = about AND owner = worker
+    RETURNING browser, subject
+    """
+
+  /// Forgets the browser `$1`. Erasing finds a browser by its subscriptions, so they are last.
+  static let forgetting = [
+    "DELETE FROM push_browsers WHERE id = $1", "DELETE FROM pushes WHERE browser = $1",
+    "DELETE FROM push_subscriptions WHERE browser = $1",
+  ]
 }

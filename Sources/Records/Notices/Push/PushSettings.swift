@@ -5,6 +5,7 @@ extension DeliverySettings {
   package var forPushes: DeliverySettings {
     var settings = self
     settings.concurrencyPerEndpoint = 12
+    settings.earnedConcurrency = 36
     // A notice is soon worth nothing, and what is too late is not sent.
     settings.schedule.delays = [.seconds(5), .seconds(30), .seconds(120), .seconds(600), .seconds(1800)]
     // Push services answer 404 if a subscription has ended (RFC 8030 section 7.3).

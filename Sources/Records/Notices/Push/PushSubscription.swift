@@ -6,7 +6,7 @@ import Store
 package import Wire
 
 /// For whom a browser gets notices.
-package enum PushReader: Equatable, Sendable {
+package enum PushReader: Hashable, Sendable {
   case participant(ParticipantID, in: RoomID)
   case customer(PhoneNumber, of: TenantID)
 
@@ -80,41 +80,48 @@ extension Notices {
       throw RecordRejection(.invalidField, "endpoint must begin with https://")
     }
     let (now, id) = (directory.now(), shortDigest(url.text))
-    return try await directory.store.writeRecords { records in
-      let known = try records.subscriptions(of: reader)
-      let others = known.filter { $0.browser != id }
-      if case .participant(_, let room) = reader, others.count == known.count {
-        let most = PushSubscription.maxPerRoom
-        let all = try records.run(
-          "SELECT browser FROM push_subscriptions WHERE room = $1 LIMIT $2", room.sitting ?? room.name, most)
-        guard all.count < most else {
-          throw RecordRejection(.limitExceeded, "at most \(most) browsers get an order's notices")
-        }
-      }
-      guard others.count < PushSubscription.maxPerReader else {
-        throw RecordRejection(
-          .limitExceeded, "at most \(PushSubscription.maxPerReader) browsers get somebody's notices")
-      }
+    // Two statements without a transaction, which would conflict with those of all other guests. So requests of the same
+    // moment may exceed a limit by their number. The subscription is first: erasing finds the browser by it.
+    let isAdded = try await directory.store.writeWithOneStatement { records in
+      try !records.run(Self.subscribing, with: reader.columns + [id, asked.kinds.map(\.rawValue), now]).isEmpty
+    }
+    guard isAdded else {
+      let isRoomFull = try await subscriptions(of: reader).count < PushSubscription.maxPerReader && !reader.isCustomer
+      throw RecordRejection(
+        .limitExceeded,
+        isRoomFull
+          ? "at most \(PushSubscription.maxPerRoom) browsers get an order's notices"
+          : "at most \(PushSubscription.maxPerReader) browsers get somebody's notices")
+    }
+    _ = try await directory.store.writeWithOneStatement { records in
       try records.run(
         """
         INSERT INTO push_browsers (id, url, key, secret, language, pages, renewed_at) VALUES ($1, $2, $3, $4, $5, $6, $7)
         ON CONFLICT (id) DO UPDATE SET key = excluded.key, secret = excluded.secret, language = excluded.language,
           pages = excluded.pages, renewed_at = excluded.renewed_at
         """, id, url.text, keys.key, keys.secret, asked.language, pages, now)
-      try records.run(
-        """
-        INSERT INTO push_subscriptions (room, participant, tenant, phone, browser, kinds, renewed_at)
-        VALUES ($1, $2, $3, $4, $5, $6, $7)
-        ON CONFLICT (room, participant, tenant, phone, browser) DO UPDATE SET kinds = excluded.kinds,
-          renewed_at = excluded.renewed_at
-        """, with: reader.columns + [id, asked.kinds.map(\.rawValue), now])
-      return PushSubscription(
-        browser: id, kinds: asked.kinds, language: asked.language, host: url.host, isCustomers: reader.isCustomer)
     }
+    return PushSubscription(
+      browser: id, kinds: asked.kinds, language: asked.language, host: url.host, isCustomers: reader.isCustomer)
   }
 
+  /// Returns no row if a limit is reached. `$1` to `$4` are the reader, and `$5` is the browser.
+  private static let subscribing = """
+    INSERT INTO push_subscriptions (room, participant, tenant, phone, browser, kinds, renewed_at)
+    SELECT $1, $2, $3, $4, $5, CAST($6 AS text), CAST($7 AS int8)
+    WHERE EXISTS (
+        SELECT 1 FROM push_subscriptions
+        WHERE room = $1 AND participant = $2 AND tenant = $3 AND phone = $4 AND browser = $5)
+      OR (SELECT count(*) FROM push_subscriptions WHERE room = $1 AND participant = $2 AND tenant = $3 AND phone = $4)
+        < \(PushSubscription.maxPerReader)
+      AND (SELECT count(*) FROM push_subscriptions WHERE room = $1 AND $1 <> '') < \(PushSubscription.maxPerRoom)
+    ON CONFLICT (room, participant, tenant, phone, browser) DO UPDATE SET kinds = excluded.kinds,
+      renewed_at = excluded.renewed_at
+    RETURNING browser
+    """
+
   package func subscriptions(of reader: PushReader) async throws -> [PushSubscription] {
-    try await directory.store.readRecords { try $0.subscriptions(of: reader) }
+    try await directory.store.readWithOneStatement { try $0.subscriptions(of: reader) }
   }
 
   /// Forgets a browser with its last subscription. Doing it again changes nothing.
@@ -142,20 +149,42 @@ extension RecordTransaction {
       SELECT s.browser, s.kinds, b.language, b.url FROM push_subscriptions s JOIN push_browsers b ON b.id = s.browser
       WHERE s.room = $1 AND s.participant = $2 AND s.tenant = $3 AND s.phone = $4 ORDER BY s.browser
       """, with: reader.columns
-    ).map { row in
-      // A later version may know more kinds.
-      let kinds: [String] = try row["kinds"]
-      return try PushSubscription(
-        browser: row["browser"], kinds: kinds.compactMap { NoticeKind(rawValue: $0) },
-        language: row["language"], host: OutgoingURL(row["url"]).host,
-        isCustomers: reader.isCustomer)
+    ).map { try PushSubscription($0, of: reader) }
+  }
+
+  /// The same for many, in one statement.
+  func subscriptions(of readers: Set<PushReader>) throws -> [PushReader: [PushSubscription]] {
+    let readers = Array(readers)
+    let list = RowList(readers.enumerated().map { [$0.offset] + $0.element.columns })
+    let rows = try run(
+      """
+      WITH readers AS MATERIALIZED (
+        \(RowList.select("$1", "place int8", "room text", "participant text", "tenant text", "phone text")))
+      SELECT place, s.browser, s.kinds, b.language, b.url
+      FROM readers CROSS JOIN push_subscriptions s JOIN push_browsers b ON b.id = s.browser
+      WHERE s.room = readers.room AND s.participant = readers.participant AND s.tenant = readers.tenant
+        AND s.phone = readers.phone
+      ORDER BY s.browser
+      """, list.text)
+    return try rows.reduce(into: [:]) { found, row in
+      let reader = readers[try row["place"] as Int]
+      found[reader, default: []].append(try PushSubscription(row, of: reader))
     }
   }
 
   /// Forgets a browser whose subscription has ended.
   func forget(browser id: String) throws {
-    for table in ["pushes", "push_subscriptions"] { try run("DELETE FROM \(table) WHERE browser = $1", id) }
-    try run("DELETE FROM push_browsers WHERE id = $1", id)
+    for sql in PushQueries.forgetting { try run(sql, id) }
+  }
+}
+
+extension PushSubscription {
+  fileprivate init(_ row: RecordRow, of reader: PushReader) throws {
+    // A later version may know more kinds.
+    let kinds: [String] = try row["kinds"]
+    try self.init(
+      browser: row["browser"], kinds: kinds.compactMap { NoticeKind(rawValue: $0) }, language: row["language"],
+      host: OutgoingURL(row["url"]).host, isCustomers: reader.isCustomer)
   }
 }
 
