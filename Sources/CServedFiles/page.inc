@@ -433,6 +433,8 @@
 #include "file.inc"
 #define FILE "../Page/pay/bill.js"
 #include "file.inc"
+#define FILE "../Page/pay/follow.js"
+#include "file.inc"
 #define FILE "../Page/pay/missing.js"
 #include "file.inc"
 #define FILE "../Page/pay/pay.css"

@@ -47,7 +47,7 @@ package struct Gateway: Sendable {
     let counters = GatewayMetrics()
     hub = SessionHub(
       loops: loops, link: link, settings: settings, time: time, numbers: numbers,
-      operationPrefix: operationPrefix, metrics: counters)
+      operationPrefix: operationPrefix, metrics: counters, followers: records.map { Followers($0, logger: logger) })
     connections = Connections(settings: settings, metrics: counters, logger: logger)
     routes = Routes(
       hub: hub, metrics: metrics, isReady: isReady, cluster: cluster, store: store,
@@ -88,7 +88,9 @@ package struct Gateway: Sendable {
     }
     let looks = scheduleLooks()
     let feeding = Task { await routes.records?.services.feed.run(clock: ContinuousClock()) }
+    let following = Task { await hub.followers?.run(clock: ContinuousClock()) }
     defer {
+      following.cancel()
       for look in looks { look.cancel() }
       feeding.cancel()
     }
@@ -108,6 +110,7 @@ package struct Gateway: Sendable {
   /// Refuses new sessions, and `/readyz` reports that.
   package func beginDraining() {
     hub.beginStopping()
+    hub.followers?.finish()
     routes.records?.services.feed.finish()
   }
 

@@ -11,6 +11,8 @@ public struct ClientMessage: Sendable, Equatable {
     case speaking(Bool)
     /// Answered with a `pong`.
     case ping
+    /// Answered with a `progress`, now and after each change.
+    case follow
   }
 
   /// What the span of a message needs.
@@ -82,11 +84,11 @@ public struct ClientMessage: Sendable, Equatable {
   /// Reads fields in the order in which clients usually send them.
   private init(from envelope: inout InputObject, readsTrace: Bool) throws(WireError) {
     let word: String = try envelope.required("type")
-    // A `ping` needs no sender.
-    if word == "ping" {
+    // These need no sender.
+    if word == "ping" || word == "follow" {
       let sender: ParticipantID? = try envelope.optional("participantId")
       let name: OperationName? = try envelope.optional("opId")
-      self.init(participant: sender ?? ParticipantID(""), opId: name?.text, body: .ping)
+      self.init(participant: sender ?? ParticipantID(""), opId: name?.text, body: word == "ping" ? .ping : .follow)
       return
     }
     guard let type = MessageType(rawValue: word) else {

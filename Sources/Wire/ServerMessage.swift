@@ -27,6 +27,16 @@ public enum ServerMessage {
     }
   }
 
+  /// What the records have of a room's order.
+  ///
+  /// - Parameter data: JSON text of an object; nil if the server cannot tell.
+  public static func progress(_ data: [UInt8]?, now: Timestamp) -> [UInt8] {
+    message("progress", reserving: 64 + (data?.count ?? 0), at: now) { writer in
+      writer.key("data")
+      if let data { writer.verbatim(data) } else { writer.null() }
+    }
+  }
+
   public static func pong(now: Timestamp) -> [UInt8] {
     message("pong", reserving: 64, at: now) { _ in }
   }

@@ -76,12 +76,6 @@ def place(host: Person) -> Locator:
     return receipt(host)
 
 
-def glance(*people: Person) -> None:
-    """They look at their phones again. Otherwise a page waits some seconds before it asks for news."""
-    for one in people:
-        one.page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
-
-
 def receipt(one: Person) -> Locator:
     return one.page.locator("order-receipt")
 

@@ -114,6 +114,8 @@ import Wire
             hostAbsence: HostAbsence(since: moment(60), takeOverAt: moment(180)))
         ),
         ("speaking", ServerMessage.speaking(asha, isSpeaking: true, now: moment(60))),
+        ("progress", ServerMessage.progress(Array(#"{"outcome":{"orders":[]}}"#.utf8), now: moment(60))),
+        ("progress that the server cannot tell", ServerMessage.progress(nil, now: moment(60))),
         ("pong", ServerMessage.pong(now: moment(60))),
         ("resumed", encoder.resumption(since: SequenceNumber(40), head: SequenceNumber(42), now: moment(60))),
       ])

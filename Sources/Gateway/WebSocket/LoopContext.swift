@@ -61,6 +61,8 @@ final class LoopContext {
     if sessions[session.room]?.isEmpty == true { sessions[session.room] = nil }
   }
 
+  func session(_ number: SessionNumber, in room: RoomID) -> RoomSession? { sessions[room]?[number] }
+
   /// Session by session, so that each socket is written and flushed while its data is in the cache.
   func deliver(_ items: [FramedItem], by owner: Int?, to room: RoomID) {
     guard let members = sessions[room] else { return }

@@ -31,6 +31,10 @@ final class RoomSession: WebSocketApplication {
   private var strikes = 0
   /// The tenant's limits, once the tenant is known.
   private var usage: TenantLimits.TenantUsage?
+  /// Nil unless the client has sent `follow`.
+  private var follower: Follower?
+  /// Nil until the room has admitted the follower.
+  private var progress: ProgressFeed?
 
   init(entry: RoomEntry, hub: SessionHub, loopIndex: Int) {
     self.entry = entry
@@ -111,6 +115,7 @@ final class RoomSession: WebSocketApplication {
 
   func drained() {
     if fanOut != nil { meet(feed.socketDrained()) }
+    sendProgress()
   }
 
   func look(at now: NIODeadline) {
@@ -123,6 +128,7 @@ final class RoomSession: WebSocketApplication {
   func closed() {
     connection = nil
     loopContext.remove(self)
+    if progress.take() != nil { hub.followers?.remove(number, from: room) }
     send(.close(number))
     for entry in unsettled.removeAll() { entry.span?.end(failing: "closed") }
     if let fanOut { hub.leave(room, fanOut, loopAt: loopIndex) }
@@ -159,6 +165,7 @@ final class RoomSession: WebSocketApplication {
       let text = ServerMessage.speaking(message.participant, isSpeaking: isSpeaking, now: hub.time.now())
       send(.relay(text, by: message.participant, session: number))
     case .ping: say(ServerMessage.pong(now: hub.time.now()))
+    case .follow: follow(message)
     }
   }
 
@@ -240,6 +247,7 @@ final class RoomSession: WebSocketApplication {
     connection.withOneFlush {
       for item in items { deliver(item) }
     }
+    if follower != nil { keepFollowing() }
   }
 
   private func deliver(_ item: FramedItem) {
@@ -292,6 +300,46 @@ final class RoomSession: WebSocketApplication {
     case .moved: connection?.close(.serviceRestart, reason: "the room moves; reconnect")
     case .unavailable: connection?.close(.tryAgainLater, reason: "the room cannot be read now")
     case .crowded: connection?.close(.tryAgainLater, reason: RefusalNotice.crowded.message)
+    }
+  }
+
+  // MARK: - Records to client
+
+  private func follow(_ message: ClientMessage) {
+    let said = message.participant.isWellFormed ? message.participant : nil
+    if let identity = entry.identity, let said, said != identity.participant {
+      let refusal = Refusal<OrderRejection>.identityMismatch
+      return refuse(RefusalNotice(code: refusal.code, message: refusal.message, operation: message.opId))
+    }
+    guard follower == nil else { return }
+    follower = Follower(
+      session: number, loop: hub.loops[loopIndex], reader: said ?? participant, tenant: entry.identity?.tenant)
+    keepFollowing()
+  }
+
+  /// Following begins when the room has answered the opening, because only the room knows who was removed.
+  private func keepFollowing() {
+    guard let follower, feed.hasBegun, connection != nil else { return }
+    if let progress {
+      if progress.isUnknown { hub.followers?.roomChanged(room) }
+      return
+    }
+    progress = ProgressFeed()
+    guard let followers = hub.followers else { return tell(progress: nil) }
+    followers.add(follower, to: room)
+  }
+
+  /// - Parameter text: nil if the client must ask the routes.
+  func tell(progress text: [UInt8]?) {
+    progress?.append(text.map { .known($0) } ?? .unknown)
+    sendProgress()
+  }
+
+  private func sendProgress() {
+    guard connection?.isWritable == true, let content = progress?.take() else { return }
+    switch content {
+    case .known(let text): say(ServerMessage.progress(text, now: hub.time.now()))
+    case .unknown: say(ServerMessage.progress(nil, now: hub.time.now()))
     }
   }
 }

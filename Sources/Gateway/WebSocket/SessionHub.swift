@@ -17,14 +17,17 @@ final class SessionHub: Sendable {
   /// Unique to this gateway and this start.
   let operationPrefix: String
   let revocations = Revocations()
+  /// Nil if this process serves no records.
+  let followers: Followers?
 
   private let fanOuts = Mutex<[RoomID: RoomFanOut]>([:])
   private let stopping = Atomic<Bool>(false)
 
   init(
     loops: [LoopHandle], link: any RoomLink, settings: GatewaySettings, time: any TimeSource,
-    numbers: SessionNumbers, operationPrefix: String, metrics: GatewayMetrics
+    numbers: SessionNumbers, operationPrefix: String, metrics: GatewayMetrics, followers: Followers? = nil
   ) {
+    self.followers = followers
     self.loops = loops
     self.link = link
     self.settings = settings

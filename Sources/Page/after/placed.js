@@ -1,5 +1,6 @@
 import { outcome } from "../client/placed.js";
-import { pauses, Poll } from "../pay/poll.js";
+import { Follower } from "../pay/follow.js";
+import { pauses } from "../pay/poll.js";
 import { ofRoom } from "../shared/entry.js";
 
 /**
@@ -7,7 +8,7 @@ import { ofRoom } from "../shared/entry.js";
  * @import { Session } from "../shared/session.js"
  */
 
-/** How long a cancelled order is followed, in milliseconds, because staff can take a mistake back. */
+/** How long a cancelled order is asked for, in milliseconds, because staff can take a mistake back. */
 const regret = 120_000;
 
 /** How often it is asked quickly. The records get an order a moment after it is final. */
@@ -18,7 +19,7 @@ export class PlacedWatch extends EventTarget {
   /** @type {Outcome} */
   outcome = { orders: [] };
   #session;
-  #poll = new Poll(() => this.#ask());
+  #follower;
   #attempts = 0;
   /** What a sitting has last said about the order. While it is followed, it says when to ask. @type {string | undefined} */
   #told;
@@ -37,6 +38,7 @@ export class PlacedWatch extends EventTarget {
   constructor(session) {
     super();
     this.#session = session;
+    this.#follower = new Follower(session.room, ({ outcome }) => this.#take(outcome), () => this.#ask());
   }
 
   /** Whether a sitting has its bill. The restaurant may have had other rules when the order began. */
@@ -62,7 +64,7 @@ export class PlacedWatch extends EventTarget {
   }
 
   look() {
-    if (this.#session.room.order?.status === "finalized") this.#poll.look();
+    if (this.#session.room.order?.status === "finalized") this.#follower.look();
   }
 
   /** @param {object | undefined} summary The order as its sitting shows it; undefined if that says nothing any more. */
@@ -70,12 +72,20 @@ export class PlacedWatch extends EventTarget {
     const [before, now] = [this.#told, summary && JSON.stringify(summary)];
     this.#told = now;
     if (now !== before) this.look();
-    else this.dispatchEvent(new Event("change"));
+    this.dispatchEvent(new Event("change"));
+  }
+
+  /** @param {Outcome} outcome */
+  #take(outcome) {
+    this.outcome = outcome;
+    this.dispatchEvent(new Event("change"));
   }
 
   async #ask() {
-    this.outcome = await outcome(ofRoom(this.#session.entry));
-    this.dispatchEvent(new Event("change"));
+    const found = await outcome(ofRoom(this.#session.entry));
+    // What was heard meanwhile may be newer.
+    if (this.#follower.isLive) return undefined;
+    this.#take(found);
     const { orders, status } = this.outcome;
     // Without orders, the bill says when the kitchen has got them.
     if (orders.length === 0 && status) return undefined;

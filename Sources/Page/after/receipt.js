@@ -153,7 +153,7 @@ export class OrderReceipt extends HTMLElement {
 
   #followBill() {
     const session = this.#session;
-    const watch = this.#watch = new BillWatch(session.entry);
+    const watch = this.#watch = new BillWatch(session);
     keepFocus(watch, this.#heading.title);
     const setting = { isAlone: session.isAlone, isDelivery: this.#order.fulfilment?.orderType === "delivery" };
     if (!this.#isOutside) {

@@ -169,6 +169,19 @@ export interface Change {
   isOwn: boolean;
 }
 
+/** What the routes below `/v1/rooms/{room}` answer to this participant. */
+export interface Progress {
+  /** As `GET /orders`. */
+  // deno-lint-ignore no-explicit-any
+  outcome: any;
+  /** As `GET /bill`; missing if there is none. */
+  // deno-lint-ignore no-explicit-any
+  bill?: any;
+  /** As `GET /sitting`; missing if there is none. */
+  // deno-lint-ignore no-explicit-any
+  sitting?: any;
+}
+
 export interface RoomEvents {
   /** `order` has changed. */
   change: Change;
@@ -178,6 +191,8 @@ export interface RoomEvents {
   speaking: { participantId: string; speaking: boolean };
   /** The restaurant's menu has changed. */
   menu: Record<never, never>;
+  /** `progress` has changed. */
+  progress: { progress: Progress | null | undefined };
 }
 
 /** The error for a refused operation. */
@@ -201,6 +216,13 @@ export class Room {
   readonly me: Participant | undefined;
   /** By this device's clock; undefined if the host is here, or that is not known. */
   readonly hostAway: HostAway | undefined;
+  /**
+   * After `follow`: the order in the kitchen, its bill and its table's sitting. Undefined while that is awaited; null
+   * while the connection cannot tell, so that the routes must be asked.
+   */
+  readonly progress: Progress | null | undefined;
+  /** Keeps `progress` up to date from now on, also after a reconnect. */
+  follow(): void;
   /** @returns A function that removes the listener. */
   on<Type extends keyof RoomEvents>(type: Type, listener: (event: RoomEvents[Type]) => void): () => void;
   close(): void;

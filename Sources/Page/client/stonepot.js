@@ -26,7 +26,7 @@ export { hasEnded } from "./order.js";
 
 /**
  * @import { Change, HostAway, Operation, Order, Refusal, ServerMessage, Status } from "./stonepot.d.ts"
- * @import { RoomEvents, RoomOptions } from "./stonepot.d.ts"
+ * @import { Progress, RoomEvents, RoomOptions } from "./stonepot.d.ts"
  */
 
 /** The error for a refused operation. */
@@ -43,7 +43,12 @@ export class RoomError extends Error {
 }
 
 /** Messages that change nothing in the order. */
-const uncounted = new Set(["ack", "error", "presence", "speaking", "resumed", "sync", "pong", "menu_changed"]);
+const uncounted = new Set(
+  ["ack", "error", "presence", "speaking", "resumed", "sync", "pong", "menu_changed", "progress"],
+);
+
+/** How long `progress` is awaited, in milliseconds. Most connections that are lost are back by then. */
+const progressPatience = 5000;
 
 export class Room {
   /** @type {Order | null} The order as confirmed by the server. */
@@ -72,6 +77,11 @@ export class Room {
   #hostAway;
   /** How far this device's clock is ahead of the server's. */
   #skew = 0;
+  #isFollowing = false;
+  /** @type {Progress | null | undefined} */
+  #progress;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #awaiting;
   #options;
   #storage;
   #outbox;
@@ -97,6 +107,7 @@ export class Room {
       status: (status, refusal) => {
         if (status !== "online") this.#isIn = false;
         if (refusal) this.#giveUp(refusal);
+        if (this.#isFollowing) this.#followAgain();
         this.#emit("status", { status, refusal });
       },
     }, options.WebSocket);
@@ -137,6 +148,21 @@ export class Room {
     const away = this.#hostAway;
     if (!away || this.status !== "online" || !this.#known || hasEnded(this.#known)) return undefined;
     return { since: away.since + this.#skew, takeOverAt: away.takeOverAt + this.#skew };
+  }
+
+  /**
+   * After `follow`: the order in the kitchen, its bill and its table's sitting. Undefined while that is awaited; null
+   * while the connection cannot tell, so that the routes must be asked.
+   */
+  get progress() {
+    return this.#progress;
+  }
+
+  /** Keeps `progress` up to date from now on, also after a reconnect. */
+  follow() {
+    if (this.#isFollowing) return;
+    this.#isFollowing = true;
+    this.#followAgain();
   }
 
   /**
@@ -279,6 +305,28 @@ export class Room {
     this.#connection.send({ type: "join", participantId: this.#options.participant.id, data: {} });
   }
 
+  /** Each connection must ask for itself. */
+  #followAgain() {
+    if (this.status === "closed" || this.status === "refused") return this.#takeProgress(null);
+    if (this.#progress) this.#takeProgress(undefined);
+    if (this.#progress === undefined) this.#awaiting ??= setTimeout(() => this.#takeProgress(null), progressPatience);
+    this.#sendFollow();
+  }
+
+  /** With an `opId`, by which an older server's refusal is known. */
+  #sendFollow() {
+    this.#connection.send({ type: "follow", participantId: this.#options.participant.id, opId: "follow" }, false);
+  }
+
+  /** @param {Progress | null | undefined} progress */
+  #takeProgress(progress) {
+    clearTimeout(this.#awaiting);
+    this.#awaiting = undefined;
+    if (progress === this.#progress) return;
+    this.#progress = progress;
+    this.#emit("progress", { progress });
+  }
+
   /** @param {Operation} operation */
   #send(operation) {
     // The client does not know its position before that.
@@ -316,6 +364,8 @@ export class Room {
         return this.#emit("speaking", { participantId: message.participantId ?? "", speaking: data.speaking });
       case "menu_changed":
         return this.#emit("menu", {});
+      case "progress":
+        return this.#takeProgress(data);
       case "ack":
         if (opId) this.#settle(opId, (waiting) => waiting.resolve(seq ?? 0));
         return;
@@ -329,9 +379,13 @@ export class Room {
     if (retryable) {
       // Send all of them again, because it is unknown which ones were refused.
       clearTimeout(this.#repeat);
-      this.#repeat = setTimeout(() => this.#outbox.all.forEach((operation) => this.#send(operation)), 1000);
+      this.#repeat = setTimeout(() => {
+        for (const operation of this.#outbox.all) this.#send(operation);
+        if (this.#isFollowing && !this.#progress) this.#sendFollow();
+      }, 1000);
       return;
     }
+    if (opId === "follow") return this.#takeProgress(null);
     // The host may have read the order, of which nobody is told.
     if (code === "host_present") this.#joinAgain();
     if (opId) this.#refuse(opId, new RoomError(code, message));

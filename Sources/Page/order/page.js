@@ -124,10 +124,11 @@ export class OrderPage {
       session.missed.push(/** @type {{ dishName: string }} */ (operation.data).dishName);
       this.#receipt?.regret(session.missed);
     });
+    const renewIfShown = () => room.order && hasEnded(room.order) || this.#renewMenu();
     // Not all at the same moment.
-    room.on("menu", () => setTimeout(() => this.#renewMenu(), Math.random() * 300));
+    room.on("menu", () => setTimeout(renewIfShown, Math.random() * 300));
     document.addEventListener("visibilitychange", () => {
-      if (!document.hidden && Date.now() > this.#renewedAt + 60_000) this.#renewMenu();
+      if (!document.hidden && Date.now() > this.#renewedAt + 60_000) renewIfShown();
     });
     room.on("status", ({ status, refusal }) => {
       document.body.classList.toggle("refused", status === "refused");

@@ -1,5 +1,5 @@
 /**
- * Asks the server again and again about what no room reports: one request at a time, and none while the page is hidden.
+ * Asks the server again and again about what no connection tells: one request at a time, and none while the page is hidden.
  *
  * @module
  */

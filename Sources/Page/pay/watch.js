@@ -1,15 +1,17 @@
 import { billOf, check } from "./bill.js";
+import { Follower } from "./follow.js";
 import { pauses, Poll } from "./poll.js";
 import { standing } from "./standing.js";
 import { chosenPayment } from "./ways.js";
 
 /**
  * @import { Diner } from "../client/sitting.js"
- * @import { Entry } from "../shared/entry.js"
+ * @import { Progress } from "../client/stonepot.d.ts"
+ * @import { Session } from "../shared/session.js"
  * @import { Bill } from "./bill.js"
  */
 
-/** How long the provider is asked after the return from its page, in milliseconds. */
+/** How long a payment is awaited after the return from its provider's page, in milliseconds. */
 const patience = 60_000;
 
 /** How often a missing bill is requested. The records get an order a moment after it is final. */
@@ -28,24 +30,31 @@ export class BillWatch extends EventTarget {
   #attempts = 0;
   #isDelivered = false;
   /** When the reader came to this page, perhaps from a provider's. */
-  #cameAt = Date.now();
+  #cameAt = 0;
   #diners;
-  #poll = new Poll(() => this.#ask());
+  #follower;
+  /** Whether the provider was asked since then. Later the server hears from it, and tells the page. */
+  #hasChecked = false;
+  #checking = new Poll(() => this.#check().then(() => undefined));
 
   /**
-   * @param {Entry} entry
+   * @param {Session} session
    * @param {() => Diner[]} [diners] For the bill of a sitting, which says when it has changed, and who pays for whom.
    */
-  constructor(entry, diners) {
+  constructor({ entry, room }, diners) {
     super();
     this.#entry = entry;
     this.#diners = diners;
+    this.#follower = new Follower(room, (progress, isFresh) => this.#hear(progress, isFresh), () => this.#ask());
     // The browser's back button may show this page as it was left.
-    addEventListener("pageshow", ({ persisted }) => {
-      if (!persisted) return;
-      this.#cameAt = Date.now();
-      this.look();
-    });
+    addEventListener("pageshow", ({ persisted }) => persisted && this.#arrive());
+    this.#arrive();
+  }
+
+  #arrive() {
+    this.#cameAt = Date.now();
+    this.#hasChecked = false;
+    setTimeout(() => this.#follower.isLive && this.look(), patience + 100);
     this.look();
   }
 
@@ -77,7 +86,31 @@ export class BillWatch extends EventTarget {
   }
 
   look() {
-    this.#poll.look();
+    this.#follower.look();
+    // The standing also depends on the time, and on the payment that the reader has chosen.
+    if (this.#follower.isLive && this.bill) this.#show(this.bill);
+  }
+
+  /** @param {Progress} progress @param {boolean} isFresh */
+  #hear({ bill, outcome }, isFresh) {
+    if (isFresh) this.bill = undefined;
+    // The records get an order and its bill together.
+    this.isMissing = !bill && outcome.status !== undefined;
+    if (bill) this.#show(bill);
+    else this.dispatchEvent(new Event("change"));
+  }
+
+  /** @param {Bill} bill */
+  #show(bill) {
+    this.take(bill);
+    if (this.#hasChecked || this.standing?.kind !== "awaited") return;
+    this.#hasChecked = true;
+    this.#checking.look();
+  }
+
+  async #check() {
+    const { kind, payment } = this.standing ?? {};
+    if (kind === "awaited" && payment) this.take(await check(this.#entry, payment));
   }
 
   async #ask() {
@@ -89,8 +122,7 @@ export class BillWatch extends EventTarget {
       return undefined;
     }
     this.take(bill);
-    const { kind, payment } = this.standing ?? {};
-    if (kind === "awaited" && payment) this.take(await check(this.#entry, payment));
+    await this.#check();
     if (this.standing?.kind === "awaited") return pauses.soon;
     if (this.#diners || this.#isOver) return undefined;
     return this.bill?.status === "open" ? pauses.usual : pauses.long;

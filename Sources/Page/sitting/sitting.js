@@ -60,7 +60,7 @@ export class TableSitting extends HTMLElement {
   constructor(session) {
     super();
     this.#session = session;
-    this.#watch = new SittingWatch(session.entry);
+    this.#watch = new SittingWatch(session);
     this.#invoice = invoiceButton(session.entry);
     this.append(
       make("header.total", null, this.#title, this.#total),
@@ -99,7 +99,7 @@ export class TableSitting extends HTMLElement {
     }
   }
 
-  /** The bill and the round's progress are only requested when the sitting has news of them. */
+  /** If the page has to ask, it asks for the bill and the round's progress only when the sitting has news of them. */
   #take() {
     const { sitting } = this.#watch;
     const { entry, me } = this.#session;
@@ -121,7 +121,7 @@ export class TableSitting extends HTMLElement {
   #followBill() {
     if (this.#bill) return;
     const { entry } = this.#session;
-    const bill = this.#bill = new BillWatch(entry, () => this.#watch.sitting?.people ?? []);
+    const bill = this.#bill = new BillWatch(this.#session, () => this.#watch.sitting?.people ?? []);
     keepFocus(bill, this.#title);
     this.#next.after(new OrderPayment(entry, bill, this.#setting));
     bill.addEventListener("change", () => {

@@ -85,8 +85,10 @@ extension OrderContact {
 extension RecordTransaction {
   /// Nil if the order has none, or if it was erased.
   func contact(of state: CollaborativeOrder) throws -> OrderContact? {
-    try state.fulfilment?.contact.flatMap { try select(OrderContact.self, "WHERE id = $1", $0).first }
+    try state.fulfilment?.contact.flatMap { try contact(withID: $0) }
   }
+
+  func contact(withID id: String) throws -> OrderContact? { try select(OrderContact.self, "WHERE id = $1", id).first }
 
   /// Stores a contact, unless its order has an equal one from the same participant.
   ///

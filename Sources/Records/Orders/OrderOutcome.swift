@@ -17,7 +17,17 @@ package struct OrderOutcome: Sendable {
   let reason: String?
   /// After all changes.
   let cart: CollaborativeOrder
-  let placed: [PlacedOrder]
+  fileprivate(set) var placed: [PlacedOrder]
+  /// Who has entered the contact.
+  let enteredBy: ParticipantID?
+
+  /// Without the contact, unless the reader has entered it.
+  func shown(to reader: ParticipantID?) -> OrderOutcome {
+    guard reader == nil || reader != enteredBy else { return self }
+    var shown = self
+    for index in placed.indices { shown.placed[index].contact = nil }
+    return shown
+  }
 }
 
 extension CollaborativeOrders {
@@ -31,7 +41,7 @@ extension CollaborativeOrders {
     guard let state, state.status == .finalized else { return nil }
     let id = CollaborativeOrderRecord(room: room, state).id
     func read() async throws -> OrderOutcome? {
-      try await directory.store.readRecords { try $0.outcome(state.tenant, id, for: reader) }
+      try await directory.store.readRecords { try $0.outcome(state.tenant, id) }?.shown(to: reader)
     }
     if let known = try await read() { return known }
     guard !state.isUnreported else { return nil }
@@ -41,22 +51,19 @@ extension CollaborativeOrders {
 }
 
 extension RecordTransaction {
-  fileprivate func outcome(_ tenant: TenantID, _ id: String, for reader: ParticipantID?) throws -> OrderOutcome? {
+  /// With the contact.
+  func outcome(_ tenant: TenantID, _ id: String) throws -> OrderOutcome? {
     try expect { _ = try $0.ordersPlaced(tenant, by: id) }
     guard let order = try collaborativeOrder(tenant, id), order.status == .finalized, let state = order.state else {
       return nil
     }
-    let showsContact = try reader != nil && contact(of: state)?.enteredBy == reader
-    let placed = try ordersPlaced(tenant, by: id).map { order in
-      var order = order
-      if !showsContact { order.contact = nil }
-      return order
-    }
+    let placed = try ordersPlaced(tenant, by: id)
     let isCancelled =
       placed.isEmpty ? try bill(tenant, id)?.status == .cancelled : placed.allSatisfy { $0.status == .cancelled }
     return OrderOutcome(
       status: isCancelled ? .cancelled : placed.isEmpty ? .waiting : .placed,
-      reason: isCancelled ? order.reason ?? placed.lastReason : nil, cart: state, placed: placed)
+      reason: isCancelled ? order.reason ?? placed.lastReason : nil, cart: state, placed: placed,
+      enteredBy: try contact(of: state)?.enteredBy)
   }
 
   /// Why an order was cancelled.

@@ -83,6 +83,7 @@ package struct Payments: Sendable {
       var settings = try records.paymentSettings(of: tenant)
       // Settings that are not stored yet can be read, with version 0.
       try condition.check(settings.version == 0 && condition.match == nil ? nil : settings.version)
+      let ways = settings.ways
       request.apply(to: &settings)
       try settings.check()
       try settings.requireWays(for: try records.menu(tenant, withDishes: false)?.currency ?? currency)
@@ -101,6 +102,7 @@ package struct Payments: Sendable {
         }
       }
       try records.write(tenant, settings, at: now)
+      if settings.ways != ways { try records.announceWays(of: tenant, version: settings.version, at: now) }
       try records.log(StaffAction(.settingsChanged, nil, "payments"), by: staff, at: now)
       return shown
     }

@@ -97,5 +97,5 @@ extension CollaborativeOrders {
 }
 
 extension ShownSitting {
-  fileprivate func hasRound(in room: RoomID) -> Bool { rounds.contains { $0.order.room == room } }
+  func hasRound(in room: RoomID) -> Bool { rounds.contains { $0.order.room == room } }
 }

@@ -54,8 +54,7 @@ extension Directory {
     guard room.sitting != nil else { return nil }
     return try await store.readRecords { records in
       guard let shown = try records.sitting(of: room, for: person) else { return nil }
-      let sitting = shown.sitting
-      return (shown, sitting.isOpen ? try records.code(sitting.tenant, atTable: sitting.table)?.room : nil)
+      return (shown, try records.presentRoom(of: shown.sitting))
     }
   }
 
@@ -132,6 +131,11 @@ extension RecordTransaction {
   func sitting(of room: RoomID, for person: ParticipantID?) throws -> ShownSitting? {
     guard let shown = try sitting(of: room).map({ try self.shown($0) }), shown.isOpen(to: person) else { return nil }
     return shown
+  }
+
+  /// The room in which a sitting's guests order now.
+  func presentRoom(of sitting: Sitting) throws -> RoomID? {
+    sitting.isOpen ? try code(sitting.tenant, atTable: sitting.table)?.room : nil
   }
 }
 

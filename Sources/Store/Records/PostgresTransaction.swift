@@ -53,9 +53,10 @@ final class PostgresTransaction: RecordTransaction {
   func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
     let statement = statements[sql]
     guard isPipelined else {
+      if !expected.isEmpty || !known.isEmpty { return try rows(of: Read(statement: statement, parameters: parameters)) }
       assert(!hasRun, "a second statement would see another state: \(sql)")
       hasRun = true
-      return try connection.run(statement.prepared(isWriting: isWriting), PostgresParameters(parameters)).records()
+      return try fetch(statement, parameters)
     }
     switch statement.outline.kind {
     case .read: return try rows(of: Read(statement: statement, parameters: parameters))
@@ -71,14 +72,19 @@ final class PostgresTransaction: RecordTransaction {
   }
 
   private func fetch(_ statement: RecordStatements.Statement, _ parameters: [RecordValue]) throws -> [RecordRow] {
-    try connection.post(statement.prepared(isWriting: isWriting), PostgresParameters(parameters))
-    return try connection.answer().records()
+    try answer(to: statement.prepared(isWriting: isWriting), parameters).records()
+  }
+
+  private func answer(to statement: PostgresStatement, _ parameters: [RecordValue]) throws -> PostgresResult {
+    guard isPipelined else { return try connection.run(statement, PostgresParameters(parameters)) }
+    try connection.post(statement, PostgresParameters(parameters))
+    return try connection.answer()
   }
 
   // MARK: Reads
 
   func expect(_ reads: (any RecordTransaction) throws -> Void) throws {
-    guard isPipelined else { return }
+    guard isPipelined || !isWriting else { return }
     try reads(
       Rehearsal(catalog: catalog) { [self] sql, parameters in
         let read = Read(statement: statements[sql], parameters: parameters)
@@ -123,8 +129,7 @@ final class PostgresTransaction: RecordTransaction {
       }
     }
     guard let combination else { return nil }
-    try connection.post(combination, PostgresParameters(reads.flatMap(\.parameters)))
-    let result = try connection.answer()
+    let result = try answer(to: combination, reads.flatMap(\.parameters))
     let marks = (0..<result.columns).filter { result.name($0) == Self.mark }
     return try zip(marks, marks.dropFirst() + [result.columns]).map { mark, end in
       let rows = result.rows.filter { !result.isNull($0, mark) }

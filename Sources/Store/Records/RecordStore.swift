@@ -14,7 +14,8 @@ public protocol RecordStore: Sendable {
     _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
   ) async throws -> Value
 
-  /// The same for a `body` that runs a single statement, which needs no transaction.
+  /// The same for a `body` that runs a single statement, which needs no transaction. Reads that it has expected are
+  /// fetched with that statement. If they are too many or too large for that, they may see later states.
   func readWithOneStatement<Value: Sendable>(
     _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
   ) async throws -> Value

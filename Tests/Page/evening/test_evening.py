@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from stage import Stage
 
 from conftest import Person, check, press, until
-from inn import glance, payment, place, receipt, sitting
+from inn import payment, place, receipt, sitting
 from push_service import PushService, allow
 
 GROUP_WORDS = re.compile(r"group|host|share|split|every(one|body)|others|people", re.IGNORECASE)
@@ -103,7 +103,6 @@ class Evening:
             assert not re.search("Lake View|9876543210", one.page.content())
         assert dadi.page.evaluate("document.documentElement.scrollWidth <= innerWidth")
         hill.tasks("Received", 4)
-        glance(asha)
         expect(payment(asha)).to_contain_text("You have paid.")
         press(asha.page, "Save these people as a group")
         asha.page.locator(".sheet input[name=name]").fill("Family")
@@ -169,7 +168,6 @@ class Evening:
         expect(receipt(bela)).to_have_count(0)
         bela.add("Mutton")
         expect(bela.cart).to_contain_text("Mutton")
-        glance(chitra)
         press(chitra.page, "Join")
         expect(receipt(chitra)).to_have_count(0)
         chitra.add("Dal")
@@ -181,7 +179,6 @@ class Evening:
         choose(dev, "Lassi")
         place(dev)
         expect(hill.kitchen.locator(".card", has_text="Table 4")).to_have_count(3)
-        glance(*self.friends)
         for one in self.friends:
             expect(total(one)).to_have_text("₹882")
         # It is time to cook for the family.
@@ -217,13 +214,11 @@ class Evening:
         expect(till.locator(".effects")).to_have_text("Bela pays ₹105 less.")
         press(till, "Change the order")
         expect(hill.card(self.mains).locator("ins")).to_contain_text("Chicken")
-        glance(bela)
         expect(total(bela)).to_have_text("₹777")
         press(till, f"More: #{self.family['number']}")
         press(till, "Change Mutton")
         expect(till.locator(".effects")).to_have_text("Ravi gets ₹420 back.")
         press(till, "Change the order")
-        glance(self.brother)
         expect(payment(self.brother)).to_contain_text("The restaurant will refund you ₹420.")
         hill.tasks("Refunded", 1)
         shares = hill.ask("GET", f"/bills/{self.family['collaborativeOrderId']}")["shares"]
@@ -308,7 +303,6 @@ class Evening:
         press(hill.till, "The kitchen is too busy")
         press(hill.till, "Cancel this order")
         told(self.pushes, tara, "cancelled")
-        glance(sam, tara)
         expect(payment(tara)).to_contain_text("The restaurant will refund you ₹210.")
         hill.tasks("Refunded", 1)
         for one in [sam, tara]:
@@ -331,7 +325,6 @@ class Evening:
         for taken in ["Card ₹42 from Anil", "Cash ₹420 from Bela", "UPI ₹315 from Chitra"]:
             press(hill.till, taken)
         expect(hill.till.get_by_text("Ended with payment")).to_be_visible()
-        glance(anil)
         press(anil.page, "View invoice")
         sums = r"Taxable value₹740\.00.*CGST.*₹18\.50.*SGST.*₹18\.50.*Total₹777\.00"
         expect(anil.page.get_by_role("dialog")).to_contain_text(re.compile(sums))

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from conftest import Person, check, meet, press
-from inn import CALM, Inn, entry, glance, payment, place, receipt
+from inn import CALM, Inn, entry, payment, place, receipt
 
 TIME = r"\d+:\d\d\s?[ap]m"
 GROUP_WORDS = re.compile(r"group|host|share|split|every(one|body)|others|invite|people", re.IGNORECASE)
@@ -60,14 +60,12 @@ def test_one_who_takes_away_gets_a_number_a_time_and_no_word_about_groups(inn, p
 
     order = inn.order()
     inn.move(order, "confirmed", "preparing", "ready")
-    glance(kabir)
     expect(shown.locator(".status")).to_have_text("Your order is ready for pickup")
     expect(shown.locator("[aria-current=step]")).to_have_text(re.compile(f"^Ready for pickup.*{TIME}"))
     expect(shown.locator(".estimate")).to_be_hidden()
     expect(shown.get_by_role("button", name="View invoice")).to_be_hidden()
     inn.take_from(kabir, order)
     inn.move(order, "delivered")
-    glance(kabir)
     expect(shown.locator(".steps .reached")).to_have_count(5)
     expect(kabir.page.locator("body")).not_to_contain_text(GROUP_WORDS, use_inner_text=True)
     press(kabir.page, "View invoice")
@@ -87,12 +85,10 @@ def test_a_later_delivery_says_for_when_and_shows_the_address_only_to_who_entere
     press(asha.page, "Start cooking now")
     press(asha.page, "I guarantee it")
     expect(receipt(asha).locator("> header")).to_contain_text(f"Order #1Delivery{address}Scheduled for")
-    glance(ravi)
     expect(receipt(ravi).locator("> header")).to_contain_text("Order #1DeliveryScheduled for")
     assert "Mall Road" not in ravi.page.content()
     expect(receipt(ravi).locator(".estimate")).to_be_hidden()
     inn.ask("PUT", f"/orders/{inn.order()['id']}/estimate", {"expectedAt": later + 600_000})
-    glance(ravi)
     expect(receipt(ravi).locator(".estimate")).to_contain_text("Arriving by")
     expect(receipt(ravi).locator(".steps li").last).to_have_text("Delivered")
     press(ravi.page, "Pay ₹200")
@@ -107,7 +103,6 @@ def test_a_changed_line_has_its_reason_and_who_has_paid_for_it_gets_the_differen
     order = inn.order()
     inn.take_from(ravi, order)
     inn.change(order, "Mutton Curry", dishName="Chicken Curry", reason="Out of mutton")
-    glance(asha, ravi)
     for one in [asha, ravi]:
         expect(receipt(one).locator(".changes li")).to_have_text(
             "1 × Mutton Curry was replaced with 1 × Chicken CurryRavi · Reason: Out of mutton"
@@ -119,7 +114,6 @@ def test_a_changed_line_has_its_reason_and_who_has_paid_for_it_gets_the_differen
     expect(receipt(asha).locator(".owed > li", has_text="Ravi")).to_contain_text("paid · ₹100 to be refunded")
     check(ravi.page)
     inn.change(order, "Samosa", quantity=0, reason="Burnt")
-    glance(asha)
     expect(receipt(asha).locator(".changes li").last).to_contain_text("Samosa was removed")
     expect(payment(asha)).to_contain_text("You have nothing to pay.")
 
@@ -133,7 +127,6 @@ def test_a_refused_group_hears_why_and_each_gets_their_dishes_into_one_new_cart(
     expect(receipt(asha).get_by_role("button", name="Restore cart")).to_be_hidden()
     inn.take_from(ravi, order)
     inn.move(order, "cancelled", reason="The kitchen is full")
-    glance(asha, ravi)
     for one in [asha, ravi]:
         expect(receipt(one).locator(".progress")).to_contain_text("Reason: The kitchen is full")
         expect(receipt(one).locator(".total")).to_have_text("Total₹0")
@@ -153,7 +146,6 @@ def test_a_host_restores_the_dishes_of_all_and_hears_what_is_gone(inn, person):
     place(asha)
     inn.move(inn.order(), "cancelled")
     inn.ask("PATCH", "/menu/dishes/Mutton%20Curry", {"available": False})
-    glance(asha)
     press(asha.page, "Restore everyone's items")
     expect(asha.page.get_by_text("Not available right now: Mutton Curry")).to_be_visible()
     expect(asha.cart.locator(".item")).to_have_text([re.compile("Dal")])
@@ -165,15 +157,12 @@ def test_one_who_ordered_alone_restores_the_cart_unless_the_cancellation_is_take
     shown = place(kabir)
     order = inn.order()
     inn.move(order, "cancelled", reason="Closing early")
-    glance(kabir)
     expect(shown).to_contain_text("Reason: Closing early")
     expect(shown).not_to_contain_text(GROUP_WORDS, use_inner_text=True)
     inn.move(order, "pending", takeBack=True)
-    glance(kabir)
     expect(shown.locator(".total")).to_have_text("Total₹200")
     expect(shown.get_by_role("button", name="Restore cart")).to_be_hidden()
     inn.move(order, "cancelled")
-    glance(kabir)
     press(kabir.page, "Restore cart")
     expect(shown).to_have_count(0)
     expect(kabir.cart).to_contain_text("Dal")

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from conftest import Person, check, press
-from inn import CALM, Inn, glance, payment, place, receipt, sitting
+from inn import CALM, Inn, payment, place, receipt, sitting
 
 
 @pytest.fixture
@@ -53,7 +53,6 @@ def test_three_rounds_have_one_total_and_nobody_is_asked_to_pay_in_between(code,
     ravi.page.goto(code.split("#")[0])
     ravi.page.get_by_role("link", name="Back to table 4").click()
     order_more(ravi, "Mutton Curry")
-    glance(asha)
     expect(sitting(asha)).to_contain_text("Ravi has started round 2")
     check(asha.page)
     order_more(asha, "Chicken Curry", "Join")
@@ -73,7 +72,6 @@ def test_three_rounds_have_one_total_and_nobody_is_asked_to_pay_in_between(code,
     mia.add("Lassi")
     mia.introduce()
     place(mia)
-    glance(asha, ravi)
     for one in [asha, ravi, mia]:
         expect(total(one)).to_have_text("₹1,000")
         expect(sitting(one).locator(".rounds > li")).to_have_count(3)
@@ -104,7 +102,6 @@ def test_the_bill_is_split_over_all_rounds_and_paying_frees_the_table(inn, code,
     press(ravi.page, "I'll pay for Mia")
     expect(shares).to_have_text(["₹40", "₹260", "₹0"])
     check(ravi.page)
-    glance(asha, mia)
     expect(payment(mia)).to_contain_text("Ravi pays for you.")
 
     order = inn.order()
@@ -118,7 +115,6 @@ def test_the_bill_is_split_over_all_rounds_and_paying_frees_the_table(inn, code,
     press(ravi.page, "Close")
     expect(sitting(ravi).get_by_role("button", name="Split the bill")).to_be_hidden()
     inn.take_from(ravi, order, "upi")
-    glance(asha, ravi, mia)
     for one in [asha, ravi, mia]:
         expect(sitting(one)).to_contain_text("All paid. Thank you for coming!")
         expect(sitting(one).locator("> .ways").first.get_by_role("button")).to_have_text(["View invoice"])
@@ -128,7 +124,6 @@ def test_the_bill_is_split_over_all_rounds_and_paying_frees_the_table(inn, code,
 
     # They have paid before the food came.
     inn.move(order, "confirmed")
-    glance(asha)
     expect(receipt(asha).locator(".status")).to_have_text("Order accepted")
 
     noor = person("Noor")
@@ -145,12 +140,10 @@ def test_a_change_shows_at_the_table_and_a_cancelled_round_is_restored(inn, part
     asha, ravi = party
     order = inn.order()
     inn.change(order, "Dal", dishName="Lassi", reason="No dal left")
-    glance(asha, ravi)
     expect(sitting(asha).locator(".changes")).to_contain_text("Reason: No dal left")
     expect(total(asha)).to_have_text("₹100")
     expect(sitting(asha).locator(".owed > li", has_text="Ravi")).to_contain_text("₹60")
     inn.move(order, "cancelled", reason="Power cut")
-    glance(asha, ravi)
     for one in [asha, ravi]:
         expect(receipt(one)).to_contain_text("Reason: Power cut")
         expect(total(one)).to_have_text("₹0")
@@ -167,7 +160,6 @@ def test_who_is_looking_at_the_menu_when_the_table_is_cleared_is_told(inn, code,
     expect(total(mia)).to_have_text("₹240")
     mia.expects(404)
     inn.ask("POST", "/tables/4/clear")
-    glance(asha, mia)
     for one in [asha, mia]:
         expect(sitting(one)).to_contain_text("This bill is closed. To order again, scan the table's QR code.")
         expect(one.page.locator("order-menu")).to_be_hidden()
@@ -196,7 +188,7 @@ COUNT = """
 window.asked = { count: 0, open: 0, most: 0 };
 const send = fetch;
 window.fetch = async (path, options) => {
-  if (!/\\/(sitting|orders|bill)\\b/.test(path)) return send(path, options);
+  if (!`${path}`.startsWith("/v1/")) return send(path, options);
   asked.count++;
   asked.most = Math.max(asked.most, ++asked.open);
   try {
@@ -207,11 +199,20 @@ window.fetch = async (path, options) => {
     asked.open--;
   }
 };
+// An older server refuses the message as unknown. The clock must not run while an answer is under way.
+const write = WebSocket.prototype.send;
+WebSocket.prototype.send = function (text) {
+  if (text.includes('"ping"')) {
+    asked.isPinging = true;
+    this.addEventListener("message", () => asked.isPinging = false, { once: true });
+  }
+  write.call(this, sessionStorage.isOldServer ? text.replace('"type":"follow"', '"type":"unknown"') : text);
+};
 Object.defineProperty(document, "hidden", { get: () => window.isHidden === true });
 """
 
 
-def test_the_page_asks_one_thing_at_a_time_and_nothing_while_hidden_or_after_the_end(inn, code, person):
+def test_the_page_asks_nothing_while_its_connection_tells_and_else_one_thing_at_a_time(inn, code, person):
     asha = person("Asha")
     page = asha.page
     page.clock.install()
@@ -220,24 +221,35 @@ def test_the_page_asks_one_thing_at_a_time_and_nothing_while_hidden_or_after_the
     expect(place(asha).locator("h2")).to_have_text("Order #1")
     press(page, "Bill, please")
     expect(payment(asha)).to_be_visible()
-    page.clock.pause_at(page.evaluate("Date.now()") / 1000 + 600)
 
     def requests_in_a_minute() -> int:
         asha.wait("asked.open === 0")
         before = page.evaluate("asked.count")
         for _ in range(12):
             page.clock.run_for(5000)
-            asha.wait("asked.open === 0")
+            asha.wait("asked.open === 0 && !asked.isPinging")
         return page.evaluate("asked.count") - before
 
+    order = inn.order()
+    page.clock.pause_at(page.evaluate("Date.now()") / 1000 + 2)
+    before = page.evaluate("asked.count")
+    inn.move(order, "confirmed", "preparing")
+    expect(receipt(asha).locator("[aria-current=step]")).to_contain_text("Preparing")
+    requests_in_a_minute()
+    assert page.evaluate("asked.count") == before
+
+    page.evaluate("sessionStorage.isOldServer = true")
+    page.clock.resume()
+    page.reload()
+    expect(payment(asha)).to_be_visible()
+    page.clock.pause_at(page.evaluate("Date.now()") / 1000 + 600)
     assert requests_in_a_minute() == 6
     page.evaluate("isHidden = true")
     assert requests_in_a_minute() == 0
     order = inn.order()
     inn.move(order, "confirmed", "preparing", "ready", "delivered")
     inn.take_from(asha, order)
-    page.evaluate("isHidden = false")
-    glance(asha)
+    page.evaluate("isHidden = false; document.dispatchEvent(new Event('visibilitychange'))")
     expect(payment(asha)).to_contain_text("You have paid.")
     expect(receipt(asha)).to_contain_text("Enjoy your meal!")
     assert requests_in_a_minute() == 0

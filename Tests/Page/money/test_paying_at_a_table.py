@@ -4,7 +4,7 @@ from playwright.sync_api import expect
 
 from bills import UPI
 from conftest import press
-from inn import Inn, glance, payment, place, receipt, sitting
+from inn import Inn, payment, place, receipt, sitting
 
 
 def test_a_latecomer_pays_early_at_a_provider_and_another_by_upi(serve, stripe, person):
@@ -25,7 +25,6 @@ def test_a_latecomer_pays_early_at_a_provider_and_another_by_upi(serve, stripe, 
     expect(payment(mia)).to_contain_text("You have paid.")
     expect(sitting(mia).get_by_role("button", name="Split the bill")).to_be_hidden()
 
-    glance(asha)
     expect(sitting(asha).locator(".owed > li", has_text="Mia")).to_contain_text("paid")
     expect(payment(asha)).to_have_count(0)
     press(asha.page, "Pay my share")
@@ -36,7 +35,6 @@ def test_a_latecomer_pays_early_at_a_provider_and_another_by_upi(serve, stripe, 
     expect(payment(asha)).to_contain_text("The restaurant is checking your payment.")
     [task] = inn.ask("GET", f"/bills/{inn.order()['sittingId']}")["tasks"]
     inn.ask("POST", f"/payments/{task['id']}/confirm")
-    glance(asha)
     expect(sitting(asha)).to_contain_text("All paid.")
     expect(payment(asha)).to_contain_text("You have paid.")
 
@@ -52,6 +50,5 @@ def test_a_table_that_pays_each_round_has_an_ordinary_receipt(serve, person):
     expect(payment(asha)).to_contain_text("Please pay by")
     [bill] = inn.ask("GET", "/bills?status=open")["bills"]
     inn.take_from(asha, {"collaborativeOrderId": bill["orderId"]})
-    glance(asha)
     expect(receipt(asha).locator("> header")).to_have_text("Order #1Table 4")
     expect(receipt(asha).get_by_role("link", name="Start a new order")).to_be_visible()
