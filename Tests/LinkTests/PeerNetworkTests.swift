@@ -189,18 +189,26 @@ struct PeerNetworkTests {
     await b.close()
   }
 
-  @Test("a peer that does not answer pings is disconnected")
+  @Test("a peer that does not answer pings is disconnected; an unused connection gets them only after a frame")
   func silence() async throws {
-    let a = TestPeer.make("a") {
-      $0.pingInterval = .milliseconds(10)
-      $0.deadAfter = .milliseconds(50)
+    func make(_ name: String) -> TestPeer {
+      TestPeer.make(name) {
+        $0.pingInterval = .milliseconds(10)
+        $0.deadAfter = .milliseconds(50)
+      }
     }
-    let address = try await a.listen()
-    let raw = try await RawPeer.open(address)
+    let (a, idle) = (make("a"), make("idle"))
+    idle.stopUsingConnections()
+    let unused = try await RawPeer.open(try await idle.listen())
+    try await unused.shakeHands()
+    let raw = try await RawPeer.open(try await a.listen())
     try await raw.shakeHands()
     try await a.wait(for: "the end") { $0.contains(.disconnected(NodeID("raw"), .silent)) }
     #expect(raw.frames.contains(.ping(0)))
-    await a.close()
+    #expect(!unused.frames.contains(.ping(0)))
+    try await idle.connection().send(.gossip([1]))
+    try await idle.wait(for: "the end") { $0.contains(.disconnected(NodeID("raw"), .silent)) }
+    for peer in [a, idle] { await peer.close() }
   }
 
   @Test("pings are answered, and keep an idle connection open")

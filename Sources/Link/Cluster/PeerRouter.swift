@@ -35,6 +35,13 @@ package final class PeerRouter: PeerDelegate {
     agent.link.lost(remote)
   }
 
+  package func isInUse(_ connection: any PeerLine) -> Bool {
+    switch connection.direction {
+    case .incoming: server?.hasSessions(of: connection) ?? false
+    case .outgoing: agent.table.remote(over: connection)?.isInUse ?? false
+    }
+  }
+
   package func dialFailed(to address: PeerAddress, _ failure: PeerDialFailure) {
     if failure == .refused { agent.connectionRefused(by: address) }
   }

@@ -27,6 +27,8 @@ final class PeerChannelHandler: ChannelInboundHandler {
   private var isOver = false
   private var hasReceived = false
   private var silentTicks: Int64 = 0
+  /// For how long nothing was expected, and nothing has come.
+  private var unused = TimeAmount.zero
   private var countedSkips = 0
 
   init(_ network: PeerNetwork, _ handshake: PeerHandshake, dial: PeerNetwork.DialNumber?) {
@@ -194,10 +196,18 @@ final class PeerChannelHandler: ChannelInboundHandler {
 
   /// Silence is counted in checks, not in time. A process that was stopped runs one check when it continues, not all
   /// that it missed, so it does not mistake its own pause for its peer's.
+  ///
+  /// Each process has connections to all others. One that is not in use is only checked after something was sent on it.
+  /// Gossip does that in turns, at a rate that does not depend on the cluster's size.
   private func tick() {
     guard let connection else { return }
+    let hasSent = connection.takeHasSent()
     if hasReceived || !isReading {
       silentTicks = 0
+      unused = .zero
+    } else if silentTicks == 0, !hasSent, unused < settings.unusedPingAfter, !network.delegate.isInUse(connection) {
+      unused += settings.pingInterval
+      return
     } else {
       silentTicks += 1
       if silentTicks >= settings.silentTicks {

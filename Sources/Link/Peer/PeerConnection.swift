@@ -39,6 +39,8 @@ package final class PeerConnection: Sendable {
     /// Bytes in `frames` and in writes that the channel has not finished.
     var waitingBytes = 0
     var isDrainScheduled = false
+    /// Whether a frame other than a ping or pong was sent since the last `takeHasSent`.
+    var hasSent = false
     /// Why the connection ended.
     var ending: PeerDisconnection?
   }
@@ -88,6 +90,10 @@ package final class PeerConnection: Sendable {
       }
       outbox.frames.append(bytes)
       outbox.waitingBytes += bytes.count
+      switch frame {
+      case .ping, .pong: break
+      default: outbox.hasSent = true
+      }
       defer { outbox.isDrainScheduled = true }
       return outbox.isDrainScheduled ? .nothing : .drain
     }
@@ -144,6 +150,14 @@ package final class PeerConnection: Sendable {
       handler.value.setReading(isReading)
     } else {
       eventLoop.execute { self.handler.value.setReading(isReading) }
+    }
+  }
+
+  /// Whether anything but pings and pongs was sent since the last call.
+  func takeHasSent() -> Bool {
+    outbox.withLock { outbox in
+      defer { outbox.hasSent = false }
+      return outbox.hasSent
     }
   }
 

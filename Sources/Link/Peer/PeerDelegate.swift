@@ -12,6 +12,12 @@ package protocol PeerDelegate: AnyObject, Sendable {
   func disconnected(_ connection: any PeerLine, _ reason: PeerDisconnection)
   /// Connecting has failed; it will be tried again.
   func dialFailed(to address: PeerAddress, _ failure: PeerDialFailure)
+  /// Whether anybody waits for what comes over this connection, so that its silence must be noticed at once.
+  func isInUse(_ connection: any PeerLine) -> Bool
+}
+
+extension PeerDelegate {
+  package func isInUse(_ connection: any PeerLine) -> Bool { true }
 }
 
 /// Why connecting has failed.

@@ -16,6 +16,9 @@ package struct PeerSettings: Sendable {
   /// How long a peer may stay silent before the connection is closed; a multiple of `pingInterval`. Shorter: sessions
   /// move sooner. Longer: tolerates longer pauses of the peer or the network.
   package var deadAfter = TimeAmount.seconds(2)
+  /// How long a connection that is not in use, and on which nothing is sent, may be silent before it gets a ping.
+  /// Shorter: pings grow with the square of the number of processes. Longer: a vanished peer's socket stays longer.
+  package var unusedPingAfter = TimeAmount.seconds(60)
   /// Bytes that may wait for one peer; with more the connection is closed. More: tolerates longer pauses and takes that
   /// much memory per peer.
   package var maxWaitingBytes = 64 << 20

@@ -75,6 +75,9 @@ package final class RemoteNode: RoomNode {
     history = StoreHistory.named(in: connection.peer.features)
   }
 
+  /// Whether it has sessions, or questions without an answer.
+  var isInUse: Bool { state.withLock { !($0.openings.isEmpty && $0.readings.isEmpty && $0.replies.isEmpty) } }
+
   // MARK: - Requests
 
   package func send(

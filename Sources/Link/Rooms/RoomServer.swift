@@ -38,6 +38,10 @@ package final class RoomServer: Sendable {
     visitors.withLock { $0.values.reduce(0) { $0 + $1.state.withLock { $0.sessions.count } } }
   }
 
+  func hasSessions(of connection: any PeerLine) -> Bool {
+    visitors.withLock { $0[ObjectIdentifier(connection)] }?.state.withLock { !$0.sessions.isEmpty } ?? false
+  }
+
   // MARK: - From connections
 
   package func connected(_ connection: any PeerLine) {

@@ -21,6 +21,7 @@ final class TestPeer: PeerDelegate {
     var news: [News] = []
     var connections: [PeerConnection] = []
     var holdsBack = false
+    var isInUse = true
   }
 
   private let state = Mutex(State())
@@ -92,6 +93,8 @@ final class TestPeer: PeerDelegate {
   /// Pauses reading on later connections.
   func holdBack() { state.withLock { $0.holdsBack = true } }
 
+  func stopUsingConnections() { state.withLock { $0.isInUse = false } }
+
   func wait(for what: String, _ isSo: @escaping @Sendable ([News]) -> Bool) async throws {
     do {
       try await eventually("\(name): \(what)") { isSo(self.news) }
@@ -122,6 +125,8 @@ final class TestPeer: PeerDelegate {
       state.connections.removeAll { $0 === connection }
     }
   }
+
+  func isInUse(_ connection: any PeerLine) -> Bool { state.withLock { $0.isInUse } }
 
   func dialFailed(to address: PeerAddress, _ failure: PeerDialFailure) {
     state.withLock { $0.news.append(.dialFailed(address, failure)) }
