@@ -6,7 +6,7 @@ package protocol ClusterControl: Sendable {
   /// The cluster as this process sees it, as JSON.
   ///
   /// - Parameter sessions: the number of this process's own clients.
-  func report(sessions: Int) -> [UInt8]
+  func report(sessions: Int) async -> [UInt8]
 
   /// The owner of each slot, as JSON.
   func slots() -> [UInt8]

@@ -19,19 +19,19 @@ struct ClusterRoutes: Sendable {
   private static let maxBodyBytes = 4096
 
   func add(to router: Router<GatewayContext>) {
-    router.get("v1/cluster") { _, _ in report() }
+    router.get("v1/cluster") { _, _ in await report() }
     router.get("v1/cluster/slots") { _, _ in Response(json: control.slots()) }
     router.post("v1/cluster/drain") { request, _ in
-      try change(request) { () throws(OperatorRefusal) in try control.setDraining(true, request.query("node")) }
+      try await change(request) { () throws(OperatorRefusal) in try control.setDraining(true, request.query("node")) }
     }
     router.delete("v1/cluster/drain") { request, _ in
-      try change(request) { () throws(OperatorRefusal) in try control.setDraining(false, request.query("node")) }
+      try await change(request) { () throws(OperatorRefusal) in try control.setDraining(false, request.query("node")) }
     }
     router.post("v1/cluster/move") { request, _ in
       // The body of an unauthorized request is not read.
       try authorize(request)
       let order = try MoveOrder(try await request.wholeBody(upTo: Self.maxBodyBytes))
-      return try change(request) { () throws(OperatorRefusal) in try control.move(order.slot, to: order.node) }
+      return try await change(request) { () throws(OperatorRefusal) in try control.move(order.slot, to: order.node) }
     }
     router.get("v1/cluster/rooms") { request, _ in
       try await read(request) { try await $0.rooms(beginningWith: request.query("prefix") ?? "") }
@@ -51,19 +51,19 @@ struct ClusterRoutes: Sendable {
     }
   }
 
-  private func report(status: HTTPResponse.Status = .ok) -> Response {
-    Response(json: control.report(sessions: hub.sessionCount), status: status)
+  private func report(status: HTTPResponse.Status = .ok) async -> Response {
+    Response(json: await control.report(sessions: hub.sessionCount), status: status)
   }
 
   /// Answers when the change has started, not when it is complete.
-  private func change(_ request: Request, _ body: () throws(OperatorRefusal) -> Void) throws -> Response {
+  private func change(_ request: Request, _ body: () throws(OperatorRefusal) -> Void) async throws -> Response {
     try authorize(request)
     do throws(OperatorRefusal) {
       try body()
     } catch {
       throw Problem(status: 409, code: error.code, title: "The cluster cannot do that now", detail: error.message)
     }
-    return report(status: .accepted)
+    return await report(status: .accepted)
   }
 
   /// - Parameter body: returns nil if there is no such room.

@@ -4,7 +4,7 @@ import Store
 /// What a process of a cluster last wrote about itself.
 package struct ProcessStats: Sendable, Equatable {
   package let node: NodeID
-  /// By the clock of the process that wrote them, so only good for noticing new ones.
+  /// By the clock of the process that wrote them.
   package let writtenAt: Timestamp
   /// A JSON object.
   package let text: String
@@ -26,7 +26,7 @@ extension Directory {
   }
 
   package func processStats() async throws -> [ProcessStats] {
-    try await store.readRecords { records in
+    try await store.readWithOneStatement { records in
       try records.run("SELECT node, written_at, figures FROM processes ORDER BY name").map { row in
         try ProcessStats(node: NodeID(row["node"]), writtenAt: row["written_at"], text: row["figures"])
       }

@@ -1,4 +1,5 @@
 import Gateway
+import Link
 import Membership
 import Records
 import RoomCore
@@ -8,11 +9,14 @@ import Synchronization
 
 /// The stats of this process, and those that the others have written into the store.
 ///
-/// Processes have different clocks. So the age of stats is measured here, from their arrival.
+/// Those of the others are only read while somebody asks, or the reads would grow with the square of the cluster's size.
+/// Processes have different clocks. So the age of stats is measured here, as far as the times of the reads tell it.
 final class ClusterStats: Sendable {
   static let interval: Duration = .seconds(2)
   /// Rates and times are those of the last moments, long enough to be steady.
   private static let span = 3
+  /// How long a report waits for the store.
+  private static let patience = Duration.milliseconds(250)
 
   private struct Sample {
     let at: MonotonicTime
@@ -25,6 +29,10 @@ final class ClusterStats: Sendable {
     /// When the store last answered.
     var storeAt: MonotonicTime?
     var others: [NodeID: (stats: ProcessStats, seenAt: MonotonicTime)] = [:]
+    /// When the last successful read of `others` began.
+    var readAt: MonotonicTime?
+    /// Opens when the present read has ended or taken too long; nil if there is none.
+    var reading: Latch<Void>?
     /// Deliveries of all processes.
     var webhooksWaiting: Int?
   }
@@ -54,13 +62,38 @@ final class ClusterStats: Sendable {
     await reachStore { try await $0.directory.deleteOldProcessStats() }
     await ContinuousClock().repeatEvery(Self.interval) {
       let own = measure(sessions: sessions())
-      await reachStore { records in
-        let waiting = try await records.webhooks.backlog().waiting
-        state.withLock { $0.webhooksWaiting = waiting }
-        try await records.directory.write(stats: own.text, of: node, named: name)
-        take(try await records.directory.processStats())
+      await reachStore { try await $0.directory.write(stats: own.text, of: node, named: name) }
+    }
+  }
+
+  /// Reads the others' stats, unless that was done a moment ago. Concurrent calls share one read.
+  func refresh() async {
+    let now = SteadyClock.now
+    let (reading, isNew) = state.withLock { state -> (Latch<Void>?, Bool) in
+      let isRecent = state.readAt.map { now - $0 < Self.interval / 2 } ?? false
+      guard state.reading == nil, !isRecent else { return (state.reading, false) }
+      state.reading = Latch()
+      return (state.reading, true)
+    }
+    guard let reading else { return }
+    if isNew {
+      let timeout = Task {
+        try await Task.sleep(for: Self.patience)
+        reading.open()
+      }
+      Task {
+        await reachStore { records in
+          let written = try await records.directory.processStats()
+          take(written, readAt: now, timeOfDay: WallClock().now())
+          let waiting = try await records.webhooks.backlog().waiting
+          state.withLock { $0.webhooksWaiting = waiting }
+        }
+        timeout.cancel()
+        state.withLock { $0.reading = nil }
+        reading.open()
       }
     }
+    _ = await reading.wait()
   }
 
   private func measure(sessions: Int) -> OwnStats {
@@ -94,15 +127,18 @@ final class ClusterStats: Sendable {
     }
   }
 
-  private func take(_ written: [ProcessStats]) {
-    let now = SteadyClock.now
+  private func take(_ written: [ProcessStats], readAt now: MonotonicTime, timeOfDay: Timestamp) {
     state.withLock { state in
       let known = state.others
       state.others = [:]
       for stats in written {
         let earlier = known[stats.node]
-        state.others[stats.node] = earlier?.stats == stats ? earlier : (stats, now)
+        let claimed = Duration.milliseconds(max(0, timeOfDay.millis - stats.writtenAt.millis))
+        // New stats were written after the last read.
+        let age = state.readAt.map { min(claimed, now - $0) } ?? claimed
+        state.others[stats.node] = earlier?.stats == stats ? earlier : (stats, now - age)
       }
+      state.readAt = now
     }
   }
 

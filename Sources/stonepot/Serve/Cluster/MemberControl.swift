@@ -7,8 +7,9 @@ struct MemberControl: ClusterControl {
   let agent: ClusterAgent
   let stats: ClusterStats
 
-  func report(sessions: Int) -> [UInt8] {
-    agent.report.json(rooms: agent.link.routeCount, sessions: sessions, stats)
+  func report(sessions: Int) async -> [UInt8] {
+    await stats.refresh()
+    return agent.report.json(rooms: agent.link.routeCount, sessions: sessions, stats)
   }
 
   func slots() -> [UInt8] { agent.report.json(of: agent.slots) }

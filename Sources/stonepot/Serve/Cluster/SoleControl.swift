@@ -14,7 +14,10 @@ struct SoleControl: ClusterControl {
   /// Where clients reach it.
   let address: String
 
-  func report(sessions: Int) -> [UInt8] { report.json(rooms: registry.busyCount, sessions: sessions, stats) }
+  func report(sessions: Int) async -> [UInt8] {
+    await stats.refresh()
+    return report.json(rooms: registry.busyCount, sessions: sessions, stats)
+  }
 
   func slots() -> [UInt8] {
     report.json(of: claims.slots.map { ClusterReport.Ownership(record: $0, isPinned: false) })
