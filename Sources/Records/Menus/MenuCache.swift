@@ -13,8 +13,7 @@ package final class MenuCache: Sendable {
   private struct Entry {
     var context: TenantContext
     var schedule: Schedule
-    /// Nil if the tenant has no record.
-    var settingsVersion: Int64?
+    var versions: Directory.Versions
     /// The number of refreshes since a room has used it.
     var idleLooks = 0
   }
@@ -53,14 +52,16 @@ package final class MenuCache: Sendable {
     guard let tenant else { return }
     do {
       var context = base
-      context.menu = try await directory.menuIfAny(tenant)
+      let stored = try await directory.storedMenu(tenant)
+      context.menu = stored ?? directory.sampleMenu(of: tenant)
       if let menu = context.menu { context.currency = menu.currency }
       let known = try await directory.tenantIfAny(tenant)
       let schedule = Schedule(known?.settings ?? .none)
       context.closure = schedule.closure(at: directory.now())
       entries.withLock { [context] entries in
         entries[tenant] = Entry(
-          context: context, schedule: schedule, settingsVersion: known?.version,
+          context: context, schedule: schedule,
+          versions: Directory.Versions(menu: stored?.version ?? 0, settings: known?.version ?? 0),
           idleLooks: entries[tenant]?.idleLooks ?? 0)
       }
     } catch {
@@ -93,14 +94,13 @@ package final class MenuCache: Sendable {
     }
     guard !known.isEmpty else { return }
     do {
-      let (menus, settings) = try await directory.versions(of: Array(known.keys))
+      let changed = try await directory.tenants(differingFrom: known.mapValues(\.versions))
       let now = directory.now()
       for (tenant, old) in known {
-        let isNewMenu = menus[tenant] != old.context.menu?.version
-        let isOutdated = settings[tenant] != old.settingsVersion || old.schedule.closure(at: now) != old.context.closure
-        guard isNewMenu || isOutdated else { continue }
+        guard changed.contains(tenant) || old.schedule.closure(at: now) != old.context.closure else { continue }
         await fetch(tenant)
         guard let new = entries.withLock({ $0[tenant] }) else { continue }
+        let isNewMenu = new.versions.menu != old.versions.menu
         if isNewMenu || new.context.closure != old.context.closure || new.schedule.service != old.schedule.service {
           change.yield(tenant)
         }
@@ -116,29 +116,42 @@ package final class MenuCache: Sendable {
 }
 
 extension Directory {
-  private static let versionsAtOnce = 20
-  private static let someTenants = (1...versionsAtOnce).map { "$\($0)" }.joined(separator: ", ")
-  private static let versionsOfSome = """
-    SELECT tenant, version, 1 AS is_menu FROM menus WHERE tenant IN (\(someTenants))
-    UNION ALL SELECT id, version, 0 FROM tenants WHERE id IN (\(someTenants))
-    """
+  /// 0 stands for a missing record.
+  fileprivate struct Versions {
+    let menu: Int64
+    let settings: Int64
+  }
 
-  /// The versions of these tenants' menus and settings.
-  fileprivate func versions(
-    of tenants: [TenantID]
-  ) async throws -> (menus: [TenantID: Int64], settings: [TenantID: Int64]) {
-    try await store.readRecords { records in
-      var (menus, settings) = ([TenantID: Int64](), [TenantID: Int64]())
-      if let sampleMenu { menus[sampleMenu.tenant] = sampleMenu.version }
-      for start in stride(from: 0, to: tenants.count, by: Self.versionsAtOnce) {
-        var some = Array(tenants[start...].prefix(Self.versionsAtOnce))
-        while let last = some.last, some.count < Self.versionsAtOnce { some.append(last) }
-        for row in try records.run(Self.versionsOfSome, with: some) {
-          let (tenant, version): (TenantID, Int64) = try (row["tenant"], row["version"])
-          if try row["is_menu"] as Bool { menus[tenant] = version } else { settings[tenant] = version }
-        }
-      }
-      return (menus: menus, settings: settings)
+  /// A statement for each of a few numbers of tenants, because each is prepared on each connection.
+  private static let comparisons = [1, 4, 16, 64].map { count in
+    let rows = (0..<count).map {
+      "(CAST($\($0 * 3 + 1) AS text), CAST($\($0 * 3 + 2) AS int8), CAST($\($0 * 3 + 3) AS int8))"
     }
+    let sql = """
+      SELECT known.column1 AS tenant FROM (VALUES \(rows.joined(separator: ", "))) AS known
+      WHERE known.column2 <> coalesce((SELECT version FROM menus WHERE tenant = known.column1), 0)
+        OR known.column3 <> coalesce((SELECT version FROM tenants WHERE id = known.column1), 0)
+      """
+    return (count: count, sql: sql)
+  }
+
+  /// The tenants whose menus or settings have other versions than these.
+  fileprivate func tenants(differingFrom known: [TenantID: Versions]) async throws -> Set<TenantID> {
+    var changed: Set<TenantID> = []
+    var rest = Array(known)[...]
+    while let first = rest.first {
+      let (count, sql) =
+        Self.comparisons.first { $0.count >= rest.count } ?? Self.comparisons[Self.comparisons.count - 1]
+      let some = Array(rest.prefix(count)) + repeatElement(first, count: max(0, count - rest.count))
+      rest = rest.dropFirst(count)
+      let found: [TenantID] = try await store.readWithOneStatement { records in
+        let parameters = some.flatMap { tenant, versions -> [any ColumnValue] in
+          [tenant, versions.menu, versions.settings]
+        }
+        return try records.run(sql, with: parameters).map { try $0["tenant"] }
+      }
+      changed.formUnion(found)
+    }
+    return changed
   }
 }

@@ -82,8 +82,10 @@ extension Directory {
 
   /// The sample menu, if its tenant has none of its own.
   package func menuIfAny(_ tenant: TenantID) async throws -> Menu? {
-    try await storedMenu(tenant) ?? (tenant == sampleMenu?.tenant ? sampleMenu : nil)
+    try await storedMenu(tenant) ?? sampleMenu(of: tenant)
   }
+
+  func sampleMenu(of tenant: TenantID) -> Menu? { tenant == sampleMenu?.tenant ? sampleMenu : nil }
 
   package func tenantsWithMenu(atMost limit: Int) async throws -> [TenantID] {
     try await store.readRecords {
