@@ -6,30 +6,36 @@ import Synchronization
 
 /// Deletes rooms that ended long ago.
 ///
-/// Only a room's logic knows whether it has ended, not the store. So each look takes the next rooms by name, loads
-/// those without a write for the retention time, and asks the logic. That needs no mark in the store, costs the same
-/// for any number of rooms, and finds each room eventually.
+/// Only a room's logic knows whether it has ended, not the store. So each look takes the next rooms of this node's
+/// slots by name, loads those without a write for the retention time, and asks the logic. That needs no mark in the
+/// store, costs the same for any number of rooms and nodes, and finds each room eventually.
 ///
 /// Rooms in memory are not touched. A room that is requested during its deletion is loaded afterwards.
 extension RoomRegistry {
   /// Looks at the next rooms.
-  public func deleteEndedRooms() async {
-    guard let retention = settings.endedRetention else { return }
+  ///
+  /// - Returns: whether some had ended, and there are more to look at.
+  @discardableResult
+  public func deleteEndedRooms() async -> Bool {
+    let slots = Set(ownership.owned.keys)
+    guard let retention = settings.endedRetention, !slots.isEmpty else { return false }
     let before = time.now().advanced(by: .zero - retention)
-    let limit = settings.roomsPerCleaning
+    let limit = max(1, settings.roomsPerCleaning * slots.count / Slot.count)
     do throws(StoreError) {
-      let page = try await store.rooms(after: state.withLock { $0.lastCleaned }, limit: limit)
+      let page = try await store.rooms(in: slots, after: state.withLock { $0.lastCleaned }, limit: limit)
       state.withLock { $0.lastCleaned = page.count < limit ? nil : page.last?.room }
       var ended: [RoomSummary] = []
-      for summary in page where summary.updatedAt < before && ownership.epoch(of: summary.slot) != nil {
+      for summary in page where summary.updatedAt < before {
         if try await hasEnded(summary.room, before: before) { ended.append(summary) }
       }
       // Concurrently, so that they share a transaction.
       await withTaskGroup { group in
         for summary in ended { group.addTask { await self.delete(summary) } }
       }
+      return !ended.isEmpty && page.count == limit
     } catch {
       logger.warning("ended rooms cannot be read", metadata: ["reason": "\(error.message)"])
+      return false
     }
   }
 

@@ -21,7 +21,9 @@ extension RoomRegistry {
       group.addTask {
         await clock.repeatEvery(self.settings.cleaningInterval) {
           await self.trimJournal()
-          await self.deleteEndedRooms()
+          for _ in 0..<self.settings.looksPerCleaning {
+            guard !Task.isCancelled, await self.deleteEndedRooms() else { break }
+          }
         }
       }
     }

@@ -56,8 +56,12 @@ public struct RoomSettings: Sendable {
   public var endedRetention: Duration? = .seconds(30 * 24 * 3600)
   /// How often old journal rows and ended rooms are looked for. More often: spreads the work. Less often: fewer reads.
   public var cleaningInterval: Duration = .seconds(60)
-  /// How many rooms one search for ended ones reads. More: finds each sooner, at about 10 microseconds each.
+  /// How many rooms one search for ended ones reads, in all nodes together. More: finds each sooner, at about 10
+  /// microseconds each.
   public var roomsPerCleaning = 1000
+  /// How many searches follow each other at once while each finds ended rooms. More: keeps up with more orders. Fewer:
+  /// spreads the deletions.
+  public var looksPerCleaning = 30
 
   public init() {}
 }

@@ -25,7 +25,7 @@ public protocol RoomStore: Sendable {
   /// Releases slots: removes the owner, if the epoch is the given one. The epoch stays.
   func release(_ slots: [Slot: Epoch]) async throws(StoreError)
 
-  /// All slots, in order.
+  /// All slots, in order, as they are after the call began. It is cheap while nothing changes.
   func slots() async throws(StoreError) -> [SlotRecord]
 
   // MARK: Nodes
@@ -40,7 +40,10 @@ public protocol RoomStore: Sendable {
   func beat(_ node: NodeID, address: String, pid: Int32) async throws(StoreError)
 
   /// All nodes with a heartbeat, sorted by name. The age shows whether a node lives.
-  func nodes() async throws(StoreError) -> [NodeRecord]
+  ///
+  /// - Parameter limit: nodes that have written within this time may all get the age of the oldest among them. Then
+  ///   the store need not send a row for each.
+  func nodes(punctualWithin limit: Duration) async throws(StoreError) -> [NodeRecord]
 
   /// Deletes a node's heartbeat.
   func forget(_ node: NodeID) async throws(StoreError)
@@ -109,8 +112,8 @@ public protocol RoomStore: Sendable {
 
   // MARK: Looking in
 
-  /// Rooms sorted by name, starting after `after`.
-  func rooms(after: RoomID?, limit: Int) async throws(StoreError) -> [RoomSummary]
+  /// The rooms of these slots, sorted by name, starting after `after`.
+  func rooms(in slots: Set<Slot>, after: RoomID?, limit: Int) async throws(StoreError) -> [RoomSummary]
 
   /// Creates a room from a journal, or from a snapshot with the journal after it. `timer` replaces the content's own
   /// timer. Rows with a higher epoch than the slot's present one get that epoch.
@@ -123,6 +126,16 @@ public protocol RoomStore: Sendable {
 
   /// Finishes submitted work and closes. Later calls throw `.closed`.
   func close() async
+}
+
+extension RoomStore {
+  /// All nodes with a heartbeat, each with its own age.
+  public func nodes() async throws(StoreError) -> [NodeRecord] { try await nodes(punctualWithin: .zero) }
+
+  /// The rooms of all slots.
+  public func rooms(after: RoomID?, limit: Int) async throws(StoreError) -> [RoomSummary] {
+    try await rooms(in: Set(Slot.all), after: after, limit: limit)
+  }
 }
 
 /// Identifies a store.

@@ -81,6 +81,7 @@ enum StoreAddress: CustomStringConvertible {
       configuration.migrates = isWriter
       configuration.records = records
       configuration.historyChanged = historyChanged
+      if historyChanged != nil { configuration.markInterval = .milliseconds(750) }
       if takesLong { configuration.answerTimeout = .seconds(3600) }
       return try await PostgresStore.open(configuration)
     }

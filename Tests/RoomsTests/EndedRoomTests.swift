@@ -104,7 +104,7 @@ struct EndedRoomTests {
       await registry.deleteEndedRooms()
       #expect(store.waiting(at: .deletion) == 1)
       store.open(.deletion)
-      await cleaning.value
+      _ = await cleaning.value
       await ann.sees { $0.direct == "ack anew 1" }
       #expect(try await house.journal(ward).map(\.event) == [.added(3)])
     }

@@ -89,9 +89,12 @@ final class ModelStore: @unchecked Sendable {
   func beat(_ node: NodeID, address: String, pid: Int32) { heartbeats[node] = (address, pid, scheduler.now) }
   func forget(_ node: NodeID) { heartbeats[node] = nil }
 
-  var nodes: [NodeRecord] {
-    heartbeats.sorted { $0.key.name < $1.key.name }.map { node, beat in
-      NodeRecord(node: node, address: beat.address, pid: beat.pid, age: .nanoseconds(scheduler.now - beat.at))
+  /// As imprecise as a store may be.
+  func nodes(punctualWithin limit: Duration) -> [NodeRecord] {
+    let ages = heartbeats.mapValues { Duration.nanoseconds(scheduler.now - $0.at) }
+    let oldestPunctual = ages.values.filter { $0 < limit }.max() ?? .zero
+    return heartbeats.sorted { $0.key.name < $1.key.name }.map { node, beat in
+      NodeRecord(node: node, address: beat.address, pid: beat.pid, age: max(ages[node] ?? .zero, oldestPunctual))
     }
   }
 
@@ -298,8 +301,8 @@ final class StoreClient: RoomStore, @unchecked Sendable {
     try await ask { [store] () throws(StoreError) in store.beat(node, address: address, pid: pid) }
   }
 
-  func nodes() async throws(StoreError) -> [NodeRecord] {
-    try await ask { [store] () throws(StoreError) in store.nodes }
+  func nodes(punctualWithin limit: Duration) async throws(StoreError) -> [NodeRecord] {
+    try await ask { [store] () throws(StoreError) in store.nodes(punctualWithin: limit) }
   }
 
   func forget(_ node: NodeID) async throws(StoreError) {
@@ -338,7 +341,7 @@ final class StoreClient: RoomStore, @unchecked Sendable {
     _ room: RoomID, endingAt head: SequenceNumber, slot: Slot, epoch: Epoch
   ) async throws(StoreError) -> Bool { throw .refused("nothing is deleted in a simulation") }
 
-  func rooms(after: RoomID?, limit: Int) async throws(StoreError) -> [RoomSummary] { [] }
+  func rooms(in slots: Set<Slot>, after: RoomID?, limit: Int) async throws(StoreError) -> [RoomSummary] { [] }
 
   func importRoom(_ room: RoomID, _ content: StoredRoom, timer: Timestamp?) async throws(StoreError) {
     throw .refused("nothing is imported in a simulation")

@@ -135,9 +135,9 @@ package final class FaultyStore: RoomStore {
     try await inner.beat(node, address: address, pid: pid)
   }
 
-  package func nodes() async throws(StoreError) -> [NodeRecord] {
+  package func nodes(punctualWithin limit: Duration) async throws(StoreError) -> [NodeRecord] {
     try read()
-    return try await inner.nodes()
+    return try await inner.nodes(punctualWithin: limit)
   }
 
   package func forget(_ node: NodeID) async throws(StoreError) {
@@ -193,9 +193,9 @@ package final class FaultyStore: RoomStore {
     return try await inner.setTimer(due, of: room, slot: slot, epoch: epoch)
   }
 
-  package func rooms(after: RoomID?, limit: Int) async throws(StoreError) -> [RoomSummary] {
+  package func rooms(in slots: Set<Slot>, after: RoomID?, limit: Int) async throws(StoreError) -> [RoomSummary] {
     try read()
-    return try await inner.rooms(after: after, limit: limit)
+    return try await inner.rooms(in: slots, after: after, limit: limit)
   }
 
   package func importRoom(

@@ -39,6 +39,39 @@ extension StoreContract {
       #expect(try #require(found[old]) <= #require(found[new]))
       await store.close()
     },
+    Sentence("a handle that has read slots and nodes sees each change of another") { harness in
+      let (store, other) = (try await harness.open(), try await harness.open())
+      func agrees() async throws -> Bool {
+        let fresh = try await harness.open()
+        let (slots, nodes) = (try await fresh.slots(), try await fresh.nodes())
+        await fresh.close()
+        for _ in 0..<2 {
+          let read = try await store.nodes(punctualWithin: .seconds(3600))
+          guard try await store.slots() == slots, read.map(\.node) == nodes.map(\.node),
+            zip(read, nodes).allSatisfy({ $0.pid == $1.pid && $0.age >= $1.age && $0.age < .seconds(3600) })
+          else { return false }
+        }
+        return true
+      }
+      for name in ["a", "b"] { try await other.beat(NodeID(name), address: name, pid: 1) }
+      _ = try await other.claim([SlotClaim(slot: Slot(0), expected: .zero)], for: NodeID("a"))
+      #expect(try await agrees())
+      try await other.forget(NodeID("a"))
+      try await other.beat(NodeID("c"), address: "a", pid: 1)
+      try await other.release([Slot(0): Epoch(1)])
+      #expect(try await agrees())
+      try await other.beat(NodeID("b"), address: "b", pid: 2)
+      _ = try await other.claim([SlotClaim(slot: Slot(1023), expected: .zero)], for: NodeID("b"))
+      #expect(try await agrees())
+
+      // A node that is late has its own age, until it writes again.
+      let limit = Duration.milliseconds(5)
+      while try await store.nodes(punctualWithin: limit).contains(where: { $0.age < limit * 4 }) { await Task.yield() }
+      try await other.beat(NodeID("c"), address: "a", pid: 1)
+      let ages = try await store.nodes(punctualWithin: limit).map(\.age)
+      #expect(ages[0] >= ages[1] + limit)
+      for handle in [store, other] { await handle.close() }
+    },
     Sentence("a forgotten node is gone until its next heartbeat") { harness in
       let store = try await harness.open()
       for name in ["a", "b"] { try await store.beat(NodeID(name), address: name, pid: 1) }

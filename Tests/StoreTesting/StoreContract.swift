@@ -772,6 +772,9 @@ package enum StoreContract {
       #expect(try await store.rooms(after: nil, limit: 2).map(\.room) == Array(rooms.sorted()[..<2]))
       #expect(try await store.rooms(after: rooms.sorted()[1], limit: 3).map(\.room) == Array(rooms.sorted()[2..<5]))
       #expect(try await store.rooms(after: room("~"), limit: 3).isEmpty)
+      let some = [rooms[1], rooms[3], rooms[5], rooms[6]]
+      let page = try await store.rooms(in: Set(some.map(Slot.init(of:))), after: some[0], limit: 2)
+      #expect(page.map(\.room) == Array(some[1...2]))
       await store.close()
     },
     Sentence("the content of one room can be imported as another room, which then continues") { harness in

@@ -157,6 +157,44 @@ struct PostgresFaultTests {
     await store.close()
   }
 
+  @Test func whileTheStandbyIsDownWritesAreRefusedAndLeaveNothingBehind() async throws {
+    let server = try await PostgresServer()
+    let url = try server.makeDatabase()
+    try await open(url).close()
+    let watcher = try Watcher(url)
+    var opened: PostgresStore?
+    // Each step is repeated, because it may take longer than this on a busy machine.
+    try await eventually("a store") {
+      opened = try? await open(url) {
+        $0.answerTimeout = .milliseconds(500)
+        $0.sessions = 1
+      }
+      return opened != nil
+    }
+    let store = try #require(opened)
+    var beats = 0
+    func failure() async -> String? {
+      beats += 1
+      do throws(StoreError) {
+        try await store.beat(NodeID("\(beats)"), address: "", pid: 1)
+        return nil
+      } catch {
+        return error.message
+      }
+    }
+    try watcher.raw.query("ALTER SYSTEM SET synchronous_standby_names = 'nobody'")
+    try watcher.raw.query("SELECT pg_reload_conf()")
+    try await eventually("a refusal") { await failure()?.contains("synchronous standby") == true }
+    let waiting = try watcher.waiting(for: "SyncRep")
+    for _ in 0..<5 { #expect(await failure() != nil) }
+    #expect(try watcher.waiting(for: "SyncRep") == waiting)
+    try await eventually("a read") { (try? await store.slots()) != nil }
+    try watcher.raw.query("ALTER SYSTEM RESET synchronous_standby_names")
+    try watcher.raw.query("SELECT pg_reload_conf()")
+    try await eventually("a write") { await failure() == nil }
+    await store.close()
+  }
+
   @Test func aCommitThatIsStaleOnlyWhenItIsSentAgainIsUnknown() async throws {
     let store = try await open()
     var writer = Writer(store)

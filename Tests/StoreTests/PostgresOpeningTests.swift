@@ -154,6 +154,40 @@ struct PostgresOpeningTests {
     await store.close()
   }
 
+  @Test func slotsThatAFailoverHasTakenBackAreReadAgain() async throws {
+    let store = try await open()
+    _ = try await store.claim([1, 2].map { SlotClaim(slot: Slot($0), expected: .zero) }, for: NodeID("a"))
+    var expected = try await store.slots()
+    // The numbers of owners and the sums of epochs stay the same.
+    for (epochs, owner) in [([1, 1], "b"), ([0, 2], "b")] as [([Int64], String)] {
+      for (slot, epoch) in zip([1, 2], epochs) {
+        try RawPostgres(url).query("UPDATE slots SET epoch = \(epoch), owner = '\(owner)' WHERE slot = \(slot)")
+        expected[slot] = SlotRecord(slot: Slot(slot), epoch: Epoch(epoch), owner: NodeID(owner))
+      }
+      #expect(try await store.slots() == expected)
+    }
+    await store.close()
+  }
+
+  @Test func aFullServerIsUsedWithTheConnectionsThatThereAre() async throws {
+    let raw = try RawPostgres(url)
+    try raw.query("CREATE ROLE modest LOGIN CONNECTION LIMIT 2")
+    let name = String(url.dropFirst("postgres:///".count).prefix { $0 != "?" })
+    try raw.query("GRANT CREATE ON DATABASE \(name) TO modest")
+    let store = try await open(url.replacing("user=stonepot", with: "user=modest")) {
+      $0.connectTimeout = .seconds(100)
+    }
+    try await store.checkHealth()
+    try await withThrowingTaskGroup(of: Void.self) { group in
+      for _ in 0..<10 {
+        group.addTask { _ = try await store.load(room("a")) }
+        group.addTask { try await store.checkHealth() }
+      }
+      try await group.waitForAll()
+    }
+    await store.close()
+  }
+
   // MARK: History
 
   /// A restored dump has a new table, even if the content is the same.
@@ -186,9 +220,17 @@ struct PostgresOpeningTests {
       """)
   }
 
-  @Test func aHeartbeatIsAWitnessOfAllThatWasToldBeforeIt() async throws {
+  private func mark(_ store: PostgresStore) async throws {
+    try await store.records(.urgentWrite) { connection, history in try history.mark(on: connection) }
+  }
+
+  private func writeRecord(to store: PostgresStore) async throws {
+    _ = try await store.writeRecords { try $0.run("UPDATE meta SET value = '7' WHERE key = 'probe'") }
+  }
+
+  @Test func aMarkIsAWitnessOfAllThatWasToldBeforeIt() async throws {
     let store = try await open()
-    let (node, a) = (NodeID("node"), room("a"))
+    let a = room("a")
     let raw = try RawPostgres(url)
     func historyAfterFailover() async throws -> String {
       try failOver(raw)
@@ -196,23 +238,24 @@ struct PostgresOpeningTests {
       return store.identity.history
     }
     #expect(try await historyAfterFailover() == "first.1", "nobody can tell what was there")
-    try await store.beat(node, address: "", pid: 1)
+    try await writeRecord(to: store)
+    try await mark(store)
     #expect(try await historyAfterFailover() == "first.1")
 
-    // A missing journal was deleted or trimmed, not lost, if a later heartbeat is there.
+    // A missing journal was deleted or trimmed, not lost, if a later mark is there.
     var writer = Writer(store)
     try await writer.claim(a)
     #expect(await writer.commit(a, 1) == .committed)
-    try await store.beat(node, address: "", pid: 1)
+    try await mark(store)
     try raw.query("DELETE FROM journal")
     #expect(try await historyAfterFailover() == "first.1")
 
-    // The heartbeat does not cover commits after it.
+    // The mark does not cover commits after it.
     #expect(await writer.commit(a, 1) == .committed)
     try raw.query("DELETE FROM journal")
     #expect(try await historyAfterFailover() == "first.2")
-    try await store.beat(node, address: "", pid: 1)
-    try raw.query("UPDATE nodes SET heartbeat = heartbeat - interval '1 second'")
+    try await mark(store)
+    try raw.query("UPDATE meta SET value = value::int8 - 1 WHERE key LIKE 'mark %'")
     #expect(try await historyAfterFailover() == "first.3")
 
     // The epoch of a claim may be lost even if all earlier commits are there.
@@ -226,6 +269,12 @@ struct PostgresOpeningTests {
     // The database was rewound to before the start of that history.
     try raw.query("UPDATE meta SET value = 'first.2' WHERE key = 'history'")
     #expect(try await historyAfterFailover() == "first.5")
+
+    // Without a synchronous standby, nothing shows that a record after the last witness has arrived.
+    try await mark(store)
+    #expect(await writer.commit(a, 3) == .committed)
+    try await writeRecord(to: store)
+    #expect(try await historyAfterFailover() == "first.6")
     await store.close()
   }
 
@@ -257,7 +306,7 @@ struct PostgresOpeningTests {
     try failOver(raw)
     #expect(await writer.commit(a, 3, text: "\"another\"") == .committed)
     #expect(stores[0].identity.history == "second")
-    try await stores[1].beat(NodeID("b"), address: "", pid: 1)
+    try await mark(stores[1])
     #expect(stores[1].identity.history == "second")
     #expect(heard.withLock { $0 } == [["second"], ["second"]])
     for store in stores { await store.close() }
@@ -319,6 +368,42 @@ struct PostgresOpeningTests {
     try await eventually("a connection to the other server") { (try? await again.checkHealth()) != nil }
     #expect(again.identity.history == "fourth")
     await again.close()
+  }
+
+  @Test func aSynchronousStandbyKeepsTheHistoryAlsoForWhoeverStartsThere() async throws {
+    let old = try await PostgresServer()
+    let url = try old.makeDatabase()
+    let name = String(url.dropFirst("postgres:///".count).prefix { $0 != "?" })
+    let new = try await PostgresServer(standbyOf: old)
+    let both = "postgres:///\(name)?host=\(old.directory),\(new.directory)&user=stonepot&target_session_attrs=primary"
+    let rawOld = try RawPostgres(url)
+    try rawOld.query("ALTER SYSTEM SET synchronous_standby_names = '*'")
+    try rawOld.query("SELECT pg_reload_conf()")
+    try await eventually("a synchronous standby") {
+      try rawOld.query("SELECT sync_state FROM pg_stat_replication") == ["sync"]
+    }
+    let gateway = try await open(both)
+    try await mark(gateway)
+    try await writeRecord(to: gateway)
+    await old.stop()
+    let raw = try RawPostgres(new.url(of: "postgres"))
+    #expect(try raw.query("SELECT pg_promote()") == ["t"])
+    async let starting = open(both) { $0.history = "second" }
+    try await eventually("the new process to ask") {
+      try raw.query("SELECT count(*) FROM pg_stat_activity WHERE application_name = 'stonepot'") != ["0"]
+    }
+    try await gateway.checkHealth()
+    for store in [gateway, try await starting] {
+      #expect(store.identity.history == "first")
+      await store.close()
+    }
+  }
+
+  @Test func anIdleProcessHearsOfANewHistory() async throws {
+    let store = try await open { $0.markInterval = .milliseconds(10) }
+    try RawPostgres(url).query("UPDATE meta SET value = 'another' WHERE key = 'history'")
+    try await eventually("the new history") { store.identity.history == "another" }
+    await store.close()
   }
 
   @Test func whatAPrimaryThatNobodyFencedAnswersCountsForNothing() async throws {

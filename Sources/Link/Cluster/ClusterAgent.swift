@@ -134,7 +134,10 @@ package final class ClusterAgent: Sendable {
   private func takeReading(_ rooms: Rooms) async throws(StoreError) {
     let startedAt = clock()
     let rows = try await rooms.store.slots()
-    let heartbeats = try await rooms.store.nodes().map { record in
+    // Around a death or a restart it matters who has written last.
+    let isCalm = state.withLock { $0.swim.view.members.allSatisfy { startedAt - $0.since > deadlines.heartbeatDead } }
+    let nodes = try await rooms.store.nodes(punctualWithin: isCalm ? deadlines.heartbeatPunctual : .zero)
+    let heartbeats = nodes.map { record in
       StoreReading.Heartbeat(node: record.node, name: record.node.stableName, age: record.age)
     }
     let isNew = state.withLock { state in

@@ -112,7 +112,7 @@ public struct Deadlines: Sendable, Equatable {
 
   // MARK: The store's evidence
 
-  /// How often a node reads all slots and heartbeats from the store. Default 400 ms.
+  /// How often a node looks for changes of slots and heartbeats in the store. Default 400 ms.
   ///
   /// With `readingBound` at most `freshness`. Less: more load on the store. More: reads fail when one reading is slow.
   public var readingInterval: Duration = .milliseconds(400)
@@ -130,6 +130,12 @@ public struct Deadlines: Sendable, Equatable {
   ///
   /// Less: more writes. More: fewer of them may fail before a node is forgotten.
   public var heartbeatInterval: Duration = .milliseconds(750)
+
+  /// The age up to which heartbeats are not told apart while no member changes its status. Default 1.25 s.
+  ///
+  /// With `freshness` at most `heartbeatFresh`, so that it changes no decision. Less: a slow write makes all nodes read
+  /// all heartbeats.
+  public var heartbeatPunctual: Duration = .milliseconds(1250)
 
   /// The maximum age of a heartbeat that counts for the majority. Default 2.5 s: two writes may fail.
   ///

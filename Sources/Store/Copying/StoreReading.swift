@@ -90,7 +90,7 @@ extension RecordTransaction {
     while true {
       for row in rows {
         let values = Dictionary(uniqueKeysWithValues: zip(columns.map(\.name), row.values))
-        if table.name == CopiedSchema.meta, case .text(let word) = values["key"], CopiedSchema.ownWords.contains(word) {
+        if table.name == CopiedSchema.meta, case .text(let word) = values["key"], CopiedSchema.isOwn(word: word) {
           continue
         }
         try entry(.row(StoredRow(table: table.name, values: values)))

@@ -32,9 +32,13 @@ enum CopiedSchema {
 
   /// The store's data about itself. Only other keys in this table are copied.
   static let meta = "meta"
-  static let ownWords: Set<String> = [
+  private static let ownWords: Set<String> = [
     "cluster", "slots", "history", "feature_level", "probe", "schema_version", "records_version", "timeline", "origin",
   ]
+  /// The beginning of the keys of `PostgresMark`s.
+  static let markPrefix = "mark "
+
+  static func isOwn(word: String) -> Bool { ownWords.contains(word) || word.hasPrefix(markPrefix) }
 
   static func isCopied(_ table: StoredTable) -> Bool { !rooms.contains(table.name) && !own.contains(table.name) }
 }

@@ -14,6 +14,9 @@ public struct PostgresConfiguration: Sendable {
   /// Called on a thread of the store when the history changes while it is open. Clients and loaded rooms may have later
   /// positions than the store. From then on the store has the given identity.
   public var historyChanged: (@Sendable (StoreIdentity) -> Void)?
+  /// How often the process leaves a `PostgresMark` and looks at the history id; nil, the default, for programs that only
+  /// run briefly. Shorter: hears of a new history sooner. Longer: fewer writes.
+  public var markInterval: Duration?
 
   /// Only commits wait for the writer, and one statement is one transaction.
   public var bounds = GroupBounds()

@@ -16,6 +16,10 @@ final class PostgresConnection {
   var answerTimeout: Duration
   /// The server's timeline when the connection was opened.
   var timeline = PostgresTimeline()
+  /// Set by `PostgresStandby`.
+  var mayWrite = false
+  /// When the present call was given this connection.
+  var callBeganAt = ContinuousClock.now
 
   /// Connects.
   ///

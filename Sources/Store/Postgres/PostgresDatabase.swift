@@ -60,6 +60,7 @@ enum PostgresDatabase {
 
   private static func migrate(_ connection: PostgresConnection, _ settings: PostgresConfiguration) throws {
     if try isCurrent(connection, settings) { return }
+    try PostgresStandby.admitWrite(on: connection)
     // Several nodes may start at once. One upgrades, the others wait for as long as it takes.
     let answerTimeout = connection.answerTimeout
     connection.answerTimeout = max(answerTimeout, .seconds(60))
@@ -134,7 +135,8 @@ enum PostgresDatabase {
   static func note(
     _ greeting: Greeting, rewoundTo history: String?, on connection: PostgresConnection
   ) throws -> StoreIdentity {
-    try connection.transaction {
+    try PostgresStandby.admitWrite(on: connection)
+    return try connection.transaction {
       try connection.run("SELECT pg_advisory_xact_lock(\(PostgresSchema.lock))")
       if let history, try meta("history", on: connection) == greeting.identity.history {
         try setMeta("history", history, on: connection)
@@ -145,8 +147,6 @@ enum PostgresDatabase {
         cluster: greeting.identity.cluster, history: try meta("history", on: connection) ?? greeting.identity.history)
     }
   }
-
-  static func history(_ connection: PostgresConnection) throws -> String? { try meta("history", on: connection) }
 
   private static func timeline(_ connection: PostgresConnection) throws -> PostgresTimeline {
     // From the name of the current WAL segment, which every role may read.

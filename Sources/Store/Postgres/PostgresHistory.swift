@@ -1,37 +1,40 @@
+internal import Foundation
 internal import RoomCore
 internal import Synchronization
 
 /// Detects whether the database has lost commits.
 ///
 /// A promoted standby or a restored archive begins a new timeline, and may lack commits that the old server had
-/// confirmed. The same can happen with a loaded dump or another server. In these cases the process looks for a witness:
-/// its last confirmed commit, or its last heartbeat, if either was sent after everything else had been confirmed.
-/// Standbys follow one sequential log, so if the witness is there, all earlier writes of this process are there, too.
-/// If it is missing, or if there is no witness because the process has just started or claimed a slot, the store gets a
-/// new history and all clients load the full state, which is always correct. A base backup or disk snapshot that is
-/// started unchanged cannot be distinguished from the original server, so whoever restores one must run `store
-/// new-history`.
+/// confirmed. The same can happen with a loaded dump or another server. In these cases the process looks for its
+/// witnesses: its last confirmed commit of a room, and its last `PostgresMark`. Standbys follow one sequential log, so
+/// if a witness is there, so is everything that was confirmed before it was sent. The mark decides about claims and
+/// records that were confirmed later. If anything is missing or in doubt, the store gets a new history and all clients
+/// load the full state, which is always correct. A base backup or disk snapshot that is started unchanged cannot be
+/// distinguished from the original server, so whoever restores one must run `store new-history`.
 ///
 /// An old primary that was not fenced may still answer on existing connections. Its answers are ignored as soon as
 /// another connection has found the new timeline.
 ///
 /// Each process checks its own writes. The first one that misses something starts the new history, and the others learn
-/// of it when they reconnect or with their next heartbeat.
+/// of it when they reconnect or with their next mark. One that has just started leaves the check to those that ran.
 final class PostgresHistory: Sendable {
+  private typealias Span = ClosedRange<ContinuousClock.Instant>
+
+  /// What the server has confirmed in the present history.
+  private struct Confirmed {
+    var commit: (commit: RoomCommit, span: Span)?
+    var mark: PostgresMark?
+    /// The latest beginning and the latest confirmation of all claims and writes of records.
+    var write: Span?
+  }
+
   private struct State {
     var identity: StoreIdentity
     /// The latest timeline seen on any connection.
     var timeline: PostgresTimeline
     /// The latest timeline that was checked.
     var verified: PostgresTimeline
-    /// The last confirmed commit, unless a claim was confirmed after it was sent.
-    var lastCommit: RoomCommit?
-    /// The last heartbeat, unless anything was confirmed after it was sent.
-    var lastBeat: Beat?
-    /// The number of confirmed commits and claims.
-    var told = 0
-    /// The number of confirmed claims.
-    var claims = 0
+    var last = Confirmed()
     /// All histories so far. A new one must differ from them.
     var known: Set<String>
 
@@ -41,13 +44,6 @@ final class PostgresHistory: Sendable {
       verified = timeline
       known = [identity.history]
     }
-  }
-
-  /// A heartbeat as stored.
-  struct Beat: Sendable {
-    let node: NodeID
-    /// In microseconds since 1970, by the server's clock.
-    let writtenAt: Int64
   }
 
   private let settings: PostgresConfiguration
@@ -61,13 +57,28 @@ final class PostgresHistory: Sendable {
     var identity = greeting.identity
     if settings.migrates, !greeting.isNoted || greeting.noted.origin == nil {
       do {
-        let history = greeting.isNoted ? nil : Self.newHistory(settings, besides: [identity.history])
+        let isKept = try greeting.isNoted || Self.isCheckedByAnother(greeting, settings, on: connection)
+        let history = isKept ? nil : Self.newHistory(settings, besides: [identity.history])
         identity = try PostgresDatabase.note(greeting, rewoundTo: history, on: connection)
       } catch {
         throw StoreError(postgres: error)
       }
     }
     state = Mutex(State(identity, timeline: greeting.timeline))
+  }
+
+  /// Gives the processes that ran before a failover the time to connect and look for their witnesses.
+  private static func isCheckedByAnother(
+    _ greeting: PostgresDatabase.Greeting, _ settings: PostgresConfiguration, on connection: PostgresConnection
+  ) throws -> Bool {
+    guard greeting.noted.origin == greeting.origin, try PostgresMark.isAnyRecent(on: connection) else { return false }
+    // They may first have to give up a statement and a connection to the old server.
+    let deadline = connection.clock.now + settings.answerTimeout + settings.connectTimeout
+    while try !PostgresDatabase.greeting(connection, settings).isNoted {
+      guard connection.clock.now < deadline else { return false }
+      Thread.sleep(forTimeInterval: 0.1)
+    }
+    return true
   }
 
   /// The configured id. If that is taken, for example by the process that created the store, a number is appended.
@@ -95,54 +106,39 @@ final class PostgresHistory: Sendable {
     _ commits: ArraySlice<RoomCommit>, on connection: PostgresConnection,
     _ write: () throws(PostgresFailure) -> [CommitOutcome]
   ) throws(PostgresFailure) -> [CommitOutcome] {
-    let claims = state.withLock { $0.claims }
+    let sentAt = connection.clock.now
     let outcomes = try write()
     guard let last = outcomes.lastIndex(of: .committed) else { return outcomes }
-    try told(on: connection) { state in
-      state.told += 1
-      state.lastBeat = nil
-      state.lastCommit = state.claims == claims ? commits[commits.startIndex + last] : nil
-    }
+    try told(on: connection) { $0.commit = (commits[commits.startIndex + last], sentAt...connection.clock.now) }
     return outcomes
   }
 
-  /// Takes the result of a claim.
-  ///
-  /// After a failover the same epoch may be given to another node, so earlier writes are no longer a witness.
+  /// Takes the result of a claim or of a write of records.
   ///
   /// - Throws: as for commits.
-  func claim(on connection: PostgresConnection, _ write: () throws -> [Slot: Epoch]) throws -> [Slot: Epoch] {
-    let given = try write()
-    guard !given.isEmpty else { return given }
-    try told(on: connection) { state in
-      state.told += 1
-      state.claims += 1
-      state.lastBeat = nil
-      state.lastCommit = nil
-    }
-    return given
+  func written(on connection: PostgresConnection) throws(PostgresFailure) {
+    let beganAt = connection.callBeganAt
+    try told(on: connection) { $0.write = max(beganAt, $0.write?.lowerBound ?? beganAt)...connection.clock.now }
   }
 
-  /// Writes a heartbeat, and remembers it if it is as good a witness as the last commit.
+  /// Renews this process's mark, and checks the database's present history id.
   ///
   /// - Throws: as for commits.
-  func beat(on connection: PostgresConnection, _ write: () throws -> Beat) throws {
-    let before = state.withLock { $0.told }
-    let beat = try write()
-    try told(on: connection) { state in
-      if state.told == before { state.lastBeat = beat }
+  func mark(on connection: PostgresConnection) throws(PostgresFailure) {
+    let (mark, history) = try PostgresMark.write(of: settings.history, on: connection)
+    // Known are the present one, and one that another connection has replaced since it was read.
+    let known = state.withLock { $0 }
+    if connection.timeline == known.timeline, !known.known.contains(history) {
+      adopt(StoreIdentity(cluster: known.identity.cluster, history: history))
     }
+    try told(on: connection) { $0.mark = mark }
+    if known.last.mark == nil { try PostgresMark.deleteOld(on: connection) }
   }
 
-  /// Checks that a write was not on a server that was replaced meanwhile.
-  ///
-  /// - Throws: as for commits.
-  func written(on connection: PostgresConnection) throws(PostgresFailure) { try told(on: connection) { _ in } }
-
-  private func told(on connection: PostgresConnection, _ note: (inout State) -> Void) throws(PostgresFailure) {
+  private func told(on connection: PostgresConnection, _ note: (inout Confirmed) -> Void) throws(PostgresFailure) {
     let isPresent = state.withLock { state in
       guard connection.timeline == state.timeline else { return false }
-      note(&state)
+      note(&state.last)
       return true
     }
     guard isPresent else { throw .lost("the server was replaced by another before its answer was taken") }
@@ -176,7 +172,7 @@ final class PostgresHistory: Sendable {
     if settings.migrates, isNew {
       do {
         let isOthers = !known.known.contains(greeting.identity.history)
-        let isKnown = try isOthers || (!isPast && hasWitness(known, connection))
+        let isKnown = try isOthers || (!isPast && hasAll(known.last, greeting, on: connection))
         identity = try PostgresDatabase.note(
           greeting, rewoundTo: isKnown ? nil : Self.newHistory(settings, besides: known.known), on: connection)
       } catch {
@@ -186,29 +182,30 @@ final class PostgresHistory: Sendable {
     adopt(identity, verified: greeting.timeline)
   }
 
-  /// The commit may have been trimmed, or deleted with its room.
-  private func hasWitness(_ known: State, _ connection: PostgresConnection) throws -> Bool {
-    if let commit = known.lastCommit, try PostgresCommits.has(commit, on: connection) { return true }
-    guard let beat = known.lastBeat else { return false }
-    return try PostgresReads.has(beat, on: connection)
-  }
-
-  /// Checks the database's present history id. Called regularly.
-  func look(at history: String) {
-    let known = state.withLock { $0 }
-    // The present one, or one that another connection has replaced since it was read.
-    if known.known.contains(history) { return }
-    adopt(StoreIdentity(cluster: known.identity.cluster, history: history))
+  /// Whether the server has everything that was confirmed to this process.
+  private func hasAll(
+    _ last: Confirmed, _ greeting: PostgresDatabase.Greeting, on connection: PostgresConnection
+  ) throws -> Bool {
+    if last.commit == nil, last.mark == nil, last.write == nil {
+      return try greeting.isNoted || Self.isCheckedByAnother(greeting, settings, on: connection)
+    }
+    if let mark = last.mark, try !mark.isStored(of: settings.history, on: connection) { return false }
+    var witnessesSentAt = last.mark.map { [$0.sentAt] } ?? []
+    func isWitnessed(_ span: Span) -> Bool { witnessesSentAt.contains { span.upperBound <= $0 } }
+    // One from before the mark may have been trimmed, or deleted with its room.
+    if let (commit, span) = last.commit, !isWitnessed(span) {
+      guard try PostgresCommits.has(commit, on: connection) else { return false }
+      witnessesSentAt.append(span.lowerBound)
+    }
+    guard let write = last.write, !isWitnessed(write) else { return true }
+    return try last.mark?.vouches(for: write, on: connection) ?? false
   }
 
   /// - Parameter verified: the timeline that was checked or has a new history; nil if none was.
   private func adopt(_ identity: StoreIdentity, verified timeline: PostgresTimeline? = nil) {
     let isNew = state.withLock { state in
       let isNew = state.identity != identity
-      if isNew {
-        state.lastCommit = nil
-        state.lastBeat = nil
-      }
+      if isNew { state.last = Confirmed() }
       state.identity = identity
       if let timeline, timeline.mayFollow(state.verified) { state.verified = timeline }
       state.known.insert(identity.history)

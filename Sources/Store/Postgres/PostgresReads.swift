@@ -1,6 +1,6 @@
 internal import RoomCore
 
-/// Reads. Each is a single statement, so it sees one moment.
+/// Reads. Each gets its result from a single statement, so it sees one moment.
 enum PostgresReads {
   // MARK: Rooms
 
@@ -87,11 +87,14 @@ enum PostgresReads {
     LEFT JOIN LATERAL (
       SELECT j.first - 1 + j.count AS last, j.at FROM journal j WHERE j.room = r.id ORDER BY j.first DESC LIMIT 1
     ) j ON true
-    WHERE r.name > $1 ORDER BY r.name LIMIT $2
+    WHERE r.name > $1 AND get_byte($3::bytea, r.slot) <> 0 ORDER BY r.name LIMIT $2
     """)
 
-  static func rooms(after: RoomID?, limit: Int, from connection: PostgresConnection) throws -> [RoomSummary] {
-    let parameters = PostgresParameters([.text(after?.name ?? ""), .integer(Int64(limit))])
+  static func rooms(
+    in slots: Set<Slot>, after: RoomID?, limit: Int, from connection: PostgresConnection
+  ) throws -> [RoomSummary] {
+    var parameters = PostgresParameters([.text(after?.name ?? ""), .integer(Int64(limit))])
+    parameters.add(Slot.all.map { slots.contains($0) ? 1 : 0 } as [UInt8])
     let result = try connection.run(rooms, parameters)
     return try result.rows.map { row in
       RoomSummary(
@@ -122,9 +125,13 @@ enum PostgresReads {
     ORDER BY t.due, t.slot, t.room LIMIT $6
     """)
 
+  private static let anyDue = PostgresStatement("any_due", "SELECT FROM timers WHERE due <= $1 ORDER BY due LIMIT 1")
+
   static func dueTimers(
     at now: Timestamp, in slots: [Slot: Epoch], after: DueTimer?, limit: Int, from connection: PostgresConnection
   ) throws -> [DueTimer] {
+    // Mostly there is none, and the slots need not be sent.
+    guard try connection.run(anyDue, PostgresParameters([.integer(now.millis)])).count > 0 else { return [] }
     var parameters = PostgresParameters()
     parameters.add(slots)
     parameters.add(now.millis)
@@ -135,45 +142,6 @@ enum PostgresReads {
     return try result.rows.map { row in
       DueTimer(room: try roomID(result.string(row, 0)), due: Timestamp(millis: result.int64(row, 1)))
     }
-  }
-
-  // MARK: Ownership and nodes
-
-  private static let slots = PostgresStatement("slots", "SELECT slot, epoch, owner FROM slots ORDER BY slot")
-
-  static func slots(from connection: PostgresConnection) throws -> [SlotRecord] {
-    let result = try connection.run(slots)
-    return result.rows.map { row in
-      SlotRecord(
-        slot: Slot(result.int(row, 0)), epoch: Epoch(result.int64(row, 1)),
-        owner: result.isNull(row, 2) ? nil : NodeID(result.string(row, 2)))
-    }
-  }
-
-  /// All ages are measured at the same moment.
-  private static let nodes = PostgresStatement(
-    "nodes",
-    """
-    SELECT node, address, pid, (greatest(0, extract(epoch FROM statement_timestamp() - heartbeat)) * 1000000)::int8
-    FROM nodes ORDER BY node
-    """)
-
-  static func nodes(from connection: PostgresConnection) throws -> [NodeRecord] {
-    let result = try connection.run(nodes)
-    return result.rows.map { row in
-      NodeRecord(
-        node: NodeID(result.string(row, 0)), address: result.string(row, 1),
-        pid: Int32(truncatingIfNeeded: result.int64(row, 2)), age: .microseconds(result.int64(row, 3)))
-    }
-  }
-
-  private static let hasBeat = PostgresStatement(
-    "has_beat", "SELECT FROM nodes WHERE node = $1 AND (extract(epoch FROM heartbeat) * 1000000)::int8 >= $2")
-
-  /// Whether the heartbeat or a later one is stored.
-  static func has(_ beat: PostgresHistory.Beat, on connection: PostgresConnection) throws -> Bool {
-    let parameters = PostgresParameters([.text(beat.node.name), .integer(beat.writtenAt)])
-    return try connection.run(hasBeat, parameters).count > 0
   }
 }
 

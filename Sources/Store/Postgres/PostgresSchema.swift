@@ -80,6 +80,9 @@ enum PostgresSchema {
   /// Created first, because it stores the schema's version.
   static let meta = "CREATE TABLE IF NOT EXISTS meta (key text PRIMARY KEY, value text NOT NULL)"
 
+  /// A `timestamptz` in microseconds since 1970.
+  static func micros(_ time: String) -> String { "(extract(epoch FROM \(time)) * 1000000)::int8" }
+
   /// The position of a room's last event. The order of the additions prevents an overflow.
   static func head(of room: String) -> String {
     """

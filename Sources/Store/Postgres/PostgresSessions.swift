@@ -6,7 +6,7 @@ internal import Synchronization
 /// The threads for everything except commits. Each has a connection and runs one call at a time.
 ///
 /// If a call finds that the server is gone, all waiting calls fail. Otherwise each would have to fail to connect by
-/// itself.
+/// itself. If the server is full, the threads that have a connection do all the work.
 final class PostgresSessions: Sendable {
   enum Kind: Sendable {
     /// Claims, heartbeats and similar: few and small, and the cluster waits for them.
@@ -42,6 +42,8 @@ final class PostgresSessions: Sendable {
     var unhurried = 0
     var journalsUnderWay = 0
     var sleepers = 0
+    /// Threads that have a connection.
+    var connected = 0
     var isClosing = false
     var running: Int
     var closers: [UnsafeContinuation<Void, Never>] = []
@@ -77,6 +79,8 @@ final class PostgresSessions: Sendable {
     let result: Result<Value, StoreError> = await withUnsafeContinuation { continuation in
       let job = Job(kind: kind) { [counters] connection in
         do {
+          if !kind.isRead { try PostgresStandby.admitWrite(on: connection) }
+          connection.callBeganAt = connection.clock.now
           let value = try body(connection)
           if !kind.isRead { counters.values.withLock { $0.transactions += 1 } }
           self.leave(kind)
@@ -182,16 +186,25 @@ final class PostgresSessions: Sendable {
   }
 
   private func work() {
-    var connection: PostgresConnection?
+    var connection: PostgresConnection? {
+      didSet { state.withLock { $0.connected += (connection == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) } }
+    }
     var last: Kind?
     while let job = next(after: last) {
       last = job.kind
       if connection?.isSound != true || connection?.timeline != history.timeline {
         connection = nil
+        let started = ContinuousClock.now
         do throws(StoreError) {
           connection = try connect()
         } catch {
-          failAll(after: job, error.blamingNobody)
+          // A full server refuses at once. libpq does not tell the error's code, and its text may be in any language.
+          if started.duration(to: .now) < settings.connectTimeout / 2, passOn(job) {
+            last = nil
+            Thread.sleep(forTimeInterval: 1)
+          } else {
+            failAll(after: job, error.blamingNobody)
+          }
           continue
         }
       }
@@ -234,6 +247,26 @@ final class PostgresSessions: Sendable {
       throw StoreError(postgres: error)
     }
     return connection
+  }
+
+  /// Leaves a job to the threads that have a connection.
+  ///
+  /// - Returns: false if there is none.
+  private func passOn(_ job: Job) -> Bool {
+    state.withLock { state in
+      guard state.connected > 0, !state.isClosing else { return false }
+      if job.kind.isUrgent {
+        state.urgent.prepend(job)
+      } else {
+        state.waiting.prepend(job)
+        state.unhurried -= 1
+      }
+      if state.sleepers > 0 {
+        state.sleepers -= 1
+        wake.signal()
+      }
+      return true
+    }
   }
 
   private func failAll(after job: Job, _ error: StoreError) {

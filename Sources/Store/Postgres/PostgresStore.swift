@@ -13,14 +13,28 @@ public final class PostgresStore: RoomStore {
   private let settings: PostgresConfiguration
   private let writer: PostgresWriter
   private let sessions: PostgresSessions
+  private let roster = PostgresRoster()
+  private let marking: Task<Void, Never>?
 
   private init(_ settings: PostgresConfiguration, _ writer: PostgresWriter) {
     self.settings = settings
     self.writer = writer
     sessions = PostgresSessions(settings, writer.history, writer.counters)
+    marking = settings.markInterval.map { [sessions, history = writer.history] interval in
+      Task {
+        await ContinuousClock().repeatEvery(interval) {
+          do throws(StoreError) {
+            try await sessions.call(.urgentWrite) { try history.mark(on: $0) }
+          } catch {
+            // The last mark still counts. Other calls report that the store is unavailable.
+          }
+        }
+      }
+    }
   }
 
   deinit {
+    marking?.cancel()
     writer.stop()
     sessions.stop()
   }
@@ -43,6 +57,7 @@ public final class PostgresStore: RoomStore {
   }
 
   public func close() async {
+    marking?.cancel()
     await writer.close()
     await sessions.close()
   }
@@ -60,7 +75,10 @@ public final class PostgresStore: RoomStore {
   public func claim(_ claims: [SlotClaim], for node: NodeID) async throws(StoreError) -> [Slot: Epoch] {
     let history = writer.history
     return try await sessions.call(.urgentWrite) { connection in
-      try history.claim(on: connection) { try PostgresWrites.claim(claims, for: node, on: connection) }
+      let won = try PostgresWrites.claim(claims, for: node, on: connection)
+      // If it were lost, another node could get the same epoch.
+      if !won.isEmpty { try history.written(on: connection) }
+      return won
     }
   }
 
@@ -69,23 +87,17 @@ public final class PostgresStore: RoomStore {
   }
 
   public func slots() async throws(StoreError) -> [SlotRecord] {
-    try await sessions.call(.urgentRead) { try PostgresReads.slots(from: $0) }
+    try await sessions.call(.urgentRead) { [roster] in try roster.slots(from: $0) }
   }
 
   // MARK: Nodes
 
   public func beat(_ node: NodeID, address: String, pid: Int32) async throws(StoreError) {
-    let history = writer.history
-    try await sessions.call(.urgentWrite) { connection in
-      try history.beat(on: connection) {
-        try PostgresWrites.beat(node, address: address, pid: pid, on: connection)
-      }
-      if let present = try PostgresDatabase.history(connection) { history.look(at: present) }
-    }
+    try await sessions.call(.urgentWrite) { try PostgresWrites.beat(node, address: address, pid: pid, on: $0) }
   }
 
-  public func nodes() async throws(StoreError) -> [NodeRecord] {
-    try await sessions.call(.urgentRead) { try PostgresReads.nodes(from: $0) }
+  public func nodes(punctualWithin limit: Duration) async throws(StoreError) -> [NodeRecord] {
+    try await sessions.call(.urgentRead) { [roster] in try roster.nodes(punctualWithin: limit, from: $0) }
   }
 
   public func forget(_ node: NodeID) async throws(StoreError) {
@@ -163,8 +175,8 @@ public final class PostgresStore: RoomStore {
 
   // MARK: Looking in
 
-  public func rooms(after: RoomID?, limit: Int) async throws(StoreError) -> [RoomSummary] {
-    try await sessions.call(.load) { try PostgresReads.rooms(after: after, limit: limit, from: $0) }
+  public func rooms(in slots: Set<Slot>, after: RoomID?, limit: Int) async throws(StoreError) -> [RoomSummary] {
+    try await sessions.call(.load) { try PostgresReads.rooms(in: slots, after: after, limit: limit, from: $0) }
   }
 
   public func importRoom(

@@ -136,6 +136,7 @@ final class PostgresWriter: Sendable {
         var failure: StoreError
         do throws(StoreError) {
           let connection = try connect()
+          try admitWrite(on: connection)
           let started = clock.now
           do throws(PostgresFailure) {
             let outcomes = try writer.history.commit(commits, on: connection) { () throws(PostgresFailure) in
@@ -180,9 +181,18 @@ final class PostgresWriter: Sendable {
       let (connection, greeting) = try PostgresDatabase.connect(writer.settings)
       try writer.history.look(at: greeting, on: connection)
       self.connection = connection
-      isDown = false
       writer.counters.countReconnect()
       return connection
+    }
+
+    private func admitWrite(on connection: PostgresConnection) throws(StoreError) {
+      do {
+        try PostgresStandby.admitWrite(on: connection)
+      } catch {
+        if error.spoilsConnection { self.connection = nil }
+        throw error.storeError
+      }
+      isDown = false
     }
   }
 }

@@ -52,17 +52,14 @@ enum PostgresWrites {
     WITH old AS (DELETE FROM nodes WHERE heartbeat < clock_timestamp() - interval '7 days' AND node <> $1)
     INSERT INTO nodes (node, address, pid, heartbeat) VALUES ($1, $2, $3, clock_timestamp())
     ON CONFLICT (node) DO UPDATE SET address = excluded.address, pid = excluded.pid, heartbeat = excluded.heartbeat
-    RETURNING (extract(epoch FROM heartbeat) * 1000000)::int8
     """)
 
-  static func beat(
-    _ node: NodeID, address: String, pid: Int32, on connection: PostgresConnection
-  ) throws -> PostgresHistory.Beat {
+  static func beat(_ node: NodeID, address: String, pid: Int32, on connection: PostgresConnection) throws {
     var parameters = PostgresParameters()
     parameters.add(node.name)
     parameters.add(address)
     parameters.add(pid)
-    return PostgresHistory.Beat(node: node, writtenAt: try connection.run(beat, parameters).int64(0, 0))
+    _ = try connection.run(beat, parameters)
   }
 
   private static let forget = PostgresStatement("forget", "DELETE FROM nodes WHERE node = $1")
@@ -250,10 +247,15 @@ enum PostgresWrites {
     SELECT count(*) FROM gone
     """)
 
+  private static let anyOld = PostgresStatement(
+    "any_old", "SELECT FROM snapshots WHERE oldest < $1 ORDER BY oldest LIMIT 1")
+
   /// - Returns: the number of deleted rows; fewer than `limit` if no more are left.
   static func trim(
     before time: Timestamp, in slots: [Slot: Epoch], limit: Int, on connection: PostgresConnection
   ) throws -> Int {
+    // At rest there is none, and the slots need not be sent and locked.
+    guard try connection.run(anyOld, PostgresParameters([.integer(time.millis)])).count > 0 else { return 0 }
     var parameters = PostgresParameters()
     parameters.add(slots)
     parameters.add(time.millis)

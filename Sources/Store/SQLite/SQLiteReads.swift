@@ -110,6 +110,10 @@ enum SQLiteReads {
   static func dueTimers(
     at now: Timestamp, in slots: [Slot: Epoch], after: DueTimer?, limit: Int, from database: SQLiteConnection
   ) throws -> [DueTimer] {
+    // Mostly there is none, and the slots need not be read.
+    let any = try database.cached("SELECT 1 FROM timers WHERE due <= ?1 LIMIT 1")
+    any.bind(1, now.millis)
+    guard try !any.rows({ any.int(0) }).isEmpty else { return [] }
     let held = try presentSlots(of: slots, from: database)
     let passed = try after.map { try place(of: $0, from: database) } ?? (due: .min, slot: 0, room: 0)
     // In the order of the index.
@@ -157,13 +161,23 @@ enum SQLiteReads {
 
   // MARK: Ownership
 
-  static func slots(from database: SQLiteConnection) throws -> [SlotRecord] {
+  struct Slots {
+    /// Grows with each claim and each release.
+    let progress: Int64?
+    let records: [SlotRecord]
+  }
+
+  static func slots(unlessStill known: Slots?, from database: SQLiteConnection) throws -> Slots {
+    let sum = try database.cached("SELECT 2 * sum(epoch) - count(owner) FROM slots")
+    let progress = try sum.rows { sum.int64(0) }.first
+    if let known, known.progress == progress { return known }
     let statement = try database.cached("SELECT slot, epoch, owner FROM slots ORDER BY slot")
-    return try statement.rows {
+    let records = try statement.rows {
       SlotRecord(
         slot: Slot(statement.int(0)), epoch: Epoch(statement.int64(1)),
         owner: statement.isNull(2) ? nil : NodeID(statement.string(2)))
     }
+    return Slots(progress: progress, records: records)
   }
 
   // MARK: Nodes
@@ -181,22 +195,27 @@ enum SQLiteReads {
 
   // MARK: Looking in
 
-  static func rooms(after: RoomID?, limit: Int, from database: SQLiteConnection) throws -> [RoomSummary] {
+  static func rooms(
+    in slots: Set<Slot>, after: RoomID?, limit: Int, from database: SQLiteConnection
+  ) throws -> [RoomSummary] {
     let statement = try database.cached(
       """
       SELECT r.name, r.slot, s.sequence, s.at, j.first + j.count - 1, j.at
       FROM rooms r LEFT JOIN snapshots s ON s.room = r.id
       LEFT JOIN journal j ON j.room = r.id AND j.first = (SELECT max(first) FROM journal WHERE room = r.id)
-      WHERE r.name > ?1 ORDER BY r.name LIMIT ?2
+      WHERE r.name > ?1 AND substr(CAST(?3 AS BLOB), r.slot + 1, 1) = x'31' ORDER BY r.name LIMIT ?2
       """)
+    let chosen = String(Slot.all.map { slots.contains($0) ? "1" : "0" })
     return try statement.with(1, after?.name ?? "") { () throws(SQLiteFailure) -> [RoomSummary] in
       statement.bind(2, limit)
-      return try statement.rows { () throws(SQLiteFailure) -> RoomSummary in
-        RoomSummary(
-          room: try roomID(statement.string(0)), slot: Slot(statement.int(1)),
-          head: SequenceNumber(max(statement.int64(2), statement.int64(4))),
-          snapshot: statement.isNull(2) ? nil : SequenceNumber(statement.int64(2)),
-          updatedAt: Timestamp(millis: max(statement.int64(3), statement.int64(5))))
+      return try statement.with(3, chosen) { () throws(SQLiteFailure) -> [RoomSummary] in
+        try statement.rows { () throws(SQLiteFailure) -> RoomSummary in
+          RoomSummary(
+            room: try roomID(statement.string(0)), slot: Slot(statement.int(1)),
+            head: SequenceNumber(max(statement.int64(2), statement.int64(4))),
+            snapshot: statement.isNull(2) ? nil : SequenceNumber(statement.int64(2)),
+            updatedAt: Timestamp(millis: max(statement.int64(3), statement.int64(5))))
+        }
       }
     }
   }

@@ -1,6 +1,7 @@
 internal import CSQLite
 internal import Dispatch
 public import RoomCore
+internal import Synchronization
 
 /// A store in one SQLite file, for one process or several on the same machine.
 ///
@@ -12,6 +13,7 @@ public import RoomCore
 public final class SQLiteStore: RoomStore {
   public let identity: StoreIdentity
   private let access: Access
+  private let knownSlots = Mutex<SQLiteReads.Slots?>(nil)
 
   private enum Access {
     case writer(SQLiteWriter)
@@ -117,7 +119,10 @@ public final class SQLiteStore: RoomStore {
   }
 
   public func slots() async throws(StoreError) -> [SlotRecord] {
-    try await read { try SQLiteReads.slots(from: $0) }
+    let known = knownSlots.withLock { $0 }
+    let slots = try await read { try SQLiteReads.slots(unlessStill: known, from: $0) }
+    knownSlots.withLock { $0 = slots }
+    return slots.records
   }
 
   // MARK: Nodes
@@ -126,7 +131,7 @@ public final class SQLiteStore: RoomStore {
     try await write { try $0.beat(node, address: address, pid: pid) }
   }
 
-  public func nodes() async throws(StoreError) -> [NodeRecord] {
+  public func nodes(punctualWithin limit: Duration) async throws(StoreError) -> [NodeRecord] {
     try await read { try SQLiteReads.nodes(from: $0) }
   }
 
@@ -234,8 +239,8 @@ public final class SQLiteStore: RoomStore {
 
   // MARK: Looking in
 
-  public func rooms(after: RoomID?, limit: Int) async throws(StoreError) -> [RoomSummary] {
-    try await read { try SQLiteReads.rooms(after: after, limit: limit, from: $0) }
+  public func rooms(in slots: Set<Slot>, after: RoomID?, limit: Int) async throws(StoreError) -> [RoomSummary] {
+    try await read { try SQLiteReads.rooms(in: slots, after: after, limit: limit, from: $0) }
   }
 
   public func importRoom(

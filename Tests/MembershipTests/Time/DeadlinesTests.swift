@@ -54,6 +54,7 @@ struct DeadlinesTests {
   @Test("a node whose peers are dead or stopped does not step down, because their heartbeats are old by then")
   func survivors() {
     #expect(deadlines.stepDownGrace >= deadlines.heartbeatFresh)
+    #expect(deadlines.heartbeatPunctual + deadlines.freshness <= deadlines.heartbeatFresh)
     #expect(deadlines.heartbeatFresh >= deadlines.heartbeatInterval * 3)
     #expect(deadlines.heartbeatDead > deadlines.heartbeatFresh + deadlines.heartbeatInterval)
     // A node whose writes fail briefly keeps its slots.

@@ -111,7 +111,9 @@ final class GatedStore: RoomStore {
     try await faults.beat(node, address: address, pid: pid)
   }
 
-  func nodes() async throws(StoreError) -> [NodeRecord] { try await faults.nodes() }
+  func nodes(punctualWithin limit: Duration) async throws(StoreError) -> [NodeRecord] {
+    try await faults.nodes(punctualWithin: limit)
+  }
 
   func forget(_ node: NodeID) async throws(StoreError) { try await faults.forget(node) }
 
@@ -132,8 +134,8 @@ final class GatedStore: RoomStore {
     try await faults.dueTimers(at: now, in: slots, after: after, limit: limit)
   }
 
-  func rooms(after: RoomID?, limit: Int) async throws(StoreError) -> [RoomSummary] {
-    try await faults.rooms(after: after, limit: limit)
+  func rooms(in slots: Set<Slot>, after: RoomID?, limit: Int) async throws(StoreError) -> [RoomSummary] {
+    try await faults.rooms(in: slots, after: after, limit: limit)
   }
 
   func importRoom(_ room: RoomID, _ content: StoredRoom, timer: Timestamp?) async throws(StoreError) {

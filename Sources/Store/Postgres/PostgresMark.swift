@@ -1,0 +1,81 @@
+/// A row in `meta` that a process renews regularly, to find out after a failover how much of its work has arrived.
+///
+/// If the mark is there, so is everything that was confirmed before it was sent. For later writes it remembers what the
+/// old server promised, and what time it was there.
+struct PostgresMark: Sendable {
+  let sentAt: ContinuousClock.Instant
+  private let confirmedAt: ContinuousClock.Instant
+  /// In microseconds since 1970, by the server's clock.
+  private let writtenAt: Int64
+  /// Whether commits waited for a standby.
+  private let isSynchronous: Bool
+  private let standbys: Int
+
+  // MARK: Writing
+
+  private static let now = PostgresSchema.micros("clock_timestamp()")
+  private static let write = PostgresStatement(
+    "mark",
+    """
+    INSERT INTO meta (key, value) VALUES ($1, \(now)::text) ON CONFLICT (key) DO UPDATE SET value = excluded.value
+    RETURNING value::int8, (current_setting('synchronous_standby_names') <> '')::int4,
+      (SELECT count(*) FROM pg_stat_get_wal_senders()), (SELECT value FROM meta WHERE key = 'history')
+    """)
+
+  /// - Returns: also the store's history id.
+  static func write(
+    of process: String, on connection: PostgresConnection
+  ) throws(PostgresFailure) -> (mark: PostgresMark, history: String) {
+    let sentAt = connection.clock.now
+    let result = try connection.run(write, PostgresParameters([.text(CopiedSchema.markPrefix + process)]))
+    let mark = PostgresMark(
+      sentAt: sentAt, confirmedAt: connection.clock.now, writtenAt: result.int64(0, 0),
+      isSynchronous: result.bool(0, 1), standbys: result.int(0, 2))
+    return (mark, result.string(0, 3))
+  }
+
+  /// The times have the same number of digits, so they can be compared as texts.
+  private static func marks(_ comparison: String, secondsAgo: Int) -> String {
+    "meta WHERE key LIKE '\(CopiedSchema.markPrefix)%' AND value \(comparison) (\(now) - \(secondsAgo)000000)::text"
+  }
+
+  /// Deletes the marks of processes that have ended.
+  static func deleteOld(on connection: PostgresConnection) throws(PostgresFailure) {
+    try connection.run("DELETE FROM \(marks("<", secondsAgo: 86400))")
+  }
+
+  // MARK: After a failover
+
+  /// Whether any process was running shortly before.
+  static func isAnyRecent(on connection: PostgresConnection) throws(PostgresFailure) -> Bool {
+    try connection.run("SELECT FROM \(marks(">", secondsAgo: 600)) LIMIT 1").count > 0
+  }
+
+  private static let find = PostgresStatement("find_mark", "SELECT FROM meta WHERE key = $1 AND value::int8 >= $2")
+
+  /// Whether this mark or a later one is stored.
+  func isStored(of process: String, on connection: PostgresConnection) throws(PostgresFailure) -> Bool {
+    let parameters = PostgresParameters([.text(CopiedSchema.markPrefix + process), .integer(writtenAt)])
+    return try connection.run(Self.find, parameters).count > 0
+  }
+
+  private static let replayed = PostgresStatement(
+    "replayed", "SELECT \(PostgresSchema.micros("pg_last_xact_replay_timestamp()"))")
+
+  /// Whether a server that has this mark also has a write that was confirmed after it.
+  ///
+  /// - Parameter write: from its beginning to its confirmation.
+  func vouches(
+    for write: ClosedRange<ContinuousClock.Instant>, on connection: PostgresConnection
+  ) throws(PostgresFailure) -> Bool {
+    // This server was the only standby, and the write has waited for it.
+    if isSynchronous, standbys <= 1 { return true }
+    // The time of the last commit that this server has replayed, by the old server's clock.
+    guard let replayedAt = try connection.run(Self.replayed).optional(0, 0) else { return false }
+    let reach = Duration.microseconds(replayedAt - writtenAt)
+    // No commit of the old server is that much later than the mark: this one has recovered from a crash since.
+    guard reach < connection.answerTimeout else { return false }
+    // One of several standbys has the write. It is taken to be this one, unless it ends before the write began.
+    return reach >= (isSynchronous ? write.lowerBound - confirmedAt : write.upperBound - sentAt)
+  }
+}
