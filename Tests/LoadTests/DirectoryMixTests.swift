@@ -29,8 +29,8 @@ struct DirectoryMixTests {
   private static let circle = answer(
     201, #"{"id":"c-1","members":[{"phone":"9000000000"}]}"#)
 
-  private static func answer(_ status: Int, _ body: String) -> HTTP2Response {
-    HTTP2Response(status: status, body: Array(body.utf8))
+  private static func answer(_ status: Int, _ body: String) -> WebResponse {
+    WebResponse(status: status, body: Array(body.utf8))
   }
 
   /// A book with one order of customer 0, and circle 0.

@@ -220,6 +220,9 @@ struct LoadKindTests {
         let report = try await LoadRunner(workload, target: target).run()
         #expect(report.errors == LoadErrors() && report.operations > 0)
       }
+      try await eventually("the rush's orders") {
+        try await server.directory.orders("load", in: .pending).entries.count == 5
+      }
       var drill = DrillScenario(roomPrefix: "drill")
       drill.rooms = 2
       drill.operationsPerSecond = 100

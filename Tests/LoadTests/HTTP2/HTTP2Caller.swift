@@ -34,10 +34,10 @@ struct HTTP2Caller: Sendable {
   }
 
   /// Sends all requests at once and returns the results in their order.
-  func call(_ requests: [HTTP2Request]) async throws -> [Result<HTTP2Response, HTTP2Failure>] {
+  func call(_ requests: [WebRequest]) async throws -> [Result<WebResponse, HTTP2Failure>] {
     try await channel.eventLoop.flatSubmit {
       let results = requests.map { request in
-        let result = channel.eventLoop.makePromise(of: Result<HTTP2Response, HTTP2Failure>.self)
+        let result = channel.eventLoop.makePromise(of: Result<WebResponse, HTTP2Failure>.self)
         handler.value.send(request) { result.succeed($0) }
         return result.futureResult
       }
@@ -45,7 +45,7 @@ struct HTTP2Caller: Sendable {
     }.get()
   }
 
-  func call(_ request: HTTP2Request) async throws -> HTTP2Response { try await call([request])[0].get() }
+  func call(_ request: WebRequest) async throws -> WebResponse { try await call([request])[0].get() }
 
   func close() async {
     try? await channel.close().get()

@@ -41,7 +41,7 @@ struct HTTP2ClientTests {
     try await withServer(windowBytes: window, Self.echo) { server async throws in
       let caller = try await HTTP2Caller.open(server.port)
       let sent = Self.body(size)
-      let response = try await caller.call(HTTP2Request("POST", "/echo", body: sent))
+      let response = try await caller.call(WebRequest("POST", "/echo", body: sent))
       #expect(response.status == 200 && response.body == sent)
       let headers = Dictionary(response.headers.map { ($0.name, $0.value) }) { first, _ in first }
       #expect(headers["asked"] == "POST /echo")
@@ -57,7 +57,7 @@ struct HTTP2ClientTests {
     try await withServer(windowBytes: 5000, streams: streams, Self.echo) { server async throws in
       let caller = try await HTTP2Caller.open(server.port)
       let requests = (0..<60).map { number in
-        HTTP2Request("PUT", "/echo/\(number)", body: Self.body(number * 1500, seed: number))
+        WebRequest("PUT", "/echo/\(number)", body: Self.body(number * 1500, seed: number))
       }
       for _ in 0..<2 {
         for (request, result) in zip(requests, try await caller.call(requests)) {
@@ -87,7 +87,7 @@ struct HTTP2ClientTests {
         ("authorization", "Bearer a.b-c_d"), ("content-type", "application/json; charset=utf-8"), ("x-empty", ""),
         ("x-words", "Grüße, ☕"), ("x-twice", "1"), ("x-twice", "2"), ("x-long", long),
       ]
-      let response = try await caller.call(HTTP2Request("POST", "/a?b=c%20d", headers: fields, body: [1, 2, 3]))
+      let response = try await caller.call(WebRequest("POST", "/a?b=c%20d", headers: fields, body: [1, 2, 3]))
       #expect(response.status == 207 && response.body == Array("{}".utf8))
       let told = response.headers.filter { field in fields.contains { $0.name == field.name } }
       #expect(told.map(\.name) == fields.map(\.name) && told.map(\.value) == fields.map(\.value))
@@ -102,7 +102,7 @@ struct HTTP2ClientTests {
   func pieces(size: Int, bodyBytes: Int) async throws {
     try await withServer(Self.echo) { server async throws in
       let caller = try await HTTP2Caller.open(server.port, piece: size)
-      let requests = (0..<5).map { HTTP2Request("POST", "/\($0)", body: Self.body(bodyBytes, seed: $0)) }
+      let requests = (0..<5).map { WebRequest("POST", "/\($0)", body: Self.body(bodyBytes, seed: $0)) }
       for (request, result) in zip(requests, try await caller.call(requests)) {
         #expect(try result.get().body == request.body)
       }
@@ -123,14 +123,14 @@ struct HTTP2ClientTests {
       let caller = try await HTTP2Caller.open(server.port)
       let large = Self.body(200_000)
       let results = try await caller.call([
-        HTTP2Request("POST", HTTP2LoopbackServer.earlyPath, body: large), HTTP2Request("POST", "/reset", body: [1]),
-        HTTP2Request("POST", "/good", body: large),
+        WebRequest("POST", HTTP2LoopbackServer.earlyPath, body: large), WebRequest("POST", "/reset", body: [1]),
+        WebRequest("POST", "/good", body: large),
       ])
       #expect(try results[0].get().status == 413)
       let cancelled = UInt32(8)
       #expect(throws: HTTP2Failure.reset(cancelled)) { try results[1].get() }
       #expect(try results[2].get().body == large)
-      #expect(try await caller.call(HTTP2Request("DELETE", "/good")).body.isEmpty)
+      #expect(try await caller.call(WebRequest("DELETE", "/good")).body.isEmpty)
       await caller.close()
     }
   }
@@ -143,11 +143,11 @@ struct HTTP2ClientTests {
     try await withServer(answer) { server async throws in
       let caller = try await HTTP2Caller.open(server.port)
       let results = try await caller.call([
-        HTTP2Request("GET", "/waits"), HTTP2Request("POST", "/end", body: Self.body(100_000)),
+        WebRequest("GET", "/waits"), WebRequest("POST", "/end", body: Self.body(100_000)),
       ])
       for result in results { #expect(throws: HTTP2Failure.closed) { try result.get() } }
       try await caller.channel.closeFuture.get()
-      await #expect(throws: HTTP2Failure.closed) { try await caller.call(HTTP2Request("GET", "/late")) }
+      await #expect(throws: HTTP2Failure.closed) { try await caller.call(WebRequest("GET", "/late")) }
     }
   }
 }

@@ -52,6 +52,9 @@ package struct Ranked: Sendable, Equatable, Codable {
     (self.p50, self.p99, self.max) = (p50, p99, max)
   }
 
+  /// For people to read.
+  package var inMillis: String { "p50 \(p50) ms, p99 \(p99) ms, max \(max) ms" }
+
   /// - Parameter nanoseconds: in any order. They are converted to milliseconds, rounded to a tenth.
   package init(millisOf nanoseconds: [UInt64]) {
     let sorted = nanoseconds.sorted()

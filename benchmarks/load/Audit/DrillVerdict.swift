@@ -58,6 +58,8 @@ package struct DrillVerdict: Sendable, Codable {
   /// The times until faults were detected in the cluster, if measured.
   package var detectionMillis: [Int] = []
   package var notes: [String] = []
+  /// Nil if the drill placed no whole orders.
+  package var orders: OrderVerdict?
   /// Why the drill failed; empty if it passed.
   package var objections: [String] = []
 

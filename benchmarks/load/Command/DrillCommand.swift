@@ -10,10 +10,11 @@ struct DrillCommand: AsyncParsableCommand {
     discussion: """
       Example: stonepot drill ./restart-a-node --url ws://127.0.0.1:1999 --url ws://127.0.0.1:2000
       Example: stonepot drill --seconds 60 --url wss://order.example.com
+      Example: stonepot drill ./restart-a-node --orders 3 --api-key-file admin.token --set receiver=127.0.0.1:0
 
       All clients have the same address, so the cluster's limits per address must be off: STONEPOT_ADDRESS_LIMITS=off \
-      STONEPOT_ADDRESS_ROOMS=off STONEPOT_MESSAGE_RATE=off. Test clusters and fault scripts are in the folder cluster \
-      of the sources.
+      STONEPOT_ADDRESS_ROOMS=off STONEPOT_MESSAGE_RATE=off, and for whole orders STONEPOT_KEY_RATE=off. Test clusters \
+      and fault scripts are in the folder cluster of the sources.
 
       The script can be any program. The load begins before it starts and ends when it exits. It reports on standard \
       output, one line each: `fault TEXT` when a fault begins, `healed TEXT` when it ends, `proof TEXT` for evidence \
@@ -50,6 +51,16 @@ struct DrillCommand: AsyncParsableCommand {
   var rate = 2000.0
 
   @Option(
+    help: ArgumentHelp(
+      "Also place this many whole orders a second, and check them as `stonepot load orders` does.", valueName: "rate"))
+  var orders: Double?
+
+  @Option(
+    name: .customLong("set"),
+    help: ArgumentHelp("Set a parameter of the whole orders. May be repeated.", valueName: "name=value"))
+  var changes: [String] = []
+
+  @Option(
     help:
       "Seconds to wait for missing answers after the load, and at the start for a server to answer."
   )
@@ -61,6 +72,8 @@ struct DrillCommand: AsyncParsableCommand {
   var authority: String?
 
   @OptionGroup var tokens: TokenSecret
+
+  @OptionGroup var key: RecordsKey
 
   @OptionGroup var names: RoomNames
 
@@ -84,6 +97,7 @@ struct DrillCommand: AsyncParsableCommand {
     if let complaint = scenario.complaint { throw ValidationError(complaint) }
     let faults = try faults()
     var runner = DrillRunner(scenario: scenario, gateways: try gateways())
+    runner.orders = try wholeOrders(prefix: scenario.roomPrefix)
     runner.progress = { Self.tell(second: $0, issued: $1, unanswered: $2) }
     Self.say("\(rooms) rooms × \(participants), \(rate) operations/s; connecting clients")
     let result = try await RunLoadCommand.orExit("drill") { try await runner.run(during: faults) }
@@ -119,12 +133,27 @@ struct DrillCommand: AsyncParsableCommand {
     }
   }
 
+  private func wholeOrders(prefix: String) throws -> OrderScenario? {
+    guard let orders else {
+      guard changes.isEmpty else { throw ValidationError("--set needs --orders") }
+      return nil
+    }
+    // Faults should meet parties in all their steps. The webhooks of a killed node are sent again after a minute.
+    let usual = ["ordersPerSecond=\(orders)", "pauseSeconds=0.2", "patienceSeconds=\(patience + 30)"]
+    let plan = try RunLoadCommand.plan("orders", changes: usual + changes, roomPrefix: prefix)
+    guard case .orders(let scenario) = plan.workload, !scenario.fillsFirst else {
+      throw ValidationError("a drill cannot change kind or fillsFirst")
+    }
+    return scenario
+  }
+
   private func gateways() throws -> [LoadTarget] {
-    let tokens = try tokens.maker
+    let (tokens, key) = (try tokens.maker, try key.text)
     return try url.map {
       guard var target = LoadTarget(url: $0) else { throw ValidationError("'\($0)' is not of the form ws://HOST:PORT") }
       target.authorityPath = authority
       target.tokens = tokens
+      target.recordsKey = key
       return target
     }
   }
@@ -158,7 +187,6 @@ extension DrillVerdict {
       let parts = counts.sorted { $0.key < $1.key }.map { "\($0.value) × \($0.key)" }
       return total == 0 ? "0" : "\(total): \(parts.joined(separator: ", "))"
     }
-    func times(_ times: Ranked) -> String { "p50 \(times.p50) ms, p99 \(times.p99) ms, max \(times.max) ms" }
     var lines = [
       "\(name): \(rooms) rooms, \(clients) clients, \(seconds) s",
       row("operations", "\(operations), \(acknowledged) acknowledged; \(deliveries) events delivered"),
@@ -170,9 +198,10 @@ extension DrillVerdict {
       row("refused for good", counts(refusals.final)),
       row("refused and sent again", counts(refusals.retried)),
       row("never answered", "\(unanswered)"),
-      row("operations took", times(latencyMillis)),
-      row("rooms stood still", times(stallMillis)),
+      row("operations took", latencyMillis.inMillis),
+      row("rooms stood still", stallMillis.inMillis),
     ]
+    if let orders { lines += orders.rows.map { row($0.title, $0.value) } + orders.samples.map { "    \($0)" } }
     for mark in marks {
       let recovery = mark.recoverySeconds == 0 ? "nothing was slow" : "recovered after \(mark.recoverySeconds) s"
       lines.append(row("\(mark.isHealing ? "healed" : "fault") at \(mark.second) s", "\(mark.text); \(recovery)"))

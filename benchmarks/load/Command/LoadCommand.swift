@@ -17,12 +17,14 @@ struct RunLoadCommand: AsyncParsableCommand {
     discussion: """
       Examples: stonepot load benchmarks/scenarios/lunch-rush.json --url wss://orders.example --html rush.html
                 stonepot load closed-loop --set rooms=50 --set dialect=2 --pid 4711 --json run.json
+                stonepot load orders --url https://a.example --url https://b.example --api-key-file admin.token
 
       All clients have the same address, so the server's limits per address and key must be off: \
       STONEPOT_ADDRESS_LIMITS=off STONEPOT_ADDRESS_ROOMS=off STONEPOT_MESSAGE_RATE=off STONEPOT_KEY_RATE=off. If the \
       server asks for tokens, give its token secret. To request its records, give a key.
 
       Kinds of load:
+        orders       whole orders, from the first guest to paid and served; it checks that each reaches the desks once
         closed-loop  each participant sends its next operation when it has received the last one
         open-loop    operations are due at a constant rate, and latency counts from when each was due
         idle         participants join and do nothing
@@ -40,8 +42,11 @@ struct RunLoadCommand: AsyncParsableCommand {
   @Argument(help: "A scenario's file, or a kind of load.", completion: .file(extensions: ["json"]))
   var scenario: String
 
-  @Option(help: "The server: ws://HOST:PORT or wss://HOST:PORT, optionally with the path before the room's name.")
-  var url = "ws://127.0.0.1:1999"
+  @Option(
+    help: ArgumentHelp(
+      "The server: ws://HOST:PORT or wss://HOST:PORT, optionally with the path before the room's name. May be repeated "
+        + "for the kind orders, whose clients go to the next one if theirs fails.", valueName: "url"))
+  var url = ["ws://127.0.0.1:1999"]
 
   @Option(
     help: ArgumentHelp("A PEM file with the authority that signed the server's certificate.", valueName: "path"))
@@ -61,11 +66,13 @@ struct RunLoadCommand: AsyncParsableCommand {
 
   @OptionGroup var tokens: TokenSecret
 
+  @OptionGroup var key: RecordsKey
+
   @Option(
     help: ArgumentHelp(
-      "A file with an API key of the tenant whose records are requested, or with the admin token.", valueName: "path"),
-    completion: .file())
-  var apiKeyFile: String?
+      "For the kind orders: find the highest rate at which the p99 from final to desk is at most this.",
+      valueName: "milliseconds"))
+  var findRate: Double?
 
   @Option(help: "Write the report to this file as JSON; - for standard output.", completion: .file())
   var json: String?
@@ -77,21 +84,21 @@ struct RunLoadCommand: AsyncParsableCommand {
   var quiet = false
 
   func run() async throws {
-    let plan = try plan()
-    var target = LoadTarget(url: url)
-    target?.processIDs = pid
-    target?.sourceAddresses = sources
-    target?.authorityPath = authority
-    target?.tokens = try tokens.maker
-    target?.recordsKey = try apiKeyFile.map(Self.key)
-    guard let target else { throw ValidationError("'\(url)' is not of the form ws://HOST:PORT or wss://HOST:PORT") }
+    let plan = try Self.plan(scenario, changes: changes, roomPrefix: RoomNames.new("load"))
     guard (1...200).contains(sources) else { throw ValidationError("sources must be 1 to 200") }
+    let targets = try targets()
     let began = Date()
-    var runner = LoadRunner(plan.workload, target: target)
-    let teller = ProgressTeller(seconds: plan.workload.parameters.measuredSeconds)
-    if !quiet { runner.progress = { teller.tell($0) } }
-    var report = try await Self.orExit("load") { [runner] in try await runner.run() }
-    if !quiet { teller.end() }
+    var report: LoadReport
+    if let findRate {
+      guard case .orders(let orders) = plan.workload else { throw ValidationError("--find-rate needs the kind orders") }
+      guard (1...600_000).contains(findRate) else { throw ValidationError("--find-rate must be 1 to 600000") }
+      report = try await RateSearch.run(orders, p99Millis: findRate) { step in
+        if !quiet { FileHandle.standardError.write(Data("load: trying \(step.ordersPerSecond) orders/s\n".utf8)) }
+        return try await run(.orders(step), targets)
+      }
+    } else {
+      report = try await run(plan.workload, targets)
+    }
     try report.judge(by: plan.thresholds)
     if json != "-" { print(report.summary) }
     if let json { try Self.write(Self.encode(report), to: json) }
@@ -104,7 +111,34 @@ struct RunLoadCommand: AsyncParsableCommand {
     if !report.isPassed { throw ExitCode(3) }
   }
 
-  private func plan() throws -> LoadPlan {
+  private func run(_ workload: Workload, _ targets: [LoadTarget]) async throws -> LoadReport {
+    // The last one counts, as with other options that are repeated.
+    guard let target = targets.last else { throw ValidationError("--url is missing") }
+    var runner = LoadRunner(workload, target: target)
+    runner.others = targets.dropLast()
+    let teller = ProgressTeller(seconds: workload.parameters.measuredSeconds)
+    if !quiet { runner.progress = { teller.tell($0) } }
+    defer { if !quiet { teller.end() } }
+    return try await Self.orExit("load") { [runner] in try await runner.run() }
+  }
+
+  private func targets() throws -> [LoadTarget] {
+    let (tokens, key) = (try tokens.maker, try key.text)
+    return try url.map { url in
+      guard var target = LoadTarget(url: url) else {
+        throw ValidationError("'\(url)' is not of the form ws://HOST:PORT or wss://HOST:PORT")
+      }
+      target.processIDs = pid
+      target.sourceAddresses = sources
+      target.authorityPath = authority
+      target.tokens = tokens
+      target.recordsKey = key
+      return target
+    }
+  }
+
+  /// - Parameter scenario: a file, or a kind of load.
+  static func plan(_ scenario: String, changes: [String], roomPrefix: String) throws -> LoadPlan {
     let changes = try changes.map { change in
       guard let sign = change.firstIndex(of: "=") else {
         throw ValidationError("--set takes NAME=VALUE, not \(change)")
@@ -117,20 +151,12 @@ struct RunLoadCommand: AsyncParsableCommand {
         isKind
         ? try JSONSerialization.data(withJSONObject: ["kind": scenario])
         : try Data(contentsOf: URL(fileURLWithPath: scenario))
-      return try LoadPlan(json: file, changes: changes, roomPrefix: RoomNames.new("load"))
+      return try LoadPlan(json: file, changes: changes, roomPrefix: roomPrefix)
     } catch let failure as LoadFailure {
       throw ValidationError("\(scenario): \(failure)")
     } catch {
       let kinds = Workload.names.joined(separator: ", ")
       throw ValidationError("\(scenario) cannot be read, and is not one of \(kinds): \(error.localizedDescription)")
-    }
-  }
-
-  private static func key(inFile path: String) throws -> String {
-    do {
-      return try String(contentsOfFile: path, encoding: .utf8).trimmingCharacters(in: .whitespacesAndNewlines)
-    } catch {
-      throw ValidationError("\(path) cannot be read: \(error.localizedDescription)")
     }
   }
 
@@ -207,6 +233,26 @@ struct RoomNames: ParsableArguments {
   static func new(_ command: String) -> String {
     let milliseconds = Int(Date().timeIntervalSince1970 * 1000)
     return "\(command)-\(String(milliseconds, radix: 36))-\(ProcessInfo.processInfo.processIdentifier)"
+  }
+}
+
+/// The option for the key to a server's records.
+struct RecordsKey: ParsableArguments {
+  @Option(
+    help: ArgumentHelp(
+      "A file with an API key of the tenant whose records are requested, or with the admin token.", valueName: "path"),
+    completion: .file())
+  var apiKeyFile: String?
+
+  var text: String? {
+    get throws {
+      guard let apiKeyFile else { return nil }
+      do {
+        return try String(contentsOfFile: apiKeyFile, encoding: .utf8).trimmingCharacters(in: .whitespacesAndNewlines)
+      } catch {
+        throw ValidationError("\(apiKeyFile) cannot be read: \(error.localizedDescription)")
+      }
+    }
   }
 }
 

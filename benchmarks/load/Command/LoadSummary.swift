@@ -27,6 +27,10 @@ extension LoadReport {
     lines.append(
       "driver:   \(driver.cpuMicrosPerOperation) µs of CPU per operation, busy \(driver.busyFraction) of its time"
         + (driver.isBottleneck ? ": IT MAY HAVE LIMITED THE RESULT" : ""))
+    if let orders {
+      lines += orders.rows.map { "  " + $0.title.padding(to: 24) + $0.value } + orders.samples.map { "    \($0)" }
+    }
+    if let search { lines += search.rows.map { "search:   " + $0.joined(separator: ", ") } + [search.conclusion] }
     for judgement in judgements {
       lines.append(
         "\(judgement.isMet ? "met:     " : "MISSED:  ") \(judgement.threshold.figure) \(judgement.found), "

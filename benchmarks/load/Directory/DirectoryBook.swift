@@ -99,24 +99,24 @@ struct DirectoryBook {
   // MARK: Requests
 
   /// - Parameter key: an API key or the admin token; nil if the server asks for none.
-  func request(_ action: DirectoryAction, key: String?) -> HTTP2Request {
+  func request(_ action: DirectoryAction, key: String?) -> WebRequest {
     var request = request(action)
     request.path = "/v1/tenants/\(scenario.tenant)" + request.path
     if let key { request.headers.append((name: "authorization", value: "Bearer \(key)")) }
     return request
   }
 
-  private func request(_ action: DirectoryAction) -> HTTP2Request {
+  private func request(_ action: DirectoryAction) -> WebRequest {
     switch action {
     case .register(let customer): return change("POST", "/customers", body(of: customer, name: Self.name(of: customer)))
     case .rename(let customer, let name): return change("POST", "/customers", body(of: customer, name: name))
     case .makeCircle(let number):
       let owner = Self.phone(of: member(0, of: number))
       return change("POST", "/circles", #"{"name":"Circle \#(number)","type":"family","owner":"\#(owner)"}"#)
-    case .getCustomer(let customer): return HTTP2Request("GET", "/customers/\(Self.phone(of: customer))")
-    case .orderHistory(let customer, _): return HTTP2Request("GET", "/customers/\(Self.phone(of: customer))/orders")
-    case .getCircle(let circle): return HTTP2Request("GET", "/circles/\(circleIDs[circle])")
-    case .customerCircles(let customer): return HTTP2Request("GET", "/customers/\(Self.phone(of: customer))/circles")
+    case .getCustomer(let customer): return WebRequest("GET", "/customers/\(Self.phone(of: customer))")
+    case .orderHistory(let customer, _): return WebRequest("GET", "/customers/\(Self.phone(of: customer))/orders")
+    case .getCircle(let circle): return WebRequest("GET", "/circles/\(circleIDs[circle])")
+    case .customerCircles(let customer): return WebRequest("GET", "/customers/\(Self.phone(of: customer))/circles")
     case .placeOrder(let customer):
       let items = (0..<scenario.itemsPerOrder).map { number in
         #"{"dishName":"Dish \#(number)","dishType":"veg","quantity":\#(1 + number % 9),"price":149.5,"#
@@ -127,19 +127,19 @@ struct DirectoryBook {
         #"{"phone":"\#(Self.phone(of: customer))","orderType":"delivery","items":[\#(items.joined(separator: ","))]}"#)
     case .advance(let order, let status):
       return change("PUT", "/orders/\(order.id)/status", #"{"status":"\#(status.rawValue)"}"#)
-    case .ordersByStatus(let status): return HTTP2Request("GET", "/orders?status=\(status.rawValue)")
+    case .ordersByStatus(let status): return WebRequest("GET", "/orders?status=\(status.rawValue)")
     case .invite(let customer, let circle):
       let owner = Self.phone(of: member(0, of: circle))
       return change(
         "POST", "/circles/\(circleIDs[circle])/members", #"{"phone":"\#(Self.phone(of: customer))","by":"\#(owner)"}"#)
     case .remove(let customer, let circle):
       let owner = Self.phone(of: member(0, of: circle))
-      return HTTP2Request("DELETE", "/circles/\(circleIDs[circle])/members/\(Self.phone(of: customer))?by=\(owner)")
+      return WebRequest("DELETE", "/circles/\(circleIDs[circle])/members/\(Self.phone(of: customer))?by=\(owner)")
     }
   }
 
-  private func change(_ method: String, _ path: String, _ body: String) -> HTTP2Request {
-    HTTP2Request(method, path, headers: [(name: "content-type", value: "application/json")], body: Array(body.utf8))
+  private func change(_ method: String, _ path: String, _ body: String) -> WebRequest {
+    WebRequest(method, path, headers: [(name: "content-type", value: "application/json")], body: Array(body.utf8))
   }
 
   private func body(of customer: Int, name: String) -> String {
@@ -155,7 +155,7 @@ struct DirectoryBook {
   /// Checks a response and records what it says.
   ///
   /// - Returns: what is wrong with it; nil if nothing is.
-  mutating func heard(_ response: HTTP2Response, of action: DirectoryAction) -> String? {
+  mutating func heard(_ response: WebResponse, of action: DirectoryAction) -> String? {
     guard action.statuses.contains(response.status) else { return response.inShort }
     let isAsAsked = response.body.withUnsafeBytes { isRight($0, for: action) }
     return isAsAsked ? nil : "unexpected response: \(response.inShort)"

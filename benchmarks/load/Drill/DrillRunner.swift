@@ -15,6 +15,8 @@ package struct DrillRunner: Sendable {
   package let scenario: DrillScenario
   /// Clients that lose their gateway connect to the next one.
   package let gateways: [LoadTarget]
+  /// Whole orders that are placed beside the load on rooms; nil for none.
+  package var orders: OrderScenario?
   /// Called about once a second.
   package var progress: (@Sendable (_ second: Double, _ issued: Int, _ unanswered: Int) -> Void)?
 
@@ -29,22 +31,37 @@ package struct DrillRunner: Sendable {
   /// - Parameter faults: makes the faults. The load begins before it is called and ends when it returns.
   /// - Throws: `LoadFailure` if the load could not begin.
   package func run(during faults: @Sendable () async throws -> FaultReport) async throws -> Result {
-    if let complaint = scenario.complaint { throw LoadFailure.scenario(complaint) }
+    if let complaint = scenario.complaint ?? orders?.complaint { throw LoadFailure.scenario(complaint) }
     guard !gateways.isEmpty else { throw LoadFailure.scenario("there is no gateway") }
-    return try await withEventLoops(1) { group in
+    return try await withEventLoops(orders == nil ? 1 : 2) { group in
       var dialings: [LoadDialing] = []
       for gateway in gateways { dialings.append(try await LoadDialing(gateway)) }
       let worker = try await makeWorker(on: group.next(), dialings)
+      let orders = try await makeOrderWorker(on: group.next(), dialings)
       do {
-        let result = try await run(worker, dialings, during: faults)
-        try await worker.eventLoop.flatSubmit { worker.value.closeAll() }.get()
+        let result = try await run(worker, orders, dialings, during: faults)
+        try await close(worker, orders)
         return result
       } catch {
         // Report the first error, not one of the cleanup.
-        try? await worker.eventLoop.flatSubmit { worker.value.closeAll() }.get()
+        try? await close(worker, orders)
         throw error
       }
     }
+  }
+
+  private func close(_ worker: NIOLoopBound<DrillWorker>, _ orders: NIOLoopBound<OrderWorker>?) async throws {
+    if let orders { try await orders.eventLoop.flatSubmit { orders.value.closeAll() }.get() }
+    try await worker.eventLoop.flatSubmit { worker.value.closeAll() }.get()
+  }
+
+  private func makeOrderWorker(
+    on eventLoop: any EventLoop, _ dialings: [LoadDialing]
+  ) async throws -> NIOLoopBound<OrderWorker>? {
+    guard let orders else { return nil }
+    return try await eventLoop.submit {
+      NIOLoopBound(OrderWorker(scenario: orders, gateways: dialings, eventLoop: eventLoop), eventLoop: eventLoop)
+    }.get()
   }
 
   private func makeWorker(
@@ -57,12 +74,14 @@ package struct DrillRunner: Sendable {
   }
 
   private func run(
-    _ worker: NIOLoopBound<DrillWorker>, _ dialings: [LoadDialing],
+    _ worker: NIOLoopBound<DrillWorker>, _ orders: NIOLoopBound<OrderWorker>?, _ dialings: [LoadDialing],
     during faults: @Sendable () async throws -> FaultReport
   ) async throws -> Result {
     let eventLoop = worker.eventLoop
     try await eventLoop.flatSubmit { worker.value.setUp() }.get()
+    if let orders { try await orders.eventLoop.flatSubmit { orders.value.setUp() }.get() }
     let start = Self.now
+    if let orders { try await orders.eventLoop.submit { orders.value.run(LoadWindow(start: start, end: .max)) }.get() }
     try await eventLoop.submit { worker.value.start() }.get()
     let watch = OwnershipWatch(gateways: dialings, start: start)
     let (report, ownership) = try await withThrowingTaskGroup(of: [OwnershipMoment].self) { group in
@@ -76,6 +95,7 @@ package struct DrillRunner: Sendable {
       group.cancelAll()
       return (report, try await group.reduce([], +))
     }
+    if let orders { try await orders.eventLoop.submit { orders.value.stop() }.get() }
     try await eventLoop.submit { worker.value.stop() }.get()
     try await eventLoop.flatSubmit { worker.value.drain() }.get()
     let end = Self.now
@@ -84,6 +104,11 @@ package struct DrillRunner: Sendable {
     var verdict = DrillVerdict(on: histories, faults: report, from: start, to: end)
     verdict.ownership = ownership
     if !errors.isEmpty { verdict.objections += errors.samples }
+    if let orders {
+      try await orders.eventLoop.flatSubmit { orders.value.drain() }.get()
+      verdict.orders = try await orders.eventLoop.submit { orders.value.verdict }.get()
+      verdict.objections += verdict.orders?.objections ?? []
+    }
     return Result(verdict: verdict, histories: histories, start: start, isSkipped: report.ending == .skipped)
   }
 

@@ -1,6 +1,5 @@
 import Foundation
 import NIOCore
-import NIOPosix
 
 /// How many slots each node owned at one moment of a drill, as a gateway saw it.
 package struct OwnershipMoment: Codable, Sendable, Equatable {
@@ -59,48 +58,9 @@ struct OwnershipWatch: Sendable {
   }
 
   private func ask(_ gateway: LoadDialing, on eventLoop: any EventLoop) async throws -> [UInt8] {
-    let answer = eventLoop.makePromise(of: [UInt8].self)
-    let target = gateway.target
-    let request = "GET /v1/cluster HTTP/1.1\r\nHost: \(target.host):\(target.port)\r\nConnection: close\r\n\r\n"
-    let channel: any Channel
-    do {
-      channel = try await gateway.bootstrap(on: eventLoop, number: 0)
-        .channelInitializer { channel in
-          channel.eventLoop.makeCompletedFuture {
-            try gateway.addTLS(to: channel)
-            try channel.pipeline.syncOperations.addHandler(WholeAnswer(answer))
-          }
-        }
-        .connect(to: gateway.address).get()
-    } catch {
-      answer.fail(error)
-      throw error
-    }
-    let late = eventLoop.scheduleTask(in: Self.patience) { channel.close(promise: nil) }
-    channel.writeAndFlush(ByteBuffer(string: request), promise: nil)
-    defer { late.cancel() }
-    let whole = try await answer.futureResult.get()
-    // The response has a known length and ends with the connection, so everything after the empty line is its body.
-    guard let head = whole.firstRange(of: Array("\r\n\r\n".utf8)) else { return [] }
-    return Array(whole[head.upperBound...])
-  }
-}
-
-/// Collects everything that is received until the connection ends.
-private final class WholeAnswer: ChannelInboundHandler {
-  typealias InboundIn = ByteBuffer
-
-  private let answer: EventLoopPromise<[UInt8]>
-  private var bytes: [UInt8] = []
-
-  init(_ answer: EventLoopPromise<[UInt8]>) { self.answer = answer }
-
-  func channelRead(context: ChannelHandlerContext, data: NIOAny) { bytes += unwrapInboundIn(data).readableBytesView }
-
-  func channelInactive(context: ChannelHandlerContext) { answer.succeed(bytes) }
-
-  func errorCaught(context: ChannelHandlerContext, error: any Error) {
-    answer.fail(error)
-    context.close(promise: nil)
+    try await eventLoop.flatSubmit {
+      let client = HTTP1Client(gateway, silence: Self.patience, eventLoop: eventLoop)
+      return client.send(WebRequest("GET", "/v1/cluster", headers: [("connection", "close")]))
+    }.get().body
   }
 }

@@ -6,6 +6,7 @@ final class ArrivingWork {
   private let atOnce: Int
   private let patience: TimeAmount
   private var hasBegunAll = false
+  private var isStopped = false
   private(set) var open = 0
   private(set) var isOver = false
 
@@ -26,7 +27,10 @@ final class ArrivingWork {
     in window: LoadWindow, perSecond rate: Double, begin: @escaping (_ number: Int, _ due: UInt64) -> Void,
     leftOut: @escaping () -> Void
   ) {
-    OpenLoopSchedule(start: window.start, rate: rate).run(on: eventLoop, until: window.end - 1) { number, due in
+    let schedule = OpenLoopSchedule(start: window.start, rate: rate)
+    let isWanted = { !self.isStopped }
+    schedule.run(on: eventLoop, until: window.end - 1, while: isWanted) { number, due in
+      guard isWanted() else { return }
       guard self.open < self.atOnce else { return leftOut() }
       self.open += 1
       begin(number, due)
@@ -34,6 +38,9 @@ final class ArrivingWork {
   }
 
   func done() { open -= 1 }
+
+  /// Begins no more work, although the window has not ended.
+  func stop() { isStopped = true }
 
   /// Waits for the last work.
   ///

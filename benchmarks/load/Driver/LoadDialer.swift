@@ -59,12 +59,17 @@ struct LoadDialing: Sendable {
 
 /// Makes connections to a server. Use it on its event loop only.
 final class LoadDialer {
+  /// The tenant whom the rooms of loads name.
+  static let usualTenant = "load"
+
+  private let tenant: String
   private let dialing: LoadDialing
   private let dialect: LoadScenario.Dialect
   private let eventLoop: any EventLoop
   private var dialed = 0
 
-  init(_ dialing: LoadDialing, dialect: LoadScenario.Dialect, eventLoop: any EventLoop) {
+  init(_ dialing: LoadDialing, dialect: LoadScenario.Dialect, tenant: String = usualTenant, eventLoop: any EventLoop) {
+    self.tenant = tenant
     self.dialing = dialing
     self.dialect = dialect
     self.eventLoop = eventLoop
@@ -73,15 +78,18 @@ final class LoadDialer {
   /// Connects to a room and requests the upgrade. Errors before there is a channel are reported to the client by
   /// `webSocketFailed`.
   ///
-  /// - Parameter query: further parameters, as `&name=value`. Dialect 2 only.
+  /// - Parameters:
+  ///   - query: further parameters, as `&name=value`. Dialect 2 only.
+  ///   - token: one that the server has issued, instead of one of the target's.
   func connect<Client: DialedClient>(
-    _ client: Client, to room: String, query: String = "", connected: @escaping (any Channel) -> Void
+    _ client: Client, to room: String, query: String = "", token: String? = nil,
+    connected: @escaping (any Channel) -> Void
   ) {
     let target = dialing.target
     var path = target.path + room
     if dialect == .deltas { path += "?v=2" + query }
-    if let tokens = target.tokens {
-      path += (dialect == .deltas ? "&" : "?") + "token=" + tokens.token(for: client.participant, in: room)
+    if let token = token ?? target.tokens?.token(for: client.participant, in: room, of: tenant) {
+      path += (dialect == .deltas ? "&" : "?") + "token=" + token
     }
     let request = UpgradeExchange.request(host: target.host, port: target.port, path: path)
     let bound = NIOLoopBound(client, eventLoop: eventLoop)

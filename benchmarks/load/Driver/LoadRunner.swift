@@ -36,6 +36,12 @@ protocol LoadWorking: AnyObject, SendableMetatype {
   /// Waits for outstanding responses. Missing ones are counted as errors.
   func drain() -> EventLoopFuture<Void>
   func closeAll() -> EventLoopFuture<Void>
+  /// What has become of whole orders, after `drain`.
+  var verdict: OrderVerdict? { get }
+}
+
+extension LoadWorking {
+  var verdict: OrderVerdict? { nil }
 }
 
 /// The measured time, in nanoseconds of the machine's uptime.
@@ -50,6 +56,8 @@ struct LoadWindow: Sendable {
 package struct LoadRunner: Sendable {
   package let workload: Workload
   package let target: LoadTarget
+  /// More gateways of the same deployment. Only whole orders use them.
+  package var others: [LoadTarget] = []
   /// Called with the progress of the run.
   package var progress: (@Sendable (LoadProgress) -> Void)?
 
@@ -91,6 +99,10 @@ package struct LoadRunner: Sendable {
       return try await run(warmup: scenario.warmupSeconds) {
         DirectoryWorker(scenario: scenario, dialing: http2, eventLoop: $1)
       }
+    case .orders(let scenario):
+      var dialings = [dialing]
+      for other in others { dialings.append(try await LoadDialing(other)) }
+      return try await run { [dialings] in OrderWorker(scenario: scenario, gateways: dialings, eventLoop: $1) }
     }
   }
 
@@ -150,6 +162,9 @@ private struct Measuring<Worker: LoadWorking> {
     var tally = LoadTally()
     for worker in workers { tally.add(try await worker.eventLoop.submit { worker.value.tally }.get()) }
     if !target.processIDs.isEmpty, serverAtEnd == nil { tally.errors.note("a server process ended during the run") }
+    var orders: OrderVerdict?
+    if let worker = workers.first { orders = try await worker.eventLoop.submit { worker.value.verdict }.get() }
+    for objection in orders?.objections ?? [] { tally.errors.note(objection) }
     var server: LoadReport.Server?
     if let before, let serverAtStart, let serverAtEnd {
       let cpuSeconds = serverAtEnd.cpuSeconds - serverAtStart.cpuSeconds
@@ -170,7 +185,7 @@ private struct Measuring<Worker: LoadWorking> {
       driver: LoadReport.Driver(
         cpuSeconds: driverSeconds, cpuMicrosPerOperation: rounded(ratio(driverSeconds * 1e6, Double(tally.operations))),
         busyFraction: (driverSeconds / seconds / Double(workers.count) * 1000).rounded() / 1000),
-      errors: tally.errors, judgements: [])
+      errors: tally.errors, judgements: [], orders: orders)
   }
 
   private func setUp(before: ProcFile.Usage?) async throws -> LoadReport.Setup? {

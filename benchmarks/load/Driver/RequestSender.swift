@@ -3,11 +3,11 @@ import NIOPosix
 
 /// A request, and how to check its response.
 struct LoadRequest {
-  let request: HTTP2Request
+  let request: WebRequest
   /// The latency to record in addition to `response`; nil for none.
   var latency: LoadLatency?
   /// Returns what is wrong with the response; nil if nothing is.
-  let complaint: (HTTP2Response) -> String?
+  let complaint: (WebResponse) -> String?
 }
 
 /// The rate of requests.
@@ -115,7 +115,7 @@ final class RequestSender {
     }
   }
 
-  private static func complaint(_ result: Result<HTTP2Response, HTTP2Failure>, _ request: LoadRequest) -> String? {
+  private static func complaint(_ result: Result<WebResponse, HTTP2Failure>, _ request: LoadRequest) -> String? {
     let complaint: String? =
       switch result {
       case .success(let response): request.complaint(response)
@@ -175,9 +175,4 @@ final class RequestSender {
       if missing > 0 { self.tally.errors.note("\(missing) requests were not answered in time") }
     }.nonisolated()
   }
-}
-
-extension HTTP2Response {
-  /// Status and start of the body, for error messages.
-  var inShort: String { "\(status) \(String(decoding: body.prefix(200), as: UTF8.self))" }
 }

@@ -27,9 +27,9 @@ final class RequestWorker: LoadWorking {
     let target = dialing.target
     requests = (0..<scenario.rooms).map { number in
       let room = "\(scenario.roomPrefix)-\(number)"
-      let token = target.tokens?.token(for: "onlooker", in: room)
+      let token = target.tokens?.token(for: "onlooker", in: room, of: LoadDialer.usualTenant)
       let headers = token.map { [(name: "authorization", value: "Bearer \($0)")] } ?? []
-      return LoadRequest(request: HTTP2Request("GET", target.path + room, headers: headers)) { response in
+      return LoadRequest(request: WebRequest("GET", target.path + room, headers: headers)) { response in
         response.status == 200 ? nil : response.inShort
       }
     }

@@ -22,16 +22,16 @@ extension DrillVerdict {
     if !notes.isEmpty { page.list(notes) }
     page.heading("Over time")
     for plot in plots { page.plot(plot) }
+    orders?.add(to: &page, marks: faults)
     return page.text
   }
 
   private var rows: [[String]] {
-    func times(_ times: Ranked) -> String { "p50 \(times.p50) ms, p99 \(times.p99) ms, max \(times.max) ms" }
-    return [
+    [
       ["operations", "\(operations), of which \(acknowledged) were acknowledged"],
       ["events received by clients", "\(deliveries)"],
       ["connections closed", "\(closed)\(closingIsExpected ? ", as expected" : "")"],
-      ["operations took", times(latencyMillis)], ["rooms stood still", times(stallMillis)],
+      ["operations took", latencyMillis.inMillis], ["rooms stood still", stallMillis.inMillis],
     ]
   }
 
@@ -39,8 +39,9 @@ extension DrillVerdict {
     mark.recoverySeconds == 0 ? "" : "; operations were slow for \(mark.recoverySeconds) s"
   }
 
+  private var faults: [LinePlot.Mark] { marks.map { LinePlot.Mark(x: $0.second, text: $0.text, isEnd: $0.isHealing) } }
+
   private var plots: [LinePlot] {
-    let faults = marks.map { LinePlot.Mark(x: $0.second, text: $0.text, isEnd: $0.isHealing) }
     func line(_ name: String, _ value: (Moment) -> Double) -> LinePlot.Line {
       LinePlot.Line(name: name, points: timeline.map { ($0.second, value($0)) })
     }

@@ -23,6 +23,8 @@ extension LoadReport {
         ["figure", "threshold", "measured"], judgements.map { [$0.threshold.figure, $0.threshold.words, $0.found] },
         bad: Set(judgements.indices.filter { !judgements[$0].isMet }))
     }
+    search?.add(to: &page)
+    orders?.add(to: &page)
     page.heading("Figures")
     page.table([], rows)
     page.heading("Latency")

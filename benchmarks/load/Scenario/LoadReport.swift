@@ -100,14 +100,20 @@ package struct LoadReport: Codable, Sendable {
   package var driver: Driver
   package var errors: LoadErrors
   package var judgements: [Judgement]
+  /// Nil unless the workload places whole orders.
+  package var orders: OrderVerdict?
+  /// Nil unless this run was chosen by a search for the highest rate.
+  package var search: RateSearch?
 
   /// - Returns: all 0 if nothing was recorded.
   package subscript(latency: LoadLatency) -> Latency {
     latencies[latency.name] ?? Latency(nanoseconds: LoadTally.histogram())
   }
 
-  /// Whether there were no errors and all thresholds were met.
-  package var isPassed: Bool { errors.isEmpty && judgements.allSatisfy(\.isMet) }
+  /// Whether there were no errors and all thresholds were met, also that of a search.
+  package var isPassed: Bool {
+    errors.isEmpty && judgements.allSatisfy(\.isMet) && (search == nil || search?.highestRate != nil)
+  }
 }
 
 /// The latencies that runs measure.
@@ -124,6 +130,8 @@ package enum LoadLatency: Int, Sendable, CaseIterable {
   case comeBack
   /// From an order being due until all its participants know that it is finalized.
   case order
+  /// From the host sending `finalize` until all desks of the restaurant have the placed order.
+  case finalToDesk
   /// From sending an HTTP request until the end of its response.
   case response
   /// The same for each operation on records, see `DirectoryOperation`.

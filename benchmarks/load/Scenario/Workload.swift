@@ -6,10 +6,11 @@ package enum Workload: Sendable, Equatable {
   case storm(StormScenario)
   case requests(RequestScenario)
   case directory(DirectoryScenario)
+  case orders(OrderScenario)
 
   private static let kinds: [any LoadParameters.Type] = [
     LoadScenario.self, VisitScenario.self, RushScenario.self, StormScenario.self, RequestScenario.self,
-    DirectoryScenario.self,
+    DirectoryScenario.self, OrderScenario.self,
   ]
 
   /// All kinds of load.
@@ -35,6 +36,7 @@ package enum Workload: Sendable, Equatable {
       case let storm as StormScenario: .storm(storm)
       case let requests as RequestScenario: .requests(requests)
       case let directory as DirectoryScenario: .directory(directory)
+      case let orders as OrderScenario: .orders(orders)
       default: preconditionFailure("unknown parameter type: \(type(of: parameters))")
       }
   }
@@ -47,6 +49,7 @@ package enum Workload: Sendable, Equatable {
     case .storm(let storm): storm
     case .requests(let requests): requests
     case .directory(let directory): directory
+    case .orders(let orders): orders
     }
   }
 }

@@ -23,7 +23,7 @@ final class HTTP2ClientHandler: ChannelInboundHandler {
   }
 
   /// Sends a request. `answer` is called on the event loop.
-  func send(_ request: HTTP2Request, answer: @escaping HTTP2Session.Answer) {
+  func send(_ request: WebRequest, answer: @escaping HTTP2Session.Answer) {
     guard let context else { return answer(.failure(.closed)) }
     do throws(HTTP2Failure) {
       try session.submit(request, answer: answer)

@@ -1,27 +1,5 @@
 internal import CNghttp2
 
-package struct HTTP2Request: Sendable {
-  package var method: String
-  package var path: String
-  /// Names must be in lower case.
-  package var headers: [(name: String, value: String)]
-  package var body: [UInt8]
-
-  package init(_ method: String, _ path: String, headers: [(name: String, value: String)] = [], body: [UInt8] = []) {
-    self.method = method
-    self.path = path
-    self.headers = headers
-    self.body = body
-  }
-}
-
-package struct HTTP2Response: Sendable {
-  package var status = 0
-  /// Names are in lower case. The order is that of the response.
-  package var headers: [(name: String, value: String)] = []
-  package var body: [UInt8] = []
-}
-
 package enum HTTP2Failure: Error, Equatable, Sendable, CustomStringConvertible {
   /// The server does not speak HTTP/2, or it violated the protocol. The text is libnghttp2's.
   case broken(String)
@@ -48,10 +26,10 @@ package enum HTTP2Failure: Error, Equatable, Sendable, CustomStringConvertible {
 /// libnghttp2 must not be called from its own callbacks. So a response is reported after all bytes that it came with
 /// have been read.
 final class HTTP2Session {
-  typealias Answer = (Result<HTTP2Response, HTTP2Failure>) -> Void
+  typealias Answer = (Result<WebResponse, HTTP2Failure>) -> Void
 
   private final class Stream {
-    var response = HTTP2Response()
+    var response = WebResponse()
     var unsent: ArraySlice<UInt8>
     var isTooLarge = false
     let answer: Answer
@@ -69,7 +47,7 @@ final class HTTP2Session {
   private(set) var isOpen = false
   private var session: OpaquePointer?
   private var streams: [Int32: Stream] = [:]
-  private var ended: [(Stream, Result<HTTP2Response, HTTP2Failure>)] = []
+  private var ended: [(Stream, Result<WebResponse, HTTP2Failure>)] = []
   private let scheme: String
   private let authority: String
 
@@ -127,7 +105,7 @@ final class HTTP2Session {
   // MARK: Sending
 
   /// Starts a request. `bytesToSend` then returns its bytes.
-  func submit(_ request: HTTP2Request, answer: @escaping Answer) throws(HTTP2Failure) {
+  func submit(_ request: WebRequest, answer: @escaping Answer) throws(HTTP2Failure) {
     var fields = [
       (":method", request.method), (":scheme", scheme), (":authority", authority), (":path", request.path),
     ]
@@ -217,7 +195,7 @@ final class HTTP2Session {
     let (name, value) = (String(decoding: name, as: UTF8.self), String(decoding: value, as: UTF8.self))
     if name == ":status" {
       // An informational response (1xx) may come first.
-      stream.response = HTTP2Response(status: Int(value) ?? 0)
+      stream.response = WebResponse(status: Int(value) ?? 0)
     } else {
       stream.response.headers.append((name, value))
     }

@@ -1,0 +1,26 @@
+package struct WebRequest: Sendable {
+  package var method: String
+  package var path: String
+  /// Names must be in lower case.
+  package var headers: [(name: String, value: String)]
+  package var body: [UInt8]
+
+  package init(_ method: String, _ path: String, headers: [(name: String, value: String)] = [], body: [UInt8] = []) {
+    self.method = method
+    self.path = path
+    self.headers = headers
+    self.body = body
+  }
+}
+
+package struct WebResponse: Sendable {
+  package var status = 0
+  /// Names are in lower case. The order is that of the response.
+  package var headers: [(name: String, value: String)] = []
+  package var body: [UInt8] = []
+}
+
+extension WebResponse {
+  /// Status and start of the body, for error messages.
+  var inShort: String { "\(status) \(String(decoding: body.prefix(200), as: UTF8.self))" }
+}

@@ -1,0 +1,86 @@
+import Foundation
+import NIOCore
+
+/// The gateways of a deployment. A request that fails at one is sent to the next. All calls must be on one event loop.
+final class OrderGateways {
+  /// Longer than a stream of events is ever quiet.
+  private static let silence = TimeAmount.seconds(20)
+
+  let dialers: [LoadDialer]
+  /// An API key or the admin token.
+  let key: String?
+  private let clients: [HTTP1Client]
+  private let board: OrderBoard
+  private(set) var isClosed = false
+
+  init(_ dialings: [LoadDialing], board: OrderBoard) {
+    self.board = board
+    key = dialings.first?.target.recordsKey
+    dialers = dialings.map { LoadDialer($0, dialect: .deltas, eventLoop: board.eventLoop) }
+    clients = dialings.map { HTTP1Client($0, silence: Self.silence, eventLoop: board.eventLoop) }
+  }
+
+  func client(_ number: Int) -> HTTP1Client { clients[number % clients.count] }
+
+  /// Calls `body` after a pause that grows with the attempts, from 50 ms to a second.
+  func again(after attempts: Int, _ body: @escaping () -> Void) {
+    board.eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(min(1000, 50 << min(attempts, 5))), body)
+  }
+
+  /// Sends a request until it gets an answer that a retry would not change. It must be safe to repeat.
+  ///
+  /// - Parameter gateway: the first to try, modulo their number.
+  /// - Returns: a response with a status below 300, or an `OrderFailure`.
+  func send(_ request: WebRequest, via gateway: Int, until deadline: NIODeadline) -> EventLoopFuture<WebResponse> {
+    let answer = board.eventLoop.makePromise(of: WebResponse.self)
+    let name = "\(request.method) \(request.path)"
+    func attempt(_ attempts: Int) {
+      let began = DrillRunner.now
+      client(gateway + attempts).send(request).assumeIsolated().whenComplete { [self] result in
+        if case .success(let response) = result, !response.isWorthRetrying {
+          if board.window.contains(began) {
+            board.tally.record(.response, nanoseconds: DrillRunner.now - began, isMain: false)
+          }
+          if response.status < 300 { return answer.succeed(response) }
+          return answer.fail(OrderFailure.refused("\(name): \(response.inShort)", code: response.code))
+        }
+        guard !isClosed, .now() < deadline else {
+          return answer.fail(OrderFailure.gaveUp("\(name): \(result.map(\.inShort))"))
+        }
+        board.retried("request " + Self.reason(of: result))
+        again(after: attempts) { attempt(attempts + 1) }
+      }
+    }
+    attempt(0)
+    return answer.futureResult
+  }
+
+  static func reason(of result: Result<WebResponse, any Error>) -> String {
+    switch result {
+    case .success(let response): response.status == 200 ? "ended" : "\(response.status) \(response.code)"
+    case .failure: "failed"
+    }
+  }
+
+  func closeAll() -> EventLoopFuture<Void> {
+    isClosed = true
+    return .andAllComplete(clients.flatMap { $0.closeAll() }, on: board.eventLoop)
+  }
+}
+
+extension WebResponse {
+  var isWorthRetrying: Bool { status >= 500 || status == 429 }
+
+  /// The code of a problem; empty if the body has none.
+  var code: String { body.withUnsafeBytes { JSONMembers.value(at: "code", in: $0)?.text } ?? "" }
+}
+
+extension WebRequest {
+  /// - Parameter json: the body; nil for none.
+  init(_ method: String, _ path: String, bearer: String?, json: (any Encodable)? = nil) throws {
+    self.init(method, path, headers: bearer.map { [("authorization", "Bearer \($0)")] } ?? [])
+    guard let json else { return }
+    headers.append(("content-type", "application/json"))
+    body = Array(try JSONEncoder().encode(json))
+  }
+}

@@ -1,0 +1,90 @@
+/// Whole orders in the summaries and pages of loads and drills.
+extension OrderVerdict {
+  static let unfinishedTitle = "unfinished parties"
+
+  package var rows: [(title: String, value: String, isBad: Bool)] {
+    var figures = [
+      ("whole orders", "\(started) started, \(final) final, \(placed) placed, \(shown) shown, \(served) served"),
+      ("restaurants", "\(restaurants); \(bills) bills were checked"),
+      ("reached the desks", "\(shownPerSecond) orders/s, \(eventsPerSecond) events/s"),
+      ("final to desk", finalToDeskMillis.inMillis),
+    ]
+    if webhooks > 0 { figures.append(("final to webhook", finalToWebhookMillis.inMillis)) }
+    figures += [
+      (
+        "received", "\(events) events, \(webhooks) webhooks, \(pushes) pushes, \(progressMessages) messages of progress"
+      ),
+      ("streams", "\(gaps) began with a gap, \(repeatedEvents) events came again"),
+    ]
+    if !retries.isEmpty {
+      let reasons = retries.sorted { $0.key < $1.key }.map { "\($0.value) × \($0.key)" }
+      figures.append(("tried again", reasons.joined(separator: ", ")))
+    }
+    let kinds = OrderAudit.Kind.allCases.map { ($0.rawValue, $0.title) } + [("unfinished", Self.unfinishedTitle)]
+    return figures.map { ($0, $1, false) } + kinds.map { ($1, "\(violations[$0] ?? 0)", violations[$0] != nil) }
+  }
+
+  func add(to page: inout HTMLPage, marks: [LinePlot.Mark] = []) {
+    let rows = rows
+    page.heading("Whole orders")
+    page.table([], rows.map { [$0.title, $0.value] }, bad: Set(rows.indices.filter { rows[$0].isBad }))
+    if !samples.isEmpty { page.list(samples) }
+    guard timeline.count > 1 else { return }
+    func line(_ name: String, _ value: (Moment) -> Double) -> LinePlot.Line {
+      LinePlot.Line(name: name, points: timeline.map { ($0.second, value($0)) })
+    }
+    page.plot(
+      LinePlot(
+        title: "Orders each second", xTitle: "second", yTitle: "orders",
+        lines: [line("final") { Double($0.final) }, line("at the desks") { Double($0.shown) }], marks: marks))
+    page.plot(
+      LinePlot(
+        title: "From final to desk", xTitle: "second in which orders became final", yTitle: "ms", yScale: .logarithmic,
+        lines: [
+          line("p50") { $0.maxMillis > 0 ? $0.p50Millis : .nan },
+          line("max") { $0.maxMillis > 0 ? $0.maxMillis : .nan },
+        ], marks: marks))
+  }
+}
+
+extension OrderAudit.Kind {
+  /// The name for tables.
+  var title: String {
+    switch self {
+    case .lost: "orders lost"
+    case .doubled: "orders placed twice"
+    case .neverShown: "orders never shown"
+    case .wrong: "wrong orders"
+    case .unbalanced: "unbalanced bills"
+    case .missingEvent: "missing events"
+    case .missingWebhook: "missing webhooks"
+    case .missingPush: "guests without a push"
+    }
+  }
+}
+
+extension RateSearch {
+  package var rows: [[String]] {
+    steps.map { ["\($0.ordersPerSecond) orders/s", "p99 \($0.p99Millis) ms", $0.isKept ? "kept" : "not kept"] }
+  }
+
+  package var conclusion: String {
+    let limit = "a p99 of \(p99Millis) ms from final to desk"
+    return highestRate.map { "The highest rate that kept \(limit): \($0) orders/s" } ?? "No rate kept \(limit)"
+  }
+
+  func add(to page: inout HTMLPage) {
+    page.heading("The highest rate")
+    page.paragraph(conclusion + ".", isWarning: highestRate == nil)
+    page.table([], rows)
+    guard steps.count > 1 else { return }
+    let sorted = steps.sorted { $0.ordersPerSecond < $1.ordersPerSecond }
+    page.plot(
+      LinePlot(
+        title: "From final to desk at each rate", xTitle: "orders per second", yTitle: "ms", yScale: .logarithmic,
+        lines: [
+          LinePlot.Line(name: "p99", points: sorted.map { ($0.ordersPerSecond, $0.p99Millis) }),
+          LinePlot.Line(name: "limit", points: sorted.map { ($0.ordersPerSecond, p99Millis) }),
+        ]))
+  }
+}

@@ -1,0 +1,88 @@
+/// The search for the highest rate of whole orders that keeps a p99 from final to desk. It doubles or halves the rate
+/// until it knows one that is kept and one that is not, and then tries between them.
+package struct RateSearch: Codable, Sendable, Equatable {
+  package struct Step: Codable, Sendable, Equatable {
+    package var ordersPerSecond: Double
+    package var p99Millis: Double
+    package var isKept: Bool
+  }
+
+  private static let maxSteps = 16
+  /// The search ends when the rate that is not kept is at most this many times the one that is.
+  private static let precision = 1.1
+  /// A server that is slow to fill carts lets few orders become final, and may bring those to the desk in time. So the
+  /// desks must also get this fraction of the rate.
+  private static let leastShare = 0.8
+
+  /// The limit.
+  package let p99Millis: Double
+  package private(set) var steps: [Step] = []
+  /// Nil if no rate was kept.
+  package private(set) var highestRate: Double?
+
+  package init(p99Millis: Double) { self.p99Millis = p99Millis }
+
+  /// - Returns: whether the rate was kept.
+  @discardableResult
+  package mutating func note(rate: Double, p99Millis p99: Double, shownPerSecond: Double, hasErrors: Bool) -> Bool {
+    let isKept = !hasErrors && p99 <= p99Millis && shownPerSecond >= rate * Self.leastShare
+    steps.append(Step(ordersPerSecond: rate, p99Millis: p99, isKept: isKept))
+    if isKept { highestRate = max(rate, highestRate ?? 0) }
+    return isKept
+  }
+
+  /// The rate to try next; nil at the end.
+  package var next: Double? {
+    let missed = steps.filter { !$0.isKept }.map(\.ordersPerSecond).min()
+    let rate: Double? =
+      switch (highestRate, missed) {
+      case (let kept?, let missed?): missed > kept * Self.precision ? rounded((kept + missed) / 2) : nil
+      case (let kept?, nil): kept * 2
+      case (nil, let missed?): missed >= 2 ? rounded(missed / 2) : nil
+      case (nil, nil): nil
+      }
+    guard let rate, steps.count < Self.maxSteps, !steps.contains(where: { $0.ordersPerSecond == rate }) else {
+      return nil
+    }
+    return rate
+  }
+
+  /// Begins with the scenario's rate. Each step has a prefix of its own.
+  ///
+  /// - Returns: the report of the highest rate that was kept, or else of the last step. A step with a violation that
+  ///   slowness cannot explain ends the search, and is returned.
+  package static func run(
+    _ scenario: OrderScenario, p99Millis: Double, step: (OrderScenario) async throws -> LoadReport
+  ) async throws -> LoadReport {
+    var search = RateSearch(p99Millis: p99Millis)
+    var best: LoadReport?
+    var tried = scenario
+    while true {
+      let report = try await step(tried)
+      let isKept = search.note(report, rate: tried.ordersPerSecond)
+      let isBroken = Self.isBroken(report.orders)
+      if isKept || isBroken { best = report }
+      let next = search.next
+      tried.ordersPerSecond = next ?? tried.ordersPerSecond
+      tried.roomPrefix = "\(scenario.roomPrefix).\(search.steps.count + 1)"
+      guard isBroken || next == nil || tried.complaint != nil else { continue }
+      var chosen = best ?? report
+      chosen.search = search
+      return chosen
+    }
+  }
+
+  private mutating func note(_ report: LoadReport, rate: Double) -> Bool {
+    guard let orders = report.orders else { return note(rate: rate, p99Millis: 0, shownPerSecond: 0, hasErrors: true) }
+    return note(
+      rate: rate, p99Millis: orders.finalToDeskMillis.p99, shownPerSecond: orders.shownPerSecond,
+      hasErrors: !report.errors.isEmpty)
+  }
+
+  /// Swift 6.3's optimizer crashes if this is inlined.
+  @inline(never)
+  private static func isBroken(_ orders: OrderVerdict?) -> Bool {
+    let found = Set((orders?.violations ?? [:]).keys)
+    return !found.isDisjoint(with: [OrderAudit.Kind.doubled, .wrong, .unbalanced].map(\.rawValue))
+  }
+}
