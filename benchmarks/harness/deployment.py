@@ -1,0 +1,163 @@
+"""A deployment on this machine as production has it: PostgreSQL, nodes and two gateways in token mode."""
+
+import contextlib
+import dataclasses
+import http.client
+import json
+import os
+import pathlib
+import secrets
+import subprocess
+import time
+from collections.abc import Iterator
+
+from . import clusters, servers
+
+GATEWAYS = 2
+MAX_NODES = 32
+SETTLE_SECONDS = 120
+
+
+@dataclasses.dataclass
+class Statement:
+    calls: int
+    rows: int
+    wal_bytes: int
+    text: str
+
+
+@dataclasses.dataclass
+class Work:
+    """What PostgreSQL has done in some time."""
+
+    seconds: float = 0
+    wal_bytes: int = 0
+    # Each is an aborted transaction.
+    errors: int = 0
+    statements: list[Statement] = dataclasses.field(default_factory=list)
+
+    @property
+    def calls(self) -> int:
+        return sum(statement.calls for statement in self.statements)
+
+
+class Database:
+    """A PostgreSQL server that counts statements. It is asked in a database that the servers do not use."""
+
+    def __init__(self, server: clusters.Postgres) -> None:
+        self.server = server
+        self.url = server.say("url")
+
+    def ask(self, statement: str) -> str:
+        command = ["psql", self.url, "--no-psqlrc", "-qAt", "--command", statement]
+        return subprocess.run(command, capture_output=True, text=True, check=True).stdout.strip()
+
+    @contextlib.contextmanager
+    def commits_taking(self, millis: int) -> Iterator[None]:
+        def set_delay(micros: int) -> None:
+            self.ask(f"ALTER SYSTEM SET commit_delay = {micros}")
+            self.ask("SELECT pg_reload_conf()")
+
+        set_delay(millis * 1000)
+        try:
+            yield
+        finally:
+            set_delay(0)
+
+    @contextlib.contextmanager
+    def counting(self) -> Iterator[Work]:
+        """The work is filled in at the end of the block."""
+        work, log = Work(), self.server.data.parent / "log"
+        logged = log.stat().st_size
+        position = self.ask("SELECT pg_current_wal_lsn() FROM pg_stat_statements_reset()")
+        began = time.monotonic()
+        yield work
+        work.seconds = time.monotonic() - began
+        found = self.ask(
+            r"""SELECT json_agg(json_build_array(calls, rows, wal_bytes, trim(regexp_replace(query, '\s+', ' ', 'g')))
+                  ORDER BY calls DESC)
+                FROM pg_stat_statements JOIN pg_database ON oid = dbid WHERE datname <> current_database()"""
+        )
+        work.statements = [Statement(*row) for row in json.loads(found or "[]")]
+        work.wal_bytes = int(self.ask(f"SELECT pg_current_wal_lsn() - '{position}'"))
+        work.errors = log.read_bytes()[logged:].count(b"ERROR:  ")
+
+
+@contextlib.contextmanager
+def database(scratch: pathlib.Path, port: int) -> Iterator[Database]:
+    # PostgreSQL does not run as root, and needs access to its folder.
+    scratch.chmod(0o755)
+    server = clusters.Postgres(scratch)
+    server.environment["POSTGRES_PORT"] = str(port)
+    try:
+        server.say("up")
+        found = Database(server)
+        for setting in "shared_preload_libraries = pg_stat_statements", "max_connections = 400", "commit_siblings = 0":
+            found.ask(f"ALTER SYSTEM SET {setting}")
+        server.say("restart")
+        found.ask("CREATE EXTENSION pg_stat_statements")
+        yield found
+    finally:
+        server.say("down")
+
+
+@dataclasses.dataclass
+class Cluster:
+    nodes: int
+    gateway_ports: list[int]
+    admin_token_file: pathlib.Path
+
+    def get(self, path: str, headers: dict[str, str] | None = None) -> http.client.HTTPResponse:
+        """Asks the first gateway as an operator."""
+        connection = http.client.HTTPConnection(servers.HOST, self.gateway_ports[0], timeout=30)
+        own = {"authorization": f"Bearer {self.admin_token_file.read_text()}", "connection": "close"}
+        connection.request("GET", path, headers=own | (headers or {}))
+        return connection.getresponse()
+
+    def settle(self) -> None:
+        """Waits until each node owns slots and none has moved for three seconds."""
+        deadline, last = time.monotonic() + SETTLE_SECONDS, []
+        while time.monotonic() < deadline:
+            with self.get("/v1/cluster") as answer:
+                view = json.load(answer)
+            slots = sorted(member["slots"] for member in view["members"] if member["kind"] == "node")
+            if slots == last and len(slots) == self.nodes and slots[0] > 0 and view["unownedSlots"] == 0:
+                return
+            last = slots
+            time.sleep(3)
+        raise servers.NotStarted(f"after {SETTLE_SECONDS} s the nodes own {last} slots")
+
+
+@contextlib.contextmanager
+def cluster(program: str, store: Database, nodes: int, scratch: pathlib.Path, first_port: int) -> Iterator[Cluster]:
+    """Processes on a new database. Each has two ports, from `first_port` on."""
+    token_file = scratch / "admin.token"
+    token_file.write_text(secrets.token_hex(32))
+    settings = {
+        "STORE": store.server.new_database(),
+        "AUTH": "token",
+        "ADMIN_TOKEN": token_file.read_text(),
+        "WEBHOOK_PRIVATE_ADDRESSES": "true",
+        "JOIN": ",".join(f"{servers.HOST}:{first_port + 2 * number + 1}" for number in range(min(nodes, 3))),
+        **{name: secrets.token_hex(32) for name in ("TOKEN_SECRET", "PEER_SECRET", "PAYMENT_SECRET")},
+        **dict.fromkeys(("ADDRESS_LIMITS", "ADDRESS_ROOMS", "KEY_RATE"), "off"),
+    }
+    environment = os.environ | {f"STONEPOT_{name}": value for name, value in settings.items()}
+    with contextlib.ExitStack() as stack:
+        ports = []
+        for number, kind in enumerate(["node"] * nodes + ["gateway"] * GATEWAYS):
+            name, port = f"{kind}-{number + 1}", first_port + 2 * number
+            addresses = ["--listen", f"{servers.HOST}:{port}", "--peer-listen", f"{servers.HOST}:{port + 1}"]
+            log = scratch / f"{name}.log"
+            try:
+                with log.open("w") as output:
+                    command = [program, kind, "--name", name, *addresses]
+                    process = subprocess.Popen(command, env=environment, stdout=output, stderr=subprocess.STDOUT)
+                stack.callback(servers.stop, process)
+                servers.wait_until(process, port, "/readyz", 0.1)
+            except (OSError, servers.NotStarted) as error:
+                raise servers.NotStarted(f"{name}: {error}\n{log.read_text()[-1000:]}") from error
+            ports.append(port)
+        started = Cluster(nodes, ports[nodes:], token_file)
+        started.settle()
+        yield started
