@@ -20,6 +20,8 @@ tests:
       - {series: 'stonepot_store_transaction_seconds_total{job="stonepot", instance="node-1"}', values: 0+0.2x80}
       - {series: 'stonepot_store_transactions_total{job="stonepot", instance="node-1"}', values: 0+20x80}
       - {series: 'stonepot_reports_failed_total{job="stonepot", instance="node-1"}', values: 0x30 3x50}
+      - {series: 'stonepot_oldest_report_age_seconds{job="stonepot", instance="node-1"}', values: 0x30 15 30 45 60 0x45}
+      - {series: 'stonepot_event_stream_lag_seconds{job="stonepot", instance="gateway-1"}', values: 0.05x30 15 30 45 60 0.05x45}
       - {series: 'stonepot_webhook_oldest_due_seconds{job="stonepot", instance="node-1"}', values: 2x40 90x4 0x36}
       - {series: 'stonepot_rooms_memory_bytes{job="stonepot", instance="node-1"}', values: 500x80}
       - {series: 'stonepot_limit{job="stonepot", instance="node-1", name="room_memory_bytes"}', values: 1000x80}
@@ -122,6 +124,20 @@ tests:
               summary: The store takes 500ms to save a change, and guests wait for it.
               action: Look for other load on the database's disk and processors, and for a slow standby.
               runbook: docs/operations.md#postgresql
+
+  - name: an order is not placed, and one gateway's streams lag
+    interval: 15s
+    input_series:
+      - {series: 'stonepot_oldest_report_age_seconds{job="stonepot", instance="node-1"}', values: 0x20}
+      - {series: 'stonepot_oldest_report_age_seconds{job="stonepot", instance="node-2"}', values: 0+15x20}
+      - {series: 'stonepot_event_stream_lag_seconds{job="stonepot", instance="gateway-1"}', values: 0.05x20}
+      - {series: 'stonepot_event_stream_lag_seconds{job="stonepot", instance="gateway-2"}', values: 8x20}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="StonepotOrdersNotPlaced"}', value: 1}
+          - {labels: '{alertname="StonepotStreamsLag", instance="gateway-2"}', value: 1}
 
   - name: webhooks are late, and memory, disk and certificates run out
     interval: 15s

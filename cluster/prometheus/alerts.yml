@@ -80,6 +80,24 @@ groups:
           action: "Look for `a report cannot be processed yet` in the nodes' logs: it names the room and the reason."
           runbook: docs/troubleshooting.md#reports-are-not-processed
 
+      - alert: StonepotOrdersNotPlaced
+        expr: max by (job) (stonepot_oldest_report_age_seconds) > 30
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "The oldest order has waited {{ $value | humanizeDuration }} to reach the records and its kitchen."
+          action: "Find the node with the highest stonepot_oldest_report_age_seconds and read its log. If no report fails, check the store's load and locks."
+          runbook: docs/troubleshooting.md#orders-reach-the-desk-late
+
+      - alert: StonepotStreamsLag
+        expr: max by (job, instance) (stonepot_event_stream_lag_seconds) > 5
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "Desks at {{ $labels.instance }} get their events {{ $value | humanizeDuration }} late."
+          action: "Check that the process reaches the store, its processors' load, and its clock."
+          runbook: docs/troubleshooting.md#orders-reach-the-desk-late
+
       - alert: StonepotWebhooksLate
         expr: max by (job) (stonepot_webhook_oldest_due_seconds) > 60
         for: 5m
