@@ -312,5 +312,6 @@ package enum DirectorySchema {
     RecordMigration(number: 20, sql: "ALTER TABLE tenants ADD COLUMN logo text;"),
     EventSchema.migration,
     DeliverySchema.migration,
+    RecordMigration(number: 23, sql: "ALTER TABLE webhook_deliveries ADD COLUMN traceparent text;"),
   ]
 }

@@ -23,6 +23,11 @@ package final class TraceSpan: Sendable {
   /// A span for work inside this process.
   package convenience init(_ name: String, parent: TraceParent) { self.init(name, kind: .internal, parent: parent) }
 
+  /// For work that was given up on the way, as by a transaction that is repeated.
+  deinit {
+    if span.isRecording { end(failing: "abandoned") }
+  }
+
   /// The parent of its children. Nil in a process without a tracer, and after the end: a task that a request has
   /// started inherits the request's span, and may outlive it by hours.
   package var asParent: TraceParent? { span.isRecording ? span.context.traceParent : nil }
@@ -48,15 +53,9 @@ package final class TraceSpan: Sendable {
     end()
   }
 
-  /// Runs `body` with this span as `TraceParent.current`, also on a thread without tasks, and ends the span.
-  package func run<Value>(_ body: () throws -> Value) rethrows -> Value {
-    defer { end() }
-    do {
-      return try InstrumentationContext.$current.withValue(context, operation: body)
-    } catch {
-      fail(error)
-      throw error
-    }
+  /// Runs `body` with this span as `TraceParent.current`, also on a thread without tasks. The span goes on.
+  package func enter<Value>(_ body: () throws -> Value) rethrows -> Value {
+    try InstrumentationContext.$current.withValue(context, operation: body)
   }
 
   /// Runs `body` with this span as `TraceParent.current`, and ends the span.

@@ -79,12 +79,9 @@ struct SpanExporterTests {
     withTracer(ExportingTracer(exporter: exporter) { 7 }) {
       let span = TraceSpan("work", kind: .server, parent: TraceParent("00-\(ids)-01"))
       span.set("count", 3)
-      #expect(throws: Mistake.self) {
-        try span.run {
-          #expect(TraceParent.current?.spanID == 7)
-          throw Mistake()
-        }
-      }
+      #expect(span.enter { TraceParent.current?.spanID } == 7)
+      span.fail(Mistake())
+      span.end()
       span.end()
     }
     await exporter.flush()
@@ -102,7 +99,9 @@ struct SpanExporterTests {
   @Test func aTaskThatOutlivesItsSpanIsNotTraced() async {
     let (ended, end) = AsyncStream<Void>.makeStream()
     let task = withTracer(ExportingTracer(exporter: Collector().exporter(withSpans: 0)) { 7 }) {
-      TraceSpan("work", kind: .server, parent: nil).run {
+      let span = TraceSpan("work", kind: .server, parent: nil)
+      defer { span.end() }
+      return span.enter {
         Task {
           for await _ in ended {}
           return TraceParent.current

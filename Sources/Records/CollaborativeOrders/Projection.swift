@@ -2,6 +2,7 @@ import JSONText
 import Ordering
 package import RoomCore
 import Store
+import Traces
 
 extension Directory {
   /// Updates the records from the reports of a tenant's rooms: the orders' states, and the placed orders of those that were
@@ -12,8 +13,8 @@ extension Directory {
   ///
   /// - Returns: the number of reports, and whether the rooms may have more.
   func project(_ rooms: [RoomID], of tenant: TenantID) async throws -> (count: Int, hasMore: Bool) {
-    try await write(tenant) { records in
-      var (count, hasMore) = (0, false)
+    let (count, hasMore, spans) = try await write(tenant) { records in
+      var (count, hasMore, spans) = (0, false, [TraceSpan]())
       for start in stride(from: 0, to: rooms.count, by: StoredReport.mostRooms) {
         let reports = try records.reports(of: rooms[start...].prefix(StoredReport.mostRooms), limit: Self.mostReports)
         // The name of a deleted room can be used again, by any tenant.
@@ -21,7 +22,12 @@ extension Directory {
         for stored in reports where !others.contains(stored.room) {
           let report = try Report(stored)
           if report.state.tenant == tenant {
-            try records.project(report)
+            if let span = report.beginSpan() {
+              spans.append(span)
+              try span.enter { try records.project(report) }
+            } else {
+              try records.project(report)
+            }
             count += 1
           } else {
             others.insert(stored.room)
@@ -29,8 +35,10 @@ extension Directory {
         }
         hasMore = hasMore || reports.count == Self.mostReports
       }
-      return (count, hasMore)
+      return (count, hasMore, spans)
     }
+    for span in spans { span.end() }
+    return (count, hasMore)
   }
 
   private static let mostReports = 100
@@ -71,6 +79,11 @@ private struct Report {
     }
     guard let state = read.state.order else { throw .corrupt("room \(stored.room) has reported an event of no order") }
     (self.stored, event, self.state) = (stored, read.event, state)
+  }
+
+  /// Nil unless a traced operation has caused the report.
+  func beginSpan() -> TraceSpan? {
+    RoomReport.trace(in: stored.text).map { TraceSpan("process report", parent: $0) }
   }
 }
 

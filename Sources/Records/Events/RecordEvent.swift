@@ -1,6 +1,7 @@
 import Link
 package import RoomCore
 package import Store
+import Traces
 
 /// The events that streams carry and webhooks can subscribe to.
 package enum RecordEventType: String, Sendable, CaseIterable {
@@ -78,7 +79,7 @@ extension RecordTransaction {
       let delivery = WebhookDelivery(
         endpoint: endpoint.id, event: event.id, type: event.type.rawValue, at: event.at, data: event.data,
         status: .waiting,
-        nextAttemptAt: event.at, attemptCount: 0, attempts: [])
+        nextAttemptAt: event.at, attemptCount: 0, attempts: [], trace: .current)
       try insert(delivery, onConflict: .ignore)
       tell(.deliveries)
     }

@@ -1,6 +1,7 @@
 import Ordering
 import RoomCore
 import Store
+import Traces
 
 /// How orders reach the kitchen.
 extension RecordTransaction {
@@ -8,6 +9,7 @@ extension RecordTransaction {
   func placeOrders(
     of order: CollaborativeOrderRecord, _ state: CollaborativeOrder, at now: Timestamp, sitting: String? = nil
   ) throws {
+    let span = TraceParent.current.map { TraceSpan("place orders", parent: $0) }
     let people = try people(of: state, in: order)
     let orders = PlacedOrder.placed(of: order, state, at: now) { people[$0].map { .customer($0) } ?? .unknown }
     let menu = try menu(order.tenant, withDishes: false)
@@ -15,6 +17,8 @@ extension RecordTransaction {
       placed.sitting = sitting
       try place(placed, from: menu)
     }
+    span?.set("stonepot.orders", orders.count)
+    span?.end()
   }
 
   /// Gives an order its number, and stores and publishes it.

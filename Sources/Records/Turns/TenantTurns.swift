@@ -2,6 +2,7 @@ import Link
 import RoomCore
 import Store
 import Synchronization
+import Traces
 
 /// Runs each tenant's changes one after another. Those that wait share the next transaction, as rooms share a commit.
 ///
@@ -35,6 +36,21 @@ final class TenantTurns: Sendable {
   }
 
   func write<Value: Sendable>(
+    _ tenant: TenantID, _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+  ) async throws -> Value {
+    guard let parent = TraceParent.current else { return try await enqueue(tenant, body) }
+    let span = TraceSpan("records transaction", parent: parent)
+    defer { span.end() }
+    do {
+      // The store's threads do not see this task's span.
+      return try await enqueue(tenant) { records in try span.enter { try body(records) } }
+    } catch let error as StoreError {
+      span.fail(error)
+      throw error
+    }
+  }
+
+  private func enqueue<Value: Sendable>(
     _ tenant: TenantID, _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
   ) async throws -> Value {
     try await withCheckedThrowingContinuation { continuation in

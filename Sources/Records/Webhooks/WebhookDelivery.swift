@@ -27,4 +27,6 @@ package struct WebhookDelivery: Equatable, Sendable {
   package let attemptCount: Int
   /// The last attempts, in order.
   package let attempts: [DeliveryAttempt]
+  /// The span that has caused it; nil if that is not traced.
+  var trace: TraceParent?
 }

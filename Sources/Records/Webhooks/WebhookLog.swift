@@ -2,6 +2,7 @@ import Link
 import Outgoing
 package import RoomCore
 import Store
+import Traces
 
 extension Webhooks {
   /// A webhook's deliveries, newest first.
@@ -41,9 +42,9 @@ extension Webhooks {
       try records.run(
         """
         UPDATE webhook_deliveries SET status = 'waiting', due_at = $3, owner = NULL, tries = 0, ended_at = NULL,
-          attempts = $4
+          attempts = $4, traceparent = $5
         WHERE endpoint = $1 AND event = $2 AND (owner IS NULL OR due_at <= $3)
-        """, endpoint, event, now, attempts)
+        """, endpoint, event, now, attempts, TraceParent.current?.text)
       records.tell(.deliveries)
       return try records.requireDelivery(endpoint, event)
     }
@@ -63,7 +64,7 @@ extension RecordTransaction {
 /// Only a new one is written whole. `owner` and `tries` belong to the workers.
 extension WebhookDelivery: StoredRecord {
   enum Column: Int, TableColumn {
-    case endpoint, event, type, at, data, status, attempts, owner, tries, attemptCount, dueAt
+    case endpoint, event, type, at, data, status, attempts, owner, tries, attemptCount, dueAt, traceparent
   }
 
   static let table = Table<Column>("webhook_deliveries", key: [.endpoint, .event])
@@ -81,6 +82,7 @@ extension WebhookDelivery: StoredRecord {
     case .tries: 0
     case .attemptCount: attemptCount
     case .dueAt: nextAttemptAt
+    case .traceparent: trace?.text
     }
   }
 
@@ -89,6 +91,7 @@ extension WebhookDelivery: StoredRecord {
     try self.init(
       endpoint: row[.endpoint], event: row[.event], type: row[.type], at: row[.at], data: row[.data],
       status: row[.status], nextAttemptAt: worker == nil ? row[.dueAt] as Timestamp? : nil,
-      attemptCount: row[.attemptCount], attempts: (row[.attempts] as [DeliveryAttempt]).suffix(DeliveryAttempt.maxKept))
+      attemptCount: row[.attemptCount], attempts: (row[.attempts] as [DeliveryAttempt]).suffix(DeliveryAttempt.maxKept),
+      trace: (row[.traceparent] as String?).flatMap { TraceParent($0) })
   }
 }

@@ -18,6 +18,7 @@ extension OutgoingRequest {
         ("Content-Type", "application/json"), ("webhook-id", claim.event), ("webhook-timestamp", "\(seconds)"),
         ("webhook-signature", signatures.joined(separator: " ")),
       ], body: body)
+    trace = claim.trace
   }
 
   private static func signature(of bytes: [UInt8], _ secret: WebhookSecret) -> String {

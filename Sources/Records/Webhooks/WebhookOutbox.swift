@@ -13,6 +13,7 @@ package struct WebhookClaim: DeliveryClaim {
   /// The number of the attempt, from 1. It starts again when somebody requests another delivery.
   package let number: Int
   let owner: String
+  var trace: TraceParent?
 
   package var lane: DeliveryLane { DeliveryLane(tenant: endpoint.tenant, receiver: endpoint.id) }
   package var receiver: String { endpoint.id }
@@ -56,12 +57,12 @@ extension Webhooks: DeliveryQueue {
     let rows = try await OutboxQueries.table.claim(
       wanted, in: directory.store, as: owner, at: now, lease: lease,
       setting: "tries = tries + 1, attempt_count = attempt_count + 1",
-      returning: "endpoint, event, type, at, data, tries")
+      returning: "endpoint, event, type, at, data, tries, traceparent")
     return try rows.compactMap { row in
       try endpoints[row["endpoint"]].map { endpoint in
         try WebhookClaim(
           endpoint: endpoint, event: row["event"], type: row["type"], at: row["at"], data: row["data"],
-          number: row["tries"], owner: owner)
+          number: row["tries"], owner: owner, trace: (row["traceparent"] as String?).flatMap { TraceParent($0) })
       }
     }.sorted { $0.at < $1.at }
   }

@@ -57,10 +57,12 @@ struct TraceTests {
         #expect((200...201).contains(response.status), "\(path): \(response.body)")
         return try JSON(parsing: response.body)["id"].string ?? ""
       }
+      _ = try await post("webhooks", #"{"url":"\#(receiver.url("/hidden-hook"))"}"#)
       let who = #""phone":"\#(Self.phone)""#
-      _ = try await post("customers", #"{\#(who),"name":"Asha"}"#, parent: Self.parent(9, flags: "00"))
+      _ = try await post("customers", #"{\#(who),"name":"Asha"}"#, parent: Self.parent(4))
       let circle = try await post("circles", #"{"name":"Home","type":"family","owner":"\#(Self.phone)"}"#, parent: "x")
-      let order = try await post("circles/\(circle)/collaborative-orders", "{\(who)}")
+      let order = try await post(
+        "circles/\(circle)/collaborative-orders", "{\(who)}", parent: Self.parent(9, flags: "00"))
       _ = try await post(
         "collaborative-orders/\(order)/items", #"{\#(who),"dishName":"Dal","dishType":"veg","quantity":1,"price":12}"#,
         parent: Self.parent(1))
@@ -70,6 +72,12 @@ struct TraceTests {
       client.send("add_item", as: "asha", data: RoomClient.dish("Dal") + #","traceparent":{"a":1}"#)
       client.send("finalize", as: "asha", data: #"{},"traceparent":"\#(Self.parent(3))""#, opId: "last")
       _ = try await client.next("ack")
+      func hook(_ type: String) -> Receiver.Request? {
+        receiver.requests(at: "/hidden-hook").first { String(decoding: $0.body, as: UTF8.self).contains(type) }
+      }
+      try await eventually("the webhooks") {
+        hook(#""order.created""#) != nil && hook(#""collaborative_order.started""#) != nil
+      }
       try await cluster.stop()
       try await receiver.stop()
 
@@ -80,9 +88,18 @@ struct TraceTests {
       #expect(collected.paths(in: 2).contains("gateway: operation join > \(commit)"))
       #expect(collected.paths(in: 2).contains("gateway: operation add_item > \(commit)"))
       #expect(collected.paths(in: 3).contains("gateway: operation finalize > \(commit)"))
-      #expect(Set(collected.spans.map { $0.span["traceId"].string }) == Set([1, 2, 3].map(Self.trace)))
+      let report = "gateway: operation finalize > node: room turn > node: process report"
+      #expect(collected.paths(in: 3).isSuperset(of: ["\(report) > node: place orders", "\(report) > node: POST"]))
+      #expect(
+        collected.paths(in: 4).contains("gateway: POST /v1/tenants/{tenant}/customers > gateway: records transaction"))
+      let requests = collected.spans.map(\.span).filter { $0["name"] == "POST" }
+      let sent = try #require(hook(#""order.created""#)?.headers["traceparent"])
+      #expect(requests.contains { sent == "00-\(Self.trace(3))-\($0["spanId"].string ?? "")-01" })
+      let untraced = try #require(hook(#""collaborative_order.started""#))
+      #expect(untraced.headers["traceparent"] == nil)
+      #expect(Set(collected.spans.map { $0.span["traceId"].string }) == Set([1, 2, 3, 4].map(Self.trace)))
       #expect(receiver.requests(at: "/v1/traces").allSatisfy { $0.headers["x-key"] == "a b" })
-      for secret in [Self.phone, "Asha", "asha", "Dal", "hidden-room", order, "127.0.0.1"] {
+      for secret in [Self.phone, "Asha", "asha", "Dal", "hidden", order, "127.0.0.1"] {
         #expect(!collected.text.contains(secret), "\(secret)")
       }
     }
