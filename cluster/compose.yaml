@@ -27,8 +27,8 @@ x-settings: &settings
   STONEPOT_PAYMENT_SECRET: ${STONEPOT_PAYMENT_SECRET:?}
   # Gateways serve records from it; rooms live in the nodes. The way to the database is a network of its own, without TLS.
   STONEPOT_STORE: postgres://stonepot:${POSTGRES_PASSWORD:?}@database/stonepot?sslmode=disable
-  # Behind a proxy all clients come from one address.
-  STONEPOT_ADDRESS_LIMITS: "off"
+  # A proxy on this machine comes from the gateway of Docker's network, which is in this range unless you have changed it.
+  STONEPOT_TRUSTED_PROXIES: 172.16.0.0/12
   STONEPOT_LISTEN: 0.0.0.0:1999
   STONEPOT_PEER_LISTEN: 0.0.0.0:2991
   STONEPOT_JOIN: node-1:2991,node-2:2991,node-3:2991

@@ -47,8 +47,9 @@ package struct Gateway: Sendable {
     let counters = GatewayMetrics()
     hub = SessionHub(
       loops: loops, link: link, settings: settings, time: time, numbers: numbers,
-      operationPrefix: operationPrefix, metrics: counters, followers: records.map { Followers($0, logger: logger) })
-    connections = Connections(settings: settings, metrics: counters, logger: logger)
+      operationPrefix: operationPrefix, metrics: counters, logger: logger,
+      followers: records.map { Followers($0, logger: logger) })
+    connections = Connections(settings: settings, addresses: hub.addresses, metrics: counters, logger: logger)
     routes = Routes(
       hub: hub, metrics: metrics, isReady: isReady, cluster: cluster, store: store,
       records: records.map { records in

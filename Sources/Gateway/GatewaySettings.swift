@@ -20,8 +20,10 @@ package struct GatewaySettings: Sendable {
   /// means no limit.
   package var frameBurst = 500
   package var framesPerSecond = 100
-  /// Connections per client address; nil: no limit. A household needs a few; a load balancer in front of the gateway
-  /// needs all of them.
+  /// The proxies that may name their clients' addresses. Whoever else is among them escapes all limits by address.
+  package var trustedProxies = TrustedProxies()
+  /// Connections per client address; nil: no limit. A household needs a few; a load balancer that is not trusted needs
+  /// all of them.
   package var connectionsPerAddress: Int? = 256
   /// Orders per hour that visitors of one address may start on a tenant's page; nil: no limit. A restaurant whose guests
   /// share an address needs as many as it has tables.
@@ -34,8 +36,8 @@ package struct GatewaySettings: Sendable {
   /// Messages per second of all clients of one tenant, with a burst of five seconds' worth; nil: no limit. Each client
   /// is still held to `messagesPerSecond`, so that none uses up its tenant's share.
   package var messagesPerTenant: Int?
-  /// Requests for records per second and API key, or per address without a key, with a burst of two seconds' worth;
-  /// nil: no limit. A tenant's server that looks up several customers per phone call needs some tens.
+  /// Requests for records per second and API key, participant or customer, or else per address, with a burst of two
+  /// seconds' worth; nil: no limit. A tenant's server that looks up several customers per phone call needs some tens.
   package var requestsPerSecond: Int? = 100
   /// Connections in total.
   package var maxConnections = 50_000

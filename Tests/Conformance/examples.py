@@ -200,7 +200,6 @@ class Place:
     """An address of the server, with the keys of operators and tenants."""
 
     def __init__(self, port, keys, tls=None):
-        # With TLS there is no proxy in front of the server, so each household needs its own client address.
         self.port, self.keys, self.tls = port, keys, tls
 
     def try_out(self, clients):
@@ -254,8 +253,8 @@ class Place:
         return f"{text}.{encode(hmac.digest(secret, text.encode(), hashlib.sha256))}"
 
     def visit(self, guest, room, household=0):
-        """Opens a WebSocket to a room."""
-        address = f"127.0.{1 + household // 250}.{1 + household % 250}" if self.tls else HOST
+        """Opens a WebSocket to a room. There is no proxy, so each household needs its own address."""
+        address = f"127.0.{1 + household // 250}.{1 + household % 250}"
         connection = socket.create_connection((HOST, self.port), timeout=PATIENCE_SECONDS, source_address=(address, 0))
         if self.tls:
             connection = self.tls.wrap_socket(connection, server_hostname="localhost")

@@ -15,6 +15,7 @@ from server import (
     HOST, ROOT, NotReady, call, expect, free_port, make_certificate, serving, stop, wait_until_listening)
 
 ROUNDS = 20
+STARTS = 20
 
 
 def run(options, _):
@@ -27,9 +28,9 @@ def run(options, _):
         trusting = ssl.create_default_context(cafile=certificate)
         for proxying, name in ((nginx, "nginx"), (haproxy, "HAProxy")):
             # The options that the examples recommend.
-            with serving(options.server, "--address-limits", "off", "--address-rooms", "off") as port, \
+            with serving(options.server, "--trusted-proxies", HOST, "--address-rooms", str(STARTS)) as port, \
                     proxying(folder, port, certificate, key, both) as own_port:
-                for check in (rooms, behind_requests, forwarded):
+                for check in (rooms, behind_requests, forwarded, addresses):
                     passed &= report(f"{name}: {check.__doc__}", lambda: asyncio.run(asyncio.wait_for(
                         check(f"wss://{HOST}:{own_port}", trusting), LIMIT_SECONDS * 3)))
     return passed
@@ -63,6 +64,17 @@ async def forwarded(origin, _):
         file.flush()
         await fetch(origin, "/v1/tenants/dhaba/menu/import", 422, "--data-binary", f"@{file.name}",
                     "--header", "Content-Type: application/octet-stream")
+
+
+async def addresses(origin, _):
+    """each client has its own limits, whatever it writes into X-Forwarded-For"""
+    async def start(address, claimed, status):
+        await fetch(origin, "/v1/guests", status, "--interface", address, "--header", f"X-Forwarded-For: {claimed}",
+                    "--data", json.dumps({"guest": "a secret of a browser", "tenantId": "dhaba"}))
+
+    for number in range(STARTS + 1):
+        await start("127.0.0.2", f"192.0.2.{number}", 200 if number < STARTS else 409)
+    await start("127.0.0.3", "127.0.0.2", 200)
 
 
 async def fetch(origin, path, status, *options):

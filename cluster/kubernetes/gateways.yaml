@@ -40,8 +40,8 @@ spec:
             - --peer-address=$(POD_IP):2991
             - --join=stonepot-node-0.stonepot-nodes:2991,stonepot-node-1.stonepot-nodes:2991,stonepot-node-2.stonepot-nodes:2991
             - --auth=token
-            # Behind a proxy or a Service all clients may come from one address.
-            - --address-limits=off
+            # The addresses of your ingress controller, which must set X-Forwarded-For: put in its range, or the pods'.
+            - --trusted-proxies=10.0.0.0/8
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}

@@ -1,5 +1,6 @@
 import CoreMetrics
 import Hummingbird
+import Logging
 import NIOCore
 import Records
 import RoomCore
@@ -50,6 +51,13 @@ final class Authority: Sendable {
   private let keys = Mutex(KnownKeys())
   /// Nil: no limit.
   let rates: RequestRates?
+  /// The rate that the guests of one address have together.
+  private let crowdRates: RequestRates?
+  /// Limits how often refusals are logged, as strangers cause them.
+  private let news = Mutex(TokenBucket.onceAMinute(now: Authority.now))
+
+  /// So many guests of one address can use their whole rates. Anybody can get many tokens, so there must be an end.
+  static let guestsPerAddress = 10
 
   init(directory: Directory, settings: GatewaySettings, time: any TimeSource, metrics: GatewayMetrics) {
     self.directory = directory
@@ -57,6 +65,7 @@ final class Authority: Sendable {
     self.time = time
     self.metrics = metrics
     rates = settings.requestsPerSecond.map { RequestRates(perSecond: $0) }
+    crowdRates = settings.requestsPerSecond.map { RequestRates(perSecond: $0 * Self.guestsPerAddress) }
   }
 
   /// The outcome for a request.
@@ -122,12 +131,30 @@ final class Authority: Sendable {
     }
   }
 
-  /// Handles a request without a valid key, counted by address.
+  /// Handles a request without a key.
+  ///
+  /// - Parameter guest: the name of who sends it, from a token or link that has been verified. Nil: it is counted by
+  ///   address.
   func answerStranger(
-    _ context: GatewayContext, _ body: () async throws -> Response
+    _ context: GatewayContext, guest: String? = nil, _ body: () async throws -> Response
   ) async throws -> Response {
+    let address = context.rateLimitKey ?? ""
     var count = Count(rates: rates, metrics: metrics)
-    try count.take("address \(context.rateLimitKey ?? "")")
+    // The guest comes first, so that one who loops does not use up the rate of the others.
+    if let guest { try count.take("guest \(guest)") }
+    do throws(Problem) {
+      var crowd = Count(rates: crowdRates, metrics: metrics)
+      if guest == nil { try count.take("address \(address)") } else { try crowd.take(address) }
+    } catch {
+      if news.withLock({ $0.take(now: Self.now) }) {
+        context.logger.warning(
+          """
+          a request was refused: its address sends more than --key-rate allows; if that is a proxy's address, name it \
+          in --trusted-proxies
+          """, metadata: ["address": "\(address)"])
+      }
+      throw error
+    }
     var response = try await body()
     if let reading = count.reading { rates?.note(reading, in: &response.headers) }
     return response

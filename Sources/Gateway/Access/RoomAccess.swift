@@ -66,20 +66,34 @@ struct RoomAccess: Sendable {
     _ method: HTTPRequest.Method, _ path: String, in router: Router<GatewayContext>,
     _ body: @escaping @Sendable (RoomCaller, [UInt8]) async throws -> Response
   ) {
-    router.answerGuest(method, RouterPath("v1/rooms/{room}/" + path), authority) { request, context, bytes in
-      try await body(try await caller(request, context), bytes)
+    router.on(RouterPath("v1/rooms/{room}/" + path), method: method) { request, context in
+      let seat = await identify(request, context)
+      var guest: String?
+      if case .success((let room, let identity?)) = seat { guest = "\(room) \(identity.participant.value)" }
+      return try await authority.answerGuest(request, context, guest: guest) { bytes in
+        let (room, identity) = try seat.get()
+        return try await body(try await caller(request, context, in: room, identity), bytes)
+      }
     }
   }
 
-  private func caller(_ request: Request, _ context: GatewayContext) async throws -> RoomCaller {
-    guard let room = context.parameter("room").flatMap({ RoomID($0) }) else { throw Problem.misnamedRoom }
-    let identity: TokenIdentity?
+  /// Checks the token, which needs neither the room nor the store. A refusal is thrown when the request has been counted.
+  private func identify(
+    _ request: Request, _ context: GatewayContext
+  ) async -> Result<(RoomID, TokenIdentity?), Problem> {
+    guard let room = context.parameter("room").flatMap({ RoomID($0) }) else { return .failure(.misnamedRoom) }
     do throws(TokenRefusal) {
-      identity = try await urls.settings.tokens?.identify(
+      let identity = try await urls.settings.tokens?.identify(
         query: Query(""), authorization: request.headers[.authorization], protocols: [], room: room)
+      return .success((room, identity))
     } catch {
-      throw Problem(error)
+      return .failure(Problem(error))
     }
+  }
+
+  private func caller(
+    _ request: Request, _ context: GatewayContext, in room: RoomID, _ identity: TokenIdentity?
+  ) async throws -> RoomCaller {
     let order = try await guests.order(in: room)
     try identity?.requireValid(in: order)
     let caller = RoomCaller(request: request, context: context, room: room, order: order, identity: identity)
@@ -95,9 +109,17 @@ extension RouterMethods<GatewayContext> {
     _ body: @escaping @Sendable (Request, GatewayContext, [UInt8]) async throws -> Response
   ) {
     on(path, method: method) { request, context in
-      try await authority.answerStranger(context) {
-        try await Problem.translating { try await body(request, context, try await request.wholeBody(upTo: 1 << 16)) }
-      }
+      try await authority.answerGuest(request, context, guest: nil) { try await body(request, context, $0) }
+    }
+  }
+}
+
+extension Authority {
+  fileprivate func answerGuest(
+    _ request: Request, _ context: GatewayContext, guest: String?, _ body: ([UInt8]) async throws -> Response
+  ) async throws -> Response {
+    try await answerStranger(context, guest: guest) {
+      try await Problem.translating { try await body(try await request.wholeBody(upTo: 1 << 16)) }
     }
   }
 }

@@ -12,7 +12,8 @@ enum UpgradeTarget: Sendable {
 }
 
 enum UpgradeDecision: Sendable {
-  case admit(UpgradeTarget)
+  /// With its place among its address's connections, if it comes through a trusted proxy.
+  case admit(UpgradeTarget, AddressConnections.Place?)
   case refuse(UpgradeRefusal)
   /// It depends on a token, whose check needs a task.
   case check(UpgradeAdmission.TokenCheck)
@@ -52,10 +53,18 @@ struct UpgradeAdmission: Sendable {
     if !hub.settings.allowsPage(of: head) {
       return .refuse(UpgradeRefusal(Problem(status: 403, code: "wrong_origin", title: "This origin is not allowed")))
     }
+    let peer = ClientAddress(of: address)
+    let proxied = hub.settings.trustedProxies.client(behind: peer, forwardedFor: head.headers["X-Forwarded-For"])
+    let place: AddressConnections.Place?
+    do throws(Problem) {
+      place = try hub.addresses.enter(proxied)
+    } catch {
+      return .refuse(UpgradeRefusal(error, retryAfterSeconds: 5))
+    }
     let room: RoomID
     switch route {
     case .room(let id): room = id
-    case .echo: return .admit(.echo)
+    case .echo: return .admit(.echo, place)
     case .misnamed: return .refuse(UpgradeRefusal(.misnamedRoom))
     }
     let query = Query(head.query)
@@ -64,13 +73,13 @@ struct UpgradeAdmission: Sendable {
     let since = query["since"].flatMap { Int64($0) }.flatMap { $0 >= 0 ? SequenceNumber($0) : nil }
     var stranger = RoomEntry(
       room: room, dialect: dialect, since: since, history: query["history"], identity: nil,
-      address: address?.rateLimitKey)
+      address: (proxied ?? peer)?.rateLimitKey)
     if hub.settings.sampler != nil { stranger.trace = TraceParent(head.headers["traceparent"].joined(separator: ",")) }
-    guard let tokens = hub.settings.tokens else { return admit(stranger) }
+    guard let tokens = hub.settings.tokens else { return admit(stranger, at: place) }
     return .check(
       TokenCheck(
         admission: self, tokens: tokens, query: query, authorization: head.headers.first(name: "Authorization"),
-        protocols: protocols, stranger: stranger))
+        protocols: protocols, stranger: stranger, place: place))
   }
 
   /// The remaining check if there is a token.
@@ -82,6 +91,7 @@ struct UpgradeAdmission: Sendable {
     let protocols: [String]
     /// The entry without the token's identity.
     let stranger: RoomEntry
+    let place: AddressConnections.Place?
 
     func decide() async -> UpgradeDecision {
       let (hub, room) = (admission.hub, stranger.room)
@@ -101,11 +111,11 @@ struct UpgradeAdmission: Sendable {
       }
       var entry = stranger
       (entry.identity, entry.address) = (identity, nil)
-      return admission.admit(entry)
+      return admission.admit(entry, at: place)
     }
   }
 
-  private func admit(_ entry: RoomEntry) -> UpgradeDecision {
+  private func admit(_ entry: RoomEntry, at place: AddressConnections.Place?) -> UpgradeDecision {
     if !hub.link.canOpen(entry.room) {
       return .refuse(UpgradeRefusal(Problem(status: 503, RefusalNotice.crowded), retryAfterSeconds: 5))
     }
@@ -113,7 +123,7 @@ struct UpgradeAdmission: Sendable {
       hub.metrics.refusedTenantConnections.increment()
       return .refuse(UpgradeRefusal(Problem(status: 429, RefusalNotice.tenantFull), retryAfterSeconds: 5))
     }
-    return .admit(.room(entry))
+    return .admit(.room(entry), place)
   }
 
   /// Checks the client's handshake (RFC 6455 section 4.2.1).

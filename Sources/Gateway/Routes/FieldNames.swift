@@ -4,6 +4,7 @@ import HTTPTypes
 extension HTTPField.Name {
   static let accelBuffering = known("X-Accel-Buffering")
   static let forwarded = known("Forwarded")
+  static let forwardedFor = known("X-Forwarded-For")
   static let forwardedProto = known("X-Forwarded-Proto")
   static let idempotencyKey = known("Idempotency-Key")
   static let lastEventID = known("Last-Event-ID")

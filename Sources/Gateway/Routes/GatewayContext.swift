@@ -8,6 +8,8 @@ struct GatewayContext: RequestContext {
   let channel: any Channel
   /// Set by `TenantGate`.
   var caller: Caller?
+  /// Set by `ProxyRule`.
+  var proxiedClient: ClientAddress?
 
   init(source: ApplicationRequestContextSource) {
     coreContext = CoreRequestContextStorage(source: source)
@@ -21,5 +23,5 @@ struct GatewayContext: RequestContext {
     return Substring(text).decoded ?? text
   }
 
-  var rateLimitKey: String? { channel.remoteAddress?.rateLimitKey }
+  var rateLimitKey: String? { (proxiedClient ?? ClientAddress(of: channel.remoteAddress))?.rateLimitKey }
 }

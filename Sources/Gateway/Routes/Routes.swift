@@ -26,6 +26,9 @@ struct Routes: Sendable {
     router.add(middleware: HostRule())
     router.add(middleware: CrossOriginRule(allowedOrigins: hub.settings.allowedOrigins))
     router.add(middleware: ProblemPageRule())
+    if !hub.settings.trustedProxies.isEmpty {
+      router.add(middleware: ProxyRule(proxies: hub.settings.trustedProxies, connections: hub.addresses))
+    }
     if let records { router.add(middleware: TenantGate(authority: records.authority)) }
     router.get("healthz") { _, _ in Self.text("ok\n") }
     router.get("openapi.json") { _, _ in Self.document }

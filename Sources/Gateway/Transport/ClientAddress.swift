@@ -1,19 +1,42 @@
 import Foundation
 import NIOCore
 
-extension SocketAddress {
-  /// The key for limits by address: the IPv4 address, or the first 64 bits of the IPv6 address, which one household
-  /// shares. Nil for a client without an address.
-  var rateLimitKey: String? {
-    guard case .v6 = self, let text = ipAddress else { return ipAddress }
-    var bytes = [UInt8](repeating: 0, count: 16)
-    guard inet_pton(AF_INET6, text, &bytes) == 1 else { return text }
-    // An IPv4 client on a dual-stack socket (RFC 4291 section 2.5.5.2).
-    if bytes.prefix(10).allSatisfy({ $0 == 0 }), bytes[10] == 0xFF, bytes[11] == 0xFF {
-      return bytes.suffix(4).map { "\($0)" }.joined(separator: ".")
+/// The IP address of a client or a proxy.
+struct ClientAddress: Sendable, Equatable {
+  /// An IPv4 address is mapped, as on a dual-stack socket (RFC 4291 section 2.5.5.2).
+  let bits: UInt128
+
+  private static let mapped: UInt128 = 0xFFFF << 32
+  /// `ffff:ffff:ffff:ffff:ffff:ffff:255.255.255.255`
+  private static let maxBytes = 45
+
+  private init(bits: UInt128) { self.bits = bits }
+
+  /// Reads `192.0.2.7` or `2001:db8::7`. Nil for anything else, also with a zone or with zeros before a decimal number.
+  init?(_ text: some Collection<UInt8>) {
+    guard text.count <= Self.maxBytes, !text.contains(0) else { return nil }
+    let isV6 = text.contains(UInt8(ascii: ":"))
+    var bytes = [UInt8](repeating: 0, count: isV6 ? 16 : 4)
+    guard inet_pton(isV6 ? AF_INET6 : AF_INET, String(decoding: text, as: UTF8.self), &bytes) == 1 else { return nil }
+    bits = bytes.reduce(0) { $0 << 8 | UInt128($1) } | (isV6 ? 0 : Self.mapped)
+  }
+
+  /// Nil for a client without an address.
+  init?(of socket: SocketAddress?) {
+    if case .v4(let v4) = socket {
+      self.init(bits: Self.mapped | UInt128(UInt32(bigEndian: v4.address.sin_addr.s_addr)))
+    } else {
+      self.init((socket?.ipAddress ?? "").utf8)
     }
-    return stride(from: 0, to: 8, by: 2).map { index in
-      String(UInt16(bytes[index]) << 8 | UInt16(bytes[index + 1]), radix: 16)
-    }.joined(separator: ":")
+  }
+
+  var isV4: Bool { bits >> 32 == Self.mapped >> 32 }
+
+  /// The key for limits by address: the IPv4 address, or the first 64 bits of the IPv6 address, which one household
+  /// shares.
+  var rateLimitKey: String {
+    isV4
+      ? [24, 16, 8, 0].map { String(UInt8(truncatingIfNeeded: bits >> $0)) }.joined(separator: ".")
+      : [112, 96, 80, 64].map { String(UInt16(truncatingIfNeeded: bits >> $0), radix: 16) }.joined(separator: ":")
   }
 }

@@ -12,11 +12,10 @@ final class Connections: Sendable {
 
   private struct State {
     var open: [ObjectIdentifier: any Channel] = [:]
-    var byAddress: [String: Int] = [:]
     /// Refused connections that still get an answer, oldest first.
     var told: [any Channel] = []
     /// Limits how often refusals are logged, as strangers cause them.
-    var news: [Refusals.Reason: TokenBucket] = [:]
+    var news = TokenBucket.onceAMinute(now: NIODeadline.now().uptimeNanoseconds)
     var isEnding = false
   }
 
@@ -24,11 +23,13 @@ final class Connections: Sendable {
   /// Opened when the last connection has closed and no new ones are accepted.
   private let closed = Latch<Void>()
   private let settings: GatewaySettings
+  private let addresses: AddressConnections
   private let metrics: GatewayMetrics
   private let logger: Logger
 
-  init(settings: GatewaySettings, metrics: GatewayMetrics, logger: Logger) {
+  init(settings: GatewaySettings, addresses: AddressConnections, metrics: GatewayMetrics, logger: Logger) {
     self.settings = settings
+    self.addresses = addresses
     self.metrics = metrics
     self.logger = logger
   }
@@ -37,49 +38,37 @@ final class Connections: Sendable {
   ///
   /// - Returns: the reason, if it is refused.
   func admit(_ channel: any Channel) -> Refusals.Reason? {
-    let address = channel.remoteAddress?.rateLimitKey ?? ""
     let id = ObjectIdentifier(channel)
     let refusal: Refusals.Reason? = state.withLock { state in
       if state.isEnding { return .stopping }
       if state.open.count >= settings.maxConnections { return .gateway }
-      let fromAddress = state.byAddress[address, default: 0]
-      if let limit = settings.connectionsPerAddress {
-        guard fromAddress < limit else { return .address }
-        state.byAddress[address] = fromAddress + 1
-      }
       state.open[id] = channel
       return nil
     }
     if let refusal {
       metrics.refusedConnections.increment(refusal)
-      log(refusal, of: address)
+      if refusal == .gateway { logFull() }
       return refusal
     }
+    let client = ClientAddress(of: channel.remoteAddress).flatMap { settings.trustedProxies.contains($0) ? nil : $0 }
+    do throws(Problem) {
+      try addresses.enter(client)?.keep(whileOpen: channel)
+    } catch {
+      release(id)
+      return .address
+    }
     metrics.connections.increment()
-    channel.closeFuture.whenComplete { _ in self.release(id, from: address) }
+    channel.closeFuture.whenComplete { _ in
+      self.metrics.connections.decrement()
+      self.release(id)
+    }
     return nil
   }
 
-  /// At most once a minute per reason.
-  private func log(_ refusal: Refusals.Reason, of address: String) {
-    let now = NIODeadline.now().uptimeNanoseconds
-    let isNews = state.withLock { state in
-      state.news[refusal, default: .onceAMinute(now: now)].take(now: now)
-    }
-    guard isNews else { return }
-    switch refusal {
-    case .stopping: break
-    case .gateway:
-      logger.warning(
-        "connection refused: --max-connections is reached",
-        metadata: ["limit": "\(settings.maxConnections)"])
-    case .address:
-      logger.warning(
-        """
-        a connection was refused: its address has as many as --address-limits allows; behind a proxy all clients have \
-        the proxy's address
-        """, metadata: ["address": "\(address)", "limit": "\(settings.connectionsPerAddress ?? 0)"])
-    }
+  private func logFull() {
+    guard state.withLock({ $0.news.take(now: NIODeadline.now().uptimeNanoseconds) }) else { return }
+    logger.warning(
+      "connection refused: --max-connections is reached", metadata: ["limit": "\(settings.maxConnections)"])
   }
 
   /// Makes room for a refused connection that is to get an answer.
@@ -92,11 +81,9 @@ final class Connections: Sendable {
     channel.closeFuture.whenComplete { _ in self.state.withLock { $0.told.removeAll { $0 === channel } } }
   }
 
-  private func release(_ id: ObjectIdentifier, from address: String) {
-    metrics.connections.decrement()
+  private func release(_ id: ObjectIdentifier) {
     let isLast = state.withLock { state in
       state.open[id] = nil
-      if let count = state.byAddress[address] { state.byAddress[address] = count > 1 ? count - 1 : nil }
       return state.isEnding && state.open.isEmpty
     }
     if isLast { closed.open() }

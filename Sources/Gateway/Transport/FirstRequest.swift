@@ -98,7 +98,9 @@ final class FirstRequest: ChannelDuplexHandler, RemovableChannelHandler, Watched
     _ decision: UpgradeDecision, on head: HTTPRequestHead, rest: ByteBuffer, context: ChannelHandlerContext
   ) {
     switch decision {
-    case .admit(let target): upgrade(head, to: target, rest: rest, context: context)
+    case .admit(let target, let place):
+      place?.keep(whileOpen: context.channel)
+      upgrade(head, to: target, rest: rest, context: context)
     case .refuse(let refusal): makeWay(context) { $0.refuse(refusal) }
     case .check(let token):
       isDeciding = true

@@ -74,8 +74,7 @@ extension Refusals.Reason {
     switch self {
     case .gateway:
       Problem(status: 503, code: "overloaded", title: "The server has too many connections")
-    case .address:
-      Problem(status: 429, code: "limit_exceeded", title: "This address has too many connections")
+    case .address: .addressFull
     case .stopping: nil
     }
   }

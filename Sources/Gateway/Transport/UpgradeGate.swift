@@ -211,7 +211,9 @@ final class UpgradeGate: ChannelDuplexHandler, RemovableChannelHandler, Watched 
   private func conclude(_ decision: UpgradeDecision, context: ChannelHandlerContext) {
     guard case .deciding(let head) = phase else { return }
     switch decision {
-    case .admit(let target): upgrade(head, to: target, context: context)
+    case .admit(let target, let place):
+      place?.keep(whileOpen: context.channel)
+      upgrade(head, to: target, context: context)
     case .refuse(let refusal):
       // A connection whose first request is an upgrade is a WebSocket client's. Behind other requests it may be a
       // proxy's.

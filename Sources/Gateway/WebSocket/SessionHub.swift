@@ -1,4 +1,5 @@
 import Link
+import Logging
 import NIOCore
 import RoomCore
 import Rooms
@@ -14,6 +15,7 @@ final class SessionHub: Sendable {
   let numbers: SessionNumbers
   /// Nil: no limits for tenants.
   let tenants: TenantLimits?
+  let addresses: AddressConnections
   /// Unique to this gateway and this start.
   let operationPrefix: String
   let revocations = Revocations()
@@ -25,7 +27,8 @@ final class SessionHub: Sendable {
 
   init(
     loops: [LoopHandle], link: any RoomLink, settings: GatewaySettings, time: any TimeSource,
-    numbers: SessionNumbers, operationPrefix: String, metrics: GatewayMetrics, followers: Followers? = nil
+    numbers: SessionNumbers, operationPrefix: String, metrics: GatewayMetrics, logger: Logger,
+    followers: Followers? = nil
   ) {
     self.followers = followers
     self.loops = loops
@@ -36,6 +39,7 @@ final class SessionHub: Sendable {
     self.operationPrefix = operationPrefix
     self.metrics = metrics
     tenants = TenantLimits(settings: settings)
+    addresses = AddressConnections(limit: settings.connectionsPerAddress, metrics: metrics, logger: logger)
   }
 
   func loopIndex(of loop: any EventLoop) -> Int {

@@ -14,6 +14,9 @@ package struct CustomerLinks: Sendable {
     let issuedAt: Timestamp
     /// Nil in codes of a version that could not revoke them.
     let linksBeginAt: Timestamp?
+
+    /// The same for all links of one customer.
+    package var customer: String { "\(tenant)_\(phone.text)" }
   }
 
   private static let lifetime = Duration.seconds(30 * 24 * 3600)

@@ -149,6 +149,12 @@ struct ServeCommand: AsyncParsableCommand {
       valueName: "seconds"))
   var httpIdle: Int?
 
+  @Option(
+    help: ArgumentHelp(
+      "Proxies whose X-Forwarded-For names the client's address, separated by commas (default: none).",
+      valueName: "address[/bits],…"))
+  var trustedProxies: String?
+
   @Option(help: ArgumentHelp("Connections per client address (default: 256).", valueName: "n|off"))
   var addressLimits: String?
 
@@ -168,7 +174,7 @@ struct ServeCommand: AsyncParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Requests for records per second and API key, or per address without a key (default: 100).", valueName: "n|off"))
+      "Requests for records per second and API key or token, or else per address (default: 100).", valueName: "n|off"))
   var keyRate: String?
 
   @Option(help: ArgumentHelp("New rooms per hour and tenant (default: off).", valueName: "n|off"))

@@ -241,7 +241,7 @@ extension LimitTests {
       ("2001:db8:1:2::9", "2001:db8:1:2"), ("::1", "0:0:0:0"),
     ])
   func households(address: String, rateLimitKey: String) throws {
-    #expect(try SocketAddress(ipAddress: address, port: 1).rateLimitKey == rateLimitKey)
+    #expect(ClientAddress(of: try SocketAddress(ipAddress: address, port: 1))?.rateLimitKey == rateLimitKey)
   }
 }
 

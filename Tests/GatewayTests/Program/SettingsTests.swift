@@ -106,7 +106,7 @@ struct SettingsTests {
       (["--listen", "http://127.0.0.1:1999"], "--listen"), (["--listen", "*:1999"], "--listen"),
       (["--listen", ":1999"], "--listen"), (["--public-url", "https://orders.example.com/parties"], "--public-url"),
       (["--public-url", ""], "public-url"), (["--tls-certificate", " ", "--tls-key", "k"], "tls-certificate"),
-      (["--store", "sqlite:~/rooms.sqlite"], "~"),
+      (["--store", "sqlite:~/rooms.sqlite"], "~"), (["--trusted-proxies", "::1,proxy.example"], "--trusted-proxies"),
     ])
   func refusals(arguments: [String], name: String) async {
     let refusal = await Self.refusal(arguments)

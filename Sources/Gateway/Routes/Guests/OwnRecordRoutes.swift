@@ -91,12 +91,12 @@ struct OwnRecordRoutes: Sendable {
     _ body: @escaping @Sendable (RecordCall, PhoneNumber) async throws -> Response
   ) {
     router.on(path, method: method) { request, context in
-      try await authority.answerStranger(context) {
+      let link = request.bearer.flatMap { services.assistant.links.customer(of: $0, at: urls.time.now()) }
+      return try await authority.answerStranger(context, guest: link?.customer) {
         let oldLink = Problem(
           status: 401, code: "unauthorized", title: "This link is no longer valid",
           detail: "ask the restaurant for a new one")
-        guard let code = request.bearer, let link = services.assistant.links.customer(of: code, at: urls.time.now())
-        else { throw oldLink }
+        guard let link else { throw oldLink }
         return try await Problem.translating {
           guard let customer = try await directory.owner(of: link) else { throw oldLink }
           return try await body(RecordCall(request, context, of: customer.tenant), customer.phone)

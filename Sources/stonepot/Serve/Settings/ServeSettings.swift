@@ -136,6 +136,10 @@ struct ServeSettings {
     gateway.maxConnections = try sources.int(
       "max.connections", options.maxConnections, default: 50_000, in: 1...1_000_000)
     gateway.idleHTTP = .seconds(try sources.int("http.idle", options.httpIdle, default: 75, in: 1...86400))
+    gateway.trustedProxies = try SettingForms.proxies(sources.list("trusted.proxies", options.trustedProxies))
+    if gateway.trustedProxies.networks.contains(where: \.isEverybody) {
+      warnings.append("--trusted-proxies has all addresses: each client can choose the address that it is counted for")
+    }
     gateway.connectionsPerAddress = try sources.limit("address.limits", options.addressLimits, default: "256")
     gateway.messagesPerSecond = try sources.limit("message.rate", options.messageRate, default: "100") ?? 0
     gateway.connectionsPerTenant = try sources.limit("tenant.connections", options.tenantConnections, default: "off")
@@ -143,8 +147,10 @@ struct ServeSettings {
     gateway.messagesPerTenant = try sources.limit("tenant.messages", options.tenantMessages, default: "off")
     rooms.tenantRoomsPerHour = try sources.limit("tenant.rooms", options.tenantRooms, default: "off")
     rooms.addressRoomsPerHour = try sources.limit("address.rooms", options.addressRooms, default: "200")
-    // Without limits on connections all clients may have a proxy's address.
-    let knowsAddresses = gateway.connectionsPerAddress != nil || sources.isGiven("address.rooms", options.addressRooms)
+    // Without limits on connections all clients may have the address of a proxy that is not trusted.
+    let knowsAddresses =
+      gateway.connectionsPerAddress != nil || !gateway.trustedProxies.isEmpty
+      || sources.isGiven("address.rooms", options.addressRooms)
     gateway.ordersPerAddress = knowsAddresses ? rooms.addressRoomsPerHour : nil
     gateway.ordersPerTable = try sources.limit("table.rooms", options.tableRooms, default: "30")
     let mebibytes = try sources.limit("room.memory", options.roomMemory, default: "1024", atMost: 1 << 24)

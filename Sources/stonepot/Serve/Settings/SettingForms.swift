@@ -29,6 +29,18 @@ enum SettingForms {
     return texts.contains("*") ? [] : origins
   }
 
+  static func proxies(_ texts: [String]) throws -> TrustedProxies {
+    TrustedProxies(
+      try texts.map { text in
+        guard let network = TrustedProxies.Network(text) else {
+          throw ValidationError(
+            "--trusted-proxies has \(text): write each as an address, like 10.0.0.7 or ::1, or as the first address of "
+              + "a range and its bits, like 10.0.0.0/8")
+        }
+        return network
+      })
+  }
+
   /// `stripe=http://127.0.0.1:8420`
   static func paymentServers(_ texts: [String]) throws -> [String: String] {
     var servers: [String: String] = [:]
