@@ -28,7 +28,7 @@ package struct Gateway: Sendable {
   ///   - group: the event loops of the connections.
   ///   - numbers: numbers the process's sessions.
   ///   - operationPrefix: unique to this gateway and this start; begins the ids that the gateway gives to operations.
-  ///   - isReady: whether the store accepts writes.
+  ///   - hindrance: why the process cannot serve now, for `/readyz`; nil if it can.
   ///   - cluster: nil if operators cannot ask this process.
   ///   - store: for operators who look at rooms; nil if this process has none.
   ///   - records: nil if this process serves none.
@@ -36,7 +36,7 @@ package struct Gateway: Sendable {
     settings: GatewaySettings, link: any RoomLink, group: any EventLoopGroup,
     numbers: SessionNumbers = SessionNumbers(), operationPrefix: String, time: any TimeSource,
     metrics: PrometheusRegistry, logger: Logger,
-    isReady: @escaping @Sendable () async -> Bool, cluster: (any ClusterControl)? = nil,
+    hindrance: @escaping @Sendable () async -> String?, cluster: (any ClusterControl)? = nil,
     store: (any RoomStore)? = nil,
     records: RecordServices? = nil
   ) async throws {
@@ -51,7 +51,7 @@ package struct Gateway: Sendable {
       followers: records.map { Followers($0, logger: logger) })
     connections = Connections(settings: settings, addresses: hub.addresses, metrics: counters, logger: logger)
     routes = Routes(
-      hub: hub, metrics: metrics, isReady: isReady, cluster: cluster, store: store,
+      hub: hub, metrics: metrics, hindrance: hindrance, cluster: cluster, store: store,
       records: records.map { records in
         TenantAPI(
           services: records, settings: settings,

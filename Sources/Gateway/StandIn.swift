@@ -19,7 +19,7 @@ extension Gateway {
     settings.waitsFor = reason
     return try await Gateway(
       settings: settings, link: NoRooms(), group: group, operationPrefix: "", time: time, metrics: metrics,
-      logger: logger, isReady: { false })
+      logger: logger, hindrance: { reason })
   }
 }
 

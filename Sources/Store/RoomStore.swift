@@ -124,6 +124,9 @@ public protocol RoomStore: Sendable {
   /// Checks whether the store accepts writes, for the readiness probe.
   func checkHealth() async throws(StoreError)
 
+  /// Checks whether the store answers, without a write, and without waiting behind clients' requests.
+  func checkConnection() async throws(StoreError)
+
   /// Finishes submitted work and closes. Later calls throw `.closed`.
   func close() async
 }
@@ -329,4 +332,8 @@ public enum StoreError: Error, Sendable, Equatable {
     case .unavailable, .closed: false
     }
   }
+}
+
+extension RoomStore {
+  public func checkConnection() async throws(StoreError) { _ = try await nodes() }
 }

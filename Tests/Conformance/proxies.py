@@ -117,8 +117,8 @@ def example(folder, name, changes):
     text = (ROOT / "cluster" / name).read_text()
     head, rest = re.match(r"((?:#[^\n]*\n)*)(.*)", text, re.DOTALL).groups()
     for old, new in changes.items():
-        if rest.count(old) != 1:
-            raise NotReady(f"cluster/{name} has {old!r} {rest.count(old)} times, not once")
+        if old not in rest:
+            raise NotReady(f"cluster/{name} does not have {old!r}")
         rest = rest.replace(old, new)
     (folder / name).write_text(head + rest)
 

@@ -11,8 +11,8 @@ import Store
 struct Routes: Sendable {
   let hub: SessionHub
   let metrics: PrometheusRegistry
-  /// Whether the store accepts writes.
-  let isReady: @Sendable () async -> Bool
+  /// Why the process cannot serve now; nil if it can.
+  let hindrance: @Sendable () async -> String?
   /// Nil if operators cannot ask this process.
   let cluster: (any ClusterControl)?
   /// For operators who look at rooms; nil if this process has no store.
@@ -79,10 +79,8 @@ struct Routes: Sendable {
   }
 
   private func ready() async -> Response {
-    if let reason = hub.settings.waitsFor { return Self.text("\(reason)\n", status: .serviceUnavailable) }
-    if hub.isStopping { return Self.text("stopping\n", status: .serviceUnavailable) }
-    return await isReady()
-      ? Self.text("ready\n") : Self.text("the store does not accept writes\n", status: .serviceUnavailable)
+    guard let reason = hub.isStopping ? "stopping" : await hindrance() else { return Self.text("ready\n") }
+    return Self.text("\(reason)\n", status: .serviceUnavailable)
   }
 
   /// The order as JSON, as in a `sync`.
@@ -141,6 +139,7 @@ extension Problem {
   var response: Response {
     var headers: HTTPFields = [.contentType: "application/problem+json"]
     if status == 401 { headers[.wwwAuthenticate] = "Bearer" }
+    if code == "store_unavailable" { headers[.retryAfter] = "1" }
     if status == 415 { (headers[.accept], headers[.acceptEncoding]) = ("application/json", "identity") }
     return Response(
       status: .init(code: Int(status)), headers: headers, body: ResponseBody(byteBuffer: ByteBuffer(bytes: json)))

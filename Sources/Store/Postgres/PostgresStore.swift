@@ -194,6 +194,10 @@ public final class PostgresStore: RoomStore {
     try await sessions.call(.urgentWrite) { try PostgresWrites.writeProbe(on: $0) }
   }
 
+  public func checkConnection() async throws(StoreError) {
+    try await sessions.call(.urgentRead) { _ = try $0.run("SELECT 1") }
+  }
+
   private func checkSize(_ text: [UInt8]) throws(StoreError) {
     guard text.count <= settings.maxTextBytes else {
       throw .refused("the store cannot hold this: \(text.count) bytes in one text")

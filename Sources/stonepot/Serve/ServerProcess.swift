@@ -127,11 +127,11 @@ struct ServerProcess {
       name: settings.peers?.name ?? SoleControl.name, node: rooms.member?.agent.me ?? rooms.claims.node,
       metrics: beginning.metrics, records: records, startedAt: time.now()
     ) { rooms.registry.warmCount }
-    let readiness = Readiness(of: store, logger: logger)
+    let readiness = Readiness(of: store, for: .writes, logger: logger)
     let gateway = try await Gateway(
       settings: beginning.gateway, link: rooms.link, group: group, numbers: rooms.numbers,
       operationPrefix: randomName(), time: time, metrics: beginning.metrics, logger: logger,
-      isReady: { await readiness.isReady() }, cluster: rooms.control(stats, address: settings.gateway.address),
+      hindrance: { await readiness.hindrance() }, cluster: rooms.control(stats, address: settings.gateway.address),
       store: store, records: try records.services(link: rooms.link))
     let cluster: [any Service] = rooms.member.map { [ClusterService(member: $0)] } ?? []
     let own: [any Service] = [
@@ -178,9 +178,11 @@ struct ServerProcess {
     }
     let stats = ClusterStats(
       name: peers.name, node: member.agent.me, metrics: beginning.metrics, records: records, startedAt: time.now())
+    let readiness = store.map { Readiness(of: $0, for: .answers, logger: logger) }
     let gateway = try await Gateway(
       settings: beginning.gateway, link: member.agent.link, group: group, operationPrefix: randomName(),
-      time: time, metrics: beginning.metrics, logger: logger, isReady: { member.agent.knowsOwners },
+      time: time, metrics: beginning.metrics, logger: logger,
+      hindrance: { member.agent.knowsOwners ? await readiness?.hindrance() : "no slot has an owner" },
       cluster: MemberControl(agent: member.agent, stats: stats), store: store,
       records: try records?.services(link: member.agent.link))
     let own: [any Service] = [DrainService(gateway: gateway), ClusterStatsService(stats: stats, gateway: gateway)]

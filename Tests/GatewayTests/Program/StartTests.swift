@@ -45,6 +45,37 @@ struct StartTests {
     }
   }
 
+  @Test("a gateway that has lost its store is not ready, answers with 503, keeps its WebSockets, and recovers")
+  func storeGoes() async throws {
+    let database = try await PostgresServer()
+    let url = try database.makeDatabase()
+    try await withPrograms { directory async throws in
+      // The node has a store of its own, so that only the gateway is cut off.
+      let ports = try await FreePorts.find(2).map { "127.0.0.1:\($0)" }
+      _ = try await ServingProcess.start(directory.file("rooms.sqlite"), ["--peer-listen", ports[0]])
+      let arguments = ["--listen", "127.0.0.1:0", "--store", url, "--peer-listen", ports[1], "--join", ports[0]]
+      let gateway = try await ServingProcess(try ChildProcess(ChildProcess.stonepot, ["gateway"] + arguments))
+      let probe = try await RawConnection.open(gateway.port)
+      try await eventually("the gateway to be ready") { try await probe.get("/readyz").status == 200 }
+      let asha = try await RoomClient.joined(gateway.port, as: "asha")
+
+      await database.stop()
+      let readiness = try await probe.get("/readyz")
+      #expect(readiness.status == 503 && readiness.body == "the store does not answer\n")
+      #expect(try await probe.get("/healthz").status == 200)
+      for path in ["/", "/at/test/", "/at/test/desk", "/v1/tenants/test/menu", "/v1/restaurants/test/times"] {
+        let response = try await probe.get(path)
+        #expect(response.status == 503 && response.header("retry-after") == "1", "\(path)")
+      }
+      asha.add("Dal", as: "asha")
+      _ = try await asha.next("item_added")
+
+      try await database.start()
+      try await eventually("the gateway to be ready again") { try await probe.get("/readyz").status == 200 }
+    }
+    await database.stop()
+  }
+
   @Test(
     "a waiting process exits when it gets a signal",
     arguments: [("serve", []), ("node", ["--peer-listen", "127.0.0.1:0"])])

@@ -37,7 +37,7 @@ struct DocumentTests {
     } _: { server async throws in
       let own = server.gateway.routes
       let whole = Routes(
-        hub: own.hub, metrics: own.metrics, isReady: own.isReady, cluster: SilentDesk(), store: nil,
+        hub: own.hub, metrics: own.metrics, hindrance: own.hindrance, cluster: SilentDesk(), store: nil,
         records: own.records)
       let served = Set(
         whole.router().routes.filter { $0.method != .head && !Self.isPage($0.path.description) }.map {

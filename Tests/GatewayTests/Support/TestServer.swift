@@ -108,12 +108,12 @@ final class TestServer: Sendable {
     let gateway = try await Gateway(
       settings: settings.gateway, link: link, group: Self.loops, numbers: numbers,
       operationPrefix: "\(UInt64.random(in: .min ... .max))", time: settings.time, metrics: metrics, logger: logger,
-      isReady: {
+      hindrance: {
         do throws(StoreError) {
           try await store.checkHealth()
-          return true
+          return nil
         } catch {
-          return false
+          return error.message
         }
       },
       records: RecordServices(
