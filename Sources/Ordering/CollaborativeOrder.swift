@@ -22,6 +22,8 @@ public struct CollaborativeOrder: Sendable, Equatable {
   public var isForMembers: Bool
   /// Whether the records are not told of the order, because nobody has confirmed its tenant.
   public var isUnreported: Bool
+  /// Whether it is unreported although its tenant had records when it began, which is probably a mistake.
+  public var missesKitchen = false
   public var owner: ParticipantID
   /// In joining order.
   public var participants: [Participant]

@@ -39,6 +39,7 @@ public enum OrderEvent: Sendable, Equatable {
     /// Whether the records must confirm each participant.
     public var isForMembers: Bool
     public var isUnreported: Bool
+    public var missesKitchen: Bool
     public var limits: OrderLimits
     public var editing: EditingRule
     public var deadline: Timestamp?
@@ -47,9 +48,8 @@ public enum OrderEvent: Sendable, Equatable {
 
     public init(
       tenant: TenantID, circle: String, currency: Currency, owner: ParticipantID,
-      isForMembers: Bool = false, isUnreported: Bool = false, limits: OrderLimits, editing: EditingRule,
-      deadline: Timestamp?,
-      idleLimitMillis: Int64
+      isForMembers: Bool = false, isUnreported: Bool = false, missesKitchen: Bool = false, limits: OrderLimits,
+      editing: EditingRule, deadline: Timestamp?, idleLimitMillis: Int64
     ) {
       self.tenant = tenant
       self.circle = circle
@@ -57,6 +57,7 @@ public enum OrderEvent: Sendable, Equatable {
       self.owner = owner
       self.isForMembers = isForMembers
       self.isUnreported = isUnreported
+      self.missesKitchen = missesKitchen
       self.limits = limits
       self.editing = editing
       self.deadline = deadline

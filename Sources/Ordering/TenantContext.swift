@@ -14,6 +14,8 @@ public struct TenantContext: Sendable, Equatable {
   public var menu: Menu?
   /// Nil while the restaurant takes orders.
   public var closure: Closure?
+  /// Whether the tenant has a record or a menu, and so expects its orders at its desk.
+  public var hasRecords = false
 
   public init(
     currency: Currency = .inr, limits: OrderLimits = OrderLimits(), editing: EditingRule = .everyone,

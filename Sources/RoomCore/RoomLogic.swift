@@ -49,6 +49,9 @@ public protocol RoomLogic: Sendable {
   /// - Parameter state: the state right after it.
   static func isReported(_ event: Event, in state: State) -> Bool
 
+  /// Whether the event begins a room that reports nothing, although its tenant has records.
+  static func beginsUnreported(_ event: Event) -> Bool
+
   static func includes(_ participant: ParticipantID, in state: State) -> Bool
 
   /// Whether a participant's token that was issued at this time does not open the room any more.
@@ -73,6 +76,7 @@ public protocol RoomLogic: Sendable {
 extension RoomLogic {
   /// By default nothing is reported.
   public static func isReported(_ event: Event, in state: State) -> Bool { false }
+  public static func beginsUnreported(_ event: Event) -> Bool { false }
 
   /// By default every valid token opens the room.
   public static func refuses(_ participant: ParticipantID, admittedAt: Timestamp, in state: State) -> Bool { false }

@@ -316,6 +316,9 @@ public actor Room<Encoder: RoomEncoder> {
       case .clear: armed = nil
       }
       if let last = turn.reported.last { environment.reported(id, Logic.tenant(of: last.state)) }
+      if Logic.beginsUnreported(turn.records[0].event) {
+        environment.noteUnreported(id, of: Logic.tenant(of: machine.state), at: turn.now)
+      }
       return .committed
     case .stale: return .deposed
     case .conflict:

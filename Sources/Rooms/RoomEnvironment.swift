@@ -2,6 +2,7 @@ import Logging
 import Metrics
 public import RoomCore
 public import Store
+import Synchronization
 
 /// The serial executor of rooms: in the product an event loop, in a simulation its scheduler.
 ///
@@ -65,6 +66,8 @@ final class RoomEnvironment<Encoder: RoomEncoder>: Sendable {
   let deposed: @Sendable (Slot, Epoch) -> Void
   /// Called by a room that leaves memory.
   let retired: @Sendable (Room<Encoder>) -> Void
+  /// Limits how often unreported orders are logged: a server that signs one such token signs many.
+  private let unreportedNews = Mutex(TokenBucket.onceAMinute(now: 0))
 
   init(
     store: any RoomStore, encoder: Encoder, settings: RoomSettings, time: any TimeSource,
@@ -86,6 +89,14 @@ final class RoomEnvironment<Encoder: RoomEncoder>: Sendable {
     self.deposed = deposed
     self.retired = retired
   }
+
+  func noteUnreported(_ room: RoomID, of tenant: TenantID?, at now: Timestamp) {
+    metrics.unreported.increment()
+    guard unreportedNews.withLock({ $0.take(now: UInt64(clamping: now.millis) &* 1_000_000) }) else { return }
+    logger.warning(
+      "an order will not reach its kitchen: it was begun with a room token without the claim tenant",
+      metadata: ["room": "\(room)", "tenant": "\(tenant?.value ?? "")"])
+  }
 }
 
 public struct RoomMetrics: Sendable {
@@ -98,6 +109,7 @@ public struct RoomMetrics: Sendable {
   let overloads = Counter(label: "stonepot_operations_overloaded_total")
   let snapshots = Counter(label: "stonepot_snapshots_total")
   let deletions = Counter(label: "stonepot_rooms_deleted_total")
+  let unreported = Counter(label: "stonepot_orders_unreported_total")
   private let roomRefusals = Dictionary(
     uniqueKeysWithValues: RoomLimit.allCases.map { limit in
       (limit, Counter(label: "stonepot_rooms_refused_total", dimensions: [("because", limit.rawValue)]))

@@ -127,6 +127,7 @@ extension JSONWriter {
       limits(creation.limits, currency)
       field("editing", creation.editing.rawValue)
       if let deadline = creation.deadline { field("deadline", deadline.millis) }
+      if creation.missesKitchen { kitchenWarning() }
     case .participantJoined(let participant):
       key("participant")
       beginObject()

@@ -53,6 +53,17 @@ extension JSONWriter {
     field("createdAt", order.createdAt.millis)
     field("updatedAt", order.updatedAt.millis)
     if let finalizedAt = order.finalizedAt { field("finalizedAt", finalizedAt.millis) }
+    if order.missesKitchen { kitchenWarning() }
+  }
+
+  /// A field and not a message, because the first clients know no other messages.
+  mutating func kitchenWarning() {
+    key("warning")
+    beginObject()
+    field("code", word: "token_without_tenant")
+    field(
+      "message", "the restaurant will not get this order: it was begun with a room token without the claim tenant")
+    endObject()
   }
 
   public mutating func money(_ key: StaticString, _ amount: Money, _ currency: Currency) {

@@ -67,7 +67,7 @@ extension OrderLogic {
     return OrderEvent.Creation(
       tenant: tenant, circle: circle, currency: context.currency, owner: id,
       isForMembers: join.authority == .initiative,
-      isUnreported: join.authority == .room,
+      isUnreported: join.authority == .room, missesKitchen: join.authority == .room && context.hasRecords,
       limits: context.limits, editing: context.editing,
       deadline: context.deadlineAfterStart.map { moment.now.advanced(by: $0) },
       idleLimitMillis: context.idleLimit.clampedMillis)

@@ -102,6 +102,10 @@ public enum OrderLogic: RoomLogic {
     }
   }
 
+  public static func beginsUnreported(_ event: OrderEvent) -> Bool {
+    if case .created(let creation) = event { creation.missesKitchen } else { false }
+  }
+
   // MARK: - The timer
 
   public static func timerDue(_ state: OrderRoom) -> Timestamp? {

@@ -40,6 +40,7 @@ extension OrderEvent: StorableObject {
       writer.field("owner", creation.owner)
       if creation.isForMembers { writer.field("forMembers", true) }
       if creation.isUnreported { writer.field("unreported", true) }
+      if creation.missesKitchen { writer.field("missesKitchen", true) }
       writer.field("limits", creation.limits)
       writer.field("editing", creation.editing.rawValue)
       writer.field("deadline", creation.deadline)
@@ -91,7 +92,8 @@ extension OrderEvent: StorableObject {
         Creation(
           tenant: event.required("tenant"), circle: event.required("circle"), currency: event.required("currency"),
           owner: event.required("owner"), isForMembers: event.optional("forMembers") ?? false,
-          isUnreported: event.optional("unreported") ?? false, limits: event.required("limits"),
+          isUnreported: event.optional("unreported") ?? false,
+          missesKitchen: event.optional("missesKitchen") ?? false, limits: event.required("limits"),
           editing: event.required("editing"), deadline: event.optional("deadline"),
           idleLimitMillis: event.required("idleLimitMillis")))
     case "participant_joined": return .participantJoined(try event.required("participant"))

@@ -22,6 +22,7 @@ extension CollaborativeOrder: StorableObject {
     writer.field("initiatedBy", initiatedBy)
     if isForMembers { writer.field("forMembers", true) }
     if isUnreported { writer.field("unreported", true) }
+    if missesKitchen { writer.field("missesKitchen", true) }
     writer.field("owner", owner)
     writer.field("participants", participants)
     writer.field("items", items)
@@ -52,7 +53,8 @@ extension CollaborativeOrder: StorableObject {
     let order = try CollaborativeOrder(
       tenant: object.required("tenant"), circle: object.required("circle"), currency: object.required("currency"),
       initiatedBy: object.required("initiatedBy"), isForMembers: object.optional("forMembers") ?? false,
-      isUnreported: object.optional("unreported") ?? false, owner: object.required("owner"),
+      isUnreported: object.optional("unreported") ?? false,
+      missesKitchen: object.optional("missesKitchen") ?? false, owner: object.required("owner"),
       participants: object.required("participants"), items: object.required("items"),
       charges: object.optional("charges") ?? Charges(), split: object.required("split"),
       payers: object.optional("payers") ?? [:],

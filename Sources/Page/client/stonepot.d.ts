@@ -115,6 +115,8 @@ export interface Order {
   createdAt: number;
   updatedAt: number;
   finalizedAt?: number;
+  /** `token_without_tenant`: the restaurant will not get this order. */
+  warning?: { code: string; message: string };
 }
 
 /** A message from the server, in dialect `delta`. */

@@ -56,6 +56,7 @@ package final class MenuCache: Sendable {
       context.menu = stored ?? directory.sampleMenu(of: tenant)
       if let menu = context.menu { context.currency = menu.currency }
       let known = try await directory.tenantIfAny(tenant)
+      context.hasRecords = known != nil || context.menu != nil
       let schedule = Schedule(known?.settings ?? .none)
       context.closure = schedule.closure(at: directory.now())
       entries.withLock { [context] entries in

@@ -52,8 +52,13 @@ private struct RecordAudit {
   private mutating func check(_ room: RoomID, _ store: any RoomStore, _ directory: Directory) async throws {
     guard let stored = try await store.load(room) else { return }
     let machine = try RoomMachine<OrderLogic>(room: room, stored: stored)
-    // Orders without a confirmed tenant are not reported to the records.
-    guard let state = machine.state.order, state.status == .finalized, !state.isUnreported else { return }
+    guard let state = machine.state.order, state.status == .finalized else { return }
+    if state.isUnreported {
+      // A tenant without records uses rooms alone.
+      guard try await hasRecords(state.tenant, directory) else { return }
+      finalized += 1
+      return find("room \(room) is finalized, and \(state.tenant) has not got it: its first token had no claim tenant")
+    }
     finalized += 1
     let order = CollaborativeOrderRecord(room: room, state)
     do {
@@ -75,6 +80,11 @@ private struct RecordAudit {
     } catch let rejection as RecordRejection where rejection.code == .orderNotFound {
       find("room \(room) is finalized, and the records do not know of it")
     }
+  }
+
+  private func hasRecords(_ tenant: TenantID, _ directory: Directory) async throws -> Bool {
+    if try await directory.tenantIfAny(tenant) != nil { return true }
+    return try await directory.menuIfAny(tenant) != nil
   }
 
   private mutating func find(_ line: String) {

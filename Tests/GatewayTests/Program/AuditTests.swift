@@ -1,4 +1,5 @@
 import Foundation
+import Load
 import TestSupport
 import Testing
 
@@ -8,18 +9,32 @@ struct AuditTests {
     try await ChildProcess.run(["rooms", "audit", "--store", "sqlite:\(file)"])
   }
 
-  @Test("an order whose tenant is not confirmed by its token is not expected in the records")
-  func unreportedOrders() async throws {
+  @Test(
+    "an order that a token without tenant begins is a mistake if the tenant has records: clients, log and audit say so",
+    arguments: [true, false])
+  func unreportedOrders(hasRecords: Bool) async throws {
     try await withPrograms { directory async throws in
       let (file, secret) = (directory.file("rooms.sqlite"), "a secret of thirty-two bytes, or more")
-      let server = try await ServingProcess.start(file, ["--auth", "token", "--token-secret", secret])
+      let options = ["--auth", "token", "--token-secret", secret, "--admin-token", secret]
+      let server = try await ServingProcess.start(file, options)
+      let call = Caller(connection: try await RawConnection.open(server.port)).bearing(secret)
+      if hasRecords { _ = try await call("PUT /v1/tenants/test", #"{"name":"Test"}"#, status: 201) }
       let token = ForgedToken(header: #"{"alg":"HS256","typ":"JWT"}"#).signed(secret: secret.utf8)
-      let asha = try await RoomClient.joined(server.port, RoomClient.path + "room?token=" + token, as: "asha")
+      let path = RoomClient.path + "room?token=" + token
+      let watcher = try await RoomClient.open(server.port, path + "&v=2")
+      _ = try await watcher.next("sync")
+      let asha = try await RoomClient.joined(server.port, path, as: "asha")
       asha.add("Dal", as: "asha")
       asha.send("finalize", as: "asha")
-      _ = try await asha.next("order_finalized")
+      for message in [try await watcher.next("order_created"), try await asha.next("order_finalized")] {
+        #expect(message["data"]["warning"]["code"].string == (hasRecords ? "token_without_tenant" : nil))
+      }
+      let metrics = try await call.connection.get("/metrics").body
+      #expect(metrics.contains("stonepot_orders_unreported_total \(hasRecords ? 1 : 0)\n"))
+      if hasRecords { _ = try await server.child.errorLine { $0.contains("will not reach its kitchen") } }
       let result = try await Self.audit(file)
-      #expect(result.exit == .code(0) && result.output.contains("findings: 0"), "\(result.output)\(result.errors)")
+      #expect(result.exit == .code(hasRecords ? 1 : 0), "\(result.output)\(result.errors)")
+      #expect(result.output.contains("had no claim tenant") == hasRecords)
     }
   }
 
