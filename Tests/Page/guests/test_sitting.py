@@ -231,7 +231,7 @@ def test_the_page_asks_nothing_while_its_connection_tells_and_else_one_thing_at_
         return page.evaluate("asked.count") - before
 
     order = inn.order()
-    page.clock.pause_at(page.evaluate("Date.now()") / 1000 + 2)
+    page.clock.pause_at(page.evaluate("Date.now()") / 1000 + 600)
     before = page.evaluate("asked.count")
     inn.move(order, "confirmed", "preparing")
     expect(receipt(asha).locator("[aria-current=step]")).to_contain_text("Preparing")
@@ -246,8 +246,7 @@ def test_the_page_asks_nothing_while_its_connection_tells_and_else_one_thing_at_
     assert requests_in_a_minute() == 6
     page.evaluate("isHidden = true")
     assert requests_in_a_minute() == 0
-    order = inn.order()
-    inn.move(order, "confirmed", "preparing", "ready", "delivered")
+    inn.move(order, "ready", "delivered")
     inn.take_from(asha, order)
     page.evaluate("isHidden = false; document.dispatchEvent(new Event('visibilitychange'))")
     expect(payment(asha)).to_contain_text("You have paid.")
