@@ -60,7 +60,7 @@ extension RecordTransaction {
     try expect { _ = try $0.sitting(of: room) }
     if let id = known.finalOrder {
       try expect { records in
-        _ = try (records.ordersPlaced(known.tenant, by: id), records.bill(known.tenant, id))
+        _ = try (records.ordersPlaced(known.tenant, by: id), records.bill(known.tenant, id), records.parts(ofBill: id))
         _ = try (records.paymentSettings(of: known.tenant), known.contact.map { try records.contact(withID: $0) })
       }
       progress.outcome = try outcome(known.tenant, id)

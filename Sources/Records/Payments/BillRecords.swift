@@ -47,7 +47,7 @@ extension RecordTransaction {
     return bill
   }
 
-  private func parts(ofBill id: String) throws -> (entries: [LedgerEntry], payments: [Payment], refunds: [Refund]) {
+  func parts(ofBill id: String) throws -> (entries: [LedgerEntry], payments: [Payment], refunds: [Refund]) {
     try (
       select(LedgerRow.self, "WHERE bill = $1 ORDER BY number", id).map(\.entry),
       select(PaymentRow.self, "WHERE bill = $1 ORDER BY created_at, id", id).map(\.payment),
