@@ -52,6 +52,9 @@ class Database:
         command = ["psql", self.url, "--no-psqlrc", "-qAt", "--command", statement]
         return subprocess.run(command, capture_output=True, text=True, check=True).stdout.strip()
 
+    def size_bytes(self) -> int:
+        return int(self.ask("SELECT sum(pg_database_size(oid)) FROM pg_database"))
+
     @contextlib.contextmanager
     def commits_taking(self, millis: int) -> Iterator[None]:
         def set_delay(micros: int) -> None:
@@ -106,6 +109,11 @@ class Cluster:
     nodes: int
     gateway_ports: list[int]
     admin_token_file: pathlib.Path
+    process_ids: list[int]
+
+    def seconds(self) -> float:
+        """The processor time of nodes and gateways so far."""
+        return sum(servers.cpu_seconds(process_id) for process_id in self.process_ids)
 
     def get(self, path: str, headers: dict[str, str] | None = None) -> http.client.HTTPResponse:
         """Asks the first gateway as an operator."""
@@ -144,7 +152,7 @@ def cluster(program: str, store: Database, nodes: int, scratch: pathlib.Path, fi
     }
     environment = os.environ | {f"STONEPOT_{name}": value for name, value in settings.items()}
     with contextlib.ExitStack() as stack:
-        ports = []
+        ports, process_ids = [], []
         for number, kind in enumerate(["node"] * nodes + ["gateway"] * GATEWAYS):
             name, port = f"{kind}-{number + 1}", first_port + 2 * number
             addresses = ["--listen", f"{servers.HOST}:{port}", "--peer-listen", f"{servers.HOST}:{port + 1}"]
@@ -158,6 +166,7 @@ def cluster(program: str, store: Database, nodes: int, scratch: pathlib.Path, fi
             except (OSError, servers.NotStarted) as error:
                 raise servers.NotStarted(f"{name}: {error}\n{log.read_text()[-1000:]}") from error
             ports.append(port)
-        started = Cluster(nodes, ports[nodes:], token_file)
+            process_ids.append(process.pid)
+        started = Cluster(nodes, ports[nodes:], token_file, process_ids)
         started.settle()
         yield started
