@@ -134,6 +134,24 @@ struct EventFeedTests {
       #expect(try await feed.following("t", after: id) { try await Self.read(3, from: $0) } == Array(events[1...]))
     }
     #expect(try await feed.begin("t", after: "0").hasGap)
+    // One of its events is found by an open stream, and one comes before the next event of this program.
+    let later = ["e", "f", "g"].map { Self.event($0) }
+    let seen = try await feed.following("t", after: nil) { stream in
+      try await write(later[0], number: nil)
+      let first = try await Self.read(1, from: stream)
+      try await write(later[1], number: nil)
+      try await feed.directory.write("t") { try $0.publish(later[2]) }
+      return try await first + Self.read(2, from: stream)
+    }
+    #expect(seen == later)
+    // A released gateway numbers them in another order.
+    for (number, event) in (events[2...] + later.reversed()).enumerated() {
+      _ = try await old.writeRecords {
+        try $0.run("UPDATE events SET number = $1 WHERE id = $2", 10 + number, event.id)
+      }
+    }
+    #expect(
+      try await feed.following("t", after: later[0].id) { try await Self.read(2, from: $0) } == Array(later[1...]))
     await old.close()
     await store.close()
   }

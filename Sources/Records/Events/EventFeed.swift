@@ -122,13 +122,16 @@ package final class EventFeed: Sendable {
     finish()
   }
 
-  private func wake(_ tenant: TenantID) {
-    if let tail = state.withLock({ $0.tails[tenant] }), tail.hearNews() { markStale.yield(tail) }
+  private func wake(_ tenant: TenantID, lacksPositions: Bool = false) {
+    if let tail = state.withLock({ $0.tails[tenant] }), tail.hearNews(lacksPositions: lacksPositions) {
+      markStale.yield(tail)
+    }
   }
 
   private func read(_ tail: EventTail, _ clock: some Clock<Duration>) async {
-    while let last = tail.nextRead() {
+    while let (last, lacksPositions) = tail.nextRead() {
       do {
+        if lacksPositions { try await directory.positionEvents(of: tail.tenant) }
         guard let events = try await directory.events(of: tail.tenant, after: last, limit: Self.mostAtOnce) else {
           state.withLock { if $0.tails[tail.tenant] === tail { $0.tails[tail.tenant] = nil } }
           return tail.end(.gap)
@@ -151,7 +154,9 @@ package final class EventFeed: Sendable {
   func look() async {
     let marks = state.withLock { $0.tails }.values.map { (tenant: $0.tenant, last: $0.last) }
     do {
-      for tenant in try await directory.tenantsWithNews(since: marks) { wake(tenant) }
+      for news in try await directory.tenantsWithNews(since: marks) {
+        wake(news.tenant, lacksPositions: news.lacksPositions)
+      }
       state.withLock { ($0.failures, $0.answeredAt) = (0, directory.now()) }
     } catch {
       logger.warning("events cannot be read now", metadata: ["reason": "\(error)"])

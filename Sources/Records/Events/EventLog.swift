@@ -20,7 +20,7 @@ struct LoggedEvent: Equatable, Sendable {
 /// The events of the last day, for streams.
 ///
 /// An event gets its position in its tenant's turn, so none can appear before one that was already sent. An event that a
-/// released program has written gets one when a stream finds it.
+/// released program has written gets one with the next event, or when a stream finds it.
 extension RecordTransaction {
   func append(_ event: RecordEvent) throws {
     try run(
@@ -39,6 +39,11 @@ extension RecordTransaction {
     ).first.map { try EventMark(position: $0["position"], id: $0["id"]) } ?? .start
   }
 
+  /// The first ones.
+  func eventsWithoutPosition(of tenant: TenantID) throws -> [String] {
+    try values(String.self, EventQueries.withoutPosition, tenant, Directory.partSize)
+  }
+
   /// Where a client continues that has this event.
   ///
   /// - Returns: nil if events after it may be missing.
@@ -49,7 +54,9 @@ extension RecordTransaction {
       return try first.allSatisfy { try $0["position"] == 1 && $0["type"] != EventQueries.noType } ? .start : nil
     }
     guard let row = try run("SELECT tenant, position, number FROM events WHERE id = $1", id).first else { return nil }
-    // A released gateway has read it. Its order may have been another, and it began streams with any tenant's last event.
+    let position: Int64? = try row["tenant"] == tenant ? row["position"] : nil
+    // The client may have it from a released gateway. Those send events in another order, and begin a stream with any
+    // tenant's last event. In doubt events are repeated.
     if let number = try row["number"] as Int64? {
       let unseen = try first(
         Int64.self,
@@ -57,10 +64,9 @@ extension RecordTransaction {
         SELECT position FROM events WHERE tenant = $1 AND position > 0 AND (number IS NULL OR number > $2)
         ORDER BY position LIMIT 1
         """, tenant, number)
-      return try lastEvent(of: tenant, before: unseen ?? .max)
+      return try lastEvent(of: tenant, before: min(unseen ?? .max, position.map { $0 + 1 } ?? .max))
     }
-    guard try row["tenant"] == tenant, let position = try row["position"] as Int64? else { return nil }
-    return EventMark(position: position, id: id)
+    return position.map { EventMark(position: $0, id: id) }
   }
 }
 
@@ -86,40 +92,38 @@ extension Directory {
 
   /// A tenant's last event, and where a client continues that has the given one: nil if that is not possible.
   func marks(of tenant: TenantID, after id: String?) async throws -> (last: EventMark, resumed: EventMark?) {
-    guard let id else { return (try await store.readWithOneStatement { try $0.lastEvent(of: tenant) }, nil) }
-    return try await store.readRecords { try ($0.lastEvent(of: tenant), $0.mark(after: id, of: tenant)) }
+    let (last, resumed, isComplete) = try await store.readRecords { records in
+      try records.expect { _ = try $0.eventsWithoutPosition(of: tenant) }
+      return try (
+        records.lastEvent(of: tenant), id.flatMap { try records.mark(after: $0, of: tenant) },
+        records.eventsWithoutPosition(of: tenant).isEmpty
+      )
+    }
+    if isComplete { return (last, resumed) }
+    return try await write(tenant) { records in
+      try records.turn?.positionEvents()
+      return try (records.lastEvent(of: tenant), id.flatMap { try records.mark(after: $0, of: tenant) })
+    }
   }
 
-  /// Those of these tenants whose last event is another one, after giving a position to events that have none.
-  func tenantsWithNews(since marks: [(tenant: TenantID, last: EventMark)]) async throws -> [TenantID] {
-    var found: [TenantID] = []
+  /// Those of these tenants whose last event is another one, or who have events without a position.
+  func tenantsWithNews(
+    since marks: [(tenant: TenantID, last: EventMark)]
+  ) async throws -> [(tenant: TenantID, lacksPositions: Bool)] {
+    var found: [(TenantID, Bool)] = []
     for start in stride(from: 0, to: marks.count, by: EventQueries.tenantsAtOnce) {
       let rows = try await store.readWithOneStatement { records in
         let some = marks[start...].prefix(EventQueries.tenantsAtOnce).flatMap { [$0.tenant.value, $0.last.id] }
         let rest = repeatElement(EventMark.start.id, count: EventQueries.tenantsAtOnce - some.count / 2)
         return try records.run(EventQueries.withNews, with: some + rest.flatMap { ["", $0] })
       }
-      for row in rows {
-        let tenant: TenantID = try row["tenant"]
-        if try row["without_position"] as String? != nil { try await positionEvents(of: tenant) }
-        found.append(tenant)
-      }
+      found += try rows.map { try ($0["tenant"], $0["without_position"] as String? != nil) }
     }
     return found
   }
 
-  private func positionEvents(of tenant: TenantID) async throws {
-    var count = Self.partSize
-    while count == Self.partSize {
-      count = try await write(tenant) { records in
-        let ids = try records.values(String.self, EventQueries.withoutPosition, tenant, Self.partSize)
-        for id in ids {
-          try records.run("UPDATE events SET position = $2 WHERE id = $1", id, try records.turn?.takePosition())
-          records.tell(.events)
-        }
-        return ids.count
-      }
-    }
+  func positionEvents(of tenant: TenantID) async throws {
+    _ = try await write(tenant) { try $0.turn?.positionEvents() }
   }
 
   /// Deletes old events. Of a tenant's last one the id and the position stay, so that streams can continue after it.

@@ -30,6 +30,7 @@ final class EventTail: Sendable {
     /// The last position at the previous pause.
     var aged: Int64 = 0
     var hasNews = false
+    var lacksPositions = false
     var isReading = false
     var ending: Ending?
     var latch = Latch<Wake>()
@@ -85,19 +86,20 @@ final class EventTail: Sendable {
   // MARK: For the feed
 
   /// - Returns: whether reading must begin.
-  func hearNews() -> Bool {
+  func hearNews(lacksPositions: Bool = false) -> Bool {
     state.withLock { state in
+      if lacksPositions { state.lacksPositions = true }
       defer { (state.hasNews, state.isReading) = (true, true) }
       return !state.isReading
     }
   }
 
   /// After what to read; nil if reading is done.
-  func nextRead() -> EventMark? {
+  func nextRead() -> (last: EventMark, lacksPositions: Bool)? {
     state.withLock { state in
       state.isReading = state.hasNews && state.ending == nil && state.streams > 0
-      state.hasNews = false
-      return state.isReading ? state.last : nil
+      defer { (state.hasNews, state.lacksPositions) = (false, false) }
+      return state.isReading ? (state.last, state.lacksPositions) : nil
     }
   }
 

@@ -33,7 +33,7 @@ final class TenantTurn: RecordTransaction {
   /// For a change that will publish events.
   fileprivate func expectOwnEvents() throws {
     try expect { records in
-      if lastPosition == nil { _ = try records.lastEvent(of: tenant) }
+      if lastPosition == nil { _ = try (records.lastEvent(of: tenant), records.eventsWithoutPosition(of: tenant)) }
       _ = try records.webhooks(of: tenant)
     }
   }
@@ -49,7 +49,24 @@ final class TenantTurn: RecordTransaction {
 
   /// The position of the tenant's next event.
   func takePosition() throws -> Int64 {
-    let position = try (lastPosition ?? lastEvent(of: tenant).position) + 1
+    let position = try (lastPosition ?? positionEvents()) + 1
+    lastPosition = position
+    return position
+  }
+
+  /// Gives positions to the events that released programs have written, so that they come before later ones.
+  ///
+  /// - Returns: the last position.
+  @discardableResult
+  func positionEvents() throws -> Int64 {
+    var position = try lastPosition ?? lastEvent(of: tenant).position
+    while case let ids = try eventsWithoutPosition(of: tenant), !ids.isEmpty {
+      for id in ids {
+        position += 1
+        try run("UPDATE events SET position = $2 WHERE id = $1", id, position)
+      }
+      topics.insert(.events)
+    }
     lastPosition = position
     return position
   }

@@ -8,17 +8,20 @@ import Traces
 ///
 /// A tenant takes one connection at most, and queues for it again after each transaction, so its backlog delays no other
 /// tenant. A change that is refused before it has written does not disturb the others. If one fails later, the transaction
-/// is rolled back and each runs alone.
+/// is rolled back; that change then runs alone, and the others share again.
 final class TenantTurns: Sendable {
   private struct Change: Sendable {
     /// Returns what gives the result to the caller.
     let run: @Sendable (any RecordTransaction) throws -> @Sendable () -> Void
     let fail: @Sendable (any Error) -> Void
+    var isAlone = false
   }
 
   /// The changes of one transaction. It may be repeated.
   private final class Group: Sendable {
     let changes = Mutex<[Change]>([])
+    /// The index of the one that has run last.
+    let last = Atomic(0)
   }
 
   /// Others wait for the tenant's lock, and in SQLite rooms wait for the file.
@@ -72,29 +75,27 @@ final class TenantTurns: Sendable {
   }
 
   private func work(for tenant: TenantID) async {
-    while let first = take(tenant, orRest: true) {
-      await commit(first, of: tenant) { self.take(tenant, orRest: false) }
-    }
+    while let first = takeFirst(of: tenant) { await commit(first, of: tenant) }
   }
 
-  /// - Parameter orRest: whether the task ends if nothing waits.
-  private func take(_ tenant: TenantID, orRest: Bool) -> Change? {
+  /// - Returns: nil if nothing waits. The task must then end.
+  private func takeFirst(of tenant: TenantID) -> Change? {
     waiting.withLock { waiting in
       let change = waiting[tenant]?.popFirst()
-      if change == nil, orRest { waiting[tenant] = nil }
+      if change == nil { waiting[tenant] = nil }
       return change
     }
   }
 
-  /// - Parameter more: gives changes that have come meanwhile, for example while the first one waited for the lock.
-  private func commit(_ first: Change, of tenant: TenantID, more: @escaping @Sendable () -> Change?) async {
+  private func commit(_ first: Change, of tenant: TenantID) async {
     let group = Group()
     group.changes.withLock { $0 = [first] }
     do {
       let (results, topics) = try await store.writeRecords(inTurnOf: tenant) { records in
         let turn = TenantTurn(tenant, in: records)
         var results: [@Sendable () -> Void] = []
-        while let change = Self.change(at: results.count, of: group, more) {
+        while let change = self.change(at: results.count, in: group, of: tenant) {
+          group.last.store(results.count, ordering: .relaxed)
           results.append(try Self.run(change, in: turn))
         }
         try turn.finish()
@@ -103,20 +104,27 @@ final class TenantTurns: Sendable {
       if !topics.isEmpty { news.tell(TenantNews(tenant: tenant, topics: topics)) }
       for result in results { result() }
     } catch {
-      let changes = group.changes.withLock { $0 }
-      // After `.unavailable` the transaction may have been committed.
-      let isFinal = if case StoreError.unavailable = error { true } else { changes.count == 1 }
-      for change in changes {
-        if isFinal { change.fail(error) } else { await commit(change, of: tenant) { nil } }
+      var changes = group.changes.withLock { $0 }
+      // The transaction may have been committed. And each of those that wait would take as long to fail.
+      if case StoreError.unavailable = error {
+        changes += waiting.withLock { $0.updateValue([], forKey: tenant) } ?? []
+      } else if changes.count > 1 {
+        // The store may report an error late. Then the others fail again, and the next one is tried alone.
+        changes[group.last.load(ordering: .relaxed)].isAlone = true
+        return waiting.withLock { [changes] in $0[tenant] = ArraySlice(changes) + $0[tenant, default: []] }
       }
-      // Each of those that wait would take as long to find that the store does not answer.
-      if case StoreError.unavailable = error { while let change = more() { change.fail(error) } }
+      for change in changes { change.fail(error) }
     }
   }
 
-  private static func change(at index: Int, of group: Group, _ more: () -> Change?) -> Change? {
+  /// Adds changes that have come meanwhile, for example while the first one waited for the lock.
+  private func change(at index: Int, in group: Group, of tenant: TenantID) -> Change? {
     group.changes.withLock { changes in
-      if index == changes.count, index < mostAtOnce, let next = more() { changes.append(next) }
+      if index == changes.count, index < Self.mostAtOnce, !changes[0].isAlone,
+        let next = waiting.withLock({ $0[tenant]?.first?.isAlone == false ? $0[tenant]?.popFirst() : nil })
+      {
+        changes.append(next)
+      }
       return index < changes.count ? changes[index] : nil
     }
   }

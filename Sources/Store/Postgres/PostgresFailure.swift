@@ -34,6 +34,8 @@ struct PostgresFailure: Error {
   /// Whether the transaction was aborted because of another one. A retry may succeed.
   var isConflict: Bool { state == "40001" || state == "40P01" }
 
+  var isLockTimeout: Bool { state == "55P03" }
+
   /// Whether another transaction has inserted the same key. A retry will see it.
   var isDuplicate: Bool { state == "23505" }
 

@@ -85,7 +85,7 @@ extension PostgresConnection {
     return last
   }
 
-  private func sync() throws(PostgresFailure) {
+  func sync() throws(PostgresFailure) {
     guard PQpipelineSync(pointer) == 1 else { throw lost }
     unanswered.append(.sync)
   }

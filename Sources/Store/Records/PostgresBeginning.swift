@@ -3,8 +3,10 @@ internal import RoomCore
 /// How a transaction for records begins.
 struct PostgresBeginning: Sendable {
   let statements: [(statement: PostgresStatement, parameters: PostgresParameters)]
+  var isTurn = false
+
   /// Frees what a transaction that has failed may still hold.
-  var cleanup: PostgresStatement?
+  var cleanup: PostgresStatement? { isTurn ? Self.unlock : nil }
 
   static let reading = Self(statements: [(begin("REPEATABLE READ READ ONLY"), PostgresParameters())])
 
@@ -28,7 +30,7 @@ struct PostgresBeginning: Sendable {
     let key = PostgresParameters([.integer(Int64(bitPattern: hasher.finish()))])
     return Self(
       statements: [(beginTurn, PostgresParameters()), (wait, key), (chain, PostgresParameters()), (hold, key)],
-      cleanup: unlock)
+      isTurn: true)
   }
 
   private static func begin(_ level: String) -> PostgresStatement {
@@ -36,7 +38,9 @@ struct PostgresBeginning: Sendable {
   }
 
   private static let beginTurn = begin("REPEATABLE READ")
-  private static let wait = PostgresStatement("wait", "SELECT pg_advisory_lock($1)")
+  /// Waits briefly, because other tenants need the connection.
+  private static let wait = PostgresStatement(
+    "wait", "SELECT set_config('lock_timeout', '500', true), pg_advisory_lock($1)")
   private static let chain = PostgresStatement("chain", "COMMIT AND CHAIN")
   /// Plans use indexes and are kept: a queue's table is empty when it is analyzed, and long when it matters.
   private static let hold = PostgresStatement(

@@ -40,34 +40,52 @@ extension PostgresStore: RecordStore {
     _ body: @escaping @Sendable (any RecordTransaction) throws -> Value, _ kind: PostgresSessions.Kind,
     _ begin: PostgresBeginning?
   ) async throws -> Value {
-    let body = RecordBody(body)
+    let (body, start) = (RecordBody(body), ContinuousClock.now)
     do {
-      return try await records(kind) { connection, history in
-        let clock = ContinuousClock()
-        let deadline = clock.now + Self.patience
-        var pause = 0.001
-        while true {
+      while true {
+        let result: Value? = try await records(kind) { connection, history in
           do {
-            let records = PostgresTransaction(connection, isPipelined: begin != nil, isWriting: !kind.isRead)
-            let run = {
-              let value = try body.run(records) { $0 is PostgresFailure }
-              try records.sendWrites()
-              return value
-            }
-            let value = try begin.map { try connection.pipelinedTransaction($0, run) } ?? run()
-            if !kind.isRead { try history.written(on: connection) }
-            return value
-          } catch let failure as PostgresFailure {
-            // Nothing was written. The other transaction may still be waiting for the disk.
-            guard failure.isConflict || failure.isDuplicate, clock.now < deadline else { throw failure }
-            // The delay differs between connections, so that they do not collide again.
-            Thread.sleep(forTimeInterval: pause * (1 + connection.share))
-            pause = min(pause * 2, 0.05)
+            return try Self.repeating(body, kind, begin, on: connection, history)
+          } catch let failure as PostgresFailure where failure.isLockTimeout && begin?.isTurn == true {
+            // By then the server has ended a session that hangs.
+            guard ContinuousClock.now < start + connection.answerTimeout + Self.patience else { throw failure }
+            return Value?.none
           }
         }
+        if let result { return result }
+        // The connection serves other tenants meanwhile. A caller that is cancelled tries again at once.
+        do { try await Task.sleep(for: .milliseconds(250)) } catch { continue }
       }
     } catch {
       throw body.error(instead: error)
+    }
+  }
+
+  /// Runs a transaction until it has no conflict.
+  private static func repeating<Value>(
+    _ body: RecordBody<Value>, _ kind: PostgresSessions.Kind, _ begin: PostgresBeginning?,
+    on connection: PostgresConnection, _ history: PostgresHistory
+  ) throws -> Value {
+    let deadline = connection.clock.now + patience
+    var pause = 0.001
+    while true {
+      do {
+        let records = PostgresTransaction(connection, isPipelined: begin != nil, isWriting: !kind.isRead)
+        let run = {
+          let value = try body.run(records) { $0 is PostgresFailure }
+          try records.sendWrites()
+          return value
+        }
+        let value = try begin.map { try connection.pipelinedTransaction($0, run) } ?? run()
+        if !kind.isRead { try history.written(on: connection) }
+        return value
+      } catch let failure as PostgresFailure {
+        // Nothing was written. The other transaction may still be waiting for the disk.
+        guard failure.isConflict || failure.isDuplicate, connection.clock.now < deadline else { throw failure }
+        // The delay differs between connections, so that they do not collide again.
+        Thread.sleep(forTimeInterval: pause * (1 + connection.share))
+        pause = min(pause * 2, 0.05)
+      }
     }
   }
 }

@@ -63,7 +63,11 @@ final class PostgresTransaction: RecordTransaction {
     case .write(let table, let returnsRows):
       known = known.filter { !$0.key.statement.outline.tables.contains(table) }
       guard !returnsRows else { break }
-      while !held.add(statement, to: table, parameters) { try sendWrites() }
+      while !held.add(statement, to: table, parameters) {
+        try sendWrites()
+        // Only after a sync point does the server's timeout run that ends the transaction if this process hangs.
+        try connection.sync()
+      }
       return []
     case .other: known = [:]
     }
