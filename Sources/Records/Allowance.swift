@@ -100,9 +100,8 @@ extension Timestamp {
 
 extension Directory {
   /// - Throws: the allowance's refusal if no use is left.
-  package func use(_ allowance: Allowance) async throws {
-    let now = now()
-    try await store.writeRecords { try $0.use(allowance, at: now) }
+  package func use(_ tenant: TenantID, _ allowance: Allowance) async throws {
+    try await writeNow(tenant) { try $0.use(allowance, at: $1) }
   }
 
   /// Deletes the counts of periods that have ended.

@@ -101,7 +101,7 @@ struct GuestPaymentRoutes: Sendable {
   }
 
   private func count(_ asked: Asked) async throws {
-    try await directory.use(.changes(ofBill: asked.bill.bill.id, by: asked.participant))
+    try await directory.use(asked.bill.bill.tenant, .changes(ofBill: asked.bill.bill.id, by: asked.participant))
   }
 
   /// The records may not know yet that the order is final.
