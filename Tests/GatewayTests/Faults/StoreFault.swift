@@ -63,7 +63,7 @@ final class FaultSite {
 
   init(in directory: TemporaryDirectory, small: Bool) async throws {
     self.directory = directory
-    disk = small ? try await SmallDisk(on: directory.path, sizeBytes: 2 << 20) : nil
+    disk = small ? try await SmallDisk(on: directory.path, sizeBytes: 3 << 20) : nil
   }
 
   /// The store's path as the server sees it.

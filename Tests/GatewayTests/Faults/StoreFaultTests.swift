@@ -166,7 +166,7 @@ struct StoreFaultTests {
     .enabled(if: SmallDisk.isPossible, "nothing may be mounted here"))
   func readOnlyStart() async throws {
     try await withPrograms { directory async throws in
-      let disk = try await SmallDisk(on: directory.path, sizeBytes: 2 << 20)
+      let disk = try await SmallDisk(on: directory.path, sizeBytes: 3 << 20)
       try await disk.makeReadOnly()
       let store = "sqlite:" + directory.file("rooms.sqlite")
       let result = try await disk.start(
