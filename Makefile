@@ -22,7 +22,7 @@ MICRO_BASELINE = benchmarks/baselines/micro.json
 .PHONY: help run server build driver cluster cluster-down demo drill drills soak simulate simulate-mutants test test-released test-page \
 	try-cluster try-released try-examples try-page try-package package install test-tsan test-asan test-api screenshots fuzz conformance \
 	bench bench-micro bench-peers bench-scale bench-page bench-desk bench-orders profile page-list format lint setup setup-cluster setup-demo setup-tools \
-	setup-drill setup-test setup-page setup-package setup-conformance setup-api setup-bench setup-peers setup-scale
+	setup-drill setup-patroni setup-test setup-page setup-package setup-conformance setup-api setup-bench setup-peers setup-scale
 
 help:
 	@echo 'make run          build and run a server on $(LISTEN), with its data in ./data'
@@ -30,7 +30,7 @@ help:
 	@echo 'make cluster-down stop them'
 	@echo 'make demo         show what guests notice when nodes fail, on a page at port $(DEMO_PORT)'
 	@echo 'make drill        cause a failure in such a cluster under load, and check the result; DRILL=kill, STORE=sqlite, …'
-	@echo 'make drills       run all drills with both stores, about twenty minutes; reports are in data/drills'
+	@echo 'make drills       run all drills with both stores, about half an hour; reports are in data/drills'
 	@echo 'make soak         load such a cluster for MINUTES=10, with failures, and check that memory and files stop growing'
 	@echo 'make test         everything that continuous integration runs; ROUNDS=5 runs random tests five times as long'
 	@echo 'make test ONLY=REGEX  only the Swift tests whose target, type or function matches: ONLY=LifecycleTests'
@@ -74,14 +74,14 @@ cluster-down:
 	@cluster/local down
 
 # The drill reports violated guarantees; see docs/drills.md.
-drill: setup-drill setup-page build
+drill: setup-drill setup-page $(if $(filter patroni,$(DRILL)),setup-patroni) build
 	@PATH='$(TOOLS)/bin':"$$PATH" cluster/drill '$(DRILL)'
 
 # Ten minutes or more show whether memory and files stop growing.
 soak: setup-drill build
 	@MINUTES='$(MINUTES)' cluster/drill soak
 
-drills: setup-drill setup-page build
+drills: setup-drill setup-page setup-patroni build
 	@PATH='$(TOOLS)/bin':"$$PATH" cluster/all-drills
 
 package: setup-package build
@@ -255,7 +255,7 @@ PAYMENTS = . ../RecordsTests/Golden
 # As seen from Tests/Page and Sources/Page.
 DEMO = ../../cluster/demo ../../cluster/demonstration
 DEMO_PAGE = ../../cluster/demonstration/page
-PAY_DRILL = ../../cluster/drills/pay ../../cluster/payments
+DRILL_SCRIPTS = ../../cluster/drills/pay ../../cluster/payments ../../cluster/finds ../../cluster/tokens.py
 
 lint: setup-tools
 	swift format lint --strict --parallel --recursive $(SOURCES)
@@ -264,15 +264,16 @@ lint: setup-tools
 	  '$(TOOLS)/bin/deno' lint --quiet $(DEMO_PAGE)
 	cd Tests/Page && '$(TOOLS)/bin/ruff' check --quiet && '$(TOOLS)/bin/ruff' format --quiet --check && \
 	  '$(TOOLS)/bin/ruff' check --quiet --config ruff.toml --ignore ANN,S310 ../../cluster/drills/restore && \
-	  '$(TOOLS)/bin/ruff' check --quiet --config ruff.toml $(DEMO) $(PAY_DRILL) && \
-	  '$(TOOLS)/bin/ruff' format --quiet --check --config ruff.toml $(DEMO) $(PAY_DRILL)
+	  '$(TOOLS)/bin/ruff' check --quiet --config ruff.toml $(DEMO) $(DRILL_SCRIPTS) && \
+	  '$(TOOLS)/bin/ruff' format --quiet --check --config ruff.toml $(DEMO) $(DRILL_SCRIPTS)
 	cd benchmarks && '$(TOOLS)/bin/ruff' check --quiet --no-cache --config ../Tests/Page/ruff.toml orders harness/deployment.py && \
 	  '$(TOOLS)/bin/ruff' format --quiet --no-cache --check --config ../Tests/Page/ruff.toml orders harness/deployment.py
 	cd Tests/Payments && '$(TOOLS)/bin/ruff' check --quiet --config ../Page/ruff.toml $(PAYMENTS) && \
 	  '$(TOOLS)/bin/ruff' format --quiet --check --config ../Page/ruff.toml $(PAYMENTS)
 	cd Tests/Released/c0662b7 && '$(TOOLS)/bin/ruff' check --quiet --no-cache && \
 	  '$(TOOLS)/bin/deno' lint --quiet --rules-exclude=require-await library.mjs
-	shellcheck .ci/setup cluster/drills/evening Tests/Released/run $$(find cluster/package Tests/Packages -maxdepth 1 -type f)
+	shellcheck .ci/setup cluster/patroni cluster/drills/evening Tests/first-order Tests/Released/run \
+	  $$(find cluster/package Tests/Packages -maxdepth 1 -type f)
 
 # Names with a slash begin with the build folder, so they would match on no other machine.
 profile: setup-bench setup-scale driver
@@ -295,6 +296,13 @@ setup-demo:
 
 setup-drill:
 	@.ci/setup curl openssl postgresql iproute2 python3
+
+# Patroni's service does not start without a configuration. That of etcd would, so its package is only unpacked.
+setup-patroni: setup-drill
+	@.ci/setup patroni python3-etcd
+	@command -v etcd > /dev/null || test -x '$(TOOLS)/bin/etcd' || { \
+	  work=$$(mktemp -d) && trap 'rm -r "$$work"' EXIT && cd "$$work" && \
+	  apt-get download --quiet=2 etcd-server && dpkg-deb --extract etcd-server_*.deb . && install -D usr/bin/etcd '$(TOOLS)/bin/etcd'; }
 
 setup-test:
 	@.ci/setup libnghttp2-dev postgresql strace python3 python3-yaml openssl curl iproute2

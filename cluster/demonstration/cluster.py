@@ -26,7 +26,7 @@ class Ended(Exception):
 
 
 class Cluster:
-    """All ports are on loopback. From `port` on: the page, clients, 2 gateways; from 5, 10, 30 and 40 on: the processes.
+    """All ports are on loopback. From `port` on: the page, clients, 2 gateways; from 5, 10, 30 and 40 on: the cluster.
 
     Everything is in one temporary folder. A janitor, which survives this process, removes it.
     """

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from payments.processes import NODES, Processes
 from payments.providers import Razorpay, Stripe
 from stand_in import Refusal
+from tokens import room_token, secret
 
 BASE = "/v1/tenants/drill"
 PRICES = {"Dal": 249.5, "Samosa": 45}
@@ -34,9 +35,10 @@ class Client:
     def __init__(self, ports: list[int]) -> None:
         self.ports = ports
 
-    def ask(self, method: str, path: str, body: dict | None = None) -> dict:
+    def ask(self, method: str, path: str, body: dict | None = None, token: str = "") -> dict:
+        """Asks as the operator, unless there is another token."""
         path = path if path.startswith("/") else f"{BASE}/{path}"
-        headers = {"Content-Type": "application/json"}
+        headers = {"Content-Type": "application/json", "Authorization": f"Bearer {token or secret('admin')}"}
         if method == "POST":
             headers["Idempotency-Key"] = secrets.token_hex(12)
         end = time.monotonic() + PATIENCE
@@ -53,6 +55,9 @@ class Client:
             if time.monotonic() > end:
                 raise TimeoutError(f"{method} {path}: {status} {told}")
             time.sleep(0.1)
+
+    def ask_as(self, guest: str, room: str, method: str, path: str, body: dict | None = None) -> dict:
+        return self.ask(method, f"/v1/rooms/{room}/{path}", body, room_token(room, guest))
 
     @staticmethod
     def send(port: int, method: str, path: str, body: dict | None, headers: dict[str, str]) -> tuple[int, dict]:
@@ -154,7 +159,7 @@ class Party(threading.Thread):
             told.hear(self.look(room, told.guest))
 
     def look(self, room: str, guest: str) -> dict:
-        return self.client.ask("GET", f"/v1/rooms/{room}/bill?participantId={guest}")
+        return self.client.ask_as(guest, room, "GET", "bill")
 
     def pay(self, room: str, told: Told) -> None:
         """In one way, or in two at once by mistake."""
@@ -180,11 +185,10 @@ class Party(threading.Thread):
             self.razorpay.pay(page)
 
     def check(self, room: str, told: Told, payment: dict) -> None:
-        path = f"/v1/rooms/{room}/payments/{payment['id']}/check"
-        told.hear(self.client.ask("POST", path, {"participantId": told.guest}))
+        told.hear(self.client.ask_as(told.guest, room, "POST", f"payments/{payment['id']}/check", {}))
 
     def begin(self, room: str, guest: str, way: str) -> dict:
-        return self.client.ask("POST", f"/v1/rooms/{room}/payments", {"way": way, "participantId": guest})
+        return self.client.ask_as(guest, room, "POST", "payments", {"way": way})
 
     def take_cash(self, told: Told) -> None:
         body = {"participantId": told.guest, "method": "cash"}
