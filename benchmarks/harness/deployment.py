@@ -6,6 +6,7 @@ import http.client
 import json
 import os
 import pathlib
+import re
 import secrets
 import subprocess
 import time
@@ -34,6 +35,8 @@ class Work:
     wal_bytes: int = 0
     # Each is an aborted transaction.
     errors: int = 0
+    # BEGIN, COMMIT and ROLLBACK, while `log_statement` is `all`. pg_stat_statements misses them if they are prepared.
+    brackets: int = 0
     statements: list[Statement] = dataclasses.field(default_factory=list)
 
     @property
@@ -56,16 +59,16 @@ class Database:
         return int(self.ask("SELECT sum(pg_database_size(oid)) FROM pg_database"))
 
     @contextlib.contextmanager
-    def commits_taking(self, millis: int) -> Iterator[None]:
-        def set_delay(micros: int) -> None:
-            self.ask(f"ALTER SYSTEM SET commit_delay = {micros}")
+    def setting(self, name: str, value: int | str) -> Iterator[None]:
+        def alter(change: str) -> None:
+            self.ask(f"ALTER SYSTEM {change}")
             self.ask("SELECT pg_reload_conf()")
 
-        set_delay(millis * 1000)
+        alter(f"SET {name} = '{value}'")
         try:
             yield
         finally:
-            set_delay(0)
+            alter(f"RESET {name}")
 
     @contextlib.contextmanager
     def counting(self) -> Iterator[Work]:
@@ -79,11 +82,14 @@ class Database:
         found = self.ask(
             r"""SELECT json_agg(json_build_array(calls, rows, wal_bytes, trim(regexp_replace(query, '\s+', ' ', 'g')))
                   ORDER BY calls DESC)
-                FROM pg_stat_statements JOIN pg_database ON oid = dbid WHERE datname <> current_database()"""
+                FROM pg_stat_statements JOIN pg_database ON oid = dbid
+                WHERE datname <> current_database() AND query !~ '^(BEGIN|COMMIT|ROLLBACK)' """
         )
         work.statements = [Statement(*row) for row in json.loads(found or "[]")]
         work.wal_bytes = int(self.ask(f"SELECT pg_current_wal_lsn() - '{position}'"))
-        work.errors = log.read_bytes()[logged:].count(b"ERROR:  ")
+        lines = log.read_bytes()[logged:]
+        work.errors = lines.count(b"ERROR:  ")
+        work.brackets = len(re.findall(rb"LOG:  [^\n:]*: (?:BEGIN|COMMIT|ROLLBACK)", lines))
 
 
 @contextlib.contextmanager
