@@ -3,6 +3,7 @@ enum DrillOperation {
   /// The first operation joins, the second adds the item, and all others set its quantity. So each of those can be
   /// applied whether or not earlier ones were.
   static let preparations = 2
+  static let tenant = "drill"
 
   static func setsQuantity(_ number: Int) -> Bool { number >= preparations - 1 }
 
@@ -18,7 +19,7 @@ enum DrillOperation {
   static func text(_ number: Int, of client: Int, as participant: String, after: Int) -> String {
     let (type, data) =
       switch number {
-      case 0: ("join", #"{"circleId":"drill","tenantId":"drill","phone":"9876543210"}"#)
+      case 0: ("join", #"{"circleId":"drill","tenantId":"\#(tenant)","phone":"9876543210"}"#)
       case 1:
         ("add_item", #"{"id":"\#(itemID(of: client))","quantity":\#(quantity(number)),\#(dish)}"#)
       default: ("update_quantity", #"{"itemId":"\#(itemID(of: client))","quantity":\#(quantity(number))}"#)

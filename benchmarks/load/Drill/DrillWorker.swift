@@ -35,7 +35,9 @@ final class DrillWorker {
   init(scenario: DrillScenario, gateways: [LoadDialing], eventLoop: any EventLoop) {
     self.scenario = scenario
     self.eventLoop = eventLoop
-    self.gateways = gateways.map { LoadDialer($0, dialect: .deltas, tenant: "drill", eventLoop: eventLoop) }
+    self.gateways = gateways.map {
+      LoadDialer($0, dialect: .deltas, tenant: DrillOperation.tenant, eventLoop: eventLoop)
+    }
     ready = eventLoop.makePromise()
     unprepared = scenario.clients
     rooms = (0..<scenario.rooms + scenario.quietRooms).map { number in

@@ -21,7 +21,7 @@ final class StormWorker: LoadWorking {
   init(scenario: StormScenario, dialing: LoadDialing, eventLoop: any EventLoop) {
     self.scenario = scenario
     self.eventLoop = eventLoop
-    dialer = LoadDialer(dialing, dialect: scenario.dialect, eventLoop: eventLoop)
+    dialer = LoadDialer(dialing, dialect: scenario.dialect, tenant: DrillOperation.tenant, eventLoop: eventLoop)
     ready = eventLoop.makePromise()
     clients = (0..<scenario.connections).map {
       StormClient($0 / scenario.participantsPerRoom, $0 % scenario.participantsPerRoom, worker: self)
