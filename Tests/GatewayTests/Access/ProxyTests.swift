@@ -109,6 +109,7 @@ struct ProxyTests {
       #expect(try await stream.response(toHead: true).status == 200)
       #expect(try await status(from: "192.0.2.7") == 429)
       try await stream.closeByReset()
+      await stream.close()
       try await eventually("the stream's place") {
         // A stream notices its end when it writes.
         _ = try await probe.call("PATCH /v1/tenants/test/settings", #"{"name":"\#(UInt32.random(in: 0...(.max)))"}"#)

@@ -52,7 +52,8 @@ struct StartTests {
     try await withPrograms { directory async throws in
       // The node has a store of its own, so that only the gateway is cut off.
       let ports = try await FreePorts.find(2).map { "127.0.0.1:\($0)" }
-      _ = try await ServingProcess.start(directory.file("rooms.sqlite"), ["--peer-listen", ports[0]])
+      let node = try await ServingProcess.start(directory.file("rooms.sqlite"), ["--peer-listen", ports[0]])
+      defer { node.child.kill(SIGKILL) }
       let arguments = ["--listen", "127.0.0.1:0", "--store", url, "--peer-listen", ports[1], "--join", ports[0]]
       let gateway = try await ServingProcess(try ChildProcess(ChildProcess.stonepot, ["gateway"] + arguments))
       let probe = try await RawConnection.open(gateway.port)
