@@ -1,4 +1,8 @@
+import HTTPTypes
+import Hummingbird
 import Load
+import Logging
+import NIOEmbedded
 import RoomCore
 import Rooms
 import TestSupport
@@ -141,7 +145,15 @@ struct ProxyTests {
       #expect(try await ask(as: "asha", from: "192.0.2.1") == 404)
       while try await ask(as: "asha", from: "2001:db8:\(count % 9999)::1") != 429 {}
       #expect(try await ask(as: "ravi", from: "192.0.2.1") == 404)
-      while try await ask(as: "guest-\(count)", from: "192.0.2.1") != 429 {}
+      // Without HTTP, because a busy machine may answer more slowly than an address's rate refills.
+      let authority = try #require(server.gateway.routes.records?.authority)
+      var context = GatewayContext(source: .init(channel: NIOAsyncTestingChannel(), logger: Logger(label: "test")))
+      context.proxiedClient = ClientAddress("192.0.2.1".utf8)
+      await #expect(throws: Problem.self) {
+        for guest in 0..<100_000 {
+          _ = try await authority.answerStranger(context, guest: "\(guest)") { Response(status: .ok) }
+        }
+      }
       #expect(try await ask(as: "meera", from: "192.0.2.2") == 404)
     }
   }
