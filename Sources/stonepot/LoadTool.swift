@@ -31,6 +31,7 @@ private enum LoadTool {
     list.append(nil)
     execv(path, list)
     throw StartFailure(
-      message: "the load tool \(path) cannot be run: \(String(cString: strerror(errno))). `make build` builds it")
+      message: "the load tool \(path) cannot be run: \(String(cString: strerror(errno))). "
+        + "Install the package stonepot-load, or run `make build`")
   }
 }
