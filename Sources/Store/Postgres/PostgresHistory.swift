@@ -189,7 +189,9 @@ final class PostgresHistory: Sendable {
     if last.commit == nil, last.mark == nil, last.write == nil {
       return try greeting.isNoted || Self.isCheckedByAnother(greeting, settings, on: connection)
     }
-    if let mark = last.mark, try !mark.isStored(of: settings.history, on: connection) { return false }
+    if let mark = last.mark, try mark.mayHaveOutrunStandby || !mark.isStored(of: settings.history, on: connection) {
+      return false
+    }
     var witnessesSentAt = last.mark.map { [$0.sentAt] } ?? []
     func isWitnessed(_ span: Span) -> Bool { witnessesSentAt.contains { span.upperBound <= $0 } }
     // One from before the mark may have been trimmed, or deleted with its room.

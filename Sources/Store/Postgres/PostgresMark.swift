@@ -11,6 +11,10 @@ struct PostgresMark: Sendable {
   private let isSynchronous: Bool
   private let standbys: Int
 
+  /// Whether commits were confirmed before a standby had them. Then those of a process that has died with the server may
+  /// be lost, whatever the others find.
+  var mayHaveOutrunStandby: Bool { !isSynchronous && standbys > 0 }
+
   // MARK: Writing
 
   private static let now = PostgresSchema.micros("clock_timestamp()")

@@ -224,7 +224,9 @@ final class PostgresSessions: Sendable {
           job.fail(failure.storeError.blamingNobody)
         }
       } catch {
-        failAll(after: job, error.blamingNobody)
+        // The server may only be full.
+        let hasOthers = state.withLock { $0.connected > 0 }
+        if hasOthers { job.fail(error.blamingNobody) } else { failAll(after: job, error.blamingNobody) }
       }
     }
     let closers = state.withLock { state in
