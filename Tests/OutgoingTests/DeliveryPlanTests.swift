@@ -73,6 +73,20 @@ struct DeliveryPlanTests {
     #expect(scene.claim([lane]).isEmpty)
   }
 
+  @Test("a receiver that takes more than a second for each answer earns places, too")
+  func slow() {
+    var scene = Scene()
+    let attempt = DeliveryAttempt(at: Timestamp(millis: 0), durationMillis: 1200, status: 200)
+    for _ in 0..<3 {
+      scene.claim([lane])
+      scene.now += .milliseconds(1200)
+      for claim in scene.underWay { scene.plan.finish(claim, .attempted(attempt, .delivered), at: scene.now) }
+      scene.underWay = []
+    }
+    scene.claim([lane])
+    #expect(scene.plan.underWay == 32)
+  }
+
   @Test("a claim that arrives when its lease is nearly over is not sent")
   func late() {
     var scene = Scene()

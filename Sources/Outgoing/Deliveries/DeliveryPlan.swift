@@ -34,7 +34,7 @@ struct DeliveryPlan<Claim: DeliveryClaim>: Sendable {
   private(set) var underWay = 0
 
   private static var period: Duration { .milliseconds(500) }
-  private static var prompt: Duration { .seconds(1) }
+  private static var prompt: Duration { .seconds(3) }
   /// The limit of claims that wait, are under way, or whose results are not stored yet.
   private static var mostHeld: Int { 1024 }
 
@@ -130,7 +130,8 @@ struct DeliveryPlan<Claim: DeliveryClaim>: Sendable {
     guard let outcome else { return }
     results.append(DeliveryResult(claim, outcome))
     if case .attempted(let attempt, .delivered) = outcome, .milliseconds(attempt.durationMillis) < Self.prompt {
-      change(claim.lane) { $0.answers.new += 1 }
+      // A slow answer has kept its place for several periods.
+      change(claim.lane) { $0.answers.new += 1 + Int(attempt.durationMillis / Self.period.clampedMillis) }
     }
   }
 
