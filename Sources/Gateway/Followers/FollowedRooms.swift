@@ -40,6 +40,8 @@ struct FollowedRooms<Follower> {
   private var outdated: Set<RoomID> = []
   private var queue: Deque<RoomID> = []
   private var beingRead: Set<RoomID> = []
+  /// Those of them that do not count any more.
+  private var slow: Set<RoomID> = []
 
   /// - Parameter mostAtOnce: how many rooms are read at a time.
   init(mostAtOnce: Int) { self.mostAtOnce = mostAtOnce }
@@ -111,7 +113,7 @@ struct FollowedRooms<Follower> {
 
   /// Each must be followed by `endReading`.
   mutating func takeReading() -> Reading? {
-    while beingRead.count < mostAtOnce, let next = queue.popFirst() {
+    while beingRead.count - slow.count < mostAtOnce, let next = queue.popFirst() {
       outdated.remove(next)
       guard let room = rooms[next], room.tenant.map(isOpen) != false else { continue }
       beingRead.insert(next)
@@ -137,7 +139,13 @@ struct FollowedRooms<Follower> {
     return isOpen(records.tenant)
   }
 
+  /// Lets another room be read meanwhile. This one may be waiting for an owner.
+  mutating func noteSlow(_ room: RoomID) {
+    if beingRead.contains(room) { slow.insert(room) }
+  }
+
   mutating func endReading(_ room: RoomID) {
+    slow.remove(room)
     beingRead.remove(room)
     if outdated.contains(room) { queue.append(room) }
   }

@@ -32,6 +32,8 @@ final class Followers: Sendable {
   private let reads = Counter(label: "stonepot_progress_reads_total")
   private let failures = Counter(label: "stonepot_progress_failed_total")
 
+  /// How long a reading keeps others waiting.
+  private static let patience = Duration.milliseconds(250)
   private static let retryPause = Duration.seconds(1)
 
   init(_ services: RecordServices, logger: Logger) {
@@ -113,7 +115,12 @@ final class Followers: Sendable {
 
   private func attempt(_ reading: State.Reading, clock: some Clock<Duration>) async {
     let room = reading.room
+    let timer = Task {
+      try await clock.sleep(for: Self.patience)
+      change { $0.noteSlow(room) }
+    }
     do {
+      defer { timer.cancel() }
       try await read(reading)
       change { $0.endReading(room) }
     } catch {

@@ -26,6 +26,8 @@ final class RoomSession: WebSocketApplication {
   private var unsettled: UnsettledOperations
   /// The participant for whom the session acts.
   private var participant: ParticipantID?
+  /// Who has sent the first operation. A room alone does not tell whom it has bound the session to.
+  private var firstSender: ParticipantID?
   private var operationCount = 0
   private var bucket: TokenBucket
   private var strikes = 0
@@ -154,6 +156,7 @@ final class RoomSession: WebSocketApplication {
       if case .join(let join) = command, let tenant = join.tenant, !enter(tenant) {
         return refuse(.tenantFull.naming(message.opId))
       }
+      if operationCount == 0 { firstSender = message.participant }
       operationCount += 1
       let name = message.opId ?? "\(hub.operationPrefix).\(number.number).\(operationCount)"
       let span = sampler.flatMap { beginSpan(of: message, $0) }
@@ -313,7 +316,8 @@ final class RoomSession: WebSocketApplication {
     }
     guard follower == nil else { return }
     follower = Follower(
-      session: number, loop: hub.loops[loopIndex], reader: said ?? participant, tenant: entry.identity?.tenant)
+      session: number, loop: hub.loops[loopIndex], reader: said ?? participant ?? firstSender,
+      tenant: entry.identity?.tenant)
     keepFollowing()
   }
 
