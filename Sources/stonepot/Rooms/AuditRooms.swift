@@ -55,7 +55,7 @@ private struct RecordAudit {
     guard let state = machine.state.order, state.status == .finalized else { return }
     if state.isUnreported {
       // A tenant without records uses rooms alone.
-      guard try await hasRecords(state.tenant, directory) else { return }
+      guard try await hasRecords(state.tenant, directory) || state.missesKitchen else { return }
       finalized += 1
       return find("room \(room) is finalized, and \(state.tenant) has not got it: its first token had no claim tenant")
     }
