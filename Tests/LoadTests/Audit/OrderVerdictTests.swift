@@ -69,6 +69,8 @@ struct OrderVerdictTests {
       $0.webhooks?[event] = nil
     }
     #expect(everywhere[kind] != nil)
+    let withoutInvoices = try violations { ($0.unsent, $0.desks[0][1][event]) = ([.invoice], nil) }
+    #expect(withoutInvoices == (event.kind == .invoice ? [:] : [kind: 1]))
   }
 
   @Test("an order that is lost or placed twice is found, whether only the records or only a desk know of it")

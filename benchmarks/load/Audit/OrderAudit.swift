@@ -92,7 +92,7 @@ package struct OrderAudit: Sendable {
 
   private mutating func checkEvents() {
     for (first, last) in latest {
-      guard let cart = history.carts[last.room] else { continue }
+      guard let cart = history.carts[last.room], !history.unsent.contains(first.kind) else { continue }
       for version in 1...last.version {
         let event = OrderHistory.Event(first.kind, first.subject, version: version)
         var name: String { "\(event.kind.rawValue) \(event.subject), version \(version)" }

@@ -118,6 +118,8 @@ package struct OrderHistory: Sendable {
   package var carts: [String: Cart] = [:]
   /// For each restaurant, what each of its desks got.
   package var desks: [[Arrivals]]
+  /// Events that some gateways do not pass on.
+  package var unsent: Set<Event.Kind> = []
   /// Nil without a receiver.
   package var webhooks: Arrivals?
   /// By subscriber.

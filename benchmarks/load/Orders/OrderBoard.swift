@@ -70,6 +70,7 @@ final class OrderBoard {
     self.eventLoop = eventLoop
     history = OrderHistory(restaurants: scenario.tenantNames.count, desksEach: scenario.desksPerRestaurant)
     if !scenario.receiver.isEmpty { history.webhooks = [:] }
+    if scenario.hasOldGateways { history.unsent = [.sitting, .invoice] }
   }
 
   func retried(_ reason: String) {

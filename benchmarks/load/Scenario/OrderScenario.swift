@@ -33,6 +33,8 @@ package struct OrderScenario: LoadParameters {
   package var fillsFirst = false
   /// Whether the records are read at the end. Without that, only what desks and the receiver got is checked.
   package var checksRecords = true
+  /// Whether some gateways are of 0.2.0. Desks then need not hear of sittings and invoices, which it does not know.
+  package var hasOldGateways = false
   /// The most parties in progress. Further ones are skipped, and the run fails.
   package var ordersAtOnce = 2000
   /// The time limit for a request of the setup, for the last parties, and again for the last events.
