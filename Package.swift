@@ -221,7 +221,11 @@ let package = Package(
     .testTarget(name: "TracesTests", dependencies: ["Traces", "RoomCore", logging, tracing], swiftSettings: settings),
     .testTarget(name: "SpreadsheetsTests", dependencies: ["Spreadsheets"], swiftSettings: settings),
     .testTarget(
-      name: "OutgoingTests", dependencies: ["Outgoing", "RoomCore", .product(name: "NIOCore", package: "swift-nio")],
+      name: "OutgoingTests",
+      dependencies: [
+        "Outgoing", "RoomCore", .product(name: "NIOCore", package: "swift-nio"),
+        .product(name: "NIOPosix", package: "swift-nio"),
+      ],
       swiftSettings: settings),
     .testTarget(
       name: "WireTests", dependencies: ["Wire", "Ordering", "RoomCore", "JSONText", "TestSupport"],

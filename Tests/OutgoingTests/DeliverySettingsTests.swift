@@ -10,7 +10,7 @@ struct DeliverySettingsTests {
   func lease() { #expect(settings.requests.attemptLimit + .seconds(30) <= settings.lease) }
 
   @Test("one endpoint that stalls leaves most of the attempts to others")
-  func share() { #expect(4 * settings.concurrencyPerEndpoint <= settings.requests.concurrency) }
+  func share() { #expect(4 * settings.concurrencyPerEndpoint <= settings.concurrencyPerTenant) }
 
   @Test("no more of an answer is kept than is read")
   func answers() { #expect(settings.requests.keptAnswerBytes <= settings.requests.maxAnswerBytes) }

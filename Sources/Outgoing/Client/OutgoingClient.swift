@@ -17,11 +17,18 @@ package final class OutgoingClient: Sendable {
   /// Returns the addresses of a host and port. Blocks.
   package typealias LookUp = @Sendable (_ host: String, _ port: Int) throws -> [SocketAddress]
 
+  private struct Server: Hashable {
+    let host: String
+    let port: Int
+    let isSecure: Bool
+  }
+
   private let settings: OutgoingSettings
   private let group: any EventLoopGroup
-  /// Lookups may block for longer than an attempt may take. They have their own threads, more than one tenant has
-  /// attempts that hang, so that abandoned ones do not delay others.
+  /// Lookups may block for longer than an attempt may take, so they have their own threads.
   private let lookups: NIOThreadPool
+  /// Requests to one server share the lookup that is under way, so a name that hangs takes one thread.
+  private let underWay = Mutex<[Server: EventLoopFuture<([SocketAddress], NIOSSLContext?)>]>([:])
   private let lookUp: LookUp
   /// Created for the first `https` request, because loading the system's certificate authorities is slow and most
   /// servers send no webhooks.
@@ -40,7 +47,7 @@ package final class OutgoingClient: Sendable {
     self.settings = settings
     self.group = group
     self.lookUp = lookUp
-    lookups = NIOThreadPool(numberOfThreads: 2 * settings.concurrency)
+    lookups = NIOThreadPool(numberOfThreads: settings.lookupThreads)
     lookups.start()
   }
 
@@ -93,13 +100,10 @@ package final class OutgoingClient: Sendable {
     let promise = loop.makePromise(of: HTTPAnswer.self)
     let deadline = loop.scheduleTask(in: TimeAmount(settings.attemptLimit)) { promise.fail(AttemptFailure.timedOut) }
     defer { deadline.cancel() }
-    let lookUp = lookUp
-    lookups.runIfActive(eventLoop: loop) {
-      let addresses = try Self.allowed(lookUp(request.url.host, request.url.port), allowsLocal: allowsLocal)
-      return (addresses, request.url.isSecure ? try self.tlsContext() : nil)
-    }
-    .flatMap { addresses, tls in self.connect(to: addresses[...], tls, request, promise) }
-    .cascadeFailure(to: promise)
+    find(Server(host: request.url.host, port: request.url.port, isSecure: request.url.isSecure), on: loop)
+      .flatMapThrowing { addresses, tls in (try Self.allowed(addresses, allowsLocal: allowsLocal), tls) }
+      .flatMap { addresses, tls in self.connect(to: addresses[...], tls, request, promise) }
+      .cascadeFailure(to: promise)
     do {
       return .success(
         try await withTaskCancellationHandler {
@@ -110,6 +114,18 @@ package final class OutgoingClient: Sendable {
     } catch {
       return .failure(AttemptFailure(error))
     }
+  }
+
+  private func find(_ server: Server, on loop: any EventLoop) -> EventLoopFuture<([SocketAddress], NIOSSLContext?)> {
+    underWay.withLock { underWay in
+      if let shared = underWay[server] { return shared }
+      let found = lookups.runIfActive(eventLoop: loop) {
+        defer { self.underWay.withLock { $0[server] = nil } }
+        return (try self.lookUp(server.host, server.port), server.isSecure ? try self.tlsContext() : nil)
+      }
+      underWay[server] = found
+      return found
+    }.hop(to: loop)
   }
 
   /// - Throws: if none of the addresses is allowed.

@@ -3,8 +3,8 @@ package struct OutgoingSettings: Sendable {
   /// Whether the servers that tenants and browsers name may be in the operator's own network and use plain HTTP. Then
   /// whoever can create webhooks can make this process send requests to anything in it.
   package var allowsPrivateAddresses = false
-  /// The number of simultaneous requests of one tenant's receivers that hang. Each lookup needs a thread.
-  package var concurrency = 16
+  /// The number of names that can be looked up at once. Less: fewer names that hang are enough to delay the others.
+  package var lookupThreads = 32
   /// The timeout of a request, from the lookup to the end of the answer. Less: slow receivers get events twice. More:
   /// hanging ones block others for longer.
   package var attemptLimit: Duration = .seconds(15)

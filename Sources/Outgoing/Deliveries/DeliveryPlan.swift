@@ -57,7 +57,7 @@ struct DeliveryPlan<Claim: DeliveryClaim>: Sendable {
         guard left > 0, shares[lane] != nil || shares.count < DeliveryLimits.lanes,
           hasPlace(for: tenant, with: tenant.held),
           receiver.held < settings.concurrencyPerEndpoint + min(receiver.credit, DeliveryLimits.batch),
-          tenant.held < settings.requests.concurrency + min(tenant.credit, DeliveryLimits.batch)
+          tenant.held < settings.concurrencyPerTenant + min(tenant.credit, DeliveryLimits.batch)
         else { return false }
         receivers[lane.receiver, default: Load()].waiting += 1
         tenants[lane.tenant, default: Load()].waiting += 1
@@ -113,7 +113,7 @@ struct DeliveryPlan<Claim: DeliveryClaim>: Sendable {
     let (receiver, tenant) = (receivers[lane.receiver] ?? Load(), tenants[lane.tenant] ?? Load())
     return hasPlace(for: tenant, with: tenant.underWay)
       && receiver.underWay < settings.concurrencyPerEndpoint + min(receiver.credit, settings.earnedConcurrency)
-      && tenant.underWay < settings.requests.concurrency + min(tenant.credit, settings.earnedConcurrency)
+      && tenant.underWay < settings.concurrencyPerTenant + min(tenant.credit, settings.earnedConcurrency)
   }
 
   /// The second half of all places is for tenants that have none, or whose receivers answer. So many receivers must hang

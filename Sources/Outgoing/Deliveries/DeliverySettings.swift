@@ -2,9 +2,10 @@
 /// changing the value costs.
 package struct DeliverySettings: Sendable {
   package var requests: OutgoingSettings
-  /// The number of simultaneous attempts of the worker. Each needs a descriptor. One tenant has `requests.concurrency`
-  /// of them, and what it earns.
+  /// The number of simultaneous attempts of the worker. Each needs a descriptor.
   package var concurrency = 64
+  /// How many of them one tenant has, beside those that it earns.
+  package var concurrencyPerTenant = 16
   /// The number of simultaneous attempts per receiver, so that a slow one does not block others. For webhooks at most a
   /// quarter of a tenant's.
   package var concurrencyPerEndpoint = 4

@@ -43,7 +43,7 @@ struct ProcessRecords: Sendable {
     webhooks = Webhooks(directory, allowsPrivateAddresses: settings.outgoing.allowsPrivateAddresses)
     var requests = settings.outgoing
     // Payment providers get few requests, and guests wait for them.
-    requests.concurrency = 4
+    requests.lookupThreads = 4
     client = try .make(requests, group)
     let (keys, servers) = (
       try PaymentKeyFile(settings.paymentKeyFile, secret: settings.paymentSecret, settings.store, logger: logger),
