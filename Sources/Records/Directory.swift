@@ -66,6 +66,12 @@ extension Directory {
   func inParts(_ change: @escaping @Sendable (any RecordTransaction) throws -> Int) async throws {
     while try await store.writeRecords(change) == Self.partSize {}
   }
+
+  /// The same for a single statement that returns a row for each one that it changes.
+  func inParts(_ sql: String, _ parameters: any ColumnValue...) async throws {
+    let parameters = parameters.map { $0.stored }
+    while try await store.writeWithOneStatement({ try $0.execute(sql, parameters).count }) >= Self.partSize {}
+  }
 }
 
 /// A record that counts its changes.

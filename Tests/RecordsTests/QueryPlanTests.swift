@@ -52,7 +52,7 @@ struct QueryPlanTests {
     }
     let own = OrderQueries.ofOthers.replacing("$1", with: "'t'").replacing("$2", with: "'p7'")
       .replacing("$3", with: "9000").replacing("$4", with: "''")
-    let news = EventQueries.withNews.replacing(#/\$\d+/#, with: "'t'")
+    let news = EventQueries.withNews.replacing("$1", with: "'\(RowList([["t", "e1"]]).text)'")
     for (sql, index) in [(own, "orders_by_collaborative_order"), (news, "events_by_position")] {
       let explained = (engine == .sqlite ? "EXPLAIN QUERY PLAN " : "EXPLAIN ") + sql
       let plan = try await harness.store.readRecords { records in

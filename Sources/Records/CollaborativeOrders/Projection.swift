@@ -97,7 +97,7 @@ extension RecordTransaction {
       guard case .finalized = report.event else { return }
       _ = try (records.paymentSettings(of: order.tenant), records.hasBill(order.id), records.contact(of: report.state))
     }
-    if case .finalized = report.event { try expectOrders() } else { try expectEvents() }
+    if case .finalized = report.event { try turn?.expectOrders() } else { try turn?.expectEvents() }
   }
 
   fileprivate func project(_ report: Report) throws {

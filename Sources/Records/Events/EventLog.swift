@@ -110,16 +110,10 @@ extension Directory {
   func tenantsWithNews(
     since marks: [(tenant: TenantID, last: EventMark)]
   ) async throws -> [(tenant: TenantID, lacksPositions: Bool)] {
-    var found: [(TenantID, Bool)] = []
-    for start in stride(from: 0, to: marks.count, by: EventQueries.tenantsAtOnce) {
-      let rows = try await store.readWithOneStatement { records in
-        let some = marks[start...].prefix(EventQueries.tenantsAtOnce).flatMap { [$0.tenant.value, $0.last.id] }
-        let rest = repeatElement(EventMark.start.id, count: EventQueries.tenantsAtOnce - some.count / 2)
-        return try records.run(EventQueries.withNews, with: some + rest.flatMap { ["", $0] })
-      }
-      found += try rows.map { try ($0["tenant"], $0["without_position"] as String? != nil) }
-    }
-    return found
+    guard !marks.isEmpty else { return [] }
+    let list = RowList(marks.map { [$0.tenant, $0.last.id] }).text
+    return try await store.readWithOneStatement { try $0.run(EventQueries.withNews, list) }
+      .map { try ($0["tenant"], $0["without_position"] as String? != nil) }
   }
 
   func positionEvents(of tenant: TenantID) async throws {
@@ -142,7 +136,6 @@ extension Directory {
 
 enum EventQueries {
   static let noType = ""
-  static let tenantsAtOnce = 50
 
   /// Begins with the event at the position, without its data.
   static let from = """
@@ -156,7 +149,7 @@ enum EventQueries {
 
   /// The last event's id is compared, and not its position, which a store that has lost commits gives again.
   static let withNews = """
-    WITH known (tenant, id) AS (VALUES \((0..<tenantsAtOnce).map { "($\(2 * $0 + 1), $\(2 * $0 + 2))" }.joined(separator: ", ")))
+    WITH known AS (\(RowList.select("$1", "tenant text", "id text")))
     SELECT tenant, \(oneWithoutPosition) AS without_position FROM known
     WHERE \(oneWithoutPosition) IS NOT NULL OR id <> coalesce((
       SELECT id FROM events WHERE tenant = known.tenant AND position > 0 ORDER BY position DESC LIMIT 1), '0')

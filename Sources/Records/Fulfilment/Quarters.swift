@@ -4,7 +4,7 @@ import Store
 
 /// The places of orders in quarters of an hour.
 ///
-/// A place is counted and taken in one serializable transaction, so the limit holds for any number of processes.
+/// A place is counted and taken in its tenant's turn, so the limit holds for any number of processes.
 ///
 /// Nobody gives a place back. Whether it counts follows from its order: a placed one counts unless it is cancelled, and a
 /// hold counts until it ends, or as long as a bill that began before then waits for its deadline. Whoever takes a place deletes

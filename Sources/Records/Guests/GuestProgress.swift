@@ -73,18 +73,6 @@ extension RecordTransaction {
     progress.billOfSitting = try table.bill.map { try shown($0, rounds: table.rounds) }
     return (progress, try presentRoom(of: sitting))
   }
-
-  /// Lets guests who have yet to pay hear of other ways to do it.
-  ///
-  /// - Parameter version: of the payment settings.
-  func announceWays(of id: TenantID, version: Int64, at now: Timestamp) throws {
-    let open = try run("SELECT id FROM bills WHERE tenant = $1 AND status = $2 LIMIT 1", id, OrderBill.Status.open)
-    guard !open.isEmpty else { return }
-    let tenant = try tenant(id) ?? Tenant.make(id: id, name: Tenant.nameWithoutRecord(id), at: now)
-    let data = JSONWriter.object { $0.settings(of: tenant) }
-    try publish(
-      RecordEvent(.settingsUpdated, tenant: id, key: "payments/\(version)", at: now, data: data), toWebhooks: false)
-  }
 }
 
 extension JSONWriter {
@@ -100,33 +88,5 @@ extension JSONWriter {
       object("bill") { $0.bill(shown, for: .guest(reader ?? ParticipantID("")), qr: qr) }
     }
     if seesSitting, let found = progress.sitting { object("sitting") { $0.sitting(found) } }
-  }
-}
-
-/// The rooms whose guests may see something else after an event.
-package enum Audience: Hashable, Sendable {
-  /// A room by its name, or all rooms of a sitting by the sitting's.
-  case party(String)
-  case wholeTenant
-
-  package init(_ room: RoomID) { self = .party(room.sitting ?? room.name) }
-
-  /// - Returns: nil if the event means nothing to guests.
-  package init?(_ event: RecordEvent) {
-    let field: StaticString
-    switch event.type {
-    case .menuUpdated, .guestNotified, .invoiceIssued: return nil
-    case .settingsUpdated:
-      // Bills list the ways to pay.
-      self = .wholeTenant
-      return
-    case .sittingUpdated: field = "id"
-    case .orderCreated, .orderStatusUpdated, .orderUpdated, .billUpdated, .collaborativeOrderStarted,
-      .collaborativeOrderFinalized, .collaborativeOrderCancelled, .collaborativeOrderExpired:
-      field = "sessionId"
-    }
-    let name: String? = Array(event.data.utf8).withUnsafeBytes { JSONReader(borrowing: $0).fieldIfReadable(field) }
-    guard let room = name.flatMap({ RoomID($0) }) else { return nil }
-    self.init(room)
   }
 }

@@ -123,36 +123,15 @@ extension Directory {
     let settings: Int64
   }
 
-  /// A statement for each of a few numbers of tenants, because each is prepared on each connection.
-  private static let comparisons = [1, 4, 16, 64].map { count in
-    let rows = (0..<count).map {
-      "(CAST($\($0 * 3 + 1) AS text), CAST($\($0 * 3 + 2) AS int8), CAST($\($0 * 3 + 3) AS int8))"
-    }
-    let sql = """
-      SELECT known.column1 AS tenant FROM (VALUES \(rows.joined(separator: ", "))) AS known
-      WHERE known.column2 <> coalesce((SELECT version FROM menus WHERE tenant = known.column1), 0)
-        OR known.column3 <> coalesce((SELECT version FROM tenants WHERE id = known.column1), 0)
-      """
-    return (count: count, sql: sql)
-  }
+  private static let comparison = """
+    SELECT name FROM (\(RowList.select("$1", "name text", "menu int8", "settings int8"))) AS known
+    WHERE known.menu <> coalesce((SELECT version FROM menus WHERE tenant = known.name), 0)
+      OR known.settings <> coalesce((SELECT version FROM tenants WHERE id = known.name), 0)
+    """
 
   /// The tenants whose menus or settings have other versions than these.
   fileprivate func tenants(differingFrom known: [TenantID: Versions]) async throws -> Set<TenantID> {
-    var changed: Set<TenantID> = []
-    var rest = Array(known)[...]
-    while let first = rest.first {
-      let (count, sql) =
-        Self.comparisons.first { $0.count >= rest.count } ?? Self.comparisons[Self.comparisons.count - 1]
-      let some = Array(rest.prefix(count)) + repeatElement(first, count: max(0, count - rest.count))
-      rest = rest.dropFirst(count)
-      let found: [TenantID] = try await store.readWithOneStatement { records in
-        let parameters = some.flatMap { tenant, versions -> [any ColumnValue] in
-          [tenant, versions.menu, versions.settings]
-        }
-        return try records.run(sql, with: parameters).map { try $0["tenant"] }
-      }
-      changed.formUnion(found)
-    }
-    return changed
+    let list = RowList(known.map { [$0.key, $0.value.menu, $0.value.settings] }).text
+    return Set(try await store.readWithOneStatement { try $0.values(TenantID.self, Self.comparison, list) })
   }
 }

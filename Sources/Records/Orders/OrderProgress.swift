@@ -15,7 +15,7 @@ extension Directory {
   ) async throws -> PlacedOrder {
     if let reason, status == .cancelled { try TextRule.reason.require(reason, "reason") }
     return try await writeNow(tenant) { records, now in
-      try records.expectEvents()
+      try records.turn?.expectEvents()
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
       let before = order.status
@@ -34,7 +34,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, _ index: Int, _ asked: TickRequest, if condition: Precondition = .none
   ) async throws -> PlacedOrder {
     try await writeNow(tenant) { records, now in
-      try records.expectEvents()
+      try records.turn?.expectEvents()
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
       if let seen = asked.changes, seen != order.changes.count {
@@ -55,7 +55,7 @@ extension Directory {
   ) async throws -> PlacedOrder {
     let time = Timestamp(millis: asked.millis)
     return try await writeNow(tenant) { records, now in
-      try records.expectEvents()
+      try records.turn?.expectEvents()
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
       guard !order.status.isEnd else {

@@ -12,15 +12,15 @@ extension RecordTransaction {
   func hasBill(_ id: String) throws -> Bool { try !run("SELECT 1 FROM bills WHERE id = $1", id).isEmpty }
 
   /// For `shown`.
-  func expectOrder(_ tenant: TenantID, ofBill id: String) throws {
+  func expectShownBill(_ tenant: TenantID, _ id: String) throws {
     try expect { _ = try ($0.collaborativeOrder(tenant, id), $0.paymentSettings(of: tenant)) }
   }
 
   /// - Parameter id: the bill's, or that of one of its rounds.
   /// - Throws: `bill_not_found`.
   func requireBill(_ tenant: TenantID, _ id: String) throws -> OrderBill {
-    try expectOrder(tenant, ofBill: id)
-    try expectEvents()
+    try expectShownBill(tenant, id)
+    try turn?.expectEvents()
     guard let bill = try bill(tenant, id) ?? sitting(ofRound: id).flatMap({ try bill(tenant, $0.id.name) }) else {
       throw RecordRejection.noBill
     }

@@ -54,7 +54,7 @@ extension Directory {
     try await store.readRecords { records in
       let own = try state.flatMap { state in
         let id = CollaborativeOrderRecord(room: room, state).id
-        try records.expectOrder(state.tenant, ofBill: id)
+        try records.expectShownBill(state.tenant, id)
         return try records.bill(state.tenant, id)
       }
       guard let bill = try own ?? records.sitting(of: room, for: person)?.bill else { throw RecordRejection.noBill }

@@ -69,10 +69,9 @@ package struct PaymentWorker: Sendable {
     }
   }
 
-  /// What is due for this process's tenants. There is no `LIMIT`, which the tenants of other processes could fill.
+  /// What is due for this process's tenants. Like `ownTenants`, for all kinds of work with one statement.
   func dueWork() async throws -> [(work: Work, tenant: TenantID)] {
     let now = directory.now()
-    // `|| ''` keeps indexes that begin with the tenant from being used, here and in the other queries for what is due.
     let rows = try await directory.store.readWithOneStatement { records in
       try records.run(
         """

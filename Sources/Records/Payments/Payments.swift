@@ -188,3 +188,17 @@ private struct StoredKeys: JSONColumn {
     return StoredKeys(fields: fields)
   }
 }
+
+extension RecordTransaction {
+  /// Lets guests who have yet to pay hear of other ways to do it.
+  ///
+  /// - Parameter version: of the payment settings.
+  fileprivate func announceWays(of id: TenantID, version: Int64, at now: Timestamp) throws {
+    let open = try run("SELECT id FROM bills WHERE tenant = $1 AND status = $2 LIMIT 1", id, OrderBill.Status.open)
+    guard !open.isEmpty else { return }
+    let tenant = try tenant(id) ?? Tenant.make(id: id, name: Tenant.nameWithoutRecord(id), at: now)
+    let data = JSONWriter.object { $0.settings(of: tenant) }
+    try publish(
+      RecordEvent(.settingsUpdated, tenant: id, key: "payments/\(version)", at: now, data: data), toWebhooks: false)
+  }
+}

@@ -31,7 +31,7 @@ final class TenantTurn: RecordTransaction {
   }
 
   /// For a change that will publish events.
-  fileprivate func expectOwnEvents() throws {
+  func expectEvents() throws {
     try expect { records in
       if lastPosition == nil { _ = try (records.lastEvent(of: tenant), records.eventsWithoutPosition(of: tenant)) }
       _ = try records.webhooks(of: tenant)
@@ -39,8 +39,8 @@ final class TenantTurn: RecordTransaction {
   }
 
   /// For a change that will place orders.
-  fileprivate func expectOwnOrders() throws {
-    try expectOwnEvents()
+  func expectOrders() throws {
+    try expectEvents()
     try expect { records in
       if lastOrderNumber == nil { _ = try records.storedOrderNumber(of: tenant) }
       _ = try (records.settings(of: tenant), records.menu(tenant, withDishes: false))
@@ -91,9 +91,6 @@ extension RecordTransaction {
 
   /// Wakes those who work on these topics, after the commit. Outside of a turn they find it with their next look.
   func tell(_ topics: TenantNews.Topics) { turn?.topics.formUnion(topics) }
-
-  func expectEvents() throws { try turn?.expectOwnEvents() }
-  func expectOrders() throws { try turn?.expectOwnOrders() }
 
   fileprivate func storedOrderNumber(of tenant: TenantID) throws -> Int64 {
     try first(Int64.self, "SELECT last FROM order_numbers WHERE tenant = $1", tenant) ?? 0

@@ -107,16 +107,11 @@ extension Directory {
 
   /// This process's tenants among the results of a query.
   ///
-  /// - Parameter sql: has no `LIMIT`, which the tenants of other processes could fill.
+  /// - Parameter sql: has no `LIMIT`, which the tenants of other processes could fill. Where it asks what is due,
+  ///   `tenant || ''` keeps indexes that begin with the tenant from being used.
   func ownTenants(_ sql: String, _ parameters: any ColumnValue...) async throws -> [TenantID] {
     let parameters = parameters.map { $0.stored }
     return try await store.readWithOneStatement { try $0.execute(sql, parameters) }
       .map { try $0["tenant"] as TenantID }.filter { news.owns($0) }
-  }
-
-  /// Repeats a statement that returns a row for each one that it changes, until it finds fewer than `partSize`.
-  func inParts(_ sql: String, _ parameters: any ColumnValue...) async throws {
-    let parameters = parameters.map { $0.stored }
-    while try await store.writeWithOneStatement({ try $0.execute(sql, parameters).count }) >= Self.partSize {}
   }
 }
