@@ -52,6 +52,21 @@ package final class Latch<Value: Sendable>: Sendable {
       state.withLock { $0.waiting.removeValue(forKey: number) }?.resume(returning: nil)
     }
   }
+
+  /// - Returns: nil if the time is over first, too.
+  package func wait(atMost limit: Duration, on clock: some Clock<Duration>) async -> Value? {
+    let waiting = Task { await wait() }
+    let timer = Task {
+      try await clock.sleep(for: limit)
+      waiting.cancel()
+    }
+    defer { timer.cancel() }
+    return await withTaskCancellationHandler {
+      await waiting.value
+    } onCancel: {
+      waiting.cancel()
+    }
+  }
 }
 
 extension Latch<Void> {

@@ -3,20 +3,19 @@
 /// Each replaces the one before, so only the last one waits for a slow client.
 struct ProgressFeed {
   /// The `data` of a message.
-  enum Content: Hashable {
-    case known([UInt8])
-    /// The client must ask the routes.
-    case unknown
+  struct Content: Hashable {
+    /// Nil: the client must ask the routes.
+    let text: [UInt8]?
   }
 
   /// A hash of what was sent last, which saves some kilobytes for each session.
   private var sent: Int?
   private var waiting: Content?
-  /// Whether the last content was `unknown`.
+  /// Whether the last content had no text.
   private(set) var isUnknown = false
 
   mutating func append(_ content: Content) {
-    isUnknown = content == .unknown
+    isUnknown = content.text == nil
     waiting = content
   }
 

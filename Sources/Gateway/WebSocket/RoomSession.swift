@@ -335,15 +335,12 @@ final class RoomSession: WebSocketApplication {
 
   /// - Parameter text: nil if the client must ask the routes.
   func tell(progress text: [UInt8]?) {
-    progress?.append(text.map { .known($0) } ?? .unknown)
+    progress?.append(ProgressFeed.Content(text: text))
     sendProgress()
   }
 
   private func sendProgress() {
     guard connection?.isWritable == true, let content = progress?.take() else { return }
-    switch content {
-    case .known(let text): say(ServerMessage.progress(text, now: hub.time.now()))
-    case .unknown: say(ServerMessage.progress(nil, now: hub.time.now()))
-    }
+    say(ServerMessage.progress(content.text, now: hub.time.now()))
   }
 }

@@ -102,18 +102,13 @@ struct RoomsService: Service {
   /// If the disk hangs, rooms cannot finish, but all clients are still told to reconnect.
   private func finishRooms() async {
     let registry = registry
-    let hasFinished = Latch<Bool>()
+    let finished = Latch<Void>()
     Task {
       await registry.stop()
-      hasFinished.open(true)
+      finished.open()
     }
-    let patience = Task {
-      try await Task.sleep(for: deadlines.finishLimit)
-      hasFinished.open(false)
-    }
-    if await hasFinished.wait() == false {
+    if await finished.wait(atMost: deadlines.finishLimit, on: .continuous) == nil, !Task.isCancelled {
       logger.warning("the rooms have not finished within \(deadlines.finishLimit): the store does not answer")
     }
-    patience.cancel()
   }
 }

@@ -160,13 +160,26 @@ struct FollowTests {
     #expect(isReleased)
   }
 
+  @Test("a room that waits for its owner lets others be read")
+  func slowRoom() throws {
+    var rooms = FollowedRooms<String>(mostAtOnce: 1)
+    let names = try ["a", "b", "c"].map { try #require(RoomID($0)) }
+    for room in names { rooms.add("asha", SessionNumber(1), to: room) }
+    var read = [rooms.takeReading()?.room, rooms.takeReading()?.room]
+    rooms.noteSlow(names[0])
+    read.append(rooms.takeReading()?.room)
+    rooms.endReading(names[0])
+    read.append(rooms.takeReading()?.room)
+    #expect(read == [names[0], nil, names[1], nil])
+  }
+
   @Test("a slow client gets only the last progress, and none twice")
   func slowClient() {
     var feed = ProgressFeed()
-    for content in [ProgressFeed.Content.known([1]), .unknown, .known([2])] { feed.append(content) }
+    for text: [UInt8]? in [[1], nil, [2]] { feed.append(.init(text: text)) }
     var sent = [feed.take(), feed.take()]
-    feed.append(.known([2]))
+    feed.append(.init(text: [2]))
     sent.append(feed.take())
-    #expect(sent == [.known([2]), nil, nil])
+    #expect(sent == [.init(text: [2]), nil, nil])
   }
 }

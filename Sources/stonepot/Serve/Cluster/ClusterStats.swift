@@ -31,7 +31,7 @@ final class ClusterStats: Sendable {
     var others: [NodeID: (stats: ProcessStats, seenAt: MonotonicTime)] = [:]
     /// When the last successful read of `others` began.
     var readAt: MonotonicTime?
-    /// Opens when the present read has ended or taken too long; nil if there is none.
+    /// Opens when the present read has ended; nil if there is none.
     var reading: Latch<Void>?
     /// Deliveries of all processes.
     var webhooksWaiting: Int?
@@ -77,10 +77,6 @@ final class ClusterStats: Sendable {
     }
     guard let reading else { return }
     if isNew {
-      let timeout = Task {
-        try await Task.sleep(for: Self.patience)
-        reading.open()
-      }
       Task {
         await reachStore { records in
           let written = try await records.directory.processStats()
@@ -88,12 +84,11 @@ final class ClusterStats: Sendable {
           let waiting = try await records.webhooks.backlog().waiting
           state.withLock { $0.webhooksWaiting = waiting }
         }
-        timeout.cancel()
         state.withLock { $0.reading = nil }
         reading.open()
       }
     }
-    _ = await reading.wait()
+    _ = await reading.wait(atMost: Self.patience, on: .continuous)
   }
 
   private func measure(sessions: Int) -> OwnStats {
