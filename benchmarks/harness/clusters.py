@@ -13,12 +13,10 @@ from . import servers
 LIMITS = "--address-limits off --address-rooms off --message-rate off"
 ALONE = f"bin/stonepot serve --listen 127.0.0.1:{{port}} --store {{store}} {LIMITS}"
 NODE = (f"bin/stonepot serve --listen 127.0.0.1:{{port}} --store {{store}} {LIMITS}"
-        " --peer-listen 127.0.0.1:{peer} --join 127.0.0.1:{join} --name {name}")
+        " --peer-listen 127.0.0.1:{peer} --join 127.0.0.1:{join}")
 GATEWAY = (f"bin/stonepot gateway --listen 127.0.0.1:{{port}} --store {{store}} {LIMITS}"
-           " --peer-listen 127.0.0.1:{peer} --join 127.0.0.1:{join} --name {name}")
-BALANCE_TIMEOUT_SECONDS = 60
-# The least fraction of its fair share that each node must own. Small differences do not affect the results.
-BALANCED_SHARE = 0.8
+           " --peer-listen 127.0.0.1:{peer} --join 127.0.0.1:{join}")
+SETTLE_SECONDS = 120
 
 
 def filled(command, store=None, **words):
@@ -41,36 +39,37 @@ def behind_gateway(scratch, nodes=1, store=None):
     store = store or f"sqlite:{scratch}/rooms.sqlite"
     peers = [servers.free_port() for _ in range(nodes + 1)]
     with contextlib.ExitStack() as stack:
-
-        def start(name, command, peer):
-            own = pathlib.Path(scratch, name)
-            own.mkdir()
-            command = filled(command, store, peer=peer, join=peers[0], name=name)
-            return stack.enter_context(servers.running(name, command, own, "/readyz"))
-
-        started = [start(f"node-{number}", NODE, peers[number - 1])[0] for number in range(1, nodes + 1)]
-        gateway, port, _ = start("gateway", GATEWAY, peers[-1])
-        wait_until_balanced(port, nodes)
+        words = {"store": store, "join": peers[0]}
+        started = [start(stack, scratch, f"node-{number}", NODE, peer=peer, **words)[0] for number, peer in enumerate(peers[:-1], 1)]
+        gateway, port, _ = start(stack, scratch, "gateway", GATEWAY, peer=peers[-1], **words)
+        settle(port, nodes)
         yield [gateway, *started], port
 
 
-def wait_until_balanced(port, nodes):
-    """Waits until the gateway knows an owner for each slot, and each node owns about its share."""
-    deadline = time.monotonic() + BALANCE_TIMEOUT_SECONDS
-    slots = []
+def start(stack, scratch, name, command, **options):
+    """Runs a process of a cluster, with a folder of its own, until the stack is closed."""
+    own = pathlib.Path(scratch, name)
+    own.mkdir(exist_ok=True)
+    return stack.enter_context(servers.running(name, f"{command} --name {name}", own, "/readyz", **options))
+
+
+def settle(port, nodes, headers=None):
+    """Waits until the gateway knows an owner for each slot, each node owns some, and none has moved for three seconds."""
+    deadline, last = time.monotonic() + SETTLE_SECONDS, []
     while time.monotonic() < deadline:
-        cluster = view(port)
-        slots = [member["slots"] for member in cluster["members"] if member["kind"] == "node"]
-        if cluster["unownedSlots"] == 0 and len(slots) == nodes and min(slots) >= sum(slots) / nodes * BALANCED_SHARE:
+        cluster = view(port, headers)
+        slots = sorted(member["slots"] for member in cluster["members"] if member["kind"] == "node")
+        if slots == last and len(slots) == nodes and slots[0] > 0 and cluster["unownedSlots"] == 0:
             return
-        time.sleep(0.2)
-    raise servers.NotStarted(f"after {BALANCE_TIMEOUT_SECONDS} s the nodes own {slots} slots")
+        last = slots
+        time.sleep(3)
+    raise servers.NotStarted(f"after {SETTLE_SECONDS} s the nodes own {last} slots")
 
 
-def view(port):
-    connection = http.client.HTTPConnection(servers.HOST, port, timeout=5)
+def view(port, headers=None):
+    connection = http.client.HTTPConnection(servers.HOST, port, timeout=30)
     try:
-        connection.request("GET", "/v1/cluster")
+        connection.request("GET", "/v1/cluster", headers=headers or {})
         return json.loads(connection.getresponse().read())
     finally:
         connection.close()
@@ -106,9 +105,9 @@ def drive(processes, port, scratch, load, arguments, seconds, used=postgres_seco
 class Postgres:
     """A separate PostgreSQL server with its data in a folder."""
 
-    def __init__(self, folder):
+    def __init__(self, folder, port=None):
         self.data = pathlib.Path(folder, "postgres", "data")
-        self.environment = {**os.environ, "CLUSTER_FOLDER": str(folder), "POSTGRES_PORT": str(servers.free_port())}
+        self.environment = {**os.environ, "CLUSTER_FOLDER": str(folder), "POSTGRES_PORT": str(port or servers.free_port())}
         self.databases = 0
 
     def say(self, word):
@@ -131,14 +130,14 @@ class Postgres:
 
 
 @contextlib.contextmanager
-def postgres(scratch):
+def postgres(scratch, port=None):
     folder = pathlib.Path(scratch, "cluster")
     folder.mkdir()
     # PostgreSQL does not run as root, and needs access to its folder.
     pathlib.Path(scratch).chmod(0o755)
-    server = Postgres(folder)
-    server.say("up")
+    server = Postgres(folder, port)
     try:
+        server.say("up")
         yield server
     finally:
         server.say("down")

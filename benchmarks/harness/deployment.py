@@ -16,7 +16,6 @@ from . import clusters, servers
 
 GATEWAYS = 2
 MAX_NODES = 32
-SETTLE_SECONDS = 120
 
 
 @dataclasses.dataclass
@@ -94,20 +93,13 @@ class Database:
 
 @contextlib.contextmanager
 def database(scratch: pathlib.Path, port: int) -> Iterator[Database]:
-    # PostgreSQL does not run as root, and needs access to its folder.
-    scratch.chmod(0o755)
-    server = clusters.Postgres(scratch)
-    server.environment["POSTGRES_PORT"] = str(port)
-    try:
-        server.say("up")
+    with clusters.postgres(scratch, port) as server:
         found = Database(server)
         for setting in "shared_preload_libraries = pg_stat_statements", "max_connections = 400", "commit_siblings = 0":
             found.ask(f"ALTER SYSTEM SET {setting}")
         server.say("restart")
         found.ask("CREATE EXTENSION pg_stat_statements")
         yield found
-    finally:
-        server.say("down")
 
 
 @dataclasses.dataclass
@@ -127,19 +119,6 @@ class Cluster:
         own = {"authorization": f"Bearer {self.admin_token_file.read_text()}", "connection": "close"}
         connection.request("GET", path, headers=own | (headers or {}))
         return connection.getresponse()
-
-    def settle(self) -> None:
-        """Waits until each node owns slots and none has moved for three seconds."""
-        deadline, last = time.monotonic() + SETTLE_SECONDS, []
-        while time.monotonic() < deadline:
-            with self.get("/v1/cluster") as answer:
-                view = json.load(answer)
-            slots = sorted(member["slots"] for member in view["members"] if member["kind"] == "node")
-            if slots == last and len(slots) == self.nodes and slots[0] > 0 and view["unownedSlots"] == 0:
-                return
-            last = slots
-            time.sleep(3)
-        raise servers.NotStarted(f"after {SETTLE_SECONDS} s the nodes own {last} slots")
 
 
 @contextlib.contextmanager
@@ -161,18 +140,9 @@ def cluster(program: str, store: Database, nodes: int, scratch: pathlib.Path, fi
         ports, process_ids = [], []
         for number, kind in enumerate(["node"] * nodes + ["gateway"] * GATEWAYS):
             name, port = f"{kind}-{number + 1}", first_port + 2 * number
-            addresses = ["--listen", f"{servers.HOST}:{port}", "--peer-listen", f"{servers.HOST}:{port + 1}"]
-            log = scratch / f"{name}.log"
-            try:
-                with log.open("w") as output:
-                    command = [program, kind, "--name", name, *addresses]
-                    process = subprocess.Popen(command, env=environment, stdout=output, stderr=subprocess.STDOUT)
-                stack.callback(servers.stop, process)
-                servers.wait_until(process, port, "/readyz", 0.1)
-            except (OSError, servers.NotStarted) as error:
-                raise servers.NotStarted(f"{name}: {error}\n{log.read_text()[-1000:]}") from error
+            command = f"{{program}} {kind} --listen {servers.HOST}:{port} --peer-listen {servers.HOST}:{port + 1}"
+            options = {"program": os.path.abspath(program), "port": port, "environment": environment}
+            process_ids.append(clusters.start(stack, scratch, name, command, **options)[0].pid)
             ports.append(port)
-            process_ids.append(process.pid)
-        started = Cluster(nodes, ports[nodes:], token_file, process_ids)
-        started.settle()
-        yield started
+        clusters.settle(ports[nodes], nodes, {"authorization": f"Bearer {settings['ADMIN_TOKEN']}"})
+        yield Cluster(nodes, ports[nodes:], token_file, process_ids)

@@ -74,15 +74,15 @@ def wait_until(server, port, path, interval, authority=None):
 
 
 @contextlib.contextmanager
-def running(name, command, scratch, path="/healthz", interval=0.1, authority=None, **words):
-    """A new server on a free port. Yields the process, the port, and the seconds until `path` returned 200."""
-    port = free_port()
+def running(name, command, scratch, path="/healthz", interval=0.1, authority=None, port=None, environment=None, **words):
+    """A new server, by default on a free port. Yields the process, the port, and the seconds until `path` returned 200."""
+    port = port or free_port()
     log_path = pathlib.Path(scratch, "server.log")
     arguments = [part.format(port=port, tmp=scratch, **words) for part in shlex.split(command)]
     with open(log_path, "w") as log:
         start = time.monotonic()
         try:
-            server = subprocess.Popen(arguments, cwd=ROOT, stdout=log, stderr=subprocess.STDOUT)
+            server = subprocess.Popen(arguments, cwd=ROOT, env=environment, stdout=log, stderr=subprocess.STDOUT)
         except OSError as error:
             raise NotStarted(f"{name}: {error}") from error
     try:
