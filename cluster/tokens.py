@@ -1,9 +1,11 @@
-"""Credentials for the drills that are written in Python."""
+#!/usr/bin/env python3
+"""Credentials for drills. `cluster/tokens.py ROOM…` prints a token for each room, one per line."""
 
 import base64
 import hmac
 import json
 import os
+import sys
 import time
 from pathlib import Path
 
@@ -22,3 +24,8 @@ def room_token(room: str, participant: str) -> str:
 
 def encoded(data: bytes) -> str:
     return base64.urlsafe_b64encode(data).rstrip(b"=").decode()
+
+
+if __name__ == "__main__":
+    for room in sys.argv[1:]:
+        print(room_token(room, "drill"))
