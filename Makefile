@@ -235,8 +235,8 @@ bench-desk: setup-page server
 bench-scale: setup-scale build
 	benchmarks/scale $(CURVES)
 
-bench-orders: setup-scale build
-	benchmarks/orders $(PARTS)
+bench-orders: setup-scale setup-tools build
+	'$(TOOLS)/bin/python' benchmarks/orders $(PARTS)
 
 bench-micro: setup
 	$(SWIFT_BUILD) -c release --product stonepot-micro

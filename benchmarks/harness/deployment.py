@@ -123,23 +123,28 @@ class Cluster:
 
 @contextlib.contextmanager
 def cluster(program: str, store: Database, nodes: int, scratch: pathlib.Path, first_port: int) -> Iterator[Cluster]:
-    """Processes on a new database. Each has two ports, from `first_port` on."""
-    token_file = scratch / "admin.token"
-    token_file.write_text(secrets.token_hex(32))
+    """Processes on a new database. They look for Stripe at `first_port`, and each has two of the following ports."""
+    # Where cluster/tokens.py finds them.
+    (scratch / "secrets").mkdir(mode=0o700, exist_ok=True)
+    token_file, secret_file = scratch / "secrets" / "admin", scratch / "secrets" / "token"
+    for file in token_file, secret_file:
+        file.write_text(secrets.token_hex(32))
     settings = {
         "STORE": store.server.new_database(),
         "AUTH": "token",
         "ADMIN_TOKEN": token_file.read_text(),
+        "TOKEN_SECRET": secret_file.read_text(),
         "WEBHOOK_PRIVATE_ADDRESSES": "true",
-        "JOIN": ",".join(f"{servers.HOST}:{first_port + 2 * number + 1}" for number in range(min(nodes, 3))),
-        **{name: secrets.token_hex(32) for name in ("TOKEN_SECRET", "PEER_SECRET", "PAYMENT_SECRET")},
+        "PAYMENT_SERVERS": f"stripe=http://{servers.HOST}:{first_port}",
+        "JOIN": ",".join(f"{servers.HOST}:{first_port + 2 * number + 2}" for number in range(min(nodes, 3))),
+        **{name: secrets.token_hex(32) for name in ("PEER_SECRET", "PAYMENT_SECRET")},
         **dict.fromkeys(("ADDRESS_LIMITS", "ADDRESS_ROOMS", "KEY_RATE"), "off"),
     }
     environment = os.environ | {f"STONEPOT_{name}": value for name, value in settings.items()}
     with contextlib.ExitStack() as stack:
         ports, process_ids = [], []
         for number, kind in enumerate(["node"] * nodes + ["gateway"] * GATEWAYS):
-            name, port = f"{kind}-{number + 1}", first_port + 2 * number
+            name, port = f"{kind}-{number + 1}", first_port + 2 * number + 1
             command = f"{{program}} {kind} --listen {servers.HOST}:{port} --peer-listen {servers.HOST}:{port + 1}"
             options = {"program": os.path.abspath(program), "port": port, "environment": environment}
             process_ids.append(clusters.start(stack, scratch, name, command, **options)[0].pid)
