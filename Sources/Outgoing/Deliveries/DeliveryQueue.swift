@@ -38,6 +38,9 @@ package protocol DeliveryQueue: Sendable {
   /// The number of waiting deliveries, counted up to 10 000, and when the oldest was due.
   func backlog() async throws -> (waiting: Int, oldestDue: Timestamp?)
 
+  /// Makes first attempts and leases due whose time is after `limit`. Only a wrong clock can have set that.
+  func bringForward(beyond limit: Timestamp, to now: Timestamp) async throws
+
   /// Deletes deliveries that ended before `time`.
   func deleteEnded(before time: Timestamp) async throws
 }

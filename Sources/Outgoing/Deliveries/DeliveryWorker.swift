@@ -257,20 +257,25 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
 
   /// One process counts for all. The gauges of the others are 0, so that their sum and their maximum are both right.
   private func runHousekeeping(_ clock: some Clock<Duration>) async {
-    var (countsNext, clearsNext) = (Timestamp(millis: 0), Timestamp(millis: 0))
+    var (counted, cleared) = (Timestamp(millis: 0), Timestamp(millis: 0))
     await clock.repeatEvery(settings.pollInterval) {
       let now = now()
       guard queue.doesChores else {
-        countsNext = now
+        counted = Timestamp(millis: 0)
         return metrics.backlog((0, nil), at: now)
       }
+      // Also after the clock was set back.
+      func hasPassed(_ period: Duration, since last: Timestamp) -> Bool {
+        last.advanced(by: period) <= now || now < last
+      }
       do {
-        if countsNext <= now {
-          countsNext = now.advanced(by: Self.countingPeriod)
+        if hasPassed(Self.countingPeriod, since: counted) {
+          counted = now
+          try await queue.bringForward(beyond: now.advanced(by: settings.lease * 2), to: now)
           metrics.backlog(try await queue.backlog(), at: now)
         }
-        if clearsNext <= now {
-          clearsNext = now.advanced(by: Self.clearingPeriod)
+        if hasPassed(Self.clearingPeriod, since: cleared) {
+          cleared = now
           try await queue.deleteEnded(before: now.advanced(by: .zero - settings.retention))
         }
       } catch {

@@ -46,6 +46,17 @@ struct LaneTable: Sendable {
     return try (row["waiting"], row["oldest"])
   }
 
+  /// Unlike the others, it reads all rows that wait for a later retry. So it writes only if it has found something.
+  func bringForward(in store: any RecordStore, beyond limit: Timestamp, to now: Timestamp) async throws {
+    let early = "due_at > $1 AND (tries = 0 OR owner IS NOT NULL)"
+    let (find, change) = (
+      "SELECT 1 FROM \(table) WHERE \(early) ORDER BY \(lane), due_at LIMIT 1",
+      "UPDATE \(table) SET due_at = $2 WHERE \(early)"
+    )
+    guard try await store.readWithOneStatement({ try !$0.run(find, limit).isEmpty }) else { return }
+    _ = try await store.writeWithOneStatement { try $0.run(change, limit, now) }
+  }
+
   /// Gives the first due rows of some lanes to `owner`, in one statement.
   ///
   /// - Parameters:

@@ -97,6 +97,10 @@ extension Webhooks: DeliveryQueue {
       """, time, Directory.partSize)
   }
 
+  package func bringForward(beyond limit: Timestamp, to now: Timestamp) async throws {
+    try await OutboxQueries.table.bringForward(in: directory.store, beyond: limit, to: now)
+  }
+
   package func backlog() async throws -> (waiting: Int, oldestDue: Timestamp?) {
     try await OutboxQueries.table.backlog(in: directory.store)
   }

@@ -481,6 +481,23 @@ struct WebhookWorkerTests {
     }
   }
 
+  @Test("what a clock that was ahead has added or leased does not wait for that time", arguments: Engine.allCases)
+  func wrongClock(engine: Engine) async throws {
+    try await withScene(engine) { scene in
+      let receiver = try await Receiver.start()
+      let endpoint = try await scene.endpoint(receiver.url("/"))
+      scene.clock.advance(by: .seconds(3600))
+      let events = try await scene.happen(2)
+      let lane = DeliveryLane(tenant: "t", receiver: endpoint.id)
+      #expect(try await scene.webhooks.claim([lane: 1], lease: .seconds(60)).count == 1)
+      scene.clock.advance(by: .seconds(-3600))
+      try await scene.withWorker { () async throws in
+        for event in events { #expect(try await scene.attempts(1, of: event, at: endpoint).status == .delivered) }
+      }
+      try await receiver.stop()
+    }
+  }
+
   @Test("after a rotation both secrets sign for a day, then only the new one", arguments: Engine.allCases)
   func rotation(engine: Engine) async throws {
     try await withScene(engine) { scene in

@@ -120,6 +120,10 @@ extension Notices: DeliveryQueue {
     }
   }
 
+  package func bringForward(beyond limit: Timestamp, to now: Timestamp) async throws {
+    try await PushQueries.table.bringForward(in: directory.store, beyond: limit, to: now)
+  }
+
   package func backlog() async throws -> (waiting: Int, oldestDue: Timestamp?) {
     try await PushQueries.table.backlog(in: directory.store)
   }
