@@ -201,6 +201,9 @@ struct RoomAuditTests {
     scene.views.append([.dialed(gateway: 0), .opened, .state(at: 6)])
     scene.pauses[2] = [0: 100 + millis]
     #expect(scene.findings == (millis > 1000 ? [.stale] : []))
+    // It has connected in time, and read the answer late.
+    scene.pauses[2] = [0: 100, 1: millis]
+    #expect(scene.findings == [])
   }
 
   @Test("a journal that cannot be read is reported")

@@ -180,14 +180,15 @@ package struct RoomAudit: Sendable {
       told.append(ack)
     }
     for (client, history) in room.clients.enumerated() {
-      var opened: UInt64?
+      var dialed: UInt64?
       for entry in history.entries {
         switch entry.what {
-        case .opened: opened = entry.time
+        // A busy driver notices late that the connection is open, when the state has long been sent.
+        case .dialed: dialed = entry.time
         case .state(let position), .resumed(_, let position):
           // Only the first message of a connection is checked. Later ones may already have been in transit.
-          guard let asked = opened else { continue }
-          opened = nil
+          guard let asked = dialed else { continue }
+          dialed = nil
           let first = told.first { $0.position > position }
           if let first, first.time + Self.staleLimit < asked {
             note(
