@@ -138,6 +138,8 @@ async def bad_neighbours(gateway, line, port, room):
     garbage.writer.write(b"\xff" * 64)
     await garbage.ended(within=1)
     silent = await Gateway("silent", gateway.secret).dial(port)
+    # Silence is only noticed at once on a connection that is in use.
+    Session(silent, room, 1).open()
     started = time.monotonic()
     await silent.ended(within=4)
     expect(time.monotonic() - started > 1.5, "a silent connection was cut at once")
