@@ -129,7 +129,7 @@ endef
 
 # Tests that only compute run first, because they would slow down servers in the others. Tests/TestProcess limits how many run
 # concurrently.
-COMPUTING = ^(JSONText|Membership|Ordering|Outgoing|RoomCore|Simulation|Spreadsheets|Wire)Tests\.
+COMPUTING = ^(JSONText|Membership|Ordering|Outgoing|RoomCore|Simulation|Spreadsheets|Understanding|Wire)Tests\.
 RUN_TESTS = STONEPOT_TEST_ROUNDS='$(ROUNDS)' STONEPOT_TEST_PYTHON='$(TOOLS)/bin/python' Tests/run "$(PRODUCTS)"
 CLUSTER = CLUSTER_FOLDER='$(SCRATCH)-cluster' GATEWAY_PORT=13198 NODE_PORT=13201 PEER_PORT=13291 PATIENCE=300 \
   STONEPOT="$(BUILT)" cluster/local

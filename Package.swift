@@ -98,7 +98,15 @@ let package = Package(
         .product(name: "NIOSSL", package: "swift-nio-ssl"),
       ],
       swiftSettings: settings),
-    // Floor 2: messages; storage.
+    // Floor 2: messages; storage; orders as people say them; providers of voice agents.
+    .target(name: "Understanding", dependencies: ["Ordering", "RoomCore"], swiftSettings: quick),
+    .target(
+      name: "Voice",
+      dependencies: [
+        "JSONText", "RoomCore", "Outgoing", collections, logging, .product(name: "Crypto", package: "swift-crypto"),
+        .product(name: "JWTKit", package: "jwt-kit"), .product(name: "NIOSSL", package: "swift-nio-ssl"),
+      ] + nio,
+      swiftSettings: settings),
     .target(name: "Wire", dependencies: ["Ordering", "RoomCore", "JSONText"], swiftSettings: quick),
     .systemLibrary(name: "CPostgres", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
     .systemLibrary(name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
@@ -126,13 +134,13 @@ let package = Package(
       name: "Records",
       dependencies: [
         "RoomCore", "JSONText", "Ordering", "Spreadsheets", "Outgoing", "Wire", "Store", "Rooms", "Link", logging,
-        metrics, "Traces", tracing, .product(name: "Crypto", package: "swift-crypto"),
+        metrics, "Traces", "Understanding", tracing, .product(name: "Crypto", package: "swift-crypto"),
       ],
       swiftSettings: settings),
     .target(
       name: "Assistant",
       dependencies: [
-        "RoomCore", "JSONText", "Ordering", "Wire", "Store", "Records", logging,
+        "RoomCore", "JSONText", "Ordering", "Wire", "Store", "Records", "Understanding", logging,
         .product(name: "Crypto", package: "swift-crypto"),
       ],
       swiftSettings: settings),
@@ -144,7 +152,7 @@ let package = Package(
       name: "Gateway",
       dependencies: [
         "CQREncode", "CServedFiles", "CZlib", "JSONText", "RoomCore", "Ordering", "Wire", "Store",
-        "Rooms", "Link", "Outgoing", "Records", "Assistant", "Traces", tracing,
+        "Rooms", "Link", "Outgoing", "Records", "Assistant", "Traces", "Understanding", "Voice", tracing,
         collections, logging, metrics, coreMetrics,
         .product(name: "Hummingbird", package: "hummingbird"),
         .product(name: "HummingbirdCore", package: "hummingbird"),
@@ -184,7 +192,8 @@ let package = Package(
       name: "stonepot",
       dependencies: [
         "JSONText", "RoomCore", "Membership", "Ordering", "Wire", "Store", "Rooms", "Link", "Records", "Assistant",
-        "Outgoing", "Gateway", logging, metrics, .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        "Outgoing", "Voice", "Gateway", logging, metrics,
+        .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
         "Traces", .product(name: "UnixSignals", package: "swift-service-lifecycle"),
         .product(name: "Configuration", package: "swift-configuration"),
@@ -219,6 +228,12 @@ let package = Package(
       name: "OrderingTests", dependencies: ["Ordering", "RoomCore", "JSONText", "TestSupport"],
       swiftSettings: settings),
     .testTarget(name: "TracesTests", dependencies: ["Traces", "RoomCore", logging, tracing], swiftSettings: settings),
+    .testTarget(
+      name: "UnderstandingTests", dependencies: ["Understanding", "Ordering", "RoomCore", "TestSupport"],
+      swiftSettings: settings),
+    .testTarget(
+      name: "VoiceTests", dependencies: ["Voice", "Outgoing", "JSONText", "RoomCore", "TestSupport", logging] + nio,
+      swiftSettings: settings),
     .testTarget(name: "SpreadsheetsTests", dependencies: ["Spreadsheets"], swiftSettings: settings),
     .testTarget(
       name: "OutgoingTests",

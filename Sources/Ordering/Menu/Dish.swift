@@ -20,11 +20,14 @@ extension Menu {
     public var isSpicy: Bool
     public var sizes: [Size]
     public var groups: [OptionGroup]
+    /// What else people call it. Only for understanding them: an order has the name.
+    public var aliases: [String]
 
     public init(
       id: String, name: String, type: DishType, price: Money, options: [Option] = [], isAvailable: Bool = true,
       section: String? = nil, description: String? = nil, image: String? = nil, diet: Diet? = nil,
-      isUnmarked: Bool = false, isSpicy: Bool = false, sizes: [Size] = [], groups: [OptionGroup] = []
+      isUnmarked: Bool = false, isSpicy: Bool = false, sizes: [Size] = [], groups: [OptionGroup] = [],
+      aliases: [String] = []
     ) {
       self.id = id
       self.name = name
@@ -40,6 +43,7 @@ extension Menu {
       self.isSpicy = isSpicy
       self.sizes = sizes
       self.groups = groups
+      self.aliases = aliases
     }
   }
 
@@ -56,10 +60,12 @@ extension Menu {
   public struct Size: Equatable, Sendable {
     public var name: String
     public var price: Money
+    public var aliases: [String]
 
-    public init(name: String, price: Money) {
+    public init(name: String, price: Money, aliases: [String] = []) {
       self.name = name
       self.price = price
+      self.aliases = aliases
     }
   }
 
@@ -68,13 +74,15 @@ extension Menu {
     public let name: String
     public let price: Money
     public let isAvailable: Bool
+    public let aliases: [String]
     /// The normalized name, for finding it in a customization.
     package let letters: [UInt8]
 
-    public init(name: String, price: Money, isAvailable: Bool = true) {
+    public init(name: String, price: Money, isAvailable: Bool = true, aliases: [String] = []) {
       self.name = name
       self.price = price
       self.isAvailable = isAvailable
+      self.aliases = aliases
       letters = Wishes(name).letters
     }
   }
