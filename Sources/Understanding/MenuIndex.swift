@@ -5,6 +5,9 @@ package import Ordering
 ///     let order = MenuIndex(menu).understand("do butter naan aur ek half paneer tikka bina pyaaz")
 package struct MenuIndex: Sendable {
   package let menu: Menu
+  private let names: MenuNames
+  /// Places in the menu, by the dishes' names.
+  private let places: [String: Int]
 
   /// What a name means.
   package enum Meaning<Thing: Equatable & Sendable>: Equatable, Sendable {
@@ -13,29 +16,69 @@ package struct MenuIndex: Sendable {
     case candidates([Thing])
   }
 
-  package init(_ menu: Menu) { self.menu = menu }
+  package init(_ menu: Menu) {
+    self.menu = menu
+    names = MenuNames(menu)
+    places = Dictionary(menu.dishes.enumerated().map { ($1.name, $0) }) { first, _ in first }
+  }
 
-  /// The lines that a text asks for. It has at most `SpokenOrder.maxLength` Unicode scalars.
+  /// The lines that a text asks for. `SpokenOrder` has its limits.
   package func understand(_ text: String) -> SpokenOrder {
-    SpokenOrder(unclear: [.init(text: text, reason: .unknown, choices: [])])
+    let scalars = Array(text.unicodeScalars.prefix(SpokenOrder.maxLength + 1))
+    guard scalars.count <= SpokenOrder.maxLength, case let words = Word.all(in: scalars),
+      words.count <= SpokenOrder.maxWords
+    else {
+      let start = String(String.UnicodeScalarView(scalars.prefix(SpokenOrder.maxLength)))
+      return SpokenOrder(unclear: [.init(text: start, reason: .tooLong, choices: [])])
+    }
+    return Proposal(Sentence(words, of: scalars, names: names), menu: menu).order
   }
 
   /// The dishes whose names or aliases have all these words, the best first, also those that are sold out. The last
   /// word may be unfinished.
-  package func dishes(matching text: String, limit: Int) -> [Menu.Dish] { [] }
+  package func dishes(matching text: String, limit: Int) -> [Menu.Dish] {
+    names.dishes(matching: sentence(text)).prefix(max(0, limit)).map { menu.dishes[$0] }
+  }
 
   /// The dish that a name, an alias or an unmistakable part or spelling of one means. It may be sold out.
   package func dish(named name: String) -> Meaning<Menu.Dish> {
-    menu.dish(named: name).map { .one($0) } ?? .candidates([])
+    if let dish = menu.dish(named: name) { return .one(dish) }
+    let sentence = sentence(name)
+    guard let match = names.dishes.match(sentence.heard[...]) else {
+      return .candidates(names.dishes(resembling: sentence.words).map { menu.dishes[$0] })
+    }
+    return meaning(match.owners.map { menu.dishes[$0] }, isSure: match.isSure)
   }
 
   /// The size of a dish of this menu.
   package func size(named name: String, of dish: Menu.Dish) -> Meaning<Menu.Size> {
-    dish.size(named: name).map { .one($0) } ?? .candidates([])
+    if let size = dish.size(named: name) { return .one(size) }
+    return detail(named: name, of: dish) { dish, detail in
+      if case .size(let index) = detail { dish.sizes[index] } else { nil }
+    }
   }
 
   /// The option of a dish of this menu, in a group or not. It may be sold out.
   package func option(named name: String, of dish: Menu.Dish) -> Meaning<Menu.Option> {
-    dish.option(named: name).map { .one($0) } ?? .candidates([])
+    dish.option(named: name).map { .one($0) } ?? detail(named: name, of: dish) { $0.option($1) }
+  }
+
+  private func detail<Thing>(
+    named name: String, of dish: Menu.Dish, as thing: (Menu.Dish, Detail) -> Thing?
+  ) -> Meaning<Thing> {
+    guard let place = places[dish.name] else { return .candidates([]) }
+    let details = names.details(of: place)
+    guard let match = details.table.match(sentence(name).heard[...]) else { return .candidates([]) }
+    return meaning(match.owners.compactMap { thing(menu.dishes[place], details.all[$0]) }, isSure: match.isSure)
+  }
+
+  private func meaning<Thing>(_ things: [Thing], isSure: Bool) -> Meaning<Thing> {
+    things.count == 1 && isSure ? .one(things[0]) : .candidates(things)
+  }
+
+  /// Only as much of a text as a name can have.
+  private func sentence(_ name: String) -> Sentence {
+    let scalars = Array(name.unicodeScalars.prefix(TextRule.name.maxLength))
+    return Sentence(Word.all(in: scalars), of: scalars, names: names)
   }
 }

@@ -4,6 +4,7 @@ package import Ordering
 package struct SpokenOrder: Equatable, Sendable {
   /// The longest text that is read, in Unicode scalars.
   package static let maxLength = 500
+  package static let maxWords = 120
 
   /// In the order in which they were said.
   package var lines: [Line]
@@ -55,7 +56,7 @@ package struct SpokenOrder: Equatable, Sendable {
     case notOffered = "not_offered"
     /// A line cannot have this quantity.
     case quantity
-    /// The text is longer than `maxLength`. Nothing of it was read.
+    /// These words were not read: the text is beyond `maxLength` or `maxWords`, or has too many ambiguous dishes.
     case tooLong = "too_long"
   }
 }

@@ -1,0 +1,150 @@
+import Ordering
+
+/// Step 6: what an item's wishes mean for one dish.
+struct Draft {
+  let dish: Menu.Dish
+  var size: Int?
+  var options: [Detail] = []
+  /// For the kitchen, each with the option that it is about.
+  var notes: [(text: String, option: Detail?)] = []
+  /// What the guest must decide: each entry has the alternatives for one wish.
+  var open: [[Detail]] = []
+  /// Why the guest must be asked, if the room would not object by itself.
+  var doubt: SpokenOrder.Reason?
+  /// Whether a number of helpings was said, which may be for each piece or for all.
+  var hasHelpings = false
+  /// Words that the line does not cover.
+  var leftovers: [(words: Range<Int>, reason: SpokenOrder.Reason)] = []
+
+  init(_ item: Item, as place: Int, of menu: Menu, in sentence: Sentence) {
+    dish = menu.dishes[place]
+    let details = sentence.names.details(of: place)
+    for description in item.descriptions { read(description, with: details, in: sentence) }
+    // `an olive pizza with black olives`
+    open.removeAll { $0.contains(where: options.contains) }
+    if !open.isEmpty, doubt == nil { doubt = .ambiguous }
+  }
+
+  private mutating func read(_ description: Item.Description, with details: MenuNames.Details, in sentence: Sentence) {
+    let start = description.phrases.lowerBound
+    let isSlip = sentence.cue(start) == .hesitation && description.phrases.count > 1 && sentence.cue(start + 1) == nil
+    var hasSize = false
+    var last: Wish?
+    for var wish in sentence.wishes(in: description.phrases, for: details) {
+      defer { last = wish }
+      var meant = wish.detail?.owners.map { details.all[$0] } ?? []
+      // `medium` may be a size and a roast.
+      if meant.contains(where: \.isSize), meant.contains(where: { !$0.isSize }) {
+        meant.removeAll { $0.isSize == hasSize }
+      }
+      if meant.first?.isSize ?? sentence.all(wish.words, areIn: FoodWords.sizes) {
+        guard description.use == .asSaid || description.use == .sizeOnly else { continue }
+        readSize(wish, meant, isSecond: hasSize, in: sentence)
+        hasSize = hasSize || !meant.isEmpty
+        continue
+      }
+      switch description.use {
+      case .asSaid: break
+      case .sizeOnly: continue
+      case .wanted: (wish.attitude, wish.cue) = (.wanted, nil)
+      case .declined: (wish.attitude, wish.cue) = (.declined, nil)
+      }
+      if let last, last.words.upperBound == wish.words.lowerBound,
+        sentence.words[wish.words.lowerBound].border == .none,
+        wish.detail?.isWhole != true
+      {
+        if last.detail != nil, sentence.all(wish.words, areIn: FoodWords.kinds) { continue }
+        // `goat cheese` is not the blue cheese.
+        if last.detail == nil, wish.detail?.hasHead == true, !sentence.all(last.words, areIn: FoodWords.sizes) {
+          meant = []
+        }
+      }
+      // `with cheese, sorry, ghee`
+      if last == nil, wish.attitude == .mentioned, !meant.isEmpty, isSlip, let slip = options.popLast() {
+        notes.removeAll { $0.option == slip }
+      }
+      if meant.isEmpty { readWords(wish, in: sentence) } else { readOption(wish, meant, in: sentence) }
+    }
+  }
+
+  private mutating func readSize(_ wish: Wish, _ meant: [Detail], isSecond: Bool, in sentence: Sentence) {
+    let (before, isUsual) = (size.map(Detail.size), sentence.all(wish.words, areIn: FoodWords.usualSizes))
+    if wish.attitude == .declined {
+      leftovers.append((wish.words, .unknown))
+    } else if isUsual, isSecond || meant.isEmpty {
+      // In `a large latte with regular milk` it is no size.
+      return
+    } else if case .size(let index) = meant.first {
+      open.removeAll { $0[0].isSize }
+      (size, doubt) = (index, nil)
+      if meant.count > 1 { open.append(meant) }
+      if isSecond, let before, !meant.contains(before) { open.append([before] + meant) }
+    } else if dish.sizes.count > 1, size == nil {
+      open.append(dish.sizes.indices.map(Detail.size))
+      doubt = .notOffered
+    } else {
+      leftovers.append((wish.words, .notOffered))
+    }
+  }
+
+  private mutating func readOption(_ wish: Wish, _ meant: [Detail], in sentence: Sentence) {
+    // Who wants a little cheese does not want the extra cheese.
+    let isExtra = wish.detail?.isWhole == false && dish.option(meant[0])?.name.folded.hasPrefix("extra ") == true
+    if wish.attitude == .declined || wish.attitude == .graded(.less) || wish.attitude == .graded(.little) && isExtra {
+      if wish.attitude == .declined { options.removeAll(where: meant.contains) }
+      notes.removeAll { $0.option.map(meant.contains) ?? false }
+      return note(wish, about: meant[0], in: sentence)
+    }
+    guard meant.count == 1, let option = dish.option(meant[0]) else { return open.append(meant) }
+    if !options.contains(meant[0]) { options.append(meant[0]) }
+    // The room charges an option as often as the note says, and takes a second mention for a doubt.
+    notes.removeAll { $0.option == meant[0] }
+    if let helpings = wish.helpings, helpings.count != 1 {
+      hasHelpings = true
+      notes.append(("\(helpings.count) \(option.name)", meant[0]))
+    } else if let cue = wish.cue {
+      notes.append(("\(sentence.note(of: cue)) \(option.name)", meant[0]))
+    }
+  }
+
+  private mutating func readWords(_ wish: Wish, in sentence: Sentence) {
+    let isFood = sentence.isFood(wish.words)
+    let isTaste = isFood && FoodWords.tastes.contains(sentence.words[wish.words.upperBound - 1].plain)
+    // Other dishes have it as an option, for money perhaps.
+    let isOption = !isTaste && sentence.names.anyDetail.match(sentence.heard[wish.words])?.isWhole == true
+    let isNote =
+      switch wish.attitude {
+      case .declined, .graded(.less): true
+      case .graded: !isOption
+      case .wanted: isFood && !isOption
+      case .mentioned: isTaste
+      }
+    if isNote, wish.helpings == nil { return note(wish, about: nil, in: sentence) }
+    let start = min(wish.words.lowerBound, (wish.helpings?.words ?? wish.cue ?? wish.words).lowerBound)
+    if !isOption, let last = leftovers.last, last.reason == .unknown, last.words.upperBound == start {
+      leftovers[leftovers.count - 1].words = last.words.lowerBound..<wish.words.upperBound
+    } else {
+      leftovers.append((start..<wish.words.upperBound, isOption ? .notOffered : .unknown))
+    }
+  }
+
+  /// Each declined thing gets its own `no`, so that the kitchen and the room read it alike.
+  private mutating func note(_ wish: Wish, about option: Detail?, in sentence: Sentence) {
+    let (thing, cue) = (sentence.note(of: wish.words), wish.cue.map(sentence.note))
+    let isBehind = wish.cue.map { $0.lowerBound >= wish.words.upperBound } ?? false
+    let text =
+      switch (wish.attitude, cue) {
+      case (.declined, let cue?) where Self.refusals[cue.lowercased()] == isBehind, (.graded, let cue?):
+        isBehind ? "\(thing) \(cue)" : "\(cue) \(thing)"
+      case (.declined, _): "no \(thing)"
+      case (.wanted, _) where !sentence.all(wish.words, areIn: FoodWords.tastes): "with \(thing)"
+      default: thing
+      }
+    if !notes.contains(where: { $0.text == text }) { notes.append((text, option)) }
+  }
+
+  /// Those that the room knows, too, and whether they stand behind the thing.
+  private static let refusals = [
+    "no": false, "not": false, "without": false, "bina": false, "बिना": false, "nahi": true, "nahin": true, "नहीं": true,
+  ]
+}

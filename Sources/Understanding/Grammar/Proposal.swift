@@ -1,0 +1,108 @@
+import Ordering
+
+/// Runs the steps of the grammar, and makes a line or a question of each item.
+struct Proposal {
+  private(set) var order = SpokenOrder()
+  private let menu: Menu
+  private let sentence: Sentence
+  /// Items share descriptions, but their words are shown once.
+  private var shown: Set<Range<Int>> = []
+  /// Looking for similar dishes takes longer than all the rest.
+  private var suggestionsLeft = 3
+
+  /// Each item is read once for each dish that it may be. This bounds the phrases that are read in all, and so the
+  /// time: it is enough for 20 ambiguous items, and for any number of clear ones that a text can hold.
+  private static let mostWork = 1400
+  /// Checking and pricing a line, in phrases.
+  private static let workOfLine = 5
+
+  init(_ sentence: Sentence, menu: Menu) {
+    var sentence = sentence
+    let names = sentence.names
+    sentence.phrases = sentence.divide(sentence.words.indices, dishes: names.dishes, details: names.anyDetail)
+    sentence.settleCues()
+    sentence.findDishes()
+    let clauses = sentence.clauses()
+    (self.menu, self.sentence) = (menu, sentence)
+    var work = 0
+    for item in Items(clauses, of: sentence).all {
+      let ways = min((item.dish?.owners.count ?? 0) * max(1, item.quantities.count), SpokenOrder.Unclear.maxChoices)
+      work += ways * item.descriptions.reduce(Self.workOfLine) { $0 + $1.phrases.count }
+      guard work <= Self.mostWork else {
+        ask(sentence.phrases[item.clause.phrases.lowerBound].words.lowerBound..<sentence.words.count, .tooLong)
+        break
+      }
+      if let dish = item.dish, !dish.owners.isEmpty { propose(item, dish) } else { refuse(item, .unknown) }
+    }
+    // `hello` and `two` are no orders, and the guest should see that they were heard.
+    if order == SpokenOrder(), !sentence.words.isEmpty, !clauses.contains(where: { $0.dish != nil }) {
+      ask(sentence.words.indices, .unknown)
+    }
+  }
+
+  private mutating func propose(_ item: Item, _ dish: Match) {
+    let said = words(of: item.clause.phrases) ?? sentence.phrases[item.clause.phrases.lowerBound].words
+    let available = dish.owners.filter { menu.dishes[$0].isAvailable }.prefix(SpokenOrder.Unclear.maxChoices)
+    guard !available.isEmpty else { return refuse(item, dish.isSure ? .soldOut : .unknown) }
+    let drafts = available.map { Draft(item, as: $0, of: menu, in: sentence) }.enumerated()
+      .sorted { ($0.element.leftovers.count, $0.offset) < ($1.element.leftovers.count, $1.offset) }.map(\.element)
+    let quantities = (item.quantities.isEmpty ? [1] : item.quantities).filter { quantityRange.contains(Int64($0)) }
+    guard !quantities.isEmpty else { return refuse(item, .quantity) }
+
+    var doubt: SpokenOrder.Reason? =
+      !dish.isSure ? .unknown : dish.owners.count > 1 ? .ambiguous : item.quantities.count > 1 ? .quantity : nil
+    let limit = max(1, SpokenOrder.Unclear.maxChoices / drafts.count / quantities.count)
+    var lines: [SpokenOrder.Line] = []
+    for draft in drafts {
+      for quantity in quantities where lines.count < SpokenOrder.Unclear.maxChoices {
+        let result = draft.lines(quantity: quantity, atMost: limit)
+        // A choice is one line.
+        let isSplit = result.doubt == nil && result.lines.count > 1
+        lines += doubt != nil && isSplit ? [] : result.lines
+        doubt = doubt ?? result.doubt
+      }
+    }
+    if let doubt { ask(said, doubt, lines) } else { order.lines += lines }
+    for (words, reason) in drafts[0].leftovers where doubt != .unknown || !said.overlaps(words) {
+      guard shown.insert(words).inserted else { continue }
+      let start = words.lowerBound
+      let isApart = start == 0 || sentence.words[start].border != .none || sentence.words[start - 1].plain == "and"
+      ask(words, reason, reason == .unknown && isApart ? suggestions(for: words) : [])
+    }
+  }
+
+  /// Shows all words of an item that gives no line.
+  private mutating func refuse(_ item: Item, _ reason: SpokenOrder.Reason) {
+    let others = item.descriptions.map(\.phrases).filter { !$0.overlaps(item.clause.phrases) }
+    for phrases in others where phrases.contains(where: sentence.isUnknown) {
+      if let said = words(of: phrases), shown.insert(said).inserted { ask(said, .unknown) }
+    }
+    guard let said = words(of: item.clause.phrases) else { return }
+    let isSought = item.dish == nil && item.clause.dish == nil && quantityRange.contains(Int64(item.quantity))
+    ask(said, reason, isSought ? suggestions(for: said, of: item) : [])
+  }
+
+  private mutating func suggestions(for words: Range<Int>, of item: Item? = nil) -> [SpokenOrder.Line] {
+    guard suggestionsLeft > 0 else { return [] }
+    suggestionsLeft -= 1
+    let item = item ?? Item(clause: Clause(phrases: 0..<0), descriptions: [], quantities: [])
+    return sentence.names.dishes(resembling: sentence.words[words]).filter { menu.dishes[$0].isAvailable }.prefix(3)
+      .flatMap { Draft(item, as: $0, of: menu, in: sentence).lines(quantity: item.quantity, atMost: 1).lines }
+  }
+
+  /// The words of these phrases without politeness at both ends; nil if nothing else is there.
+  private func words(of phrases: Range<Int>) -> Range<Int>? {
+    let meant = sentence.phrases[phrases].filter { phrase in
+      guard let cue = phrase.cue else { return true }
+      if cue == .filler { return phrase.words.count == 1 && sentence.words[phrase.words.lowerBound].number != nil }
+      return !cue.joins && !cue.corrects && cue != .the && cue != .with && cue != .undo
+    }
+    guard let first = meant.first, let last = meant.last else { return nil }
+    return first.words.lowerBound..<last.words.upperBound
+  }
+
+  private mutating func ask(_ words: Range<Int>, _ reason: SpokenOrder.Reason, _ choices: [SpokenOrder.Line] = []) {
+    let choices = Array(choices.prefix(SpokenOrder.Unclear.maxChoices))
+    order.unclear.append(.init(text: sentence.text(of: words), reason: reason, choices: choices))
+  }
+}

@@ -1,0 +1,65 @@
+/// Step 1: cues whose meaning depends on their neighbours.
+extension Sentence {
+  mutating func settleCues() {
+    for index in phrases.indices {
+      switch phrases[index].cue {
+      case .no, .noBehind:
+        if isCorrection(index) {
+          phrases[index].cue = .hesitation
+        } else if plain(index) == "not", cue(index + 1)?.number != nil {
+          // `three, not two`
+          (phrases[index].cue, phrases[index + 1].cue) = (.filler, .filler)
+        }
+      case .article where cue(index + 1)?.number != nil && phrases[index + 1].detail == nil:
+        // `a dozen`
+        phrases[index].cue = .filler
+      case .number where isPronoun(index) || plain(index) == "do" && cue(index + 1) == .article:
+        phrases[index].cue = .filler
+      case .number where phrases[index].detail != nil && cue(index - 1)?.counts == true:
+        // `two 12 pizzas`
+        phrases[index].cue = nil
+      case .and where isOneMore(index): phrases[index].cue = .also
+      default: break
+      }
+    }
+    // `two, no, three naan`
+    for index in phrases.indices where cue(index)?.number != nil && cue(index + 1)?.corrects == true {
+      let next = phrases.indices[(index + 1)...].first { cue($0)?.corrects != true && !isIdle($0) }
+      guard let next, cue(next)?.number != nil, index == 0 || phrases[index - 1].dish == nil else { continue }
+      for passed in index..<next { phrases[passed].cue = .filler }
+    }
+  }
+
+  func isNo(_ index: Int) -> Bool { ["no", "nahi", "nahin", "nhi", "नहीं", "नही"].contains(plain(index)) }
+
+  /// Whether a `no` takes back what was said, instead of declining something.
+  private func isCorrection(_ index: Int) -> Bool {
+    guard isNo(index), index + 1 < phrases.count else { return false }
+    let next = cue(index + 1)
+    let goesOn = next?.number != nil || next?.corrects == true
+    guard cue(index) == .noBehind, !hasBorder(before: index), cue(index - 1) == nil else {
+      return goesOn || next == cue(index) || next == .article || hasBorder(before: index + 1) || isSize(index + 1)
+        || cue(index - 1) == .hesitation && phrases[index + 1].dish?.isWhole == true && cue(index) == .noBehind
+    }
+    // `do naan nahi teen`, but not `pyaaz nahi, ek lassi`.
+    let before = phrases[index - 1]
+    let isDish =
+      before.dish?.hasHead == true && before.detail == nil && !all(before.words, areIn: FoodWords.ingredients)
+    return goesOn && isDish
+  }
+
+  /// `a large one`
+  private func isPronoun(_ index: Int) -> Bool {
+    guard plain(index) == "1", !continues(at: index + 1),
+      let before = self.index(before: index, skipping: { cue($0) == nil && phrases[$0].dish?.isWhole != true })
+    else { return false }
+    return cue(before) == .article || cue(before) == .the
+  }
+
+  /// `ek aur lassi`, but not `naan ek aur lassi do`.
+  private func isOneMore(_ index: Int) -> Bool {
+    ["aur", "और"].contains(plain(index)) && cue(index - 1)?.number != nil && continues(at: index + 1)
+      && (hasBorder(before: index - 1) || cue(index - 2).map { $0 == .filler || $0 == .and } == true)
+      && !FoodWords.twoOrGive.contains(plain(index - 1))
+  }
+}

@@ -1,0 +1,222 @@
+/// Orders at `Restaurant`, each with its `summary` in the next line. A language model wrote and labelled them: they
+/// are model-labelled, and no guest has said them.
+enum Cases {
+  static let withoutCorrections = read(quantities, names, hindi, wishes, parts, questions)
+  static let all = withoutCorrections + read(corrections)
+
+  private static func read(_ tables: String...) -> [(text: String, summary: String)] {
+    tables.flatMap { table in
+      let lines = table.split(separator: "\n").map { String($0.drop { $0 == " " }) }
+      return stride(from: 0, to: lines.count, by: 2).map { (lines[$0], lines[$0 + 1]) }
+    }
+  }
+
+  private static let quantities = """
+    two butter naan, one half paneer tikka no onion and a sweet lassi
+      2 Butter Naan; 1 Half Paneer Tikka (no onion); 1 Sweet Lassi
+    Hi, could I get 3 garlic naans and a full butter chicken, please?
+      3 Garlic Naan; 1 Full Butter Chicken
+    twenty five samosas half a dozen rotis and a couple of chais
+      25 Samosa (2 pcs); 6 Tandoori Roti; 2 Masala Chai
+    butter naan x2, 3x jeera rice, raita - 4
+      2 Butter Naan; 3 Jeera Rice; 4 Raita
+    garlic naan 2 dal tadka 1 butter chicken full 3
+      2 Garlic Naan; 1 Dal Tadka; 3 Full Butter Chicken
+    two plates of chicken sixty five and one 7up
+      2 Chicken 65; 1 7 Up
+    two seven ups and two one litre cokes
+      2 7 Up; 2 1 litre Cola
+    butter chicken full and 1/2 paneer tikka
+      1 Full Butter Chicken; 1 Half Paneer Tikka
+    butter naan and garlic naan two each
+      2 Butter Naan; 2 Garlic Naan
+    jeera rice dal makhani raita
+      1 Jeera Rice; 1 Dal Makhani; 1 Raita
+    """
+
+  private static let names = """
+    one chicken biriyani, a panir tika and two daal makhni
+      1 Half Chicken Biryani; 1 Half Paneer Tikka; 2 Dal Makhani
+    a creme brulee and a hot and sour soup
+      1 Crème Brûlée; 1 Hot & Sour Soup
+    paneer tikka masala & paneer tikka
+      1 Paneer Tikka Masala; 1 Half Paneer Tikka
+    a butter paneer masala and a paneer palak
+      1 Paneer Butter Masala; 1 Palak Paneer
+    two dosas, noodles and a black dal
+      2 Masala Dosa; 1 Hakka Noodles; 1 Dal Makhani
+    one icecream and one butter milk
+      1 Vanilla Ice Cream; 1 Buttermilk
+    a large margarita pizza with jalapenos
+      1 Large Margherita +Jalapeños
+    one butter and two garlic naan
+      1 Butter Naan; 2 Garlic Naan
+    a lassi, sweet
+      1 Sweet Lassi
+    a masala cheese dosa
+      1 Masala Dosa +Cheese
+    two naan with garlic
+      2 Garlic Naan
+    two butter roti
+      2 Tandoori Roti +Butter
+    a large mushroom and jalapeno
+      1 Large Margherita +Mushrooms +Jalapeños
+    """
+
+  private static let hindi = """
+    do butter naan aur ek half paneer tikka bina pyaaz
+      2 Butter Naan; 1 Half Paneer Tikka (bina pyaaz)
+    दो बटर नान और एक हाफ पनीर टिक्का बिना प्याज़
+      2 Butter Naan; 1 Half Paneer Tikka (बिना प्याज़)
+    मुझे ३ गार्लिक नान, एक फुल चिकन बिरयानी और दो मीठी लस्सी चाहिए
+      3 Garlic Naan; 1 Full Chicken Biryani; 2 Sweet Lassi
+    एक वेज फ्राइड राइस दो हक्का नूडल्स एक कोल्ड कॉफ़ी और चार आइसक्रीम दे दो
+      1 Veg Fried Rice; 2 Hakka Noodles; 1 Cold Coffee; 4 Vanilla Ice Cream
+    चार रोटियाँ एक रायता और एक चिकन दो प्याज़ा
+      4 Tandoori Roti; 1 Raita; 1 Chicken Do Pyaza
+    bhaiya do chicken do pyaza aur teen aloo ke parathe de do
+      2 Chicken Do Pyaza; 3 Aloo Paratha
+    ek plate gajar ka halwa do
+      1 Gajar Halwa
+    butter naan do, dal tadka ek, samose chaar
+      2 Butter Naan; 1 Dal Tadka; 4 Samosa (2 pcs)
+    ek dal tadka mirchi kam aur ek palak paneer pyaaz aur lehsun mat daalna
+      1 Dal Tadka (mirchi kam); 1 Palak Paneer (no pyaaz, no lehsun)
+    do raita aur bina pyaaz ka ek masala dosa
+      2 Raita; 1 Masala Dosa (bina pyaaz)
+    aadha butter chicken kam teekha aur ek aur chaas
+      1 Half Butter Chicken (kam teekha); 1 Buttermilk
+    """
+
+  private static let wishes = """
+    a chicken biryani with extra raita and a boiled egg, less spicy
+      1 Half Chicken Biryani +Extra Raita +Boiled Egg (less spicy)
+    a biryani with raita and two raitas
+      1 Half Chicken Biryani +Extra Raita; 2 Raita
+    a biryani without raita
+      1 Half Chicken Biryani (without raita)
+    a biryani with two boiled eggs
+      1 Half Chicken Biryani +Boiled Egg (2 Boiled Egg)
+    two dosas with double cheese
+      1 Masala Dosa +Cheese (double Cheese); 1 Masala Dosa +Cheese (double Cheese)
+    a dosa, hold the cheese and ghee
+      1 Masala Dosa (no cheese, no ghee)
+    a dosa, I don't want any onion or garlic but add a little ghee
+      1 Masala Dosa +Ghee (no onion, no garlic, a little Ghee)
+    a dosa without chutney and a dosa with chutney
+      1 Masala Dosa +No Chutney; 1 Masala Dosa (with chutney)
+    a medium margherita no mushrooms and extra cheese
+      1 Medium Margherita +Extra Cheese (no mushrooms)
+    a margherita with black and green olives
+      1 Small Margherita +Black Olives +Green Olives
+    dal tadka with extra lemon, very spicy, and an onion salad
+      1 Dal Tadka (extra lemon, very spicy); 1 Onion Salad
+    a thali with puri and a sugar free cold coffee
+      1 Thali +Puri; 1 Cold Coffee (sugar free)
+    a dal tadka and a palak paneer, both less oil
+      1 Dal Tadka (less oil); 1 Palak Paneer (less oil)
+    a pizza with a little cheese and lots of mushrooms
+      1 Small Margherita +Mushrooms (a little cheese, lots of Mushrooms)
+    the dosa with cheese and the dosa with ghee
+      1 Masala Dosa +Cheese; 1 Masala Dosa +Ghee
+    a dosa and a coke, and put cheese on the dosa
+      1 Masala Dosa +Cheese; 1 300 ml Cola
+    """
+
+  private static let parts = """
+    two dosas, one with cheese and one without
+      1 Masala Dosa +Cheese; 1 Masala Dosa (no cheese)
+    two rotis one with and one without butter
+      1 Tandoori Roti +Butter; 1 Tandoori Roti (without butter)
+    three biryanis, one of them full
+      2 Half Chicken Biryani; 1 Full Chicken Biryani
+    four dosas, one with ghee and the rest with cheese
+      1 Masala Dosa +Ghee; 3 Masala Dosa +Cheese
+    two dosas and one with cheese
+      2 Masala Dosa; 1 Masala Dosa +Cheese
+    three lassis, two sweet and one salted
+      2 Sweet Lassi; 1 Salted Lassi
+    one half and two full butter chicken
+      1 Half Butter Chicken; 2 Full Butter Chicken
+    a large margherita with mushrooms and another with jalapenos
+      1 Large Margherita +Mushrooms; 1 Large Margherita +Jalapeños
+    do dosa ek cheese wala aur ek bina
+      1 Masala Dosa +Cheese; 1 Masala Dosa (no cheese)
+    """
+
+  private static let corrections = """
+    two butter naan no make that three
+      3 Butter Naan
+    two butter naan, no, three, and a raita
+      3 Butter Naan; 1 Raita
+    two no three garlic naan
+      3 Garlic Naan
+    two butter naan, sorry, garlic naan
+      2 Garlic Naan
+    a small margherita, actually make it a large
+      1 Large Margherita
+    a dosa with cheese, wait, no cheese
+      1 Masala Dosa (no cheese)
+    a raita, actually can I get a chai
+      1 Raita; 1 Masala Chai
+    a thali with puri, no, roti
+      1 Thali +Roti
+    a raita, sorry, and a chai too
+      1 Raita; 1 Masala Chai
+    two garlic naan and a raita, cancel the naan
+      1 Raita
+    a raita and a chai, scratch that, a cold coffee
+      1 Raita; 1 Cold Coffee
+    a chai and a raita, and a cold coffee instead of the chai
+      1 Raita; 1 Cold Coffee
+    two garlic naan and a chai, make the naan four
+      4 Garlic Naan; 1 Masala Chai
+    do butter naan nahi teen
+      3 Butter Naan
+    ek raita do samosa, raita nahi chahiye
+      2 Samosa (2 pcs)
+    """
+
+  private static let questions = """
+    two naan
+      ambiguous “two naan” [2 Butter Naan | 2 Garlic Naan]
+    a chai or a cold coffee
+      ambiguous “a chai or a cold coffee” [1 Masala Chai | 1 Cold Coffee]
+    a margherita with olives
+      ambiguous “a margherita with olives” [1 Small Margherita +Black Olives | 1 Small Margherita +Green Olives]
+    a raita and three mojitos with mint
+      1 Raita; unknown “three mojitos with mint”
+    one prawn biryani
+      unknown “one prawn biryani” [1 Half Chicken Biryani]
+    a raita for table 5
+      1 Raita; unknown “table 5”
+    hello
+      unknown “hello”
+    one rogan josh and a raita
+      1 Raita; sold_out “one rogan josh”
+    a biryani with salan
+      sold_out “a biryani with salan” [1 Half Chicken Biryani]
+    two thalis
+      choice_needed “two thalis” [2 Thali +Roti | 2 Thali +Puri]
+    a thali with roti and puri
+      choice_needed “a thali with roti and puri” [1 Thali +Roti | 1 Thali +Puri]
+    a large paneer tikka
+      not_offered “a large paneer tikka” [1 Half Paneer Tikka | 1 Full Paneer Tikka]
+    half dal tadka with mushrooms
+      1 Dal Tadka; not_offered “half”; not_offered “mushrooms”
+    two hundred samosas
+      quantity “two hundred samosas”
+    two or three rotis
+      quantity “two or three rotis” [2 Tandoori Roti | 3 Tandoori Roti]
+    two dosas with a chai each
+      2 Masala Dosa; quantity “a chai each” [2 Masala Chai | 1 Masala Chai]
+    two biryanis with 2 extra raita, less oil
+      quantity “two biryanis with 2 extra raita, less oil” [2 Half Chicken Biryani +Extra Raita (less oil)]
+    raita do
+      quantity “raita do” [1 Raita | 2 Raita]
+    to butter naan
+      quantity “to butter naan” [2 Butter Naan | 1 Butter Naan]
+    cancel the raita
+      unknown “cancel the raita”
+    """
+}
