@@ -209,7 +209,7 @@ let package = Package(
     .executableTarget(
       name: "stonepot-micro",
       dependencies: [
-        "JSONText", "RoomCore", "Ordering", "Wire", "Store", "Gateway",
+        "JSONText", "RoomCore", "Ordering", "Understanding", "Wire", "Store", "Gateway",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),

@@ -43,6 +43,9 @@ struct StonepotMicro: AsyncParsableCommand {
     }
 
     for benchmark in try OrderBenchmarks().all() { try await measure(benchmark) }
+    if isWanted("understand") {
+      for benchmark in try UnderstandingBenchmarks().all() { try await measure(benchmark) }
+    }
     for (group, transactions) in [(1, 100), (10, 100), (100, 50)] where isWanted("commit") {
       let name = "\(ProcessInfo.processInfo.processIdentifier)"
       let store = try await StoreBenchmarks(group: group, transactions: transactions, named: name)
