@@ -55,6 +55,8 @@ package struct GatewaySettings: Sendable {
   package var unsettledBytes = 512 << 10
   /// How long a client may take to catch up before it is disconnected.
   package var lagLimit: Duration = .seconds(30)
+  /// How long a participant is shown as speaking unless the client repeats it. Less cuts short those that never do.
+  package var speakingLasts: Duration = .seconds(30)
   /// How long a connection may be silent before it gets a ping.
   package var pingAfter: Duration = .seconds(20)
   /// How long it may then stay silent before it is closed.

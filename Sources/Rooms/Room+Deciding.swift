@@ -93,7 +93,9 @@ extension Room {
     case .operation(let operation, let session, let opId):
       decide(operation, Sender(session: session, opId: opId, subscriber: subscriber), on: &machine, in: &turn)
     case .relay(let text, let participant, let session):
-      guard let entry = sessions[session], entry.participant == participant else { return }
+      guard sessions[session]?.participant == participant, Logic.includes(participant, in: machine.state) else {
+        return
+      }
       turn.sayToEveryone(.transient(text), among: sessions)
     case .resync(let session):
       guard let entry = sessions[session] else { return }

@@ -37,6 +37,8 @@ final class RoomSession: WebSocketApplication {
   private var follower: Follower?
   /// Nil until the room has admitted the follower.
   private var progress: ProgressFeed?
+  /// Nil unless the client has sent `speaking`.
+  private var marker: SpeakingMarker?
 
   init(entry: RoomEntry, hub: SessionHub, loopIndex: Int) {
     self.entry = entry
@@ -131,6 +133,7 @@ final class RoomSession: WebSocketApplication {
     connection = nil
     loopContext.remove(self)
     if progress.take() != nil { hub.followers?.remove(number, from: room) }
+    marker.take()?.end()
     send(.close(number))
     for entry in unsettled.removeAll() { entry.span?.end(failing: "closed") }
     if let fanOut { hub.leave(room, fanOut, loopAt: loopIndex) }
@@ -164,12 +167,24 @@ final class RoomSession: WebSocketApplication {
         id: OperationID(participant: message.participant, value: name), after: after(of: message), command: command,
         trace: span?.asParent)
       submit(operation, named: message.opId, span: span)
-    case .speaking(let isSpeaking):
-      let text = ServerMessage.speaking(message.participant, isSpeaking: isSpeaking, now: hub.time.now())
-      send(.relay(text, by: message.participant, session: number))
+    case .speaking(let isSpeaking): mark(message.participant, isSpeaking: isSpeaking)
     case .ping: say(ServerMessage.pong(now: hub.time.now()))
     case .follow: follow(message)
     }
+  }
+
+  @inline(never)
+  private func mark(_ speaker: ParticipantID, isSpeaking: Bool) {
+    guard participant == nil || participant == speaker else { return }
+    let now = NIODeadline.now()
+    if marker == nil {
+      // `closed` ends the cycle of references.
+      marker = SpeakingMarker(on: loopContext, now: now) { [self] speaker, isSpeaking in
+        let text = ServerMessage.speaking(speaker, isSpeaking: isSpeaking, now: hub.time.now())
+        send(.relay(text, by: speaker, session: number))
+      }
+    }
+    marker?.set(isSpeaking, for: speaker, now: now)
   }
 
   /// - Returns: nil if the operation is not sampled.

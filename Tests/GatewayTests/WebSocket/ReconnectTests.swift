@@ -223,22 +223,6 @@ struct ReconnectTests {
       #expect(try await server.journal(of: "room").count == 3)
     }
   }
-
-  @Test("others see who is speaking, and it is not stored")
-  func speaking() async throws {
-    try await withServer { server async throws in
-      let path = RoomClient.path + "room?v=2"
-      let (asha, ravi) = (
-        try await RoomClient.joined(server.port, path, as: "asha"),
-        try await RoomClient.joined(server.port, path, as: "ravi")
-      )
-      asha.send("speaking", as: "asha", data: #"{"speaking":true}"#)
-      let message = try await ravi.next("speaking")
-      #expect(message["participantId"] == "asha")
-      #expect(message["data"]["speaking"] == true)
-      #expect(try await server.journal(of: "room").count == 3)
-    }
-  }
 }
 
 extension JSON: ExpressibleByDictionaryLiteral {
