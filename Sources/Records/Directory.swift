@@ -17,6 +17,7 @@ package struct Directory: Sendable {
   /// For tenants without a menu.
   let sampleMenu: Menu?
   package let news: NewsExchange
+  let menuIndexes = MenuIndexes()
   private let turns: TenantTurns
 
   /// - Parameter makeSecret: returns 32 unpredictable bytes.

@@ -74,7 +74,7 @@ struct PageDocument: Sendable {
       writer.field("isSample", front.isSample)
       writer.field("letsGuestsBegin", front.letsGuestsBegin)
       if !front.payments.ways.isEmpty { writer.object("payments") { $0.paymentRules(front.payments) } }
-      writer.object("menu") { $0.menu(front.menu) }
+      writer.object("menu") { $0.menu(front.menu, withAliases: false) }
     }
   }
 

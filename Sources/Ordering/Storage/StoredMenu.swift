@@ -18,6 +18,7 @@ extension Menu.Dish: StorableObject {
     if isSpicy { writer.field("isSpicy", true) }
     if !sizes.isEmpty { writer.field("sizes", sizes) }
     if !groups.isEmpty { writer.field("groups", groups) }
+    if !aliases.isEmpty { writer.field("aliases", aliases) }
   }
 
   public static func read(from object: inout StoredObject) throws(JSONError) -> Menu.Dish {
@@ -27,7 +28,8 @@ extension Menu.Dish: StorableObject {
       isAvailable: object.optional("isAvailable") ?? true, section: object.optional("section"),
       description: object.optional("description"), image: object.optional("image"), diet: object.optional("diet"),
       isUnmarked: object.optional("isUnmarked") ?? false, isSpicy: object.optional("isSpicy") ?? false,
-      sizes: object.optional("sizes") ?? [], groups: object.optional("groups") ?? [])
+      sizes: object.optional("sizes") ?? [], groups: object.optional("groups") ?? [],
+      aliases: object.optional("aliases") ?? [])
   }
 }
 
@@ -38,12 +40,13 @@ extension Menu.Option: StorableObject {
     writer.field("name", name)
     writer.field("price", price)
     if !isAvailable { writer.field("isAvailable", false) }
+    if !aliases.isEmpty { writer.field("aliases", aliases) }
   }
 
   public static func read(from object: inout StoredObject) throws(JSONError) -> Menu.Option {
     try Menu.Option(
       name: object.required("name"), price: object.required("price"),
-      isAvailable: object.optional("isAvailable") ?? true)
+      isAvailable: object.optional("isAvailable") ?? true, aliases: object.optional("aliases") ?? [])
   }
 }
 
@@ -51,10 +54,12 @@ extension Menu.Size: StorableObject {
   public func writeFields(to writer: inout JSONWriter) {
     writer.field("name", name)
     writer.field("price", price)
+    if !aliases.isEmpty { writer.field("aliases", aliases) }
   }
 
   public static func read(from object: inout StoredObject) throws(JSONError) -> Menu.Size {
-    try Menu.Size(name: object.required("name"), price: object.required("price"))
+    try Menu.Size(
+      name: object.required("name"), price: object.required("price"), aliases: object.optional("aliases") ?? [])
   }
 }
 

@@ -4,14 +4,15 @@ package import RoomCore
 import Store
 package import Wire
 
-/// What changes about a dish during the day: `{available?, price?, sizes?}`. Missing fields stay unchanged, and so do
-/// sizes that are not in the list.
+/// What changes about a dish during the day: `{available?, price?, sizes?, aliases?}`. Missing fields stay unchanged,
+/// and so do sizes that are not in the list.
 package struct DishChange: RecordRequest {
   package static let others = OtherFields.refused(besides: ["id"])
 
   private let isAvailable: Bool?
   private let price: DecimalNumber?
   private let sizes: [(name: String, price: DecimalNumber)]?
+  private let aliases: [String]?
 
   package init(from body: inout InputObject) throws(WireError) {
     isAvailable = try body.optional("available")
@@ -19,12 +20,15 @@ package struct DishChange: RecordRequest {
     sizes = try body.objects("sizes", atMost: Menu.maxSizes) { size throws(WireError) in
       (try size.required("name"), try size.required("price"))
     }
-    guard isAvailable != nil || price != nil || sizes?.isEmpty == false else {
-      throw WireError(.invalidMessage, "the body must have one of available, price and sizes")
+    aliases = try body.aliases()
+    guard isAvailable != nil || price != nil || sizes?.isEmpty == false || aliases != nil else {
+      throw WireError(.invalidMessage, "the body must have one of available, price, sizes and aliases")
     }
   }
 
-  package var changesPrices: Bool { price != nil || sizes != nil }
+  package var changesOnlyAvailability: Bool { !changesPrices && aliases == nil }
+
+  private var changesPrices: Bool { price != nil || sizes != nil }
 
   /// For the log of staff: `Dal: sold out`.
   fileprivate func summary(of dish: Menu.Dish, _ currency: Currency) -> String {
@@ -32,6 +36,7 @@ package struct DishChange: RecordRequest {
     let parts = [
       isAvailable.map { $0 ? "available" : "sold out" },
       changesPrices ? prices.map { currency.text(of: $0) }.joined(separator: ", ") : nil,
+      aliases.map { _ in "aliases" },
     ]
     return "\(dish.name): \(parts.compactMap(\.self).joined(separator: ", "))"
   }
@@ -39,6 +44,10 @@ package struct DishChange: RecordRequest {
   /// - Throws: `invalid_field`.
   func apply(to dish: inout Menu.Dish, in currency: Currency) throws(RecordRejection) {
     if let isAvailable { dish.isAvailable = isAvailable }
+    if let aliases {
+      try aliases.checkAsAliases("aliases")
+      dish.aliases = aliases
+    }
     let names = dish.sizes.map(\.name).joined(separator: ", ")
     if let price {
       guard dish.sizes.isEmpty else {
@@ -87,6 +96,7 @@ extension Directory {
         tenant: tenant, currency: known.currency, dishes: dishes, charges: known.charges,
         includedTaxes: known.includedTaxes,
         updatedAt: max(known.updatedAt, now), version: known.version + 1)
+      if !change.changesOnlyAvailability { try menu.requireFewAliases() }
       try records.save(menu, by: staff, change.summary(of: dishes[place], menu.currency))
       return (dishes[place], menu)
     }

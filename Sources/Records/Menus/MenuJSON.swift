@@ -53,7 +53,9 @@ extension Menu.Dish {
     let id: String = try dish.required("id")
     let (name, type): (String, DishType) = (try dish.required("name"), try dish.required("type"))
     let sizes = try dish.objects("sizes", atMost: Menu.maxOptions) { size throws(WireError) in
-      Menu.Size(name: try size.required("name"), price: try size.money("price", in: currency))
+      Menu.Size(
+        name: try size.required("name"), price: try size.money("price", in: currency),
+        aliases: try size.aliases() ?? [])
     }
     let groups = try dish.objects("optionGroups", atMost: Menu.maxOptions) { group throws(WireError) in
       let name: String = try group.required("name")
@@ -68,7 +70,8 @@ extension Menu.Dish {
       isAvailable: try dish.optional("available") ?? true, section: try dish.optional("section", emptyIsAbsent: true),
       description: try dish.optional("description", emptyIsAbsent: true),
       image: try dish.optional("image", emptyIsAbsent: true), diet: try dish.optional("diet", emptyIsAbsent: true),
-      isSpicy: try dish.optional("spicy") ?? false, sizes: sizes ?? [], groups: groups ?? [])
+      isSpicy: try dish.optional("spicy") ?? false, sizes: sizes ?? [], groups: groups ?? [],
+      aliases: try dish.aliases() ?? [])
     // A program that does not know the field sends it back beside the mark that it has set.
     isUnmarked = (try dish.optional("unmarked") ?? false) && type == .nonVeg && diet == nil
   }
@@ -91,16 +94,17 @@ extension InputObject {
     try objects("options", atMost: Menu.maxOptions) { option throws(WireError) in
       Menu.Option(
         name: try option.required("name"), price: try option.money("price", in: currency),
-        isAvailable: try option.optional("available") ?? true)
+        isAvailable: try option.optional("available") ?? true, aliases: try option.aliases() ?? [])
     } ?? []
   }
 }
 
 extension JSONWriter {
-  package mutating func menu(_ menu: Menu) {
+  /// - Parameter withAliases: false for guests, whose pages do not need them.
+  package mutating func menu(_ menu: Menu, withAliases: Bool = true) {
     field("tenantId", menu.tenant)
     field("currency", menu.currency.code)
-    dishes(menu.dishes, menu.currency)
+    dishes(withAliases ? menu.dishes : menu.dishes.map(\.withoutAliases), menu.currency)
     if !menu.includedTaxes.isEmpty { rates("includedTaxes", menu.includedTaxes) }
     field("updatedAt", menu.updatedAt.millis)
     field("version", menu.version)
@@ -125,7 +129,12 @@ extension JSONWriter {
       writer.field("name", option.name)
       writer.money("price", option.price, currency)
       if !option.isAvailable { writer.field("available", false) }
+      writer.aliases(option.aliases)
     }
+  }
+
+  private mutating func aliases(_ aliases: [String]) {
+    if !aliases.isEmpty { field("aliases", aliases) }
   }
 
   /// The optional fields.
@@ -136,10 +145,12 @@ extension JSONWriter {
     field("diet", dish.diet?.rawValue)
     if dish.isUnmarked { field("unmarked", true) }
     if dish.isSpicy { field("spicy", true) }
+    aliases(dish.aliases)
     if !dish.sizes.isEmpty {
       objects("sizes", dish.sizes) { writer, size in
         writer.field("name", size.name)
         writer.money("price", size.price, currency)
+        writer.aliases(size.aliases)
       }
     }
     guard !dish.groups.isEmpty else { return }

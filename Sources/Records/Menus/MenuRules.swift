@@ -25,6 +25,7 @@ extension Menu {
             + "them apart, as by (small) and (large)")
       }
     }
+    try requireFewAliases()
   }
 }
 
@@ -40,6 +41,7 @@ extension Menu.Dish {
       throw RecordRejection(
         .invalidField, "\(field).diet is \(diet.rawValue), which is not possible for type \(type.rawValue)")
     }
+    try aliases.checkAsAliases("\(field).aliases")
     try requireSizes("\(field).sizes", currency)
     try options.check("\(field).options", currency)
     try requireGroups("\(field).optionGroups", currency)
@@ -60,6 +62,7 @@ extension Menu.Dish {
     for (index, size) in sizes.enumerated() {
       try TextRule.name.require(size.name, "\(field)[\(index)].name")
       try currency.require(size.price, "\(field)[\(index)].price")
+      try size.aliases.checkAsAliases("\(field)[\(index)].aliases")
       guard names.insert(size.name.folded).inserted else {
         throw RecordRejection(.invalidField, "\(field)[\(index)].name is used for another size, too")
       }
@@ -99,6 +102,7 @@ extension [Menu.Option] {
         throw RecordRejection(.invalidField, "\(field)[\(index)].name must not have a comma")
       }
       try currency.require(option.price, "\(field)[\(index)].price")
+      try option.aliases.checkAsAliases("\(field)[\(index)].aliases")
       guard prices.updateValue(option.price, forKey: option.letters) ?? option.price == option.price else {
         throw RecordRejection(
           .invalidField, "\(field)[\(index)].name is another option's as well, which has another price")

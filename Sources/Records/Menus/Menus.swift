@@ -144,7 +144,11 @@ extension RecordTransaction {
   }
 
   func requireMenu(_ tenant: TenantID) throws -> Menu {
-    guard let menu = try menu(tenant) else { throw RecordRejection(.menuNotFound, "this tenant has no menu") }
+    guard let menu = try menu(tenant) else { throw RecordRejection.noMenu }
     return menu
   }
+}
+
+extension RecordRejection {
+  static let noMenu = RecordRejection(.menuNotFound, "this tenant has no menu")
 }

@@ -35,8 +35,8 @@ struct MenuRoutes: Sendable {
     }
     router.answer(.patch, "dishes/{dish}", staff: .kitchen) { call in
       let change = try DishChange(try await call.body())
-      // Who cooks knows what is sold out. Prices are the manager's.
-      if change.changesPrices, let member = call.member, member.role < .manager { throw Problem.forbidden }
+      // Who cooks knows what is sold out. The rest is the manager's.
+      if !change.changesOnlyAvailability, let member = call.member, member.role < .manager { throw Problem.forbidden }
       let id = call.parameter("dish")
       guard
         let (dish, menu) = try await directory.changeDish(call.tenant, id, change, by: call.member, if: call.condition)

@@ -19,6 +19,7 @@ package enum ColumnRole: String, CaseIterable, Sendable {
   case soldOut = "sold-out"
   case spicy
   case options
+  case aliases
   case id
   case ignore
 }

@@ -1,8 +1,8 @@
 package import Ordering
 import Spreadsheets
 
-/// A menu as a table that `MenuFile` reads back without a change. Pictures and groups of options are not in it; an
-/// import keeps them.
+/// A menu as a table that `MenuFile` reads back without a change. Pictures, groups of options and the aliases of sizes
+/// and options are not in it; an import keeps them.
 package struct MenuExport {
   /// A file with a table of dishes.
   package enum Format: String, CaseIterable, Sendable {
@@ -28,9 +28,10 @@ package struct MenuExport {
       throw RecordRejection(
         .limitExceeded, "the menu has \(sizes.count) different sizes, and a table has at most \(Self.mostSizes)")
     }
-    let headings =
+    let hasAliases = menu.dishes.contains { !$0.aliases.isEmpty }
+    let headings: [String] =
       ["Section", "Name", "Type", "Price"] + sizes.map { MenuColumns.sizePrefix + $0 }
-      + ["Description", "Available", "Spicy", "Options", MenuColumns.idHeading]
+      + ["Description", "Available", "Spicy", "Options", MenuColumns.idHeading] + (hasAliases ? ["Aliases"] : [])
     let hasSections = menu.dishes.contains { $0.section != nil }
     rows =
       [headings.map { .text($0) }]
@@ -43,13 +44,14 @@ package struct MenuExport {
         for size in sizes {
           prices.append(price(rest.first?.name == size ? rest.removeFirst().price : nil))
         }
+        let aliases: [TableCell] = hasAliases ? [.text(dish.aliases.joined(separator: ", "))] : []
         return [
           .text(dish.section ?? (hasSections ? MenuColumns.noSection : "")), .text(dish.name),
           .text(dish.mark.rawValue), price(dish.sizes.isEmpty ? dish.price : nil),
         ] + prices + [
           .text(dish.description ?? ""), .text(dish.isAvailable ? "yes" : "no"), .text(dish.isSpicy ? "yes" : "no"),
           .text(OptionList.text(of: dish.options, in: menu.currency)), .text(dish.id),
-        ]
+        ] + aliases
       }
   }
 

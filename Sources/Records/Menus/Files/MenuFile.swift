@@ -36,7 +36,8 @@ package struct MenuFile: Sendable {
   private let present: Menu?
   private let presentDishes: [String: Menu.Dish]
 
-  /// - Parameter present: the present menu. Its dishes keep what the file does not say: ids, marks, pictures, options.
+  /// - Parameter present: the present menu. Its dishes keep what the file does not say: ids, marks, pictures, options,
+  ///   aliases.
   /// - Throws: if the file has no table.
   package init(
     _ file: [UInt8], present: Menu?, currency: Currency, choices: MenuChoices = MenuChoices()
@@ -104,6 +105,8 @@ package struct MenuFile: Sendable {
     if let isAvailable = row.isAvailable { dish.isAvailable = isAvailable }
     if let isSpicy = row.isSpicy { dish.isSpicy = isSpicy }
     if let options = row.options { dish.options = options }
+    if let aliases = row.aliases, aliases != dish.aliases.map(\.singleSpaced) { dish.aliases = aliases }
+    if let old { dish.keepAliases(ofChoicesIn: old) }
     return dish
   }
 

@@ -24,6 +24,7 @@ struct MenuRow {
   var isAvailable: Bool?
   var isSpicy: Bool?
   var options: [Menu.Option]?
+  var aliases: [String]?
   var prices: [SizedPrice] = []
   /// Whether the row is for one size, and others of the dish may follow.
   var isOneSize = false
@@ -69,6 +70,9 @@ extension MenuRow {
     readAvailability(line, context.block)
     if context.block.contains(where: { $0.role == .spicy }) {
       isSpicy = line[.spicy].map { TypedAnswer($0) != .flag(false) } ?? false
+    }
+    if context.block.contains(where: { $0.role == .aliases }) {
+      aliases = (line[.aliases] ?? "").split(separator: ",").map { String($0).singleSpaced }.filter { !$0.isBlank }
     }
     guard context.block.contains(where: { $0.role == .options }) else { return }
     do throws(OptionList.Unclear) {

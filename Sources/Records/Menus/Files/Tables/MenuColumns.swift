@@ -99,7 +99,9 @@ struct MenuColumns {
 
   /// The columns that only exported tables have. They count even if they are hidden.
   private func findExported(_ headings: [String]) {
-    let roles: [String: ColumnRole] = [Self.idHeading.folded: .id, "spicy": .spicy, "options": .options]
+    let roles: [String: ColumnRole] = [
+      Self.idHeading.folded: .id, "spicy": .spicy, "options": .options, "aliases": .aliases,
+    ]
     for place in all.indices where all[place].index < headings.count {
       let heading = headings[all[place].index]
       if heading.hasPrefix(Self.sizePrefix), !all[place].isChosen || all[place].role == .price {
