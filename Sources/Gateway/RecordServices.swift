@@ -7,6 +7,8 @@ package struct RecordServices: Sendable {
   let directory: Directory
   let feed: EventFeed
   let menuCache: MenuCache
+  /// Nil if the operator has named no server for it.
+  let transcriber: Transcriber?
   let orders: CollaborativeOrders
   let webhooks: Webhooks
   let payments: Payments
@@ -18,13 +20,15 @@ package struct RecordServices: Sendable {
   let makeName: @Sendable () -> String
 
   package init(
-    directory: Directory, feed: EventFeed, menuCache: MenuCache, orders: CollaborativeOrders, webhooks: Webhooks,
+    directory: Directory, feed: EventFeed, menuCache: MenuCache, transcriber: Transcriber? = nil,
+    orders: CollaborativeOrders, webhooks: Webhooks,
     payments: Payments, notices: Notices, assistant: Assistant, tenant: TenantContext,
     makeName: @escaping @Sendable () -> String
   ) {
     self.directory = directory
     self.feed = feed
     self.menuCache = menuCache
+    self.transcriber = transcriber
     self.orders = orders
     self.webhooks = webhooks
     self.payments = payments

@@ -48,6 +48,21 @@ package struct Allowance: Sendable {
     daily(tenant, 20, "notices", phone, .limitExceeded, "notices from others")
   }
 
+  /// The operator pays for each. One address gets a quarter of what all guests have, so it cannot silence the others.
+  static func recordings(_ tenant: TenantID, by speaker: Speaker, perDay most: Int) -> [Allowance] {
+    func daily(_ key: String, _ most: Int, _ who: String) -> Allowance {
+      Allowance(
+        id: shortDigest("recordings\n\(tenant)\n\(key)"), most: most, period: day, code: .tooManyRecordings,
+        rule: "\(who) may send at most \(most) recordings per day")
+    }
+    guard case .guest(let name, let address) = speaker else { return [daily("staff", most, "a restaurant's staff")] }
+    return [
+      name.map { daily("guest \($0)", 60, "a guest") },
+      address.map { daily("address \($0)", (most + 3) / 4, "the guests at one network address") },
+      daily("guests", most, "a restaurant's guests"),
+    ].compactMap(\.self)
+  }
+
   /// Each may add a payment or rows of the ledger.
   package static func changes(ofBill bill: String, by participant: ParticipantID) -> Allowance {
     Allowance(
@@ -67,8 +82,9 @@ package struct Allowance: Sendable {
 extension RecordTransaction {
   /// Counts a use, unless none is left.
   ///
+  /// - Parameter times: what the use weighs. The last one may exceed the allowance.
   /// - Returns: nil if it was counted, or else when there are new ones.
-  func count(_ allowance: Allowance, at now: Timestamp) throws -> Timestamp? {
+  func count(_ allowance: Allowance, times: Int = 1, at now: Timestamp) throws -> Timestamp? {
     let row = try run("SELECT used, ends_at FROM allowances WHERE id = $1 AND ends_at > $2", allowance.id, now).first
     let used: Int = try row.map { try $0["used"] } ?? 0
     let end: Timestamp = try row.map { try $0["ends_at"] } ?? now.advanced(by: allowance.period)
@@ -77,7 +93,7 @@ extension RecordTransaction {
       """
       INSERT INTO allowances (id, used, ends_at) VALUES ($1, $2, $3)
       ON CONFLICT (id) DO UPDATE SET used = excluded.used, ends_at = excluded.ends_at
-      """, allowance.id, used + 1, end)
+      """, allowance.id, used + times, end)
     return nil
   }
 

@@ -46,6 +46,9 @@ package struct RecordRejection: Error, Equatable, Sendable {
     case tooManyOrders = "too_many_orders"
     case tooManyCircles = "too_many_circles"
     case tooManyInvitations = "too_many_invitations"
+    case tooManyRecordings = "too_many_recordings"
+    /// A recording cannot be read, or is too long.
+    case invalidAudio = "invalid_audio"
     /// This status cannot follow the present one.
     case invalidTransition = "invalid_transition"
     /// The record has changed since the caller saw it.

@@ -62,15 +62,17 @@ struct RoomAccess: Sendable {
   let authority: Authority
 
   /// `body` also gets the request's body. It is not called after `unauthorized`, `forbidden` or `removed`.
+  ///
+  /// - Parameter readsBody: false if `body` reads the request's body itself.
   func answer(
-    _ method: HTTPRequest.Method, _ path: String, in router: Router<GatewayContext>,
+    _ method: HTTPRequest.Method, _ path: String, in router: Router<GatewayContext>, readsBody: Bool = true,
     _ body: @escaping @Sendable (RoomCaller, [UInt8]) async throws -> Response
   ) {
     router.on(RouterPath("v1/rooms/{room}/" + path), method: method) { request, context in
       let seat = await identify(request, context)
       var guest: String?
       if case .success((let room, let identity?)) = seat { guest = "\(room) \(identity.participant.value)" }
-      return try await authority.answerGuest(request, context, guest: guest) { bytes in
+      return try await authority.answerGuest(request, context, guest: guest, readsBody: readsBody) { bytes in
         let (room, identity) = try seat.get()
         return try await body(try await caller(request, context, in: room, identity), bytes)
       }
@@ -116,10 +118,11 @@ extension RouterMethods<GatewayContext> {
 
 extension Authority {
   fileprivate func answerGuest(
-    _ request: Request, _ context: GatewayContext, guest: String?, _ body: ([UInt8]) async throws -> Response
+    _ request: Request, _ context: GatewayContext, guest: String?, readsBody: Bool = true,
+    _ body: ([UInt8]) async throws -> Response
   ) async throws -> Response {
     try await answerStranger(context, guest: guest) {
-      try await Problem.translating { try await body(try await request.wholeBody(upTo: 1 << 16)) }
+      try await Problem.translating { try await body(readsBody ? try await request.wholeBody(upTo: 1 << 16) : []) }
     }
   }
 }

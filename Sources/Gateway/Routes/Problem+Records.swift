@@ -49,7 +49,7 @@ extension Problem {
   init(_ rejection: RecordRejection) {
     let status: UInt =
       switch rejection.code {
-      case .invalidField, .idempotencyConflict: 422
+      case .invalidField, .idempotencyConflict, .invalidAudio: 422
       case .invalidPageToken: 400
       case .customerNotFound, .circleNotFound, .orderNotFound, .menuNotFound, .tenantNotFound, .keyNotFound,
         .webhookNotFound, .deliveryNotFound, .sessionNotFound, .invitationNotFound, .staffNotFound,
@@ -60,7 +60,7 @@ extension Problem {
       case .ownerStays, .orderEnded, .circleClosed, .dishUnavailable, .limitExceeded, .invalidTransition,
         .webhookDisabled, .invitationEnded, .nothingOwed, .amountChanged, .providerRefused:
         409
-      case .tooManyOrders, .tooManyCircles, .tooManyInvitations: 409
+      case .tooManyOrders, .tooManyCircles, .tooManyInvitations, .tooManyRecordings: 409
       case .typeNotOffered, .outsideArea, .timeUnavailable, .timeFull, .restaurantClosed, .ordersPaused: 409
       case .tableClosed, .splitFixed, .sittingEnded: 409
       case .providerUnavailable: 503

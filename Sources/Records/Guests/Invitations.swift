@@ -111,6 +111,13 @@ extension Directory {
     }
   }
 
+  /// The tenant of a room in which nobody has started an order yet, if an invitation or a table leads there.
+  package func tenant(inviting room: RoomID) async throws -> TenantID? {
+    try await store.readWithOneStatement {
+      try $0.first(TenantID.self, "SELECT tenant FROM invitations WHERE session_id = $1 LIMIT 1", room)
+    }
+  }
+
   /// The invitations at a tenant's tables.
   package func tableInvitations(of tenant: TenantID) async throws -> [Invitation] {
     try await store.readRecords { records in

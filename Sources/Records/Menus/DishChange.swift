@@ -11,14 +11,14 @@ package struct DishChange: RecordRequest {
 
   private let isAvailable: Bool?
   private let price: DecimalNumber?
-  private let sizes: [(name: String, price: DecimalNumber)]?
+  private let sizes: [(name: String, price: DecimalNumber, aliases: [String]?)]?
   private let aliases: [String]?
 
   package init(from body: inout InputObject) throws(WireError) {
     isAvailable = try body.optional("available")
     price = try body.optional("price")
     sizes = try body.objects("sizes", atMost: Menu.maxSizes) { size throws(WireError) in
-      (try size.required("name"), try size.required("price"))
+      (try size.required("name"), try size.required("price"), try size.aliases())
     }
     aliases = try body.aliases()
     guard isAvailable != nil || price != nil || sizes?.isEmpty == false || aliases != nil else {
@@ -62,6 +62,10 @@ package struct DishChange: RecordRequest {
           "sizes[\(index)].name must be a size of the dish\(names.isEmpty ? ", which has none" : ": \(names)")")
       }
       dish.sizes[place].price = try Self.amount(size.price, "sizes[\(index)].price", in: currency)
+      if let aliases = size.aliases {
+        try aliases.checkAsAliases("sizes[\(index)].aliases")
+        dish.sizes[place].aliases = aliases
+      }
     }
     if let first = dish.sizes.first { dish.price = first.price }
   }

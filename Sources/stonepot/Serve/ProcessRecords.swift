@@ -17,12 +17,13 @@ struct ProcessRecords: Sendable {
   let feed: EventFeed
   let webhooks: Webhooks
   let payments: Payments
-  /// Sends requests to payment providers, until `stop` is called.
+  /// Sends requests to payment providers and the transcription server, until `stop` is called.
   let client: OutgoingClient
   let notices: Notices
   private let assistantSecret: String
   let projector: Projector
   let menuCache: MenuCache
+  private let transcriber: Transcriber?
   let logger: Logger
   private let tenant: TenantContext
   private let time: WallClock
@@ -45,6 +46,9 @@ struct ProcessRecords: Sendable {
     // Payment providers get few requests, and guests wait for them.
     requests.lookupThreads = 4
     client = try .make(requests, group)
+    transcriber = settings.transcription.map { [directory, client] server in
+      Transcriber(directory, server: server, logger: logger) { await client.send($0, isTrusted: true) }
+    }
     let (keys, servers) = (
       try PaymentKeyFile(settings.paymentKeyFile, secret: settings.paymentSecret, settings.store, logger: logger),
       settings.paymentServers
@@ -83,7 +87,8 @@ struct ProcessRecords: Sendable {
     let assistant = try Assistant(
       orders: orders, context: tenant, secret: assistantSecret, now: { time.now() }, makeID: randomName, logger: logger)
     return RecordServices(
-      directory: directory, feed: feed, menuCache: menuCache, orders: orders, webhooks: webhooks, payments: payments,
+      directory: directory, feed: feed, menuCache: menuCache, transcriber: transcriber, orders: orders,
+      webhooks: webhooks, payments: payments,
       notices: notices, assistant: assistant, tenant: tenant, makeName: randomName)
   }
 

@@ -243,6 +243,8 @@ struct ServeCommand: AsyncParsableCommand {
       "Other servers with a payment provider's API, for tests: stripe=http://127.0.0.1:8420.", valueName: "name=url,…"))
   var paymentServers: String?
 
+  @OptionGroup var transcription: TranscriptionOptions
+
   @Option(help: ArgumentHelp("How long a room without clients stays in memory (default: 60).", valueName: "seconds"))
   var roomIdle: Int?
 

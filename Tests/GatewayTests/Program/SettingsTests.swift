@@ -4,6 +4,7 @@ import Gateway
 import Logging
 import Ordering
 import Outgoing
+import Records
 import RoomCore
 import StoreTesting
 import Testing
@@ -163,6 +164,21 @@ struct SettingsTests {
       environment[service + "_PORT_80_TCP_ADDR"] = "10.0.0.11"
     }
     #expect(try await Self.settings([], environment).warnings.isEmpty)
+  }
+
+  @Test(
+    "the address of a transcription server is completed, and neither it nor the key is logged",
+    arguments: [
+      ("https://a.example/", "https://a.example/v1/audio/transcriptions"),
+      ("https://a.example/openai/v1", "https://a.example/openai/v1/audio/transcriptions"),
+      ("http://a.example:8080/inference", "http://a.example:8080/inference"),
+    ])
+  func transcription(given: String, whole: String) async throws {
+    let settings = try await Self.settings(["--transcription-url", given], ["STONEPOT_TRANSCRIPTION_KEY": "sk-1\n"])
+    #expect(settings.transcription?.url.text == whole)
+    #expect(!settings.summary.contains { $0.value.contains("a.example") || $0.value.contains("sk-1") })
+    let both = ["--transcription-url", given, "--transcription-key", "a", "--transcription-key-file", "b"]
+    #expect(await Self.refusal(both).contains("either"))
   }
 
   // MARK: Files

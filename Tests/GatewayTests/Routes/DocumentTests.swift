@@ -96,7 +96,7 @@ struct DocumentTests {
         in: directory, on: .sqlite, count: 2,
         arguments: [
           "--auth", "token", "--token-secret", Self.secret, "--token-keys", keys.path, "--admin-token", Self.token,
-          "--payment-servers", "stripe=\(provider.url(""))",
+          "--payment-servers", "stripe=\(provider.url(""))", "--transcription-url", provider.url("/v1"),
         ])
       let port = cluster.nodes[0].port
       var caller = try await DocumentCaller(port, token: Self.token)
@@ -121,6 +121,7 @@ struct DocumentTests {
       try await DocumentedInvoices().check(&caller)
       try await DocumentedFulfilment(port: port).check(&caller)
       try await DocumentedChanges(port: port).check(&caller)
+      try await DocumentedDictation(provider: provider, port: port).check(&caller)
       try await assistant(&caller)
       try await erasure(&caller)
       try await rooms(&caller)

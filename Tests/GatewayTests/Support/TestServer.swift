@@ -25,6 +25,7 @@ struct TestSettings {
   var tenant = TenantContext()
   var link = LinkSettings()
   var time: any TimeSource = TimeOfDay()
+  var transcription: (server: TranscriptionServer, send: Transcriber.Send)?
   /// Nodes that share the store and one gateway. The first owns all slots at the start.
   var nodes = 1
 
@@ -117,7 +118,10 @@ final class TestServer: Sendable {
         }
       },
       records: RecordServices(
-        directory: directory, feed: feed, menuCache: menuCache, orders: orders, webhooks: webhooks,
+        directory: directory, feed: feed, menuCache: menuCache,
+        transcriber: settings.transcription.map {
+          Transcriber(directory, server: $0.server, logger: logger, send: $0.send)
+        }, orders: orders, webhooks: webhooks,
         // Tests with providers start the program.
         payments: Payments(directory, box: { nil }, send: { _ in .failure(.cancelled) }), notices: notices,
         assistant: assistant,

@@ -58,6 +58,21 @@ struct MenuExportTests {
     #expect(file.dishes.count == menu.dishes.count)
   }
 
+  @Test("the aliases of dishes are in the file, and an import keeps those of sizes and options", arguments: files)
+  func aliases(format: MenuExport.Format) throws {
+    var dishes = Array(Self.dishes.prefix(3))
+    dishes[0].aliases = ["kali mirch", "=pepper  fry", "काली मिर्च"]
+    dishes[0].sizes[0].aliases = ["aadha"]
+    dishes[0].options = [Menu.Option(name: "raita", price: .zero, aliases: ["dahi"])]
+    let exported = try MenuExport(Self.menu(dishes)).file(format)
+    #expect(try MenuFile(exported, present: Self.menu(dishes), currency: .inr).dishes == dishes)
+    let elsewhere = try MenuFile(exported, present: nil, currency: .inr).dishes
+    #expect(elsewhere.map(\.aliases) == [["kali mirch", "=pepper fry", "काली मिर्च"], [], []])
+
+    let typed = try MenuFile(text: "Name,Half,Full\nPepper Chicken,270,450\nWings,100,200", present: dishes).dishes
+    #expect(typed.first?.aliases == dishes[0].aliases && typed.first?.sizes.map(\.aliases) == [["aadha"], []])
+  }
+
   @Test("another tenant gets the same dishes, without pictures and groups of options", arguments: files)
   func elsewhere(format: MenuExport.Format) throws {
     let file = try MenuFile(try MenuExport(Self.menu(Self.dishes)).file(format), present: nil, currency: .inr)

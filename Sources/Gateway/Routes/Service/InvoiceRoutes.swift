@@ -8,7 +8,7 @@ import RoomCore
 struct InvoiceRoutes: Sendable {
   let services: RecordServices
   let rooms: RoomAccess
-  let queue = FileQueue()
+  let queue = WorkQueue(.files)
 
   private var directory: Directory { services.directory }
 

@@ -6,7 +6,7 @@ import Records
 /// A tenant's menu over HTTP, under `/v1/tenants/{tenant}/menu`.
 struct MenuRoutes: Sendable {
   let services: RecordServices
-  let queue = FileQueue()
+  let queue = WorkQueue(.files)
 
   private var directory: Directory { services.directory }
   private var tenant: TenantContext { services.tenant }

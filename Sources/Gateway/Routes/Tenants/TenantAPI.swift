@@ -43,6 +43,8 @@ struct TenantAPI: Sendable {
     SittingRoutes(services: services, rooms: rooms).add(to: router, tenant: tenant)
     ChangeRoutes(services: services, rooms: rooms).add(to: router, tenant: tenant)
     InvoiceRoutes(services: services, rooms: rooms).add(to: router, tenant: tenant)
+    DictationRoutes(services: services, rooms: rooms, knowsAddresses: settings.ordersPerAddress != nil)
+      .add(to: router, tenant: tenant)
     ProviderRoutes(payments: payments, authority: authority).add(to: router)
   }
 }

@@ -56,7 +56,8 @@ final class MenuIndexes: Sendable {
   ) async throws -> PreparedMenu? {
     let task = state.withLock { state in
       state.uses += 1
-      var entry = state.entries[tenant].flatMap { $0.edition == edition ? $0 : nil }
+      var entry =
+        state.entries[tenant].flatMap { $0.edition == edition ? $0 : nil }
         ?? Entry(edition: edition, task: Task { try await self.prepare(tenant, edition, read) }, lastUse: 0)
       entry.lastUse = state.uses
       state.entries[tenant] = entry

@@ -17,6 +17,8 @@ struct ServeSettings {
   var rooms = RoomSettings()
   var tenant = TenantContext()
   var outgoing = OutgoingSettings()
+  /// Nil: only browsers turn speech into text.
+  var transcription: TranscriptionServer?
   /// These encrypt tenants' keys for payment providers.
   var paymentSecret: String?
   var paymentKeyFile: String?
@@ -170,6 +172,7 @@ struct ServeSettings {
     }
     tenant.phoneRule = phones
     outgoing.allowsPrivateAddresses = try sources.flag("webhook.private.addresses", options.webhookPrivateAddresses)
+    transcription = try TranscriptionServer(&sources, options.transcription)
     paymentKeyFile = try sources.optionalString("payment.key.file", options.paymentKeyFile)
     paymentSecret = sources.secret("payment.secret", options.paymentSecret)?.bare
     paymentServers = try SettingForms.paymentServers(sources.list("payment.servers", options.paymentServers))

@@ -5,18 +5,25 @@ import Testing
 
 @testable import Gateway
 
-@Suite("The queue of files", .timeLimit(.minutes(10)))
-struct FileQueueTests {
+@Suite("The queue of costly work", .timeLimit(.minutes(10)))
+struct WorkQueueTests {
   @Test("it has a bound for each tenant and for all, and a place is free again after its use")
   func bounds() throws {
-    let queue = FileQueue()
-    var places = try (0..<FileQueue.mostOfTenant).map { _ in try queue.place(for: "a") }
+    let queue = WorkQueue(.files)
+    var places = try (0..<queue.limits.mostOfTenant).map { _ in try queue.place(for: "a") }
     #expect(#expect(throws: Problem.self) { try queue.place(for: "a") }?.code == "overloaded")
-    places += try (places.count..<FileQueue.mostFiles).map { try queue.place(for: TenantID("t\($0)")) }
+    places += try (places.count..<queue.limits.most).map { try queue.place(for: TenantID("t\($0)")) }
     #expect(throws: Problem.self) { try queue.place(for: "b") }
     places.removeFirst()
     places.append(try queue.place(for: "a"))
-    #expect(places.count == FileQueue.mostFiles)
+    #expect(places.count == queue.limits.most)
+
+    places = []
+    places.append(try queue.place(within: ["guests": 2, "one address": 1]))
+    #expect(throws: Problem.self) { try queue.place(within: ["guests": 2, "one address": 1]) }
+    places.append(try queue.place(within: ["guests": 2, "another address": 1]))
+    #expect(throws: Problem.self) { try queue.place(within: ["guests": 2]) }
+    #expect(places.count == 2)
   }
 
   @Test("one file is read at a time, and other tasks run meanwhile")
@@ -24,10 +31,10 @@ struct FileQueueTests {
     final class Counts: Sendable {
       let begun = Mutex(0)
     }
-    let (queue, counts, gate) = (FileQueue(), Counts(), DispatchSemaphore(value: 0))
+    let (queue, counts, gate) = (WorkQueue(.files), Counts(), DispatchSemaphore(value: 0))
     let (begun, beginning) = AsyncStream<Void>.makeStream()
     try await withThrowingTaskGroup(of: Int.self) { group in
-      for number in 0..<FileQueue.mostFiles {
+      for number in 0..<queue.limits.most {
         let place = try queue.place(for: TenantID("t\(number)"))
         group.addTask {
           try await place.run {
@@ -39,7 +46,7 @@ struct FileQueueTests {
         }
       }
       var count = 0
-      for await _ in begun.prefix(FileQueue.mostFiles) {
+      for await _ in begun.prefix(queue.limits.most) {
         count += 1
         #expect(counts.begun.withLock { $0 } == count)
         gate.signal()

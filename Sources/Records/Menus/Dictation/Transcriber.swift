@@ -1,0 +1,146 @@
+import JSONText
+package import Logging
+import Metrics
+package import Outgoing
+package import RoomCore
+import Understanding
+
+/// The server that the operator has named for turning speech into text. It has OpenAI's `/v1/audio/transcriptions`.
+package struct TranscriptionServer: Sendable {
+  package let url: OutgoingURL
+  package let model: String
+  let key: String?
+  /// How many recordings a tenant's guests may send in a day, and its staff and keys again; nil: any number.
+  let recordingsPerDay: Int?
+
+  package init(url: OutgoingURL, model: String, key: String?, recordingsPerDay: Int?) {
+    (self.url, self.model, self.key, self.recordingsPerDay) = (url, model, key, recordingsPerDay)
+  }
+}
+
+/// Whose allowances a recording uses.
+package enum Speaker: Sendable {
+  /// Or a program with a key. Guests cannot use up what these have.
+  case staff
+  /// The name is that of a participant in a room. Anybody may get many, so their network address counts, too.
+  case guest(name: String?, address: String?)
+}
+
+/// Has recordings transcribed, with the tenant's menu as the prompt. Neither they nor their texts are stored or logged.
+package struct Transcriber: Sendable {
+  package typealias Send = @Sendable (OutgoingRequest) async -> Result<HTTPAnswer, AttemptFailure>
+
+  private enum Outcome: String, CaseIterable {
+    case heard, silent, invalid, limited, failed
+  }
+
+  package let server: TranscriptionServer
+  private let directory: Directory
+  private let send: Send
+  private let logger: Logger
+  private let outcomes = Dictionary(
+    uniqueKeysWithValues: Outcome.allCases.map {
+      ($0, Counter(label: "stonepot_transcriptions_total", dimensions: [("outcome", $0.rawValue)]))
+    })
+  private let waits = Timer(label: "stonepot_transcription_seconds")
+
+  /// Providers charge by the minute, and few bytes can be long. So a recording counts once for each of these.
+  private static let secondsPerUse = 30.0
+  private static let maxAnswerBytes = 64 << 10
+
+  package init(_ directory: Directory, server: TranscriptionServer, logger: Logger, send: @escaping Send) {
+    (self.directory, self.server, self.logger, self.send) = (directory, server, logger, send)
+  }
+
+  /// - Returns: what was said, which may be nothing. It is short enough to be understood.
+  /// - Throws: `menu_not_found`, `too_many_recordings`, `invalid_audio`, `provider_unavailable`.
+  package func text(of recording: Recording, by speaker: Speaker, at tenant: TenantID) async throws -> String {
+    guard let prompt = try await directory.preparedMenu(tenant)?.prompt else { throw RecordRejection.noMenu }
+    let allowances = server.recordingsPerDay.map { Allowance.recordings(tenant, by: speaker, perDay: $0) } ?? []
+    do {
+      if !allowances.isEmpty {
+        try await directory.writeNow(tenant) { records, now in
+          for allowance in allowances { try records.use(allowance, at: now) }
+        }
+      }
+      let (heard, uses) = try await ask(request(for: recording, prompt))
+      if uses > 1, !allowances.isEmpty {
+        try await directory.writeNow(tenant) { records, now in
+          for allowance in allowances { _ = try records.count(allowance, times: uses - 1, at: now) }
+        }
+      }
+      let text = try Self.tidy(heard, prompt)
+      outcomes[text.isEmpty ? .silent : .heard]?.increment()
+      return text
+    } catch let rejection as RecordRejection {
+      let outcome: Outcome =
+        rejection.code == .tooManyRecordings ? .limited : rejection.code == .invalidAudio ? .invalid : .failed
+      outcomes[outcome]?.increment()
+      throw rejection
+    }
+  }
+
+  private static func tidy(_ heard: String, _ prompt: MenuPrompt) throws(RecordRejection) -> String {
+    let most = SpokenOrder.maxLength
+    // A text that repeats itself is longer than what was said.
+    if heard.unicodeScalars.count <= most * 8 {
+      let text = Transcript.tidy(heard, prompt: prompt)
+      if text.unicodeScalars.count <= most { return text }
+    }
+    throw RecordRejection(.invalidAudio, "the recording has more than \(most) characters of text: say less at once")
+  }
+
+  // MARK: The server
+
+  private func request(for recording: Recording, _ prompt: MenuPrompt) -> OutgoingRequest {
+    // Nobody can guess it, so no part contains it.
+    let boundary = shortDigest(directory.makeID())
+    let fields: [(name: String, value: String?)] = [
+      ("model", server.model), ("response_format", "json"), ("prompt", prompt.entries.isEmpty ? nil : prompt.text),
+      (server.model.hasPrefix("gpt-transcribe") ? "languages[]" : "language", recording.language),
+    ]
+    let part = "--\(boundary)\r\nContent-Disposition: form-data; name="
+    var head = ""
+    for case (let name, let value?) in fields { head += "\(part)\"\(name)\"\r\n\r\n\(value)\r\n" }
+    head += "\(part)\"file\"; filename=\"order.\(recording.format.rawValue)\"\r\n"
+    head += "Content-Type: \(recording.format.contentType)\r\n\r\n"
+    var body = Array(head.utf8)
+    body += recording.bytes
+    body += "\r\n--\(boundary)--\r\n".utf8
+    var headers = [(name: "Content-Type", value: "multipart/form-data; boundary=\(boundary)")]
+    if let key = server.key { headers.append((name: "Authorization", value: "Bearer \(key)")) }
+    return OutgoingRequest(.post, server.url, headers: headers, body: body, keptBytes: Self.maxAnswerBytes)
+  }
+
+  private func ask(_ request: OutgoingRequest) async throws(RecordRejection) -> (text: String, uses: Int) {
+    let start = directory.now()
+    let result = await send(request)
+    waits.recordMilliseconds(max(0, directory.now().millis - start.millis))
+    let answer: HTTPAnswer
+    switch result {
+    case .success(let got): answer = got
+    case .failure(let failure): throw unavailable(failure.description)
+    }
+    // Proxies answer with HTML. Then the status says all.
+    let body = (try? JSONTree(parsing: answer.body)) ?? .null
+    guard answer.status == 200 else {
+      // Not the error's message, which may quote the key.
+      let field = body["error"]?["param"]?.text.map { String($0.prefix(40)) }
+      guard [400, 413, 415, 422].contains(answer.status), field == nil || field == "file" else {
+        throw unavailable("it has answered \(answer.status)" + (field.map { ", because of \($0)" } ?? ""))
+      }
+      throw RecordRejection(.invalidAudio, "the transcription server cannot read this recording")
+    }
+    guard let text = body["text"]?.text else { throw unavailable("its answer is not JSON with a text") }
+    guard case .number(let number)? = body["usage"]?["seconds"] ?? body["duration"],
+      let seconds = Double("\(number.significand)e\(number.exponent)")
+    else { return (text, 1) }
+    return (text, Int((min(max(seconds, 1), 86_400) / Self.secondsPerUse).rounded(.up)))
+  }
+
+  /// The reason is for the operator alone.
+  private func unavailable(_ reason: String) -> RecordRejection {
+    logger.warning("a recording was not transcribed", metadata: ["host": "\(server.url.host)", "reason": "\(reason)"])
+    return RecordRejection(.providerUnavailable, "speech cannot be turned into text now: type it, or try again")
+  }
+}
