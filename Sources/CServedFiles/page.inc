@@ -135,6 +135,8 @@
 #include "file.inc"
 #define FILE "../Page/desk/menu/actions.js"
 #include "file.inc"
+#define FILE "../Page/desk/menu/aliases.js"
+#include "file.inc"
 #define FILE "../Page/desk/menu/dish-form.js"
 #include "file.inc"
 #define FILE "../Page/desk/menu/dish-row.js"

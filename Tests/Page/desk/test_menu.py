@@ -312,6 +312,28 @@ def test_a_dish_is_changed_whole_and_removed(desk, staff, page):
     assert next(iter(dishes(desk))) == "biryani"
 
 
+def test_aliases_of_a_dish_its_sizes_and_options_are_typed_and_stay(desk, page):
+    page.get_by_role("button", name="Chicken Biryani").click()
+    half, _, whole = page.get_by_label("Also called", exact=True).all()
+    whole.fill("murgh biryani, , चिकन बिरयानी ")
+    half.fill("aadha")
+    page.get_by_text("What the extras are also called").click()
+    page.get_by_label("Raita: plain").fill("dahi")
+    check(page)
+    press(page, "Save")
+    until(lambda: "aliases" in dishes(desk)["biryani"])
+
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    page.get_by_role("button", name="Chicken Biryani").click()
+    page.get_by_label("Size", exact=True).first.fill("Small")
+    press(page, "Save")
+    until(lambda: dishes(desk)["biryani"]["sizes"][0]["name"] == "Small")
+    biryani = dishes(desk)["biryani"]
+    assert biryani["aliases"] == ["murgh biryani", "चिकन बिरयानी"]
+    assert [size.get("aliases") for size in biryani["sizes"]] == [["aadha"], None]
+    assert biryani["optionGroups"][0]["options"] == [{"name": "plain", "price": 20, "aliases": ["dahi"]}]
+
+
 def test_a_restaurant_begins_with_one_dish(desk, staff):
     staff.expects(404)
     page = staff.page

@@ -166,5 +166,5 @@ export class Dishes {
 const changedDish = (dish, { sizes, ...change }) => ({
   ...dish,
   ...change,
-  ...(sizes && { sizes: dish.sizes?.map((size) => sizes.find(({ name }) => name === size.name) ?? size) }),
+  ...(sizes && { sizes: dish.sizes?.map((size) => ({ ...size, ...sizes.find(({ name }) => name === size.name) })) }),
 });

@@ -12,6 +12,7 @@ import { said } from "../data/dishes.js";
 import { words } from "../data/words.js";
 import { confirm } from "../parts/confirm.js";
 import { sendForm } from "../parts/form.js";
+import { aliasesField, optionAliases } from "./aliases.js";
 import { sizesField } from "./sizes.js";
 
 /**
@@ -19,7 +20,7 @@ import { sizesField } from "./sizes.js";
  * @import { Dishes } from "../data/dishes.js"
  */
 
-/** @typedef {"name" | "section" | "description" | "type" | "diet" | "unmarked" | "price" | "sizes"} Typed */
+/** @typedef {Exclude<keyof Dish, "id" | "available" | "image" | "spicy">} Typed */
 
 /** @type {Record<"veg" | "vegan" | "egg" | "nonVeg" | "unmarked", Pick<Dish, "type" | "diet" | "unmarked">>} */
 const kinds = {
@@ -53,6 +54,10 @@ export function dishForm(dishes, dish, close) {
     make("input", { type: "radio", name: "kind", value, required: true, checked: value === present })
   );
   const prices = sizesField(dish, dishes.menu?.currency);
+  const aliases = aliasesField(dish);
+  const ofOptions = optionAliases(dish);
+  const aliasesHint = make("p.hint", { id: `aliases-${randomName()}` }, words.aliasesHint);
+  aliases.input.setAttribute("aria-describedby", aliasesHint.id);
 
   /** Names must differ, however they are written. */
   const checkName = () => {
@@ -68,6 +73,8 @@ export function dishForm(dishes, dish, close) {
       description: description.value.trim() || undefined,
       ...kinds[/** @type {keyof typeof kinds} */ (radios.find(({ checked }) => checked).value)],
       ...prices.read(),
+      aliases: aliases.read(),
+      ...ofOptions.read(),
     };
     await dishes.edit((all) => dish ? withChanges(all, dish, typed) : withNew(all, typed));
     close();
@@ -88,6 +95,8 @@ export function dishForm(dishes, dish, close) {
     ),
     prices.element,
     make("label", null, make("span", null, words.description), description),
+    make("div", null, aliases.element, aliasesHint),
+    ofOptions.element,
   ];
   return sendForm(
     "form.dish-form",

@@ -2,6 +2,7 @@ import { button, icon, make } from "../../shared/dom.js";
 import { typedNumber } from "../../shared/number.js";
 import { words } from "../data/words.js";
 import { symbol, typed } from "../parts/price-field.js";
+import { aliasesField } from "./aliases.js";
 
 /** @import { Dish } from "../../shared/dishes.js" */
 
@@ -12,7 +13,11 @@ import { symbol, typed } from "../parts/price-field.js";
  * @param {string} [currency]
  */
 export function sizesField(dish, currency) {
-  /** @type {{ element: HTMLElement, name: HTMLInputElement, price: HTMLInputElement }[]} */
+  /**
+   * @type {{
+   *   element: HTMLElement, name: HTMLInputElement, price: HTMLInputElement, aliases: ReturnType<typeof aliasesField>
+   * }[]}
+   */
   const rows = [];
   const place = make("div.size-rows");
 
@@ -20,17 +25,20 @@ export function sizesField(dish, currency) {
   const update = () => {
     const isOne = rows.length === 1;
     place.classList.toggle("one", isOne);
-    for (const { name } of rows) {
+    for (const { name, aliases } of rows) {
       name.required = !isOne;
+      aliases.element.hidden = aliases.input.disabled = isOne;
       /** @type {HTMLElement} */ (name.parentElement).hidden = isOne;
       const isTwice = rows.some((other) => other.name !== name && other.name.value.trim() === name.value.trim());
       name.setCustomValidity(!isOne && name.value.trim() && isTwice ? words.sizeTwice : "");
     }
   };
 
-  /** @param {string} [sizeName] @param {number} [amount] */
-  const add = (sizeName = "", amount) => {
-    const name = make("input", { value: sizeName, autocomplete: "off", maxLength: 60, oninput: update });
+  /** @param {{ name: string, price?: number }} [size] */
+  const add = (size = { name: "" }) => {
+    const amount = size.price;
+    const aliases = aliasesField(size);
+    const name = make("input", { value: size.name, autocomplete: "off", maxLength: 60, oninput: update });
     const price = make("input", {
       inputMode: "decimal",
       autocomplete: "off",
@@ -41,6 +49,7 @@ export function sizesField(dish, currency) {
     const row = {
       name,
       price,
+      aliases,
       element: make(
         "div",
         null,
@@ -55,6 +64,7 @@ export function sizesField(dish, currency) {
             update();
           },
         }, icon("cross")),
+        aliases.element,
       ),
     };
     rows.push(row);
@@ -63,8 +73,7 @@ export function sizesField(dish, currency) {
     return row;
   };
 
-  if (dish?.sizes?.length) { for (const { name, price } of dish.sizes) add(name, price); }
-  else add("", dish?.price);
+  for (const size of dish?.sizes?.length ? dish.sizes : [{ name: "", price: dish?.price }]) add(size);
   return {
     element: make(
       "div.sizes",
@@ -78,7 +87,11 @@ export function sizesField(dish, currency) {
     ),
     /** @returns {Pick<Dish, "price" | "sizes">} */
     read: () => {
-      const sizes = rows.map(({ name, price }) => ({ name: name.value.trim(), price: typedNumber(price.value) }));
+      const sizes = rows.map(({ name, price, aliases }) => ({
+        name: name.value.trim(),
+        price: typedNumber(price.value),
+        aliases: aliases.read(),
+      }));
       const [{ price }] = sizes;
       return { price, sizes: sizes.length > 1 ? sizes : undefined };
     },

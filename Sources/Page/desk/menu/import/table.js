@@ -13,7 +13,19 @@ import { words } from "../../data/words.js";
  */
 
 /** The others are only offered for columns that have them. */
-const roles = ["name", "price", "size", "section", "description", "type", "veg", "available", "sold-out", "ignore"];
+const roles = [
+  "name",
+  "price",
+  "size",
+  "section",
+  "description",
+  "type",
+  "veg",
+  "available",
+  "sold-out",
+  "aliases",
+  "ignore",
+];
 /** A dish has one of each. */
 const single = ["name", "size", "description"];
 
