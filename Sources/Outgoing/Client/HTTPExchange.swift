@@ -41,7 +41,7 @@ package struct HTTPAnswer: Sendable, Equatable {
 }
 
 /// Sends one request over HTTP/1.1 when its connection is open, and reads the answer.
-package final class HTTPExchange: ChannelInboundHandler {
+package final class HTTPExchange: ChannelInboundHandler, RemovableChannelHandler {
   package typealias InboundIn = HTTPClientResponsePart
   package typealias OutboundOut = HTTPClientRequestPart
 

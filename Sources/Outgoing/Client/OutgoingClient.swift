@@ -100,10 +100,15 @@ package final class OutgoingClient: Sendable {
     let promise = loop.makePromise(of: HTTPAnswer.self)
     let deadline = loop.scheduleTask(in: TimeAmount(settings.attemptLimit)) { promise.fail(AttemptFailure.timedOut) }
     defer { deadline.cancel() }
-    find(Server(host: request.url.host, port: request.url.port, isSecure: request.url.isSecure), on: loop)
-      .flatMapThrowing { addresses, tls in (try Self.allowed(addresses, allowsLocal: allowsLocal), tls) }
-      .flatMap { addresses, tls in self.connect(to: addresses[...], tls, request, promise) }
-      .cascadeFailure(to: promise)
+    connect(to: request.url, allowsLocal: allowsLocal, on: loop) { [settings] channel in
+      // The connection always closes with the attempt.
+      promise.futureResult.whenComplete { _ in channel.close(promise: nil) }
+      try channel.pipeline.syncOperations.addHTTPClientHandlers()
+      try channel.pipeline.syncOperations.addHandler(
+        HTTPExchange(
+          request.head, request.body, maxBytes: request.keptBytes ?? settings.maxAnswerBytes,
+          keptBytes: request.keptBytes ?? settings.keptAnswerBytes, promise: promise))
+    }.cascadeFailure(to: promise)
     do {
       return .success(
         try await withTaskCancellationHandler {
@@ -114,6 +119,29 @@ package final class OutgoingClient: Sendable {
     } catch {
       return .failure(AttemptFailure(error))
     }
+  }
+
+  /// Opens a connection that the caller keeps, to a server that the operator has chosen.
+  ///
+  /// - Parameter prepare: adds the handlers behind TLS. It is called on `loop`, for each address that is tried.
+  package func connect(
+    to url: OutgoingURL, on loop: any EventLoop, prepare: @escaping @Sendable (any Channel) throws -> Void
+  ) -> EventLoopFuture<Void> {
+    connect(to: url, allowsLocal: true, on: loop, prepare: prepare)
+  }
+
+  private func connect(
+    to url: OutgoingURL, allowsLocal: Bool, on loop: any EventLoop,
+    prepare: @escaping @Sendable (any Channel) throws -> Void
+  ) -> EventLoopFuture<Void> {
+    find(Server(host: url.host, port: url.port, isSecure: url.isSecure), on: loop)
+      .flatMapThrowing { addresses, tls in (try Self.allowed(addresses, allowsLocal: allowsLocal), tls) }
+      .flatMap { addresses, tls in
+        Self.connect(toFirstOf: addresses[...], on: loop) { channel in
+          if let tls { try channel.pipeline.syncOperations.addHandler(NamedPeer.handler(tls, host: url.host)) }
+          try prepare(channel)
+        }
+      }
   }
 
   private func find(_ server: Server, on loop: any EventLoop) -> EventLoopFuture<([SocketAddress], NIOSSLContext?)> {
@@ -144,42 +172,27 @@ package final class OutgoingClient: Sendable {
   }
 
   /// Connects to the first address that accepts a connection.
-  private func connect(
-    to addresses: ArraySlice<SocketAddress>, _ tls: NIOSSLContext?, _ request: OutgoingRequest,
-    _ promise: EventLoopPromise<HTTPAnswer>
+  private static func connect(
+    toFirstOf addresses: ArraySlice<SocketAddress>, on loop: any EventLoop,
+    prepare: @escaping @Sendable (any Channel) throws -> Void
   ) -> EventLoopFuture<Void> {
-    let settings = settings
-    let loop = promise.futureResult.eventLoop
     guard let address = addresses.first else { return loop.makeFailedFuture(AttemptFailure.unreachable("no address")) }
     return ClientBootstrap(group: loop)
-      .connectTimeout(Self.connectLimit)
-      .channelInitializer { channel in
-        channel.eventLoop.makeCompletedFuture {
-          // The connection always closes with the attempt.
-          promise.futureResult.whenComplete { _ in channel.close(promise: nil) }
-          let pipeline = channel.pipeline.syncOperations
-          if let tls { try pipeline.addHandler(NamedPeer.handler(tls, host: request.url.host)) }
-          try pipeline.addHTTPClientHandlers()
-          try pipeline.addHandler(
-            HTTPExchange(
-              request.head, request.body, maxBytes: request.keptBytes ?? settings.maxAnswerBytes,
-              keptBytes: request.keptBytes ?? settings.keptAnswerBytes,
-              promise: promise))
-        }
-      }
+      .connectTimeout(connectLimit)
+      .channelInitializer { channel in channel.eventLoop.makeCompletedFuture { try prepare(channel) } }
       .connect(to: address)
       .map { _ in }
       .flatMapError { error in
         // After a failure to connect, try the next address.
         guard addresses.count > 1 else { return loop.makeFailedFuture(error) }
-        return self.connect(to: addresses.dropFirst(), tls, request, promise)
+        return connect(toFirstOf: addresses.dropFirst(), on: loop, prepare: prepare)
       }
   }
 }
 
 extension AttemptFailure {
   /// A short description for the log of attempts.
-  init(_ error: any Error) {
+  package init(_ error: any Error) {
     let reason = String("\(error)".prefix(200))
     switch error {
     case let failure as AttemptFailure: self = failure

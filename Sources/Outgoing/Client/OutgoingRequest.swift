@@ -1,4 +1,4 @@
-import NIOHTTP1
+package import NIOHTTP1
 package import RoomCore
 
 /// A request to a server of somebody else.
@@ -25,10 +25,13 @@ package struct OutgoingRequest: Sendable {
     (self.url, self.method, self.headers, self.body, self.keptBytes) = (url, method, headers, body, keptBytes)
   }
 
-  var head: HTTPRequestHead {
-    let usual = [
-      ("Host", url.hostField), ("User-Agent", "stonepot"), ("Content-Length", "\(body.count)"), ("Connection", "close"),
-    ]
+  var head: HTTPRequestHead { head(with: [("Content-Length", "\(body.count)"), ("Connection", "close")]) }
+
+  /// For a connection that goes on with another protocol.
+  package var upgradeHead: HTTPRequestHead { head(with: []) }
+
+  private func head(with framing: [(String, String)]) -> HTTPRequestHead {
+    let usual = [("Host", url.hostField), ("User-Agent", "stonepot")] + framing
     return HTTPRequestHead(
       version: .http1_1, method: HTTPMethod(rawValue: method.rawValue), uri: url.target,
       headers: HTTPHeaders(usual + headers))
