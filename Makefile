@@ -176,6 +176,7 @@ ifdef ONLY
 else
 	cd Sources/Page && STONEPOT="$(BUILT)" '$(TOOLS)/bin/deno' test --quiet --allow-all
 	cd Tests/Payments && '$(TOOLS)/bin/pytest' --quiet -p no:cacheprovider
+	cd Tests/Voice && BUILT="$(BUILT)" '$(TOOLS)/bin/pytest' --quiet -p no:cacheprovider
 	cd Tests/Page && BUILT="$(BUILT)" '$(TOOLS)/bin/pytest' --quiet -p no:cacheprovider --numprocesses=2
 endif
 
@@ -248,6 +249,7 @@ format: setup-tools
 	cd Sources/Page && '$(TOOLS)/bin/deno' fmt --quiet
 	cd Tests/Page && '$(TOOLS)/bin/ruff' format --quiet
 	cd Tests/Payments && '$(TOOLS)/bin/ruff' format --quiet --config ../Page/ruff.toml $(PAYMENTS)
+	cd Tests/Voice && '$(TOOLS)/bin/ruff' format --quiet --config ../Page/ruff.toml
 
 # As seen from Tests/Payments.
 PAYMENTS = . ../RecordsTests/Golden
@@ -270,6 +272,8 @@ lint: setup-tools
 	  '$(TOOLS)/bin/ruff' format --quiet --no-cache --check --config ../Tests/Page/ruff.toml orders harness/deployment.py
 	cd Tests/Payments && '$(TOOLS)/bin/ruff' check --quiet --config ../Page/ruff.toml $(PAYMENTS) && \
 	  '$(TOOLS)/bin/ruff' format --quiet --check --config ../Page/ruff.toml $(PAYMENTS)
+	cd Tests/Voice && '$(TOOLS)/bin/ruff' check --quiet --config ../Page/ruff.toml && \
+	  '$(TOOLS)/bin/ruff' format --quiet --check --config ../Page/ruff.toml
 	cd Tests/Released/c0662b7 && '$(TOOLS)/bin/ruff' check --quiet --no-cache && \
 	  '$(TOOLS)/bin/deno' lint --quiet --rules-exclude=require-await library.mjs
 	shellcheck .ci/setup cluster/patroni cluster/drills/evening Tests/first-order Tests/Released/run \
