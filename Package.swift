@@ -232,7 +232,11 @@ let package = Package(
       name: "UnderstandingTests", dependencies: ["Understanding", "Ordering", "RoomCore", "TestSupport"],
       swiftSettings: settings),
     .testTarget(
-      name: "VoiceTests", dependencies: ["Voice", "Outgoing", "JSONText", "RoomCore", "TestSupport", logging] + nio,
+      name: "VoiceTests",
+      dependencies: [
+        "Voice", "Outgoing", "JSONText", "RoomCore", "TestSupport", logging,
+        .product(name: "NIOSSL", package: "swift-nio-ssl"),
+      ] + nio,
       swiftSettings: settings),
     .testTarget(name: "SpreadsheetsTests", dependencies: ["Spreadsheets"], swiftSettings: settings),
     .testTarget(
