@@ -13,7 +13,7 @@ import Store
 package struct Assistant: Sendable {
   package private(set) var registry: ToolRegistry
   private let namingRegistry: ToolRegistry
-  private var services: ToolServices
+  private(set) var services: ToolServices
   package var links: CustomerLinks { services.links }
   private let makeID: @Sendable () -> String
   private let queue = CallQueue()
@@ -35,17 +35,30 @@ package struct Assistant: Sendable {
     namingRegistry = self.registry.namingConversations
     services = ToolServices(
       orders: orders, context: context, confirmations: ConfirmationTokens(secret: secret),
-      links: CustomerLinks(secret: secret, rule: context.phoneRule),
+      links: CustomerLinks(secret: secret, rule: context.phoneRule), guests: GuestAccess(orders, rule: .invited),
       now: now)
     self.makeID = makeID
     self.logger = logger
   }
 
   /// The same assistant, with the addresses at which this client reaches pages and rooms.
-  package func at(pages: String, roomURL: @escaping @Sendable (OrderSeat) async throws -> String) -> Assistant {
+  package func at(
+    pages: String, guests: GuestAccess,
+    roomURL: @escaping @Sendable (CollaborativeOrderRecord, ParticipantID) async throws -> String
+  ) -> Assistant {
     var copy = self
     copy.services.pages = pages
+    copy.services.guests = guests
     copy.services.roomURL = roomURL
+    return copy
+  }
+
+  /// The same assistant, with the rights of one guest.
+  func serving(_ guest: Guest, guests: GuestAccess, with registry: ToolRegistry) -> Assistant {
+    var copy = self
+    copy.registry = registry
+    copy.services.guest = guest
+    copy.services.guests = guests
     return copy
   }
 
@@ -118,7 +131,16 @@ package struct Assistant: Sendable {
   ///
   /// - Throws: `session_not_found`, `StoreError`.
   func disconnect(_ tenant: TenantID, _ id: String) async throws {
-    try await services.directory.endConnection(tenant, Self.name(id))
+    try await services.directory.endConnection(tenant, Self.name(id)) { try Self.state(of: $0).order != nil }
+  }
+
+  /// Deletes a conversation. If that fails, it expires later.
+  func forget(_ tenant: TenantID, session: String) async {
+    do {
+      try await services.directory.deleteSession(tenant, session)
+    } catch {
+      logger.debug("a conversation was not deleted", metadata: ["error": "\(error)"])
+    }
   }
 
   /// - Returns: the id of the connection's conversation, or `session` itself if it is a conversation's id.
@@ -135,7 +157,7 @@ package struct Assistant: Sendable {
   }
 
   /// The id, or an empty string, which matches nothing, if it is not a valid name.
-  private static func name(_ id: String) -> String { id.isName(maxBytes: 200) ? id : "" }
+  static func name(_ id: String) -> String { id.isName(maxBytes: 200) ? id : "" }
 
   private static func state(of record: AssistantSession) throws(StoreError) -> OrderState {
     try state(record.orderState, record.phone)
@@ -199,7 +221,7 @@ package struct Assistant: Sendable {
       }
     }
     do {
-      return try await queue.run("\(tenant)/\(session)") {
+      return try await inTurn(tenant, session) {
         try await answer(tenant, request, tool, Self.name(session), over: connection)
       } ?? ToolResult(.overloaded)
     } catch let rejection as RecordRejection where rejection.code == .sessionNotFound {
@@ -218,6 +240,13 @@ package struct Assistant: Sendable {
     } ?? ToolResult(.overloaded)
   }
 
+  /// Runs the body after the conversation's earlier calls in this process.
+  ///
+  /// - Returns: nil if too many are waiting.
+  func inTurn<Value>(_ tenant: TenantID, _ session: String, _ body: () async throws -> Value) async throws -> Value? {
+    try await queue.run("\(tenant)/\(session)", body)
+  }
+
   /// - Returns: the new conversation's id.
   private func begin(_ tenant: TenantID, with changes: [OrderState.Change]) async throws -> String {
     var state = OrderState()
@@ -225,8 +254,8 @@ package struct Assistant: Sendable {
     return try await services.directory.beginSession(tenant, phone: state.customer?.phone, orderState: state.text).id
   }
 
-  /// Calls of one conversation run one at a time in this process.
-  private func answer(
+  /// Must be called in the conversation's turn.
+  func answer(
     _ tenant: TenantID, _ request: Request, _ tool: Tool, _ session: String, over connection: String?
   ) async throws -> ToolResult {
     func told(_ result: ToolResult, in conversation: String) -> ToolResult {
@@ -235,8 +264,10 @@ package struct Assistant: Sendable {
 
     let (record, known) = try await services.directory.session(tenant, session, answering: request.id)
     if let known { return told(try given(known, to: request), in: record.id) }
-    let before = try Self.state(of: record)
-    let outcome = await outcome(tenant, of: request, tool, session: record.id, before)
+    // A connection may serve several callers, and one who starts an order has not said who they are.
+    let isNewCaller = connection != nil && tool.name == Tool.startOrder.name
+    let before = try isNewCaller ? OrderState() : Self.state(of: record)
+    let outcome = await outcome(tenant, of: request, tool, session: record.id, before, isShared: connection != nil)
     // Results that may differ next time are not stored.
     if outcome.result.isRetryable { return outcome.result }
     let answered = request.id.map { id in
@@ -244,7 +275,7 @@ package struct Assistant: Sendable {
         id: id, fingerprint: request.fingerprint, result: String(decoding: outcome.result.json, as: UTF8.self))
     }
     var conversation = record.id
-    if let connection, outcome.isWithAnother(than: before.customer) {
+    if let connection, isNewCaller && outcome.result.isSuccess || outcome.isWithAnother(than: before.customer) {
       // Agents that know the conversation's id go on with the customer of that conversation.
       conversation = try await services.directory.renewConversation(
         tenant, of: connection, orderState: OrderState().text)
@@ -259,11 +290,15 @@ package struct Assistant: Sendable {
   }
 
   private func given(_ known: AnsweredCall, to request: Request) throws -> ToolResult {
-    guard known.fingerprint == request.fingerprint else {
+    guard known.fingerprint == request.fingerprint || known.isCancelled else {
       return ToolResult(
         ToolFailure(
           "call_conflict", "This call id was used for another call in this conversation. Give each call its own id."))
     }
+    return try Self.result(known)
+  }
+
+  static func result(_ known: AnsweredCall) throws(StoreError) -> ToolResult {
     do throws(JSONError) {
       return try ToolResult(kept: known.result)
     } catch {
@@ -272,23 +307,26 @@ package struct Assistant: Sendable {
   }
 
   private func outcome(
-    _ tenant: TenantID, of request: Request, _ tool: Tool, session: String?, _ state: OrderState
+    _ tenant: TenantID, of request: Request, _ tool: Tool, session: String?, _ state: OrderState, isShared: Bool = false
   ) async -> ToolOutcome {
     do {
-      let arguments = request.arguments.withoutBlanks
-      guard arguments.isObject else { throw ToolFailure("invalid_argument", "The arguments must be an object.") }
+      guard case .object(let given) = request.arguments.withoutBlanks else {
+        throw ToolFailure("invalid_argument", "The arguments must be an object.")
+      }
+      // Guests' tools lack some parameters, and must not get them all the same.
+      let arguments = JSONTree.object(given.filter { name, _ in tool.parameters.contains { $0.name == name } })
       try Parameter.check(arguments, against: tool.parameters)
       let name = if let session, let id = request.id { "\(tenant)\n\(session)\n\(id)" } else { makeID() }
       return try await tool.run(
         ToolCall(
           services: services, tenant: tenant, session: session, name: name, state: state, arguments: arguments,
-          mayLackConversation: tool.takesConversation && arguments.conversation == nil))
+          mayLackConversation: tool.takesConversation && arguments.conversation == nil, isShared: isShared))
     } catch {
       return ToolOutcome(ToolResult(failure(error, request.tool)))
     }
   }
 
-  private func failure(_ error: any Error, _ tool: String) -> ToolFailure {
+  func failure(_ error: any Error, _ tool: String) -> ToolFailure {
     if let failure = ToolFailure(error) { return failure }
     logger.error("a tool has failed", metadata: ["tool": "\(tool)", "error": "\(error)"])
     return .unforeseen

@@ -18,6 +18,7 @@ extension ToolRegistry {
         their circle and their order are not known
         - If the customer corrects their name or number, pass it to capture_customer_info as well. For another customer \
         leave it out there
+        - start_order returns a conversationId, too. Pass it in every later call, also to capture_customer_info
         """)
   }
 }
@@ -25,11 +26,13 @@ extension ToolRegistry {
 extension Tool {
   private static let conversationID = Parameter(
     "conversationId", .text(),
-    "The conversation's id, as capture_customer_info has returned it; pass it in every call after that one")
+    "The conversation's id, as capture_customer_info or start_order has returned it; pass it in every call after that one"
+  )
 
   private static let newConversationID = Parameter(
     "conversationId", .text(),
-    "Only to correct what was captured in this conversation: its id. Leave it out for a customer who was not captured yet"
+    "The id that start_order has returned, or that of the conversation whose customer is corrected. Leave it out for a "
+      + "new customer"
   )
 
   private static let toldConversationID = Parameter(
@@ -40,6 +43,10 @@ extension Tool {
     if name == Tool.captureCustomerInfo.name {
       copy.description += " Returns a conversationId: pass it in every later call of any tool."
       copy.parameters.append(Self.newConversationID)
+      copy.answers.append(Self.toldConversationID)
+    } else if name == Tool.startOrder.name {
+      copy.description += " Returns a conversationId: pass it in every later call of any tool."
+      copy.parameters.append(Self.conversationID)
       copy.answers.append(Self.toldConversationID)
     } else {
       copy.parameters.append(Self.conversationID)

@@ -33,9 +33,15 @@ package struct Tool: Sendable {
   }
 
   /// The same tool, for another form of phone numbers.
-  fileprivate func following(_ rule: PhoneRule) -> Tool {
+  func following(_ rule: PhoneRule) -> Tool {
     var copy = self
     copy.parameters = parameters.map { $0.following(rule) }
+    return copy
+  }
+
+  func without(_ names: Set<String>) -> Tool {
+    var copy = self
+    copy.parameters.removeAll { names.contains($0.name) }
     return copy
   }
 
@@ -51,7 +57,7 @@ package struct Tool: Sendable {
 /// A tool's result, and the changes to the conversation's state.
 struct ToolOutcome: Sendable {
   let result: ToolResult
-  let changes: [OrderState.Change]
+  var changes: [OrderState.Change]
 
   init(_ result: ToolResult, _ changes: OrderState.Change...) {
     self.result = result
@@ -76,12 +82,13 @@ package struct ToolRegistry: Sendable {
     ToolRegistry(tools: all.map { $0.following(rule) }, instructions: Instructions.text(for: rule))
   }
 
-  private static let all: [Tool] =
-    [.captureCustomerInfo]
-    + [.getMyCircles, .createCircle, .inviteToCircle, .getCircleMembers]
-    + [.startCollaborativeOrder, .joinCollaborativeOrder]
-    + [.addItem, .removeItem, .updateQuantity, .updateSplit, .getOrder, .previewSplit, .finalizeCollaborativeOrder]
-    + [.getOrderHistory, .reorder, .getMenu, .getCustomerLink]
+  /// New ones come last, because released nodes return positions in this list as cursors.
+  private static let all: [Tool] = [
+    .captureCustomerInfo, .getMyCircles, .createCircle, .inviteToCircle, .getCircleMembers, .startCollaborativeOrder,
+    .joinCollaborativeOrder, .addItem, .removeItem, .updateQuantity, .updateSplit, .getOrder, .previewSplit,
+    .finalizeCollaborativeOrder, .getOrderHistory, .reorder, .getMenu, .getCustomerLink, .showDish, .startOrder,
+    .updateItem, .setReady, .setTip, .setFulfilment, .getOrderTimes, .getTableBill, .requestBill,
+  ]
 
   init(tools: [Tool], instructions: String) {
     precondition(Set(tools.map(\.name)).count == tools.count, "tools are told apart by their names")

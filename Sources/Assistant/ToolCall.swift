@@ -8,13 +8,24 @@ struct ToolServices: Sendable {
   let context: TenantContext
   let confirmations: ConfirmationTokens
   let links: CustomerLinks
+  var guests: GuestAccess
+  /// Nil for the tenant's own agents.
+  var guest: Guest?
   /// The base URL of the order page, as the client reaches it.
   var pages = ""
   /// Returns the URL for entering a room.
-  var roomURL: @Sendable (OrderSeat) async throws -> String = { $0.order.room.name }
+  var roomURL: @Sendable (CollaborativeOrderRecord, ParticipantID) async throws -> String = { order, _ in
+    order.room.name
+  }
   let now: @Sendable () -> Timestamp
 
   var directory: Directory { orders.directory }
+}
+
+/// The guest for whom an agent acts on their own page.
+struct Guest: Sendable {
+  let seat: GuestSeat
+  let name: String?
 }
 
 /// A call whose arguments have been validated.
@@ -29,6 +40,8 @@ struct ToolCall: Sendable {
   let arguments: JSONTree
   /// Whether the agent should have passed a conversation's id, and did not.
   let mayLackConversation: Bool
+  /// Whether it came over a connection that may serve several customers, without saying which.
+  let isShared: Bool
 
   var orders: CollaborativeOrders { services.orders }
   var directory: Directory { services.directory }
@@ -70,12 +83,15 @@ struct ToolCall: Sendable {
 
   /// The conversation's customer. No argument can change who acts.
   func customer() throws -> PhoneNumber {
+    // The number that a guest says proves nothing.
+    guard services.guest == nil else { throw ToolFailure("forbidden", "A guest cannot do this.") }
     let given = try phone(Self.customerPhone.name)
     guard let known = state.customer?.phone else {
       guard let given else {
         throw unknown(
           "customer_unknown",
-          "The customer is not known yet. Ask for their name and phone number, and save them with capture_customer_info."
+          "The customer is not known yet. Ask for their name and phone number, and save them with capture_customer_info. "
+            + "Somebody who orders alone needs neither yet: call start_order."
         )
       }
       return given
@@ -139,7 +155,7 @@ struct ToolCall: Sendable {
       throw unknown(
         "no_order",
         "There is no collaborative order in this conversation. Start one with start_collaborative_order, or join one with "
-          + "join_collaborative_order.")
+          + "join_collaborative_order. For somebody who orders alone, call start_order.")
     }
     guard id.isName(maxBytes: 200) else { throw ToolFailure("order_not_found", "There is no such order.") }
     return id

@@ -12,10 +12,13 @@ package enum ToolDialect: String, Sendable, CaseIterable {
 
 extension ToolRegistry {
   /// Tools and instructions in the form in which the platform's session is configured.
-  package func declarations(_ dialect: ToolDialect) -> [UInt8] {
+  ///
+  /// - Parameter isBlocking: whether Gemini is told to wait for results, which newer models do not by default. Vertex
+  ///   and thinking models refuse that. The other platforms always wait.
+  package func declarations(_ dialect: ToolDialect, isBlocking: Bool = false) -> [UInt8] {
     JSONWriter.object { writer in
       switch dialect {
-      case .gemini: geminiSetup(&writer)
+      case .gemini: geminiSetup(&writer, isBlocking: isBlocking)
       case .openai: openAISession(&writer)
       case .mcp:
         let registry = namingConversations
@@ -26,12 +29,15 @@ extension ToolRegistry {
   }
 
   /// The fields `tools` and `systemInstruction` of a `setup` message.
-  private func geminiSetup(_ writer: inout JSONWriter) {
+  private func geminiSetup(_ writer: inout JSONWriter, isBlocking: Bool) {
     writer.object("systemInstruction") { writer in
       writer.objects("parts", [instructions]) { writer, text in writer.field("text", text) }
     }
     writer.objects("tools", [tools]) { writer, tools in
-      writer.objects("functionDeclarations", tools) { writer, tool in writer.function(tool) }
+      writer.objects("functionDeclarations", tools) { writer, tool in
+        writer.function(tool)
+        if isBlocking { writer.field("behavior", word: "BLOCKING") }
+      }
     }
   }
 

@@ -23,6 +23,8 @@ package struct ToolMessage: Sendable {
   package static let mostCalls = 32
 
   package let calls: [Call]
+  /// The ids of the calls that the platform has withdrawn.
+  let cancelled: [String]
   private let shape: Shape
 
   package struct Call: Sendable {
@@ -40,6 +42,7 @@ package struct ToolMessage: Sendable {
 
   /// - Parameter dialect: nil to detect it.
   package init(_ message: JSONTree, dialect: ToolDialect? = nil) throws(Fault) {
+    cancelled = Self.cancellation(in: message)?["ids"]?.elements?.compactMap(\.text) ?? []
     switch dialect ?? (Self.functionCalls(in: message) == nil ? .openai : .gemini) {
     case .gemini:
       shape = .gemini
@@ -55,14 +58,17 @@ package struct ToolMessage: Sendable {
       }
     case .mcp: throw Fault(message: "tools are called at /mcp in this dialect")
     }
-    guard calls.count <= Self.mostCalls else {
+    guard calls.count + cancelled.count <= Self.mostCalls else {
       throw Fault(message: "a message has at most \(Self.mostCalls) calls")
     }
   }
 
+  private static func cancellation(in message: JSONTree) -> JSONTree? {
+    message["toolCallCancellation"] ?? message["tool_call_cancellation"]
+  }
+
   private static func functionCalls(in message: JSONTree) -> JSONTree? {
-    // An interrupted call has been answered already, or will never be.
-    if message["toolCallCancellation"] != nil || message["tool_call_cancellation"] != nil { return .array([]) }
+    if cancellation(in: message) != nil { return .array([]) }
     if let calls = message.elements, !calls.isEmpty, calls.allSatisfy({ $0["name"] != nil && $0["type"] == nil }) {
       return message
     }
@@ -161,6 +167,19 @@ package struct ToolMessage: Sendable {
     }
     return writer.bytes
   }
+
+  /// A message that tells Gemini something without making it speak.
+  fileprivate static func note(_ text: String) -> [UInt8] {
+    JSONWriter.object { writer in
+      writer.object("clientContent") { writer in
+        writer.objects("turns", [text]) { writer, text in
+          writer.field("role", word: "user")
+          writer.objects("parts", [text]) { writer, text in writer.field("text", text) }
+        }
+        writer.field("turnComplete", false)
+      }
+    }
+  }
 }
 
 extension JSONWriter {
@@ -177,12 +196,13 @@ extension JSONWriter {
 }
 
 extension Assistant {
-  /// Runs the calls of a message, one after the other.
+  /// Runs the calls of a message, one after the other, or takes back those that it cancels.
   ///
   /// - Throws: `session_not_found`.
   package func answer(_ tenant: TenantID, _ message: ToolMessage, session: String) async throws -> [UInt8] {
     // A message without calls must still name an existing session.
     if message.calls.isEmpty { _ = try await self.session(tenant, session) }
+    if let note = try await cancel(tenant, calls: message.cancelled, session: session) { return ToolMessage.note(note) }
     var results: [ToolResult] = []
     for call in message.calls {
       switch call.arguments {

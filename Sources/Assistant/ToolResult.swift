@@ -43,6 +43,15 @@ package struct ToolResult: Sendable, Equatable {
     return told
   }
 
+  /// All its fields.
+  var fields: JSONTree {
+    do throws(JSONError) {
+      return try JSONTree(parsing: json)
+    } catch {
+      preconditionFailure("a result was written or read as JSON: \(error.reason)")
+    }
+  }
+
   /// Reads a stored result.
   init(kept text: String) throws(JSONError) {
     let json = Array(text.utf8)

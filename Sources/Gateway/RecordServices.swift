@@ -37,4 +37,9 @@ package struct RecordServices: Sendable {
     self.tenant = tenant
     self.makeName = makeName
   }
+
+  /// Without tokens everybody may start an order.
+  func guests(_ settings: GatewaySettings) -> GuestAccess {
+    GuestAccess(orders, rule: settings.tokens == nil ? .anybody : .invited, ordersPerTable: settings.ordersPerTable)
+  }
 }

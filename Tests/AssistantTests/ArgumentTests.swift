@@ -64,7 +64,6 @@ struct ArgumentTests {
     Row("add_item", #"{"dishName":"Dal","quantity":-0}"#, "invalid_argument", "from 1 to 99"),
     Row("add_item", #"{"dishName":"Dal","quantity":1e300}"#, "invalid_argument", "from"),
     Row("add_item", #"{"dishName":"Dal","quantity":99999999999999999999999}"#, "invalid_argument", "from 1 to 99"),
-    Row("add_item", #"{"dishName":"Dal Makhni"}"#, "dish_not_found", "Dal Makhani or Dal"),
     Row("add_item", #"{"dishName":"Pizza"}"#, "dish_not_found", "get_menu"),
     Row("add_item", #"{"dishName":"FISH CURRY"}"#, "dish_unavailable", "Fish Curry"),
     Row("add_item", #"{"dishName":"Dal Makhani","options":["Cream"]}"#, "option_not_found", "Ghee"),
@@ -75,6 +74,16 @@ struct ArgumentTests {
     Row("remove_item", "{}", "missing_argument", "itemId"),
     Row("update_quantity", #"{"itemId":"Dal"}"#, "missing_argument", "quantity"),
     Row("update_quantity", #"{"itemId":"Dal","quantity":100}"#, "invalid_argument", "from"),
+    Row("update_item", #"{"itemId":"Dal"}"#, "missing_argument", "customization"),
+    Row("update_item", #"{"itemId":"Dal","size":"Half"}"#, "size_not_found", "one size"),
+    Row("show_dish", #"{"dishName":"Pizza"}"#, "dish_not_found"),
+    Row("start_order", #"{"table":"9"}"#, "table_not_found"),
+    Row("start_order", #"{"invitation":"x"}"#, "invitation_not_found"),
+    Row("start_order", #"{"table":"9","invitation":"x"}"#, "invalid_argument", "not both"),
+    Row("set_fulfilment", #"{"orderType":"delivery"}"#, "type_not_offered", "dine-in"),
+    Row("set_fulfilment", #"{"time":"19:30"}"#, "time_unavailable", "time zone"),
+    Row("get_order_times", #"{"orderType":"delivery"}"#, "type_not_offered", "dine-in"),
+    Row("request_bill", "{}", "no_table"),
     Row("update_split", "{}", "missing_argument", "splitType"),
     Row("update_split", #"{"splitType":"fair"}"#, "invalid_argument", "equal"),
     Row("update_split", #"{"splitType":"shares"}"#, "invalid_split"),
@@ -162,6 +171,34 @@ struct ArgumentTests {
     await harness.close()
   }
 
+  @Test("size, options and wishes of an item change one without the other, and the price follows")
+  func changedItem() async throws {
+    let harness = try await AssistantHarness(.sqlite)
+    let session = try await harness.scene(hasMenu: false)
+    let ghee = [Menu.Option(name: "Ghee", price: Money(minorUnits: 2000))]
+    let sizes = [("Half", 10000), ("Full", 18000)].map { Menu.Size(name: $0, price: Money(minorUnits: $1)) }
+    let dishes = [
+      Menu.Dish(id: "d", name: "Dal", type: .veg, price: sizes[0].price, options: ghee),
+      Menu.Dish(id: "r", name: "Rice", type: .veg, price: sizes[0].price, options: ghee, sizes: sizes),
+    ]
+    _ = try await harness.directory.putMenu(AssistantHarness.tenant, dishes, currency: .inr)
+    await harness.refreshMenu()
+    let steps: [(tool: String, arguments: String, price: Int64, wishes: String?)] = [
+      ("add_item", #"{"dishName":"Dal","options":["ghee"],"customization":"mild"}"#, 120, "Ghee, mild"),
+      ("update_item", #"{"itemId":"Dal","customization":"hot"}"#, 120, "hot"),
+      ("update_item", #"{"itemId":"Dal","options":[]}"#, 100, "hot"),
+      ("update_item", #"{"itemId":"Dal","removeCustomization":true}"#, 100, nil),
+      ("add_item", #"{"dishName":"Rice","options":["ghee"]}"#, 120, nil),
+      ("update_item", #"{"itemId":"Rice","size":"full"}"#, 200, nil),
+    ]
+    for (tool, arguments, price, wishes) in steps {
+      let result = try await harness.call(tool, arguments, in: session)
+      #expect(
+        result["item"]?["price"]?.number == price && result["item"]?["customization"]?.text == wishes, "\(result)")
+    }
+    await harness.close()
+  }
+
   @Test("a refusal by the room keeps its code and says whether to retry")
   func roomRefuses() async throws {
     let harness = try await AssistantHarness(.sqlite)
@@ -190,23 +227,35 @@ struct ArgumentTests {
     }
   }
 
-  @Test("for an unknown dish, dishes with similar names are suggested")
-  func nearest() {
-    let names = ["Dal", "Dal Makhani", "Chicken Biryani", "Veg Biryani", "Naan", "Butter Naan", "Paneer Tikka"]
-    let dishes = names.map { Menu.Dish(id: $0, name: $0, type: .veg, price: .zero) }
-    let menu = MenuChoice(
-      menu: Menu(
-        tenant: "t", currency: .inr, dishes: dishes, updatedAt: Timestamp(millis: 0), version: 1))
-    let rows: [(String, [String])] = [
-      ("chicken briyani", ["Chicken Biryani"]), ("biryani", ["Veg Biryani", "Chicken Biryani"]),
-      ("nan", ["Dal", "Naan"]),
-      ("butter nan", ["Butter Naan"]), ("panir tika", ["Paneer Tikka"]), ("dal makni", ["Dal", "Dal Makhani"]),
-      ("pizza", []), ("", []),
-    ]
-    for (wanted, expected) in rows {
-      let found = menu.nearest(to: wanted)
-      #expect(Set(found).isSuperset(of: expected) && (expected.isEmpty ? found.isEmpty : true), "\(wanted): \(found)")
+  @Test("a dish is found by its alias or as it was heard, and a name that fits several is asked")
+  func names() async throws {
+    let harness = try await AssistantHarness(.sqlite)
+    let session = try await harness.scene(hasMenu: false)
+    var dishes = ["Chicken Biryani", "Veg Biryani", "Butter Naan", "Sweet Lassi"].map {
+      Menu.Dish(id: $0, name: $0, type: .veg, price: Money(minorUnits: 100))
     }
+    dishes[3].aliases = ["Meethi Chaas"]
+    _ = try await harness.directory.putMenu(AssistantHarness.tenant, dishes, currency: .inr)
+    await harness.refreshMenu()
+    func add(_ name: String) async throws -> JSONTree {
+      try await harness.call("add_item", "{\"dishName\":\"\(name)\"}", in: session)
+    }
+    let asked = try await add("biryani")
+    #expect(asked.status == "dish_not_found" && asked.message.contains("Veg Biryani"), "\(asked)")
+    #expect(asked.message.contains("Chicken Biryani"))
+    #expect(try await add("chicken biriyani")["item"]?["dishName"]?.text == "Chicken Biryani")
+    #expect(try await add("meethi chaas")["item"]?["dishName"]?.text == "Sweet Lassi")
+    #expect(try await harness.call("remove_item", #"{"itemId":"biryani"}"#, in: session).status == "choose_item")
+    #expect(try await harness.call("remove_item", #"{"itemId":"meethi chaas"}"#, in: session).status == "removed")
+    for (search, count) in [("chaas", 1), ("iryan", 2)] {
+      let found = try await harness.call("get_menu", "{\"search\":\"\(search)\"}", in: session)
+      #expect(found["dishes"]?.elements?.count == count, "\(search)")
+    }
+    await harness.close()
+  }
+
+  @Test("the distance of two spellings counts single edits")
+  func distance() {
     #expect(editDistance("kitten", "sitting") == 3)
     #expect(editDistance("", "abc") == 3)
   }

@@ -10,6 +10,7 @@ import Store
 import StoreTesting
 import Synchronization
 import Testing
+import Wire
 
 @testable import Assistant
 
@@ -74,7 +75,9 @@ final class AssistantHarness: Sendable {
     return try Assistant(
       orders: orders, context: context, secret: secret, registry: registry, now: { clock.next() },
       makeID: { clock.makeID() }, logger: logger
-    ).at(pages: "http://localhost") { "ws://localhost/parties/collaborative_order/\($0.order.room)" }
+    ).at(pages: "http://localhost", guests: GuestAccess(orders, rule: .invited)) { order, _ in
+      "ws://localhost/parties/collaborative_order/\(order.room)"
+    }
   }
 
   /// Another process's assistant on the same store.
@@ -134,6 +137,18 @@ final class AssistantHarness: Sendable {
     return session
   }
 
+  /// Offers takeaway and delivery, to 560001 for 40 with a minimum of 300. The clock starts at 09:03 there.
+  func offerDelivery() async throws {
+    let settings = """
+      {"timeZone":"Asia/Kolkata","service":{"orderTypes":["takeaway","delivery"],
+      "deliveryAreas":[{"pincodes":["560001"],"fee":40,"minimum":300}]}}
+      """
+    _ = try await directory.changeSettings(of: Self.tenant, try SettingsRequest(Array(settings.utf8)))
+  }
+
+  /// Makes running rooms see a new menu.
+  func refreshMenu() async { await node.menuCache.refresh(Self.tenant) }
+
   func putMenu() async throws {
     let dishes = [
       Menu.Dish(
@@ -152,6 +167,9 @@ extension JSONTree {
   var isDone: Bool { self["success"] == .bool(true) }
   var status: String { self["status"]?.text ?? "" }
   var message: String { self["message"]?.text ?? "" }
+
+  /// The arguments that confirm this summary.
+  var confirmation: String { "{\"confirmationToken\":\"\(self["confirmationToken"]?.text ?? "")\"}" }
 
   var number: Int64? { if case .number(let number) = self { number.integer } else { nil } }
 }

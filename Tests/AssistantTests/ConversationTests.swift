@@ -225,7 +225,7 @@ struct ConversationTests {
     let order = try #require(started["orderId"]?.text)
     _ = try await harness.orders.join(AssistantHarness.tenant, order, by: try PhoneNumber("9876543211"))
     _ = try await say("what there is", "get_menu", #"{"search":"dal"}"#, "ok")
-    _ = try await say("no such dish", "add_item", #"{"dishName":"Chicken Briyani"}"#, "dish_not_found", isDone: false)
+    _ = try await say("no such dish", "add_item", #"{"dishName":"Pizza"}"#, "dish_not_found", isDone: false)
     _ = try await say(
       "a dish that is out", "add_item", #"{"dishName":"fish curry"}"#, "dish_unavailable", isDone: false)
     _ = try await say(

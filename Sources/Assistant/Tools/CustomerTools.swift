@@ -1,4 +1,5 @@
 import JSONText
+import Ordering
 import Records
 
 extension Tool {
@@ -10,11 +11,7 @@ extension Tool {
       Parameter(
         "phone", .phone(), "Phone number as string of exactly 10 digits (e.g., \"9876543210\")", isRequired: true),
       Parameter("email", .text(most: 300), "Customer email address (optional)"),
-      Parameter(
-        "deliveryAddress",
-        .object(
-          ["street", "apartment", "city", "state", "pincode", "landmark"].map { Parameter($0, .text()) }),
-        "Delivery address details (optional)"),
+      Parameter("deliveryAddress", Address.parameter, "Delivery address details (optional)"),
     ],
     answers: [
       Parameter("customer", .object([])), Parameter("customerId", .text()), Parameter("isNewCustomer", .flag),
@@ -24,20 +21,43 @@ extension Tool {
   ) { call in
     let name = call.required(call.text("name"), "name")
     let phone = call.required(try call.phone("phone"), "phone")
-    let (customer, isNew) = try await call.directory.upsertCustomer(
-      call.tenant, phone,
-      CustomerChange(
-        name: name, email: call.text("email"),
-        deliveryAddress: call.arguments["deliveryAddress"].flatMap { Address($0) }))
+    let address = call.arguments["deliveryAddress"].flatMap { Address($0) }
+    let change = CustomerChange(name: name, email: call.text("email"), deliveryAddress: address)
+    try change.check()
+    let kept = try await call.passToOrder(Contact(name: name.trimmed, phone: phone, address: address))
+    // Anybody can say any number on a page. So a guest neither sees nor changes that customer.
+    let stored = call.services.guest == nil ? try await call.directory.upsertCustomer(call.tenant, phone, change) : nil
     let noted = OrderState.Customer(
-      name: customer.name, phone: phone, email: customer.email, deliveryAddress: customer.deliveryAddress,
-      confirmedAt: call.services.now())
-    return ToolOutcome(
-      .done("saved", "Customer info saved: \(customer.name)") { writer in
+      name: stored?.customer.name ?? name.trimmed, phone: phone, email: stored?.customer.email,
+      deliveryAddress: stored?.customer.deliveryAddress ?? address, confirmedAt: call.services.now())
+    var outcome = ToolOutcome(
+      .done("saved", "Customer info saved: \(noted.name ?? name)") { writer in
         writer.object("customer") { $0.customer(noted) }
-        writer.field("customerId", customer.id)
-        writer.field("isNewCustomer", isNew)
+        if let stored {
+          writer.field("customerId", stored.customer.id)
+          writer.field("isNewCustomer", stored.isNew)
+        }
         writer.field("phoneReadBack", phone.readBack)
       }, .customer(noted))
+    if let kept { outcome.changes.append(.order(kept)) }
+    return outcome
+  }
+}
+
+extension ToolCall {
+  /// Gives the conversation's order of guests its contact. That order is not a customer's, so it stays with the
+  /// conversation when a number is corrected.
+  ///
+  /// - Returns: the order that stays.
+  fileprivate func passToOrder(_ contact: Contact) async throws -> OrderState.OrderNote? {
+    let isAnother = isShared && state.customer.map { $0.phone != contact.phone } == true
+    guard let seat, !isAnother else { return nil }
+    if services.guest != nil {
+      try await becomeContact(contact, of: try await join(seat), seat)
+      return state.order
+    }
+    guard let view = try await orders.view(from: seat), !view.state.status.isTerminal else { return nil }
+    try await becomeContact(contact, of: view, seat)
+    return state.order
   }
 }

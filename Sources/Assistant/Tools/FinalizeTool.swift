@@ -11,8 +11,8 @@ import Wire
 extension Tool {
   static let finalizeCollaborativeOrder = Tool(
     "finalize_collaborative_order", title: "Finalize the collaborative order",
-    "Finish the collaborative order; only its owner may. Call it first without a token, read the summary aloud, and ask "
-      + "whether it is right. Only if the customer says yes, call it again with the confirmationToken.",
+    "Place the order, also that of somebody alone or of a table; only its owner may. Call it first without a token, read the "
+      + "summary aloud, and ask whether it is right. Only if the customer says yes, call it again with the confirmationToken.",
     parameters: [
       Parameter(
         "confirmationToken", .text(most: 500),
@@ -24,29 +24,29 @@ extension Tool {
     ],
     answers: [
       Parameter("confirmationToken", .text(most: 500)), Parameter("summary", .text(most: 10_000), "To be read aloud"),
-      Parameter("shares", .list(of: .object([]))), Parameter("order", .object([])),
+      Parameter("shares", .list(of: .object([]))), Parameter("order", .object([])), fulfilmentAnswer,
     ], effect: .changes
   ) { call in
-    let (phone, order) = (try call.customer(), try call.order())
-    let view = try await call.orders.view(call.tenant, order, by: phone)
+    let diner = try call.diner()
+    let view = try await call.view(of: diner)
     guard let token = call.text("confirmationToken") else {
       // The room would refuse it after the customer has heard the summary.
       if !view.state.status.isTerminal { try await call.menu()?.menu.requireAvailable(view.state.items) }
-      return ToolOutcome(try call.summary(of: view, for: phone, because: .asked))
+      return ToolOutcome(try await call.summary(of: view, for: diner, because: .asked))
     }
-    switch call.services.confirmations.read(token, for: call.subject(order, phone), now: call.services.now()) {
+    switch call.services.confirmations.read(token, for: call.subject(view, diner), now: call.services.now()) {
     case .forged:
       throw call.unknown(
         "invalid_confirmation",
         "This confirmationToken is not of this conversation and order. Call again without one to get a summary.")
-    case .expired: return ToolOutcome(try call.summary(of: view, for: phone, because: .expired))
+    case .expired: return ToolOutcome(try await call.summary(of: view, for: diner, because: .expired))
     case .valid(let sequence):
       // A retry after a lost answer.
-      if view.state.status == .finalized { return call.finalized(view) }
+      if view.state.status == .finalized { return try await call.finalized(view, diner) }
       guard view.sequence == sequence else {
-        return ToolOutcome(try call.summary(of: view, for: phone, because: .changed))
+        return ToolOutcome(try await call.summary(of: view, for: diner, because: .changed))
       }
-      return try await call.finalize(view, by: phone)
+      return try await call.finalize(view, as: diner)
     }
   }
 }
@@ -57,35 +57,93 @@ extension ToolCall {
     case asked, changed, expired
   }
 
-  fileprivate func subject(_ order: String, _ phone: PhoneNumber) -> ConfirmationTokens.Subject {
-    ConfirmationTokens.Subject(tenant: tenant, session: session, customer: phone.text, order: order)
+  fileprivate func subject(_ view: CollaborativeOrderView, _ diner: Diner) -> ConfirmationTokens.Subject {
+    let customer =
+      switch diner {
+      case .member(let phone, _): phone.text
+      case .guest(let seat): seat.participant.value
+      }
+    return ConfirmationTokens.Subject(tenant: tenant, session: session, customer: customer, order: view.order.id)
   }
 
   /// - Parameter seen: the state that the customer has confirmed.
-  fileprivate func finalize(_ seen: CollaborativeOrderView, by phone: PhoneNumber) async throws -> ToolOutcome {
+  fileprivate func finalize(_ seen: CollaborativeOrderView, as diner: Diner) async throws -> ToolOutcome {
     let kitchenOrders = text("orders").flatMap { KitchenOrders(typed: $0) } ?? .group
+    _ = try await holdTime(of: seen, diner)
     do {
-      return finalized(try await perform(.finalize(kitchenOrders, seen: seen.sequence), in: seen.order.id, by: phone))
+      return try await finalized(try await perform(.finalize(kitchenOrders, seen: seen.sequence), as: diner), diner)
     } catch let notice as RefusalNotice where notice.code == OrderRejection.Kind.orderChanged.rawValue {
-      let now = try await orders.view(tenant, seen.order.id, by: phone)
-      return ToolOutcome(try summary(of: now, for: phone, because: .changed))
+      return ToolOutcome(try await summary(of: try await view(of: diner), for: diner, because: .changed))
     }
   }
 
-  fileprivate func finalized(_ view: CollaborativeOrderView) -> ToolOutcome {
+  fileprivate func finalized(_ view: CollaborativeOrderView, _ diner: Diner) async throws -> ToolOutcome {
     let order = view.state
     let shares = order.shares ?? []
+    let message = [
+      "The order is finalized.", order.isOfOneGuest ? nil : order.spoken(shares), try await next(for: view, diner),
+    ]
     return ToolOutcome(
-      .done("finalized", "The order is finalized. \(order.spoken(shares))") { writer in
+      .done("finalized", message.compactMap(\.self).joined(separator: " ")) { writer in
         writer.shares(shares, order.currency)
         writer.order(view)
       }, .orderStatus(order.status.rawValue, of: view.order.id))
   }
 
+  /// What a guest's page shows after the end: the order's number and time, or that it must be paid first.
+  private func next(for view: CollaborativeOrderView, _ diner: Diner) async throws -> String? {
+    guard case .guest(let seat) = diner, !view.state.isUnreported else { return nil }
+    try await orders.update(seat.room)
+    guard let placed = try await directory.orders(tenant, placedBy: view.order.id).first else {
+      return "The kitchen starts when it has been paid."
+    }
+    let times = LocalTimes(try await settings(), now: services.now())
+    let when = placed.wantedAt.map(times.spoken) ?? placed.expectedAt.map(times.spokenWait)
+    let facts = [placed.number.map { "Its number is \($0)." }, when.map { "Expect it \($0)." }].compactMap(\.self)
+    return facts.isEmpty ? nil : facts.joined(separator: " ")
+  }
+
+  /// Checks the order's time and keeps it, as the order page does. A circle's order for now gets the next free one instead.
+  ///
+  /// - Returns: when the food can be expected.
+  private func holdTime(of view: CollaborativeOrderView, _ diner: Diner) async throws -> Timestamp? {
+    if case .member = diner, view.state.fulfilment?.wantedAt == nil { return nil }
+    return try await directory.holdTime(in: view.order.room, view.state, by: try await participant(diner))
+  }
+
   /// - Throws: what would keep the order from being finalized.
   fileprivate func summary(
-    of view: CollaborativeOrderView, for phone: PhoneNumber, because occasion: Occasion
-  ) throws -> ToolResult {
+    of seen: CollaborativeOrderView, for diner: Diner, because occasion: Occasion
+  ) async throws -> ToolResult {
+    try requireFinalizable(seen, by: diner)
+    let view = try await completed(seen, diner)
+    let order = view.state
+    let shares = try OrderLogic.previewShares(of: order)
+    let shown = try await checkedFulfilment(of: view, diner)
+    let expected = try await holdTime(of: view, diner)
+    var parts = [order.spoken]
+    if let shown {
+      parts.append(shown.spoken(LocalTimes(try await settings(), now: services.now()), expected: expected))
+    }
+    if !order.isOfOneGuest { parts.append(order.spoken(shares)) }
+    let summary = parts.joined(separator: " ")
+    let (status, message) =
+      switch occasion {
+      case .asked: ("confirmation_required", "\(summary) Shall I finalize the order?")
+      case .changed: ("changed", "The order has changed meanwhile. \(summary) Shall I finalize it like this?")
+      case .expired: ("confirmation_expired", "That took a while. \(summary) Shall I finalize the order?")
+      }
+    let token = services.confirmations.make(for: subject(view, diner), at: view.sequence ?? .zero, now: services.now())
+    return ToolResult(isSuccess: occasion == .asked, status: status, message: message) { writer in
+      writer.field("confirmationToken", token)
+      writer.field("summary", summary)
+      writer.shares(shares, order.currency)
+      writer.order(view)
+      if let shown { writer.object("fulfilment") { $0.fulfilment(shown: shown) } }
+    }
+  }
+
+  private func requireFinalizable(_ view: CollaborativeOrderView, by diner: Diner) throws(ToolFailure) {
     let order = view.state
     switch order.status {
     case .active, .locked: break
@@ -93,28 +151,52 @@ extension ToolCall {
     case .cancelled: throw ToolFailure("order_cancelled", "The order was cancelled.")
     case .expired: throw ToolFailure("order_expired", "The order has expired. Offer to start a new one.")
     }
-    if let participant = state.order?.participant, state.order?.id == view.order.id, participant != order.owner {
-      let owner = order.participants.first { $0.id == order.owner }?.name ?? "its owner"
-      throw ToolFailure("not_owner", "Only \(owner) may finalize the order.")
+    let participant: ParticipantID? =
+      switch diner {
+      case .member: state.order?.id == view.order.id ? state.order?.participant : nil
+      case .guest(let seat): seat.participant
+      }
+    if let participant, participant != order.owner {
+      throw ToolFailure("not_owner", "Only \(order.name(of: order.owner) ?? "its owner") may finalize the order.")
     }
     guard !order.items.isEmpty else {
       throw ToolFailure("empty_order", "The order is empty. Add something before it is finalized.")
     }
-    let shares = try OrderLogic.previewShares(of: order)
-    let summary = "\(order.spoken) \(order.spoken(shares))"
-    let (status, message) =
-      switch occasion {
-      case .asked: ("confirmation_required", "\(summary) Shall I finalize the order?")
-      case .changed: ("changed", "The order has changed meanwhile. \(summary) Shall I finalize it like this?")
-      case .expired: ("confirmation_expired", "That took a while. \(summary) Shall I finalize the order?")
-      }
-    let token = services.confirmations.make(
-      for: subject(view.order.id, phone), at: view.sequence ?? .zero, now: services.now())
-    return ToolResult(isSuccess: occasion == .asked, status: status, message: message) { writer in
-      writer.field("confirmationToken", token)
-      writer.field("summary", summary)
-      writer.shares(shares, order.currency)
-      writer.order(view)
+  }
+
+  /// Gives an order of guests its type, if there is no choice, and the contact that the conversation knows.
+  ///
+  /// - Throws: `type_missing`.
+  private func completed(_ view: CollaborativeOrderView, _ diner: Diner) async throws -> CollaborativeOrderView {
+    let order = view.state
+    guard case .guest(let seat) = diner, seat.room.table == nil, !order.isForMembers else { return view }
+    let settings = try await settings()
+    guard let type = order.type(among: settings) else { throw ToolFailure.typeMissing(settings) }
+    let lacksType = order.fulfilment == nil && type != .dineIn
+    guard lacksType || state.customer != nil && order.fulfilment?.contact == nil else { return view }
+    try await fulfil(view, by: seat.participant, as: type, at: order.fulfilment?.wantedAt, known: nil)
+    return try await self.view(of: diner)
+  }
+
+  /// - Returns: nil if nothing was chosen.
+  /// - Throws: `below_minimum`, `contact_missing`.
+  private func checkedFulfilment(of view: CollaborativeOrderView, _ diner: Diner) async throws -> ShownFulfilment? {
+    let order = view.state
+    var shown: ShownFulfilment?
+    if order.fulfilment != nil {
+      shown = try await directory.fulfilment(in: view.order.room, order, shownTo: try await participant(diner))
     }
+    if let advice = shown?.shortfall(of: order) { throw ToolFailure("below_minimum", advice) }
+    if let advice = shown?.missing { throw ToolFailure("contact_missing", advice) }
+    // Staff must be able to call somebody.
+    if case .guest(let seat) = diner, seat.room.table == nil, order.name(of: seat.participant) == GuestSeat.noName,
+      shown?.contact?.name == nil
+    {
+      throw ToolFailure(
+        "contact_missing",
+        "Before finalizing, ask for name and phone number, for capture_customer_info. If the customer gives no number, pass "
+          + "the name to set_fulfilment.")
+    }
+    return shown
   }
 }

@@ -1,80 +1,91 @@
-import Foundation
 import Ordering
 import Records
-import RoomCore
+import Understanding
 
-/// Finds dishes, sizes and options by what a customer calls them.
+/// Finds dishes, sizes and options by what a customer calls them. What is not sure becomes a question for the agent.
 struct MenuChoice: Sendable {
-  let menu: Menu
+  let index: MenuIndex
 
-  /// - Throws: `dish_not_found` with the nearest names, `dish_unavailable`.
+  var menu: Menu { index.menu }
+
+  /// More than these cannot be asked aloud.
+  private static let mostSuggestions = 5
+
+  /// - Throws: `dish_not_found` with the dishes that may be meant, `dish_unavailable`.
   func dish(_ name: String) throws(ToolFailure) -> Menu.Dish {
-    guard let dish = menu.dish(named: name) ?? menu.dishes.first(where: { $0.id == name }) else {
-      let nearest = nearest(to: name.folded)
+    let byID = menu.dish(named: name) == nil ? menu.dishes.first { $0.id == name } : nil
+    switch byID.map({ .one($0) }) ?? index.dish(named: name) {
+    case .one(let dish):
+      guard dish.isAvailable else {
+        throw ToolFailure("dish_unavailable", "\(dish.name) is not available now. Offer something else.")
+      }
+      return dish
+    case .candidates(let dishes):
+      let nearest = Self.suggestions(dishes)
       throw ToolFailure(
         "dish_not_found",
         nearest.isEmpty
           ? "This is not on the menu. Look with get_menu what there is."
-          : "This is not on the menu. Ask whether \(enumeration(nearest, "or")) is meant.")
+          : "No dish has exactly this name. Ask whether \(enumeration(nearest, "or")) is meant.")
     }
-    guard dish.isAvailable else {
-      throw ToolFailure("dish_unavailable", "\(dish.name) is not available now. Offer something else.")
-    }
-    return dish
   }
 
   /// - Throws: `option_not_found` with all options of the dish.
   func option(_ name: String, of dish: Menu.Dish) throws(ToolFailure) -> Menu.Option {
-    guard let option = dish.option(named: name) else {
-      let options = dish.allOptions
-      let names = enumeration(options.map(\.name), "or")
-      throw ToolFailure(
-        "option_not_found",
-        options.isEmpty
-          ? "\(dish.name) has no options. Put the wish into customization instead."
-          : "\(dish.name) is only available with \(names). Put any other wish into customization.")
-    }
-    return option
+    if case .one(let option) = index.option(named: name, of: dish) { return option }
+    let options = dish.allOptions
+    let names = enumeration(options.map(\.name), "or")
+    throw ToolFailure(
+      "option_not_found",
+      options.isEmpty
+        ? "\(dish.name) has no options. Put the wish into customization instead."
+        : "\(dish.name) is only available with \(names). Ask which is meant, and put any other wish into customization."
+    )
   }
 
   /// - Throws: `size_not_found` with all sizes of the dish.
   func size(_ name: String, of dish: Menu.Dish) throws(ToolFailure) -> Menu.Size {
-    guard let size = dish.size(named: name) else {
-      throw ToolFailure(
-        "size_not_found",
-        dish.sizes.isEmpty
-          ? "\(dish.name) comes in one size only."
-          : "\(dish.name) comes in these sizes: \(enumeration(dish.sizes.map(\.name), "or")).")
-    }
-    return size
+    if case .one(let size) = index.size(named: name, of: dish) { return size }
+    throw ToolFailure(
+      "size_not_found",
+      dish.sizes.isEmpty
+        ? "\(dish.name) comes in one size only."
+        : "\(dish.name) comes in these sizes: \(enumeration(dish.sizes.map(\.name), "or")).")
   }
 
-  /// Up to three available dishes that the customer may mean, best match first.
-  func nearest(to wanted: String) -> [String] {
-    let words = Set(wanted.withoutAccents.split(separator: " "))
-    var found: [(name: String, distance: Int)] = []
-    for dish in menu.dishes where dish.isAvailable {
-      let name = dish.name.folded
-      let distance = editDistance(wanted.unicodeScalars.prefix(60), name.unicodeScalars.prefix(60))
-      let plain = name.withoutAccents
-      // Short words occur in many names.
-      let shared = words.count { $0.count > 2 ? plain.contains($0) : plain.split(separator: " ").contains($0) }
-      // A shared word counts more than a similar spelling.
-      guard shared > 0 || distance <= max(2, wanted.unicodeScalars.count / 3) else { continue }
-      found.append((dish.name, distance - shared * 10))
+  /// The names of the dishes that may be meant, also of those that are sold out.
+  func dishes(meantBy name: String) -> (names: [String], isSure: Bool) {
+    switch index.dish(named: name) {
+    case .one(let dish): ([dish.name], true)
+    case .candidates(let dishes): (dishes.map(\.name), false)
     }
-    return found.sorted { ($0.distance, $0.name) < ($1.distance, $1.name) }.prefix(3).map(\.name)
   }
-}
 
-extension String {
-  /// Used for suggestions only: accents distinguish names.
-  fileprivate var withoutAccents: String { folding(options: .diacriticInsensitive, locale: nil) }
+  /// The available dishes that may be meant, best match first.
+  func nearest(to name: String) -> [String] {
+    switch index.dish(named: name) {
+    case .one(let dish): Self.suggestions([dish])
+    case .candidates(let dishes): Self.suggestions(dishes)
+    }
+  }
+
+  /// What the menu's search finds. Agents are promised any part of a name, so those come first, in the menu's order.
+  func dishes(matching text: String) -> [Menu.Dish] {
+    let part = text.folded
+    let containing = menu.dishes.filter { $0.name.folded.contains(part) }
+    let ids = Set(containing.map(\.id))
+    return containing + index.dishes(matching: text, limit: Menu.maxDishes).filter { !ids.contains($0.id) }
+  }
+
+  private static func suggestions(_ dishes: [Menu.Dish]) -> [String] {
+    dishes.filter(\.isAvailable).prefix(mostSuggestions).map(\.name)
+  }
 }
 
 extension ToolCall {
   /// The tenant's menu; nil if there is none.
-  func menu() async throws -> MenuChoice? {
-    try await directory.menuIfAny(tenant).map { MenuChoice(menu: $0) }
-  }
+  func menu() async throws -> MenuChoice? { try await directory.menuIndex(tenant).map { MenuChoice(index: $0) } }
+
+  /// - Throws: `menu_not_found`.
+  func requireMenu() async throws -> MenuChoice { MenuChoice(index: try await directory.requireMenuIndex(tenant)) }
 }

@@ -21,7 +21,7 @@ extension Tool {
     let phone = try call.customer()
     let circle = try await call.circle(of: phone)
     let seat = try await call.orders.start(call.tenant, circle: circle.id, by: phone, isLimited: true)
-    let url = try await call.services.roomURL(seat)
+    let url = try await call.services.roomURL(seat.order, seat.participant.id)
     return ToolOutcome(
       .done("open", "The order of \(circle.name) is open. What would you like to add?") { $0.seat(seat, url) },
       .circle(OrderState.CircleNote(circle)), .order(OrderState.OrderNote(seat)))
@@ -48,7 +48,7 @@ extension Tool {
       order = only
     }
     let seat = try await call.orders.join(call.tenant, order, by: phone)
-    let url = try await call.services.roomURL(seat)
+    let url = try await call.services.roomURL(seat.order, seat.participant.id)
     return ToolOutcome(
       .done("joined", "You take part in the order. What would you like to add?") { $0.seat(seat, url) },
       .order(OrderState.OrderNote(seat)))
@@ -56,10 +56,11 @@ extension Tool {
 }
 
 extension OrderState.OrderNote {
-  init(_ seat: OrderSeat) {
+  init(_ seat: OrderSeat) { self.init(seat.view, as: seat.participant.id) }
+
+  init(_ view: CollaborativeOrderView, as participant: ParticipantID) {
     self.init(
-      id: seat.order.id, circle: seat.order.circle, participant: seat.participant.id,
-      status: seat.view.state.status.rawValue)
+      id: view.order.id, circle: view.order.circle, participant: participant, status: view.state.status.rawValue)
   }
 }
 
@@ -79,12 +80,12 @@ extension Tool {
   private static let itemID = Parameter(
     "itemId", .text(), "The item's id, or the name of its dish", isRequired: true)
 
-  private static let orderAnswer = Parameter("order", .object([]), "The order as it is now")
+  static let orderAnswer = Parameter("order", .object([]), "The order as it is now")
   private static let itemAnswer = Parameter("item", .object([]))
 
   static let addItem = Tool(
     "add_item", title: "Add a dish",
-    "Add a dish to the collaborative order. The price is the menu's, if the restaurant has one.",
+    "Add a dish to the order. The price is the menu's, if the restaurant has one.",
     parameters: [
       Parameter("dishName", .text(), "The dish, as the menu calls it", isRequired: true),
       Parameter("quantity", .integer(1...99), "How many, 1 to 99; 1 if left out"),
@@ -96,9 +97,9 @@ extension Tool {
       ToolCall.customerPhone,
     ], answers: [itemAnswer, orderAnswer], effect: .adds
   ) { call in
-    let (phone, order) = (try call.customer(), try call.order())
+    let diner = try call.diner()
     let new = try call.newItem(from: try await call.menu())
-    let view = try await call.perform(.addItem(new), in: order, by: phone)
+    let view = try await call.perform(.addItem(new), as: diner)
     let item = view.state.items.first { $0.id == new.id }
     let total = view.state.currency.text(of: view.state.total)
     let what = item.map { "\($0.quantity) \($0.dishName) at \(view.state.currency.text(of: $0.price)) each" }
@@ -110,29 +111,29 @@ extension Tool {
   }
 
   static let removeItem = Tool(
-    "remove_item", title: "Remove a dish", "Take a dish out of the collaborative order.",
+    "remove_item", title: "Remove a dish", "Take a dish out of the order.",
     parameters: [itemID, ToolCall.orderID, ToolCall.customerPhone], answers: [orderAnswer], effect: .changes
   ) { call in
-    let (phone, order) = (try call.customer(), try call.order())
-    let item = try call.item(in: try await call.orders.view(call.tenant, order, by: phone))
-    let view = try await call.perform(.removeItem(id: item.id), in: order, by: phone)
+    let diner = try call.diner()
+    let item = try await call.item(of: diner)
+    let view = try await call.perform(.removeItem(id: item.id), as: diner)
     let total = view.state.currency.text(of: view.state.total)
     return ToolOutcome(.done("removed", "\(item.dishName) is removed. The total is \(total).") { $0.order(view) })
   }
 
   static let updateQuantity = Tool(
     "update_quantity", title: "Change how many",
-    "Change how many of a dish are in the collaborative order; 0 takes it out.",
+    "Change how many of a dish are in the order; 0 takes it out.",
     parameters: [
       itemID, Parameter("quantity", .integer(0...99), "How many from now on, 0 to 99", isRequired: true),
       ToolCall.orderID,
       ToolCall.customerPhone,
     ], answers: [itemAnswer, orderAnswer], effect: .changes
   ) { call in
-    let (phone, order) = (try call.customer(), try call.order())
+    let diner = try call.diner()
     let quantity = call.required(call.number("quantity"), "quantity")
-    let item = try call.item(in: try await call.orders.view(call.tenant, order, by: phone))
-    let view = try await call.perform(.updateQuantity(id: item.id, quantity: quantity), in: order, by: phone)
+    let item = try await call.item(of: diner)
+    let view = try await call.perform(.updateQuantity(id: item.id, quantity: quantity), as: diner)
     let now = view.state.items.first { $0.id == item.id }
     let total = view.state.currency.text(of: view.state.total)
     let what = now.map { "There are \($0.quantity) \($0.dishName) now." } ?? "\(item.dishName) is removed."
@@ -143,12 +144,62 @@ extension Tool {
       })
   }
 
+  static let updateItem = Tool(
+    "update_item", title: "Change a dish", "Change the size, the options or the wishes of a dish that is in the order.",
+    parameters: [
+      itemID, Parameter("size", .text(), "One of the menu's sizes of the dish; unchanged if left out"),
+      Parameter("options", .list(of: .text(), most: 50), "All options from now on, or none; unchanged if left out"),
+      Parameter("customization", .text(most: 500), "All other wishes from now on; unchanged if left out"),
+      Parameter("removeCustomization", .flag, "True if there are no other wishes any more"), ToolCall.orderID,
+      ToolCall.customerPhone,
+    ], answers: [itemAnswer, orderAnswer], effect: .changes
+  ) { call in
+    let diner = try call.diner()
+    let item = try await call.item(of: diner)
+    let view = try await call.perform(.updateItem(id: item.id, try await call.change(of: item)), as: diner)
+    let now = view.state.items.first { $0.id == item.id }
+    let total = view.state.currency.text(of: view.state.total)
+    return ToolOutcome(
+      .done("updated", "It is \((now ?? item).spokenWithWishes) now. The total is \(total).") { writer in
+        writer.item(now, of: view)
+        writer.order(view)
+      })
+  }
+
+  static let setReady = Tool(
+    "set_ready", title: "Done choosing",
+    "Tell the others in the order that the customer has finished choosing. This does not finalize the order.",
+    parameters: [
+      Parameter("ready", .flag, "False if they are choosing again; true if left out"), ToolCall.orderID,
+      ToolCall.customerPhone,
+    ], answers: [orderAnswer], effect: .changes
+  ) { call in
+    let isReady = call.arguments["ready"] != .bool(false)
+    let view = try await call.perform(.ready(isReady), as: try call.diner())
+    let message = isReady ? "The others see that you are done." : "The others see that you are still choosing."
+    return ToolOutcome(.done("updated", message) { $0.order(view) })
+  }
+
+  static let setTip = Tool(
+    "set_tip", title: "Set the tip", "Set the order's tip, if its owner asks for that. Never suggest one.",
+    parameters: [
+      Parameter("amount", .number, "The whole tip; 0 for none", isRequired: true), ToolCall.orderID,
+      ToolCall.customerPhone,
+    ], answers: [orderAnswer], effect: .changes
+  ) { call in
+    let tip = OrderCommand.ChargesRequest.Charge(amount: call.required(call.number("amount"), "amount"))
+    let view = try await call.perform(.setCharges(OrderCommand.ChargesRequest(tip: tip)), as: try call.diner())
+    let (currency, totals) = (view.state.currency, view.state.totals)
+    let message = "The tip is \(currency.text(of: totals.tip)). The total is \(currency.text(of: totals.total))."
+    return ToolOutcome(.done("updated", message) { $0.order(view) })
+  }
+
   static let getOrder = Tool(
     "get_order", title: "The collaborative order",
-    "Tell what is in the collaborative order, who added it, and the total.",
+    "Tell what is in the order, who added it, and the total.",
     parameters: [ToolCall.orderID, ToolCall.customerPhone], answers: [orderAnswer], effect: .reads
   ) { call in
-    let view = try await call.orders.view(call.tenant, try call.order(), by: try call.customer())
+    let view = try await call.orderView()
     return ToolOutcome(
       .done(view.state.status.rawValue, view.state.spoken) { $0.order(view) },
       .orderStatus(view.state.status.rawValue, of: view.order.id))
@@ -156,12 +207,6 @@ extension Tool {
 }
 
 extension ToolCall {
-  func perform(
-    _ command: OrderCommand, in order: String, by phone: PhoneNumber, step: String = ""
-  ) async throws -> CollaborativeOrderView {
-    try await orders.perform(tenant, order, command, by: phone, operation: id(of: "operation\(step)"))
-  }
-
   /// The item to add: price and name are the menu's, or the arguments' if there is no menu.
   fileprivate func newItem(from menu: MenuChoice?) throws -> OrderCommand.NewItem {
     let name = required(text("dishName"), "dishName")
@@ -198,18 +243,52 @@ extension ToolCall {
       customization: customization.isEmpty ? nil : customization)
   }
 
+  fileprivate func change(of item: OrderItem) async throws -> OrderCommand.ItemChange {
+    let wishes = text("customization") ?? (arguments["removeCustomization"] == .bool(true) ? "" : nil)
+    let names = arguments["options"]?.elements?.compactMap(\.text)
+    let isChosen = text("size") != nil || names != nil
+    guard isChosen || wishes != nil else {
+      throw ToolFailure("missing_argument", "Give size, options or customization, whichever is to change.")
+    }
+    guard let menu = try await menu() else {
+      if !isChosen { return OrderCommand.ItemChange(customization: wishes) }
+      throw ToolFailure("invalid_argument", "The restaurant has no menu here. Put the wish into customization.")
+    }
+    let dish = try menu.dish(item.dishName)
+    // Options that stand in the customization become chosen ones, so that each changes without the other.
+    let parts = item.customization?.split(separator: ", ").map(String.init) ?? []
+    let kept =
+      (item.choice?.options ?? []) + parts.filter(item.notedOptions.contains).map { DishChoice.Option(name: $0) }
+    let customization = wishes ?? parts.filter { !item.notedOptions.contains($0) }.joined(separator: ", ")
+    let choice = DishChoice(
+      size: try text("size").map { try menu.size($0, of: dish).name } ?? item.choice?.size,
+      options: try names?.map { DishChoice.Option(name: try menu.option($0, of: dish).name) } ?? kept)
+    let changed = choice == DishChoice() && item.choice == nil ? nil : choice
+    // A room takes a change only with the price that results.
+    let price = try dish.chosen(changed, with: customization, quantity: item.quantity).price
+    return OrderCommand.ItemChange(
+      price: DecimalNumber(significand: price.minorUnits, exponent: -menu.menu.currency.minorDigits),
+      customization: customization, choice: changed)
+  }
+
   /// The item that is meant, by id or by dish; the customer's own items come first.
-  fileprivate func item(in view: CollaborativeOrderView) throws(ToolFailure) -> OrderItem {
+  fileprivate func item(of diner: Diner) async throws -> OrderItem {
     let given = required(text("itemId"), "itemId")
-    let items = view.state.items
+    let items = try await view(of: diner).state.items
     if let item = items.first(where: { $0.id == given }) { return item }
-    let named = items.filter { $0.dishName.folded == given.folded }
-    let own = named.filter { $0.addedBy == state.order?.participant }
+    var named = items.filter { $0.dishName.folded == given.folded }
+    var isSure = true
+    if named.isEmpty, let menu = try await menu() {
+      let names: [String]
+      (names, isSure) = menu.dishes(meantBy: given)
+      named = items.filter { names.contains($0.dishName) }
+    }
+    let own = named.filter { $0.addedBy == knownParticipant }
     let meant = own.isEmpty ? named : own
     guard let item = meant.first else {
       throw ToolFailure("item_not_found", "There is no such dish in the order. Look with get_order what there is.")
     }
-    guard meant.count == 1 else {
+    guard meant.count == 1, isSure else {
       let choices = meant.prefix(10).map { item in
         "\(item.quantity) \(item.dishName)\(item.customization.map { ", \($0)," } ?? "") of \(item.addedByName) "
           + "(id \(item.id))"
@@ -227,9 +306,14 @@ extension OrderItem {
     let options = choice?.options.map(\.name) ?? []
     return "\(quantity) \(dish)" + (options.isEmpty ? "" : " with \(enumeration(options))")
   }
+
+  fileprivate var spokenWithWishes: String { spoken + (customization.map { " (\($0))" } ?? "") }
 }
 
 extension CollaborativeOrder {
+  /// Whether it is one guest's own, so that names and shares say nothing.
+  var isOfOneGuest: Bool { !isForMembers && participants.count == 1 }
+
   /// The order, for reading aloud.
   var spoken: String {
     let state =
@@ -239,7 +323,7 @@ extension CollaborativeOrder {
       case .finalized, .cancelled, .expired: " The order is \(status.rawValue)."
       }
     guard !items.isEmpty else { return "The order is empty." + state }
-    let dishes = items.prefix(20).map { "\($0.spoken) by \($0.addedByName)" }
+    let dishes = items.prefix(20).map { $0.spokenWithWishes + (isOfOneGuest ? "" : " by \($0.addedByName)") }
     let more = items.count > 20 ? ["\(items.count - 20) more"] : []
     return "In the order there are \(enumeration(dishes + more)). The total is \(currency.text(of: total)).\(state)"
   }

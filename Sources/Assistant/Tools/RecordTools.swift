@@ -51,42 +51,6 @@ extension Tool {
     let url = call.services.links.url(to: customer, on: call.services.pages, now: call.services.now()).text
     return ToolOutcome(.done("ok", "Here is the link to your orders and circles.") { $0.field("url", url) })
   }
-
-  private static let mostDishes = 50
-
-  static let getMenu = Tool(
-    "get_menu", title: "The menu", "Tell what the restaurant offers, and for how much.",
-    parameters: [
-      Parameter("search", .text(), "A part of the dish's name"),
-      Parameter("dishType", .word(DishType.allCases.map(\.rawValue)), "Only such dishes"),
-    ],
-    answers: [
-      Parameter("currency", .text()), Parameter("dishes", .list(of: .object([]))),
-      Parameter("more", .flag, "Whether there are more dishes than these"),
-    ], effect: .reads
-  ) { call in
-    let menu = try await call.directory.menu(call.tenant)
-    let (part, type) = (call.text("search").map(\.folded), call.text("dishType").flatMap { DishType(typed: $0) })
-    let all = menu.dishes.filter { dish in
-      dish.isAvailable && (type == nil || dish.type == type) && (part.map { dish.name.folded.contains($0) } ?? true)
-    }
-    let dishes = all.prefix(mostDishes)
-    let names = dishes.prefix(8).map { "\($0.name) for \(menu.currency.text(of: $0.price))" }
-    let unmarked = dishes.prefix(names.count).filter(\.isUnmarked).map(\.name)
-    let nearest = dishes.isEmpty ? part.map(MenuChoice(menu: menu).nearest) ?? [] : []
-    let message =
-      dishes.isEmpty
-      ? "There is nothing like this on the menu."
-        + (nearest.isEmpty ? "" : " Ask whether \(enumeration(nearest, "or")) is meant.")
-      : "There is \(enumeration(names))\(all.count > names.count ? ", and more" : "")."
-        + (unmarked.isEmpty ? "" : " The restaurant has not said whether \(enumeration(unmarked, "or")) is vegetarian.")
-    return ToolOutcome(
-      .done(dishes.isEmpty ? "nothing_found" : "ok", message) { writer in
-        writer.field("currency", menu.currency.code)
-        writer.objects("dishes", dishes) { writer, dish in writer.dish(dish, menu.currency) }
-        writer.field("more", all.count > dishes.count)
-      })
-  }
 }
 
 extension ToolCall {
@@ -121,32 +85,5 @@ extension PlacedOrder {
     let dishes = items.prefix(10).map { "\($0.quantity) \($0.dishName)" }
     let more = items.count > 10 ? ["\(items.count - 10) more"] : []
     return "\(enumeration(dishes + more)) for \(currency.text(of: total)), \(status.rawValue)"
-  }
-}
-
-extension JSONWriter {
-  fileprivate mutating func dish(_ dish: Menu.Dish, _ currency: Currency) {
-    field("name", dish.name)
-    field("dishType", dish.type.rawValue)
-    if dish.isUnmarked { field("unmarked", true) }
-    money("price", dish.price, currency)
-    prices("sizes", dish.sizes.map { ($0.name, $0.price) }, currency)
-    prices("options", dish.options.filter(\.isAvailable).map { ($0.name, $0.price) }, currency)
-    if !dish.groups.isEmpty {
-      objects("optionGroups", dish.groups) { writer, group in
-        writer.field("name", group.name)
-        writer.field("min", group.least)
-        writer.field("max", group.most)
-        writer.prices("options", group.options.filter(\.isAvailable).map { ($0.name, $0.price) }, currency)
-      }
-    }
-  }
-
-  private mutating func prices(_ name: StaticString, _ entries: [(name: String, price: Money)], _ currency: Currency) {
-    guard !entries.isEmpty else { return }
-    objects(name, entries) { writer, entry in
-      writer.field("name", entry.name)
-      writer.money("price", entry.price, currency)
-    }
   }
 }

@@ -23,16 +23,16 @@ extension Tool {
   ]
 
   static let updateSplit = Tool(
-    "update_split", title: "Change the split", "Change how the bill of the collaborative order is divided.",
+    "update_split", title: "Change the split", "Change how the bill of the order is divided.",
     parameters: [
       Parameter("splitType", .word(splitTypes), "How the bill is divided", isRequired: true), parts, ToolCall.orderID,
       ToolCall.customerPhone,
     ], answers: splitAnswers, effect: .changes
   ) { call in
-    let (phone, order) = (try call.customer(), try call.order())
-    let before = try await call.orders.view(call.tenant, order, by: phone)
+    let diner = try call.diner()
+    let before = try await call.view(of: diner)
     let request = call.required(try call.split(in: before.state), "splitType")
-    let view = try await call.perform(.updateSplit(request), in: order, by: phone)
+    let view = try await call.perform(.updateSplit(request), as: diner)
     return ToolOutcome(try call.shares(of: view.state, "updated"))
   }
 
@@ -44,7 +44,7 @@ extension Tool {
       ToolCall.orderID, ToolCall.customerPhone,
     ], answers: splitAnswers, effect: .reads
   ) { call in
-    let view = try await call.orders.view(call.tenant, try call.order(), by: try call.customer())
+    let view = try await call.orderView()
     var order = view.state
     if let request = try call.split(in: order) {
       order.split = try OrderLogic.split(request, of: order)

@@ -44,6 +44,11 @@ extension CollaborativeOrderRecord {
       isOpen: true, status: state.status,
       state: state, createdAt: state.createdAt, updatedAt: state.updatedAt)
   }
+
+  /// The room of the order with this id.
+  package static func room(ofOrder id: String) -> RoomID? {
+    RoomID(String(id[..<(id.lastIndex(of: "~") ?? id.endIndex)]))
+  }
 }
 
 extension CollaborativeOrder {

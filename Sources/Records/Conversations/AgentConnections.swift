@@ -78,17 +78,22 @@ extension Directory {
     }
   }
 
-  /// Closes a connection. Its conversation is kept if a customer is known, because an agent may have its id.
+  /// Closes a connection. Its conversation is kept if it has a customer or an order, because an agent may have its id.
   ///
-  /// - Parameter id: ignored if it is not a connection's.
+  /// - Parameters:
+  ///   - id: ignored if it is not a connection's.
+  ///   - hasOrder: reads the conversation's state.
   /// - Throws: `session_not_found`.
-  package func endConnection(_ tenant: TenantID, _ id: String) async throws {
+  package func endConnection(
+    _ tenant: TenantID, _ id: String, hasOrder: @escaping @Sendable (AssistantSession) throws -> Bool = { _ in false }
+  ) async throws {
     try await write(tenant) { records in
       let stored = try records.requireStored(tenant, id)
       guard Self.isConnection(id) else { return }
       try records.deleteSession(id)
       guard try records.isStored(stored.linked) else { return }
-      if try records.requireStored(tenant, stored.linked).phone == nil { try records.deleteSession(stored.linked) }
+      let conversation = try records.requireStored(tenant, stored.linked)
+      if conversation.phone == nil, try !hasOrder(conversation) { try records.deleteSession(stored.linked) }
     }
   }
 }

@@ -91,6 +91,24 @@ extension Directory {
     }
   }
 
+  /// Replaces the stored result of a call, if there is one.
+  ///
+  /// - Throws: `session_not_found`.
+  package func replaceAnswer(_ tenant: TenantID, with call: AnsweredCall, in id: String) async throws {
+    try await write(tenant) { records in
+      _ = try records.run(
+        "UPDATE assistant_calls SET fingerprint = $3, result = $4 WHERE session = $1 AND call = $2",
+        try records.requireSession(tenant, id).id, call.id, call.fingerprint, call.result)
+    }
+  }
+
+  /// Deletes a session with its results.
+  ///
+  /// - Throws: `session_not_found`.
+  package func deleteSession(_ tenant: TenantID, _ id: String) async throws {
+    try await write(tenant) { try $0.deleteSession(try $0.requireStored(tenant, id).id) }
+  }
+
   /// Deletes unused sessions of all tenants, oldest first.
   ///
   /// - Parameters:

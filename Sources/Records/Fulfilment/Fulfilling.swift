@@ -27,6 +27,10 @@ extension RecordTransaction {
       placed.schedule(booking, movedTo: later)
       let isTheirs = state.share(of: placed).map { $0.participant == entered?.enteredBy } ?? true
       if let customer, isTheirs, placed.orderer == .unknown { placed.orderer = .customer(customer) }
+      // Somebody who talks to an agent gives their name only at the end, and a room's names do not change.
+      if isTheirs, !isByStaff, placed.customerName == GuestSeat.noName, let name = contact?.name {
+        placed.customerName = name
+      }
       return placed
     }
   }

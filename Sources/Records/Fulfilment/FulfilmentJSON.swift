@@ -23,9 +23,7 @@ package struct ContactRequest: FieldValue, Equatable, Sendable {
   /// - Throws: `invalid_field`.
   package func contact(rule: PhoneRule) throws(RecordRejection) -> Contact {
     var contact = Contact(name: name?.trimmed, address: address == Address() ? nil : address?.filled, note: note)
-    if let name = contact.name { try TextRule.name.require(name, "contact.name") }
-    if let note { try TextRule.note.require(note, "contact.note") }
-    try contact.address?.check("contact.deliveryAddress")
+    try contact.check()
     guard let phone else { return contact }
     do throws(SpokenPhoneFault) {
       contact.phone = try SpokenPhone.read(phone, rule: rule)

@@ -4,10 +4,10 @@ import Store
 
 /// Where and when an order is wanted, as one participant may see it.
 package struct ShownFulfilment: Sendable {
-  let fulfilment: Fulfilment
-  let fee: Money
-  let currency: Currency
-  let contact: Contact?
+  package let fulfilment: Fulfilment
+  package let fee: Money
+  package let currency: Currency
+  package let contact: Contact?
 }
 
 /// What a host asks for.
@@ -21,7 +21,11 @@ package struct FulfilmentChange: Equatable, Sendable {
   package var type: OrderType
   /// Nil: as soon as possible.
   package var wantedAt: Timestamp?
-  package var contact = ContactChange.replace(nil)
+  package var contact: ContactChange
+
+  package init(type: OrderType, wantedAt: Timestamp? = nil, contact: ContactChange = .replace(nil)) {
+    (self.type, self.wantedAt, self.contact) = (type, wantedAt, contact)
+  }
 }
 
 /// Only the records know a restaurant's areas and times, so a room's fulfilment is set here.

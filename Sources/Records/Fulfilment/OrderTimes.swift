@@ -5,15 +5,15 @@ import Store
 /// When a restaurant takes orders of one type.
 package struct OrderTimes: Sendable {
   /// What becomes of an order for now.
-  enum Now: Equatable, Sendable {
+  package enum Now: Equatable, Sendable {
     case taken(expectedAt: Timestamp)
     case refused(Closure)
     /// Its quarter has no room. Orders from `until` on fall into one that has.
     case full(until: Timestamp)
   }
 
-  let now: Now
-  let later: [(at: Timestamp, isFull: Bool)]
+  package let now: Now
+  package let later: [(at: Timestamp, isFull: Bool)]
 
   init(_ schedule: Schedule, for type: OrderType, full: Set<Quarter>, at time: Timestamp) {
     later = schedule.times(for: type, at: time).map { (at: $0, isFull: full.contains(Quarter(until: $0))) }

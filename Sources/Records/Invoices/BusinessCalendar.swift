@@ -9,7 +9,7 @@ package struct BusinessCalendar: Sendable {
   private let firstMonth: Int
 
   /// Unless it is set, a day ends at the first full hour after the latest closing past midnight.
-  init(_ settings: TenantSettings) {
+  package init(_ settings: TenantSettings) {
     let closings = settings.openingHours.filter { $0.closes < $0.opens }.map(\.closes)
     let ends = InvoiceSettings.dayEnds
     let afterClosing = closings.max().map { last in ends.firstIndex { $0 > last } ?? ends.count - 1 }
@@ -34,7 +34,7 @@ package struct BusinessCalendar: Sendable {
   }
 
   /// `2026-12-26` and `19:30`
-  func dateAndTime(at time: Timestamp) -> (date: String, time: String) {
+  package func dateAndTime(at time: Timestamp) -> (date: String, time: String) {
     let clock = [Calendar.Component.hour, .minute].map { Self.twoDigits(calendar.component($0, from: Date(time))) }
     return (text(of: Date(time)), clock.joined(separator: ":"))
   }

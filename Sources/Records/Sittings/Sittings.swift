@@ -11,6 +11,15 @@ package struct ShownSitting: Sendable {
 
   var shares: [ParticipantID: Money] { sitting.division.shares(of: rounds) }
 
+  package var roundCount: Int { rounds.count }
+  package var total: Money { rounds.total }
+  package var currency: Currency { rounds.currency }
+
+  /// What somebody pays of all rounds, and what is left of that; nil without a bill.
+  package func part(of person: ParticipantID) -> (share: Money, owed: Money?) {
+    (bill?.share(of: person) ?? shares[person] ?? .zero, bill?.owed(by: person))
+  }
+
   /// Whether somebody has paid, or says so, or the bill was written off.
   var isSplitFixed: Bool {
     guard let bill else { return false }

@@ -19,6 +19,12 @@ struct AssistantRouteTests {
         return (response, try JSON(parsing: response.body))
       }
 
+      for (query, blocks) in [("", false), ("?blocking=true", true)] {
+        let declared = try await connection.ask("GET \(Self.base)/assistant/tools\(query)")
+        #expect(declared.body.contains(#""behavior":"BLOCKING""#) == blocks)
+      }
+      #expect(try await connection.ask("GET \(Self.base)/assistant/tools?blocking=1").status == 422)
+
       let (made, session) = try await ask(
         "POST \(Self.base)/assistant/sessions?dialect=openai", #"{"phone":"98765 43210"}"#)
       #expect(made.status == 201 && session["declarations"]["type"] == "session.update", "\(made.body)")
@@ -77,7 +83,7 @@ struct AssistantRouteTests {
       let connection = try await RawConnection.open(server.port)
       let gemini = try JSON(parsing: try await connection.ask("GET \(Self.base)/assistant/tools").body)
       let tools = gemini["tools"][0]["functionDeclarations"].elements
-      #expect(tools.count == 18 && tools[0]["name"] == "capture_customer_info")
+      #expect(tools.count == 27 && tools[0]["name"] == "capture_customer_info")
       let openAI = try JSON(parsing: try await connection.ask("GET \(Self.base)/assistant/tools?dialect=openai").body)
       #expect(openAI["session"]["tools"].elements.map { $0["name"] } == tools.map { $0["name"] })
       let mcp = try JSON(parsing: try await connection.ask("GET \(Self.base)/assistant/tools?dialect=mcp").body)

@@ -15,19 +15,19 @@ struct AssistantRoutes: Sendable {
 
   func add(to router: RouteGroup) {
     router.answer(.get, "assistant/tools") { call in
-      Response(json: registry.declarations(try call.dialect() ?? .gemini))
+      Response(json: registry.declarations(try call.dialect() ?? .gemini, isBlocking: try call.isBlocking()))
     }
     router.answer(.get, "assistant/instructions") { _ in
       .object { $0.field("instructions", registry.instructions) }
     }
     router.answer(.post, "assistant/sessions") { call in
-      let dialect = try call.dialect() ?? .gemini
+      let (dialect, isBlocking) = (try call.dialect() ?? .gemini, try call.isBlocking())
       let session = try await services.assistant.begin(call.tenant, phone: try Self.phone(in: try await call.body()))
       return .object(status: .created) { writer in
         writer.session(session)
         writer.field("dialect", dialect.rawValue)
         writer.key("declarations")
-        writer.verbatim(registry.declarations(dialect))
+        writer.verbatim(registry.declarations(dialect, isBlocking: isBlocking))
       }
     }
     router.answer(.get, "assistant/sessions/{session}") { call in
@@ -75,8 +75,9 @@ struct AssistantRoutes: Sendable {
 extension RecordServices {
   /// The assistant for one request, with the addresses at which this client reaches the server.
   func assistant(for call: RecordCall, _ urls: RoomURLs) -> Assistant {
-    assistant.at(pages: urls.pages(of: call.request)) { [request = call.request] seat in
-      try await urls.url(of: seat, asked: request)
+    assistant.at(pages: urls.pages(of: call.request), guests: guests(urls.settings)) {
+      [request = call.request] order, participant in
+      try await urls.url(of: order.room, participant, tenant: order.tenant, asked: request)
     }
   }
 }
@@ -84,6 +85,13 @@ extension RecordServices {
 extension RecordCall {
   /// - Returns: nil if the request does not name one.
   func dialect() throws -> ToolDialect? { try query("dialect").map { try ToolDialect($0, of: "dialect") } }
+
+  fileprivate func isBlocking() throws -> Bool {
+    guard let flag = Bool(query("blocking") ?? "false") else {
+      throw RecordRejection(.invalidField, "blocking must be true or false")
+    }
+    return flag
+  }
 }
 
 extension JSONWriter {

@@ -9,11 +9,7 @@ struct TenantAPI: Sendable {
   let authority: Authority
   let time: any TimeSource
 
-  /// Without tokens everybody may start an order.
-  var guests: GuestAccess {
-    GuestAccess(
-      services.orders, rule: settings.tokens == nil ? .anybody : .invited, ordersPerTable: settings.ordersPerTable)
-  }
+  var guests: GuestAccess { services.guests(settings) }
 
   func add(to router: Router<GatewayContext>) {
     let (tenant, urls, payments) = (router.ofTenant, RoomURLs(settings: settings, time: time), services.payments)

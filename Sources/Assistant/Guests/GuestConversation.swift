@@ -1,0 +1,170 @@
+import JSONText
+import Ordering
+package import Records
+import RoomCore
+import Synchronization
+
+/// A voice agent's tools, for one guest in one room. They can do and see what that guest's page can, and no more.
+///
+///     let conversation = try await GuestConversation(assistant, guests: guests, seat: seat, language: "hi")
+///     let setup = conversation.declarations(.gemini, isBlocking: true)
+///     conversation.guestSpoke()
+///     let (result, display) = await conversation.run(Assistant.Request(id: "1", tool: "add_item", arguments: …))
+///     await conversation.end()
+///
+/// Await each `run` and `cancel` before the next, so that they take effect in the model's order.
+package final class GuestConversation: Sendable {
+  /// What the guest's screen should show.
+  package enum Display: Equatable, Sendable {
+    case dish(id: String)
+    /// The order that is being read back, as a JSON object with `text`, `order` and `shares`, and `fulfilment` unless
+    /// nothing of it is chosen. They are those of the tool's result.
+    case summary([UInt8])
+    /// The guest now orders in the table's next round, which has another room.
+    case round(sessionID: String)
+  }
+
+  private struct State {
+    var bucket: TokenBucket
+    /// The last summary, and whether the guest has said something since.
+    var summary: (token: String, call: String?, isAnswered: Bool)?
+    /// The last call, if it is not known whether it took effect.
+    var unsettled: (fingerprint: String, id: String?)?
+    /// The room in which the guest orders.
+    var room: String
+  }
+
+  /// A model that loops must not keep the store busy. These are far below a client's own rate.
+  static let callBurst = 40
+  private static let callsPerSecond = 2.0
+
+  /// The names of dishes, as hints for captions.
+  package let keywords: [String]
+  private let assistant: Assistant
+  private let tenant: TenantID
+  /// Never shown to the guest or the model.
+  private let session: String
+  private let state: Mutex<State>
+
+  /// Begins a conversation. The guest joins the room's order only when they want something of it.
+  ///
+  /// - Parameters:
+  ///   - language: a language tag such as `en-IN`.
+  ///   - name: what the guest is called, if their page knows it. Else the agent asks when it is needed.
+  /// - Throws: `RefusalNotice.removed`, `wrong_tenant` as an `OrderRejection`, `RefusalNotice`, `StoreError`.
+  package init(
+    _ assistant: Assistant, guests: GuestAccess, seat: GuestSeat, language: String, name: String? = nil
+  ) async throws {
+    let briefing = try await GuestBriefing(assistant.services, seat: seat, language: language, name: name)
+    self.assistant = assistant.serving(Guest(seat: seat, name: name), guests: guests, with: briefing.registry)
+    keywords = briefing.keywords
+    tenant = seat.tenant
+    session = try await assistant.begin(seat.tenant).record.id
+    let bucket = TokenBucket(
+      burst: Self.callBurst, perSecond: Self.callsPerSecond, now: Self.nanoseconds(assistant.services.now()))
+    state = Mutex(State(bucket: bucket, room: seat.room.name))
+  }
+
+  package var instructions: String { assistant.registry.instructions }
+
+  /// Instructions and tools in the form in which the platform's session is configured.
+  ///
+  /// - Parameter isBlocking: whether Gemini is told to wait for results. Vertex and thinking models refuse that.
+  package func declarations(_ dialect: ToolDialect, isBlocking: Bool = false) -> [UInt8] {
+    assistant.registry.declarations(dialect, isBlocking: isBlocking)
+  }
+
+  /// Notes that the guest has begun to say something, or has typed. Captions do not count, because they come late.
+  package func guestSpoke() { state.withLock { $0.summary?.isAnswered = true } }
+
+  /// Runs a call, once for each id. Errors are results, too.
+  package func run(_ request: Assistant.Request) async -> (result: ToolResult, display: Display?) {
+    let (now, fingerprint) = (Self.nanoseconds(assistant.services.now()), request.fingerprint)
+    let admitted = state.withLock { state -> Result<String?, ToolFailure> in
+      guard state.bucket.take(now: now) else { return .failure(.tooManyCalls) }
+      if request.confirmsOrder, state.summary?.isAnswered != true { return .failure(.notAnswered) }
+      // A model repeats a call under a new id, and the first may have taken effect.
+      if let last = state.unsettled, last.fingerprint == fingerprint { return .success(last.id) }
+      return .success(request.id)
+    }
+    switch admitted {
+    case .failure(let failure): return (ToolResult(failure), nil)
+    case .success(let id):
+      let result = await answer(Assistant.Request(id: id, tool: request.tool, arguments: request.arguments))
+      let fields = result.fields
+      let round = state.withLock { state -> Display? in
+        state.unsettled = result.isRetryable ? (fingerprint, id) : nil
+        if let token = fields["confirmationToken"]?.text, token != state.summary?.token {
+          state.summary = (token, request.id, false)
+        }
+        guard let room = fields["sessionId"]?.text, room != state.room else { return nil }
+        state.room = room
+        return .round(sessionID: room)
+      }
+      return (result, round ?? Display(fields))
+    }
+  }
+
+  private func answer(_ request: Assistant.Request) async -> ToolResult {
+    do {
+      return try await assistant.run(tenant, request, session: session)
+    } catch {
+      return ToolResult(assistant.failure(error, request.tool))
+    }
+  }
+
+  /// Takes back calls that the provider has cancelled. Dishes that they have added are removed again, and those that
+  /// have not run yet never will.
+  ///
+  /// - Returns: a note for the model if some have changed something that stays.
+  package func cancel(_ ids: [String]) async -> String? {
+    // A summary that was cut off has not been heard.
+    state.withLock { if let call = $0.summary?.call, ids.contains(call) { $0.summary = nil } }
+    let unsure = "Calls were cancelled, and may have run. Look with get_order before you change the order."
+    let isUnsettled = state.withLock { $0.unsettled.take() != nil }
+    do {
+      let note = try await assistant.cancel(tenant, calls: Array(ids.prefix(Self.callBurst)), session: session)
+      return isUnsettled || ids.count > Self.callBurst ? unsure : note
+    } catch {
+      _ = assistant.failure(error, "cancel")
+      return unsure
+    }
+  }
+
+  /// Forgets what the guest has said. What is in the order stays. Without this, that happens after thirty days.
+  package func end() async { await assistant.forget(tenant, session: session) }
+
+  private static func nanoseconds(_ time: Timestamp) -> UInt64 { UInt64(clamping: time.millis) &* 1_000_000 }
+}
+
+extension GuestConversation.Display {
+  fileprivate init?(_ result: JSONTree) {
+    if let text = result["summary"] {
+      var fields = ["text": text]
+      for name in ["order", "shares", "fulfilment"] { fields[name] = result[name] }
+      var writer = JSONWriter()
+      JSONTree.object(fields).write(to: &writer)
+      self = .summary(writer.bytes)
+    } else if let id = result["dishId"]?.text {
+      self = .dish(id: id)
+    } else {
+      return nil
+    }
+  }
+}
+
+extension Assistant.Request {
+  /// Whether it is the second step of finalizing.
+  fileprivate var confirmsOrder: Bool {
+    tool == Tool.finalizeCollaborativeOrder.name && arguments.withoutBlanks["confirmationToken"] != nil
+  }
+}
+
+extension ToolFailure {
+  fileprivate static let tooManyCalls = ToolFailure(
+    "rate_limited", "These are too many calls at once. Speak with the guest first.", isRetryable: true)
+  fileprivate static let notAnswered = ToolFailure(
+    "confirmation_missing",
+    "Nothing is finalized: the guest has not answered yet. Read the summary aloud, ask whether it is right, and wait "
+      + "for their yes. If you have no summary, call again without a token.")
+}

@@ -1,0 +1,98 @@
+import JSONText
+import Ordering
+import Records
+import RoomCore
+import Wire
+
+extension Tool {
+  private static let mostDishes = 50
+
+  static let getMenu = Tool(
+    "get_menu", title: "The menu", "Tell what the restaurant offers, and for how much.",
+    parameters: [
+      Parameter("search", .text(), "A part of the dish's name"),
+      Parameter("dishType", .word(DishType.allCases.map(\.rawValue)), "Only such dishes"),
+      Parameter("section", .text(), "Only the dishes under this heading of the menu"),
+    ],
+    answers: [
+      Parameter("currency", .text()), Parameter("dishes", .list(of: .object([]))),
+      Parameter("more", .flag, "Whether there are more dishes than these"),
+    ], effect: .reads
+  ) { call in
+    let choice = try await call.requireMenu()
+    let (menu, part) = (choice.menu, call.text("search"))
+    let (type, section) = (call.text("dishType").flatMap { DishType(typed: $0) }, call.text("section")?.folded)
+    let all = (part.map(choice.dishes(matching:)) ?? menu.dishes).filter { dish in
+      dish.isAvailable && (type == nil || dish.type == type) && (section == nil || dish.section?.folded == section)
+    }
+    let dishes = all.prefix(mostDishes)
+    let names = dishes.prefix(8).map { "\($0.name) for \(menu.currency.text(of: $0.price))" }
+    let unmarked = dishes.prefix(names.count).filter(\.isUnmarked).map(\.name)
+    let nearest = dishes.isEmpty ? part.map(choice.nearest) ?? [] : []
+    let message =
+      dishes.isEmpty
+      ? "There is nothing like this on the menu."
+        + (nearest.isEmpty ? "" : " Ask whether \(enumeration(nearest, "or")) is meant.")
+      : "There is \(enumeration(names))\(all.count > names.count ? ", and more" : "")."
+        + (unmarked.isEmpty ? "" : " The restaurant has not said whether \(enumeration(unmarked, "or")) is vegetarian.")
+    return ToolOutcome(
+      .done(dishes.isEmpty ? "nothing_found" : "ok", message) { writer in
+        writer.field("currency", menu.currency.code)
+        writer.objects("dishes", dishes) { writer, dish in writer.dish(dish, menu.currency) }
+        writer.field("more", all.count > dishes.count)
+      })
+  }
+
+  static let showDish = Tool(
+    "show_dish", title: "Show a dish",
+    "Get a dish's description, sizes and options, and show it if the customer has a screen. Call it when you recommend or "
+      + "describe a dish.",
+    parameters: [Parameter("dishName", .text(), "The dish, as the menu calls it", isRequired: true)],
+    answers: [Parameter("dishId", .text()), Parameter("currency", .text()), Parameter("dish", .object([]))],
+    effect: .reads
+  ) { call in
+    let choice = try await call.requireMenu()
+    let (dish, currency) = (try choice.dish(call.required(call.text("dishName"), "dishName")), choice.menu.currency)
+    let message =
+      "\(dish.name) costs \(dish.sizes.count > 1 ? "by size, for instance " : "")\(currency.text(of: dish.price))."
+      + (dish.isUnmarked ? " The restaurant has not said whether it is vegetarian." : "")
+    return ToolOutcome(
+      .done("ok", message) { writer in
+        writer.field("dishId", dish.id)
+        writer.field("currency", currency.code)
+        writer.object("dish") { writer in
+          writer.dish(dish, currency)
+          writer.field("description", dish.description)
+          writer.field("diet", dish.diet?.rawValue)
+          if dish.isSpicy { writer.field("spicy", true) }
+        }
+      })
+  }
+}
+
+extension JSONWriter {
+  fileprivate mutating func dish(_ dish: Menu.Dish, _ currency: Currency) {
+    field("name", dish.name)
+    field("dishType", dish.type.rawValue)
+    if dish.isUnmarked { field("unmarked", true) }
+    money("price", dish.price, currency)
+    prices("sizes", dish.sizes.map { ($0.name, $0.price) }, currency)
+    prices("options", dish.options.filter(\.isAvailable).map { ($0.name, $0.price) }, currency)
+    if !dish.groups.isEmpty {
+      objects("optionGroups", dish.groups) { writer, group in
+        writer.field("name", group.name)
+        writer.field("min", group.least)
+        writer.field("max", group.most)
+        writer.prices("options", group.options.filter(\.isAvailable).map { ($0.name, $0.price) }, currency)
+      }
+    }
+  }
+
+  private mutating func prices(_ name: StaticString, _ entries: [(name: String, price: Money)], _ currency: Currency) {
+    guard !entries.isEmpty else { return }
+    objects(name, entries) { writer, entry in
+      writer.field("name", entry.name)
+      writer.money("price", entry.price, currency)
+    }
+  }
+}

@@ -1,0 +1,39 @@
+import JSONText
+import StoreTesting
+import Testing
+
+@testable import Assistant
+
+@Suite("Calls that a provider cancels", .timeLimit(.minutes(10)))
+struct CancelledCallTests {
+  @Test(
+    "a dish is removed again, a late call does not run, and of other changes the model is told",
+    arguments: Engine.allCases)
+  func cancelled(engine: Engine) async throws {
+    let harness = try await AssistantHarness(engine)
+    let session = try await harness.scene()
+    func cancel(_ ids: String) async throws -> JSONTree {
+      let message = try ToolMessage(try JSONTree(parsing: Array("{\"toolCallCancellation\":{\"ids\":\(ids)}}".utf8)))
+      return try JSONTree(
+        parsing: try await harness.assistant.answer(AssistantHarness.tenant, message, session: session))
+    }
+    let (biryani, nothing) = (#"{"dishName":"Chicken Biryani"}"#, try await cancel("[]"))
+    #expect(nothing["toolResponse"]?["functionResponses"] == .array([]))
+    try await harness.call("add_item", biryani, id: "add", in: session)
+    try await harness.call("get_menu", id: "read", in: session)
+    for _ in 0..<2 { #expect(try await cancel(#"["add","read","late"]"#) == nothing) }
+    for id in ["add", "late"] {
+      #expect(try await harness.call("add_item", biryani, id: id, in: session).status == "call_cancelled")
+    }
+    #expect(try await harness.call("get_order", in: session)["order"]?["total"]?.number == 443)
+
+    try await harness.call("remove_item", #"{"itemId":"Naan"}"#, id: "remove", in: session)
+    let asked = try await harness.call("finalize_collaborative_order", in: session)
+    try await harness.call("finalize_collaborative_order", asked.confirmation, in: session)
+    // The order is final, so the dish of scene-3 cannot be removed any more.
+    let note = try await cancel(#"["remove","scene-3"]"#)["clientContent"]
+    let text = try #require(note?["turns"]?.elements?.first?["parts"]?.elements?.first?["text"]?.text)
+    #expect(text.contains("Naan is removed") && text.contains("Added 2 Dal") && note?["turnComplete"] == .bool(false))
+    await harness.close()
+  }
+}
