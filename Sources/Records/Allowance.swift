@@ -70,6 +70,15 @@ package struct Allowance: Sendable {
       rule: "a participant changes a bill at most 200 times per day")
   }
 
+  /// Seconds of conversations. The business day is part of the name, and the period outlasts the longest day.
+  ///
+  /// - Parameter payer: who in the tenant has them.
+  static func seconds(_ tenant: TenantID, of payer: String, on day: String, minutes: Int) -> Allowance {
+    Allowance(
+      id: shortDigest("voice\n\(day)\n\(tenant)\n\(payer)"), most: minutes * 60, period: hour * 26,
+      code: .limitExceeded, rule: "conversations take at most \(minutes) minutes per day")
+  }
+
   private static func daily(
     _ tenant: TenantID, _ most: Int, _ name: String, _ phone: PhoneNumber, _ code: RecordRejection.Code, _ what: String
   ) -> Allowance {
@@ -80,6 +89,15 @@ package struct Allowance: Sendable {
 }
 
 extension RecordTransaction {
+  func used(_ allowance: Allowance, at now: Timestamp) throws -> Int {
+    try first(Int.self, "SELECT used FROM allowances WHERE id = $1 AND ends_at > $2", allowance.id, now) ?? 0
+  }
+
+  /// Takes back uses that were counted ahead.
+  func giveBack(_ uses: Int, of allowance: Allowance) throws {
+    try run("UPDATE allowances SET used = used - $2 WHERE id = $1 AND used >= $2", allowance.id, uses)
+  }
+
   /// Counts a use, unless none is left.
   ///
   /// - Parameter times: what the use weighs. The last one may exceed the allowance.

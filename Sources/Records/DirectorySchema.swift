@@ -313,5 +313,6 @@ package enum DirectorySchema {
     EventSchema.migration,
     DeliverySchema.migration,
     RecordMigration(number: 23, sql: "ALTER TABLE webhook_deliveries ADD COLUMN traceparent text;"),
+    ConversationSchema.voice,
   ]
 }

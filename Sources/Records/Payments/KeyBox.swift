@@ -1,7 +1,7 @@
 import Crypto
 import Foundation
 
-/// Encrypts tenants' keys for payment providers with AES-GCM, so that neither the store nor a backup of it reveals them.
+/// Encrypts tenants' keys for payment and voice providers with AES-GCM, so that neither the store nor a backup reveals them.
 ///
 /// The box has its own keys, which are not in the store. The first one encrypts, and all decrypt, so that a new one can be
 /// put before an old one.
