@@ -312,6 +312,7 @@ let package = Package(
       dependencies: [
         "Gateway", "Assistant", "Records", "RecordsTesting", "Load", "Link", "Rooms", "Wire", "Store", "StoreTesting",
         "Ordering", "Membership", "RoomCore", "JSONText", "TestSupport", logging, coreMetrics, "Outgoing", "stonepot",
+        "Voice",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "Crypto", package: "swift-crypto"),
         .product(name: "Hummingbird", package: "hummingbird"),

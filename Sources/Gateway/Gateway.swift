@@ -45,19 +45,19 @@ package struct Gateway: Sendable {
       loops.append(try await loop.submit { LoopHandle(onLoop: loop, settings: settings) }.get())
     }
     let counters = GatewayMetrics()
+    let api = records.map { records in
+      TenantAPI(
+        services: records, settings: settings,
+        authority: Authority(directory: records.directory, settings: settings, time: time, metrics: counters),
+        time: time)
+    }
     hub = SessionHub(
       loops: loops, link: link, settings: settings, time: time, numbers: numbers,
       operationPrefix: operationPrefix, metrics: counters, logger: logger,
-      followers: records.map { Followers($0, logger: logger) })
+      followers: records.map { Followers($0, logger: logger) },
+      conversations: api.map { Conversations($0, logger: logger) })
     connections = Connections(settings: settings, addresses: hub.addresses, metrics: counters, logger: logger)
-    routes = Routes(
-      hub: hub, metrics: metrics, hindrance: hindrance, cluster: cluster, store: store,
-      records: records.map { records in
-        TenantAPI(
-          services: records, settings: settings,
-          authority: Authority(directory: records.directory, settings: settings, time: time, metrics: counters),
-          time: time)
-      })
+    routes = Routes(hub: hub, metrics: metrics, hindrance: hindrance, cluster: cluster, store: store, records: api)
     self.settings = settings
     self.logger = logger
     self.group = group
@@ -99,6 +99,7 @@ package struct Gateway: Sendable {
     try await withTaskCancellationOrGracefulShutdownHandler {
       try await listener.closeFuture.get()
       await connections.allClosed()
+      await hub.conversations?.allEnded()
     } onCancelOrGracefulShutdown: {
       listener.close(promise: nil)
       connections.quiesce()

@@ -25,6 +25,8 @@ package struct GatewaySettings: Sendable {
   /// Connections per client address; nil: no limit. A household needs a few; a load balancer that is not trusted needs
   /// all of them.
   package var connectionsPerAddress: Int? = 256
+  /// False if all clients may have the address of a proxy that is not trusted. Then speech is not counted by address.
+  package var knowsAddresses = true
   /// Orders per hour that visitors of one address may start on a tenant's page; nil: no limit. A restaurant whose guests
   /// share an address needs as many as it has tables.
   package var ordersPerAddress: Int? = 200
@@ -41,6 +43,10 @@ package struct GatewaySettings: Sendable {
   package var requestsPerSecond: Int? = 100
   /// Connections in total.
   package var maxConnections = 50_000
+  /// Conversations in total. Each has a second connection, and passes about 100 KB per second through its event loop.
+  package var maxConversations = 200
+  /// How long a conversation may be silent. Less ends it while a guest reads the menu; more is paid for.
+  package var conversationSilence: Duration = .seconds(60)
   /// Refused connections that may get an answer at the same time. The oldest are closed for new ones: a health check
   /// needs only a moment, and some clients never send a request.
   package var maxTurnedAway = 64

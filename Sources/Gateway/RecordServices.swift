@@ -1,6 +1,7 @@
 package import Assistant
 package import Ordering
 package import Records
+package import Voice
 
 /// The records, and the operations that span records and rooms, for a gateway.
 package struct RecordServices: Sendable {
@@ -13,6 +14,9 @@ package struct RecordServices: Sendable {
   let webhooks: Webhooks
   let payments: Payments
   let notices: Notices
+  let voice: VoiceAccounts
+  /// Nil if the operator has named no provider.
+  let voiceClient: VoiceClient?
   let assistant: Assistant
   /// The settings shared by all tenants.
   let tenant: TenantContext
@@ -23,6 +27,7 @@ package struct RecordServices: Sendable {
     directory: Directory, feed: EventFeed, menuCache: MenuCache, transcriber: Transcriber? = nil,
     orders: CollaborativeOrders, webhooks: Webhooks,
     payments: Payments, notices: Notices, assistant: Assistant, tenant: TenantContext,
+    voice: VoiceAccounts, voiceClient: VoiceClient?,
     makeName: @escaping @Sendable () -> String
   ) {
     self.directory = directory
@@ -33,6 +38,8 @@ package struct RecordServices: Sendable {
     self.webhooks = webhooks
     self.payments = payments
     self.notices = notices
+    self.voice = voice
+    self.voiceClient = voiceClient
     self.assistant = assistant
     self.tenant = tenant
     self.makeName = makeName

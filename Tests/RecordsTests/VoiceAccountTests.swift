@@ -91,8 +91,8 @@ struct VoiceAccountTests {
     await #expect(throws: VoiceRefusal.tenantMinutes) { try await scene.begin("g", from: "beach") }
 
     scene.advance(seconds: 12 * 3600)
-    let next = try await accounts.extend(late)
     _ = try await scene.begin("a", from: "home")
+    let next = try await accounts.extend(late)
     // What it took yesterday does not come back today.
     try await accounts.end(next, after: 10)
     #expect(try await scene.secondsUsed == 30)

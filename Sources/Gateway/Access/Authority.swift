@@ -160,6 +160,12 @@ final class Authority: Sendable {
     return response
   }
 
+  /// Counts what reads records without being a request for them.
+  func count(address: String?) throws(Problem) {
+    var count = Count(rates: rates, metrics: metrics)
+    try count.take("address \(address ?? "")")
+  }
+
   private func ask(_ text: CredentialText) async throws(Problem) -> CredentialHolder {
     let now = Self.now
     let stored: StoredCredential?

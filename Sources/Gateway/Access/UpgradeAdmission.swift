@@ -8,6 +8,7 @@ import RoomCore
 /// The purpose of a WebSocket.
 enum UpgradeTarget: Sendable {
   case room(RoomEntry)
+  case conversation(ConversationEntry, Conversations)
   case echo
 }
 
@@ -41,6 +42,7 @@ struct UpgradeAdmission: Sendable {
   func route(for head: HTTPRequestHead) -> RoomRoute? {
     guard hub.settings.takesClients else { return nil }
     return RoomRoute(path: head.path, servesEcho: hub.settings.servesEcho)
+      ?? (hub.conversations == nil ? nil : RoomRoute(ofConversation: head.path))
   }
 
   func decide(_ head: HTTPRequestHead, route: RoomRoute, from address: SocketAddress?) -> UpgradeDecision {
@@ -61,25 +63,33 @@ struct UpgradeAdmission: Sendable {
     } catch {
       return .refuse(UpgradeRefusal(error, retryAfterSeconds: 5))
     }
+    let (query, client) = (Query(head.query), (proxied ?? peer)?.rateLimitKey)
     let room: RoomID
+    var talk: ConversationEntry?
     switch route {
     case .room(let id): room = id
+    case .conversation(let id):
+      room = id
+      do throws(Problem) {
+        try hub.conversations?.api.authority.count(address: client)
+        talk = try ConversationEntry(room: id, query: query, address: client, hasToken: hub.settings.tokens != nil)
+      } catch {
+        return .refuse(UpgradeRefusal(error))
+      }
     case .echo: return .admit(.echo, place)
     case .misnamed: return .refuse(UpgradeRefusal(.misnamedRoom))
     }
-    let query = Query(head.query)
     let protocols = head.headers[canonicalForm: "sec-websocket-protocol"].map(String.init)
     let dialect: Dialect = query["v"] == "2" || protocols.contains(Subprotocol.delta) ? .delta : .full
     let since = query["since"].flatMap { Int64($0) }.flatMap { $0 >= 0 ? SequenceNumber($0) : nil }
     var stranger = RoomEntry(
-      room: room, dialect: dialect, since: since, history: query["history"], identity: nil,
-      address: (proxied ?? peer)?.rateLimitKey)
+      room: room, dialect: dialect, since: since, history: query["history"], identity: nil, address: client)
     if hub.settings.sampler != nil { stranger.trace = TraceParent(head.headers["traceparent"].joined(separator: ",")) }
-    guard let tokens = hub.settings.tokens else { return admit(stranger, at: place) }
+    guard let tokens = hub.settings.tokens else { return admit(stranger, talk, at: place) }
     return .check(
       TokenCheck(
         admission: self, tokens: tokens, query: query, authorization: head.headers.first(name: "Authorization"),
-        protocols: protocols, stranger: stranger, place: place))
+        protocols: protocols, stranger: stranger, talk: talk, place: place))
   }
 
   /// The remaining check if there is a token.
@@ -91,6 +101,8 @@ struct UpgradeAdmission: Sendable {
     let protocols: [String]
     /// The entry without the token's identity.
     let stranger: RoomEntry
+    /// Nil unless the WebSocket is for a conversation.
+    let talk: ConversationEntry?
     let place: AddressConnections.Place?
 
     func decide() async -> UpgradeDecision {
@@ -102,7 +114,8 @@ struct UpgradeAdmission: Sendable {
       } catch {
         return .refuse(UpgradeRefusal(Problem(error), headers: [("www-authenticate", "Bearer")]))
       }
-      if hub.revocations.contains(identity.participant, in: room) {
+      // A conversation asks the room after the upgrade, and says why it ends.
+      if talk == nil, hub.revocations.contains(identity.participant, in: room) {
         do throws(Problem) {
           try await identity.requireValid(in: room, over: hub.link)
         } catch {
@@ -111,11 +124,17 @@ struct UpgradeAdmission: Sendable {
       }
       var entry = stranger
       (entry.identity, entry.address) = (identity, nil)
-      return admission.admit(entry, at: place)
+      return admission.admit(entry, talk, at: place)
     }
   }
 
-  private func admit(_ entry: RoomEntry, at place: AddressConnections.Place?) -> UpgradeDecision {
+  private func admit(
+    _ entry: RoomEntry, _ talk: ConversationEntry?, at place: AddressConnections.Place?
+  ) -> UpgradeDecision {
+    if var talk, let conversations = hub.conversations {
+      if let identity = entry.identity { talk.identify(as: identity) }
+      return .admit(.conversation(talk, conversations), place)
+    }
     if !hub.link.canOpen(entry.room) {
       return .refuse(UpgradeRefusal(Problem(status: 503, RefusalNotice.crowded), retryAfterSeconds: 5))
     }

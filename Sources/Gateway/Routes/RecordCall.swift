@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import Logging
 import NIOCore
 import Ordering
 import Records
@@ -157,6 +158,9 @@ struct RecordCall {
   func requireOperator() throws(Problem) {
     guard caller?.isOperator == true else { throw .forbidden }
   }
+
+  var eventLoop: any EventLoop { context.channel.eventLoop }
+  var logger: Logger { context.logger }
 
   /// Call this for a response that takes as long as the client wants.
   func allowLongResponse() { context.channel.triggerUserOutboundEvent(ResponseDeadline.Lift(), promise: nil) }

@@ -4,6 +4,7 @@ import RoomCore
 /// The paths of rooms. All parties lead to the same rooms; `echo` is for conformance suites.
 enum RoomRoute: Equatable {
   case room(RoomID)
+  case conversation(RoomID)
   case echo
   /// The path of a room with an invalid name.
   case misnamed
@@ -25,14 +26,22 @@ enum RoomRoute: Equatable {
     case ("party", _) where segments.count == 3: name = segments[2]
     default: return nil
     }
-    // Clients resolve dot segments (RFC 3986 section 5.2.4), so no room can have such a name.
-    guard let decoded = name.decoded, ![".", ".."].contains(decoded),
-      let room = RoomID(decoded)
-    else {
-      self = .misnamed
-      return
+    self = Self.room(named: name).map { .room($0) } ?? .misnamed
+  }
+
+  /// For `/v1/rooms/{room}/conversation`.
+  init?(ofConversation path: Substring) {
+    let segments = path.pieces(between: "/")
+    guard segments.count == 5, segments.starts(with: ["", "v1", "rooms"]), segments[4] == "conversation" else {
+      return nil
     }
-    self = .room(room)
+    self = Self.room(named: segments[3]).map { .conversation($0) } ?? .misnamed
+  }
+
+  private static func room(named segment: Substring) -> RoomID? {
+    // Clients resolve dot segments (RFC 3986 section 5.2.4), so no room can have such a name.
+    guard let name = segment.decoded, ![".", ".."].contains(name) else { return nil }
+    return RoomID(name)
   }
 }
 

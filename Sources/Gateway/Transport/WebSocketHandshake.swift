@@ -33,6 +33,11 @@ extension SessionHub {
     let (application, maxBytes, limitsFrames): (any WebSocketApplication, Int, Bool) =
       switch target {
       case .room(let entry): (RoomSession(entry: entry, hub: self, loopIndex: index), settings.maxMessageBytes, true)
+      case .conversation(let entry, let conversations):
+        (
+          ConversationSession(entry: entry, conversations: conversations, hub: self, loopIndex: index),
+          ConversationSession.maxMessageBytes, true
+        )
       case .echo: (EchoApplication(), settings.maxEchoBytes, false)
       }
     return WebSocketConnection(

@@ -18,5 +18,5 @@ final class EchoApplication: WebSocketApplication {
 
   func drained() {}
   func closed() { connection = nil }
-  func look(at now: NIODeadline) {}
+  func lagged(at now: NIODeadline) {}
 }

@@ -32,9 +32,12 @@ final class Revocations: Sendable {
 }
 
 extension TokenIdentity {
-  /// - Throws: `removed` if the participant was removed after the token was issued.
+  /// Whether the participant was removed after the token was issued.
+  func wasRemoved(from order: CollaborativeOrder?) -> Bool { order?.refuses(participant, admittedAt: issuedAt) == true }
+
+  /// - Throws: `removed`.
   func requireValid(in order: CollaborativeOrder?) throws(Problem) {
-    if order?.refuses(participant, admittedAt: issuedAt) == true { throw Problem(status: 403, .removed) }
+    if wasRemoved(from: order) { throw Problem(status: 403, .removed) }
   }
 
   /// - Throws: `removed`; `store_unavailable` if the room cannot be asked.

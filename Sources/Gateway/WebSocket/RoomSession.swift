@@ -122,7 +122,7 @@ final class RoomSession: WebSocketApplication {
     sendProgress()
   }
 
-  func look(at now: NIODeadline) {
+  func lagged(at now: NIODeadline) {
     if feed.isLagging(for: TimeAmount(hub.settings.lagLimit), now: now) {
       hub.metrics.slowConsumers.increment()
       connection?.close(.tryAgainLater, reason: "the client reads too slowly")

@@ -21,6 +21,8 @@ final class SessionHub: Sendable {
   let revocations = Revocations()
   /// Nil if this process serves no records.
   let followers: Followers?
+  /// Likewise.
+  let conversations: Conversations?
 
   private let fanOuts = Mutex<[RoomID: RoomFanOut]>([:])
   private let stopping = Atomic<Bool>(false)
@@ -28,8 +30,9 @@ final class SessionHub: Sendable {
   init(
     loops: [LoopHandle], link: any RoomLink, settings: GatewaySettings, time: any TimeSource,
     numbers: SessionNumbers, operationPrefix: String, metrics: GatewayMetrics, logger: Logger,
-    followers: Followers? = nil
+    followers: Followers? = nil, conversations: Conversations? = nil
   ) {
+    self.conversations = conversations
     self.followers = followers
     self.loops = loops
     self.link = link

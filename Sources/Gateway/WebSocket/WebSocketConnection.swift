@@ -20,7 +20,7 @@ extension ClientSocket {
   func send(_ frame: ByteBuffer) { send(frame, count: 1) }
 }
 
-/// Handles a WebSocket's messages: a session in a room, or an echo. Called on the connection's event loop.
+/// Handles a WebSocket's messages: a session in a room, a conversation, or an echo. Called on the connection's event loop.
 protocol WebSocketApplication: AnyObject {
   func opened(_ connection: any ClientSocket)
   /// - Parameter message: valid during the call.
@@ -29,7 +29,13 @@ protocol WebSocketApplication: AnyObject {
   func drained()
   func closed()
   /// Called every second while the client does not read.
-  func look(at now: NIODeadline)
+  func lagged(at now: NIODeadline)
+  /// The server stops, and closes the connection after what is sent now.
+  func goingAway()
+}
+
+extension WebSocketApplication {
+  func goingAway() {}
 }
 
 /// A WebSocket: parses and writes frames, sends pings, and performs the closing handshake.
@@ -171,7 +177,7 @@ final class WebSocketConnection: ChannelDuplexHandler, ClientSocket, Watched {
     }
     let next = askForLife(at: now)
     if isWritable { return next }
-    application.look(at: now)
+    application.lagged(at: now)
     return min(next, now + .seconds(1))
   }
 
@@ -192,7 +198,10 @@ final class WebSocketConnection: ChannelDuplexHandler, ClientSocket, Watched {
     return now + TimeAmount(settings.pongWithin)
   }
 
-  func goAway() { close(.serviceRestart, reason: "the server is restarting") }
+  func goAway() {
+    application.goingAway()
+    close(.serviceRestart, reason: "the server is restarting")
+  }
 
   // MARK: - What the channel does
 

@@ -8,7 +8,7 @@ package struct VoiceOffer: Sendable {
   package let provider: String
   /// Where the audio goes.
   package let host: String
-  let needsKey: Bool
+  package let needsKey: Bool
 
   package init(provider: String, host: String, needsKey: Bool) {
     (self.provider, self.host, self.needsKey) = (provider, host, needsKey)

@@ -4,7 +4,7 @@ import Records
 import Synchronization
 import SystemPackage
 
-/// The file with the secrets that encrypt tenants' keys for payment providers.
+/// The file with the secrets that encrypt tenants' keys for payment and voice providers.
 ///
 /// For an SQLite store it is beside the database and created when a tenant stores the first key. Processes that share a
 /// database need the same secret, so it or its file must be in the settings.
@@ -44,7 +44,7 @@ final class PaymentKeyFile: Sendable {
         if !FileManager.default.fileExists(atPath: path) { try Self.create(path) }
         box = KeyBox(secrets: try Self.read(path))
       } catch {
-        logger.error("keys for payment providers cannot be encrypted", metadata: ["reason": "\(error)"])
+        logger.error("keys for providers cannot be encrypted", metadata: ["reason": "\(error)"])
         throw RecordRejection(.providerUnavailable, "this server cannot use its file for keys; its log has the reason")
       }
       return box

@@ -10,6 +10,7 @@ import RoomCore
 import Rooms
 import ServiceLifecycle
 import Store
+import Voice
 
 /// A process's access to the records.
 struct ProcessRecords: Sendable {
@@ -20,6 +21,8 @@ struct ProcessRecords: Sendable {
   /// Sends requests to payment providers and the transcription server, until `stop` is called.
   let client: OutgoingClient
   let notices: Notices
+  private let voice: VoiceAccounts
+  private let voiceClient: VoiceClient?
   private let assistantSecret: String
   let projector: Projector
   let menuCache: MenuCache
@@ -59,6 +62,8 @@ struct ProcessRecords: Sendable {
         // The operator has named these servers.
         await client.send(request, isTrusted: servers.values.contains { request.url.text.hasPrefix($0) })
       })
+    voice = VoiceAccounts(directory, offer: settings.voice?.offer) { try keys.keys() }
+    voiceClient = settings.voice.map { [client] in VoiceClient(endpoint: $0.endpoint, outgoing: client) }
     // All processes need the same secret to accept each other's confirmations.
     assistantSecret = try await directory.secret("assistant", otherwise: randomName() + randomName())
     // Browsers bind their subscriptions to the first key.
@@ -89,7 +94,8 @@ struct ProcessRecords: Sendable {
     return RecordServices(
       directory: directory, feed: feed, menuCache: menuCache, transcriber: transcriber, orders: orders,
       webhooks: webhooks, payments: payments,
-      notices: notices, assistant: assistant, tenant: tenant, makeName: randomName)
+      notices: notices, assistant: assistant, tenant: tenant,
+      voice: voice, voiceClient: voiceClient, makeName: randomName)
   }
 
   /// They send webhooks and pushes.

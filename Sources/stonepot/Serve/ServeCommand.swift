@@ -262,6 +262,8 @@ struct ServeCommand: AsyncParsableCommand {
     help: ArgumentHelp("trace, debug, info, notice, warning, error or critical (default: info).", valueName: "level"))
   var logLevel: String?
 
+  @OptionGroup var voice: VoiceOptions
+
   @OptionGroup var traces: TraceOptions
 
   @Option(help: ArgumentHelp("A JSON file with settings.", valueName: "file"))

@@ -181,6 +181,18 @@ struct SettingsTests {
     #expect(await Self.refusal(both).contains("either"))
   }
 
+  @Test("a voice provider is named, and only its own server needs tenants' keys")
+  func voice() async throws {
+    #expect(try await Self.settings([], ["STONEPOT_VOICE_PROVIDER": "", "STONEPOT_VOICE_URL": ""]).voice == nil)
+    let usual = try await Self.settings(["--voice-provider", "openai"])
+    #expect(usual.voice?.offer.host == "api.openai.com" && usual.voice?.offer.needsKey == true)
+    let own = try await Self.settings(["--voice-provider", "openai", "--voice-url", "ws://a.example/v1?key=sk-1"])
+    #expect(own.voice?.offer.host == "a.example" && own.voice?.offer.needsKey == false)
+    #expect(!own.summary.contains { $0.value.contains("sk-1") })
+    #expect(await Self.refusal(["--voice-provider", "other"]).contains("gemini, vertex or openai"))
+    #expect(await Self.refusal(["--voice-model", "m"]).contains("need --voice-provider"))
+  }
+
   // MARK: Files
 
   @Test("a settings file may begin with a byte order mark, and its path may come from the environment")

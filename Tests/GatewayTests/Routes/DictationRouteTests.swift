@@ -79,7 +79,7 @@ struct DictationRouteTests {
     let named = TranscriptionServer(url: url, model: "small", key: "sk-1", recordingsPerDay: 12)
     try await withServer {
       $0.transcription = (named, { await client.send($0, isTrusted: true) })
-      $0.gateway.ordersPerAddress = 100
+      $0.gateway.knowsAddresses = true
     } _: { server async throws in
       let call = Caller(connection: try await RawConnection.open(server.port))
       _ = try await call("PUT \(Self.base)/menu", Self.menu, status: 201)

@@ -34,6 +34,9 @@ struct DocumentedDictation {
         "transcribe\(suffix)", 200, names, query: "?language=hi", "OggS", headers: headers)
       #expect(heard["text"] == "Two dal.")
     }
+    try await caller.call("getVoiceSettings", 200, tenant)
+    try await caller.call("changeVoiceSettings", 200, tenant, #"{"tenantMinutes":90}"#)
+    try await caller.call("changeVoiceSettings", 422, tenant, #"{"isOn":true}"#)
     await guest.client.socket.disconnect()
   }
 }

@@ -16,6 +16,7 @@ import Store
 import StoreTesting
 import TestSupport
 import Testing
+import Voice
 import Wire
 
 /// The settings of a server under test.
@@ -26,6 +27,7 @@ struct TestSettings {
   var link = LinkSettings()
   var time: any TimeSource = TimeOfDay()
   var transcription: (server: TranscriptionServer, send: Transcriber.Send)?
+  var voice: VoiceClient?
   /// Nodes that share the store and one gateway. The first owns all slots at the start.
   var nodes = 1
 
@@ -37,6 +39,7 @@ struct TestSettings {
     gateway.connectionsPerAddress = nil
     gateway.requestsPerSecond = nil
     gateway.ordersPerAddress = nil
+    gateway.knowsAddresses = false
     rooms.addressRoomsPerHour = nil
   }
 }
@@ -106,6 +109,9 @@ final class TestServer: Sendable {
       directory, key: try #require(VapidKey(VapidKey.draw())), links: assistant.links, pages: "http://127.0.0.1",
       allowsPrivateAddresses: false)
     let feed = EventFeed(directory: directory, history: Self.history, logger: logger)
+    let offer = settings.voice.map { client in
+      VoiceOffer(provider: client.endpoint.provider.rawValue, host: client.endpoint.host, needsKey: true)
+    }
     let gateway = try await Gateway(
       settings: settings.gateway, link: link, group: Self.loops, numbers: numbers,
       operationPrefix: "\(UInt64.random(in: .min ... .max))", time: settings.time, metrics: metrics, logger: logger,
@@ -126,6 +132,8 @@ final class TestServer: Sendable {
         payments: Payments(directory, box: { nil }, send: { _ in .failure(.cancelled) }), notices: notices,
         assistant: assistant,
         tenant: tenant,
+        voice: VoiceAccounts(directory, offer: offer) { KeyBox(secrets: [String(repeating: "s", count: 32)]) },
+        voiceClient: settings.voice,
         makeName: { UUID().uuidString }))
     records = Task { await projector.run(clock: ContinuousClock()) }
     let listening = Promised<Int>()

@@ -131,6 +131,7 @@ struct DictationRoutes: Sendable {
   private func speech(_ asker: Asker) async throws -> Response {
     var host = services.transcriber?.server.url.host
     if host != nil, try await !maySendRecordings(asker) { host = nil }
+    let offer = try await services.voice.offer(for: asker.tenant)
     return .object { writer in
       if let host {
         writer.object("transcription") { $0.field("host", host) }
@@ -138,8 +139,15 @@ struct DictationRoutes: Sendable {
         writer.key("transcription")
         writer.null()
       }
-      writer.key("conversation")
-      writer.null()
+      if let offer {
+        writer.object("conversation") { writer in
+          writer.field("provider", offer.provider)
+          writer.field("host", offer.host)
+        }
+      } else {
+        writer.key("conversation")
+        writer.null()
+      }
     }
   }
 }

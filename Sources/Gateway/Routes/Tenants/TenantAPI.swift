@@ -23,6 +23,7 @@ struct TenantAPI: Sendable {
     StaffRoutes(directory: services.directory, urls: urls, authority: authority).add(to: router)
     CollaborativeOrderRoutes(services: services, urls: urls).add(to: tenant)
     BillRoutes(payments: payments, urls: urls).add(to: tenant)
+    VoiceSettingsRoutes(services: services).add(to: tenant)
     AssistantRoutes(services: services, urls: urls).add(to: tenant)
 
     let starts = settings.ordersPerAddress.map { OrderStarts(perHour: $0, time: time) }
@@ -39,7 +40,7 @@ struct TenantAPI: Sendable {
     SittingRoutes(services: services, rooms: rooms).add(to: router, tenant: tenant)
     ChangeRoutes(services: services, rooms: rooms).add(to: router, tenant: tenant)
     InvoiceRoutes(services: services, rooms: rooms).add(to: router, tenant: tenant)
-    DictationRoutes(services: services, rooms: rooms, knowsAddresses: settings.ordersPerAddress != nil)
+    DictationRoutes(services: services, rooms: rooms, knowsAddresses: settings.knowsAddresses)
       .add(to: router, tenant: tenant)
     ProviderRoutes(payments: payments, authority: authority).add(to: router)
   }

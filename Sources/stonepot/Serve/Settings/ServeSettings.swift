@@ -24,6 +24,8 @@ struct ServeSettings {
   var paymentKeyFile: String?
   /// Other servers with a payment provider's API, by provider.
   var paymentServers: [String: String] = [:]
+  /// Nil: no conversations.
+  var voice: VoiceChoice?
   /// The files with the certificate for clients and its key.
   var tls: (certificate: String, key: String)?
   var store: StoreAddress
@@ -67,7 +69,7 @@ struct ServeSettings {
       ("tenant_messages_per_second", gateway.messagesPerTenant), ("tenant_rooms_per_hour", rooms.tenantRoomsPerHour),
       ("connection_messages_per_second", gateway.messagesPerSecond > 0 ? gateway.messagesPerSecond : nil),
       ("key_requests_per_second", gateway.requestsPerSecond), ("message_bytes", gateway.maxMessageBytes),
-      ("room_memory_bytes", rooms.memoryBytes),
+      ("room_memory_bytes", rooms.memoryBytes), ("conversations", voice == nil ? nil : gateway.maxConversations),
     ]
     return limits.compactMap { name, value in value.map { (name, $0) } }
   }
@@ -150,10 +152,10 @@ struct ServeSettings {
     rooms.tenantRoomsPerHour = try sources.limit("tenant.rooms", options.tenantRooms, default: "off")
     rooms.addressRoomsPerHour = try sources.limit("address.rooms", options.addressRooms, default: "200")
     // Without limits on connections all clients may have the address of a proxy that is not trusted.
-    let knowsAddresses =
+    gateway.knowsAddresses =
       gateway.connectionsPerAddress != nil || !gateway.trustedProxies.isEmpty
       || sources.isGiven("address.rooms", options.addressRooms)
-    gateway.ordersPerAddress = knowsAddresses ? rooms.addressRoomsPerHour : nil
+    gateway.ordersPerAddress = gateway.knowsAddresses ? rooms.addressRoomsPerHour : nil
     gateway.ordersPerTable = try sources.limit("table.rooms", options.tableRooms, default: "30")
     let mebibytes = try sources.limit("room.memory", options.roomMemory, default: "1024", atMost: 1 << 24)
     rooms.memoryBytes = mebibytes.map { $0 << 20 }
@@ -176,6 +178,11 @@ struct ServeSettings {
     paymentKeyFile = try sources.optionalString("payment.key.file", options.paymentKeyFile)
     paymentSecret = sources.secret("payment.secret", options.paymentSecret)?.bare
     paymentServers = try SettingForms.paymentServers(sources.list("payment.servers", options.paymentServers))
+    voice = try VoiceChoice(&sources, options.voice)
+    gateway.maxConversations = try sources.int(
+      "voice.conversations", options.voice.voiceConversations, default: 200, in: 1...100_000)
+    gateway.conversationSilence = .seconds(
+      try sources.int("voice.silence", options.voice.voiceSilence, default: 60, in: 5...3600))
     rooms.idleBeforePassivation = .seconds(try sources.int("room.idle", options.roomIdle, default: 60, in: 1...86400))
     let journal = try sources.int("journal.retention", options.journalRetention, default: 86400, in: 60...31_536_000)
     rooms.journalRetention = .seconds(journal)

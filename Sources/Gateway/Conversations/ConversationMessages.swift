@@ -1,0 +1,130 @@
+import Assistant
+import JSONText
+import Records
+import Voice
+
+// The text messages of docs/voice-protocol.md.
+
+/// Why the server ends a conversation.
+enum ConversationEnding: String, Error, Sendable, CaseIterable {
+  case off, forbidden, removed, busy, silence, unavailable, restarting
+  case guestMinutes = "guest_minutes"
+  case addressMinutes = "address_minutes"
+  case tenantMinutes = "tenant_minutes"
+  case tooFast = "too_fast"
+  case tooSlow = "too_slow"
+  case providerRefused = "provider_refused"
+  case providerUnavailable = "provider_unavailable"
+  /// The client has closed the WebSocket, so it never reads this.
+  case left
+
+  init(_ refusal: VoiceRefusal) {
+    self =
+      switch refusal {
+      case .off: .off
+      case .busy: .busy
+      case .guestMinutes: .guestMinutes
+      case .addressMinutes: .addressMinutes
+      case .tenantMinutes: .tenantMinutes
+      }
+  }
+
+  init(_ failure: VoiceFailure) { self = failure.kind == .unavailable ? .providerUnavailable : .providerRefused }
+}
+
+/// Why a client's message has no effect.
+struct MessageRefusal: Error, Equatable {
+  let code: String
+  let message: String
+
+  static let notReady = Self(code: "not_ready", message: "wait for ready")
+  static let tooManyTexts = Self(code: "rate_limited", message: "at most 10 texts at once, then one in 5 s")
+
+  static func invalid(_ message: String) -> Self { Self(code: "invalid_message", message: message) }
+}
+
+/// From the client.
+enum GuestMessage: Equatable {
+  case speech(isOn: Bool)
+  case interrupt(playedMillis: Int)
+  case text(String)
+
+  static let maxTextLength = 500
+
+  init(_ bytes: [UInt8]) throws(MessageRefusal) {
+    let message: JSONTree
+    do throws(JSONError) {
+      message = try JSONTree(parsing: bytes)
+    } catch {
+      throw .invalid("a message is a JSON object: \(error.reason)")
+    }
+    switch message["type"]?.text {
+    case "speech":
+      guard case .bool(let isOn) = message["isOn"] else { throw .invalid("isOn must be true or false") }
+      self = .speech(isOn: isOn)
+    case "interrupt":
+      guard let millis = message["playedMillis"]?.integer, (0...86_400_000).contains(millis) else {
+        throw .invalid("playedMillis must be a whole number of milliseconds")
+      }
+      self = .interrupt(playedMillis: Int(millis))
+    case "text":
+      guard let text = message["text"]?.text, !text.allSatisfy(\.isWhitespace) else {
+        throw .invalid("text must be a string that is not blank")
+      }
+      guard text.unicodeScalars.count <= Self.maxTextLength else {
+        throw MessageRefusal(code: "text_too_long", message: "a text has at most \(Self.maxTextLength) characters")
+      }
+      self = .text(text)
+    default: throw .invalid("type must be speech, interrupt or text")
+    }
+  }
+}
+
+/// To the client.
+enum AgentMessage {
+  case ready(inputRate: Int, outputRate: Int, secondsLeft: Int)
+  case caption(Voice.Speaker, text: String, isFinal: Bool)
+  case interrupted, turnEnded, reconnecting
+  case display(GuestConversation.Display)
+  case refused(MessageRefusal)
+  case ended(ConversationEnding)
+
+  var json: [UInt8] {
+    let own = JSONWriter.object { writeFields(to: &$0) }
+    guard case .display(.summary(let summary)) = self else { return own }
+    // A summary is never an empty object.
+    return own.dropLast() + [UInt8(ascii: ",")] + summary.dropFirst()
+  }
+
+  private func writeFields(to writer: inout JSONWriter) {
+    switch self {
+    case .ready(let inputRate, let outputRate, let secondsLeft):
+      writer.field("type", word: "ready")
+      writer.field("inputRate", inputRate)
+      writer.field("outputRate", outputRate)
+      writer.field("secondsLeft", secondsLeft)
+    case .caption(let who, let text, let isFinal):
+      writer.field("type", word: "caption")
+      writer.field("who", who.rawValue)
+      writer.field("text", text)
+      writer.field("isFinal", isFinal)
+    case .interrupted: writer.field("type", word: "interrupted")
+    case .turnEnded: writer.field("type", word: "turn_ended")
+    case .reconnecting: writer.field("type", word: "reconnecting")
+    case .display(.dish(let id)):
+      writer.field("type", word: "dish")
+      writer.field("dishId", id)
+    case .display(.summary): writer.field("type", word: "summary")
+    case .display(.round(let room)):
+      writer.field("type", word: "round")
+      writer.field("sessionId", room)
+    case .refused(let refusal):
+      writer.field("type", word: "refused")
+      writer.field("code", refusal.code)
+      writer.field("message", refusal.message)
+    case .ended(let ending):
+      writer.field("type", word: "ended")
+      writer.field("reason", ending.rawValue)
+    }
+  }
+}
