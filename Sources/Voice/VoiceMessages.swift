@@ -98,8 +98,8 @@ package struct VoiceFailure: Error, Equatable, CustomStringConvertible {
 
 /// What one conversation is about.
 package struct ConversationSetup: Sendable {
-  /// Instructions and tools, as the assistant declares them in the provider's dialect. For Gemini and Vertex they should
-  /// block; that is taken back if the model refuses it.
+  /// Instructions and tools, as the assistant declares them in the provider's dialect. Gemini's should block; that is
+  /// taken back where it does not work.
   let declarations: [UInt8]
   /// The guest's, as in BCP 47: `hi`. A hint for captions; the instructions tell the model.
   let language: String?

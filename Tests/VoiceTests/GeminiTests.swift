@@ -73,6 +73,19 @@ struct GeminiTests {
       audio 480
       """#),
     Dialogue(
+      "typing before the turn has audio does not silence the answer", .gemini,
+      #"""
+      \#(calls("a"))
+      call-1 …
+      > text And tea
+      > result call-1
+      {"toolResponse":…
+      guestSpoke
+      {"realtimeInput":{"text":"And tea"}}
+      \#(says(10))
+      audio 480
+      """#),
+    Dialogue(
       "a note waits for the end of the turn, which it would interrupt", .gemini,
       #"""
       \#(says(10))
@@ -268,6 +281,7 @@ struct GeminiTests {
       disconnect
       ended key_refused: closed with 1007: API key not valid.
       """),
+    Dialogue("on Vertex tools have no behavior", .vertex, "unopened\n^ …[{\"name\":\"add\"}]…"),
     Dialogue(
       "tools block unless the model refuses that", .gemini,
       #"""

@@ -24,6 +24,8 @@ struct GeminiAdapter: VoiceAdapter {
   private let declarations: JSONTree
   private let isPushToTalk: Bool
   private var turn = Turn.none
+  /// The running turn has audio.
+  private var hasSpoken = false
   /// Something was sent that the model has not begun to answer.
   private var isAsked = false
   private var isGuestSpeaking = false
@@ -92,7 +94,8 @@ struct GeminiAdapter: VoiceAdapter {
     case .text(let text, wantsAnswer: false):
       notes = notes.suffix(Self.maxNotes - 1) + [text]
       sendNotesIfQuiet(&output)
-    case .stop: if turn == .running { turn = .muted }
+    // A turn without audio may go on with the answer to what the guest says now.
+    case .stop: if turn == .running, hasSpoken { turn = .muted }
     case .heard: break
     case .results(let results, let wantsAnswer):
       output.send(FunctionResult.geminiMessage(results))
@@ -167,6 +170,7 @@ struct GeminiAdapter: VoiceAdapter {
       guard let data = part["inlineData"], turn != .muted else { continue }
       let type = data["mimeType"]?.text ?? "audio/pcm"
       if type == "audio/pcm" || type == "audio/pcm;rate=\(outputRate)" {
+        hasSpoken = true
         output.play(base64: data["data"]?.text)
       } else {
         output.signals.append(.complaint("data of the type \(type.prefix(40))"))
@@ -190,7 +194,10 @@ struct GeminiAdapter: VoiceAdapter {
 
   private mutating func beginTurn(_ output: inout AdapterOutput) {
     guard turn != .muted else { return }
-    if turn != .running { output.signals += [.utterance(.guest, nil), .answering] }
+    if turn != .running {
+      hasSpoken = false
+      output.signals += [.utterance(.guest, nil), .answering]
+    }
     (turn, isAsked) = (.running, false)
   }
 }

@@ -23,7 +23,8 @@ let outputRate = 24_000
 struct SetupOptions: Equatable {
   /// Names the session to resume.
   var handle: String?
-  /// False after the provider has refused a setup, which may be because of tools that block.
+  /// Whether tools keep their `behavior`. Not after a refused setup, as thinking models refuse tools that block, and not on
+  /// Vertex, where the field is reported to break calls.
   var mayBlock = true
 }
 

@@ -73,6 +73,7 @@ struct ConversationMachine {
         isPushToTalk: setup.isPushToTalk)
     }
     adapter = unused
+    options.mayBlock = endpoint.provider == .gemini
     isPushToTalk = setup.isPushToTalk
     held = HeldInput(rate: unused.inputRate)
   }
@@ -179,7 +180,7 @@ struct ConversationMachine {
         options.handle = nil
         return reconnect(after: .zero, fault, now: now)
       }
-      if fault.kind == .setupRefused, options.mayBlock, !wasReady, adapter is GeminiAdapter {
+      if fault.kind == .setupRefused, options.mayBlock, !wasReady {
         options.mayBlock = false
         return reconnect(after: .zero, fault, now: now)
       }
