@@ -140,7 +140,7 @@ let package = Package(
     .target(
       name: "Assistant",
       dependencies: [
-        "RoomCore", "JSONText", "Ordering", "Wire", "Store", "Records", "Understanding", logging,
+        "RoomCore", "JSONText", "Ordering", "Wire", "Store", "Records", "Understanding", "Voice", logging,
         .product(name: "Crypto", package: "swift-crypto"),
       ],
       swiftSettings: settings),

@@ -1,6 +1,7 @@
 package import JSONText
 import Records
 package import RoomCore
+import Voice
 
 /// The tool calls in one message of an agent's platform, and the message that answers them.
 ///
@@ -32,13 +33,12 @@ package struct ToolMessage: Sendable {
     package let name: String
     /// The arguments, or an error for the model.
     let arguments: Result<JSONTree, ToolFailure>
-  }
 
-  private static let unreadable = ToolFailure(
-    "invalid_json", "The arguments are not valid JSON. Write them again, as an object.")
-  private static let unfinished = ToolFailure(
-    "call_incomplete",
-    "The call was interrupted, so nothing was done. Call again only if the customer still wants it.")
+    fileprivate init(_ call: FunctionCall) {
+      (id, name) = (call.id, call.name)
+      arguments = call.arguments.mapError { ToolFailure($0.rawValue, $0.advice) }
+    }
+  }
 
   /// - Parameter dialect: nil to detect it.
   package init(_ message: JSONTree, dialect: ToolDialect? = nil) throws(Fault) {
@@ -53,8 +53,7 @@ package struct ToolMessage: Sendable {
         calls = try Self.openAICalls(of: message["response"])
       } else {
         shape = .openAIItem
-        let item = message["item"] ?? message
-        calls = [try Self.openAICall(item, isFinished: Self.isFinished(item))]
+        calls = [Call(try Self.openAICall(message["item"] ?? message))]
       }
     case .mcp: throw Fault(message: "tools are called at /mcp in this dialect")
     }
@@ -85,113 +84,50 @@ package struct ToolMessage: Sendable {
     }
     var found: [Call] = []
     for call in calls {
-      guard let name = call["name"]?.text else { throw Fault(message: "each of functionCalls must have a name") }
+      guard let read = FunctionCall(gemini: call) else {
+        throw Fault(message: "each of functionCalls must have a name")
+      }
       // Without its arguments the tool would do something else.
       guard call["arguments"] == nil else { throw Fault(message: "functionCalls have their arguments in args") }
-      // A streamed call never has all its arguments in one message.
-      let isPart =
-        ["partialArgs", "partial_args"].contains { call[$0] != nil }
-        || ["willContinue", "will_continue"].contains { call[$0] == .bool(true) }
-      found.append(
-        Call(
-          id: call["id"]?.text, name: name,
-          arguments: isPart ? .failure(unfinished) : .success(call["args"] ?? .object([:]))))
+      found.append(Call(read))
     }
     return found
   }
-
-  /// Whether an item or response is complete; nil if it does not say.
-  private static func isFinished(_ part: JSONTree) -> Bool? { part["status"].map { $0.text == "completed" } }
 
   /// Interrupted calls are left out: nobody waits for their answers.
   private static func openAICalls(of response: JSONTree?) throws(Fault) -> [Call] {
-    guard let response, isFinished(response) != false else { return [] }
     var found: [Call] = []
-    for item in response["output"]?.elements ?? [] where item["type"]?.text == "function_call" {
-      let isFinished = isFinished(item) ?? isFinished(response)
-      if isFinished != false { found.append(try openAICall(item, isFinished: isFinished)) }
+    for item in response?["output"]?.elements ?? [] where item["type"]?.text == "function_call" {
+      guard !FunctionCall.isInterrupted(item, in: response) else { continue }
+      found.append(Call(try openAICall(item, in: response)))
     }
     return found
   }
 
-  private static func openAICall(_ item: JSONTree, isFinished: Bool?) throws(Fault) -> Call {
-    let types = ["function_call", "response.function_call_arguments.done"]
-    guard let type = item["type"]?.text, types.contains(type), let name = item["name"]?.text,
-      let id = item["call_id"]?.text
-    else {
+  private static func openAICall(_ item: JSONTree, in response: JSONTree? = nil) throws(Fault) -> FunctionCall {
+    guard let call = FunctionCall(openAI: item, in: response) else {
       throw Fault(
         message:
           #"the body must have an item as {"type": "function_call", "call_id": …, "name": …, "arguments": "{…}"}, "#
           + #"or calls as {"toolCall": {"functionCalls": [{"id": …, "name": …, "args": {…}}]}}"#)
     }
-    let arguments = isFinished == false ? .failure(unfinished) : arguments(item["arguments"], isFinished: isFinished)
-    return Call(id: id, name: name, arguments: arguments)
-  }
-
-  /// Arguments that come as a JSON string. The model wrote it, so if it is malformed the model gets an error result,
-  /// and the message itself is not refused.
-  ///
-  /// - Parameter isFinished: nil if the platform does not say. Then an empty string may come from an interruption.
-  private static func arguments(_ given: JSONTree?, isFinished: Bool?) -> Result<JSONTree, ToolFailure> {
-    guard let given else { return .success(.object([:])) }
-    guard let text = given.text else { return .success(given) }
-    if text.isEmpty, isFinished == true { return .success(.object([:])) }
-    do throws(JSONError) {
-      return .success(try JSONTree(parsing: Array(text.utf8)))
-    } catch {
-      return .failure(unreadable)
-    }
+    return call
   }
 
   /// - Parameter results: one for each call.
   package func answer(_ results: [ToolResult]) -> [UInt8] {
     precondition(results.count == calls.count, "\(results.count) results of \(calls.count) calls")
-    var writer = JSONWriter()
+    let answers = zip(calls, results).map { FunctionResult(id: $0.id, name: $0.name, json: $1.json) }
     switch shape {
-    case .gemini:
-      writer.beginObject()
-      writer.object("toolResponse") { writer in
-        writer.objects("functionResponses", zip(calls, results)) { writer, answered in
-          writer.field("id", answered.0.id)
-          writer.field("name", answered.0.name)
-          writer.key("response")
-          writer.verbatim(answered.1.json)
-        }
-      }
-      writer.endObject()
-    case .openAIItem: writer.functionCallOutput(calls[0], results[0])
+    case .gemini: return FunctionResult.geminiMessage(answers)
+    case .openAIItem: return answers[0].openAIMessage
     case .openAIResponse:
+      var writer = JSONWriter()
       writer.beginArray()
-      for (call, result) in zip(calls, results) { writer.functionCallOutput(call, result) }
+      for answer in answers { writer.verbatim(answer.openAIMessage) }
       writer.endArray()
+      return writer.bytes
     }
-    return writer.bytes
-  }
-
-  /// A message that tells Gemini something without making it speak.
-  fileprivate static func note(_ text: String) -> [UInt8] {
-    JSONWriter.object { writer in
-      writer.object("clientContent") { writer in
-        writer.objects("turns", [text]) { writer, text in
-          writer.field("role", word: "user")
-          writer.objects("parts", [text]) { writer, text in writer.field("text", text) }
-        }
-        writer.field("turnComplete", false)
-      }
-    }
-  }
-}
-
-extension JSONWriter {
-  fileprivate mutating func functionCallOutput(_ call: ToolMessage.Call, _ result: ToolResult) {
-    beginObject()
-    field("type", word: "conversation.item.create")
-    object("item") { writer in
-      writer.field("type", word: "function_call_output")
-      writer.field("call_id", call.id)
-      writer.field("output", String(decoding: result.json, as: UTF8.self))
-    }
-    endObject()
   }
 }
 
@@ -202,7 +138,9 @@ extension Assistant {
   package func answer(_ tenant: TenantID, _ message: ToolMessage, session: String) async throws -> [UInt8] {
     // A message without calls must still name an existing session.
     if message.calls.isEmpty { _ = try await self.session(tenant, session) }
-    if let note = try await cancel(tenant, calls: message.cancelled, session: session) { return ToolMessage.note(note) }
+    if let note = try await cancel(tenant, calls: message.cancelled, session: session) {
+      return GeminiNote.message([note])
+    }
     var results: [ToolResult] = []
     for call in message.calls {
       switch call.arguments {

@@ -111,15 +111,7 @@ struct GeminiAdapter: VoiceAdapter {
 
   private mutating func sendNotes(_ output: inout AdapterOutput) {
     guard !notes.isEmpty else { return }
-    output.send { writer in
-      writer.object("clientContent") { writer in
-        writer.objects("turns", [notes]) { writer, notes in
-          writer.field("role", word: "user")
-          writer.objects("parts", notes) { $0.field("text", $1) }
-        }
-        writer.field("turnComplete", false)
-      }
-    }
+    output.send(GeminiNote.message(notes))
     notes = []
   }
 
@@ -199,5 +191,20 @@ struct GeminiAdapter: VoiceAdapter {
       output.signals += [.utterance(.guest, nil), .answering]
     }
     (turn, isAsked) = (.running, false)
+  }
+}
+
+package enum GeminiNote {
+  /// Tells Gemini something without making it speak.
+  package static func message(_ texts: [String]) -> [UInt8] {
+    JSONWriter.object { writer in
+      writer.object("clientContent") { writer in
+        writer.objects("turns", [texts]) { writer, texts in
+          writer.field("role", word: "user")
+          writer.objects("parts", texts) { $0.field("text", $1) }
+        }
+        writer.field("turnComplete", false)
+      }
+    }
   }
 }
