@@ -1,0 +1,183 @@
+"""The program between a guest and each stand-in, which validates all that it is sent."""
+
+import contextlib
+import json
+import os
+import re
+import secrets
+import subprocess
+import time
+import urllib.error
+import urllib.request
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from websockets.sync.client import ClientConnection, connect
+
+from voice_stand_in import PATIENCE, Json, Session, StandIn, stand_in, tone
+
+OPERATOR = "the operators' token of these tests"
+DISH = {"id": "naan", "name": "Butter Naan", "type": "veg", "price": 60}
+NAAN = {"dishName": "Butter Naan", "quantity": 2}
+
+
+class Restaurant:
+    """A server with one tenant."""
+
+    def __init__(self, folder: Path, provider: StandIn) -> None:
+        self.provider, self.log = provider, folder / "log"
+        options = ["--listen", "127.0.0.1:0", "--store", f"sqlite:{folder}/stonepot.sqlite", *provider.options]
+        options += ["--auth", "token", "--token-secret", "x" * 32, "--admin-token", OPERATOR]
+        with self.log.open("w") as log:
+            self.process = subprocess.Popen([os.environ["BUILT"], "serve", *options], stdout=log, stderr=log)
+
+    def open(self) -> None:
+        while not (found := re.search(r"listening.*: \w+://(127\.0\.0\.1:\d+)", self.log.read_text())):
+            assert self.process.poll() is None, self.log.read_text()
+            time.sleep(0.02)
+        self.address = found[1]
+        self.ask("PUT", "/tenants/inn", {"name": "The Inn", "guests": "anybody"})
+        self.ask("PUT", "/tenants/inn/menu", {"dishes": [DISH]})
+        self.ask("PATCH", "/tenants/inn/settings", {"service": {"orderTypes": ["takeaway"]}})
+        self.ask("PATCH", "/tenants/inn/voice-settings", {"isOn": True, "key": self.provider.key})
+
+    def ask(self, method: str, path: str, body: Json) -> Json:
+        headers = {} if path == "/guests" else {"authorization": f"Bearer {OPERATOR}"}
+        url = f"http://{self.address}/v1{path}"
+        request = urllib.request.Request(url, json.dumps(body).encode(), headers, method=method)
+        try:
+            with urllib.request.urlopen(request) as answer:  # noqa: S310
+                return json.load(answer)
+        except urllib.error.HTTPError as error:
+            raise ValueError(error.read().decode()) from error
+
+    @contextlib.contextmanager
+    def conversation(self, mode: str) -> Iterator[tuple["Guest", Session]]:
+        place = self.ask("POST", "/guests", {"guest": secrets.token_hex(16), "tenantId": "inn"})
+        token = re.search(r"token=([^&]+)", place["roomUrl"])[1]
+        url = f"ws://{self.address}/v1/rooms/{place['sessionId']}/conversation?token={token}&language=hi&mode={mode}"
+        with connect(url, proxy=None, max_queue=None) as socket:
+            yield Guest(socket), self.provider.accept()
+
+
+class Guest:
+    def __init__(self, socket: ClientConnection) -> None:
+        self.socket, self.heard, self.captions = socket, b"", []
+        self.rate = self.expect("ready")["inputRate"]
+
+    def send(self, kind: str, **fields: object) -> None:
+        self.socket.send(json.dumps({"type": kind, **fields}))
+
+    def speak(self) -> bytes:
+        """200 ms."""
+        audio = secrets.token_bytes(self.rate * 2 // 5)
+        self.socket.send(audio)
+        return audio
+
+    def expect(self, kind: str) -> Json:
+        while True:
+            message = self.socket.recv(PATIENCE)
+            if isinstance(message, bytes):
+                self.heard += message
+                continue
+            message = json.loads(message)
+            if message.get("isFinal"):
+                self.captions.append((message["who"], message["text"]))
+            if message["type"] == kind:
+                return message
+            assert message["type"] not in ("ended", "refused"), message
+
+
+@pytest.fixture(scope="module", params=["gemini", "vertex", "openai"])
+def inn(request, tmp_path_factory) -> Iterator[Restaurant]:
+    with stand_in(request.param) as provider:
+        restaurant = Restaurant(tmp_path_factory.mktemp("inn"), provider)
+        try:
+            restaurant.open()
+            yield restaurant
+        finally:
+            restaurant.process.kill()
+            restaurant.process.wait()
+
+
+def naans(agent: Session) -> int:
+    return sum(item["quantity"] for item in agent.call("get_order")["order"]["items"])
+
+
+def test_a_spoken_order_is_placed_although_calls_repeat_and_the_provider_goes_away(inn):
+    is_google = inn.provider.name != "openai"
+    with inn.conversation("open") as (guest, agent):
+        assert "Butter Naan" in agent.instructions
+        assert {tool.get("behavior") for tool in agent.tools} == {"BLOCKING" if inn.provider.name == "gemini" else None}
+        assert guest.speak() == agent.hear("two naan")
+        assert agent.call("add_item", NAAN, times=2)["status"] == "added"
+        agent.say("Two naan.")
+        guest.expect("turn_ended")
+        assert (guest.heard, guest.captions) == (tone(200), [("guest", "two naan"), ("agent", "Two naan.")])
+
+        agent.go_away()
+        guest.expect("reconnecting")
+        guest.expect("ready")
+        agent = inn.provider.accept()
+        assert agent.is_resumed if is_google else agent.read("two naan")
+        guest.send("text", text="Asha, 9876543210")
+        agent.read("Asha")
+        assert naans(agent) == 2
+        assert agent.call("capture_customer_info", {"name": "Asha", "phone": "9876543210"})["success"]
+        token = {"confirmationToken": agent.call("finalize_collaborative_order")["confirmationToken"]}
+        assert agent.call("finalize_collaborative_order", token)["status"] == "confirmation_missing"
+        agent.say("Two naan for 120. Right?")
+        guest.speak()
+        agent.hear("yes")
+        assert agent.call("finalize_collaborative_order", token)["status"] == "finalized"
+    agent.wait_closed()
+    if inn.provider.name == "vertex":
+        assert len(inn.provider.tokens) == 1
+
+
+def test_a_close_during_a_call_and_a_press_over_the_agent(inn):
+    with inn.conversation("push") as (guest, agent):
+        guest.send("speech", isOn=True)
+        audio = guest.speak()
+        guest.send("speech", isOn=False)
+        assert agent.hear("two naan") == audio
+        agent.start_call("add_item", NAAN)
+        agent.close(1011)
+        agent = inn.provider.accept()
+        agent.read('"status":"added"')
+        assert naans(agent) == 2
+
+        agent.say("A long story", millis=1000, ends=False)
+        while guest.expect("caption")["text"] != "A long story":
+            pass
+        guest.send("speech", isOn=True)
+        guest.expect("interrupted")
+        guest.send("interrupt", playedMillis=300)
+        guest.speak()
+        guest.send("speech", isOn=False)
+        agent.hear("stop")
+        if inn.provider.name == "openai":
+            assert agent.truncations == [300]
+
+
+def test_a_cancelled_call_leaves_nothing_in_the_cart(inn):
+    if not inn.provider.has_ids:
+        pytest.skip("a call without an id cannot be cancelled")
+    with inn.conversation("open") as (guest, agent):
+        guest.send("text", text="Naan")
+        agent.read("Naan")
+        agent.call("add_item", NAAN)
+        if inn.provider.name == "openai":
+            assert agent.result(agent.cancelled_call("add_item", NAAN))["status"] == "call_incomplete"
+        else:
+            agent.cancel(agent.start_call("add_item", NAAN))
+        assert naans(agent) == 2
+
+
+def test_a_wrong_key_is_refused_with_a_reason_and_never_shown(inn):
+    key = inn.provider.key_file() if inn.provider.name == "vertex" else "wrong-key-9876543210"
+    with pytest.raises(ValueError, match=r"provider_refused") as refusal:
+        inn.ask("PATCH", "/tenants/inn/voice-settings", {"key": key})
+    assert "refuses the key" in str(refusal.value)
+    assert not re.search(r"wrong-ke|stand-in-key|PRIVATE KEY|ya29", str(refusal.value) + inn.log.read_text())
