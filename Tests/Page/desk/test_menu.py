@@ -314,9 +314,8 @@ def test_a_dish_is_changed_whole_and_removed(desk, staff, page):
 
 def test_aliases_of_a_dish_its_sizes_and_options_are_typed_and_stay(desk, page):
     page.get_by_role("button", name="Chicken Biryani").click()
-    half, _, whole = page.get_by_label("Also called", exact=True).all()
-    whole.fill("murgh biryani, , चिकन बिरयानी ")
-    half.fill("aadha")
+    page.get_by_label("Also called", exact=True).fill("murgh biryani, , चिकन बिरयानी ")
+    page.get_by_label("This size is also called").first.fill("aadha")
     page.get_by_text("What the extras are also called").click()
     page.get_by_label("Raita: plain").fill("dahi")
     check(page)

@@ -37,7 +37,7 @@ export function sizesField(dish, currency) {
   /** @param {{ name: string, price?: number }} [size] */
   const add = (size = { name: "" }) => {
     const amount = size.price;
-    const aliases = aliasesField(size);
+    const aliases = aliasesField(size, words.sizeAlsoCalled);
     const name = make("input", { value: size.name, autocomplete: "off", maxLength: 60, oninput: update });
     const price = make("input", {
       inputMode: "decimal",

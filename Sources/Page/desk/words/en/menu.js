@@ -18,6 +18,7 @@ export default {
   kind: "Food type",
   description: "Description",
   alsoCalled: "Also called",
+  sizeAlsoCalled: "This size is also called",
   aliasesHint: "What guests may say or type instead, separated by commas: kaali daal, black dal",
   optionAliases: "What the extras are also called",
   /** @param {number} most @param {number} longest */

@@ -16,6 +16,7 @@ export default {
   kind: "कैसी डिश है",
   description: "बारे में",
   alsoCalled: "दूसरे नाम",
+  sizeAlsoCalled: "इस साइज़ के दूसरे नाम",
   aliasesHint: "मेहमान इसके बदले जो बोल या लिख सकते हैं, कॉमा लगाकर लिखें: काली दाल, black dal",
   optionAliases: "एक्स्ट्रा के दूसरे नाम",
   /** @param {number} most @param {number} longest */
