@@ -29,6 +29,8 @@
 #include "file.inc"
 #define FILE "../Page/client/connection.js"
 #include "file.inc"
+#define FILE "../Page/client/dictation.js"
+#include "file.inc"
 #define FILE "../Page/client/events.js"
 #include "file.inc"
 #define FILE "../Page/client/fulfilment.js"

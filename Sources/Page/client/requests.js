@@ -7,7 +7,7 @@
 /**
  * Sends a request below a room's or a tenant's path, and returns the answer. With a body it is a POST unless `method`
  * says otherwise. `version` is the one that the caller has seen of the record. A retry with the same `key` takes effect
- * once.
+ * once. A body is sent as JSON, unless it is a `Blob`.
  *
  * @typedef {(path: string, options?: { method?: string, body?: object, version?: number, key?: string }) => Promise<any>} Send
  */
@@ -32,7 +32,8 @@ export const requests = (base, token) => async (path, { body, method = body ? "P
   const headers = new Headers(bearer ? { authorization: `Bearer ${bearer}` } : {});
   if (version !== undefined) headers.set("if-match", `"${version}"`);
   if (key) headers.set("idempotency-key", key);
-  const response = await fetch(base + path, { method, headers, body: body && JSON.stringify(body) });
+  const sent = body instanceof Blob ? body : body && JSON.stringify(body);
+  const response = await fetch(base + path, { method, headers, body: sent });
   const isJSON = response.headers.get("content-type")?.includes("json");
   const answer = await (isJSON ? response.json() : response.text());
   if (!response.ok) throw new RequestError(response.status, isJSON ? answer : {});

@@ -16,9 +16,11 @@ export class OrderMenu extends HTMLElement {
   #mine = new Map();
   /** @type {Map<string, { row: HTMLElement, dish: Dish }>} */
   #rows = new Map();
+  /** The row of the field. Other ways to order append a button. */
+  ways = make("search.find");
   #filter = { text: "", isVeg: false };
   #sections = make("div.sections");
-  #tabs = make("nav.tabs", { "aria-label": words.all });
+  #tabs = make("nav", { "aria-label": words.all });
   #nothing = make("p.nothing", { hidden: true }, words.nothingFound);
   #near = new IntersectionObserver(
     (seen) => seen.forEach(({ target, isIntersecting }) => isIntersecting && this.#fill(target)),
@@ -47,7 +49,8 @@ export class OrderMenu extends HTMLElement {
       dietMark({ type: "veg" }),
       words.onlyVeg,
     );
-    this.append(make("search.find", null, search, veg), this.#tabs, this.#nothing, this.#sections);
+    this.ways.prepend(search);
+    this.append(this.ways, make("div.tabs", null, veg, this.#tabs), this.#nothing, this.#sections);
     this.#draw();
   }
 

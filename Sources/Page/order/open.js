@@ -10,6 +10,7 @@ export const orderFiles = [
   "cart/unavailable",
   "client/bill",
   "client/connection",
+  "client/dictation",
   "client/money",
   "client/order",
   "client/outbox",

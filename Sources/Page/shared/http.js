@@ -99,5 +99,5 @@ export async function request(path, options, patience = 45_000) {
  */
 export function call(path, body, token, method = body ? "POST" : "GET") {
   const headers = new Headers(token ? { authorization: `Bearer ${token}` } : {});
-  return request(path, { method, headers, body: body && JSON.stringify(body) });
+  return request(path, { method, headers, body: body instanceof Blob ? body : body && JSON.stringify(body) });
 }

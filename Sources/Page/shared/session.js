@@ -1,11 +1,13 @@
+import { speech } from "../client/dictation.js";
 import { hasEnded, Room } from "../client/stonepot.js";
 import { itemOf } from "./dishes.js";
-import { introduce, ownName, tableOf, token } from "./entry.js";
+import { introduce, ofRoom, ownName, tableOf, token } from "./entry.js";
 import { reason, Refused } from "./http.js";
 import { hush, say } from "./sheet.js";
 import { words } from "./text.js";
 
 /**
+ * @import { Speech } from "../client/dictation.js"
  * @import { Item } from "../client/stonepot.d.ts"
  * @import { Choice, Dish } from "./dishes.js"
  * @import { Entry } from "./entry.js"
@@ -29,6 +31,8 @@ export const whyNot = ({ code, message }) =>
 export class Session {
   /** @type {Promise<boolean> | undefined} */
   #entering;
+  /** @type {Promise<Speech> | undefined} */
+  #speech;
 
   /**
    * @param {Restaurant} restaurant
@@ -173,6 +177,18 @@ export class Session {
       // The room uses the present prices, whatever is shown.
     }
     return menu.dishes;
+  }
+
+  /**
+   * What the server does with speech. It is asked once, and again after a failure.
+   *
+   * @returns {Promise<Speech>}
+   */
+  speech() {
+    return this.#speech ??= speech(ofRoom(this.entry)).catch((error) => {
+      this.#speech = undefined;
+      throw error;
+    });
   }
 
   /** Friends pay for their own items by default. */
