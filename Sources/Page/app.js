@@ -8,7 +8,7 @@
  */
 
 import { OrderMenu } from "./menu/menu.js";
-import { loadOrder, preload } from "./order/open.js";
+import { loadOrder } from "./order/open.js";
 import { keepTimeOf } from "./shared/days.js";
 import { button, icon, make, write } from "./shared/dom.js";
 import { dayAfter, minuteOfWeek, opening, timeOfDay } from "./shared/hours.js";
@@ -191,6 +191,12 @@ function showMenu() {
     },
     setQuantity: () => {},
   });
+  const dictation = async () =>
+    (await import("./order/dictation.js")).dictationOf(menu, restaurant, await session, running);
+  // The search works without it.
+  menu.field.onfocus = () => dictation().catch(() => {});
+  const onclick = async () => (await dictation()).open();
+  menu.field.after(make("button.round", { "aria-label": words.sayOrder, onclick }, icon("microphone")));
 }
 
 if (isOwn) showOwnRecords();
@@ -204,19 +210,3 @@ navigator.serviceWorker?.addEventListener("controllerchange", () => {
   const files = performance.getEntriesByType("resource").filter(({ name }) => /\/page\/.*\.js$/.test(name));
   Promise.allSettled(files.map(async ({ name }) => (await fetch(name)).blob()));
 });
-
-// Load what later taps need while the browser is idle.
-const later = [
-  "after/receipt",
-  "fulfilment/contact",
-  "fulfilment/time",
-  "invite/invite",
-  "notices/offer",
-  "order/place",
-  "order/restore",
-  "people/host",
-  "shared/ask-name",
-  "shared/choose-dish",
-  "split/split",
-];
-if (room || code) setTimeout(() => preload(later), 1000);

@@ -11,6 +11,7 @@ import { createRequire } from "node:module";
 import { Room } from "stonepot";
 import "stonepot/fulfilment";
 import "stonepot/invoices";
+import "stonepot/dictation";
 import "stonepot/placed";
 import "stonepot/requests";
 import "stonepot/sitting";

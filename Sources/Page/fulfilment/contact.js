@@ -1,3 +1,4 @@
+import "../shared/all-words.js";
 import { addressParts } from "../shared/address.js";
 import { button, make, write } from "../shared/dom.js";
 import { ownName } from "../shared/entry.js";

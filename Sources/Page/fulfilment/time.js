@@ -1,3 +1,4 @@
+import "../shared/all-words.js";
 import { make, write } from "../shared/dom.js";
 import { capital, reason } from "../shared/http.js";
 import { sheet } from "../shared/sheet.js";

@@ -18,7 +18,9 @@ export class OrderMenu extends HTMLElement {
   #rows = new Map();
   /** The row of the field. Other ways to order append a button. */
   ways = make("search.find");
-  #filter = { text: "", isVeg: false };
+  /** @type {HTMLInputElement} */
+  field = searchField(words.search, () => this.#look({ text: folded(this.field.value.trim()) }));
+  #filter = { text: "", isVeg: false, ids: new Set() };
   #sections = make("div.sections");
   #tabs = make("nav", { "aria-label": words.all });
   #nothing = make("p.nothing", { hidden: true }, words.nothingFound);
@@ -34,7 +36,6 @@ export class OrderMenu extends HTMLElement {
   /** @param {Shop} shop */
   open(shop) {
     this.#shop = shop;
-    const search = searchField(words.search, () => this.#look({ text: folded(search.value.trim()) }));
     const veg = make(
       "button.toggle",
       {
@@ -49,7 +50,7 @@ export class OrderMenu extends HTMLElement {
       dietMark({ type: "veg" }),
       words.onlyVeg,
     );
-    this.ways.prepend(search);
+    this.ways.prepend(this.field);
     this.append(this.ways, make("div.tabs", null, veg, this.#tabs), this.#nothing, this.#sections);
     this.#draw();
   }
@@ -95,17 +96,30 @@ export class OrderMenu extends HTMLElement {
     }
   }
 
-  /** @param {Partial<{ text: string, isVeg: boolean }>} change */
+  /** Adds dishes to those that the search finds. @param {Set<string>} ids */
+  alsoShow(ids) {
+    this.#look({ ids });
+  }
+
+  hasText() {
+    return this.#shop?.restaurant.menu.dishes.some(this.#hasText);
+  }
+
+  /** @param {Dish} dish */
+  #hasText = (dish) =>
+    folded(`${dish.name} ${dish.description ?? ""} ${dish.section ?? ""}`).includes(this.#filter.text);
+
+  /** @param {object} change */
   #look(change) {
     Object.assign(this.#filter, change);
     this.#draw();
   }
 
   #draw() {
-    const { text, isVeg } = this.#filter;
+    const { text, isVeg, ids } = this.#filter;
     const dishes = /** @type {Shop} */ (this.#shop).restaurant.menu.dishes.filter((dish) =>
       (!isVeg || dish.type === "veg") &&
-      (!text || folded(`${dish.name} ${dish.description ?? ""} ${dish.section ?? ""}`).includes(text))
+      (!text || ids.has(dish.id) || this.#hasText(dish))
     );
     const sections = Map.groupBy(dishes, ({ section }) => section ?? "");
     this.#near.disconnect();

@@ -16,9 +16,13 @@ import { say } from "../shared/sheet.js";
  * @typedef {object} Wish
  * @property {{ dish: string, choice: Choice }[]} [first]
  * @property {Again[]} [again] Dishes of an earlier order.
+ * @property {ReturnType<import("../shared/dictation/dictation.js").Dictation["pack"]>} [spoken] What was said or typed.
  * @property {boolean} [invites]
  * @property {boolean} [isNew] Whether a circle's order has started with it.
  */
+
+/** With these refusals the order has ended, so the choices go into the next one. */
+export const endings = new Set(["order_finalized", "order_cancelled", "order_expired"]);
 
 const key = "stonepot:wish";
 
@@ -58,6 +62,7 @@ let place;
  * @param {Restaurant} restaurant
  * @param {Wish} wish
  * @param {string} [running] The room of the running order.
+ * @returns {Promise<boolean>} Whether the next page is on its way.
  */
 export async function begin(restaurant, wish, running) {
   const { tenant } = restaurant;
@@ -65,8 +70,10 @@ export async function begin(restaurant, wish, running) {
   place ??= running ? { sessionId: running, tenantId: tenant } : enter({ tenantId: tenant }, tenant);
   try {
     go(restaurant, await place, wanted);
+    return true;
   } catch (error) {
     [wanted, place] = [{}, undefined];
     say(reason(error));
+    return false;
   }
 }

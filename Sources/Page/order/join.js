@@ -3,7 +3,8 @@ import { enter, placeIn } from "../shared/entry.js";
 import { reason, Refused } from "../shared/http.js";
 import { takeDishes } from "../shared/remembered.js";
 import { Session } from "../shared/session.js";
-import { begin, pageOf, takeWish } from "./begin.js";
+import { begin, endings, pageOf, takeWish } from "./begin.js";
+import { preload } from "./open.js";
 import { OrderPage } from "./page.js";
 
 /**
@@ -13,6 +14,22 @@ import { OrderPage } from "./page.js";
  * @import { Restaurant } from "../shared/restaurant.js"
  * @import { Wish } from "./begin.js"
  */
+
+/** What later taps need. It is loaded while the browser is idle. */
+const later = [
+  "after/receipt",
+  "fulfilment/contact",
+  "fulfilment/time",
+  "invite/invite",
+  "notices/offer",
+  "order/dictation",
+  "order/place",
+  "order/restore",
+  "people/host",
+  "shared/ask-name",
+  "shared/choose-dish",
+  "split/split",
+];
 
 /**
  * Opens the order in the address, around the menu.
@@ -24,15 +41,15 @@ import { OrderPage } from "./page.js";
  * @returns {Promise<Session | string>} Or why the code is refused.
  */
 export async function join(restaurant, menu, plan, { room = "", code }) {
+  setTimeout(() => preload(later), 1000);
   const entry = code ? await accept(restaurant, code) : await placeIn(room, restaurant.tenant).catch(reason);
   if (typeof entry === "string") return entry;
   const session = new Session(restaurant, entry);
-  grant({ ...takeWish(), again: takeDishes() }, session, new OrderPage(session, menu, plan));
+  const { spoken, ...wish } = takeWish();
+  grant({ ...wish, again: takeDishes() }, session, new OrderPage(session, menu, plan));
+  if (spoken) import("./dictation.js").then(({ dictationOf }) => dictationOf(menu, restaurant, session).resume(spoken));
   return session;
 }
-
-/** The order has ended, so the choices go into the next one. */
-const endings = new Set(["order_finalized", "order_cancelled", "order_expired"]);
 
 /**
  * Applies the choices of whoever has started the order.

@@ -1,3 +1,4 @@
+import "./all-words.js";
 import { price } from "./dishes.js";
 import { make, stepper, write } from "./dom.js";
 import { say, sheet } from "./sheet.js";
@@ -22,7 +23,7 @@ const groupsOf = ({ options = [], optionGroups = [] }) =>
  * The previous choice, without what is not available any more.
  *
  * @param {Dish} dish
- * @param {Pick<Item, "quantity" | "size" | "options" | "customization">} item
+ * @param {Pick<Item, "quantity" | "size" | "customization"> & { options?: { group?: string, name: string }[] }} item
  * @returns {Choice}
  */
 export function chooseAgain(dish, { quantity, size, options = [], customization }) {
@@ -43,7 +44,7 @@ export function chooseAgain(dish, { quantity, size, options = [], customization 
  * @param {Dish} dish
  * @param {Pick<Choice, "options">} choice
  */
-const openGroup = (dish, { options }) =>
+export const openGroup = (dish, { options }) =>
   groupsOf(dish).find(({ name, min = 0 }) => options.filter(({ group }) => group === name).length < min);
 
 /**
@@ -56,7 +57,21 @@ const openGroup = (dish, { options }) =>
  * @returns {Promise<boolean>} Whether it is in the cart.
  */
 export async function chooseDish(shop, dish, before, warning) {
-  const choice = await sheet(dish.name, (/** @type {(choice?: Choice) => void} */ close) => {
+  const choice = await askChoice(shop, dish, before, { warning });
+  return choice !== undefined && await shop.add(dish, choice) === true;
+}
+
+/**
+ * Asks for size, options and a note.
+ *
+ * @param {{ currency: string }} shop
+ * @param {Dish} dish
+ * @param {Choice} [before] The previous choice.
+ * @param {{ warning?: string, label?: string }} [texts] `label` is the button's, if it adds nothing.
+ * @returns {Promise<Choice | undefined>}
+ */
+export function askChoice(shop, dish, before, { warning, label } = {}) {
+  return sheet(dish.name, (/** @type {(choice?: Choice) => void} */ close) => {
     let quantity = before?.quantity ?? 1;
     const groups = groupsOf(dish);
     const sum = make("button.main");
@@ -85,7 +100,10 @@ export async function chooseDish(shop, dish, before, warning) {
       const open = openGroup(dish, choice);
       sum.disabled = open !== undefined;
       const cost = money(Math.round(price(dish, choice) * quantity * 1000) / 1000, shop.currency);
-      write(sum, open ? `${open.name || words.extras}: ${ruleOf(open)}` : words.addFor(cost));
+      write(
+        sum,
+        open ? `${open.name || words.extras}: ${ruleOf(open)}` : label ? `${label} · ${cost}` : words.addFor(cost),
+      );
       write(counter.children[1], `${quantity}`);
     };
     const counter = stepper(words, (step) => {
@@ -132,7 +150,6 @@ export async function chooseDish(shop, dish, before, warning) {
     count();
     return [form];
   });
-  return choice !== undefined && await shop.add(dish, choice) === true;
 }
 
 /**

@@ -9,7 +9,8 @@ export default {
   allDay: "पूरे दिन",
   closedToday: "आज बंद है",
 
-  search: "मेन्यू में खोजें",
+  search: "खोजें या ऑर्डर लिखें",
+  sayOrder: "अपना ऑर्डर बोलें या लिखें",
   all: "सभी",
   onlyVeg: "सिर्फ़ शाकाहारी",
   nothingFound: "मेन्यू में ऐसा कुछ नहीं मिला।",

@@ -1,9 +1,10 @@
 import { folded } from "../../shared/dishes.js";
 import { button, icon, list, make, searchField, write } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
+import { WiderSearch } from "../../shared/search.js";
 import { loaded, say } from "../../shared/sheet.js";
 import { money } from "../../shared/text.js";
-import { may } from "../data/api.js";
+import { ask, may } from "../data/api.js";
 import { Dishes, said } from "../data/dishes.js";
 import { words } from "../data/words.js";
 import { dropArea } from "../parts/drop-area.js";
@@ -34,7 +35,11 @@ class MenuView {
   #sectionCount = 0;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #again;
-  #search = searchField(words.searchMenu, () => this.#update());
+  #search = searchField(words.searchMenu, () => {
+    this.#wider.look(this.#search.value);
+    this.#update();
+  });
+  #wider = new WiderSearch(ask, () => this.#update());
   #count = make("span.count");
   #soldOut = make("button.toggle", { type: "button", "aria-pressed": "false", onclick: () => this.#toggle() });
   #jumps = make("nav.jumps", { "aria-label": words.sections });
@@ -149,7 +154,10 @@ class MenuView {
   #shown(all = this.#dishes.all) {
     const text = folded(this.#search.value.trim());
     const some = this.#isOnlyGone() ? all.filter(({ id }) => this.#kept.has(id)) : all;
-    return text ? some.filter(({ name, section = "" }) => folded(`${name} ${section}`).includes(text)) : some;
+    if (!text) return some;
+    return some.filter(({ id, name, section = "" }) =>
+      this.#wider.ids.has(id) || folded(`${name} ${section}`).includes(text)
+    );
   }
 
   #update() {

@@ -44,16 +44,21 @@ export async function newOrder(member, customer) {
   const key = crypto.getRandomValues(new Uint32Array(4)).join("-");
 
   const fill = async () => {
+    tray.dictation.open(words.sayCallersOrder);
     const order = await sheet(words.counterOrder, (/** @type {(order?: Taken) => void} */ close) => [
       sendForm("form.counter", [caller.element, tray.element, destination.element], words.sendOrder, async () => {
+        if (!tray.dictation.isSettled) throw new Refused({ detail: words.dictationWaits });
         if (tray.items.length === 0) throw new Refused({ detail: words.noDishYet });
         await destination.saveAddress();
         close(await placeAtCounter(ask, { ...caller.wanted, ...destination.wanted, items: tray.items }, key));
       }),
     ]);
+    tray.dictation.close();
     if (order) await showTaken(order);
     // A tap beside the dialog must not lose what a caller has dictated.
-    else if (tray.items.length > 0) say(words.orderClosed, { label: words.reopenOrder, act: fill });
+    else if (tray.items.length > 0 || !tray.dictation.isSettled) {
+      say(words.orderClosed, { label: words.reopenOrder, act: fill });
+    }
     return order;
   };
   return fill();

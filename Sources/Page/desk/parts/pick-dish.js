@@ -1,36 +1,19 @@
-import { chooseDish } from "../../shared/choose-dish.js";
+import { askChoice } from "../../shared/choose-dish.js";
 import { dietMark, folded, hasChoices } from "../../shared/dishes.js";
 import { list, make, searchField } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
+import { WiderSearch } from "../../shared/search.js";
 import { say, sheet } from "../../shared/sheet.js";
 import { money } from "../../shared/text.js";
 import { ask } from "../data/api.js";
 import { words } from "../data/words.js";
 
-/**
- * @import { Choice, Dish } from "../../shared/dishes.js"
- * @import { Shop } from "../../shared/restaurant.js"
- */
+/** @import { Choice, Dish } from "../../shared/dishes.js" */
 
 /** @typedef {{ currency: string, dishes: Dish[] }} Menu */
 
 /** Says why if it cannot be read. @returns {Promise<Menu | undefined>} */
 export const readMenu = () => ask("/menu").catch((error) => void say(reason(error)));
-
-/**
- * Asks for size, options and a note.
- *
- * @param {Menu} menu
- * @param {Dish} dish
- * @param {Choice} [before]
- * @returns {Promise<Choice | undefined>}
- */
-export async function askChoice({ currency }, dish, before) {
-  /** @type {Choice | undefined} */
-  let chosen;
-  await chooseDish(/** @type {Shop} */ ({ currency, add: (_, choice) => void (chosen = choice) }), dish, before);
-  return chosen;
-}
 
 /**
  * The menu's dishes, with a search.
@@ -41,7 +24,11 @@ export async function askChoice({ currency }, dish, before) {
 export function dishList({ currency, dishes }, pick) {
   const found = make("ul");
   const nothing = make("p.hint", { role: "status" });
-  const search = searchField(words.searchMenu, () => look());
+  const search = searchField(words.searchMenu, () => {
+    wider.look(search.value);
+    look();
+  });
+  const wider = new WiderSearch(ask, () => look());
   /** @param {Dish} dish */
   const row = (dish) => {
     const least = Math.min(dish.price, ...(dish.sizes ?? []).map(({ price }) => price));
@@ -59,7 +46,9 @@ export function dishList({ currency, dishes }, pick) {
   };
   const look = () => {
     const text = folded(search.value.trim());
-    const some = dishes.filter((dish) => folded(`${dish.name} ${dish.section ?? ""}`).includes(text));
+    const some = dishes.filter((dish) =>
+      wider.ids.has(dish.id) || folded(`${dish.name} ${dish.section ?? ""}`).includes(text)
+    );
     nothing.textContent = some.length > 0 ? "" : words.noSuchDish;
     list(found, some, (dish) => dish.id, row, () => {});
   };

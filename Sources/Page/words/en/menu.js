@@ -12,14 +12,12 @@ export default {
   allDay: "all day",
   closedToday: "Closed today",
   invite: "Invite",
-  orderNow: "Place order",
   newOrder: "Start a new order",
   mine: "My orders",
-  /** @param {string} dishes */
-  gone: (dishes) => `Not available right now: ${dishes}`,
 
   // The menu
-  search: "Search the menu",
+  search: "Search or type your order",
+  sayOrder: "Say or type your order",
   all: "All",
   onlyVeg: "Veg only",
   nothingFound: "No dishes found.",
@@ -36,18 +34,6 @@ export default {
   spicy: "Spicy",
   fewer: "One less",
   more: "One more",
-
-  // A dish
-  size: "Size",
-  note: "Add a cooking request",
-  notePlaceholder: "Less spicy, no onions …",
-  pickOne: "Select 1",
-  /** @param {number} least @param {number} most */
-  pick: (least, most) => least === 0 ? `Select up to ${most}` : `Select ${least}${least < most ? ` to ${most}` : ""}`,
-  extras: "Add-ons",
-  optional: "Optional",
-  /** @param {string} price */
-  addFor: (price) => `Add for ${price}`,
   close: "Close",
 
   // Where and when
@@ -65,7 +51,6 @@ export default {
   forPickup: "Pick up at the restaurant",
   addressIsSet: "Address added by the previous host",
   contactIsSet: "Contact added by the previous host",
-  replacesContact: "What you enter here replaces the previous host's details.",
   contactBeforeDeadline: "Add your details, or the order can't be placed at the deadline.",
   /** @param {string} amount */
   feeOf: (amount) => `${amount} delivery fee`,
@@ -75,24 +60,6 @@ export default {
   feeDepends: "The delivery fee depends on the postal code",
   /** @param {string} pincode */
   notServed: (pincode) => `Sorry, we don't deliver to ${pincode}`,
-  /** @param {string} amount @param {string} minimum */
-  belowMinimum: (amount, minimum) => `Add ${amount} more to reach the ${minimum} minimum`,
-  deliveryDetails: "Delivery details",
-  contactDetails: "Contact details",
-  contact_pincode: "Postal code",
-  contact_street: "Street address",
-  contact_apartment: "Flat or floor (optional)",
-  contact_landmark: "Landmark (optional)",
-  contact_city: "City (optional)",
-  contact_state: "State (optional)",
-  contact_name: "Name",
-  contact_phone: "Phone number",
-  contact_note: "Delivery instructions (optional)",
-  detailsHint: "Only you and the restaurant see this. It is saved on this device for next time.",
-  pickUpInstead: "Switch to takeaway",
-  forgetDetails: "Remove saved details",
-  saveDetails: "Save",
-  saveAndGo: "Save and continue",
   asap: "As soon as possible",
   orSchedule: "Or schedule for later",
   orderLater: "Schedule for later",
@@ -101,15 +68,6 @@ export default {
   arrivesAround: (time) => `Arrives around ${time}`,
   /** @param {string} time */
   readyAround: (time) => `Ready around ${time}`,
-  when_delivery: "Delivery time",
-  when_takeaway: "Pickup time",
-  "when_dine-in": "Serving time",
-  day: "Day",
-  time: "Time",
-  chooseTime: "Choose a time",
-  confirmTime: "Confirm",
-  /** @param {string} time */
-  fullAt: (time) => `${time} (full)`,
   /** @param {string} time */
   timeFull: (time) => `${time} is fully booked.`,
   kitchenFull: "The kitchen is fully booked right now.",
@@ -120,17 +78,12 @@ export default {
   /** @param {string} time */
   nextTime: (time) => `Next available: ${time}`,
   noTimes: "No times are available.",
-  /** @param {string} time */
-  orderFor: (time) => `Order for ${time}`,
 
   // Connection
-  comingBack: "Reconnecting …",
   offline: "You are offline",
   notReached: "You are offline, or the server cannot be reached.",
   noReply: "No reply from the server, so this may not have gone through. Please check and try again.",
   tryAgain: "Try again",
-  refused: "You can't join this order",
-  askForLink: "Ask for the invite link to join this order",
 
   // Refusals
   /** By the server's code, where its own message is for programmers. @type {Record<string, string>} */

@@ -1,5 +1,47 @@
 /** English texts of an order until it is placed. */
 export default {
+  // A dish
+  size: "Size",
+  note: "Add a cooking request",
+  notePlaceholder: "Less spicy, no onions …",
+  pickOne: "Select 1",
+  /** @param {number} least @param {number} most */
+  pick: (least, most) => least === 0 ? `Select up to ${most}` : `Select ${least}${least < most ? ` to ${most}` : ""}`,
+  extras: "Add-ons",
+  optional: "Optional",
+  /** @param {string} price */
+  addFor: (price) => `Add for ${price}`,
+
+  // Where and when
+  replacesContact: "What you enter here replaces the previous host's details.",
+  deliveryDetails: "Delivery details",
+  contactDetails: "Contact details",
+  contact_pincode: "Postal code",
+  contact_street: "Street address",
+  contact_apartment: "Flat or floor (optional)",
+  contact_landmark: "Landmark (optional)",
+  contact_city: "City (optional)",
+  contact_state: "State (optional)",
+  contact_name: "Name",
+  contact_phone: "Phone number",
+  contact_note: "Delivery instructions (optional)",
+  detailsHint: "Only you and the restaurant see this. It is saved on this device for next time.",
+  pickUpInstead: "Switch to takeaway",
+  forgetDetails: "Remove saved details",
+  saveDetails: "Save",
+  saveAndGo: "Save and continue",
+  when_delivery: "Delivery time",
+  when_takeaway: "Pickup time",
+  "when_dine-in": "Serving time",
+  day: "Day",
+  time: "Time",
+  chooseTime: "Choose a time",
+  confirmTime: "Confirm",
+  /** @param {string} time */
+  fullAt: (time) => `${time} (full)`,
+  /** @param {string} time */
+  orderFor: (time) => `Order for ${time}`,
+
   // People
   yourName: "Your name",
   nameHint: "So everyone can see who added what.",
@@ -154,6 +196,7 @@ export default {
   /** @param {number} count */
   sureToCancel: (count) =>
     count === 1 ? "The item in the cart will not be ordered." : `The ${count} items in the cart will not be ordered.`,
+  orderNow: "Place order",
   place: "Checkout",
   placeTitle: "Review your order",
   /** @param {string} names */
@@ -180,6 +223,13 @@ export default {
   print: "Print",
 
   // Refusals
+  /** @param {string} dishes */
+  gone: (dishes) => `Not available right now: ${dishes}`,
+  /** @param {string} amount @param {string} minimum */
+  belowMinimum: (amount, minimum) => `Add ${amount} more to reach the ${minimum} minimum`,
+  comingBack: "Reconnecting …",
+  refused: "You can't join this order",
+  askForLink: "Ask for the invite link to join this order",
   refusals: {
     host_present: "The host was here a moment ago",
     invalid_price: "The price of this item has changed. Please add it again.",

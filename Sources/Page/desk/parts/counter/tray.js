@@ -1,11 +1,14 @@
+import { speech } from "../../../client/dictation.js";
 import { sum } from "../../../client/money.js";
-import { chooseAgain } from "../../../shared/choose-dish.js";
+import { askChoice, chooseAgain } from "../../../shared/choose-dish.js";
+import { Dictation } from "../../../shared/dictation/dictation.js";
 import { folded, itemOf, price } from "../../../shared/dishes.js";
 import { button, icon, list, make, stepper, write } from "../../../shared/dom.js";
 import { say, sheet } from "../../../shared/sheet.js";
 import { money, names, wishes } from "../../../shared/text.js";
+import { ask } from "../../data/api.js";
 import { words } from "../../data/words.js";
-import { askChoice, dishList, quickChoice } from "../pick-dish.js";
+import { dishList, quickChoice } from "../pick-dish.js";
 
 /**
  * @import { Line } from "../../../client/placed.js"
@@ -24,7 +27,17 @@ export class Tray {
   #gone = make("p.warning", { role: "status" });
   #sum = make("p.hint", { role: "status" });
   #add = button([icon("plus"), words.addDishes], () => this.#pick());
-  element = make("section", null, this.#rows, this.#gone, this.#sum, this.#add);
+  dictation = new Dictation({
+    send: ask,
+    speech: () => speech(ask),
+    menu: () => this.menu,
+    add: (offers) => {
+      this.dictation.take(offers);
+      for (const { dish, choice } of offers) this.#put(dish, choice);
+      this.#add.focus();
+    },
+  });
+  element = make("section", null, this.#rows, this.#gone, this.#sum, this.#add, this.dictation.element);
 
   /** @param {Menu} menu */
   constructor(menu) {

@@ -55,6 +55,8 @@ export default {
   addNote: "Add a note",
   /** @param {string} amount */
   dishesComeTo: (amount) => `Item total ${amount}, before taxes and charges`,
+  sayCallersOrder: "Say or type the order",
+  dictationWaits: "Something that was said or typed is not in the order yet. Add it, or remove it.",
   noDishYet: "Add at least one item.",
   counterType: "Order type",
   counterNote: "Note for the rider",

@@ -35,6 +35,8 @@ export default {
   dishesDone: "हो गया",
   addNote: "नोट जोड़ें",
   dishesComeTo: (amount) => `आइटम का कुल ${amount}, टैक्स और चार्ज अलग`,
+  sayCallersOrder: "ऑर्डर बोलें या लिखें",
+  dictationWaits: "बोली या लिखी हुई कोई चीज़ अभी ऑर्डर में नहीं है। उसे जोड़ें या हटाएँ।",
   noDishYet: "कम से कम एक आइटम जोड़ें।",
   counterType: "ऑर्डर का प्रकार",
   counterNote: "राइडर के लिए नोट",
