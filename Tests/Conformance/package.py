@@ -9,9 +9,9 @@ from server import HOST, ROOT, NotReady, Wrong, call, expect, serving
 PROGRAM = """
 import { createRequire } from "node:module";
 import { Room } from "stonepot";
+import "stonepot/dictation";
 import "stonepot/fulfilment";
 import "stonepot/invoices";
-import "stonepot/dictation";
 import "stonepot/placed";
 import "stonepot/requests";
 import "stonepot/sitting";

@@ -141,6 +141,14 @@ def tour(page: Page, server: Server) -> Iterator[str]:
     page.locator(".sheet .end .main").click()
     call_friends(link)
     yield "order"
+    press("sayOrder")
+    page.locator(".spoken .hint:not(:empty)").wait_for()
+    yield "dictation"
+    page.locator(".spoken textarea").fill("two butter naan, one half paneer tikka no onion, a chicken and a zebra")
+    page.keyboard.press("Enter")
+    page.locator(".proposed li").first.wait_for()
+    yield "proposal"
+    press("close")
     is_small = page.evaluate("innerWidth < 960")
     if is_small:
         page.locator(".bar .open").click()

@@ -141,6 +141,11 @@ def changes_tour(page: Page, server: Server, press: Callable[[str], None], close
     page.locator(".offers button").wait_for()
     yield "caller"
     page.locator(".offers button").click()
+    page.locator(".spoken textarea").fill("two butter naan and one half paneer tikka no onion")
+    page.keyboard.press("Enter")
+    page.locator(".proposed li").first.wait_for()
+    yield "proposal"
+    page.locator(".dictation .end button").click()
     press("type_delivery")
     yield "counter"
     press("sendOrder")

@@ -4,6 +4,8 @@
  *     const send = requests("https://orders.example.com/v1/rooms/dinner", roomToken);
  *     const { lines, unclear } = await understand(send, "two butter naan and a sweet lassi");
  *
+ * `send` may also be below `/v1/tenants/{tenant}`, or without a token below `/v1/restaurants/{tenant}`.
+ *
  * Nothing here changes an order. Show the lines, and add those that the guest confirms.
  *
  * @module

@@ -101,12 +101,8 @@ export class OrderMenu extends HTMLElement {
     this.#look({ ids });
   }
 
-  hasText() {
-    return this.#shop?.restaurant.menu.dishes.some(this.#hasText);
-  }
-
   /** @param {Dish} dish */
-  #hasText = (dish) =>
+  hasText = (dish) =>
     folded(`${dish.name} ${dish.description ?? ""} ${dish.section ?? ""}`).includes(this.#filter.text);
 
   /** @param {object} change */
@@ -119,7 +115,7 @@ export class OrderMenu extends HTMLElement {
     const { text, isVeg, ids } = this.#filter;
     const dishes = /** @type {Shop} */ (this.#shop).restaurant.menu.dishes.filter((dish) =>
       (!isVeg || dish.type === "veg") &&
-      (!text || ids.has(dish.id) || this.#hasText(dish))
+      (!text || ids.has(dish.id) || this.hasText(dish))
     );
     const sections = Map.groupBy(dishes, ({ section }) => section ?? "");
     this.#near.disconnect();

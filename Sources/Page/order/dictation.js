@@ -10,8 +10,7 @@ import { countOf, Dictation } from "../shared/dictation/dictation.js";
 import { words } from "../shared/dictation/words.js";
 import { button } from "../shared/dom.js";
 import { ofRoom } from "../shared/entry.js";
-import { call } from "../shared/http.js";
-import { WiderSearch } from "../shared/search.js";
+import { ofRestaurant, WiderSearch } from "../shared/search.js";
 import { hush, say, sheet } from "../shared/sheet.js";
 import { begin, endings } from "./begin.js";
 
@@ -52,10 +51,7 @@ class MenuDictation {
     this.#restaurant = restaurant;
     this.#session = session;
     this.#running = running;
-    /** @type {Send} */
-    const send = session
-      ? ofRoom(session.entry)
-      : (path, { body } = {}) => call(`/v1/restaurants/${encodeURIComponent(restaurant.tenant)}${path}`, body ?? null);
+    const send = session ? ofRoom(session.entry) : ofRestaurant(restaurant.tenant);
     this.#dictation = new Dictation({
       send,
       speech: () => session?.speech() ?? speech(send),
@@ -87,7 +83,15 @@ class MenuDictation {
   /** Several words that are in no dish's text may be an order. @param {OrderMenu} menu @param {Send} send */
   #watch(menu, send) {
     const { field } = menu;
-    const wider = new WiderSearch(send, () => menu.alsoShow(wider.ids));
+    const dishes = () => this.#restaurant.menu.dishes;
+    let shown = "";
+    // The menu is not drawn again under a finger for dishes that it shows already.
+    const widen = () => {
+      const ids = dishes().filter((dish) => wider.ids.has(dish.id) && !menu.hasText(dish)).map(({ id }) => id);
+      if (ids.join() !== shown) menu.alsoShow(new Set(ids));
+      shown = ids.join();
+    };
+    const wider = new WiderSearch(send, widen);
     const offer = button("", () => {
       const text = field.value.trim();
       field.value = "";
@@ -100,7 +104,8 @@ class MenuDictation {
     const look = () => {
       const text = field.value.trim();
       wider.look(text);
-      offer.hidden = !/\s/.test(text) || menu.hasText();
+      widen();
+      offer.hidden = !/\s/.test(text) || dishes().some(menu.hasText);
       offer.textContent = words.readAsOrder(text);
     };
     field.addEventListener("input", look);

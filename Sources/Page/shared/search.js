@@ -1,6 +1,11 @@
 import { searchMenu } from "../client/dictation.js";
+import { call } from "./http.js";
 
 /** @import { Send } from "../client/requests.js" */
+
+/** Sends requests that need no token, so also those of visitors and of the kitchen. @param {string} tenant @returns {Send} */
+export const ofRestaurant = (tenant) => (path, { body } = {}) =>
+  call(`/v1/restaurants/${encodeURIComponent(tenant)}${path}`, body ?? null);
 
 /** After the last key, in milliseconds. */
 const pause = 250;

@@ -1,10 +1,10 @@
 import { folded } from "../../shared/dishes.js";
 import { button, icon, list, make, searchField, write } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
-import { WiderSearch } from "../../shared/search.js";
+import { ofRestaurant, WiderSearch } from "../../shared/search.js";
 import { loaded, say } from "../../shared/sheet.js";
 import { money } from "../../shared/text.js";
-import { ask, may } from "../data/api.js";
+import { may, restaurant } from "../data/api.js";
 import { Dishes, said } from "../data/dishes.js";
 import { words } from "../data/words.js";
 import { dropArea } from "../parts/drop-area.js";
@@ -39,7 +39,7 @@ class MenuView {
     this.#wider.look(this.#search.value);
     this.#update();
   });
-  #wider = new WiderSearch(ask, () => this.#update());
+  #wider = new WiderSearch(ofRestaurant(restaurant.tenant), () => this.#update());
   #count = make("span.count");
   #soldOut = make("button.toggle", { type: "button", "aria-pressed": "false", onclick: () => this.#toggle() });
   #jumps = make("nav.jumps", { "aria-label": words.sections });

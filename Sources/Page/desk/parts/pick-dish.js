@@ -2,10 +2,10 @@ import { askChoice } from "../../shared/choose-dish.js";
 import { dietMark, folded, hasChoices } from "../../shared/dishes.js";
 import { list, make, searchField } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
-import { WiderSearch } from "../../shared/search.js";
+import { ofRestaurant, WiderSearch } from "../../shared/search.js";
 import { say, sheet } from "../../shared/sheet.js";
 import { money } from "../../shared/text.js";
-import { ask } from "../data/api.js";
+import { ask, restaurant } from "../data/api.js";
 import { words } from "../data/words.js";
 
 /** @import { Choice, Dish } from "../../shared/dishes.js" */
@@ -28,7 +28,7 @@ export function dishList({ currency, dishes }, pick) {
     wider.look(search.value);
     look();
   });
-  const wider = new WiderSearch(ask, () => look());
+  const wider = new WiderSearch(ofRestaurant(restaurant.tenant), () => look());
   /** @param {Dish} dish */
   const row = (dish) => {
     const least = Math.min(dish.price, ...(dish.sizes ?? []).map(({ price }) => price));

@@ -188,6 +188,8 @@ const explain = (error) => error instanceof Refused && error.code === "not_found
 /** @param {unknown} error */
 function whyNotHeard(error) {
   if (error instanceof NotHeard) return words.dictationTroubles[error.trouble];
-  const isKnown = !navigator.onLine || error instanceof Refused && error.code === "rate_limited";
+  const code = error instanceof Refused ? error.code : "";
+  if (code === "too_many_recordings") return words.dictationTroubles.usedUp;
+  const isKnown = !navigator.onLine || code === "rate_limited" || code === "overloaded";
   return isKnown ? reason(error) : words.dictationTroubles.failed;
 }

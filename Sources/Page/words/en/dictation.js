@@ -26,6 +26,7 @@ export default {
     refused: "The microphone is blocked. Allow it in your browser's settings for this site, or type your order.",
     noMicrophone: "No microphone was found, or another app is using it. You can type your order.",
     noSpeech: "Nothing was heard. Try again closer to the microphone, or type your order.",
+    usedUp: "Dictation has reached its limit for today. You can type your order.",
     failed: "Your speech could not be turned into text. Try again, or type your order.",
   },
 
