@@ -128,11 +128,13 @@ class MenuDictation {
     dictation.take(offers);
     /** @type {Offer[]} */
     const late = [];
+    let added = countOf(offers);
     /** @type {Promise<unknown> | undefined} */
     let renewing;
     const answers = Promise.all(offers.map(async (offer) => {
       const answer = await session.add(offer.dish, offer.choice);
       if (answer === true) return;
+      added -= offer.choice.quantity;
       if (endings.has(`${answer}`)) late.push(offer);
       const refusal = /** @type {Record<string, string>} */ (words.refusals)[`${answer}`];
       // The line says it, instead of the room's message.
@@ -140,16 +142,20 @@ class MenuDictation {
       await (renewing ??= session.renewMenu());
       dictation.giveBack(offer, refusal ?? words.notAdded);
     }));
+    const stay = () => {
+      dictation.tell(added > 0 ? words.itemsAdded(added) : "");
+      this.open();
+    };
     const isResuming = this.#isResuming;
     const followed = answers.then(async () => {
       // The running order has ended meanwhile, so they go into the next one.
       if (isResuming && late.length > 0 && await begin(this.#restaurant, { spoken: dictation.pack(late) })) return;
-      if (renewing) this.open();
+      if (renewing) stay();
     });
     await Promise.race([followed, new Promise((resolve) => setTimeout(resolve, patience))]);
     if (renewing) return;
-    if (!dictation.isSettled) return void this.open();
+    if (!dictation.isSettled) return stay();
     this.#close?.();
-    say([words.itemsAdded(countOf(offers)), ...dictation.takeUnclear()].join(" "));
+    say([words.itemsAdded(added), ...dictation.takeUnclear()].join(" "));
   }
 }

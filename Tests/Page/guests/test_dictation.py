@@ -119,6 +119,7 @@ def test_a_line_that_the_room_refuses_comes_back_and_the_others_are_added_once(s
     page.get_by_role("button", name="Add 3 items for ₹190").evaluate("button => (button.click(), button.click())")
     asha.introduce()
     expect(proposed(page)).to_have_text([re.compile("Sweet Lassi₹90.*The price of this item has changed")])
+    expect(page.get_by_role("dialog")).to_contain_text("Added 2 items.")
     press(page, "Add 1 item for ₹90")
     expect(page.get_by_role("dialog")).to_have_count(0)
     in_cart(asha, "Butter Naan.*2", "Sweet Lassi.*₹90")

@@ -41,6 +41,7 @@ export class Dictation {
   #rows = make("ul.proposed", { tabIndex: -1 });
   #questions = make("ul.unclear", { "aria-live": "polite" });
   #news = make("p.unseen", { role: "status" });
+  #added = make("p", { role: "status" });
   #add = button("", () => this.#confirm(this.#offers), "main");
   #end = make("div.end", null, this.#add);
   #cart;
@@ -52,7 +53,7 @@ export class Dictation {
     this.#rows.ariaLabel = words.proposedItems;
     this.#cart = cart;
     this.#field = new SpokenField(cart, (text) => this.#understand(text), () => this.#drawButton());
-    const parts = [this.#field.element, this.#rows, this.#questions, this.#news, this.#end];
+    const parts = [this.#field.element, this.#added, this.#rows, this.#questions, this.#news, this.#end];
     /** @type {HTMLElement} */
     this.element = make("div.dictation", null, parts);
   }
@@ -73,6 +74,12 @@ export class Dictation {
   /** Must be called when the element is not shown any more. What is proposed stays. */
   close() {
     this.#field.close();
+    this.tell("");
+  }
+
+  /** Says what has become of lines that are no longer shown. @param {string} text */
+  tell(text) {
+    write(this.#added, text);
   }
 
   /** Takes text that was typed elsewhere. @param {string} text */
@@ -124,6 +131,7 @@ export class Dictation {
       const isUnknown = unclear.every(({ reason }) => reason === "unknown");
       return isUnknown ? words.nothingUnderstood : unclear.map(sentence).join(" · ");
     }
+    this.tell("");
     this.#propose(lines, unclear);
     write(this.#news, lines.map(described).join(", "));
   }

@@ -37,7 +37,8 @@ export class Tray {
       this.#add.focus();
     },
   });
-  element = make("section", null, this.#rows, this.#gone, this.#sum, this.#add, this.dictation.element);
+  #spoken = make("div.spoken-order", null, make("b", null, words.sayCallersOrder), this.dictation.element);
+  element = make("section", null, this.#rows, this.#gone, this.#sum, this.#add, this.#spoken);
 
   /** @param {Menu} menu */
   constructor(menu) {
