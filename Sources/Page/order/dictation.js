@@ -51,10 +51,12 @@ class MenuDictation {
     this.#restaurant = restaurant;
     this.#session = session;
     this.#running = running;
-    const send = session ? ofRoom(session.entry) : ofRestaurant(restaurant.tenant);
+    // In open mode people can name a room, of which the server then knows no restaurant.
+    const place = session?.entry.at ? session : undefined;
+    const send = place ? ofRoom(place.entry) : ofRestaurant(restaurant.tenant);
     this.#dictation = new Dictation({
       send,
-      speech: () => session?.speech() ?? speech(send),
+      speech: () => place?.speech() ?? speech(send),
       talk: (isTalking) => session?.room.me && session.room.speak(isTalking),
       menu: () => restaurant.menu,
       add: (offers) => this.#add(offers),

@@ -44,6 +44,13 @@ window.SpeechRecognition = class {
 };
 """
 
+# Taps the microphone as soon as it shows a sound.
+FINISH = """async () => {
+  const microphone = document.querySelector(".spoken .round");
+  while (microphone.style.getPropertyValue("--level") < 0.02) await new Promise(requestAnimationFrame);
+  microphone.click();
+}"""
+
 # The seconds of a recording, and its loudest sample.
 DECODE = """async (text) => {
   const bytes = Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
@@ -227,9 +234,10 @@ def test_speech_becomes_a_line_in_a_second_guests_cart(serve, person, speaker, t
     press(page, "Say or type your order")
     expect(page.locator(".spoken")).to_contain_text("the recording goes to 127.0.0.1")
 
-    # A pause ends each recording.
+    # A tap ends the first recording, and a pause the second.
     asha.expects(503)
     press(page, "Start dictation")
+    page.evaluate(FINISH)
     expect(page.get_by_role("alert")).to_contain_text("could not be turned into text")
     transcription.text = "Two butter naan."
     press(page, "Start dictation")
