@@ -48,7 +48,7 @@ export default {
     choice_needed: (text) => `How would you like “${text}”?`,
     not_offered: (text) => `Not offered this way: “${text}”`,
     quantity: (text) => `This quantity cannot be ordered: “${text}”`,
-    too_long: () => "This is too long. Please give your order in parts.",
+    too_long: (text) => `Too much at once, so not read: “${text}”`,
   },
   nothingUnderstood: "None of this was found on the menu. Change the words and try again.",
   correctWords: "Correct the words",
