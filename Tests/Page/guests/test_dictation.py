@@ -223,7 +223,8 @@ def speaker(playwright, tmp_path, serve) -> Iterator[Person]:  # noqa: ARG001
 
 
 def test_speech_becomes_a_line_in_a_second_guests_cart(serve, person, speaker, transcription):
-    inn = Inn(serve, "--transcription-url", f"http://127.0.0.1:{transcription.server_port}")
+    url = f"http://127.0.0.1:{transcription.server_port}"
+    inn = Inn(serve, "--transcription-url", url, "--transcription-model", "whisper-small")
     inn.ask("PUT", "/menu", MENU)
     asha, ravi = speaker, person("Ravi")
     page = asha.page
