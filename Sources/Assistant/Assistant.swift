@@ -271,8 +271,7 @@ package struct Assistant: Sendable {
     // Results that may differ next time are not stored.
     if outcome.result.isRetryable { return outcome.result }
     let answered = request.id.map { id in
-      AnsweredCall(
-        id: id, fingerprint: request.fingerprint, result: String(decoding: outcome.result.json, as: UTF8.self))
+      AnsweredCall(id: id, fingerprint: request.fingerprint, result: outcome.result.kept(of: tool))
     }
     var conversation = record.id
     if let connection, isNewCaller && outcome.result.isSuccess || outcome.isWithAnother(than: before.customer) {
@@ -295,12 +294,12 @@ package struct Assistant: Sendable {
         ToolFailure(
           "call_conflict", "This call id was used for another call in this conversation. Give each call its own id."))
     }
-    return try Self.result(known)
+    return try Self.result(known).result
   }
 
-  static func result(_ known: AnsweredCall) throws(StoreError) -> ToolResult {
+  static func result(_ known: AnsweredCall) throws(StoreError) -> (result: ToolResult, changedBy: String?) {
     do throws(JSONError) {
-      return try ToolResult(kept: known.result)
+      return try ToolResult.read(kept: known.result)
     } catch {
       throw StoreError.corrupt("a kept result is no JSON: \(error.reason)")
     }

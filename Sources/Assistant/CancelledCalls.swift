@@ -6,39 +6,41 @@ import Store
 /// A provider cancels calls when the customer interrupts. The model then takes them as not made, and often makes them
 /// again. So a dish that one has added is removed: it would be there twice. The other changes stay, and the model is told.
 extension Assistant {
-  /// The statuses of results whose calls have changed something.
-  private static let changes: Set = [
-    "saved", "created", "invited", "open", "joined", "added", "removed", "updated", "finalized", "placed", "requested",
-  ]
+  /// A cancelled call whose change stays.
+  struct Done: Sendable {
+    let id: String
+    let tool: String
+    /// That of its result.
+    let message: String
+
+    static let advice = "The call was cancelled, but had already run, and its change stays. Do not make it again."
+
+    var result: ToolResult { .done("already_done", "\(Self.advice) \(message)") }
+  }
 
   /// Takes back calls. Those that have not arrived yet will not run. Doing it again changes nothing.
   ///
-  /// - Returns: a note for the model if some have changed something that stays.
+  /// - Returns: those of which the model must be told.
   /// - Throws: `session_not_found`, `StoreError`.
-  func cancel(_ tenant: TenantID, calls ids: [String], session: String) async throws -> String? {
-    var staying: [String] = []
+  func cancel(_ tenant: TenantID, calls ids: [String], session: String) async throws -> [Done] {
+    var staying: [Done] = []
     for id in ids where id.isName(maxBytes: 300) {
-      let said = try await inTurn(tenant, session) { try await cancel(tenant, call: id, session: Self.name(session)) }
-      guard let said else { throw StoreError.unavailable("too many calls of the conversation are waiting") }
-      staying += said
+      let done = try await inTurn(tenant, session) { try await cancel(tenant, call: id, session: Self.name(session)) }
+      guard let done else { throw StoreError.unavailable("too many calls of the conversation are waiting") }
+      if let done { staying.append(done) }
     }
-    guard !staying.isEmpty else { return nil }
-    let results = JSONWriter.text { writer in JSONTree.array(staying.map { .string($0) }).write(to: &writer) }
-    return
-      "This is not the customer speaking. Tool calls that were cancelled had already run, and their changes stay. Do "
-      + "not make them again. Their results: \(results)"
+    return staying
   }
 
-  /// - Returns: the message of the call's result, if what it has changed stays.
-  private func cancel(_ tenant: TenantID, call id: String, session: String) async throws -> [String] {
+  private func cancel(_ tenant: TenantID, call id: String, session: String) async throws -> Done? {
     let cancelled = AnsweredCall(cancelling: id)
-    let kept = try await services.directory.answer(tenant, cancelled, in: session) { ($0, $1) }
-    guard let kept, !kept.isCancelled else { return [] }
-    let result = try Self.result(kept).fields
-    guard result["success"] == .bool(true), let status = result["status"]?.text, Self.changes.contains(status) else {
-      return []
+    guard let kept = try await services.directory.answer(tenant, cancelled, in: session, changing: { ($0, $1) }) else {
+      return nil
     }
-    if status == "added", let item = result["item"]?["id"], let order = result["order"]?["id"],
+    let (stored, tool) = try Self.result(kept)
+    guard let tool else { return nil }
+    let result = stored.fields
+    if tool == Tool.addItem.name, let item = result["item"]?["id"], let order = result["order"]?["id"],
       let remove = registry[Tool.removeItem.name]
     {
       let request = Request(
@@ -46,10 +48,21 @@ extension Assistant {
       let undone = try await answer(tenant, request, remove, session, over: nil)
       if undone.isSuccess || undone.fields["status"]?.text == "item_not_found" {
         try await services.directory.replaceAnswer(tenant, with: cancelled, in: session)
-        return []
+        return nil
       }
     }
-    return [result["message"]?.text ?? status]
+    return Done(id: id, tool: tool, message: result["message"]?.text ?? "")
+  }
+}
+
+extension [Assistant.Done] {
+  /// The same as text for the model; nil if there are none.
+  var note: String? {
+    guard !isEmpty else { return nil }
+    let calls = JSONWriter.text { writer in
+      JSONTree.array(map { .object(["tool": .string($0.tool), "result": .string($0.message)]) }).write(to: &writer)
+    }
+    return "This is not the customer speaking. Of each of these calls: \(Assistant.Done.advice) \(calls)"
   }
 }
 

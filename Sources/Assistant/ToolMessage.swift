@@ -138,8 +138,9 @@ extension Assistant {
   package func answer(_ tenant: TenantID, _ message: ToolMessage, session: String) async throws -> [UInt8] {
     // A message without calls must still name an existing session.
     if message.calls.isEmpty { _ = try await self.session(tenant, session) }
-    if let note = try await cancel(tenant, calls: message.cancelled, session: session) {
-      return GeminiNote.message([note])
+    let done = try await cancel(tenant, calls: message.cancelled, session: session)
+    guard done.isEmpty else {
+      return FunctionResult.geminiMessage(done.map { FunctionResult(id: $0.id, name: $0.tool, json: $0.result.json) })
     }
     var results: [ToolResult] = []
     for call in message.calls {

@@ -36,11 +36,20 @@ package struct ToolResult: Sendable, Equatable {
 
   /// The same result with the conversation's id.
   func telling(_ conversation: String) -> ToolResult {
-    let id = JSONWriter.object { $0.field("conversationId", conversation) }
-    // A result is never an empty object.
     var told = self
-    told.json = json.dropLast() + [UInt8(ascii: ",")] + id.dropFirst()
+    told.json = json.dropLast() + Self.ending("conversationId", conversation)
     return told
+  }
+
+  /// One more field in place of the last brace. A result is never an empty object.
+  private static func ending(_ name: StaticString, _ value: String) -> [UInt8] {
+    [UInt8(ascii: ",")] + JSONWriter.object { $0.field(name, value) }.dropFirst()
+  }
+
+  /// As it is stored. If it has changed something it names its tool, which a cancellation does not.
+  func kept(of tool: Tool) -> String {
+    let hasChanged = isSuccess && tool.effect != .reads && fields["confirmationToken"] == nil
+    return String(decoding: hasChanged ? json.dropLast() + Self.ending("changedBy", tool.name) : json, as: UTF8.self)
   }
 
   /// All its fields.
@@ -52,8 +61,18 @@ package struct ToolResult: Sendable, Equatable {
     }
   }
 
-  /// Reads a stored result.
-  init(kept text: String) throws(JSONError) {
+  /// Reads what `kept` has written.
+  static func read(kept text: String) throws(JSONError) -> (result: ToolResult, changedBy: String?) {
+    var result = try ToolResult(kept: text)
+    guard let tool = try JSONTree(parsing: result.json)["changedBy"]?.text else { return (result, nil) }
+    let ending = ending("changedBy", tool)
+    if result.json.suffix(ending.count).elementsEqual(ending) {
+      result.json = result.json.dropLast(ending.count) + [UInt8(ascii: "}")]
+    }
+    return (result, tool)
+  }
+
+  private init(kept text: String) throws(JSONError) {
     let json = Array(text.utf8)
     (isSuccess, isRetryable) = try JSONReader.read(json) { reader throws(JSONError) in
       try reader.storedObject { result throws(JSONError) in

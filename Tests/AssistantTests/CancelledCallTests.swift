@@ -31,9 +31,10 @@ struct CancelledCallTests {
     let asked = try await harness.call("finalize_collaborative_order", in: session)
     try await harness.call("finalize_collaborative_order", asked.confirmation, in: session)
     // The order is final, so the dish of scene-3 cannot be removed any more.
-    let note = try await cancel(#"["remove","scene-3"]"#)["clientContent"]
-    let text = try #require(note?["turns"]?.elements?.first?["parts"]?.elements?.first?["text"]?.text)
-    #expect(text.contains("Naan is removed") && text.contains("Added 2 Dal") && note?["turnComplete"] == .bool(false))
+    let told = try #require(try await cancel(#"["remove","scene-3"]"#)["toolResponse"]?["functionResponses"]?.elements)
+    #expect(told.map { $0["name"]?.text } == ["remove_item", "add_item"] && told.first?["id"]?.text == "remove")
+    #expect(told.allSatisfy { $0["response"]?.status == "already_done" })
+    #expect(told.first?["response"]?.message.contains("Naan is removed") == true)
     await harness.close()
   }
 }

@@ -123,7 +123,7 @@ package final class GuestConversation: Sendable {
     let unsure = "Calls were cancelled, and may have run. Look with get_order before you change the order."
     let isUnsettled = state.withLock { $0.unsettled.take() != nil }
     do {
-      let note = try await assistant.cancel(tenant, calls: Array(ids.prefix(Self.callBurst)), session: session)
+      let note = try await assistant.cancel(tenant, calls: Array(ids.prefix(Self.callBurst)), session: session).note
       return isUnsettled || ids.count > Self.callBurst ? unsure : note
     } catch {
       _ = assistant.failure(error, "cancel")
