@@ -51,6 +51,8 @@
 #include "file.inc"
 #define FILE "../Page/client/sitting.js"
 #include "file.inc"
+#define FILE "../Page/client/speakers.js"
+#include "file.inc"
 #define FILE "../Page/client/stonepot.js"
 #include "file.inc"
 #define FILE "../Page/client/visits.js"

@@ -190,6 +190,7 @@ export interface RoomEvents {
   status: { status: Status; refusal?: Refusal };
   /** An operation was refused and its effect has been removed. */
   refused: { operation: Operation; error: RoomError };
+  /** Somebody has begun to speak, is still speaking, or has stopped. */
   speaking: { participantId: string; speaking: boolean };
   /** The restaurant's menu has changed. */
   menu: Record<never, never>;
@@ -216,6 +217,8 @@ export class Room {
   readonly status: Status;
   readonly pending: Operation[];
   readonly me: Participant | undefined;
+  /** The ids of the participants who are speaking, this client's too. */
+  readonly speakers: string[];
   /** By this device's clock; undefined if the host is here, or that is not known. */
   readonly hostAway: HostAway | undefined;
   /**
@@ -251,6 +254,7 @@ export class Room {
   takeOver(): Promise<number>;
   /** Sends any operation of the client protocol. */
   do(type: string, data?: object): Promise<number>;
+  /** Tells other clients whether the participant is speaking. It is repeated until `speak(false)`. */
   speak(speaking: boolean): void;
 }
 

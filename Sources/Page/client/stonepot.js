@@ -19,6 +19,7 @@ import { Connection } from "./connection.js";
 import { awayAfter, changed, hasEnded } from "./order.js";
 import { Outbox } from "./outbox.js";
 import { predicted } from "./prediction.js";
+import { Speakers } from "./speakers.js";
 
 export { bill, missing, shares, taxParts } from "./bill.js";
 export { minorDigits, toMajor, toMinor } from "./money.js";
@@ -82,6 +83,13 @@ export class Room {
   #progress;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #awaiting;
+  #speakers = new Speakers(
+    (speaking) => {
+      const participantId = this.#options.participant.id;
+      this.#connection.send({ type: "speaking", participantId, data: { speaking } }, false);
+    },
+    (participantId, speaking) => this.#emit("speaking", { participantId, speaking }),
+  );
   #options;
   #storage;
   #outbox;
@@ -106,6 +114,7 @@ export class Room {
       message: (message) => this.#hear(message),
       status: (status, refusal) => {
         if (status !== "online") this.#isIn = false;
+        if (status !== "online") this.#speakers.lose(status === "closed" || status === "refused");
         if (refusal) this.#giveUp(refusal);
         if (this.#isFollowing) this.#followAgain();
         this.#emit("status", { status, refusal });
@@ -141,6 +150,11 @@ export class Room {
   /** This client's participant; undefined before they have joined. */
   get me() {
     return this.#order?.participants.find(({ id }) => id === this.#options.participant.id);
+  }
+
+  /** The ids of the participants who are speaking, this client's too. */
+  get speakers() {
+    return this.#speakers.all;
   }
 
   /** Since when the host has been away, by this device's clock; undefined if they are here, or that is not known. */
@@ -260,12 +274,12 @@ export class Room {
   }
 
   /**
-   * Tells other clients whether the participant is speaking. It is not sent later if the connection is down.
+   * Tells other clients whether the participant is speaking. It is repeated until `speak(false)`.
    *
    * @param {boolean} speaking
    */
   speak(speaking) {
-    this.#connection.send({ type: "speaking", participantId: this.#options.participant.id, data: { speaking } }, false);
+    this.#speakers.speak(speaking);
   }
 
   // The connection
@@ -361,7 +375,7 @@ export class Room {
         this.#known = changed(this.#known, message, this.name);
         return this.#tell(message);
       case "speaking":
-        return this.#emit("speaking", { participantId: message.participantId ?? "", speaking: data.speaking });
+        return this.#speakers.hear(message.participantId ?? "", data.speaking);
       case "menu_changed":
         return this.#emit("menu", {});
       case "progress":

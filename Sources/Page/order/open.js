@@ -15,6 +15,7 @@ export const orderFiles = [
   "client/order",
   "client/outbox",
   "client/prediction",
+  "client/speakers",
   "client/stonepot",
   "fulfilment/following",
   "notices/push",
