@@ -197,6 +197,19 @@ function showMenu() {
   menu.field.onfocus = () => dictation().catch(() => {});
   const onclick = async () => (await dictation()).open();
   menu.field.after(make("button.round", { "aria-label": words.sayOrder, onclick }, icon("microphone")));
+  // The menu works without it.
+  offerConversation(session).catch(() => {});
+}
+
+/** @param {ReturnType<typeof openOrder>} [opening] */
+async function offerConversation(opening) {
+  const [plan, session] = [await planning, await opening];
+  if (!session && !running && !restaurant.letsGuestsBegin) return;
+  const { conversation } = await (session?.speech() ??
+    (await fetch(`/v1/restaurants/${restaurant.tenant}/speech`)).json());
+  if (!conversation) return;
+  const { offer } = await import("./order/conversation.js");
+  offer(menu.ways, conversation, plan, session, (wish) => begin(wish, running));
 }
 
 if (isOwn) showOwnRecords();

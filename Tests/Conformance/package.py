@@ -9,6 +9,7 @@ from server import HOST, ROOT, NotReady, Wrong, call, expect, serving
 PROGRAM = """
 import { createRequire } from "node:module";
 import { Room } from "stonepot";
+import "stonepot/conversation";
 import "stonepot/dictation";
 import "stonepot/fulfilment";
 import "stonepot/invoices";

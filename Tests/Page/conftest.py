@@ -225,7 +225,9 @@ class Person:
         # The records get an order a moment after it is final. Until then its page asks in vain.
         is_early = status == 404 and re.search(r"/v1/rooms/[^/]+/(bill|orders)(\?|$)", url)
         has_no_menu = status == 404 and re.search(r"/v1/tenants/[^/]+/menu$", url)
-        if not (is_unreached or is_early or has_no_menu or status in self.expected):
+        # Every order page asks for it, also one that is refused, and works without an answer.
+        is_optional = status and re.search(r"/speech(\?|$)", url)
+        if not (is_unreached or is_early or has_no_menu or is_optional or status in self.expected):
             self.faults.append(f"{text} ({url})")
 
     def wait(self, expression: str) -> None:

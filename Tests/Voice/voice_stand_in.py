@@ -301,12 +301,12 @@ class StandIn:
         self.loop = asyncio.new_event_loop()
         self._accepted = 0
         self._ids = 0
-        self._server = self.loop.run_until_complete(
-            self.loop.create_server(lambda: self.session(self), "127.0.0.1", port, backlog=512)
-        )
-        self.port: int = self._server.sockets[0].getsockname()[1]
         self._thread = threading.Thread(target=self.loop.run_forever, daemon=True)
         self._thread.start()
+        # On that thread, because the caller's may have a loop of its own, as with Playwright.
+        listening = self.loop.create_server(lambda: self.session(self), "127.0.0.1", port, backlog=512)
+        self._server = asyncio.run_coroutine_threadsafe(listening, self.loop).result()
+        self.port: int = self._server.sockets[0].getsockname()[1]
 
     @property
     def url(self) -> str:

@@ -1,10 +1,10 @@
 import { bill, shares, toMajor, toMinor } from "../client/stonepot.js";
-import { face, ownFirst } from "../people/people.js";
+import { face, ownFirst, talkers } from "../people/people.js";
 import { dietMark, dishStepper } from "../shared/dishes.js";
 import { button, icon, list, make, write } from "../shared/dom.js";
 import { byRate, linesOf } from "../shared/lines.js";
 import { loaded } from "../shared/sheet.js";
-import { money, wishes, words } from "../shared/text.js";
+import { money, names, wishes, words } from "../shared/text.js";
 import { unavailable } from "./unavailable.js";
 
 /**
@@ -29,6 +29,8 @@ export class OrderCart extends HTMLElement {
   /** @type {Session | undefined} */
   #session;
   #empty = make("p.nothing", null, words.emptyCart);
+  /** Beside the title, where it moves nothing. */
+  #talkers = make("p.talkers", { hidden: true }, icon("microphone"), make("span"));
   #plates = make("div.plates");
   #share = make(
     "section.share",
@@ -55,6 +57,7 @@ export class OrderCart extends HTMLElement {
         "header",
         null,
         make("h2", null, words.cart),
+        this.#talkers,
         make("button.round.closing", {
           type: "button",
           "aria-label": words.close,
@@ -81,6 +84,9 @@ export class OrderCart extends HTMLElement {
     const { order } = session.room;
     const isEmpty = !order?.items.length;
     const hadFocus = this.contains(document.activeElement);
+    const talking = talkers(session).map(({ name }) => name);
+    this.#talkers.hidden = talking.length === 0;
+    if (talking.length > 0) write(this.#talkers.lastChild, words.areTalking(names(talking), talking.length));
     this.#empty.hidden = !isEmpty;
     this.#costs.hidden = isEmpty;
     this.#share.hidden = isEmpty || !session.hasSplit;

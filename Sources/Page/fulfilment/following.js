@@ -126,6 +126,16 @@ export class Following {
     }
   }
 
+  readContact() {
+    if (!this.isHost || !this.#plan.applies) return;
+    const read = async () => {
+      this.#learn(await fulfilment(this.#send));
+      this.#plan.tell();
+    };
+    // Without an answer the last one stays.
+    this.#inTurn(read).catch(() => {});
+  }
+
   /** Ends when this browser's order has the change. @param {Change} change */
   set(change) {
     return this.#inTurn(() => this.#set(change));

@@ -31,6 +31,7 @@ import { readStorage } from "../shared/text.js";
  * @property {{ fee: number, minimum: number }} terms
  * @property {Contact} [contact]
  * @property {(change: Change) => Promise<void>} set
+ * @property {() => void} readContact After somebody else may have changed it for the host.
  */
 
 /** The first that is offered is proposed. @type {OrderType[]} */

@@ -18,6 +18,7 @@ import { say } from "../shared/sheet.js";
  * @property {Again[]} [again] Dishes of an earlier order.
  * @property {ReturnType<import("../shared/dictation/dictation.js").Dictation["pack"]>} [spoken] What was said or typed.
  * @property {boolean} [invites]
+ * @property {boolean} [talks] Whether they want the voice agent.
  * @property {boolean} [isNew] Whether a circle's order has started with it.
  */
 

@@ -45,7 +45,8 @@ export async function join(restaurant, menu, plan, { room = "", code }) {
   const entry = code ? await accept(restaurant, code) : await placeIn(room, restaurant.tenant).catch(reason);
   if (typeof entry === "string") return entry;
   const session = new Session(restaurant, entry);
-  const { spoken, ...wish } = takeWish();
+  const { spoken, talks = false, ...wish } = takeWish();
+  session.wantsToTalk = talks;
   grant({ ...wish, again: takeDishes() }, session, new OrderPage(session, menu, plan));
   if (spoken) import("./dictation.js").then(({ dictationOf }) => dictationOf(menu, restaurant, session).resume(spoken));
   return session;

@@ -118,6 +118,7 @@ export class OrderPage {
       }
       this.#drawSoon(isOwn);
     });
+    room.on("speaking", () => this.#drawSoon(false));
     room.on("refused", ({ operation }) => {
       if (operation.type !== "add_item") return;
       if (!room.order || !hasEnded(room.order)) return this.#renewMenu();

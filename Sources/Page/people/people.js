@@ -44,6 +44,12 @@ export function face({ id, name }) {
  */
 export const ownFirst = (all, isOwn) => [...all].sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
 
+/** The others who are speaking to their page. @param {Session} session */
+export function talkers({ room, me }) {
+  const ids = new Set(room.speakers);
+  return room.order?.participants.filter(({ id, isOnline }) => ids.has(id) && isOnline && id !== me.id) ?? [];
+}
+
 /** Who is here, who is still choosing, and who is done. */
 export class OrderPeople extends HTMLElement {
   /** Each person's last action. @type {Map<string, string>} */
@@ -74,22 +80,25 @@ export class OrderPeople extends HTMLElement {
     if (!this.firstElementChild) this.append(make("ul", { tabIndex: 0 }));
     const all = /** @type {Element} */ (this.firstElementChild);
     all.ariaLabel = words.people(people.length);
+    const talking = new Set(talkers(session).map(({ id }) => id));
     list(
       all,
-      people.map((person) => this.#news.has(person.id) ? { ...person } : person),
+      people.map((person) => this.#news.has(person.id) || talking.has(person.id) ? { ...person } : person),
       ({ id }) => id,
       (person) => make("li", null, face(person), make("span.who"), make("span.how")),
       (row, person) => {
         const [portrait, who, how] = row.children;
         write(who, person.id === session.me.id ? words.you : person.name);
-        const news = this.#news.get(person.id);
+        const isTalking = talking.has(person.id);
+        const news = this.#news.get(person.id) ?? (isTalking ? words.talking : undefined);
         const state = person.ready ? words.done : person.isOnline ? words.choosing : words.away;
         write(how, news ?? (person.role === "owner" ? `${words.host} · ${state}` : state));
         row.classList.toggle("news", news !== undefined);
         row.classList.toggle("away", !person.isOnline);
         row.classList.toggle("ready", person.ready);
-        if (person.ready && !portrait.querySelector("svg")) portrait.append(icon("tick"));
-        else if (!person.ready) portrait.querySelector("svg")?.remove();
+        portrait.classList.toggle("talking", isTalking);
+        portrait.querySelector("svg")?.remove();
+        if (isTalking || person.ready) portrait.append(icon(isTalking ? "microphone" : "tick"));
       },
     );
   }

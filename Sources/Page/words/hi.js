@@ -11,6 +11,7 @@ export default {
 
   search: "खोजें या ऑर्डर लिखें",
   sayOrder: "अपना ऑर्डर बोलें या लिखें",
+  talk: "बात करें",
   all: "सभी",
   onlyVeg: "सिर्फ़ शाकाहारी",
   nothingFound: "मेन्यू में ऐसा कुछ नहीं मिला।",
@@ -40,6 +41,8 @@ export default {
   go: "आगे बढ़ें",
   you: "आप",
   choosing: "चुन रहे हैं",
+  talking: "बोल रहे हैं …",
+  areTalking: (names) => `${names} बोल रहे हैं …`,
   done: "चुन लिया",
   away: "बाहर हैं",
   people: (count) => `${count} लोग`,

@@ -17,6 +17,7 @@ import { labelOf, refusedInput } from "./form.js";
  * @property {(fields: Field[]) => void} [saved]
  * @property {(error: Refused) => Field | undefined} [about] Which field was refused, if the message does not begin with
  * its name.
+ * @property {Record<string, string>} [problems] By the server's code, where the usual text does not fit.
  */
 
 /** How long to wait before settings that could not be read are requested again, in milliseconds. */
@@ -120,11 +121,12 @@ export class RecordForm {
     const name = refusedField(error)?.path[0];
     const about = error instanceof Refused ? this.options.about?.(error) : undefined;
     const field = about ?? this.records.flatMap(({ fields }) => fields).find((field) => field.name === name);
-    if (!field?.element.offsetParent) return this.#tell(reason(error, field?.label));
+    const own = error instanceof Refused ? this.options.problems?.[error.code] : undefined;
+    if (!field?.element.offsetParent) return this.#tell(own ?? reason(error, field?.label));
     const input = refusedInput(field.element, error);
     (input ?? field.element.querySelector("input"))?.focus({ preventScroll: true });
     this.#tell(
-      reason(error, labelOf(input) ?? field.label),
+      own ?? reason(error, labelOf(input) ?? field.label),
       input?.closest(".rows > *") ?? input?.closest("label") ?? field.element,
     );
   }

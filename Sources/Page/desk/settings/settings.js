@@ -19,7 +19,7 @@ import { restaurantForm } from "./restaurant.js";
  */
 
 /**
- * The restaurant's settings, which orders it takes, how it is paid, and its staff.
+ * The restaurant's settings, which orders it takes, how it is paid, its voice agent, and its staff.
  *
  * @param {Member} member
  * @returns {View}
@@ -29,6 +29,7 @@ export function open(member) {
   const create = {
     service: async () => (await loaded(import("./service.js")))?.serviceForm(member),
     payments: async () => (await loaded(import("./payments.js")))?.paymentsForm(),
+    voice: async () => (await loaded(import("./voice.js")))?.voiceForm(),
     staff: async () => {
       const file = await loaded(import("./staff.js"));
       return file && new file.Staff(member);
@@ -43,6 +44,7 @@ export function open(member) {
     restaurant: words.restaurant,
     service: words.serviceSettings.title,
     payments: words.payments,
+    voice: words.voiceSettings.title,
     staff: words.staff,
   };
   const element = make(

@@ -18,6 +18,7 @@ export default {
   // The menu
   search: "Search or type your order",
   sayOrder: "Say or type your order",
+  talk: "Talk",
   all: "All",
   onlyVeg: "Veg only",
   nothingFound: "No dishes found.",

@@ -48,6 +48,9 @@ export default {
   go: "Continue",
   you: "You",
   choosing: "choosing",
+  talking: "talking …",
+  /** @param {string} names @param {number} count */
+  areTalking: (names, count) => `${names} ${count === 1 ? "is" : "are"} talking …`,
   done: "done",
   away: "away",
   /** @param {number} count */

@@ -18,6 +18,35 @@ export default {
   addHours: "Add hours",
   removeHours: "Remove these hours",
   timeZone: "Time zone",
+  voiceSettings: {
+    title: "Voice",
+    heading: "Voice assistant",
+    /** @param {string} host */
+    about: (host) => `Guests talk to an AI that knows your menu and fills their cart. Their audio goes to ${host}.`,
+    noProvider:
+      "This server has no voice provider. Its operator can set one. Guests can still dictate or type an order.",
+    isOn: "Guests can talk to the assistant",
+    isOnHint: "The order page then has a button “Talk”.",
+    key: "API key",
+    accountKey: "Text of the service account's JSON file",
+    /** @param {string} end */
+    keyIsStored: (end) => `Your key ${end} is stored. Nobody can see it again.`,
+    replaceKey: "Replace key",
+    removeKey: "Remove key",
+    notAnswering: "The voice provider did not answer, so the key could not be checked. Try again later.",
+    today: "Used today",
+    /** @param {number} minutes @param {number} most @param {number} running */
+    used: (minutes, most, running) =>
+      `${minutes} of ${most} minutes · ${running === 1 ? "1 conversation" : `${running} conversations`} now`,
+    limits: "Limits",
+    limitsHint: "Providers charge for talking time. When a limit is reached, guests order from the menu.",
+    limitNames: {
+      tenantMinutes: "Per day, for the restaurant",
+      guestMinutes: "For one guest in one order",
+      addressMinutes: "Per day, for one network such as your Wi-Fi",
+      maxConversations: "Conversations at once",
+    },
+  },
   serviceSettings: {
     title: "Ordering",
     refusing: "Stop orders outside these hours",
