@@ -387,8 +387,6 @@
 #include "file.inc"
 #define FILE "../Page/fulfilment/summary.js"
 #include "file.inc"
-#define FILE "../Page/fulfilment/texts.js"
-#include "file.inc"
 #define FILE "../Page/fulfilment/time.js"
 #include "file.inc"
 #define FILE "../Page/index.html"

@@ -6,7 +6,7 @@
  */
 
 import { dishLine, showCosts } from "../cart/cart.js";
-import { timeName } from "../fulfilment/texts.js";
+import { timeName } from "../fulfilment/plan.js";
 import { addressText } from "../shared/address.js";
 import { countOf, dietMark, hasChoices } from "../shared/dishes.js";
 import { button, icon, make } from "../shared/dom.js";

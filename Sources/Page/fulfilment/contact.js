@@ -6,7 +6,7 @@ import { reason, Refused, refusedField } from "../shared/http.js";
 import { keepContact, ownContact } from "../shared/remembered.js";
 import { attempt, sheet } from "../shared/sheet.js";
 import { words } from "../shared/text.js";
-import { termsText } from "./texts.js";
+import { termsText } from "./plan.js";
 
 /**
  * @import { Contact } from "../client/fulfilment.js"

@@ -3,8 +3,7 @@ import { icon, list, make, write } from "../shared/dom.js";
 import { capital } from "../shared/http.js";
 import { attempt, loaded } from "../shared/sheet.js";
 import { clock, words } from "../shared/text.js";
-import { Plan } from "./plan.js";
-import { dayName, obstacleText, termsText, timeName } from "./texts.js";
+import { dayName, obstacleText, Plan, termsText, timeName } from "./plan.js";
 
 /**
  * @import { OrderType } from "../client/fulfilment.js"

@@ -3,7 +3,7 @@ import { make, write } from "../shared/dom.js";
 import { capital, reason } from "../shared/http.js";
 import { sheet } from "../shared/sheet.js";
 import { clock, words } from "../shared/text.js";
-import { dayName, daysUntil, obstacleText, timeName } from "./texts.js";
+import { dayName, daysUntil, obstacleText, timeName } from "./plan.js";
 
 /** @import { Plan } from "./plan.js" */
 

@@ -4,7 +4,7 @@ import { bill, hasEnded, missing, RoomError, toMajor } from "../client/stonepot.
 import { askContact } from "../fulfilment/contact.js";
 import { timeRefusals } from "../fulfilment/following.js";
 import { OrderPlan } from "../fulfilment/summary.js";
-import { timeName } from "../fulfilment/texts.js";
+import { timeName } from "../fulfilment/plan.js";
 import { askTime } from "../fulfilment/time.js";
 import { rulesForHost } from "../pay/rules.js";
 import { countOf } from "../shared/dishes.js";
