@@ -133,6 +133,8 @@ export class Dictation {
     }
     this.tell("");
     this.#propose(lines, unclear);
+    // At the desk the lines may be below the form's own button.
+    this.#end.scrollIntoView({ block: "nearest" });
     write(this.#news, lines.map(described).join(", "));
   }
 
