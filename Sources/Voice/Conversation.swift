@@ -84,12 +84,12 @@ package final class Conversation {
       case .disconnect: socket.take()?.close()
       case .forgetToken: if let account = key?.account { client.forgetToken(of: account) }
       case .tell(.ended(let failure)):
-        untold.append(.ended(VoiceFailure(failure.kind, VoiceKey.hiding(secret, in: failure.detail))))
+        untold.append(.ended(VoiceFailure(failure.kind, hidingSecrets(in: failure.detail))))
       case .tell(let event): untold.append(event)
       case .log(let text):
         guard linesLeft > 0 else { continue }
         linesLeft -= 1
-        logger.notice("trouble with the voice provider", metadata: ["what": "\(VoiceKey.hiding(secret, in: text))"])
+        logger.notice("trouble with the voice provider", metadata: ["what": "\(hidingSecrets(in: text))"])
       }
     }
     if hasWritten { socket?.flush() }
@@ -102,6 +102,10 @@ package final class Conversation {
       self.tellNow()
     }
     timer = (deadline, task)
+  }
+
+  private func hidingSecrets(in text: String) -> String {
+    VoiceKey.hiding(client.endpoint.secrets + (secret.map { [$0] } ?? []), in: text)
   }
 
   private func connect() {

@@ -24,7 +24,9 @@ struct VoiceAccountTests {
     func advance(seconds: Int64) { millis.withLock { $0 += seconds * 1000 } }
 
     /// Those of one more process.
-    func accounts(provider: String = "gemini", secrets: [String] = [VoiceAccountTests.old]) -> VoiceAccounts {
+    func accounts(provider: String = "gemini", host: String? = nil, secrets: [String] = [VoiceAccountTests.old])
+      -> VoiceAccounts
+    {
       let directory = Directory(store: harness.directory.store) {
         Timestamp(millis: self.millis.withLock { $0 })
       } makeID: {
@@ -33,7 +35,7 @@ struct VoiceAccountTests {
           return "id-\($0)"
         }
       }
-      let offer = VoiceOffer(provider: provider, host: "voice.example", needsKey: true)
+      let offer = VoiceOffer(provider: provider, host: host ?? "voice.example", needsKey: host == nil)
       return VoiceAccounts(directory, offer: offer) { KeyBox(secrets: secrets) }
     }
 
@@ -62,6 +64,11 @@ struct VoiceAccountTests {
     let lost = try await DirectoryHarness.refusal { _ = try await key(at: scene.accounts(secrets: [Self.new])) }
     #expect(lost == .providerRefused)
     await #expect(throws: VoiceRefusal.off) { try await key(at: scene.accounts(provider: "openai")) }
+    let (one, other) = (scene.accounts(host: "one.example"), scene.accounts(host: "other.example"))
+    #expect(try await key(at: one) == nil)
+    _ = try await one.change("t", try VoiceSettingsRequest(Array(#"{"key":"another"}"#.utf8))) { _ in }
+    #expect(try await key(at: one) == "another")
+    #expect(try await key(at: other) == nil)
     #expect(try await DirectoryHarness.refusal { try await scene.change(#""key":"""#) } == .invalidField)
     try await scene.change(#""isOn":false,"key":"""#)
     #expect(try await scene.accounts().settings(of: "t").settings.key == nil)

@@ -36,7 +36,9 @@ struct AccessTests {
     var text = ""
     dump(try VoiceKey(" secret\n", for: .openai), to: &text)
     #expect(!text.contains("secret"))
-    #expect(VoiceKey.hiding("sk-0123456789", in: "Bad: 'sk-0123456789', or sk-**89.") == "Bad: [key] or [key]")
+    #expect(VoiceKey.hiding(["sk-0123456789"], in: "Bad: 'sk-0123456789', or sk-**89.") == "Bad: [key] or [key]")
+    let secrets = try VoiceEndpoint(provider: .openai, url: "ws://voice.example/a/b?v=1&token=hush").secrets
+    #expect(VoiceKey.hiding(secrets, in: "HTTP 401: no /a/b for 'hush'") == "HTTP 401: no [key] for [key]")
   }
 
   @Test(

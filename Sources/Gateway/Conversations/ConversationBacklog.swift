@@ -13,6 +13,7 @@ struct ConversationBacklog {
   private var bytes = 0
 
   var isEmpty: Bool { frames.isEmpty }
+  var isHalfFull: Bool { bytes >= Self.maxBytes / 2 }
 
   /// - Returns: false if it is full.
   mutating func append(_ frame: ByteBuffer, isAudio: Bool) -> Bool {

@@ -21,8 +21,9 @@ struct ConversationPace {
   init(now: NIODeadline) {
     (recordedUntil, playedUntil, activeAt) = (now, now, now)
     messages = TokenBucket(burst: 100, perSecond: 10, now: now.uptimeNanoseconds)
-    presses = TokenBucket(burst: 20, perSecond: 0.5, now: now.uptimeNanoseconds)
-    texts = TokenBucket(burst: 10, perSecond: 0.2, now: now.uptimeNanoseconds)
+    // Small bursts, since each new connection gets them anew.
+    presses = TokenBucket(burst: 5, perSecond: 0.5, now: now.uptimeNanoseconds)
+    texts = TokenBucket(burst: 3, perSecond: 0.2, now: now.uptimeNanoseconds)
   }
 
   // MARK: - The guest. False means too fast.

@@ -44,6 +44,7 @@ final class ConversationSession: WebSocketApplication, Watched {
   /// Since when the provider owes an answer, as far as that is known here.
   private var askedAt: NIODeadline?
   private var backlog = ConversationBacklog()
+  private var isPaused = false
   /// The guest's present room: a table's next round has another.
   private var room: RoomID
   private var checkAt: NIODeadline
@@ -178,6 +179,7 @@ final class ConversationSession: WebSocketApplication, Watched {
     case .interrupted:
       pace.stopPlaying(at: now)
       backlog.dropAudio()
+      regulate()
       say(.interrupted)
     case .turnEnded: say(.turnEnded)
     case .call(let call):
@@ -218,13 +220,22 @@ final class ConversationSession: WebSocketApplication, Watched {
   private func show(_ frame: ByteBuffer, isAudio: Bool) {
     guard let connection else { return }
     if connection.isWritable, backlog.isEmpty { return connection.send(frame) }
-    if !backlog.append(frame, isAudio: isAudio) { end(.tooSlow) }
+    if !backlog.append(frame, isAudio: isAudio) { return end(.tooSlow) }
+    regulate()
   }
 
   func drained() {
     while let connection, connection.isWritable, let frame = backlog.popFirst() {
       connection.withOneFlush { connection.send(frame) }
     }
+    regulate()
+  }
+
+  /// The rest of a long answer waits at the provider. The backlog's other half is for what has been read already.
+  private func regulate() {
+    guard connection != nil, isPaused ? backlog.isEmpty : backlog.isHalfFull else { return }
+    isPaused.toggle()
+    running?.provider.setPaused(isPaused)
   }
 
   /// The backlog has its limit, and a client that reads nothing misses the pings.

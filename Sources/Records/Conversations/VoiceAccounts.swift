@@ -8,14 +8,18 @@ package struct VoiceOffer: Sendable {
   package let provider: String
   /// Where the audio goes.
   package let host: String
+  /// False if the operator has named a server instead of the provider's own.
   package let needsKey: Bool
 
   package init(provider: String, host: String, needsKey: Bool) {
     (self.provider, self.host, self.needsKey) = (provider, host, needsKey)
   }
 
+  /// Whom a key is entered for. It is sent to nobody else.
+  var recipient: String { needsKey ? provider : "\(provider) at \(host)" }
+
   func key(in settings: VoiceSettings) -> VoiceSettings.SealedKey? {
-    settings.key?.provider == provider ? settings.key : nil
+    settings.key?.provider == recipient ? settings.key : nil
   }
 
   func isTaken(by settings: VoiceSettings) -> Bool { settings.isOn && (!needsKey || key(in: settings) != nil) }
@@ -98,7 +102,7 @@ package struct VoiceAccounts: Sendable {
     _ text: String, of tenant: TenantID, check: (String) async throws -> Void
   ) async throws -> VoiceSettings.SealedKey? {
     guard !text.isEmpty else { return nil }
-    let provider = try requireOffer().provider
+    let provider = try requireOffer().recipient
     guard text.utf8.count <= Self.maxKeyBytes else {
       throw RecordRejection(.invalidField, "key must have at most \(Self.maxKeyBytes) bytes")
     }

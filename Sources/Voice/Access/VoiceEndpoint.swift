@@ -9,6 +9,8 @@ package struct VoiceEndpoint: Sendable {
   package let provider: VoiceProvider
   /// With `https` for `wss`.
   let url: OutgoingURL
+  /// What may be secret in a URL that the operator has given.
+  let secrets: [String]
   let model: String
   let voice: String?
   let captionModel: String
@@ -53,6 +55,19 @@ package struct VoiceEndpoint: Sendable {
     } catch {
       throw Invalid(message: "the URL \(error.rule)")
     }
+    secrets = url.map(Self.secrets(in:)) ?? []
+  }
+
+  /// The path, its long parts, and the query's values. The shortest are in too many words to be hidden.
+  private static func secrets(in url: String) -> [String] {
+    let target = url.drop { $0 != "/" }.dropFirst(2).drop { $0 != "/" && $0 != "?" }
+    let path = target.prefix { $0 != "?" }
+    let values: [Substring] = target.dropFirst(path.count + 1).split(separator: "&").compactMap {
+      $0.split(separator: "=", maxSplits: 1).last
+    }
+    let parts: [Substring] = path.split(separator: "/").filter { $0.count > 8 }
+    let all: [Substring] = [path] + parts + values
+    return all.filter { $0.count > 3 }.map { String($0) }
   }
 
   static func isName(_ text: String, others: String) -> Bool {

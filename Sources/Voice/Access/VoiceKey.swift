@@ -37,8 +37,8 @@ package struct VoiceKey: Sendable, CustomStringConvertible, CustomReflectable {
   }
 
   /// A provider's text without the words that quote a secret, whole or with stars for its middle.
-  static func hiding(_ secret: String?, in text: String) -> String {
-    let ends = secret.map { [$0.prefix(8), $0.suffix(8)] } ?? []
+  static func hiding(_ secrets: [String], in text: String) -> String {
+    let ends = secrets.flatMap { [$0.prefix(8), $0.suffix(8)] }
     return text.split(separator: " ")
       .map { word in word.contains("**") || ends.contains { word.contains($0) } ? "[key]" : word }
       .joined(separator: " ")

@@ -200,17 +200,18 @@ struct ConversationTests {
     }
   }
 
-  @Test("a conversation ends if its client does not read")
+  @Test("an answer that is longer than the backlog reaches a slow client whole")
   func slowClient() async throws {
     try await withProvider { scene in
       let (client, agent) = try await scene.open(Self.path(of: "asha"), receiveBuffer: 4096)
       try await client.connection.setReading(false)
-      try await eventually("the provider's connection to close") {
-        if agent.channel.isWritable { agent.speak([UInt8](repeating: 0, count: 600_000)) }
-        return !agent.channel.isActive
-      }
+      for _ in 0..<10 { agent.speak([UInt8](repeating: 0, count: 600_000)) }
       try await client.connection.setReading(true)
-      #expect(try await client.next("ended")["reason"] == "too_slow")
+      var bytes = 0
+      while bytes < 6_000_000, case .binary(let audio)? = try await client.nextAnsweringPings() {
+        bytes += audio.readableBytes
+      }
+      #expect(bytes == 6_000_000)
     }
   }
 }

@@ -109,6 +109,9 @@ struct DictationRouteTests {
         provider.at(path, fault)
         #expect(try await call(staff, "OggS", status: 503)["code"] == "provider_unavailable")
       }
+      // Without an answer, it counts as the longest that it can be.
+      _ = try await call(staff, "OggS" + String(repeating: "a", count: 8 * 22_500), status: 503)
+      #expect(try await call(staff, "OggS", status: 409)["code"] == "too_many_recordings")
 
       _ = try await call("PUT \(Self.base)", #"{"name":"T","guests":"invited"}"#, status: 201)
       #expect(try await call(visitor, "OggS", status: 403)["code"] == "no_guests")

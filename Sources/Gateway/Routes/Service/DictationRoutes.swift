@@ -22,7 +22,7 @@ struct DictationRoutes: Sendable {
     let tenant: TenantID
     let request: Request
     let speaker: Speaker
-    /// Whether they have shown neither a key nor a token.
+    /// Whether they have shown neither a key nor a token for this tenant.
     var isVisitor = false
   }
 
@@ -61,7 +61,9 @@ struct DictationRoutes: Sendable {
     if tenant == nil { tenant = try await directory.tenant(inviting: caller.room) }
     guard let tenant else { throw RecordRejection(.orderNotFound, "nobody has started an order in this room") }
     let name = caller.participant().map { "\(caller.room) \($0.value)" }
-    return Asker(tenant: tenant, request: caller.request, speaker: .guest(name: name, address: address(caller.context)))
+    return Asker(
+      tenant: tenant, request: caller.request, speaker: .guest(name: name, address: address(caller.context)),
+      isVisitor: rooms.urls.settings.tokens != nil && caller.tenant == nil)
   }
 
   private func visitor(_ request: Request, _ context: GatewayContext) throws -> Asker {
@@ -76,7 +78,7 @@ struct DictationRoutes: Sendable {
   private func place(in queue: WorkQueue, for asker: Asker) throws -> WorkQueue.Place {
     let most = queue.limits.mostOfTenant
     guard case .guest(_, let address) = asker.speaker else { return try queue.place(for: asker.tenant) }
-    var shares = ["guests of \(asker.tenant)": most]
+    var shares = ["all guests": queue.limits.most * 3 / 4, "guests of \(asker.tenant)": most]
     if let address { shares["address \(address)"] = most / 2 }
     return try queue.place(within: shares)
   }
@@ -120,6 +122,7 @@ struct DictationRoutes: Sendable {
     guard try await maySendRecordings(asker) else {
       throw RecordRejection(.noGuests, "only those who take part in an order may send recordings")
     }
+    _ = try await directory.requireMenuIndex(asker.tenant)
     let place = try place(in: recordings, for: asker)
     defer { withExtendedLifetime(place) {} }
     let recording = try Recording(

@@ -46,6 +46,8 @@ package struct Transcriber: Sendable {
 
   /// Providers charge by the minute, and few bytes can be long. So a recording counts once for each of these.
   private static let secondsPerUse = 30.0
+  /// That long at 6 kbit/s, the lowest rate of Opus.
+  private static let leastBytesPerUse = 22_500
   private static let maxAnswerBytes = 64 << 10
 
   package init(_ directory: Directory, server: TranscriptionServer, logger: Logger, send: @escaping Send) {
@@ -63,13 +65,13 @@ package struct Transcriber: Sendable {
           for allowance in allowances { try records.use(allowance, at: now) }
         }
       }
-      let (heard, uses) = try await ask(request(for: recording, prompt))
+      let (heard, uses) = await ask(about: recording, prompt)
       if uses > 1, !allowances.isEmpty {
         try await directory.writeNow(tenant) { records, now in
           for allowance in allowances { _ = try records.count(allowance, times: uses - 1, at: now) }
         }
       }
-      let text = try Self.tidy(heard, prompt)
+      let text = try Self.tidy(heard.get(), prompt)
       outcomes[text.isEmpty ? .silent : .heard]?.increment()
       return text
     } catch let rejection as RecordRejection {
@@ -112,14 +114,23 @@ package struct Transcriber: Sendable {
     return OutgoingRequest(.post, server.url, headers: headers, body: body, keptBytes: Self.maxAnswerBytes)
   }
 
-  private func ask(_ request: OutgoingRequest) async throws(RecordRejection) -> (text: String, uses: Int) {
+  private func ask(about recording: Recording, _ prompt: MenuPrompt) async -> (
+    text: Result<String, RecordRejection>, uses: Int
+  ) {
+    // For a server that may have done the work, but whose answer is lost.
+    let mostUses = (recording.bytes.count + Self.leastBytesPerUse - 1) / Self.leastBytesPerUse
     let start = directory.now()
-    let result = await send(request)
+    let result = await send(request(for: recording, prompt))
     waits.recordMilliseconds(max(0, directory.now().millis - start.millis))
     let answer: HTTPAnswer
     switch result {
     case .success(let got): answer = got
-    case .failure(let failure): throw unavailable(failure.description)
+    case .failure(let failure):
+      switch failure {
+      case .timedOut, .ended, .malformed, .cancelled: return (.failure(unavailable(failure.description)), mostUses)
+      case .unresolved, .refusedAddress, .insecure, .unreachable, .untrusted:
+        return (.failure(unavailable(failure.description)), 1)
+      }
     }
     // Proxies answer with HTML. Then the status says all.
     let body = (try? JSONTree(parsing: answer.body)) ?? .null
@@ -127,15 +138,18 @@ package struct Transcriber: Sendable {
       // Not the error's message, which may quote the key.
       let field = body["error"]?["param"]?.text.map { String($0.prefix(40)) }
       guard [400, 413, 415, 422].contains(answer.status), field == nil || field == "file" else {
-        throw unavailable("it has answered \(answer.status)" + (field.map { ", because of \($0)" } ?? ""))
+        let reason = "it has answered \(answer.status)" + (field.map { ", because of \($0)" } ?? "")
+        return (.failure(unavailable(reason)), 1)
       }
-      throw RecordRejection(.invalidAudio, "the transcription server cannot read this recording")
+      return (.failure(RecordRejection(.invalidAudio, "the transcription server cannot read this recording")), 1)
     }
-    guard let text = body["text"]?.text else { throw unavailable("its answer is not JSON with a text") }
+    guard let text = body["text"]?.text else {
+      return (.failure(unavailable("its answer is not JSON with a text")), mostUses)
+    }
     guard case .number(let number)? = body["usage"]?["seconds"] ?? body["duration"],
       let seconds = Double("\(number.significand)e\(number.exponent)")
-    else { return (text, 1) }
-    return (text, Int((min(max(seconds, 1), 86_400) / Self.secondsPerUse).rounded(.up)))
+    else { return (.success(text), 1) }
+    return (.success(text), Int((min(max(seconds, 1), 86_400) / Self.secondsPerUse).rounded(.up)))
   }
 
   /// The reason is for the operator alone.
