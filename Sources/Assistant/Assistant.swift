@@ -315,7 +315,8 @@ package struct Assistant: Sendable {
       // Guests' tools lack some parameters, and must not get them all the same.
       let arguments = JSONTree.object(given.filter { name, _ in tool.parameters.contains { $0.name == name } })
       try Parameter.check(arguments, against: tool.parameters)
-      let name = if let session, let id = request.id { "\(tenant)\n\(session)\n\(id)" } else { makeID() }
+      let name =
+        if let session, let id = request.id { ToolCall.name(tenant, session: session, call: id) } else { makeID() }
       return try await tool.run(
         ToolCall(
           services: services, tenant: tenant, session: session, name: name, state: state, arguments: arguments,

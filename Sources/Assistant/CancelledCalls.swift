@@ -37,19 +37,36 @@ extension Assistant {
     guard let kept = try await services.directory.answer(tenant, cancelled, in: session, changing: { ($0, $1) }) else {
       return nil
     }
+    func run(_ name: String, id: String?, _ arguments: [String: JSONTree]) async throws -> JSONTree? {
+      guard let tool = registry[name] else { return nil }
+      let request = Request(id: id, tool: name, arguments: .object(arguments))
+      let result = try await answer(tenant, request, tool, session, over: nil)
+      if result.isRetryable { throw StoreError.unavailable("it is not known whether a cancelled call is undone") }
+      return result.fields
+    }
+    func remove(_ item: JSONTree, from order: JSONTree) async throws -> Bool {
+      let undone = try await run(
+        Tool.removeItem.name, id: "undo/\(shortDigest(id))", ["itemId": item, "orderId": order])
+      return undone?["success"] == .bool(true) || undone?["status"]?.text == "item_not_found"
+    }
+
+    if kept.isCancelled {
+      // No result is stored if the outcome was unknown, but the dish may have been added.
+      let item = JSONTree.string(ToolCall.itemID(ofCall: ToolCall.name(tenant, session: session, call: id)))
+      guard let order = try await run(Tool.getOrder.name, id: nil, [:])?["order"], let orderID = order["id"],
+        let added = order["items"]?.elements?.first(where: { $0["id"] == item })
+      else { return nil }
+      if try await remove(item, from: orderID) { return nil }
+      return Done(id: id, tool: Tool.addItem.name, message: "Added \(added["dishName"]?.text ?? "a dish").")
+    }
     let (stored, tool) = try Self.result(kept)
     guard let tool else { return nil }
     let result = stored.fields
     if tool == Tool.addItem.name, let item = result["item"]?["id"], let order = result["order"]?["id"],
-      let remove = registry[Tool.removeItem.name]
+      try await remove(item, from: order)
     {
-      let request = Request(
-        id: "undo/\(shortDigest(id))", tool: remove.name, arguments: .object(["itemId": item, "orderId": order]))
-      let undone = try await answer(tenant, request, remove, session, over: nil)
-      if undone.isSuccess || undone.fields["status"]?.text == "item_not_found" {
-        try await services.directory.replaceAnswer(tenant, with: cancelled, in: session)
-        return nil
-      }
+      try await services.directory.replaceAnswer(tenant, with: cancelled, in: session)
+      return nil
     }
     return Done(id: id, tool: tool, message: result["message"]?.text ?? "")
   }

@@ -65,7 +65,10 @@ extension ToolCall {
   /// - Parameter earlierName: what they were called in the round before.
   func join(_ seat: GuestSeat, earlierName: String? = nil) async throws -> CollaborativeOrderView {
     let known = try await orders.view(from: seat)
-    if let known, known.state.status.isTerminal || known.state.name(of: seat.participant) != nil { return known }
+    if let known, known.state.status.isTerminal { return known }
+    if let known, known.state.name(of: seat.participant) != nil {
+      return try await orders.finishStart(known, from: seat)
+    }
     return try await orders.join(known, from: seat, called: nameForJoining(known, earlierName: earlierName))
   }
 

@@ -49,6 +49,11 @@ struct ToolCall: Sendable {
   /// The id of something that this call creates.
   func id(of kind: String) -> String { shortDigest("\(kind)\n\(name)") }
 
+  static func name(_ tenant: TenantID, session: String, call: String) -> String { "\(tenant)\n\(session)\n\(call)" }
+
+  /// Derived from the call's name, so that a late retry or a cancellation finds the item.
+  static func itemID(ofCall name: String) -> String { "item_" + shortDigest("item\n\(name)").prefix(12) }
+
   // MARK: Arguments
 
   func text(_ name: String) -> String? { arguments[name]?.text }

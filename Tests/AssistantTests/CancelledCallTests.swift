@@ -1,4 +1,6 @@
 import JSONText
+import RecordsTesting
+import RoomCore
 import StoreTesting
 import Testing
 
@@ -35,6 +37,21 @@ struct CancelledCallTests {
     #expect(told.map { $0["name"]?.text } == ["remove_item", "add_item"] && told.first?["id"]?.text == "remove")
     #expect(told.allSatisfy { $0["response"]?.status == "already_done" })
     #expect(told.first?["response"]?.message.contains("Naan is removed") == true)
+    await harness.close()
+  }
+
+  @Test("an undo whose outcome is unknown fails, and can be repeated")
+  func unknownOutcome() async throws {
+    let harness = try await AssistantHarness(.sqlite)
+    let (tenant, session) = (AssistantHarness.tenant, try await harness.scene())
+    try await harness.call("add_item", #"{"dishName":"Chicken Biryani"}"#, id: "add", in: session)
+    harness.link.refuse(with: .overloaded)
+    await #expect(throws: (any Error).self) {
+      _ = try await harness.assistant.cancel(tenant, calls: ["add"], session: session)
+    }
+    harness.link.refuse(with: nil)
+    #expect(try await harness.assistant.cancel(tenant, calls: ["add"], session: session).isEmpty)
+    #expect(try await harness.call("get_order", in: session)["order"]?["total"]?.number == 443)
     await harness.close()
   }
 }

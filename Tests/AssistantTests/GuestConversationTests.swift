@@ -172,9 +172,12 @@ struct GuestConversationTests {
     harness.link.refuse(with: .overloaded)
     #expect(try await talk.call("add_item", dal, id: "second")["retryable"] == .bool(true))
     harness.link.refuse(with: nil)
+    try await talk.call("get_order")
     let again = try await talk.call("add_item", dal, id: "third")
     #expect(try await talk.call("add_item", dal, id: "second") == again)
     #expect(try await talk.call("get_order")["order"]?["items"]?.elements?.count == 2)
+    #expect(await talk.conversation.cancel(["third"]) == nil)
+    #expect(try await talk.call("get_order")["order"]?["items"]?.elements?.count == 1)
     var statuses: Set<String> = []
     for _ in 0...GuestConversation.callBurst { statuses.insert(try await talk.call("do_magic").status) }
     #expect(statuses == ["unknown_tool", "rate_limited"])

@@ -54,6 +54,25 @@ struct OrdersWithoutCircleTests {
     await harness.close()
   }
 
+  @Test("the address of a customer whose number was misheard does not stay in the order", arguments: [true, false])
+  func misheard(isStoredFirst: Bool) async throws {
+    let harness = try await AssistantHarness(.sqlite)
+    try await harness.putMenu()
+    try await harness.offerDelivery()
+    let hers = #"{"name":"Asha","phone":"9876543219","deliveryAddress":{"street":"Her Road","pincode":"560001"}}"#
+    try await harness.call("capture_customer_info", hers, in: try await harness.assistant.begin(tenant).record.id)
+    let session = try await harness.assistant.begin(tenant).record.id
+    let (wrong, delivery) = (#"{"name":"Ravi","phone":"9876543219"}"#, #"{"orderType":"delivery"}"#)
+    try await harness.call("start_order", in: session)
+    if !isStoredFirst { try await harness.call("set_fulfilment", delivery, in: session) }
+    try await harness.call("capture_customer_info", wrong, in: session)
+    if isStoredFirst { try await harness.call("set_fulfilment", delivery, in: session) }
+    try await harness.call("capture_customer_info", #"{"name":"Ravi","phone":"9876543210"}"#, in: session)
+    let set = try await harness.call("set_fulfilment", delivery, in: session)
+    #expect(set.isDone && !set.message.contains("Her Road"), "\(set)")
+    await harness.close()
+  }
+
   @Test("callers meet at a table or by an invitation, but not by another restaurant's")
   func together() async throws {
     let harness = try await AssistantHarness(.sqlite)

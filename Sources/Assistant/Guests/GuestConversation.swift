@@ -28,10 +28,15 @@ package final class GuestConversation: Sendable {
     var bucket: TokenBucket
     /// The last summary, and whether the guest has said something since.
     var summary: (token: String, call: String?, isAnswered: Bool)?
-    /// The last call, if it is not known whether it took effect.
-    var unsettled: (fingerprint: String, id: String?)?
+    /// Calls of which it is not known whether they took effect. Only additions outlast the next call: another change
+    /// may be wanted anew.
+    var unsettled: [(fingerprint: String, id: String?, isAddition: Bool)] = []
+    /// The latest calls that have run under the id of an unsettled one.
+    var repeats: [(id: String, ranAs: String)] = []
     /// The room in which the guest orders.
     var room: String
+
+    func firstID(of id: String) -> String { repeats.first { $0.id == id }?.ranAs ?? id }
   }
 
   /// A model that loops must not keep the store busy. These are far below a client's own rate.
@@ -84,8 +89,14 @@ package final class GuestConversation: Sendable {
       guard state.bucket.take(now: now) else { return .failure(.tooManyCalls) }
       if request.confirmsOrder, state.summary?.isAnswered != true { return .failure(.notAnswered) }
       // A model repeats a call under a new id, and the first may have taken effect.
-      if let last = state.unsettled, last.fingerprint == fingerprint { return .success(last.id) }
-      return .success(request.id)
+      guard let first = state.unsettled.first(where: { $0.fingerprint == fingerprint }) else {
+        return .success(request.id.map(state.firstID))
+      }
+      if let id = request.id, let ranAs = first.id, state.firstID(of: id) != ranAs {
+        state.repeats = state.repeats.suffix(Self.callBurst)
+        state.repeats.append((id, ranAs))
+      }
+      return .success(first.id)
     }
     switch admitted {
     case .failure(let failure): return (ToolResult(failure), nil)
@@ -93,7 +104,9 @@ package final class GuestConversation: Sendable {
       let result = await answer(Assistant.Request(id: id, tool: request.tool, arguments: request.arguments))
       let fields = result.fields
       let round = state.withLock { state -> Display? in
-        state.unsettled = result.isRetryable ? (fingerprint, id) : nil
+        state.unsettled.removeAll { !$0.isAddition || $0.fingerprint == fingerprint }
+        state.unsettled = state.unsettled.suffix(Self.callBurst)
+        if result.isRetryable { state.unsettled.append((fingerprint, id, request.tool == Tool.addItem.name)) }
         if let token = fields["confirmationToken"]?.text, token != state.summary?.token {
           state.summary = (token, request.id, false)
         }
@@ -121,9 +134,14 @@ package final class GuestConversation: Sendable {
     // A summary that was cut off has not been heard.
     state.withLock { if let call = $0.summary?.call, ids.contains(call) { $0.summary = nil } }
     let unsure = "Calls were cancelled, and may have run. Look with get_order before you change the order."
-    let isUnsettled = state.withLock { $0.unsettled.take() != nil }
+    let (calls, isUnsettled) = state.withLock { state -> ([String], Bool) in
+      let calls = ids.prefix(Self.callBurst).map(state.firstID)
+      let count = state.unsettled.count
+      state.unsettled.removeAll { $0.id.map(calls.contains) ?? true }
+      return (calls, state.unsettled.count < count)
+    }
     do {
-      let note = try await assistant.cancel(tenant, calls: Array(ids.prefix(Self.callBurst)), session: session).note
+      let note = try await assistant.cancel(tenant, calls: calls, session: session).note
       return isUnsettled || ids.count > Self.callBurst ? unsure : note
     } catch {
       _ = assistant.failure(error, "cancel")

@@ -112,7 +112,13 @@ extension ToolCall {
     known: Contact?, said: Contact = Contact()
   ) async throws -> ShownFulfilment {
     let (customer, known) = (state.customer, known ?? Contact())
-    let address = known.address ?? (type == .delivery && said.address == nil ? customer?.deliveryAddress : nil)
+    var address = known.address ?? (type == .delivery && said.address == nil ? customer?.deliveryAddress : nil)
+    // A misheard number was somebody else's, and so is the address that is stored with it.
+    if services.guest == nil, let phone = said.phone, phone != customer?.phone, let theirs = customer?.deliveryAddress,
+      address == theirs || (theirs.street != nil && address?.street == theirs.street)
+    {
+      address = nil
+    }
     let contact = Contact(
       name: said.name ?? known.name ?? customer?.name, phone: said.phone ?? known.phone ?? customer?.phone,
       address: said.address?.completing(address) ?? address, note: said.note ?? known.note)

@@ -211,8 +211,7 @@ extension ToolCall {
   fileprivate func newItem(from menu: MenuChoice?) throws -> OrderCommand.NewItem {
     let name = required(text("dishName"), "dishName")
     let quantity = number("quantity") ?? 1
-    // Derived from the call, so that a late retry finds the item and does not add it again.
-    let id = "item_\(self.id(of: "item").prefix(12))"
+    let id = Self.itemID(ofCall: self.name)
     guard let menu else {
       guard let price = number("price") else {
         throw ToolFailure("missing_argument", "The restaurant has no menu here. Give the price of one as price.")
@@ -286,7 +285,11 @@ extension ToolCall {
     let own = named.filter { $0.addedBy == knownParticipant }
     let meant = own.isEmpty ? named : own
     guard let item = meant.first else {
-      throw ToolFailure("item_not_found", "There is no such dish in the order. Look with get_order what there is.")
+      // This may be the retry of a removal that has taken effect.
+      throw ToolFailure(
+        "item_not_found",
+        "That dish is not in the order now. If you have just tried to remove it, it is gone. Look with get_order what there is."
+      )
     }
     guard meant.count == 1, isSure else {
       let choices = meant.prefix(10).map { item in

@@ -8,7 +8,7 @@ import Voice
 /// Runs a conversation's calls and cancellations one after the other, in the model's order. Accessed on its loop only.
 ///
 /// A call whose room or store is away is repeated under its id, so it takes effect once, and the model only notices a
-/// pause. That goes on if the call is cancelled meanwhile: only a call whose outcome is known can be undone.
+/// pause. A cancelled call is not repeated: it might finalize an order after the guest has said no.
 final class ConversationCalls {
   enum Output {
     case input(VoiceInput)
@@ -115,21 +115,32 @@ final class ConversationCalls {
     }
   }
 
-  private func attempt(_ call: VoiceCall, since: NIODeadline, after pause: TimeAmount = .zero) {
+  private func attempt(_ call: VoiceCall, since: NIODeadline) {
     let tools = tools
     conversations.perform(on: loop) {
-      if pause > .zero { await Self.sleep(for: pause) }
-      return await tools.run(Assistant.Request(id: call.id, tool: call.name, arguments: call.arguments))
+      await tools.run(Assistant.Request(id: call.id, tool: call.name, arguments: call.arguments))
     } then: { answer in
       let (result, took) = (answer.result, NIODeadline.now() - since)
       if result.isRetryable, result.status != "rate_limited", took < Self.repeatFor, self.tell != nil {
-        self.conversations.metrics.repeatedCalls.increment()
-        return self.attempt(call, since: since, after: Self.repeatAfter)
+        return self.repeatUnlessCancelled(call, since: since)
       }
       self.conversations.metrics.calling.recordNanoseconds(took.nanoseconds)
       if let display = answer.display { self.tell?(.display(display)) }
       self.tell?(.input(.result(callID: call.id, json: result.json)))
       self.finishStep()
+    }
+  }
+
+  private func repeatUnlessCancelled(_ call: VoiceCall, since: NIODeadline) {
+    conversations.perform(on: loop) {
+      await Self.sleep(for: Self.repeatAfter)
+    } then: { _ in
+      for case .cancel(let ids) in self.waiting where ids.contains(call.id) {
+        self.skip(call, "cancelled", "This call was cancelled. It may have run.")
+        return self.finishStep()
+      }
+      self.conversations.metrics.repeatedCalls.increment()
+      self.attempt(call, since: since)
     }
   }
 

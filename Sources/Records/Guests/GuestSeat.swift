@@ -59,7 +59,22 @@ extension CollaborativeOrders {
       name: name, tenant: seat.tenant, circle: known?.state.circle ?? seat.room.name, authority: seat.authority)
     let joined = try await ask(operation(.join(join), by: seat.participant), from: seat)
     guard known == nil, joined.state.initiatedBy == seat.participant else { return joined }
-    return try await ask(operation(.updateSplit(.itemized), by: seat.participant), from: seat)
+    return try await itemize(from: seat)
+  }
+
+  /// Sets the split if `join` has started the order and has failed after that.
+  package func finishStart(_ known: CollaborativeOrderView, from seat: GuestSeat) async throws -> CollaborativeOrderView
+  {
+    let order = known.state
+    guard order.initiatedBy == seat.participant, order.participants.count == 1, order.items.isEmpty,
+      order.status == .active, order.split == .equal
+    else { return known }
+    return try await itemize(from: seat)
+  }
+
+  /// The id is fixed, so that this does not overwrite a later choice.
+  private func itemize(from seat: GuestSeat) async throws -> CollaborativeOrderView {
+    try await perform(.updateSplit(.itemized), from: seat, operation: "first-split")
   }
 
   /// - Parameter operation: an id chosen by the caller; a retry with the same id is applied once.
