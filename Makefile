@@ -21,7 +21,7 @@ MICRO_BASELINE = benchmarks/baselines/micro.json
 
 .PHONY: help run server build driver cluster cluster-down demo drill drills soak simulate simulate-mutants test test-released test-page \
 	try-cluster try-released try-examples try-page try-package package install test-tsan test-asan test-api screenshots fuzz conformance \
-	bench bench-micro bench-peers bench-scale bench-page bench-desk bench-orders profile page-list format lint setup setup-cluster setup-demo setup-tools \
+	bench bench-micro bench-peers bench-scale bench-page bench-desk bench-orders bench-voice profile page-list format lint setup setup-cluster setup-demo setup-tools \
 	setup-drill setup-patroni setup-test setup-page setup-package setup-conformance setup-api setup-bench setup-peers setup-scale
 
 help:
@@ -54,6 +54,7 @@ help:
 	@echo 'make bench-page   measure loading and drawing of the order page on a simulated phone'
 	@echo 'make bench-desk   measure how long a new order takes to reach 500 desks'
 	@echo 'make bench-orders measure whole orders on a cluster; PARTS= selects'
+	@echo 'make bench-voice  measure what conversations cost, and how fast spoken orders are understood; PARTS= selects'
 	@echo 'make bench-micro  measure the processor time of each step of a message, and compare with the baseline'
 	@echo 'make profile      record which branches run most often under load, for the optimizer of release builds'
 	@echo 'make format       format the sources'
@@ -239,6 +240,9 @@ bench-scale: setup-scale build
 bench-orders: setup-scale setup-tools build
 	'$(TOOLS)/bin/python' benchmarks/orders $(PARTS)
 
+bench-voice: setup-bench build
+	benchmarks/voice $(PARTS)
+
 bench-micro: setup
 	$(SWIFT_BUILD) -c release --product stonepot-micro
 	"$$($(SWIFT_BUILD) -c release --show-bin-path)/stonepot-micro" \
@@ -268,8 +272,8 @@ lint: setup-tools
 	  '$(TOOLS)/bin/ruff' check --quiet --config ruff.toml --ignore ANN,S310 ../../cluster/drills/restore && \
 	  '$(TOOLS)/bin/ruff' check --quiet --config ruff.toml $(DEMO) $(DRILL_SCRIPTS) && \
 	  '$(TOOLS)/bin/ruff' format --quiet --check --config ruff.toml $(DEMO) $(DRILL_SCRIPTS)
-	cd benchmarks && '$(TOOLS)/bin/ruff' check --quiet --no-cache --config ../Tests/Page/ruff.toml orders harness/deployment.py && \
-	  '$(TOOLS)/bin/ruff' format --quiet --no-cache --check --config ../Tests/Page/ruff.toml orders harness/deployment.py
+	cd benchmarks && '$(TOOLS)/bin/ruff' check --quiet --no-cache --config ../Tests/Page/ruff.toml orders voice harness/deployment.py && \
+	  '$(TOOLS)/bin/ruff' format --quiet --no-cache --check --config ../Tests/Page/ruff.toml orders voice harness/deployment.py
 	cd Tests/Payments && '$(TOOLS)/bin/ruff' check --quiet --config ../Page/ruff.toml $(PAYMENTS) && \
 	  '$(TOOLS)/bin/ruff' format --quiet --check --config ../Page/ruff.toml $(PAYMENTS)
 	cd Tests/Voice && '$(TOOLS)/bin/ruff' check --quiet --config ../Page/ruff.toml && \
