@@ -218,7 +218,7 @@ fuzz: setup
 	SCRATCH='$(SCRATCH)' SECONDS_PER_TARGET='$(SECONDS)' Tests/Fuzzing/run $(TARGETS)
 
 conformance: setup-conformance build
-	SCRATCH='$(SCRATCH)' Tests/Conformance/run $(PARTS)
+	SCRATCH='$(SCRATCH)' TOOLS='$(TOOLS)' Tests/Conformance/run $(PARTS)
 
 bench: setup-bench build
 	benchmarks/run $(SCENARIOS) --compare
@@ -278,6 +278,8 @@ lint: setup-tools
 	  '$(TOOLS)/bin/ruff' format --quiet --check --config ../Page/ruff.toml $(PAYMENTS)
 	cd Tests/Voice && '$(TOOLS)/bin/ruff' check --quiet --config ../Page/ruff.toml && \
 	  '$(TOOLS)/bin/ruff' format --quiet --check --config ../Page/ruff.toml
+	cd Tests/Conformance && '$(TOOLS)/bin/ruff' check --quiet --no-cache --config ../Page/ruff.toml spoken && \
+	  '$(TOOLS)/bin/ruff' format --quiet --no-cache --check --config ../Page/ruff.toml spoken
 	cd Tests/Released/c0662b7 && '$(TOOLS)/bin/ruff' check --quiet --no-cache && \
 	  '$(TOOLS)/bin/deno' lint --quiet --rules-exclude=require-await library.mjs
 	shellcheck .ci/setup cluster/patroni cluster/drills/evening Tests/first-order Tests/Released/run \
@@ -325,7 +327,7 @@ setup-tools:
 setup-page: setup-tools
 	@.ci/setup chromium-headless-shell fonts-noto-core
 
-setup-conformance: setup-package
+setup-conformance: setup-package setup-page
 	@.ci/setup python3 python3-venv python3-websockets python3-yaml openssl curl nghttp2-client postgresql nginx haproxy \
 	  node-ws prometheus
 

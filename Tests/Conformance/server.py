@@ -14,7 +14,7 @@ ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 HOST = "127.0.0.1"
 START_TIMEOUT_SECONDS = 30
 STOP_TIMEOUT_SECONDS = 15
-INSTALL_TIMEOUT_SECONDS = 600
+INSTALL_TIMEOUT_SECONDS = 1800
 
 
 class NotReady(Exception):
@@ -47,18 +47,18 @@ def call(command, limit=60, **options):
         raise NotReady(f"{command[0]}: {error}") from error
 
 
-def install(requirements, folder):
+def install(requirements, folder, without_dependencies=()):
     """Installs the packages in a virtual environment, and returns the folder of its programs."""
-    wanted, installed = requirements.read_text(), folder / "requirements.txt"
+    wanted, installed = "\n".join([requirements.read_text(), *without_dependencies]), folder / "requirements.txt"
     if not installed.exists() or installed.read_text() != wanted:
         print(f"installing {', '.join(wanted.split())}", flush=True)
         shutil.rmtree(folder, ignore_errors=True)
         venv.create(folder, with_pip=True)
-        answer = call(
-            [str(folder / "bin" / "pip"), "--disable-pip-version-check", "install", "--quiet", "--requirement",
-             str(requirements)], limit=INSTALL_TIMEOUT_SECONDS)
-        if answer.returncode != 0:
-            raise NotReady(f"the packages could not be installed:\n{answer.stderr}")
+        pip = [str(folder / "bin" / "pip"), "--disable-pip-version-check", "install", "--quiet"]
+        for arguments in [["--requirement", str(requirements)], *(["--no-deps", one] for one in without_dependencies)]:
+            answer = call(pip + arguments, limit=INSTALL_TIMEOUT_SECONDS)
+            if answer.returncode != 0:
+                raise NotReady(f"the packages could not be installed:\n{answer.stderr}")
         installed.write_text(wanted)
     return folder / "bin"
 
@@ -86,17 +86,20 @@ def serving(program, *arguments):
             yield port
 
 
-@contextlib.contextmanager
 def running(program, port, log_path, *arguments):
+    return listening([program, *arguments, "--listen", f"{HOST}:{port}", "--log-level", "warning"], port, log_path)
+
+
+@contextlib.contextmanager
+def listening(command, port, log_path, start_seconds=START_TIMEOUT_SECONDS):
     """Runs a server during the block, which starts when the server listens on the port."""
-    command = [program, *arguments, "--listen", f"{HOST}:{port}", "--log-level", "warning"]
     with open(log_path, "w") as log:
         try:
             server = subprocess.Popen(command, cwd=ROOT, stdout=log, stderr=subprocess.STDOUT)
         except OSError as error:
-            raise NotReady(f"{program}: {error}; `make build` makes it") from error
+            raise NotReady(f"{command[0]}: {error}; `make build` makes it") from error
     try:
-        wait_until_listening(server, port, log_path)
+        wait_until_listening(server, port, log_path, start_seconds)
         yield
         if server.poll() is not None:
             raise NotReady(f"the server ended with code {server.returncode}\n{log_path.read_text(errors='replace')}")
@@ -104,8 +107,8 @@ def running(program, port, log_path, *arguments):
         stop(server)
 
 
-def wait_until_listening(server, port, log_path):
-    deadline = time.monotonic() + START_TIMEOUT_SECONDS
+def wait_until_listening(server, port, log_path, seconds=START_TIMEOUT_SECONDS):
+    deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:
         if server.poll() is not None:
             log = log_path.read_text(errors="replace")
@@ -113,7 +116,7 @@ def wait_until_listening(server, port, log_path):
         with contextlib.suppress(OSError), socket.create_connection((HOST, port), timeout=1):
             return
         time.sleep(0.1)
-    raise NotReady(f"the server did not listen within {START_TIMEOUT_SECONDS} s")
+    raise NotReady(f"the server did not listen within {seconds} s")
 
 
 def stop(server):
