@@ -96,6 +96,7 @@ def test_two_managers_do_not_overwrite_each_other(desk, meera, manager):
     manager.get_by_label("Phone").fill("080 2")
     desk.ask("PATCH", SETTINGS, {"address": "1 Church Street"})
     save(manager)
+    expect(manager.get_by_text("Saved: Phone")).to_be_visible()
     expect(manager.get_by_label("Address")).to_have_value("1 Church Street")
     assert desk.ask("GET", SETTINGS)["phone"] == "080 2"
     # The same field is only replaced by somebody who knows.
