@@ -47,7 +47,7 @@ struct ProcessRecords: Sendable {
     webhooks = Webhooks(directory, allowsPrivateAddresses: settings.outgoing.allowsPrivateAddresses)
     var requests = settings.outgoing
     // Payment providers get few requests, and guests wait for them.
-    requests.lookupThreads = 4
+    requests.lookupThreads = 8
     client = try .make(requests, group)
     transcriber = settings.transcription.map { [directory, client] server in
       Transcriber(directory, server: server, logger: logger) { await client.send($0, isTrusted: true) }

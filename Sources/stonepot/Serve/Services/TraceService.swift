@@ -23,7 +23,7 @@ struct TraceService: Service {
   ///   - instance: its name.
   init(_ settings: TraceSettings, service: String, instance: String, logger: Logger) throws {
     var requests = OutgoingSettings()
-    requests.lookupThreads = 1
+    requests.lookupThreads = 2
     requests.attemptLimit = .seconds(10)
     let client = try OutgoingClient.make(requests, group)
     self.client = client
