@@ -45,7 +45,7 @@ final class ProviderSocket: ChannelInboundHandler {
       case .failure(let error): socket.value.fail(ProviderFault(.unavailable, "\(AttemptFailure(error))"))
       }
     }
-    outgoing.connect(to: url, on: loop) { channel in try socket.value.prepare(channel, head, refusal) }
+    outgoing.connect(to: url, allowsLocal: true, on: loop) { try socket.value.prepare($0, head, refusal) }
       .cascadeFailure(to: refusal)
   }
 

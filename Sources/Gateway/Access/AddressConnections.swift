@@ -1,6 +1,5 @@
 import Logging
 import NIOCore
-import RoomCore
 import Synchronization
 
 /// Counts the connections of each client address.
@@ -29,8 +28,7 @@ final class AddressConnections: Sendable {
   private let metrics: GatewayMetrics
   private let logger: Logger
   private let counts = Mutex<[String: Int]>([:])
-  /// Limits how often refusals are logged, as strangers cause them.
-  private let news = Mutex(TokenBucket.onceAMinute(now: NIODeadline.now().uptimeNanoseconds))
+  private let logLimit = LogLimit()
 
   init(limit: Int?, metrics: GatewayMetrics, logger: Logger) {
     self.limit = limit
@@ -49,7 +47,7 @@ final class AddressConnections: Sendable {
     }
     if isAdmitted { return Place(of: address, in: self) }
     metrics.refusedConnections.increment(.address)
-    if news.withLock({ $0.take(now: NIODeadline.now().uptimeNanoseconds) }) {
+    if logLimit.take() {
       logger.warning(
         """
         a connection was refused: its address has as many as --address-limits allows; if that is a proxy's address, \

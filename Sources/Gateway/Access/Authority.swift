@@ -53,8 +53,7 @@ final class Authority: Sendable {
   let rates: RequestRates?
   /// The rate that the guests of one address have together.
   private let crowdRates: RequestRates?
-  /// Limits how often refusals are logged, as strangers cause them.
-  private let news = Mutex(TokenBucket.onceAMinute(now: Authority.now))
+  private let logLimit = LogLimit()
 
   /// So many guests of one address can use their whole rates. Anybody can get many tokens, so there must be an end.
   static let guestsPerAddress = 10
@@ -146,7 +145,7 @@ final class Authority: Sendable {
       var crowd = Count(rates: crowdRates, metrics: metrics)
       if guest == nil { try count.take("address \(address)") } else { try crowd.take(address) }
     } catch {
-      if news.withLock({ $0.take(now: Self.now) }) {
+      if logLimit.take() {
         context.logger.warning(
           """
           a request was refused: its address sends more than --key-rate allows; if that is a proxy's address, name it \

@@ -25,13 +25,12 @@ final class Conversations: Sendable {
     var conversations = 0
     var tasks = 0
     var isEnding = false
-    /// Strangers cause what is logged.
-    var news = TokenBucket(burst: 5, perSecond: 1 / 60, now: NIODeadline.now().uptimeNanoseconds)
   }
 
   let api: TenantAPI
   let metrics = ConversationMetrics()
   let logger: Logger
+  private let logLimit = LogLimit(burst: 5)
   private let state = Mutex(State())
   private let ended = Latch<Void>()
 
@@ -86,7 +85,7 @@ final class Conversations: Sendable {
   }
 
   func warn(_ message: Logger.Message, of tenant: TenantID?, reason: String) {
-    guard state.withLock({ $0.news.take(now: NIODeadline.now().uptimeNanoseconds) }) else { return }
+    guard logLimit.take() else { return }
     logger.warning(message, metadata: ["tenant": "\(tenant?.value ?? "")", "reason": "\(reason)"])
   }
 
@@ -119,17 +118,10 @@ final class Conversations: Sendable {
   /// Who pays. With a token that names no tenant, its holder could start an order in the name of any.
   private func tenant(of entry: ConversationEntry) async throws -> TenantID {
     let order = try await api.guests.order(in: entry.room)
-    guard let identity = entry.identity else {
-      if let tenant = order?.tenant ?? entry.tenant { return tenant }
-      guard let tenant = try await api.services.directory.tenant(inviting: entry.room) else {
-        throw ConversationEnding.forbidden
-      }
-      return tenant
-    }
-    guard let tenant = identity.tenant, order == nil || order?.tenant == tenant else {
-      throw ConversationEnding.forbidden
-    }
-    if identity.wasRemoved(from: order) { throw ConversationEnding.removed }
+    guard let tenant = try await api.services.directory.tenant(of: entry.room, with: order, orNamed: entry.tenant),
+      entry.identity == nil || entry.identity?.tenant == tenant
+    else { throw ConversationEnding.forbidden }
+    if entry.identity?.wasRemoved(from: order) == true { throw ConversationEnding.removed }
     return tenant
   }
 
@@ -154,6 +146,7 @@ final class Conversations: Sendable {
     do {
       return identity.wasRemoved(from: try await api.guests.order(in: room))
     } catch {
+      warn("a conversation's room cannot say whether its guest was removed", of: identity.tenant, reason: "\(error)")
       return false
     }
   }

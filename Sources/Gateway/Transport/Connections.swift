@@ -2,7 +2,6 @@ import CoreMetrics
 import Link
 import Logging
 import NIOCore
-import RoomCore
 import Synchronization
 
 /// All connections of a gateway: counts them in total and by address, refuses those over a limit, and closes them when
@@ -14,8 +13,6 @@ final class Connections: Sendable {
     var open: [ObjectIdentifier: any Channel] = [:]
     /// Refused connections that still get an answer, oldest first.
     var told: [any Channel] = []
-    /// Limits how often refusals are logged, as strangers cause them.
-    var news = TokenBucket.onceAMinute(now: NIODeadline.now().uptimeNanoseconds)
     var isEnding = false
   }
 
@@ -26,6 +23,7 @@ final class Connections: Sendable {
   private let addresses: AddressConnections
   private let metrics: GatewayMetrics
   private let logger: Logger
+  private let logLimit = LogLimit()
 
   init(settings: GatewaySettings, addresses: AddressConnections, metrics: GatewayMetrics, logger: Logger) {
     self.settings = settings
@@ -66,7 +64,7 @@ final class Connections: Sendable {
   }
 
   private func logFull() {
-    guard state.withLock({ $0.news.take(now: NIODeadline.now().uptimeNanoseconds) }) else { return }
+    guard logLimit.take() else { return }
     logger.warning(
       "connection refused: --max-connections is reached", metadata: ["limit": "\(settings.maxConnections)"])
   }

@@ -121,16 +121,12 @@ package final class OutgoingClient: Sendable {
     }
   }
 
-  /// Opens a connection that the caller keeps, to a server that the operator has chosen.
+  /// Opens a connection that the caller keeps.
   ///
-  /// - Parameter prepare: adds the handlers behind TLS. It is called on `loop`, for each address that is tried.
+  /// - Parameters:
+  ///   - allowsLocal: whether the server may be in a private network, as one that the operator has chosen.
+  ///   - prepare: adds the handlers behind TLS. It is called on `loop`, for each address that is tried.
   package func connect(
-    to url: OutgoingURL, on loop: any EventLoop, prepare: @escaping @Sendable (any Channel) throws -> Void
-  ) -> EventLoopFuture<Void> {
-    connect(to: url, allowsLocal: true, on: loop, prepare: prepare)
-  }
-
-  private func connect(
     to url: OutgoingURL, allowsLocal: Bool, on loop: any EventLoop,
     prepare: @escaping @Sendable (any Channel) throws -> Void
   ) -> EventLoopFuture<Void> {

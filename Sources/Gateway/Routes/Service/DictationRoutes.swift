@@ -57,8 +57,7 @@ struct DictationRoutes: Sendable {
   // MARK: Who asks
 
   private func guest(_ caller: RoomCaller) async throws -> Asker {
-    var tenant = caller.order?.tenant ?? caller.tenant
-    if tenant == nil { tenant = try await directory.tenant(inviting: caller.room) }
+    let tenant = try await directory.tenant(of: caller.room, with: caller.order, orNamed: caller.tenant)
     guard let tenant else { throw RecordRejection(.orderNotFound, "nobody has started an order in this room") }
     let name = caller.participant().map { "\(caller.room) \($0.value)" }
     return Asker(
@@ -122,7 +121,8 @@ struct DictationRoutes: Sendable {
     guard try await maySendRecordings(asker) else {
       throw RecordRejection(.noGuests, "only those who take part in an order may send recordings")
     }
-    _ = try await directory.requireMenuIndex(asker.tenant)
+    // Before the place, or invented tenants would each get a share of the places.
+    try await directory.requireAnyMenu(asker.tenant)
     let place = try place(in: recordings, for: asker)
     defer { withExtendedLifetime(place) {} }
     let recording = try Recording(

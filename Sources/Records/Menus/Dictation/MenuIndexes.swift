@@ -118,13 +118,24 @@ extension Directory {
     return index
   }
 
+  /// Reads no dish.
+  ///
+  /// - Throws: `menu_not_found`.
+  package func requireAnyMenu(_ tenant: TenantID) async throws {
+    guard try await menuEdition(tenant) != nil || sampleMenu(of: tenant) != nil else { throw RecordRejection.noMenu }
+  }
+
   func preparedMenu(_ tenant: TenantID) async throws -> PreparedMenu? {
-    let edition = try await store.readWithOneStatement { records in
+    let edition = try await menuEdition(tenant)
+    guard edition != nil || sampleMenu(of: tenant) != nil else { return nil }
+    return try await menuIndexes.menu(of: tenant, edition) { try await menuIfAny(tenant) }
+  }
+
+  private func menuEdition(_ tenant: TenantID) async throws -> MenuIndexes.Edition? {
+    try await store.readWithOneStatement { records in
       try records.run("SELECT version, updated_at FROM menus WHERE tenant = $1", tenant).first.map {
         try MenuIndexes.Edition(version: $0["version"], updatedAt: $0["updated_at"])
       }
     }
-    guard edition != nil || sampleMenu(of: tenant) != nil else { return nil }
-    return try await menuIndexes.menu(of: tenant, edition) { try await menuIfAny(tenant) }
   }
 }

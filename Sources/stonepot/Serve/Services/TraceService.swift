@@ -1,4 +1,5 @@
 import Gateway
+import Link
 import Logging
 import NIOPosix
 import Outgoing
@@ -42,13 +43,15 @@ struct TraceService: Service {
   func run() async throws {
     let (exporter, clock) = (exporter, ContinuousClock())
     await cancelWhenGracefulShutdown { await clock.repeatEvery(.seconds(1)) { await exporter.flush() } }
-    let flushing = Task { await exporter.flush() }
-    let patience = Task {
-      try await clock.sleep(for: Self.lastFlushLimit)
-      flushing.cancel()
+    let flushed = Latch<Void>()
+    let flushing = Task {
+      await exporter.flush()
+      flushed.open()
     }
+    // In a task of its own, because this one is cancelled if another service has failed.
+    _ = await Task { await flushed.wait(atMost: Self.lastFlushLimit, on: clock) }.value
+    flushing.cancel()
     await flushing.value
-    patience.cancel()
     // The event loop ends with the process, because an abandoned lookup may still answer on it.
     client.stop()
   }
