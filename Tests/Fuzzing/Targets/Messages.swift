@@ -7,15 +7,29 @@ import Wire
 ///
 /// Each message is read or refused, and then accepted or rejected. Accepted ones are applied, encoded for clients and
 /// written to the journal. After each the order is consistent, an order that has ended is unchanged, and the journal
-/// gives the same order.
+/// gives the same order. Each line is also read as a message of a conversation.
 @_cdecl("LLVMFuzzerTestOneInput")
 public func fuzz(_ start: UnsafePointer<UInt8>?, _ count: Int) -> CInt {
   var table = Table()
   for line in bytes(start, count).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).prefix(200) {
     if line.isEmpty { table.wait() } else { table.take(Array(line)) }
+    checkInConversation(Array(line))
   }
   table.checkReplay()
   return 0
+}
+
+private func checkInConversation(_ line: [UInt8]) {
+  do throws(MessageRefusal) {
+    switch try GuestMessage(line) {
+    case .speech: break
+    case .interrupt(let millis): promise((0...86_400_000).contains(millis), "\(millis) ms were played")
+    case .text(let text):
+      promise((1...GuestMessage.maxTextLength).contains(text.unicodeScalars.count), "an empty or long text: \(text)")
+    }
+  } catch {
+    promise(!error.message.isEmpty, "a refusal without a message")
+  }
 }
 
 private struct Table {

@@ -137,6 +137,8 @@ struct ConversationTests {
         return "?token=\(token)"
       }
       let (port, path) = (scene.server.port, "/v1/rooms/room/conversation")
+      // No order says yet whose room it is, and the client's word does not count.
+      #expect(try await scene.ending(path + (try await query("ravi", of: nil)) + "&tenantId=test") == "forbidden")
       let own = try await query("ravi")
       let asha = try await RoomClient.joined(port, RoomClient.path + "room" + (try await query("asha")), as: "asha")
       let ravi = try await RoomClient.joined(port, RoomClient.path + "room" + own, as: "ravi")
@@ -190,6 +192,22 @@ struct ConversationTests {
     }
   }
 
+  @Test("too many texts are refused, and too many presses or messages end a conversation")
+  func bursts() async throws {
+    try await withProvider { scene in
+      let (typist, _) = try await scene.open(Self.path(of: "asha"))
+      for _ in 0..<50 { typist.send(#"{"type":"text","text":"One dal"}"#) }
+      #expect(try await typist.next("refused")["code"] == "rate_limited")
+      for _ in 0..<2000 { typist.send("{}") }
+      #expect(try await typist.next("ended")["reason"] == "too_fast")
+
+      // Fewer than the burst of all messages.
+      let (presser, _) = try await scene.open(Self.path(of: "ravi") + "&mode=push")
+      for number in 0..<90 { presser.send(#"{"type":"speech","isOn":\#(number.isMultiple(of: 2))}"#) }
+      #expect(try await presser.next("ended")["reason"] == "too_fast")
+    }
+  }
+
   @Test("a conversation ends if nothing is said")
   func silence() async throws {
     try await withProvider {
@@ -212,6 +230,21 @@ struct ConversationTests {
         bytes += audio.readableBytes
       }
       #expect(bytes == 6_000_000)
+    }
+  }
+
+  @Test("a conversation ends if its client does not read, and more is to wait than the backlog holds")
+  func tooSlow() async throws {
+    try await withProvider { scene in
+      let metric = #"stonepot_conversations_ended_total{reason="too_slow"}"#
+      let before = TestServer.metric(metric)
+      let (client, agent) = try await scene.open(Self.path(of: "asha"), receiveBuffer: 4096)
+      try await client.connection.setReading(false)
+      // Each is larger than the backlog. The first ones fill the socket, for which Linux keeps up to 4 MiB.
+      for _ in 0..<6 { agent.speak([UInt8](repeating: 0, count: 2_200_000)) }
+      try await scene.allEnded()
+      #expect(TestServer.metric(metric) == before + 1)
+      await client.connection.close()
     }
   }
 }

@@ -21,6 +21,18 @@ struct ConversationTimeTests {
     #expect(counts == [15, 1515])
   }
 
+  @Test("messages, presses and texts come in small bursts, and then at a person's rate")
+  func bursts() {
+    var pace = ConversationPace(now: at(0))
+    let counts = [at(0), at(6) + .milliseconds(250)].map { now in
+      [
+        (0..<1000).count { _ in pace.takeMessage(at: now) }, (0..<1000).count { _ in pace.takePress(at: now) },
+        (0..<1000).count { _ in pace.takeText(at: now) },
+      ]
+    }
+    #expect(counts == [[100, 5, 3], [62, 3, 1]])
+  }
+
   @Test("silence begins when the agent's audio has been played, and an open microphone does not end it")
   func silence() {
     var pace = ConversationPace(now: at(0))

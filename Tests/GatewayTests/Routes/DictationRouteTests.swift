@@ -1,9 +1,12 @@
 import Gateway
+import Link
 import Load
 import NIOPosix
 import Outgoing
 import Records
 import RecordsTesting
+import RoomCore
+import Synchronization
 import TestSupport
 import Testing
 
@@ -119,5 +122,67 @@ struct DictationRouteTests {
       _ = try await call(staff, "OggS" + String(repeating: "a", count: Recording.maxBytes), status: 413)
     }
     try await provider.stop()
+  }
+
+  /// Its tests answer in its place, so nothing is sent there.
+  private static func unusedServer() throws -> TranscriptionServer {
+    TranscriptionServer(url: try OutgoingURL(parsing: "http://127.0.0.1/"), model: "m", key: nil, recordingsPerDay: nil)
+  }
+
+  @Test("the recordings of an address, or of all guests, leave places for the staff", arguments: [true, false])
+  func places(knowsAddresses: Bool) async throws {
+    let (named, answer) = (try Self.unusedServer(), Latch<Void>())
+    let asked = Atomic(0)
+    let send: Transcriber.Send = { _ in
+      asked.add(1, ordering: .relaxed)
+      _ = await answer.wait()
+      return .failure(.timedOut)
+    }
+    try await withServer {
+      ($0.transcription, $0.gateway.knowsAddresses) = ((named, send), knowsAddresses)
+    } _: { server async throws in
+      let call = Caller(connection: try await RawConnection.open(server.port))
+      _ = try await call("PUT \(Self.base)/menu", Self.menu, status: 201)
+      let (visitor, staff) = ("POST /v1/restaurants/t/menu/transcribe", "POST \(Self.base)/menu/transcribe")
+      let (port, lines) = (server.port, Array(repeating: visitor, count: knowsAddresses ? 4 : 8) + [staff])
+      try await withThrowingDiscardingTaskGroup { group in
+        defer { answer.open() }
+        for (number, line) in lines.enumerated() {
+          group.addTask {
+            _ = try await Caller(connection: try await RawConnection.open(port))(line, "OggS", status: 503)
+          }
+          try await eventually("a place") { asked.load(ordering: .relaxed) > number }
+        }
+        #expect(try await call(visitor, "OggS", status: 503)["code"] == "overloaded")
+        let invented = try await call("POST /v1/restaurants/invented/menu/transcribe", "OggS", status: 404)
+        #expect(invented["code"] == "menu_not_found")
+      }
+      #expect(try await call(visitor, "OggS", status: 503)["code"] == "provider_unavailable")
+    }
+  }
+
+  @Test("with a token that names no tenant, a participant may send recordings only where a visitor may")
+  func tokenWithoutTenant() async throws {
+    let tokens = try await RoomTokens(secret: "a secret of at least 32 bytes, as it must be")
+    let (named, operators) = (try Self.unusedServer(), "the operators' token of these tests")
+    let adminToken = try AdminToken(operators)
+    try await withServer {
+      $0.transcription = (named, { _ in .failure(.timedOut) })
+      ($0.gateway.tokens, $0.gateway.adminToken) = (tokens, adminToken)
+    } _: { server async throws in
+      func token(of tenant: TenantID?) async throws -> String {
+        try await tokens.sign(
+          participant: .init("asha"), room: try #require(.init("room")), tenant: tenant,
+          expiresAt: TimeOfDay().now().advanced(by: .seconds(3600)))
+      }
+      let (own, open) = (try await token(of: TenantID("test")), try await token(of: nil))
+      let call = Caller(connection: try await RawConnection.open(server.port))
+      _ = try await call.bearing(operators)("PUT /v1/tenants/test", #"{"name":"T","guests":"invited"}"#, status: 201)
+      _ = try await call.bearing(operators)("PUT /v1/tenants/test/menu", Self.menu, status: 201)
+      _ = try await RoomClient.joined(server.port, RoomClient.path + "room?token=\(own)", as: "asha")
+      let line = "POST /v1/rooms/room/menu/transcribe"
+      #expect(try await call.bearing(open)(line, "OggS", status: 403)["code"] == "no_guests")
+      #expect(try await call.bearing(own)(line, "OggS", status: 503)["code"] == "provider_unavailable")
+    }
   }
 }
