@@ -89,10 +89,7 @@ extension AnsweredCall {
 
   /// What a cancelled call is answered with, whatever its arguments.
   fileprivate init(cancelling id: String) {
-    let result = ToolResult(
-      ToolFailure(
-        "call_cancelled", "The call was cancelled, and has no effect. Call again only if the customer still wants it."))
-    self.init(id: id, fingerprint: Self.cancelled, result: String(decoding: result.json, as: UTF8.self))
+    self.init(id: id, fingerprint: Self.cancelled, result: String(decoding: ToolResult.cancelled().json, as: UTF8.self))
   }
 
   var isCancelled: Bool { fingerprint == Self.cancelled }

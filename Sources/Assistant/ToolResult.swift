@@ -1,10 +1,11 @@
 import JSONText
 import RoomCore
+import Voice
 
-/// A tool's answer: whether it succeeded, a sentence to say aloud, a stable code, whether a retry may succeed, and then
-/// the tool's own fields.
+/// A tool's answer, in the form of `FunctionResult.object`.
 package struct ToolResult: Sendable, Equatable {
   package let isSuccess: Bool
+  package let status: String
   package let isRetryable: Bool
   package private(set) var json: [UInt8]
 
@@ -12,14 +13,10 @@ package struct ToolResult: Sendable, Equatable {
     isSuccess: Bool, status: String, message: String, isRetryable: Bool = false,
     _ fields: (inout JSONWriter) -> Void = { _ in }
   ) {
-    json = JSONWriter.object { writer in
-      writer.field("success", isSuccess)
-      writer.field("message", message)
-      writer.field("status", status)
-      writer.field("retryable", isRetryable)
-      fields(&writer)
-    }
+    json = FunctionResult.object(
+      isSuccess: isSuccess, status: status, message: message, isRetryable: isRetryable, fields)
     self.isSuccess = isSuccess
+    self.status = status
     self.isRetryable = isRetryable
   }
 
@@ -32,6 +29,18 @@ package struct ToolResult: Sendable, Equatable {
   init(_ failure: ToolFailure) {
     self.init(
       isSuccess: false, status: failure.code, message: failure.advice, isRetryable: failure.isRetryable)
+  }
+
+  package static let tooManyCalls = ToolResult(
+    ToolFailure("rate_limited", "These are too many calls at once. Speak with the guest first.", isRetryable: true))
+
+  /// - Parameter mayHaveRun: whether an attempt has ended with an unknown outcome.
+  package static func cancelled(mayHaveRun: Bool = false) -> ToolResult {
+    let advice =
+      mayHaveRun
+      ? "The call was cancelled, and may have run. Look with get_order before you change the order."
+      : "The call was cancelled, and has no effect. Call again only if the customer still wants it."
+    return ToolResult(ToolFailure("call_cancelled", advice))
   }
 
   /// The same result with the conversation's id.
@@ -74,9 +83,12 @@ package struct ToolResult: Sendable, Equatable {
 
   private init(kept text: String) throws(JSONError) {
     let json = Array(text.utf8)
-    (isSuccess, isRetryable) = try JSONReader.read(json) { reader throws(JSONError) in
+    (isSuccess, status, isRetryable) = try JSONReader.read(json) { reader throws(JSONError) in
       try reader.storedObject { result throws(JSONError) in
-        (try result.optional("success") ?? false, try result.optional("retryable") ?? false)
+        (
+          try result.optional("success") ?? false, try result.optional("status") ?? "",
+          try result.optional("retryable") ?? false
+        )
       }
     }
     self.json = json

@@ -40,6 +40,20 @@ struct CancelledCallTests {
     await harness.close()
   }
 
+  @Test("a dish is removed also if its call's result was never stored")
+  func withoutResult() async throws {
+    let harness = try await AssistantHarness(.sqlite)
+    let (tenant, session) = (AssistantHarness.tenant, try await harness.scene())
+    let records = FragileRecords(harness.store)
+    harness.link.beforeNextOperation { records.fail(after: 0) }
+    let add = Assistant.Request(id: "add", tool: "add_item", arguments: .object(["dishName": .string("Naan")]))
+    #expect(try await harness.another(records: records).run(tenant, add, session: session).isRetryable)
+    #expect(try await harness.call("get_order", in: session)["order"]?["total"]?.number == 488)
+    #expect(try await harness.assistant.cancel(tenant, calls: ["add"], session: session).isEmpty)
+    #expect(try await harness.call("get_order", in: session)["order"]?["total"]?.number == 443)
+    await harness.close()
+  }
+
   @Test("an undo whose outcome is unknown fails, and can be repeated")
   func unknownOutcome() async throws {
     let harness = try await AssistantHarness(.sqlite)

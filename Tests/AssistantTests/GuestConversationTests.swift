@@ -206,7 +206,7 @@ struct GuestConversationTests {
     #expect(
       try await talk.call("get_menu", #"{"section":"section 19"}"#)["dishes"]?.elements?.first?["name"]?.text
         == "Dish 1900")
-    let declared = try JSONTree(parsing: talk.conversation.declarations(.gemini, isBlocking: true))
+    let declared = try JSONTree(parsing: talk.conversation.declarations(.gemini))
     let functions = try #require(declared["tools"]?.elements?.first?["functionDeclarations"]?.elements)
     #expect(
       functions.allSatisfy { $0["behavior"]?.text == "BLOCKING" && $0["parameters"]?["properties"]?["orderId"] == nil })

@@ -6,6 +6,7 @@ import NIOPosix
 import NIOSSL
 import NIOWebSocket
 import Outgoing
+import RoomCore
 import TestSupport
 import Testing
 
@@ -93,7 +94,9 @@ struct ConversationTests {
     }
     defer { outgoing.stop() }
     let url = (tls.map { "wss://\($0.host)" } ?? "ws://127.0.0.1") + ":\(try #require(server.localAddress?.port))"
-    let client = VoiceClient(endpoint: try VoiceEndpoint(provider: .openai, url: url), outgoing: outgoing)
+    let client = VoiceClient(endpoint: try VoiceEndpoint(provider: .openai, url: url), outgoing: outgoing) {
+      Timestamp(millis: 0)
+    }
     let key = try VoiceKey("sk-0123456789", for: .openai)
     let told = loop.makePromise(of: [VoiceEvent].self)
     loop.execute {

@@ -7,7 +7,7 @@ import Synchronization
 /// A voice agent's tools, for one guest in one room. They can do and see what that guest's page can, and no more.
 ///
 ///     let conversation = try await GuestConversation(assistant, guests: guests, seat: seat, language: "hi")
-///     let setup = conversation.declarations(.gemini, isBlocking: true)
+///     let setup = conversation.declarations(.gemini)
 ///     conversation.guestSpoke()
 ///     let (result, display) = await conversation.run(Assistant.Request(id: "1", tool: "add_item", arguments: …))
 ///     await conversation.end()
@@ -73,49 +73,45 @@ package final class GuestConversation: Sendable {
   package var instructions: String { assistant.registry.instructions }
 
   /// Instructions and tools in the form in which the platform's session is configured.
-  ///
-  /// - Parameter isBlocking: whether Gemini is told to wait for results. Vertex and thinking models refuse that.
-  package func declarations(_ dialect: ToolDialect, isBlocking: Bool = false) -> [UInt8] {
-    assistant.registry.declarations(dialect, isBlocking: isBlocking)
+  /// All tools block; the provider's adapter leaves that out where it does not work.
+  package func declarations(_ dialect: ToolDialect) -> [UInt8] {
+    assistant.registry.declarations(dialect, isBlocking: true)
   }
 
-  /// Notes that the guest has begun to say something, or has typed. Captions do not count, because they come late.
+  /// Notes that the guest has said or typed something. Captions do not count, because they come late.
   package func guestSpoke() { state.withLock { $0.summary?.isAnswered = true } }
 
   /// Runs a call, once for each id. Errors are results, too.
   package func run(_ request: Assistant.Request) async -> (result: ToolResult, display: Display?) {
     let (now, fingerprint) = (Self.nanoseconds(assistant.services.now()), request.fingerprint)
-    let admitted = state.withLock { state -> Result<String?, ToolFailure> in
-      guard state.bucket.take(now: now) else { return .failure(.tooManyCalls) }
-      if request.confirmsOrder, state.summary?.isAnswered != true { return .failure(.notAnswered) }
+    let (refusal, id) = state.withLock { state -> (ToolResult?, String?) in
+      guard state.bucket.take(now: now) else { return (.tooManyCalls, nil) }
+      if request.confirmsOrder, state.summary?.isAnswered != true { return (.notAnswered, nil) }
       // A model repeats a call under a new id, and the first may have taken effect.
       guard let first = state.unsettled.first(where: { $0.fingerprint == fingerprint }) else {
-        return .success(request.id.map(state.firstID))
+        return (nil, request.id.map(state.firstID))
       }
       if let id = request.id, let ranAs = first.id, state.firstID(of: id) != ranAs {
         state.repeats = state.repeats.suffix(Self.callBurst)
         state.repeats.append((id, ranAs))
       }
-      return .success(first.id)
+      return (nil, first.id)
     }
-    switch admitted {
-    case .failure(let failure): return (ToolResult(failure), nil)
-    case .success(let id):
-      let result = await answer(Assistant.Request(id: id, tool: request.tool, arguments: request.arguments))
-      let fields = result.fields
-      let round = state.withLock { state -> Display? in
-        state.unsettled.removeAll { !$0.isAddition || $0.fingerprint == fingerprint }
-        state.unsettled = state.unsettled.suffix(Self.callBurst)
-        if result.isRetryable { state.unsettled.append((fingerprint, id, request.tool == Tool.addItem.name)) }
-        if let token = fields["confirmationToken"]?.text, token != state.summary?.token {
-          state.summary = (token, request.id, false)
-        }
-        guard let room = fields["sessionId"]?.text, room != state.room else { return nil }
-        state.room = room
-        return .round(sessionID: room)
+    if let refusal { return (refusal, nil) }
+    let result = await answer(Assistant.Request(id: id, tool: request.tool, arguments: request.arguments))
+    let fields = result.fields
+    let round = state.withLock { state -> Display? in
+      state.unsettled.removeAll { !$0.isAddition || $0.fingerprint == fingerprint }
+      state.unsettled = state.unsettled.suffix(Self.callBurst)
+      if result.isRetryable { state.unsettled.append((fingerprint, id, request.tool == Tool.addItem.name)) }
+      if let token = fields["confirmationToken"]?.text, token != state.summary?.token {
+        state.summary = (token, request.id, false)
       }
-      return (result, round ?? Display(fields))
+      guard let room = fields["sessionId"]?.text, room != state.room else { return nil }
+      state.room = room
+      return .round(sessionID: room)
     }
+    return (result, round ?? Display(fields))
   }
 
   private func answer(_ request: Assistant.Request) async -> ToolResult {
@@ -178,11 +174,10 @@ extension Assistant.Request {
   }
 }
 
-extension ToolFailure {
-  fileprivate static let tooManyCalls = ToolFailure(
-    "rate_limited", "These are too many calls at once. Speak with the guest first.", isRetryable: true)
-  fileprivate static let notAnswered = ToolFailure(
-    "confirmation_missing",
-    "Nothing is finalized: the guest has not answered yet. Read the summary aloud, ask whether it is right, and wait "
-      + "for their yes. If you have no summary, call again without a token.")
+extension ToolResult {
+  fileprivate static let notAnswered = ToolResult(
+    ToolFailure(
+      "confirmation_missing",
+      "Nothing is finalized: the guest has not answered yet. Read the summary aloud, ask whether it is right, and wait "
+        + "for their yes. If you have no summary, call again without a token."))
 }

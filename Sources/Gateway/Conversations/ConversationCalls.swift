@@ -1,7 +1,6 @@
 import Assistant
 import CoreMetrics
 import DequeModule
-import JSONText
 import NIOCore
 import Voice
 
@@ -45,9 +44,7 @@ final class ConversationCalls {
   }
 
   func run(_ call: VoiceCall) {
-    guard waiting.count < Self.maxWaiting else {
-      return skip(call, "rate_limited", "Too many calls wait. This one has not run.")
-    }
+    guard waiting.count < Self.maxWaiting else { return answer(call, with: .tooManyCalls) }
     waiting.append(.call(call, since: .now()))
     goOn()
   }
@@ -56,7 +53,7 @@ final class ConversationCalls {
     var begun = ids
     for call in removeCalls(where: { ids.contains($0.id) }) {
       begun.removeAll { $0 == call.id }
-      skip(call, "cancelled", "This call was cancelled, and has not run.")
+      answer(call, with: .cancelled())
     }
     guard !begun.isEmpty else { return }
     if case .cancel(let earlier) = waiting.last {
@@ -84,14 +81,8 @@ final class ConversationCalls {
   }
 
   /// Each call must get a result, or the model may fall silent.
-  private func skip(_ call: VoiceCall, _ status: String, _ message: String) {
-    let result = JSONWriter.object { writer in
-      writer.field("success", false)
-      writer.field("message", message)
-      writer.field("status", status)
-      writer.field("retryable", false)
-    }
-    tell?(.input(.result(callID: call.id, json: result)))
+  private func answer(_ call: VoiceCall, with result: ToolResult) {
+    tell?(.input(.result(callID: call.id, json: result.json)))
   }
 
   private func goOn() {
@@ -121,12 +112,12 @@ final class ConversationCalls {
       await tools.run(Assistant.Request(id: call.id, tool: call.name, arguments: call.arguments))
     } then: { answer in
       let (result, took) = (answer.result, NIODeadline.now() - since)
-      if result.isRetryable, result.status != "rate_limited", took < Self.repeatFor, self.tell != nil {
+      if result.isRetryable, result.status != ToolResult.tooManyCalls.status, took < Self.repeatFor, self.tell != nil {
         return self.repeatUnlessCancelled(call, since: since)
       }
       self.conversations.metrics.calling.recordNanoseconds(took.nanoseconds)
       if let display = answer.display { self.tell?(.display(display)) }
-      self.tell?(.input(.result(callID: call.id, json: result.json)))
+      self.answer(call, with: result)
       self.finishStep()
     }
   }
@@ -136,7 +127,7 @@ final class ConversationCalls {
       await Self.sleep(for: Self.repeatAfter)
     } then: { _ in
       for case .cancel(let ids) in self.waiting where ids.contains(call.id) {
-        self.skip(call, "cancelled", "This call was cancelled. It may have run.")
+        self.answer(call, with: .cancelled(mayHaveRun: true))
         return self.finishStep()
       }
       self.conversations.metrics.repeatedCalls.increment()
@@ -155,15 +146,5 @@ final class ConversationCalls {
   private func finishStep() {
     isBusy = false
     goOn()
-  }
-}
-
-extension ToolResult {
-  fileprivate var status: String? {
-    do throws(JSONError) {
-      return try JSONTree(parsing: json)["status"]?.text
-    } catch {
-      return nil
-    }
   }
 }

@@ -106,7 +106,7 @@ final class Conversations: Sendable {
       let tools = try await GuestConversation(
         api.services.assistant, guests: api.guests, seat: seat, language: entry.language, name: entry.name)
       let setup = ConversationSetup(
-        declarations: tools.declarations(provider.dialect, isBlocking: provider != .openai), language: entry.language,
+        declarations: tools.declarations(provider.dialect), language: entry.language,
         isPushToTalk: entry.isPushToTalk, keywords: tools.keywords)
       return .success(Admitted(tenant: tenant, lease: lease, client: client, key: key, tools: tools, setup: setup))
     } catch {

@@ -1,7 +1,6 @@
-import Foundation
 import NIOCore
 package import Outgoing
-import RoomCore
+package import RoomCore
 import Synchronization
 
 /// A process's way to its provider. It keeps the access tokens of service accounts.
@@ -19,11 +18,14 @@ package final class VoiceClient: Sendable {
 
   package let endpoint: VoiceEndpoint
   let outgoing: OutgoingClient
+  private let timeOfDay: @Sendable () -> Timestamp
   private let tokens = Mutex<[[UInt8]: Kept]>([:])
 
-  package init(endpoint: VoiceEndpoint, outgoing: OutgoingClient) {
+  /// - Parameter now: dates the requests for access tokens.
+  package init(endpoint: VoiceEndpoint, outgoing: OutgoingClient, now: @escaping @Sendable () -> Timestamp) {
     self.endpoint = endpoint
     self.outgoing = outgoing
+    timeOfDay = now
   }
 
   /// The key itself, or an access token.
@@ -47,10 +49,7 @@ package final class VoiceClient: Sendable {
     let (task, isNew) = tokens.withLock { tokens in
       if let kept = tokens[account.digest], kept.until > now { return (kept.token, false) }
       if tokens.count >= Self.maxTokens { tokens.removeAll() }
-      let task = Task { [outgoing, endpoint] in
-        let now = Timestamp(millis: Int64(Date().timeIntervalSince1970 * 1000))
-        return try await account.token(outgoing, beside: endpoint.url, now: now)
-      }
+      let task = Task { try await account.token(outgoing, beside: endpoint.url, now: timeOfDay()) }
       tokens[account.digest] = Kept(token: task, until: now + .minutes(1))
       return (task, true)
     }

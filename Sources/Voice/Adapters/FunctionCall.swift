@@ -76,6 +76,21 @@ package struct FunctionResult: Sendable, Equatable {
 
   package init(id: String?, name: String, json: [UInt8]) { (self.id, self.name, self.json) = (id, name, json) }
 
+  /// The form of each result: whether it succeeded, a sentence to say aloud, a stable code, whether a retry may succeed,
+  /// and then the tool's own fields.
+  package static func object(
+    isSuccess: Bool, status: String, message: String, isRetryable: Bool = false,
+    _ fields: (inout JSONWriter) -> Void = { _ in }
+  ) -> [UInt8] {
+    JSONWriter.object { writer in
+      writer.field("success", isSuccess)
+      writer.field("message", message)
+      writer.field("status", status)
+      writer.field("retryable", isRetryable)
+      fields(&writer)
+    }
+  }
+
   /// Gemini's `toolResponse`.
   package static func geminiMessage(_ results: [FunctionResult]) -> [UInt8] {
     JSONWriter.object { writer in

@@ -30,6 +30,10 @@ struct CallLedger {
     let isCancelled: Bool
   }
 
+  private static let noAnswer = FunctionResult.object(
+    isSuccess: false, status: "no_answer",
+    message: "There is no answer yet. It may still take effect: do not call again.")
+
   private var entries: [Entry] = []
   private var count = 0
   /// Grows with each message of calls, and whenever the guest speaks.
@@ -58,7 +62,7 @@ struct CallLedger {
       switch call.arguments {
       case .success(let arguments): new.append(VoiceCall(id: entry.id, name: call.name, arguments: arguments))
       case .failure(let flaw):
-        entry.result = Self.failure(flaw.rawValue, flaw.advice)
+        entry.result = FunctionResult.object(isSuccess: false, status: flaw.rawValue, message: flaw.advice)
         entry.isCancelled = flaw == .unfinished
       }
       entries.append(entry)
@@ -117,9 +121,7 @@ struct CallLedger {
     var results: [FunctionResult] = []
     for index in owed {
       let entry = entries[index]
-      let json =
-        entry.result
-        ?? Self.failure("no_answer", "There is no answer yet. It may still take effect: do not call again.")
+      let json = entry.result ?? Self.noAnswer
       results += repeatElement(FunctionResult(id: entry.call.id, name: entry.call.name, json: json), count: entry.owed)
       entries[index].owed = 0
     }
@@ -132,13 +134,5 @@ struct CallLedger {
 
   mutating func sessionEnded() {
     for index in entries.indices { entries[index].isOfSession = false }
-  }
-
-  private static func failure(_ status: String, _ message: String) -> [UInt8] {
-    JSONWriter.object { writer in
-      writer.field("success", false)
-      writer.field("message", message)
-      writer.field("status", status)
-    }
   }
 }

@@ -63,7 +63,7 @@ struct ProcessRecords: Sendable {
         await client.send(request, isTrusted: servers.values.contains { request.url.text.hasPrefix($0) })
       })
     voice = VoiceAccounts(directory, offer: settings.voice?.offer) { try keys.keys() }
-    voiceClient = settings.voice.map { [client] in VoiceClient(endpoint: $0.endpoint, outgoing: client) }
+    voiceClient = settings.voice.map { [client] in VoiceClient(endpoint: $0.endpoint, outgoing: client) { time.now() } }
     // All processes need the same secret to accept each other's confirmations.
     assistantSecret = try await directory.secret("assistant", otherwise: randomName() + randomName())
     // Browsers bind their subscriptions to the first key.

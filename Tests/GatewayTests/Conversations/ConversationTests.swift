@@ -55,7 +55,7 @@ struct ConversationTests {
     let endpoint = try VoiceEndpoint(provider: .gemini, url: "ws://127.0.0.1:\(listener.localAddress?.port ?? 0)/")
     let token = try AdminToken(Self.operators)
     try await withServer { settings in
-      settings.voice = VoiceClient(endpoint: endpoint, outgoing: outgoing)
+      settings.voice = VoiceClient(endpoint: endpoint, outgoing: outgoing) { TimeOfDay().now() }
       settings.gateway.adminToken = token
       configure(&settings)
     } _: { server async throws in
@@ -120,6 +120,29 @@ struct ConversationTests {
       scene.server.owners.tell(1)
       #expect(try await agent.nextResult()["status"] == "added")
       #expect(try await asha.soFar(as: "asha").count { $0["type"] == "item_added" } == 1)
+    }
+  }
+
+  @Test("finalizing that is cancelled while its room has no owner is not tried again")
+  func cancelledWhileMoving() async throws {
+    try await withProvider {
+      ($0.nodes, $0.link.askAttempts) = (2, 1)
+    } _: { scene in
+      let (client, agent) = try await scene.open(Self.path(of: "asha") + "&name=Asha")
+      agent.call("add_item", Self.twoDal, id: "1")
+      #expect(try await agent.nextResult()["status"] == "added")
+      agent.call("finalize_collaborative_order", id: "2")
+      let token = try #require(try await agent.nextResult()["confirmationToken"].string)
+      client.send(#"{"type":"text","text":"Yes"}"#)
+      while try await agent.next("realtimeInput")["text"] != "Yes" {}
+      scene.server.owners.tell(nil)
+      agent.call("finalize_collaborative_order", #"{"confirmationToken":"\#(token)"}"#, id: "3")
+      agent.send(#"{"toolCallCancellation":{"ids":["3"]}}"#)
+      #expect(try await agent.nextResult()["status"] == "call_cancelled")
+      try await scene.server.owners.claim(for: 1)
+      scene.server.owners.tell(1)
+      agent.call("get_order", id: "4")
+      #expect(try await agent.nextResult()["status"] == "active")
     }
   }
 
