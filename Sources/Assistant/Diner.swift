@@ -42,7 +42,11 @@ extension ToolCall {
     switch diner {
     case .member(let phone, let order): return try await orders.view(tenant, order, by: phone)
     case .guest(let seat):
-      if let view = try await orders.view(from: seat) { return view }
+      if let view = try await orders.view(from: seat) {
+        // `rename` has failed half way.
+        let isVacant = view.state.participants.isEmpty && view.state.owner == seat.participant
+        return isVacant ? try await join(seat) : view
+      }
       guard services.guest != nil else { throw Self.orderIsGone }
       throw ToolFailure("empty_order", "The order is empty. Ask what the guest would like.")
     }
@@ -82,17 +86,43 @@ extension ToolCall {
     return others == 0 ? GuestSeat.noName : "\(GuestSeat.noName) \(others + 1)"
   }
 
+  /// Gives somebody who is alone in an order the name that they say at its end, or corrects that name.
+  ///
+  /// A room's names do not change, so they leave and join again. Beside others that would cost them the host's role and
+  /// their part of the split.
+  func rename(_ seat: GuestSeat, to name: String, in view: CollaborativeOrderView) async throws
+    -> CollaborativeOrderView
+  {
+    let (order, present) = (view.state, view.state.name(of: seat.participant))
+    guard !order.status.isTerminal, !order.isForMembers, order.owner == seat.participant, order.participants.count <= 1,
+      present != name
+    else { return view }
+    if let present, present != GuestSeat.noName {
+      let said = [state.customer?.name, try await directory.contact(of: order, shownTo: seat.participant)?.name]
+      guard said.contains(present), present != services.guest?.name else { return view }
+    }
+    // The room would refuse it only after they have left.
+    try TextRule.name.require(name, "name", else: .invalidJoin)
+    if present != nil {
+      _ = try await orders.perform(.leave(removeItems: false), from: seat, operation: id(of: "leave"))
+    }
+    return try await orders.join(view, from: seat, called: name)
+  }
+
   static let guestName = Parameter(
     "guestName", .text(), "What the others in the order should see as the guest's name, if the guest has said it")
 
   /// Applies an operation that is named after this call.
-  func perform(_ command: OrderCommand, as diner: Diner) async throws -> CollaborativeOrderView {
+  ///
+  /// - Parameter variant: tells apart the commands of a call whose retry may send another one.
+  func perform(_ command: OrderCommand, as diner: Diner, variant: String = "") async throws -> CollaborativeOrderView {
+    let operation = id(of: "operation" + variant)
     switch diner {
     case .member(let phone, let order):
-      return try await orders.perform(tenant, order, command, by: phone, operation: id(of: "operation"))
+      return try await orders.perform(tenant, order, command, by: phone, operation: operation)
     case .guest(let seat):
       _ = try await joinedView(of: diner)
-      return try await orders.perform(command, from: seat, operation: id(of: "operation"))
+      return try await orders.perform(command, from: seat, operation: operation)
     }
   }
 

@@ -24,7 +24,7 @@ extension Tool {
     let address = call.arguments["deliveryAddress"].flatMap { Address($0) }
     let change = CustomerChange(name: name, email: call.text("email"), deliveryAddress: address)
     try change.check()
-    let kept = try await call.passToOrder(Contact(name: name.trimmed, phone: phone, address: address))
+    let kept = try await call.passToOrder(name: name.trimmed, phone: phone, address: address)
     // Anybody can say any number on a page. So a guest neither sees nor changes that customer.
     let stored = call.services.guest == nil ? try await call.directory.upsertCustomer(call.tenant, phone, change) : nil
     let noted = OrderState.Customer(
@@ -49,15 +49,17 @@ extension ToolCall {
   /// conversation when a number is corrected.
   ///
   /// - Returns: the order that stays.
-  fileprivate func passToOrder(_ contact: Contact) async throws -> OrderState.OrderNote? {
-    let isAnother = isShared && state.customer.map { $0.phone != contact.phone } == true
+  fileprivate func passToOrder(name: String, phone: PhoneNumber, address: Address?) async throws -> OrderState
+    .OrderNote?
+  {
+    let isAnother = isShared && state.customer.map { $0.phone != phone } == true
     guard let seat, !isAnother else { return nil }
-    if services.guest != nil {
-      try await becomeContact(contact, of: try await join(seat), seat)
-      return state.order
-    }
-    guard let view = try await orders.view(from: seat), !view.state.status.isTerminal else { return nil }
-    try await becomeContact(contact, of: view, seat)
+    let isOnPage = services.guest != nil
+    guard let view = isOnPage ? try await join(seat) : try await orders.view(from: seat),
+      isOnPage || !view.state.status.isTerminal
+    else { return nil }
+    let contact = Contact(name: name, phone: phone, address: address)
+    try await becomeContact(contact, of: try await rename(seat, to: name, in: view), seat)
     return state.order
   }
 }

@@ -46,6 +46,11 @@ extension Tool {
     let said = Contact(
       name: call.text("name")?.trimmed, address: call.arguments["deliveryAddress"].flatMap { Address($0) },
       note: call.text("note"))
+    // Beside a captured customer, the name is somebody else's.
+    if case .guest(let seat) = diner, let name = said.name, call.state.customer == nil {
+      try said.check()
+      _ = try await call.rename(seat, to: name, in: before)
+    }
     let shown = try await call.fulfil(before, by: host, as: type, at: wantedAt, known: known.contact, said: said)
     let view = try await call.view(of: diner)
     let message = [shown.spoken(times), shown.shortfall(of: view.state), shown.missing].compactMap(\.self)
