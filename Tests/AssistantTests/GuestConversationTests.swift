@@ -60,7 +60,7 @@ struct GuestConversationTests {
     #expect(try await harness.orders.view(from: talk.seat)?.state == nil)
     #expect(try await talk.call("add_item", #"{"dishName":"Dal","customization":"no salt"}"#).status == "added")
     #expect(try await talk.call(Self.finalize).status == "contact_missing")
-    try await talk.call("capture_customer_info", #"{"name":"Asha","phone":"9876543219"}"#)
+    try await talk.call("capture_customer_info", #"{"name":"Usha","phone":"9876543219"}"#)
     let saved = try await talk.call("capture_customer_info", #"{"name":"Asha","phone":"98765 4321 oh"}"#)
     #expect(saved["phoneReadBack"]?.text == "nine, eight, seven, six, five, four, three, two, one, zero")
 
@@ -81,12 +81,60 @@ struct GuestConversationTests {
     talk.conversation.guestSpoke()
     let done = try await talk.call(Self.finalize, asked.confirmation)
     #expect(done.status == "finalized" && done.message.contains("Its number is 1"), "\(done)")
+    #expect(done["shares"]?.elements?.map { $0["name"]?.text } == ["Asha"], "\(done)")
     try await talk.call(Self.finalize, asked.confirmation, id: "yes")
     #expect(await talk.conversation.cancel(["yes"])?.contains("The order is finalized") == true)
     let placed = try await harness.directory.orders(tenant, of: try PhoneNumber("9876543210")).entries
     #expect(placed.map(\.customerName) == ["Asha"])
     await talk.conversation.end()
     #expect(try await talk.call("get_order").status == "session_not_found")
+    await harness.close()
+  }
+
+  @Test("a first join and a new name that fail half way are completed")
+  func halfWay() async throws {
+    let harness = try await AssistantHarness(.sqlite)
+    try await harness.putMenu()
+    let talk = try await Talk(harness, "a")
+    func failAfterOneOperation(_ tool: String, _ arguments: String) async throws {
+      harness.link.beforeNextOperation { harness.link.refuse(with: .overloaded) }
+      #expect(try await talk.call(tool, arguments)["retryable"] == .bool(true))
+      harness.link.refuse(with: nil)
+    }
+    let (dal, name) = (#"{"dishName":"Dal"}"#, #"{"name":"Asha"}"#)
+    try await failAfterOneOperation("add_item", dal)
+    #expect(try await harness.orders.view(from: talk.seat)?.state.split == .equal)
+    #expect(try await talk.call("add_item", dal).isDone)
+    try await failAfterOneOperation("set_fulfilment", name)
+    #expect(try await harness.orders.view(from: talk.seat)?.state.participants.isEmpty == true)
+    #expect(try await talk.call("set_fulfilment", name).isDone)
+    let order = try #require(try await harness.orders.view(from: talk.seat)?.state)
+    #expect(order.split == .itemized && order.items.count == 1 && order.owner == talk.seat.participant)
+    #expect(order.participants.map(\.name) == ["Asha"])
+    await harness.close()
+  }
+
+  @Test("the host locks the cart and sets limits, and keeps the role when they give their name")
+  func host() async throws {
+    let harness = try await AssistantHarness(.sqlite)
+    try await harness.putMenu()
+    let (host, guest, naan) = (try await Talk(harness, "h"), try await Talk(harness, "g"), #"{"dishName":"Naan"}"#)
+    try await host.call("add_item", #"{"dishName":"Dal"}"#)
+    try await guest.call("add_item", #"{"dishName":"Naan","guestName":"Ravi"}"#)
+    try await host.call("capture_customer_info", #"{"name":"Asha","phone":"9876543210"}"#)
+    #expect(try await guest.call("lock_order").status == "not_owner")
+    #expect(try await guest.call("take_over").status == "host_present")
+    #expect(try await host.call("lock_order").isDone)
+    #expect(try await guest.call("add_item", naan).status == "order_locked")
+    try await host.call("lock_order", #"{"locked":false}"#)
+    #expect(try await host.call("set_limits").status == "missing_argument")
+    let limited = try await host.call("set_limits", #"{"maxPerPerson":50,"onlyOwnItems":true}"#)
+    #expect(limited.message.contains("50.00 INR per person"), "\(limited)")
+    #expect(try await guest.call("add_item", naan).status == "limit_exceeded")
+    #expect(try await guest.call("remove_item", #"{"itemId":"Dal"}"#).status == "not_your_item")
+    #expect(try await host.call("set_deadline", #"{"minutes":10}"#).message.contains("in about 10 minutes"))
+    #expect(try await host.call("set_deadline", #"{"minutes":0}"#).message == "There is no deadline.")
+    #expect(try await host.call("pay_for", #"{"participant":"ravi"}"#).message.contains("Ravi pays 0.00"))
     await harness.close()
   }
 
@@ -160,6 +208,8 @@ struct GuestConversationTests {
     let bill = try await talk.call("request_bill")
     #expect(bill.status == "requested" && bill["total"]?.number == 244 && bill["share"]?.number == 244, "\(bill)")
     #expect(try await harness.directory.sitting(tenant, room.name).sitting.billRequestedAt != nil)
+    #expect(try await talk.call("split_table_bill", #"{"splitType":"equal"}"#).status == "updated")
+    #expect(try await harness.directory.sitting(tenant, room.name).sitting.division.split == .equal)
     await harness.close()
   }
 

@@ -19,8 +19,8 @@ struct GuestBriefing {
   /// The tools that need nothing of a customer's records.
   private static let everywhere: [Tool] = [
     .captureCustomerInfo, .getMenu, .showDish, .addItem, .removeItem, .updateQuantity, .updateItem, .getOrder,
-    .setReady,
-    .previewSplit, .updateSplit, .setTip, .finalizeCollaborativeOrder,
+    .setReady, .previewSplit, .updateSplit, .payFor, .setTip, .lockOrder, .setDeadline, .setLimits, .takeOver,
+    .finalizeCollaborativeOrder,
   ]
 
   /// What would reach beyond the guest's room, and what their page does not ask for.
@@ -62,7 +62,8 @@ struct GuestBriefing {
   private static func tools(atTable: Bool, hasMenu: Bool) -> [Tool] {
     var nextRound = Tool.startOrder
     nextRound.description = "Begin or join the table's next round, after its last order was finalized."
-    let more: [Tool] = atTable ? [nextRound, .getTableBill, .requestBill] : [.setFulfilment, .getOrderTimes]
+    let more: [Tool] =
+      atTable ? [nextRound, .getTableBill, .requestBill, .splitTableBill] : [.setFulfilment, .getOrderTimes]
     return (everywhere + more).map { tool in
       guard tool.name == Tool.addItem.name else { return tool.without(withheld) }
       var adding = tool.without(hasMenu ? withheld.union(["price", "dishType"]) : withheld)
@@ -77,6 +78,8 @@ struct GuestBriefing {
       ? """
       - The guest sits at a table, and the food is served there. Do not ask for a phone number, an address or a time
       - If they want more after the order was finalized, call start_order first. request_bill asks the staff for the bill
+      - split_table_bill divides the bill of all rounds. Other ways, and paying for somebody, are under "Split the bill" on \
+      the page. Use update_split and pay_for only if the table has no common bill
       """
       : """
       - Take the dishes first. Only at the end, and only if the guest is the host, ask for what finalizing says is missing: \
@@ -100,8 +103,15 @@ struct GuestBriefing {
       - If the facts have no guestName, and have a table or otherGuests, ask for the guest's first name before the first \
       dish, and pass it as guestName
       - Only the host can finalize. When another guest is done, call set_ready
-      - Paying, inviting others, and earlier orders are on the page. You cannot take payments or look anybody up
       \(place)
+
+      **What you cannot do.** Say so, and tell the guest where to tap on the page:
+      - Paying: "Pay", once the order is placed. Never take the details of a card or an account
+      - Inviting others: "Invite", which has the link to share
+      - Cancelling the order, removing somebody, making another guest the host, or having the order placed at its \
+      deadline: "Host options"
+      - Earlier orders, groups, invoices and notifications are on the page, too. You cannot look anybody up
+      - You cannot call the staff, or change an order that is placed. For that, the guest speaks to the restaurant
 
       \(Instructions.collecting(rule, withEmail: false))
 

@@ -62,6 +62,19 @@ extension Tool {
     try await call.directory.requestBill(call.tenant, ofSitting: shown.sitting.id.name, by: person)
     return ToolOutcome(shown.bill(of: person, "requested", "The staff know that you want the bill. "))
   }
+
+  static let splitTableBill = Tool(
+    "split_table_bill", title: "Split the table's bill", "Change how the bill of all rounds at the table is divided.",
+    parameters: [
+      Parameter("splitType", .word(["equal", "itemized"]), "Equally, or everybody their own dishes", isRequired: true)
+    ], answers: billAnswers, effect: .changes
+  ) { call in
+    let (before, person) = try await call.sitting()
+    let shown = try await call.directory.split(
+      call.tenant, sitting: before.sitting.id.name, call.text("splitType")?.folded == "equal" ? .equal : .itemized,
+      by: .guest(person))
+    return ToolOutcome(shown.bill(of: person, "updated", ""))
+  }
 }
 
 extension ToolCall {

@@ -36,6 +36,20 @@ extension Tool {
     return ToolOutcome(try call.shares(of: view.state, "updated"))
   }
 
+  static let payFor = Tool(
+    "pay_for", title: "Pay for somebody", "Let the customer pay another participant's share of the order, too.",
+    parameters: [
+      Parameter("participant", .text(), "The other participant's id or name", isRequired: true),
+      Parameter("paying", .flag, "False if they pay for themselves again; true if left out"),
+    ], answers: splitAnswers, effect: .changes
+  ) { call in
+    let diner = try call.diner()
+    let before = try await call.view(of: diner)
+    let other = try call.participant(call.required(call.text("participant"), "participant"), in: before.state)
+    let view = try await call.perform(.payFor(other, isPaying: call.arguments["paying"] != .bool(false)), as: diner)
+    return ToolOutcome(try call.shares(of: view.state, "updated"))
+  }
+
   static let previewSplit = Tool(
     "preview_split", title: "Preview the split",
     "Tell what everybody would pay, for a way of dividing the bill or for the one that is set. Changes nothing.",
@@ -74,7 +88,7 @@ extension ToolCall {
     }
   }
 
-  private func participant(_ given: String, in order: CollaborativeOrder) throws(ToolFailure) -> ParticipantID {
+  fileprivate func participant(_ given: String, in order: CollaborativeOrder) throws(ToolFailure) -> ParticipantID {
     if let participant = order.participants.first(where: { $0.id.value == given }) { return participant.id }
     let named = order.participants.filter { $0.name.folded == given.folded }
     guard let only = named.first, named.count == 1 else {
