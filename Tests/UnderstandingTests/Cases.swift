@@ -61,6 +61,12 @@ enum Cases {
       2 Tandoori Roti +Butter
     a large mushroom and jalapeno
       1 Large Margherita +Mushrooms +Jalapeños
+    two cheese and chilli kulchas
+      2 Cheese Chilli Kulcha
+    one cheese and two chilli kulchas
+      1 Cheese Kulcha; 2 Chilli Kulcha
+    a gobi pakora with mint chutney and two corn pakoras
+      1 Gobi Pakora Corn or Gobi Pakora; 1 Mint Chutney; 2 Corn Corn or Gobi Pakora
     """
 
   private static let hindi = """
@@ -86,6 +92,14 @@ enum Cases {
       2 Raita; 1 Masala Dosa (bina pyaaz)
     aadha butter chicken kam teekha aur ek aur chaas
       1 Half Butter Chicken (kam teekha); 1 Buttermilk
+    do do butter naan aur garlic naan
+      2 Butter Naan; 2 Garlic Naan
+    रायता और जीरा राइस दो दो
+      2 Raita; 2 Jeera Rice
+    तीन चिली कुलचे
+      3 Chilli Kulcha
+    ek pudine ki chutney pack kar do
+      1 Mint Chutney (pack)
     """
 
   private static let wishes = """
@@ -121,6 +135,14 @@ enum Cases {
       1 Masala Dosa +Cheese; 1 Masala Dosa +Ghee
     a dosa and a coke, and put cheese on the dosa
       1 Masala Dosa +Cheese; 1 300 ml Cola
+    ek dal tadka aur do garlic naan, dal mein mirch kam
+      1 Dal Tadka (mirch kam); 2 Garlic Naan
+    one palak paneer and a raita, palak paneer should be mild
+      1 Palak Paneer (mild); 1 Raita
+    dosa cheese, dosa ghee
+      1 Masala Dosa +Cheese; 1 Masala Dosa +Ghee
+    a margherita, medium spicy
+      1 Small Margherita (medium spicy)
     """
 
   private static let parts = """
@@ -136,6 +158,8 @@ enum Cases {
       2 Masala Dosa; 1 Masala Dosa +Cheese
     three lassis, two sweet and one salted
       2 Sweet Lassi; 1 Salted Lassi
+    two gobi pakoras, one without salt
+      1 Gobi Pakora Corn or Gobi Pakora; 1 Gobi Pakora Corn or Gobi Pakora (without salt)
     one half and two full butter chicken
       1 Half Butter Chicken; 2 Full Butter Chicken
     a large margherita with mushrooms and another with jalapenos
@@ -173,6 +197,10 @@ enum Cases {
       4 Garlic Naan; 1 Masala Chai
     do butter naan nahi teen
       3 Butter Naan
+    do butter naan aur ek raita, butter naan teen kar do
+      3 Butter Naan; 1 Raita
+    teen butter naan aur ek raita, ek butter naan kam kar do
+      2 Butter Naan; 1 Raita
     ek raita do samosa, raita nahi chahiye
       2 Samosa (2 pcs)
     """
@@ -184,12 +212,18 @@ enum Cases {
       ambiguous “a chai or a cold coffee” [1 Masala Chai | 1 Cold Coffee]
     a margherita with olives
       ambiguous “a margherita with olives” [1 Small Margherita +Black Olives | 1 Small Margherita +Green Olives]
-    a raita and three mojitos with mint
-      1 Raita; unknown “three mojitos with mint”
+    a raita and three mojitos with lemon
+      1 Raita; unknown “three mojitos with lemon”
     one prawn biryani
       unknown “one prawn biryani” [1 Half Chicken Biryani]
     a raita for table 5
       1 Raita; unknown “table 5”
+    four masala aloo parathas for 2 people
+      4 Aloo Paratha; unknown “masala”; unknown “2 people”
+    two by three hot and sour soup
+      2 Hot & Sour Soup; unknown “by three”
+    do dosa aur ek ek chai
+      2 Masala Dosa; quantity “ek ek chai” [2 Masala Chai | 1 Masala Chai]
     hello
       unknown “hello”
     one rogan josh and a raita

@@ -31,6 +31,8 @@ enum Restaurant {
         option("Black Olives", 30), option("Green Olives", 30), option("Jalapeños", 30), option("Mushrooms", 40),
         option("Extra Cheese", 50),
       ]),
+    dish("Cheese Kulcha", 70), dish("Chilli Kulcha", 70), dish("Cheese Chilli Kulcha", 90), dish("Mint Chutney", 20),
+    dish("Corn or Gobi Pakora", 90, sizes: [size("Corn", 90), size("Gobi Pakora", 80)]),
     dish(
       "Thali", 250,
       groups: [.init(name: "Bread", least: 1, most: 1, options: [option("Roti", 0), option("Puri", 10)])]),

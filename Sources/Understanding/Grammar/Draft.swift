@@ -25,7 +25,25 @@ struct Draft {
     if !open.isEmpty, doubt == nil { doubt = .ambiguous }
   }
 
+  /// A Paneer or Veg Pakora has its kinds as sizes, so `veg pakora` names both the dish and its size.
+  private mutating func readSizes(inName name: Int, with details: MenuNames.Details, in sentence: Sentence) {
+    let meant = sentence.divide(sentence.phrases[name].words, details: details.table).flatMap { part -> [Detail] in
+      // A Full Cream Lassi may be a half one.
+      guard let match = part.detail, match.isWhole, match.isSure, part.cue == nil,
+        !sentence.all(part.words, areIn: FoodWords.sizes)
+      else { return [] }
+      return match.owners.map { details.all[$0] }
+    }
+    let sizes = dish.sizes.indices.filter { meant.contains(.size($0)) }
+    guard !sizes.isEmpty else { return }
+    open.removeAll { $0[0].isSize }
+    if sizes.count > 1 { open.append(sizes.map(Detail.size)) } else { size = sizes[0] }
+  }
+
   private mutating func read(_ description: Item.Description, with details: MenuNames.Details, in sentence: Sentence) {
+    if dish.sizes.count > 1, let name = description.phrases.first(where: { sentence.phrases[$0].dish != nil }) {
+      readSizes(inName: name, with: details, in: sentence)
+    }
     let start = description.phrases.lowerBound
     let isSlip = sentence.cue(start) == .hesitation && description.phrases.count > 1 && sentence.cue(start + 1) == nil
     var hasSize = false

@@ -141,9 +141,14 @@ struct Items {
       correction == .certain || has(clause) { $0 == .instead }
       || !isAdded && (correction == .likely || correction == .possible && same != nil)
 
-    if sentence.isDeclined(name) {
+    // `ek roti kam kar do`
+    let isFewer = !clause.quantities.isEmpty && sentence.cue(name + 1) == .less && sentence.isMake(name + 2)
+
+    if sentence.isDeclined(name) || isFewer && same != nil {
       takeBack(clause, named: name, same: same)
-    } else if let same, corrects || refersBack(clause, named: name) {
+    } else if let same,
+      corrects || refersBack(clause, named: name) || !isAdded && returns(to: all[same], clause, named: name)
+    {
       amend(same, by: clause)
       if dish.isWhole { all[same].dish = dish }
     } else if corrects, let last = all.popLast() {
@@ -168,6 +173,17 @@ struct Items {
     return !isListed || sentence.cue(name + 1) == .filler && !descriptions(in: clause).isEmpty
   }
 
+  /// The same without a `the`, which Hindi does not have: `dal mein mirch kam`, `roti teen kar do`.
+  private func returns(to item: Item, _ clause: Clause, named name: Int) -> Bool {
+    guard clause.counter == nil else { return false }
+    guard clause.quantities.isEmpty else { return sentence.isMake(name + 2) }
+    let said = descriptions(in: clause)
+    guard let first = said.first, first > name, !hasSize(clause) else { return false }
+    if sentence.cue(name + 1) == .filler, !sentence.hasBorder(before: name + 1) { return true }
+    // `dosa cheese, dosa ghee` is a list.
+    return item.clause.counter != nil && !follows(.and, clause) && sentence.cue(name + 1) != .with
+  }
+
   /// `naan and roti, two each`; `two each of naan and roti`
   private mutating func shareQuantity(of clause: Clause) {
     func isShared(_ clause: Clause) -> Bool { !clause.quantities.isEmpty && has(clause) { $0 == .each } }
@@ -178,10 +194,12 @@ struct Items {
       let counted = all.last(where: { $0.clause.counter != nil }), isShared(counted.clause)
     {
       all[all.count - 1].quantities = counted.quantities
-    } else if clause.counter != nil, sentence.cue((clause.dish ?? 0) + 1) == .each, all.count > 1,
+    } else if let counter = clause.counter, all.count > 1,
+      sentence.cue((clause.dish ?? 0) + 1) == .each
+        || sentence.cue(counter + 1) == .each && sentence.plain(counter + 1) == sentence.plain(counter),
       case (let own, let people) = (all[all.count - 1].quantity, all[all.count - 2].quantity), people > 1
     {
-      // `two thalis with a lassi each`
+      // `two thalis with a lassi each`, `do thali aur ek ek lassi`
       all[all.count - 1].quantities = [own * people, own]
     }
   }

@@ -146,7 +146,7 @@ extension Sentence {
     if let counter = clause.counter {
       for index in clause.phrases.lowerBound...counter {
         guard let number = cue(index)?.number else { continue }
-        leading.append(number)
+        if !leading.contains(number) { leading.append(number) }
         phrases[index].cue = .filler
       }
     }
@@ -161,7 +161,8 @@ extension Sentence {
       if !hasBorder(before: index), isUnknown(index - 1) { continue }
       phrases[index].cue = .filler
       // In Hindi, `lassi do` also means "give a lassi".
-      let mayBeVerb = FoodWords.twoOrGive.contains(plain(index)) && clause.dish != nil && cue(index + 1) != .unit
+      let mayBeVerb =
+        FoodWords.twoOrGive.contains(plain(index)) && clause.dish != nil && ![.unit, .each].contains(cue(index + 1))
       if mayBeVerb, !clause.quantities.isEmpty || clause.counter != nil { continue }
       let isDoubtful = mayBeVerb && !countsBehind && !continuesWithVerb(index) || plain(index - 1) == "for"
       if isDoubtful, clause.quantities.isEmpty { clause.quantities = [1] }

@@ -18,6 +18,11 @@ extension Sentence {
       case .number where phrases[index].detail != nil && cue(index - 1)?.counts == true:
         // `two 12 pizzas`
         phrases[index].cue = nil
+      case .number where isRepeatedNumber(index): phrases[index].cue = .each
+      case .number where index > 1 && plain(index - 1) == "by" && cue(index - 2)?.number != nil:
+        // `two by three` are two soups in three bowls.
+        phrases[index].cue = nil
+      case nil where gradesHeat(index): phrases[index] = Phrase(words: phrases[index].words, cue: .little)
       case .and where isOneMore(index): phrases[index].cue = .also
       default: break
       }
@@ -47,6 +52,21 @@ extension Sentence {
       before.dish?.hasHead == true && before.detail == nil && !all(before.words, areIn: FoodWords.ingredients)
     return goesOn && isDish
   }
+
+  /// Hindi's `do do` means two of each. Digits may count two dishes: `naan 2 2 lassi`.
+  private func isRepeatedNumber(_ index: Int) -> Bool {
+    !hasBorder(before: index) && cue(index - 1) == cue(index) && plain(index - 1) == plain(index)
+      && Int(plain(index)) == nil
+  }
+
+  /// In `medium spicy` the first word is no size.
+  private func gradesHeat(_ index: Int) -> Bool {
+    all(phrases[index].words, areIn: FoodWords.medium) && continues(at: index + 1) && !continues(at: index + 2)
+      && all(phrases[index + 1].words, areIn: FoodWords.heat) && phrases[index + 1].detail?.isWhole != true
+  }
+
+  /// Whether this phrase begins with Hindi's `make`.
+  func isMake(_ index: Int) -> Bool { !hasBorder(before: index) && FoodWords.make.contains(plain(index)) }
 
   /// `a large one`
   private func isPronoun(_ index: Int) -> Bool {

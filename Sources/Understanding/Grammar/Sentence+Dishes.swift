@@ -62,11 +62,20 @@ extension Sentence {
     if isDeclined(index) { return offer == nil && !isIngredient && isTakenBack(index, after: found) }
     if match.isWhole {
       if lead == .counted || cue(index + 1) == .aside { return true }
-      if offer == nil { return !isIngredient || lead == .none || found.isEmpty }
+      // `with butter` is a wish, but `with mint chutney` and `with ice cream` have their prices.
+      if offer == nil { return !isIngredient || lead == .none || found.isEmpty || lead == .wanted && range.count > 1 }
       return offer == .part && lead == .none && cue(index - 1)?.corrects != true
     }
     if offer == .whole || offer == .part && !(lead == .counted && match.hasHead) { return false }
     if words[range].allSatisfy({ FoodWords.tastes.contains($0.plain) || FoodWords.sizes.contains($0.plain) }) {
+      return false
+    }
+    // `4 people` want no Papad (4 pcs).
+    if words[range].allSatisfy({ $0.number != nil }) { return false }
+    // In `four butter roti` the rotis are counted, also if none of them has butter.
+    if isIngredient, match.owners.count > 1, continues(at: index + 1),
+      phrases[index + 1].dish?.isWhole == true
+    {
       return false
     }
     if cue(index + 1)?.grades == true, !continues(at: index + 2) || isIngredient { return false }
@@ -107,7 +116,9 @@ extension Sentence {
     guard let match = phrases[index].dish else { return false }
     for next in phrases.indices[(index + 1)...].prefix(12) {
       if words[phrases[next].words.lowerBound].border == .stop { return false }
-      if let dish = phrases[next].dish, dish.isWhole || dish.hasHead, let offer = offer(of: index, by: dish) {
+      if let dish = phrases[next].dish, dish.isWhole || dish.hasHead || next == index + 1 && isSize(index),
+        let offer = offer(of: index, by: dish)
+      {
         let isApart = cue(next - 1) != nil || hasBorder(before: next)
         return match.isWhole ? offer == .whole && !isApart : !isApart || offer == .whole
       }
@@ -146,11 +157,20 @@ extension Sentence {
     guard phrases[index].dish?.isWhole == false, !continues(at: index + 1) else { return }
     func name(with other: Int) -> Match? {
       let range = phrases[other].words
-      return range.suffix(3).compactMap { wholeName(phrases[index].words, $0..<range.upperBound) }.first
+      // Beside a garlic naan, `one cheese` is the cheese naan rather than the cheese garlic naan.
+      let starts = Array(range.dropFirst().suffix(3)) + [range.lowerBound]
+      return starts.compactMap { wholeName(phrases[index].words, $0..<range.upperBound) }.first
     }
     let before = last.flatMap { phrases[$0].dish }
     guard isCounted || offer(of: index, by: before) == nil else { return }
-    if let next = phrases.indices[(index + 1)...].prefix(3).first(where: { cue($0) == nil }),
+    if cue(index + 1) == .and, !hasBorder(before: index + 1), continues(at: index + 2),
+      let dish = phrases[index + 2].dish, offer(of: index, by: dish) == nil, phrases[index + 2].words.count > 1,
+      isCounted || last == nil, let name = wholeName(phrases[index].words, phrases[index + 2].words)
+    {
+      // `a cheese and garlic naan`
+      phrases[index + 2].dish = name
+      for passed in index...index + 1 { phrases[passed] = Phrase(words: phrases[passed].words, cue: .filler) }
+    } else if let next = phrases.indices[(index + 1)...].prefix(3).first(where: { cue($0) == nil }),
       (index + 1..<next).allSatisfy({ cue($0) == .and || cue($0)?.counts == true }), phrases[next].words.count > 1,
       let dish = phrases[next].dish, dish.isWhole, offer(of: index, by: dish) == nil, let name = name(with: next)
     {

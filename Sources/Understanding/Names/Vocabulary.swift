@@ -105,6 +105,10 @@ struct Vocabulary {
       let words = byOutline[outline] ?? []
       add(words.filter { spellings[Int($0)].isDevanagari != spelling.isDevanagari }, isOnMenu ? .far : .near)
       if outline.count > 2 { add(words, max(slip, .far)) }
+      // The same plural in the other script: `कुलचे`.
+      if !isOnMenu, outline.count > 3, outline.last == UInt8(ascii: "e") {
+        add(byOutline[outline.dropLast() + [0x61]], .near)
+      }
     }
     for sound in spelling.sounds where sound.count > 3 {
       for more in -1...1 where max(sound.count, sound.count + more) > 4 {

@@ -26,6 +26,8 @@ extension Cue {
       मुझे, मेरे, हमें, हमको, हमारे, लिए, मैं, हम, आप, चाहिए, चाहिये, देना, दे, दीजिए, दीजिये, दे दो, कर दो, करो, करना, कर
       कीजिए, ला दो, लाओ, लाना, ले, आओ, आना, भेज, भेजो, भेज दो, भेजना, लगा दो, बना दो, बनाओ, रखो, रखना, डालो, डालना, डाल दो
       है, हैं, हो, जी, भाई, भैया, यार, ज़रा, बस, हाँ, अच्छा, ठीक, नमस्ते, धन्यवाद, शुक्रिया, कृपया, प्लीज़, से, ऑर्डर, को, ko
+      laga, lagana, aaiye, aaiyega, pehle, लगा, लगाना, लगाओ, बनाना, बना, डाल, आइए, आइये, पहले, ही
+      for starters, for the table, main course, starter mein, starters mein, dessert mein, meethe mein, मीठे में
       """
     ),
     (.article, "a, an"),
@@ -41,7 +43,7 @@ extension Cue {
       .unit,
       """
       order, orders, plate, plates, portion, portions, serving, servings, helping, helpings, piece, pieces, pc, pcs, nos
-      side, sides, cup, cups, glass, glasses, bowl, bowls, bottle, bottles, cans, can of, pack, packs, packet, packets
+      side, sides, cup, cups, glass, glasses, bowl, bowls, bottle, bottles, cans, can of, pack of, packs, packet, packets
       box, boxes, bag, bags, scoop, scoops, shot, shots, pump, pumps, slice, slices, layer, layers, katori
       प्लेट, पीस, कप, गिलास, ग्लास, कटोरी, बोतल, पैकेट
       """

@@ -6,14 +6,14 @@ enum FoodWords {
     spicy, spice, mild, hot, cold, chilled, warm, sweet, salty, salted, crispy, crisp, soft, dry, plain, black, strong
     toasted, well done, rare, jain, sugarless, sugarfree, free, teekha, tikha, teekhi, tikhi, meetha, mitha, meethi
     mithi, garam, thanda, thandi, kadak, karara, feeki, pheeki, sada, तीखा, तीखी, मीठा, मीठी, गरम, गर्म, ठंडा, ठंडी, कड़क
-    करारा, फीकी, सादा, जैन, स्पाइसी
+    करारा, फीकी, सादा, जैन, स्पाइसी, parcel, pack, packed, takeaway, पार्सल, पैक
     """)
 
   /// These become a wish after `with`, although they are parts of dishes' names.
   static let ingredients = set(
     """
     onion, onions, garlic, ginger, tomato, tomatoes, chilli, chillies, chili, chilly, pepper, coriander, mint, lemon
-    lime, salt, sugar, oil, butter, ghee, cream, cheese, milk, ice, nuts, sauce, gravy, chutney, mayo, ketchup, masala
+    lime, salt, sugar, oil, butter, ghee, cream, cheese, milk, ice, nut, nuts, sauce, gravy, chutney, mayo, ketchup, masala
     pyaaz, pyaz, pyaj, lehsun, lahsun, adrak, tamatar, mirch, mirchi, dhaniya, nimbu, namak, cheeni, chini, tel, makhan
     makkhan, baraf, प्याज़, लहसुन, अदरक, टमाटर, मिर्च, मिर्ची, धनिया, नींबू, नमक, चीनी, तेल, मक्खन, बटर, घी, बर्फ, चटनी
     मसाला
@@ -35,6 +35,13 @@ enum FoodWords {
 
   /// Hindi's `two`, which is also its `give`.
   static let twoOrGive = set("do, दो")
+
+  /// Hindi's `make`, which changes what was ordered.
+  static let make = set("kar, karo, kardo, karna, kijiye, कर, करो, करना, कीजिए")
+
+  /// A size, but before a word for heat a degree of it.
+  static let medium = set("medium, मीडियम")
+  static let heat = set("spicy, spice, hot, teekha, tikha, teekhi, tikhi, तीखा, तीखी, स्पाइसी")
 
   /// The size that a dish has anyway.
   static let usualSizes = set("regular, normal, standard, रेगुलर")
@@ -62,11 +69,13 @@ enum FoodWords {
       oz ounce ounces, no without bina बिना नो, non नॉन, extra एक्स्ट्रा, double डबल, less kam कम, and n aur और एंड, do दो
       veg vegetable vegetables vegetarian वेज, special spl sp, dr doctor, shake shakes milkshake milkshakes
       bbq barbecue barbeque, mayo mayonnaise, plain sada saada सादा, sweet meetha mitha meethi mithi मीठा मीठी
-      salted salty namkeen नमकीन, spicy teekha tikha तीखा, cold thanda thandi ठंडा ठंडी, tea chai चाय
+      salted salty salt namkeen नमकीन, spicy teekha tikha तीखा, cold thanda thandi ठंडा ठंडी, tea chai चाय
       water pani paani पानी, rice chawal chaawal चावल, milk doodh दूध, curd yogurt yoghurt dahi दही, egg anda ande अंडा अंडे
       chicken murgh murg मुर्ग, fish machli machhli मछली, butter makhan makkhan मक्खन, onion pyaaz pyaz pyaj प्याज़
       garlic lehsun lahsun लहसुन, tomato tamatar टमाटर, sugar cheeni chini चीनी, lemon nimbu नींबू, mango aam आम
       kadai kadhai karahi कड़ाही कढ़ाई, schezwan szechuan sichuan shezwan शेज़वान, bottle botal बोतल
+      mint pudina pudine पुदीना पुदीने, peas matar mattar mutter मटर, spinach palak पालक, potato aloo आलू
+      prawn prawns jhinga jhinge झींगा झींगे, green hari हरी, cauliflower gobi gobhi गोभी
       """)
     return Dictionary(groups.flatMap { group in group.map { word in (word, group.filter { $0 != word }) } }) { $0 + $1 }
   }()
