@@ -73,6 +73,22 @@ struct MenuExportTests {
     #expect(typed.first?.aliases == dishes[0].aliases && typed.first?.sizes.map(\.aliases) == [["aadha"], []])
   }
 
+  @Test(
+    "a column of aliases is found in any table",
+    arguments: ["Aliases", "Also called", "दूसरे नाम", "ALIASES,AVAILABLE,SPICY,OPTIONS,DISH ID"])
+  func typedAliases(headings: String) throws {
+    let text = "Name,Price,\(headings)\nDal,190,\"kaali daal; black dal\"\nRoti,20,\"chapati\nphulka\"\nLassi,50,-"
+    let dishes = try MenuFile(text: text, present: []).dishes
+    #expect(dishes.map(\.aliases) == [["kaali daal", "black dal"], ["chapati", "phulka"], []])
+  }
+
+  @Test("an exported table is recognized with its headings in capitals")
+  func capitals() throws {
+    let text = "NAME,PRICE: HALF,PRICE: FULL,AVAILABLE,SPICY,OPTIONS,DISH ID\nDal,90,160,yes,yes,Ghee 10,d1"
+    let dish = try #require(try MenuFile(text: text, present: []).dishes.first)
+    #expect(dish.isSpicy && dish.options.map(\.name) == ["Ghee"] && dish.sizes.map(\.name) == ["Half", "Full"])
+  }
+
   @Test("another tenant gets the same dishes, without pictures and groups of options", arguments: files)
   func elsewhere(format: MenuExport.Format) throws {
     let file = try MenuFile(try MenuExport(Self.menu(Self.dishes)).file(format), present: nil, currency: .inr)

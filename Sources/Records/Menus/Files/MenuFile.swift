@@ -105,7 +105,7 @@ package struct MenuFile: Sendable {
     if let isAvailable = row.isAvailable { dish.isAvailable = isAvailable }
     if let isSpicy = row.isSpicy { dish.isSpicy = isSpicy }
     if let options = row.options { dish.options = options }
-    if let aliases = row.aliases, aliases != dish.aliases.map(\.singleSpaced) { dish.aliases = aliases }
+    if let aliases = row.aliases, aliases != dish.aliases.flatMap(\.listedAliases) { dish.aliases = aliases }
     if let old { dish.keepAliases(ofChoicesIn: old) }
     return dish
   }

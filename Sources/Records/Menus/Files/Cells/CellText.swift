@@ -68,6 +68,12 @@ extension String {
     if hasChanged { self = (kept + (inside ?? "")).singleSpaced }
   }
 
+  /// What commas, semicolons, bars or lines separate. `nan` may be an alias, but `-` is none.
+  var listedAliases: [String] {
+    split { ",;|".contains($0) || $0.isNewline }.map { String($0).singleSpaced }
+      .filter { !$0.isBlank && ($0.hasLetter || !$0.isPlaceholder) }
+  }
+
   /// What slashes or `or` separate outside of brackets: `Half / Full`.
   var alternatives: [String] {
     var (parts, depth) = ([""], 0)

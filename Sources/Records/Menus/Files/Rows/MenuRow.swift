@@ -72,7 +72,7 @@ extension MenuRow {
       isSpicy = line[.spicy].map { TypedAnswer($0) != .flag(false) } ?? false
     }
     if context.block.contains(where: { $0.role == .aliases }) {
-      aliases = (line[.aliases] ?? "").split(separator: ",").map { String($0).singleSpaced }.filter { !$0.isBlank }
+      aliases = (line[.aliases] ?? "").listedAliases
     }
     guard context.block.contains(where: { $0.role == .options }) else { return }
     do throws(OptionList.Unclear) {

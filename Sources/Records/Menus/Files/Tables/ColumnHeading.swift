@@ -58,6 +58,8 @@ struct ColumnHeading {
     """)
   private static let names = wordSet("name names dish dishes item items product products particulars title नाम व्यंजन आइटम")
   private static let aroundNames = wordSet("menu food of the en english list")
+  /// Without blanks. The desk says `Also called`.
+  private static let aliases = wordSet("alias aliases alsocalled alsoknownas othernames दूसरेनाम")
   private static let roles: [(role: ColumnRole, words: Set<String>)] = [
     (.description, wordSet("description descriptions desc details ingredients notes note about विवरण")),
     (.section, wordSet("section sections category categories catagory cat subcategory sub course group heading श्रेणी")),
@@ -138,6 +140,7 @@ struct ColumnHeading {
     // `Available (yes/no)` is no number.
     let words = words.contains("yes") ? words.filter { $0 != "yes" && $0 != "no" } : words
     if words.contains("currency") { return .currency }
+    if words.first == "aliases" || aliases.contains(words.joined()) { return .role(.aliases) }
     if words.contains(where: others.contains) { return .other }
     if ["soldout", "outofstock", "notavailable"].contains(where: { words.joined().contains($0) }) {
       return .role(.soldOut)

@@ -149,6 +149,11 @@ extension MenuColumns {
   }
 
   private mutating func findDetails(in range: Range<Int>) {
+    if first(.aliases, in: range) == nil,
+      let place = free(in: range, where: { $0.heading.meaning == .role(.aliases) }).first
+    {
+      all[place].role = .aliases
+    }
     if !isChosen(.available, .soldOut, in: range) {
       for role in [ColumnRole.available, .soldOut] {
         for place in free(in: range, where: { $0.heading.meaning == .role(role) }) { all[place].role = role }

@@ -64,7 +64,10 @@ struct MenuColumns {
       for (column, text) in cells { contents[column].add(text.trimmed, row: index, examining: sample, currency) }
     }
     self.rowCount = rowCount
-    isExported = headings.contains(Self.idHeading)
+    // Other programs write `Dish ID`, too, but not beside these.
+    isExported =
+      headings.contains(Self.idHeading)
+      || Set(headings.map(\.folded)).isSuperset(of: [Self.idHeading.folded, "available", "spicy", "options"])
     all = contents.enumerated().compactMap { index, contents in
       let heading = index < headings.count ? headings[index] : ""
       guard !heading.isEmpty || contents.filled > 0 else { return nil }
@@ -104,9 +107,11 @@ struct MenuColumns {
     ]
     for place in all.indices where all[place].index < headings.count {
       let heading = headings[all[place].index]
-      if heading.hasPrefix(Self.sizePrefix), !all[place].isChosen || all[place].role == .price {
+      if heading.lowercased().hasPrefix(Self.sizePrefix.lowercased()), !all[place].isChosen || all[place].role == .price
+      {
+        let size = String(heading.dropFirst(Self.sizePrefix.count)).trimmed
         all[place].role = .price
-        all[place].size = all[place].size ?? String(heading.dropFirst(Self.sizePrefix.count)).trimmed
+        all[place].size = all[place].size ?? (heading.hasPrefix(Self.sizePrefix) ? size : SizeName.tidy(size))
       } else if let role = roles[heading.folded], !all[place].isChosen {
         all[place].role = role
       }
