@@ -7,14 +7,17 @@ const root = new URL(".", import.meta.url);
 /** Without comments, which import types. @param {string} path */
 const code = (path) => Deno.readTextFileSync(new URL(path, root)).replace(/\/\*\*.*?\*\//gs, "");
 
+/** @param {string} file @param {RegExp} imports */
+const imported = (file, imports) =>
+  [...code(file).matchAll(imports)].map(([, address]) =>
+    new URL(address, new URL(file, root)).href.slice(root.href.length)
+  );
+
 /** A file and all that is reached from it. @param {string} first @param {RegExp} imports */
 function reached(first, imports, isEnd = (/** @type {string} */ _path) => false) {
   const files = new Set([first]);
   for (const file of files) {
-    for (const [, address] of code(file).matchAll(imports)) {
-      const path = new URL(address, new URL(file, root)).href.slice(root.href.length);
-      if (!isEnd(path)) files.add(path);
-    }
+    for (const path of imported(file, imports)) if (!isEnd(path)) files.add(path);
   }
   return files;
 }
@@ -33,6 +36,14 @@ Deno.test("the document names the files of where and when, which come after the 
 
 Deno.test("the files that an order needs beyond those are loaded all at once", () => {
   same(orderFiles.map((name) => `${name}.js`), [...order.difference(menu).difference(plan)].sort());
+});
+
+Deno.test("what the menu loads later waits for the texts in the reader's language", () => {
+  const hasAll = (/** @type {string} */ path) => code(path).includes('/all-words.js";');
+  const pattern = /(?:from |import\()"(\.[^"]+)"/g;
+  const later = [...reached("app.js", pattern, hasAll)].flatMap((file) => imported(file, pattern)).filter(hasAll);
+  same(later.length > 0, true);
+  same(later.filter((file) => !/(await|=>) addWords\(/.test(code(file))), []);
 });
 
 Deno.test("what can be shown without all-words.js uses only the menu's texts", () => {

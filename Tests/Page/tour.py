@@ -64,7 +64,7 @@ def word(page: Page, name: str) -> str:
     page.locator("header.top").wait_for()
     script = """async name => {
       const load = (file) => import(new URL(`shared/${file}.js`, document.querySelector("script").src));
-      await load("all-words");
+      await (await load("all-words")).addWords();
       return (await load("text")).words[name];
     }"""
     return page.evaluate(script, name)

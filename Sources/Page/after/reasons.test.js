@@ -1,5 +1,5 @@
 import { same } from "../shared/tests/testing.js";
-import hindi from "../words/hi.js";
+import hindi from "../words/hi/after.js";
 
 Deno.test("the page and the notifications have the same words for common reasons", () => {
   const swift = Deno.readTextFileSync(new URL("../../Records/Notices/CommonReason.swift", import.meta.url));

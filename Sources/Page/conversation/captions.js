@@ -1,5 +1,5 @@
+import { words } from "../shared/all-words.js";
 import { make, write } from "../shared/dom.js";
-import { words } from "./words.js";
 
 /** @import { Caption } from "../client/conversation.js" */
 

@@ -8,11 +8,11 @@
 import { dishLine, showCosts } from "../cart/cart.js";
 import { timeName } from "../fulfilment/plan.js";
 import { addressText } from "../shared/address.js";
+import { words } from "../shared/all-words.js";
 import { countOf, dietMark, hasChoices } from "../shared/dishes.js";
 import { button, icon, make } from "../shared/dom.js";
 import { loaded } from "../shared/sheet.js";
 import { money, wishes } from "../shared/text.js";
-import { words } from "./words.js";
 
 /**
  * @import { Order } from "../client/stonepot.d.ts"

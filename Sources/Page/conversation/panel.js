@@ -1,15 +1,15 @@
 import { longestText } from "../client/conversation.js";
 import { hasEnded } from "../client/stonepot.js";
-import "../shared/all-words.js";
+import { addWords, words } from "../shared/all-words.js";
 import { button, icon, make, write } from "../shared/dom.js";
 import { readStorage } from "../shared/text.js";
+import english from "../words/en/conversation.js";
 import { Captions } from "./captions.js";
 import { cartLine, dishCard, summaryCard } from "./cards.js";
 import { pushToTalk } from "./hold.js";
 import { obstacle } from "./microphone.js";
 import "./styles.js";
 import { Talk } from "./talk.js";
-import { words } from "./words.js";
 
 /**
  * @import { Conversation } from "../client/conversation.js"
@@ -25,6 +25,9 @@ const fewMinutes = 2;
 
 /** The endings after which another try would end in the same way. */
 const lasting = /^(off|forbidden|removed|provider_refused|\w+_minutes)$/;
+
+/** Must be awaited before a panel is made. */
+export const prepare = () => addWords({ conversation: english });
 
 /** A conversation with the voice agent. It lies over the end of the page, so the menu and the cart can still be used. */
 export class OrderTalk extends HTMLElement {

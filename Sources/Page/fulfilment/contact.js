@@ -1,4 +1,4 @@
-import "../shared/all-words.js";
+import { addWords } from "../shared/all-words.js";
 import { addressParts } from "../shared/address.js";
 import { button, make, write } from "../shared/dom.js";
 import { ownName } from "../shared/entry.js";
@@ -35,7 +35,8 @@ const fields = {
  * @param {boolean} [isDue] Whether the order is about to be placed. Until then the postal code is enough.
  * @returns {Promise<boolean | undefined>} Whether the plan has it.
  */
-export function askContact(plan, isDue = false) {
+export async function askContact(plan, isDue = false) {
+  await addWords();
   const isDelivery = plan.orderType === "delivery";
   const hasAreas = isDelivery && plan.service.deliveryAreas.length > 0;
   const before = plan.entered;

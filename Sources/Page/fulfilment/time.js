@@ -1,4 +1,4 @@
-import "../shared/all-words.js";
+import { addWords } from "../shared/all-words.js";
 import { make, write } from "../shared/dom.js";
 import { capital, reason } from "../shared/http.js";
 import { sheet } from "../shared/sheet.js";
@@ -15,6 +15,7 @@ import { dayName, daysUntil, obstacleText, timeName } from "./plan.js";
  * @returns {Promise<boolean | undefined>} Whether the plan has the chosen time.
  */
 export async function askTime(plan, refusal) {
+  await addWords();
   await plan.renew();
   return sheet(words[`when_${plan.orderType}`], (/** @type {(isChosen?: boolean) => void} */ close) => {
     const warning = make("p.warning", { role: "alert" });

@@ -1,7 +1,7 @@
 import { offerOfCircles, offerOfSavedCircles } from "../notices/offer.js";
 import { ofCustomer, renew } from "../notices/push.js";
 import { go } from "../order/begin.js";
-import "../shared/all-words.js";
+import { addWords } from "../shared/all-words.js";
 import { addressText } from "../shared/address.js";
 import { button, make } from "../shared/dom.js";
 import { askOwn, enterCircle, ownCode, ownName, returnToOrder } from "../shared/entry.js";
@@ -31,6 +31,7 @@ import { goTogether, orderWith, savedCircle } from "./saved.js";
  *   back to an order in which they take part.
  */
 export async function open(restaurant, code, { circle, order } = {}) {
+  await addWords();
   const { tenant } = restaurant;
   const place = make("div.own");
   document.querySelector("main")?.append(place);

@@ -1,5 +1,5 @@
 import { begin } from "../order/begin.js";
-import "../shared/all-words.js";
+import { addWords } from "../shared/all-words.js";
 import { button, make } from "../shared/dom.js";
 import { ownCode, tableOf } from "../shared/entry.js";
 import { names, words } from "../shared/text.js";
@@ -20,7 +20,8 @@ const sittingMillis = 3 * 3600_000;
  * @param {Restaurant} restaurant
  * @param {HTMLElement} welcome What every visitor sees there.
  */
-export function welcomeBack(restaurant, welcome) {
+export async function welcomeBack(restaurant, welcome) {
+  await addWords();
   const place = make("section.again", { hidden: true, "aria-label": words.welcomeBack });
   welcome.after(place);
   // The menu works without it, so a failure is not shown.

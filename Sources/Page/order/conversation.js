@@ -28,6 +28,7 @@ export function offer(place, provider, plan, session, begin) {
     if (!session) return begin({ talks: true });
     const file = await loaded(import("../conversation/panel.js"));
     if (!file) return;
+    await file.prepare();
     panel ??= document.body.appendChild(new file.OrderTalk(session, plan, provider, opener));
     panel.open();
   };

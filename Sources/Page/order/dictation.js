@@ -4,14 +4,14 @@
  * @module
  */
 
-import "../shared/all-words.js";
 import { speech } from "../client/dictation.js";
+import { addWords, words } from "../shared/all-words.js";
 import { countOf, Dictation } from "../shared/dictation/dictation.js";
-import { words } from "../shared/dictation/words.js";
 import { button } from "../shared/dom.js";
 import { ofRoom } from "../shared/entry.js";
 import { ofRestaurant, WiderSearch } from "../shared/search.js";
 import { hush, say, sheet } from "../shared/sheet.js";
+import english from "../words/en/dictation.js";
 import { begin, endings } from "./begin.js";
 
 /**
@@ -29,7 +29,10 @@ const patience = 1500;
 let only;
 
 /** @param {ConstructorParameters<typeof MenuDictation>} page */
-export const dictationOf = (...page) => only ??= new MenuDictation(...page);
+export async function dictationOf(...page) {
+  await addWords({ dictation: english });
+  return only ??= new MenuDictation(...page);
+}
 
 class MenuDictation {
   /** @type {(() => void) | undefined} */

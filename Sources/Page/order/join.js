@@ -1,4 +1,4 @@
-import "../shared/all-words.js";
+import { addWords } from "../shared/all-words.js";
 import { enter, placeIn } from "../shared/entry.js";
 import { reason, Refused } from "../shared/http.js";
 import { takeDishes } from "../shared/remembered.js";
@@ -41,6 +41,7 @@ const later = [
  * @returns {Promise<Session | string>} Or why the code is refused.
  */
 export async function join(restaurant, menu, plan, { room = "", code }) {
+  await addWords();
   setTimeout(() => preload(later), 1000);
   const entry = code ? await accept(restaurant, code) : await placeIn(room, restaurant.tenant).catch(reason);
   if (typeof entry === "string") return entry;
@@ -48,7 +49,11 @@ export async function join(restaurant, menu, plan, { room = "", code }) {
   const { spoken, talks = false, ...wish } = takeWish();
   session.wantsToTalk = talks;
   grant({ ...wish, again: takeDishes() }, session, new OrderPage(session, menu, plan));
-  if (spoken) import("./dictation.js").then(({ dictationOf }) => dictationOf(menu, restaurant, session).resume(spoken));
+  if (spoken) {
+    import("./dictation.js").then(async ({ dictationOf }) =>
+      (await dictationOf(menu, restaurant, session)).resume(spoken)
+    );
+  }
   return session;
 }
 

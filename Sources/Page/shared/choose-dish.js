@@ -1,4 +1,4 @@
-import "./all-words.js";
+import { addWords } from "./all-words.js";
 import { price } from "./dishes.js";
 import { make, stepper, write } from "./dom.js";
 import { say, sheet } from "./sheet.js";
@@ -57,6 +57,7 @@ export const openGroup = (dish, { options }) =>
  * @returns {Promise<boolean>} Whether it is in the cart.
  */
 export async function chooseDish(shop, dish, before, warning) {
+  await addWords();
   const choice = await askChoice(shop, dish, before, { warning });
   return choice !== undefined && await shop.add(dish, choice) === true;
 }

@@ -10,7 +10,7 @@ import { wallTime, zones } from "./days.js";
 /** The available languages. English is part of the page. */
 export const languages = ["en", "hi"];
 
-/** The page's texts. In English it has only those of the menu, until all-words.js is loaded. */
+/** The page's texts. It has only those of the menu, until all-words.js adds the others. */
 export const words = /** @type {import("../words/en.js").Words} */ ({ ...en });
 
 export let locale = "en-IN";

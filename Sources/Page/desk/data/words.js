@@ -4,8 +4,9 @@
  * @module
  */
 
-import "../../shared/all-words.js";
+import { addWords, language } from "../../shared/all-words.js";
 import { speak, words as pageWords } from "../../shared/text.js";
+import dictation from "../../words/en/dictation.js";
 import own from "../words/en.js";
 import builtIn from "../words/en/all.js";
 
@@ -32,7 +33,7 @@ export const words = { ...pageWords, ...en };
 /** Uses the requested language, or the browser's. */
 export async function speakDesk() {
   await speak(new URLSearchParams(location.search).get("lang"));
-  const language = document.documentElement.lang.split("-")[0];
-  if (language === "en") return;
-  Object.assign(words, pageWords, replaced(en, (await import(`../words/${language}.js`)).default));
+  const translating = language() === "en" ? undefined : import(`../words/${language()}.js`);
+  const [translated] = await Promise.all([translating, addWords({ dictation })]);
+  if (translated) Object.assign(words, pageWords, replaced(en, translated.default));
 }

@@ -1,11 +1,11 @@
 import { understand } from "../../client/dictation.js";
 import { sum } from "../../client/money.js";
+import { words } from "../all-words.js";
 import { askChoice, chooseAgain, openGroup } from "../choose-dish.js";
 import { dishStepper, price } from "../dishes.js";
 import { button, icon, list, make, write } from "../dom.js";
 import { money, wishes } from "../text.js";
 import { SpokenField } from "./field.js";
-import { addWords, words } from "./words.js";
 
 /**
  * @import { ProposedLine, Unclear } from "../../client/dictation.js"
@@ -28,7 +28,7 @@ import { addWords, words } from "./words.js";
 /** The largest quantity that a stepper reaches. */
 const most = 99;
 
-/** An order that is said or typed: its field, the lines that it proposes, and what is unclear. */
+/** An order that is said or typed: its field, the lines that it proposes, and what is unclear. Its page adds its texts. */
 export class Dictation {
   /** @type {Map<string, { line: ProposedLine, refusal?: string }>} */
   #lines = new Map();
@@ -49,7 +49,6 @@ export class Dictation {
 
   /** @param {Cart & Surroundings} cart */
   constructor(cart) {
-    addWords();
     this.#rows.ariaLabel = words.proposedItems;
     this.#cart = cart;
     this.#field = new SpokenField(cart, (text) => this.#understand(text), () => this.#drawButton());

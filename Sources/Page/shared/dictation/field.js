@@ -1,8 +1,8 @@
 import { longestText } from "../../client/dictation.js";
+import { words } from "../all-words.js";
 import { button, icon, make, write } from "../dom.js";
 import { reason, Refused } from "../http.js";
 import { microphone, NotHeard } from "./microphone.js";
-import { words } from "./words.js";
 
 /**
  * @import { Speech } from "../../client/dictation.js"

@@ -5,8 +5,8 @@
  */
 
 import { transcribe } from "../../client/dictation.js";
+import { language, words } from "../all-words.js";
 import { Pauses, waits } from "./pauses.js";
-import { language, words } from "./words.js";
 
 /**
  * @import { Speech } from "../../client/dictation.js"
