@@ -4,12 +4,6 @@ export function obstacle() {
   return navigator.mediaDevices && globalThis.AudioWorkletNode ? undefined : "unsupported";
 }
 
-/** The ending for an error of `openMicrophone`. @param {unknown} error */
-export function troubleOf(error) {
-  const { name } = /** @type {Error} */ (error);
-  return name === "NotAllowedError" || name === "SecurityError" ? "blocked" : "no_microphone";
-}
-
 /**
  * Opens the microphone, with the agent's own voice taken out.
  *

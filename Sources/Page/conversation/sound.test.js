@@ -1,5 +1,5 @@
+import { VoiceActivity } from "../shared/microphone/activity.js";
 import { same } from "../shared/tests/testing.js";
-import { VoiceActivity } from "./activity.js";
 import { Player } from "./player.js";
 import { Resampler } from "./resampler.js";
 
@@ -36,7 +36,7 @@ Deno.test("speech lasts over the gaps between words, and neither clatter nor a f
   const activity = new VoiceActivity();
   /** @param {number} height @param {number} seconds */
   const hear = (height, seconds) => {
-    for (let piece = 0; piece < seconds / 0.04; piece++) activity.hear(tone(200, 8000, 0.04, height), 8000);
+    for (let piece = 0; piece < seconds / 0.04; piece++) activity.hear(tone(200, 8000, 0.04, height), 0.04);
     return activity.isSpeaking;
   };
   same([hear(0.5, 0.04), hear(0, 0.2), hear(0.2, 0.4), hear(0, 0.4), hear(0, 0.8)], [false, false, true, true, false]);

@@ -1,8 +1,9 @@
 import { Conversation } from "../client/conversation.js";
 import { hasEnded } from "../client/stonepot.js";
 import { token } from "../shared/entry.js";
-import { VoiceActivity } from "./activity.js";
-import { openMicrophone, troubleOf } from "./microphone.js";
+import { VoiceActivity } from "../shared/microphone/activity.js";
+import { troubleOf } from "../shared/microphone/troubles.js";
+import { openMicrophone } from "./microphone.js";
 import { Player } from "./player.js";
 import { Resampler } from "./resampler.js";
 
@@ -40,6 +41,7 @@ export class Talk {
   #context = new AudioContext();
   #listening = new AbortController();
   #running = new AbortController();
+  /** Only for showing: the provider decides for itself when the guest speaks. */
   #activity = new VoiceActivity();
   /** @type {Conversation | undefined} */
   #conversation;
@@ -148,7 +150,7 @@ export class Talk {
       try {
         this.#microphone = await openMicrophone(this.#context, signal, (samples) => this.#hear(samples));
       } catch (error) {
-        return this.end(troubleOf(error));
+        return this.end(troubleOf(/** @type {Error} */ (error).name, "no_microphone"));
       }
       this.#microphone.enabled = !this.isMuted;
       this.#microphone.onended = () => this.#close("microphone_lost");
@@ -206,9 +208,9 @@ export class Talk {
   #hear(samples) {
     if (!this.#resampler) return;
     const activity = this.#activity;
-    activity.hear(samples, this.#context.sampleRate);
+    activity.hear(samples, samples.length / this.#context.sampleRate);
     const isSent = this.mode === "open" || this.isHeld || this.#tail !== undefined;
-    this.#watcher.level(isSent ? Math.min(1, activity.level * 8) : 0);
+    this.#watcher.level(isSent ? activity.level : 0);
     // What is left of the agent's echo is not the guest.
     if (this.mode === "open") this.#mark(activity.isSpeaking && !this.isAgentSpeaking);
     if (isSent) this.#conversation?.sendAudio(this.#resampler.convert(samples));

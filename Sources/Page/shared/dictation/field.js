@@ -150,7 +150,7 @@ export class SpokenField {
         level: (level) => this.#microphone.style.setProperty("--level", `${level}`),
         guess: (text) => write(this.#guess, text),
       })).trim();
-      if (!heard) throw new NotHeard("noSpeech");
+      if (!heard) throw new NotHeard("no_speech");
     } catch (error) {
       if (!cancel.signal.aborted && error !== finish.signal.reason) write(this.#trouble, whyNotHeard(error));
     }
@@ -189,7 +189,7 @@ const explain = (error) => error instanceof Refused && error.code === "not_found
 function whyNotHeard(error) {
   if (error instanceof NotHeard) return words.dictationTroubles[error.trouble];
   const code = error instanceof Refused ? error.code : "";
-  if (code === "too_many_recordings") return words.dictationTroubles.usedUp;
+  if (code === "too_many_recordings") return words.dictationTroubles.used_up;
   const isKnown = !navigator.onLine || code === "rate_limited" || code === "overloaded";
   return isKnown ? reason(error) : words.dictationTroubles.failed;
 }

@@ -6,7 +6,9 @@
 
 import { transcribe } from "../../client/dictation.js";
 import { language, words } from "../all-words.js";
-import { Pauses, waits } from "./pauses.js";
+import { VoiceActivity } from "../microphone/activity.js";
+import { troubleOf } from "../microphone/troubles.js";
+import { endingOf, waits } from "./ending.js";
 
 /**
  * @import { Speech } from "../../client/dictation.js"
@@ -73,7 +75,7 @@ async function record(listener) {
   let timer;
   try {
     stream = await navigator.mediaDevices.getUserMedia({ audio: true }).catch(({ name }) => {
-      throw new NotHeard(name === "NotAllowedError" || name === "SecurityError" ? "refused" : "noMicrophone");
+      throw new NotHeard(troubleOf(name, "no_microphone"));
     });
     listener.cancel.throwIfAborted();
     listener.finish.throwIfAborted();
@@ -87,20 +89,23 @@ async function record(listener) {
     recorder.start();
     listener.enter("dictating");
     for (const signal of [listener.finish, listener.cancel]) signal.addEventListener("abort", () => recorder.stop());
-    const [pauses, samples, began] = [new Pauses(), new Float32Array(meter.fftSize), performance.now()];
-    let isSilent = false;
+    const [activity, samples, began] = [new VoiceActivity(), new Float32Array(meter.fftSize), performance.now()];
+    let [millis, isSilent] = [0, false];
     timer = setInterval(() => {
-      meter.getFloatTimeDomainData(samples);
-      const level = Math.hypot(...samples) / Math.sqrt(samples.length);
-      listener.level(Math.min(1, level * 8));
+      const before = millis;
+      millis = performance.now() - began;
       // Without levels only a tap or the limit ends it.
-      const end = pauses.hear(context.state === "running" ? level : muted * 20, performance.now() - began);
-      isSilent = end === "silent";
-      if (end) recorder.stop();
+      if (context.state !== "running") return millis >= waits.longest && recorder.stop();
+      meter.getFloatTimeDomainData(samples);
+      activity.hear(samples, (millis - before) / 1000);
+      listener.level(activity.level);
+      const ending = endingOf(activity, millis);
+      isSilent = ending === "silent";
+      if (ending) recorder.stop();
     }, 80);
     await stopped;
     listener.cancel.throwIfAborted();
-    if (isSilent || pauses.loudest < muted) throw new NotHeard("noSpeech");
+    if (isSilent || context.state === "running" && activity.peak < muted) throw new NotHeard("no_speech");
     return new Blob(parts, { type: parts[0]?.type });
   } finally {
     clearInterval(timer);
@@ -108,15 +113,6 @@ async function record(listener) {
     context.close();
   }
 }
-
-/** By the errors of the Web Speech API. @type {Record<string, Trouble>} */
-const troubles = {
-  "not-allowed": "refused",
-  "service-not-allowed": "unsupported",
-  "language-not-supported": "unsupported",
-  "audio-capture": "noMicrophone",
-  "no-speech": "noSpeech",
-};
 
 /**
  * The browser decides when the speaker has paused. Its continuous mode repeats words on Android.
@@ -141,7 +137,7 @@ const recognize = (recognition, listener) =>
         listener.guess(text);
       },
       /** @param {{ error: string }} event */
-      onerror: ({ error }) => trouble = troubles[error] ?? "failed",
+      onerror: ({ error }) => trouble = troubleOf(error, error === "no-speech" ? "no_speech" : "failed"),
       onend: () => {
         clearTimeout(limit);
         if (trouble && !text) reject(new NotHeard(trouble));

@@ -23,10 +23,10 @@ export default {
   dictationTroubles: {
     insecure: "The microphone needs an address that begins with https. You can type your order.",
     unsupported: "This browser cannot take dictation. Type your order, or use the microphone on your keyboard.",
-    refused: "The microphone is blocked. Allow it in your browser's settings for this site, or type your order.",
-    noMicrophone: "No microphone was found, or another app is using it. You can type your order.",
-    noSpeech: "Nothing was heard. Try again closer to the microphone, or type your order.",
-    usedUp: "Dictation has reached its limit for today. You can type your order.",
+    blocked: "The microphone is blocked. Allow it in your browser's settings for this site, or type your order.",
+    no_microphone: "No microphone was found, or another app is using it. You can type your order.",
+    no_speech: "Nothing was heard. Try again closer to the microphone, or type your order.",
+    used_up: "Dictation has reached its limit for today. You can type your order.",
     failed: "Your speech could not be turned into text. Try again, or type your order.",
   },
 
