@@ -71,7 +71,7 @@ def test_the_chosen_language_stays_and_so_does_the_cart(server, person):
     expect(other.get_by_label("खोजें या ऑर्डर लिखें")).to_be_visible()
     other.goto(f"{server.url}/?lang=hi")
     press(other, "English")
-    expect(other.get_by_label("Search or type your order")).to_be_visible()
+    expect(other.get_by_label("Search or order")).to_be_visible()
 
 
 def test_dishes_that_are_kept_begin_the_next_order_at_present_prices(server, person):

@@ -62,6 +62,6 @@ def test_a_menu_of_two_thousand_dishes(server, person):
     asha = person("Asha")
     server.ask("PUT", "/v1/tenants/inn/menu", {"dishes": [dish(number) for number in range(2000)]})
     asha.begin(server)
-    asha.page.get_by_label("Search or type your order").fill("dish 1999")
+    asha.page.get_by_label("Search or order").fill("dish 1999")
     asha.add("Dish 1999")
     expect(asha.cart).to_contain_text("Dish 1999")

@@ -16,7 +16,7 @@ export default {
   mine: "My orders",
 
   // The menu
-  search: "Search or type your order",
+  search: "Search or order",
   sayOrder: "Say or type your order",
   talk: "Talk",
   all: "All",
