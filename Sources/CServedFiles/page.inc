@@ -459,6 +459,8 @@
 #include "file.inc"
 #define FILE "../Page/order/restore.js"
 #include "file.inc"
+#define FILE "../Page/order/talk.js"
+#include "file.inc"
 #define FILE "../Page/order/top.css"
 #include "file.inc"
 #define FILE "../Page/pay/act.js"

@@ -1,9 +1,8 @@
 import { longestText } from "../client/conversation.js";
 import { hasEnded } from "../client/stonepot.js";
-import { addWords, words } from "../shared/all-words.js";
+import { words } from "../shared/all-words.js";
 import { button, icon, make, write } from "../shared/dom.js";
 import { readStorage } from "../shared/text.js";
-import english from "../words/en/conversation.js";
 import { Captions } from "./captions.js";
 import { cartLine, dishCard, summaryCard } from "./cards.js";
 import { pushToTalk } from "./hold.js";
@@ -26,9 +25,6 @@ const fewMinutes = 2;
 /** The endings after which another try would end in the same way. */
 const lasting = /^(off|forbidden|removed|provider_refused|\w+_minutes)$/;
 
-/** Must be awaited before a panel is made. */
-export const prepare = () => addWords({ conversation: english });
-
 /** A conversation with the voice agent. It lies over the end of the page, so the menu and the cart can still be used. */
 export class OrderTalk extends HTMLElement {
   /** @type {Talk | undefined} */
@@ -44,6 +40,7 @@ export class OrderTalk extends HTMLElement {
   #session;
   #plan;
   #opener;
+  #goOn;
 
   #orb = make("span.orb", null, icon("chat"));
   #state = make("p.hint");
@@ -96,12 +93,14 @@ export class OrderTalk extends HTMLElement {
    * @param {Plan} plan
    * @param {{ host: string }} provider
    * @param {HTMLElement} opener It gets the focus back.
+   * @param {(room: string) => void} goOn Opens the table's next round.
    */
-  constructor(session, plan, { host }, opener) {
+  constructor(session, plan, { host }, opener, goOn) {
     super();
     this.#session = session;
     this.#plan = plan;
     this.#opener = opener;
+    this.#goOn = goOn;
     Object.assign(this, { role: "region", ariaLabel: words.agent, hidden: true });
     write(this.#where, words.talkGoesTo(host));
     const last = readStorage(() => localStorage.getItem(modeKey));
@@ -175,6 +174,7 @@ export class OrderTalk extends HTMLElement {
       connected: (conversation) => this.#follow(conversation),
       changed: () => this.#draw(),
       level: (level) => this.#orb.style.setProperty("--level", level.toFixed(2)),
+      movedOn: this.#goOn,
     });
     this.#draw();
   }

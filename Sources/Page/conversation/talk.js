@@ -16,6 +16,7 @@ import { Resampler } from "./resampler.js";
  * @property {(conversation: Conversation) => void} connected
  * @property {() => void} changed
  * @property {(level: number) => void} level Of what is sent, from 0 to 1.
+ * @property {(room: string) => void} movedOn The agent has taken the guest into their table's next round, and has finished.
  */
 
 /** In milliseconds. */
@@ -55,6 +56,10 @@ export class Talk {
   #tail;
   /** What is still to come while it is closing. @type {"answer" | "rest" | undefined} */
   #awaited;
+  /** Ends the wait for it. @type {ReturnType<typeof setTimeout> | undefined} */
+  #patience;
+  /** The room of the table's next round, if the agent has gone on to it. @type {string | undefined} */
+  #round;
   #isMarked = false;
   #session;
   #watcher;
@@ -72,8 +77,9 @@ export class Talk {
     const forget = room.on("change", ({ message, isOwn }) => {
       if (!room.order || !hasEnded(room.order)) return;
       const isByAgent = isOwn && message?.type === "order_finalized" && !session.isPlacing;
-      if (isByAgent) this.#awaitLastWords();
-      else if (this.state !== "closing") this.end();
+      if (this.state === "closing") return;
+      if (isByAgent && this.isOpen) this.#awaitLastWords();
+      else this.end();
     });
     signal.addEventListener("abort", forget);
     this.#open().catch(() => this.end("network"));
@@ -131,6 +137,7 @@ export class Talk {
     if (this.state !== "closing") this.reason = reason;
     this.state = "ended";
     this.#stopListening();
+    clearTimeout(this.#patience);
     this.#running.abort();
     this.#conversation?.close();
     this.#player?.stop();
@@ -193,6 +200,11 @@ export class Talk {
       if (this.#awaited === "rest") this.#awaited = undefined;
       this.#settle();
     });
+    // As after "Yes, and then a lassi". That round has another page, which would cut the agent off.
+    conversation.on("round", ({ sessionId }) => {
+      this.#round = sessionId;
+      this.#awaitLastWords();
+    });
     conversation.on("interrupted", () => this.#stopPlaying());
     conversation.on("ended", ({ reason }) => this.#close(reason));
     this.#watcher.connected(conversation);
@@ -238,13 +250,13 @@ export class Talk {
     this.#watcher.level(0);
   }
 
-  /** The agent has placed the order, and will say so. */
+  /** The agent has placed the order or begun the next round, and will say so. */
   #awaitLastWords() {
-    if (!this.isOpen) return;
     this.state = "closing";
     this.#awaited = "answer";
     this.#stopListening();
-    setTimeout(() => this.#close(""), times.lastWords);
+    clearTimeout(this.#patience);
+    this.#patience = setTimeout(() => this.#close(""), times.lastWords);
     this.#watcher.changed();
   }
 
@@ -260,7 +272,9 @@ export class Talk {
   }
 
   #settle() {
-    if (this.state === "closing" && !this.#awaited && !this.isAgentSpeaking) this.end();
-    else this.#watcher.changed();
+    if (this.state !== "closing" || this.#awaited || this.isAgentSpeaking) return this.#watcher.changed();
+    this.end();
+    // Without a network the next page would not open. The table's bill has the way there, too.
+    if (this.#round && navigator.onLine) this.#watcher.movedOn(this.#round);
   }
 }

@@ -9,7 +9,6 @@ import { loaded } from "../shared/sheet.js";
 import { words } from "../shared/text.js";
 
 /**
- * @import { OrderTalk } from "../conversation/panel.js"
  * @import { Plan } from "../fulfilment/plan.js"
  * @import { Session } from "../shared/session.js"
  */
@@ -22,15 +21,9 @@ import { words } from "../shared/text.js";
  * @param {(wish: import("./begin.js").Wish) => unknown} begin Opens an order from there.
  */
 export function offer(place, provider, plan, session, begin) {
-  /** @type {OrderTalk | undefined} */
-  let panel;
   const open = async () => {
     if (!session) return begin({ talks: true });
-    const file = await loaded(import("../conversation/panel.js"));
-    if (!file) return;
-    await file.prepare();
-    panel ??= document.body.appendChild(new file.OrderTalk(session, plan, provider, opener));
-    panel.open();
+    (await loaded(import("./talk.js")))?.openPanel(session, plan, provider, opener);
   };
   const opener = button(words.talk, open, "main");
   place.append(opener);

@@ -9,6 +9,7 @@ import { countOf } from "../shared/dishes.js";
 import { button, icon, make, write } from "../shared/dom.js";
 import { closeOnBack, loaded, say } from "../shared/sheet.js";
 import { clock, money, names, words } from "../shared/text.js";
+import { go } from "./begin.js";
 
 /**
  * @import { Order, ServerMessage } from "../client/stonepot.d.ts"
@@ -199,7 +200,9 @@ export class OrderPage {
   /** What the table has ordered so far: above the menu, and later below the receipt. */
   async #showSitting() {
     const file = await loaded(import("../sitting/sitting.js"));
-    if (file) this.#people.before(new file.TableSitting(this.#session));
+    if (!file) return;
+    const session = this.#session;
+    this.#people.before(new file.TableSitting(session, (round, wish) => go(session.restaurant, round, wish)));
   }
 
   /** Replaces the menu by the order's result. */

@@ -47,7 +47,7 @@ export class Session {
     this.isOut = false;
     /** Whether somebody was removed, who still has the link. */
     this.hasRemoved = false;
-    /** Whether they have come from the restaurant's page to talk to the voice agent. */
+    /** Whether they have come from another page to talk to the voice agent. */
     this.wantsToTalk = false;
     /** Dishes that came too late. @type {string[]} */
     this.missed = [];

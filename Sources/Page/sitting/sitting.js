@@ -18,6 +18,7 @@ import { SittingWatch } from "./watch.js";
 
 /**
  * @import { Sitting } from "../client/sitting.js"
+ * @import { Entry } from "../shared/entry.js"
  * @import { Session } from "../shared/session.js"
  */
 
@@ -25,6 +26,7 @@ import { SittingWatch } from "./watch.js";
 export class TableSitting extends HTMLElement {
   #session;
   #watch;
+  #open;
   /** @type {BillWatch | undefined} */
   #bill;
   #setting = { isAlone: true, isAtTable: true };
@@ -36,6 +38,8 @@ export class TableSitting extends HTMLElement {
   #next = make("div.next", null, this.#running, this.#join);
   #changes = changeList();
   #more = busyButton("button", words.orderMore, () => this.#goOn());
+  #talk = busyButton("button", words.orderByVoice, () => this.#goOn({ talks: true }));
+  #hasAgent = false;
   #ask = busyButton("button", words.billPlease, () => this.#watch.change(requestBill));
   #split = button(
     words.split,
@@ -56,10 +60,14 @@ export class TableSitting extends HTMLElement {
   /** Saving these people, and the way to other orders. @type {HTMLElement | undefined} */
   #comeBack;
 
-  /** @param {Session} session */
-  constructor(session) {
+  /**
+   * @param {Session} session
+   * @param {(round: Entry, wish: { talks?: boolean }) => void} open Goes to another round's page.
+   */
+  constructor(session, open) {
     super();
     this.#session = session;
+    this.#open = open;
     this.#watch = new SittingWatch(session);
     this.#invoice = invoiceButton(session.entry);
     this.append(
@@ -67,7 +75,7 @@ export class TableSitting extends HTMLElement {
       this.#state,
       this.#next,
       this.#changes,
-      make("div.ways", null, this.#more, this.#ask, this.#split, this.#pay, this.#invoice),
+      make("div.ways", null, this.#more, this.#talk, this.#ask, this.#split, this.#pay, this.#invoice),
       this.#fixing,
       this.#details,
     );
@@ -81,6 +89,11 @@ export class TableSitting extends HTMLElement {
       this.#watch.look();
     });
     this.#watch.look();
+    // The bill works without it.
+    session.speech().then(({ conversation }) => {
+      this.#hasAgent = Boolean(conversation);
+      this.#draw();
+    }, () => {});
   }
 
   get #isRoundOver() {
@@ -88,10 +101,10 @@ export class TableSitting extends HTMLElement {
     return order !== null && hasEnded(order);
   }
 
-  async #goOn() {
-    const { entry, restaurant } = this.#session;
+  /** @param {{ talks?: boolean }} [wish] */
+  async #goOn(wish = {}) {
     try {
-      location.assign(`${restaurant.path}order/${(await enterNextRound(entry)).sessionId}`);
+      this.#open(await enterNextRound(this.#session.entry), wish);
     } catch (error) {
       // The sitting may have ended meanwhile.
       this.#watch.look();
@@ -173,6 +186,7 @@ export class TableSitting extends HTMLElement {
     const own = sitting?.people.find(({ participantId }) => participantId === me.id);
     const isAtHand = own && !isEnded && (isRoundOver || !isEating || this.#details.open);
     this.#more.hidden = isEnded || !isRoundOver || next !== undefined;
+    this.#talk.hidden = isEnded || !isRoundOver || !this.#hasAgent;
     this.#more.classList.toggle("main", isEating);
     // Beside a cart that is being filled, it would be taken for the way to send it.
     const isChoosing = !isRoundOver && !this.#details.open && Boolean(room.order?.items.length);

@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, Locator, Playwright, expect
 from bills import BASE
 from conftest import Person, check, press, until
 from desks import open_view
-from inn import CALM, Inn, receipt
+from inn import CALM, Inn, place, receipt, sitting
 from voices import PITCH, StandIn, browser_with_microphone, pitch_of, stand_in
 
 # Keeps the microphones that the page opens. While `isBlocked` is set, the user refuses.
@@ -160,3 +160,31 @@ def test_a_manager_switches_it_on_and_somebody_alone_pushes_to_talk_and_types(pr
     desk.reload()
     press(desk, "Voice")
     expect(desk.get_by_text(re.compile(r"^[1-9]\d* of 300 minutes"))).to_be_visible()
+
+
+def test_at_a_table_the_talk_leads_from_round_to_round(provider, serve, person):
+    inn = Inn(serve, *provider.options)
+    inn.ask("PATCH", "/voice-settings", {"isOn": True, "key": provider.key})
+    asha = person("Asha", **CALM)
+    page, talk = asha.page, panel(asha)
+    asha.follow(inn.ask("PUT", "/tables/4")["url"], "Samosa")
+    place(asha)
+    press(page, "Order by voice")
+    press(page, "Type instead")
+    agent = provider.accept()
+    agent.call("add_item", {"dishName": "Dal", "quantity": 1})
+    summary = agent.call("finalize_collaborative_order")
+    talk.get_by_label("Type a message").fill("Yes, and then a lassi")
+    press(page, "Send")
+    agent.read("a lassi")
+    agent.call("finalize_collaborative_order", {"confirmationToken": summary["confirmationToken"]})
+    expect(receipt(asha)).to_contain_text("Round 2")
+
+    # The agent begins the third round, and the page follows when it has said so.
+    agent.call("start_order")
+    agent.call("add_item", {"dishName": "Lassi", "quantity": 1})
+    agent.say("The dal is on its way, and the lassi is in your next round.")
+    agent.wait_closed()
+    expect(talk.get_by_role("button", name="Start talking")).to_be_visible()
+    expect(asha.cart).to_contain_text("Lassi")
+    expect(sitting(asha)).to_contain_text("2 rounds")

@@ -94,6 +94,7 @@ export default {
   roundBegun: (name, round) => `${name} has started round ${round}`,
   joinRound: "Join",
   orderMore: "Order more",
+  orderByVoice: "Order by voice",
   billPlease: "Bill, please",
   billRequested: "The staff know you'd like the bill.",
   shares: "Shares",

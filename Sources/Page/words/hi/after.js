@@ -82,6 +82,7 @@ export default {
   roundBegun: (name, round) => `${name} ने राउंड ${round} शुरू किया है`,
   joinRound: "जुड़ें",
   orderMore: "और ऑर्डर करें",
+  orderByVoice: "बोलकर ऑर्डर करें",
   billPlease: "बिल मँगाएँ",
   billRequested: "स्टाफ़ को बता दिया है कि आपको बिल चाहिए।",
   shares: "सबके हिस्से",
