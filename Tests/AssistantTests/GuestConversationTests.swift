@@ -81,7 +81,7 @@ struct GuestConversationTests {
     talk.conversation.guestSpoke()
     let done = try await talk.call(Self.finalize, asked.confirmation)
     #expect(done.status == "finalized" && done.message.contains("Its number is 1"), "\(done)")
-    #expect(done["shares"]?.elements?.map { $0["name"]?.text } == ["Asha"], "\(done)")
+    #expect(done["shares"]?.elements?.map { $0["participantName"]?.text } == ["Asha"], "\(done)")
     try await talk.call(Self.finalize, asked.confirmation, id: "yes")
     #expect(await talk.conversation.cancel(["yes"])?.contains("The order is finalized") == true)
     let placed = try await harness.directory.orders(tenant, of: try PhoneNumber("9876543210")).entries
