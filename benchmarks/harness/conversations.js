@@ -3,8 +3,9 @@
 // Guests who talk without a pause, and a provider that sends their audio straight back. Both are one process, so a frame's
 // way there and back is measured with one clock. The provider knows just enough of OpenAI Realtime.
 //
-//   node conversations.js PROVIDER_PORT COUNT [BRIDGE_URL]
+//   node conversations.js PROVIDER_PORT COUNT SPREAD_SECONDS [BRIDGE_URL]
 //
+// The conversations begin evenly over SPREAD_SECONDS.
 // `{guest}` in the URL becomes a guest's number. Without a URL the guests talk to the provider directly.
 // It prints "talking" when all do. Once its input is closed it prints the round trips since then, in milliseconds, as JSON.
 
@@ -100,11 +101,13 @@ function talk (guests) {
 }
 
 async function main () {
-  const [port, count, bridge] = process.argv.slice(2)
+  const [port, count, spread, bridge] = process.argv.slice(2)
   const provider = new WebSocketServer({ host: '127.0.0.1', port: Number(port) }).on('connection', provide)
   await new Promise((resolve) => provider.on('listening', resolve))
   const [guests, roundTrips] = [[], []]
+  const began = performance.now()
   for (let number = 0; number < Number(count); number++) {
+    await sleep(Math.max(0, began + Number(spread) * 1000 * number / Number(count) - performance.now()))
     guests.push(new Guest(bridge?.replaceAll('{guest}', number) ?? `ws://127.0.0.1:${port}`, !bridge, roundTrips))
     await guests[number].ready
   }
