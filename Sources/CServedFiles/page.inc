@@ -541,6 +541,8 @@
 #include "file.inc"
 #define FILE "../Page/shared/lines.js"
 #include "file.inc"
+#define FILE "../Page/shared/loopback.js"
+#include "file.inc"
 #define FILE "../Page/shared/microphone/activity.js"
 #include "file.inc"
 #define FILE "../Page/shared/microphone/troubles.js"

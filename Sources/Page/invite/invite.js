@@ -1,6 +1,7 @@
 import { button, icon, make } from "../shared/dom.js";
 import { invitationTo, remindOthers, replaceInvitation } from "../shared/entry.js";
 import { reason } from "../shared/http.js";
+import { loopbackNote } from "../shared/loopback.js";
 import { attempt, say, sheet } from "../shared/sheet.js";
 import { names, words } from "../shared/text.js";
 
@@ -29,13 +30,15 @@ export async function remind({ entry, restaurant, room }) {
 }
 
 /**
- * Sends a link with a text, by WhatsApp if the browser cannot share.
+ * Sends a link with a text, by WhatsApp if the browser cannot share. Of a link that nobody could open it says so.
  *
  * @param {string} text
  * @param {string} url
  */
 export async function send(text, url) {
-  if ("share" in navigator) await share(text, url);
+  const note = loopbackNote(url);
+  if (note) await sheet(words.remind, () => [note]);
+  else if ("share" in navigator) await share(text, url);
   else open(whatsApp(`${text} ${url}`), "_blank", "noopener");
 }
 
@@ -96,6 +99,7 @@ export async function invite(session) {
     (session.hasRemoved || (room.order?.participants.length ?? 0) > 1);
   const isReplaced = await sheet(words.inviteTitle, (/** @type {(isReplaced?: boolean) => void} */ close) => [
     make("p.hint", null, words.inviteHint),
+    loopbackNote(link),
     invitation.qr && make("img.qr", {
       src: `data:image/svg+xml,${encodeURIComponent(invitation.qr)}`,
       alt: words.qr,

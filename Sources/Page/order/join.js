@@ -28,6 +28,7 @@ const later = [
   "people/host",
   "shared/ask-name",
   "shared/choose-dish",
+  "shared/loopback",
   "split/split",
 ];
 

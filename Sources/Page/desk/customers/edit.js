@@ -7,6 +7,7 @@
 import { copyButton, whatsApp } from "../../invite/invite.js";
 import { make } from "../../shared/dom.js";
 import { reason, Refused } from "../../shared/http.js";
+import { loopbackNote } from "../../shared/loopback.js";
 import { attempt, say, sheet } from "../../shared/sheet.js";
 import { ask, restaurant } from "../data/api.js";
 import { addressParts, pathOf } from "../data/customers.js";
@@ -145,6 +146,7 @@ export async function link(customer) {
   const href = whatsApp(`${words.linkText(restaurant.name)} ${url}`, international(customer.phone));
   await sheet(words.personalLink, () => [
     make("p.hint", null, words.personalLinkHint),
+    loopbackNote(url),
     shown,
     make(
       "div.ways",

@@ -1,5 +1,6 @@
 import { copyButton } from "../../invite/invite.js";
 import { button, make, write } from "../../shared/dom.js";
+import { loopbackNote } from "../../shared/loopback.js";
 import { words } from "../data/words.js";
 
 /** @import { Field } from "../data/shared-record.js" */
@@ -30,6 +31,7 @@ export function keysField(provider) {
   let inputs = [];
   const hasNew = () => inputs.some((input) => input.value.trim());
   const address = make("output.link");
+  const note = make("div", { hidden: true });
   const copy = copyButton(address);
   // Only saving is the main thing here.
   copy.classList.remove("main");
@@ -49,6 +51,7 @@ export function keysField(provider) {
     "fieldset",
     null,
     make("p", null, text.address),
+    note,
     address,
     copy,
     make("p", null, words.chooseEvents),
@@ -88,6 +91,9 @@ export function keysField(provider) {
       if (inputs.length === 0) ask(stored);
       for (const input of inputs) input.value = "";
       write(address, stored.messagesUrl ?? "");
+      const warning = loopbackNote(stored.messagesUrl ?? "");
+      note.replaceChildren(warning || "");
+      note.hidden = !warning;
       show(!stored.hint);
     },
     clean: (value) => value ?? {},

@@ -1,5 +1,6 @@
 import { copyButton, share } from "../../invite/invite.js";
 import { button, icon, make } from "../../shared/dom.js";
+import { loopbackNote } from "../../shared/loopback.js";
 import { sheet } from "../../shared/sheet.js";
 import { restaurant } from "../data/api.js";
 import { words } from "../data/words.js";
@@ -13,6 +14,7 @@ export function showCode({ staff, code, url, qr }) {
   const link = make("output.link", null, url);
   return sheet(words.codeFor(staff.name), () => [
     make("p", null, words.codeHint),
+    loopbackNote(url),
     qr && make("img.code", { src: `data:image/svg+xml,${encodeURIComponent(qr)}`, alt: words.qr }),
     make("p.typed", null, make("span", null, words.code), make("b", null, code)),
     link,

@@ -1,5 +1,6 @@
 import { button, list, make } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
+import { isLoopback, loopbackNote } from "../../shared/loopback.js";
 import { attempt, say, sheet } from "../../shared/sheet.js";
 import { locale } from "../../shared/text.js";
 import { ask, may, restaurant } from "../data/api.js";
@@ -38,11 +39,16 @@ export async function showCodes(member, sittings) {
   let codes = [];
   const rows = make("ul");
   const nothing = make("p", null, words.noCodes);
+  const note = make("div");
   const print = button(words.printCodes, () => printCodes(codes));
   const read = async () => {
     codes = await readCodes();
     nothing.hidden = codes.length > 0;
     print.hidden = codes.length === 0;
+    // All codes have the server's one address.
+    const warning = codes.length > 0 && loopbackNote(codes[0].url);
+    note.replaceChildren(warning || "");
+    note.hidden = !warning;
     list(
       rows,
       codes,
@@ -101,6 +107,7 @@ export async function showCodes(member, sittings) {
   await sheet(words.tableCodes, () => [
     make("p.hint", null, words.codesHint),
     may(member, "manager") && form,
+    note,
     make("div.tables", null, nothing, rows),
     print,
   ]);
@@ -130,6 +137,7 @@ const row = (code, sittings, manager) => {
 /** @param {Code} code */
 const showCode = (code) =>
   sheet(words.codeOf(code.table), () => [
+    loopbackNote(code.url),
     make("div.code", null, picture(code)),
     button(words.print, () => printCodes([code]), "main"),
   ]);
@@ -148,7 +156,8 @@ function printCodes(codes) {
           make("p", null, restaurant.name),
           make("h1", null, words.atTable(code.table)),
           picture(code),
-          make("p", null, words.scan),
+          // On each code, because they are cut apart.
+          isLoopback(code.url) ? make("b", null, words.loopbackCode) : make("p", null, words.scan),
         )
       ),
     ));

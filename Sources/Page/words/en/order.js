@@ -141,6 +141,11 @@ export default {
   /** @param {string} names */
   reminded: (names) => `Reminder sent to ${names}`,
   qr: "QR code of the link",
+  /** @param {string} host */
+  loopback: (host) => `Phones and other computers cannot open this address (${host}).`,
+  loopbackRemedy:
+    "To get one that they can, run `sudo stonepot setup` on the server, or `make run-network` in a checkout.",
+  loopbackCode: "Sample only: phones cannot open this code.",
 
   // Notifications
   tellMe: "Yes",

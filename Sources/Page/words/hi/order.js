@@ -112,6 +112,10 @@ export default {
   reminder: (restaurant) => `हम ${restaurant} से ऑर्डर करने ही वाले हैं। आपको क्या चाहिए?`,
   reminded: (names) => `${names} से पूछ लिया है`,
   qr: "लिंक का QR कोड",
+  loopback: (host) => `यह पता (${host}) फ़ोन या दूसरे कंप्यूटर पर नहीं खुलेगा।`,
+  loopbackRemedy:
+    "सबके लिए खुलने वाला पता पाने के लिए सर्वर पर `sudo stonepot setup` चलाएँ, या सोर्स कोड के फ़ोल्डर में `make run-network`।",
+  loopbackCode: "सिर्फ़ नमूना: यह कोड फ़ोन पर नहीं खुलेगा।",
 
   tellMe: "हाँ",
   tellLater: "ऑर्डर होने और खाना तैयार होने पर बता दें?",

@@ -1,0 +1,29 @@
+import { words } from "./all-words.js";
+import { make } from "./dom.js";
+
+/**
+ * Whether an address leads each device to itself, and so no other device to the server.
+ *
+ * @param {string} url
+ */
+export function isLoopback(url) {
+  // The parser gives each of an address's many spellings, such as 127.1 or [0:0::1], in one way.
+  const host = URL.canParse(url) ? new URL(url).hostname : "";
+  return /^(127(\.\d+){3}|0\.0\.0\.0|(.+\.)?localhost\.?|\[::(1?|ffff:7f\w\w:\w+)\])$/.test(host);
+}
+
+/**
+ * Says that a link or its code opens on no other device, and what to do. It belongs above the link or the code.
+ *
+ * @param {string} url
+ * @returns {HTMLElement | false} False, which `make` leaves out, if other devices can open it.
+ */
+export const loopbackNote = (url) =>
+  isLoopback(url) && make(
+    "p.warning.loopback",
+    { role: "note" },
+    make("b", null, words.loopback(new URL(url).hostname)),
+    " ",
+    // Commands stand between backticks.
+    words.loopbackRemedy.split("`").map((part, index) => index % 2 ? make("code", null, part) : part),
+  );
