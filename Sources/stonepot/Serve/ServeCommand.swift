@@ -32,6 +32,12 @@ struct ServeCommand: AsyncParsableCommand {
 
   @Option(
     help: ArgumentHelp(
+      "For SQLite: make a checked backup in this folder each day, and thin out old ones (default: off).",
+      valueName: "folder|off"))
+  var backups: String?
+
+  @Option(
+    help: ArgumentHelp(
       "Who may connect: open, everybody; token, clients with a room token (default: open).", valueName: "open|token"))
   var auth: String?
 

@@ -31,6 +31,8 @@ struct ServeSettings {
   var store: StoreAddress
   /// Whether the store is set explicitly. Only then a gateway serves records.
   var isStoreGiven: Bool
+  /// The folder for daily backups of an SQLite store; nil if there are none.
+  var backups: String?
   var cluster: String
   /// Nil for a server alone.
   var peers: Peers?
@@ -95,6 +97,7 @@ struct ServeSettings {
         "store", options.store, default: "sqlite:data/stonepot.sqlite", shownAs: StoreAddress.masking))
     isStoreGiven = sources.isGiven("store", options.store)
     cluster = sources.name("cluster", options.cluster, default: "stonepot")
+    backups = try Self.backups(&sources, options, of: store)
 
     peers = try Self.peers(&sources, options)
     if let address = peers?.address, ["0.0.0.0", "::"].contains(address.host) {
@@ -201,6 +204,21 @@ struct ServeSettings {
   }
 
   // MARK: - Reading values
+
+  private static func backups(
+    _ sources: inout SettingsSources, _ options: ServeCommand, of store: StoreAddress
+  ) throws -> String? {
+    let folder = sources.string("backups", options.backups, default: "off")
+    if folder.lowercased() == "off" { return nil }
+    // A word that was meant as a switch would become a folder's name.
+    guard !["", "on", "true", "false", "yes", "no"].contains(folder.lowercased()), !folder.hasPrefix("~") else {
+      throw ValidationError("--backups must be a folder, such as /var/lib/stonepot/backups, or off")
+    }
+    guard case .sqlite = store else {
+      throw ValidationError("--backups only works with SQLite. Back up PostgreSQL with pg_basebackup or pg_dump")
+    }
+    return folder
+  }
 
   private static func adminToken(_ sources: inout SettingsSources, _ options: ServeCommand) throws -> AdminToken? {
     let token = sources.secret("admin.token", options.adminToken)
