@@ -192,7 +192,7 @@ let package = Package(
       name: "stonepot",
       dependencies: [
         "JSONText", "RoomCore", "Membership", "Ordering", "Wire", "Store", "Rooms", "Link", "Records", "Assistant",
-        "Outgoing", "Voice", "Gateway", logging, metrics,
+        "Outgoing", "Voice", "Gateway", "CSQLite", logging, metrics,
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
         "Traces", .product(name: "UnixSignals", package: "swift-service-lifecycle"),

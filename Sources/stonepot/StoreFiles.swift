@@ -27,8 +27,8 @@ struct StoreFiles {
   /// it.
   func giveToOwnerOfFolder() {
     var status = stat()
-    guard geteuid() == 0, stat(path, &status) == 0 else { return }
-    if status.st_uid == 0, stat(folder, &status) != 0 { return }
+    guard geteuid() == 0 else { return }
+    if stat(path, &status) != 0 || status.st_uid == 0, stat(folder, &status) != 0 { return }
     for file in present { _ = chown(file, status.st_uid, status.st_gid) }
   }
 }

@@ -49,7 +49,8 @@ def metrics(program):
         certificate, key = make_certificate(pathlib.Path(folder))
         peers = ["--peer-listen", f"{HOST}:{free_port()}", "--peer-certificate", certificate, "--peer-key", key,
                  "--peer-authority", certificate]
-        with serving(program, "--tls-certificate", certificate, "--tls-key", key, *peers) as port:
+        with serving(program, "--tls-certificate", certificate, "--tls-key", key, *peers,
+                     "--backups", f"{folder}/backups") as port:
             answer = call(["curl", "--silent", "--cacert", certificate, "--retry", "20", "--retry-delay", "1", "--fail",
                            f"https://{HOST}:{port}/readyz", f"https://{HOST}:{port}/metrics"])
     offered = set(re.findall(r"^(stonepot_\w+)", answer.stdout, re.MULTILINE))

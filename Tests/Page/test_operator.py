@@ -45,6 +45,7 @@ def test_a_node_dies_and_the_others_take_its_slots(cluster, person):
     operator = person("Mina", **WALL)
     operator.page.goto(f"{gateway.url}/operator")
     expect(operator.page.get_by_role("heading", name="All is well")).to_be_visible()
+    expect(operator.page.get_by_text("No backups are made")).to_be_visible()
     operator.wait("document.querySelectorAll('.ring [data-node=\"node-1\"]').length > 300")
     first.kill()
     expect(slots(operator.page, "node-2")).to_have_count(1024)

@@ -158,3 +158,17 @@ tests:
           - {labels: '{alertname="StonepotRoomMemoryNearlyFull", instance="node-1"}', value: 1}
           - {labels: '{alertname="StonepotDiskNearlyFull", instance="database"}', value: 1}
           - {labels: '{alertname="StonepotCertificateExpires", instance="gateway-1"}', value: 1}
+
+  - name: backups are old or missing, but not those that follow a start at once
+    interval: 1m
+    input_series:
+      - {series: 'stonepot_backup_age_seconds{job="stonepot", instance="daily"}', values: 84000+60x40}
+      - {series: 'stonepot_backup_age_seconds{job="stonepot", instance="started"}', values: Inf Inf 0+60x38}
+      - {series: 'stonepot_backup_age_seconds{job="stonepot", instance="old"}', values: 130000+60x40}
+      - {series: 'stonepot_backup_age_seconds{job="stonepot", instance="never"}', values: Inf+0x40}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing", alertname="StonepotBackupOverdue"})
+        eval_time: 35m
+        exp_samples:
+          - {labels: '{alertname="StonepotBackupOverdue", instance="old"}', value: 1}
+          - {labels: '{alertname="StonepotBackupOverdue", instance="never"}', value: 1}

@@ -130,6 +130,16 @@ groups:
           action: "Enlarge the disk or free space outside the store. Do not touch the store's own files."
           runbook: docs/troubleshooting.md#the-disk-is-full
 
+      # Only processes with --backups have the metric. It is infinite while there is no backup.
+      - alert: StonepotBackupOverdue
+        expr: stonepot_backup_age_seconds > 36 * 3600
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has no backup of the last 36 hours."
+          action: "Look for `the backup failed` in its log. Mostly the folder's disk is full or not mounted."
+          runbook: docs/troubleshooting.md#a-backup-is-overdue
+
       - alert: StonepotCertificateExpires
         expr: >
           min by (job, instance) ({__name__=~"stonepot_(peer_)?tls_certificate_expiry_seconds"}) - time() < 14 * 86400

@@ -17,7 +17,10 @@ import { Refused } from "../shared/http.js";
  * @property {number} operationsPerSecond
  * @property {number} [p50Millis]
  * @property {number} [p99Millis]
+ * @property {Backups} [backups] Only with an SQLite store.
  */
+
+/** @typedef {{ isOn: boolean, ageSeconds?: number, failure?: "no_space" | "damaged" | "other" }} Backups */
 
 /**
  * @typedef {object} Member

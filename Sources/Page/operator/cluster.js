@@ -4,6 +4,8 @@
  * @module
  */
 
+import { duration } from "./texts.js";
+
 /** @import { Cluster, Member, Slot } from "./api.js" */
 
 /**
@@ -103,6 +105,38 @@ export function totals(processes) {
 /** After this time the store counts as away. Processes write every two seconds, and read the others' figures as often. */
 export const storePatience = 6000;
 
+/** A backup is due after a day. The alert in `cluster/prometheus` waits as long as this. */
+const backupPatienceSeconds = 36 * 3600;
+
+const backupFailures = {
+  no_space: "the disk has too little free space",
+  damaged: "its check found damage",
+  other: "see the server's log",
+};
+
+/**
+ * What there is to say about backups; undefined unless the store is SQLite. Processes that share the file share them.
+ *
+ * @param {readonly Process[]} processes
+ * @returns {{ level: "good" | "warn" | "bad", text: string } | undefined}
+ */
+export function backups(processes) {
+  const all = processes.flatMap(({ goneAt, figures }) => (!goneAt && figures?.backups) || []);
+  if (all.length === 0) return undefined;
+  if (!all.some(({ isOn }) => isOn)) {
+    return { level: "warn", text: "No backups are made. Switch them on with “stonepot setup” or --backups." };
+  }
+  const seconds = Math.min(...all.map(({ ageSeconds = Infinity }) => ageSeconds));
+  const newest = seconds === Infinity
+    ? "There is no backup yet."
+    : `The newest backup is ${duration(Math.max(1, seconds) * 1000)} old.`;
+  const failure = all.find(({ failure }) => failure)?.failure;
+  if (failure) {
+    return { level: "bad", text: `${newest} The last attempt failed: ${backupFailures[failure]}. It is tried again.` };
+  }
+  return { level: seconds === Infinity ? "warn" : seconds > backupPatienceSeconds ? "bad" : "good", text: newest };
+}
+
 /**
  * The cluster's state in a few words.
  *
@@ -119,6 +153,7 @@ export function state({ unownedSlots }, processes) {
   if ((totals(processes).store ?? 0) > storePatience) return { level: "bad", text: "The store does not answer" };
   if (dead) return { level: "warn", text: `Gone: ${dead}` };
   if (draining) return { level: "warn", text: `Draining: ${draining}` };
+  if (backups(processes)?.level === "bad") return { level: "warn", text: "A backup is overdue" };
   return { level: "good", text: "All is well" };
 }
 

@@ -1,7 +1,7 @@
-import { heirs, places, processesAfter, state, totals, visible } from "./cluster.js";
+import { backups, heirs, places, processesAfter, state, totals, visible } from "./cluster.js";
 import { same } from "../shared/tests/testing.js";
 
-/** @import { Member } from "./api.js" */
+/** @import { Backups, Member } from "./api.js" */
 
 /** @param {string} name @param {Partial<Member>} [more] @returns {Member} */
 const node = (name, more) => ({
@@ -60,4 +60,21 @@ Deno.test("the worst comes first", () => {
   same(state({ ...cluster, unownedSlots: 3 }, all).level, "bad");
   same(totals(all).p99, undefined);
   same(totals(all).sessions, undefined);
+});
+
+Deno.test("backups that fail or are old are in the headline; those that are off only in their note", () => {
+  const figures = { version: "", startedAt: 0, rooms: 0, sessions: 0, operationsPerSecond: 0 };
+  /** @type {[Backups[], string | undefined, string][]} */
+  const cases = [
+    [[], undefined, "All is well"],
+    [[{ isOn: false }], "warn", "All is well"],
+    [[{ isOn: false }, { isOn: true, ageSeconds: 86400 }], "good", "All is well"],
+    [[{ isOn: true }], "warn", "All is well"],
+    [[{ isOn: true, failure: "no_space" }], "bad", "A backup is overdue"],
+    [[{ isOn: true, ageSeconds: 2 * 86400 }], "bad", "A backup is overdue"],
+  ];
+  for (const [told, level, headline] of cases) {
+    const all = told.map((backups, index) => node(`${index}`, { figures: { ...figures, backups } }));
+    same([backups(all)?.level, state({ node: "", members: [], unownedSlots: 0 }, all).text], [level, headline]);
+  }
 });

@@ -7,7 +7,7 @@
 import "../shared/all-words.js";
 import { make, write } from "../shared/dom.js";
 import { ask } from "./api.js";
-import { processesAfter, state, storePatience, totals, visible } from "./cluster.js";
+import { backups, processesAfter, state, storePatience, totals, visible } from "./cluster.js";
 import { Processes } from "./processes.js";
 import { Ring } from "./ring.js";
 import { Rooms } from "./rooms.js";
@@ -30,6 +30,7 @@ let heardAt = Date.now();
 
 const headline = make("h1", { "aria-live": "polite" }, "…");
 const heard = make("p.heard", { hidden: true });
+const backupNote = make("p.backups", { hidden: true });
 const ring = new Ring();
 const cards = new Processes();
 const rooms = new Rooms(() => processes);
@@ -48,6 +49,7 @@ document.body.prepend(make("header.top", null, headline, heard, rooms.element));
 /** @type {HTMLElement} */ (document.querySelector("main")).append(
   ring.element,
   make("dl.tiles", null, ...Object.values(tiles).map(({ element }) => element)),
+  backupNote,
   cards.element,
 );
 
@@ -88,6 +90,10 @@ function draw(cluster) {
   write(tiles.store.value, all.store === undefined || isStoreAway ? duration(all.store) : "none");
   write(tiles.webhooks.value, count(cluster.webhooksWaiting));
   tiles.store.element.classList.toggle("bad", isStoreAway);
+  const note = backups(processes);
+  backupNote.hidden = !note;
+  backupNote.dataset.level = note?.level ?? "";
+  write(backupNote, note?.text ?? "");
   ring.show(slots, processes);
   cards.show(shown);
 }

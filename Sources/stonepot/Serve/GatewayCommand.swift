@@ -5,8 +5,8 @@ struct GatewayCommand: AsyncParsableCommand {
     commandName: "gateway",
     abstract: "Run a gateway: serve clients, with rooms on the cluster's nodes.",
     discussion: """
-      It has the options of serve; those for rooms have no effect. With the nodes' --store it also serves records. \
-      Clients stay connected when a node stops or fails.
+      It has the options of serve; those for rooms and backups have no effect. With the nodes' --store it also serves \
+      records. Clients stay connected when a node stops or fails.
 
       Example: stonepot gateway --listen 127.0.0.1:1999 --peer-listen 127.0.0.1:2990 --join 127.0.0.1:2991
 

@@ -123,10 +123,11 @@ struct ServerProcess {
       in: store, settings, records: records, credentials: beginning.peers, group: group, time: time, logger: logger)
     rooms.follow(histories, logger)
     let senders = try records.senders(settings.outgoing, group: group)
+    let backups = makeBackups()
     let stats = ClusterStats(
       name: settings.peers?.name ?? SoleControl.name, node: rooms.member?.agent.me ?? rooms.claims.node,
-      metrics: beginning.metrics, records: records, startedAt: time.now()
-    ) { rooms.registry.warmCount }
+      metrics: beginning.metrics, records: records, startedAt: time.now(),
+      roomCount: { rooms.registry.warmCount }, backups: backups.figures)
     let readiness = Readiness(of: store, for: .writes, logger: logger)
     let gateway = try await Gateway(
       settings: beginning.gateway, link: rooms.link, group: group, numbers: rooms.numbers,
@@ -139,11 +140,19 @@ struct ServerProcess {
       RoomsService(registry: rooms.registry, gateway: gateway, agent: rooms.member?.agent, logger: logger),
       StoreMetricsService(store: store), ClusterStatsService(stats: stats, gateway: gateway),
     ]
-    try await run(gateway, rooms.member, senders + cluster + own, rooms.succession(in: settings.store), beginning)
+    let services = senders + cluster + own + backups.services
+    try await run(gateway, rooms.member, services, rooms.succession(in: settings.store), beginning)
     records.client.stop()
     // Results are delivered to the event loops until the store is closed.
     await store.close()
     try await group.shutdownGracefully()
+  }
+
+  private func makeBackups() -> (services: [any Service], figures: @Sendable () -> BackupFigures?) {
+    guard case .sqlite(let path) = settings.store else { return ([], { nil }) }
+    guard let folder = settings.backups else { return ([], { BackupFigures(isOn: false) }) }
+    let backups = Backups(of: path, cluster: settings.cluster, into: folder, time: time, logger: logger)
+    return ([BackupService(backups: backups)], { backups.figures })
   }
 
   /// Runs a gateway, whose rooms are in other processes.

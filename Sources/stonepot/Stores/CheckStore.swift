@@ -1,7 +1,4 @@
 import ArgumentParser
-import Ordering
-import RoomCore
-import Rooms
 import Store
 import Synchronization
 
@@ -26,51 +23,20 @@ struct CheckStore: AsyncParsableCommand {
   func run() async throws {
     try await endWithFindings {
       let check = Mutex(ContentCheck())
+      let look: @Sendable (StoredEntry) -> Void = { entry in
+        if let finding = check.withLock({ $0.look(at: entry) }) { print(finding) }
+      }
       if let file {
         let input = try StoreFile(file)
-        while let entry = try input.next() { check.withLock { $0.look(at: entry) } }
+        while let entry = try input.next() { look(entry) }
       } else {
         try await store.withStore(takesLong: true) { store in
-          try await store.readAll { _ in
-          } _: { entry in
-            check.withLock { $0.look(at: entry) }
-          }
+          try await store.readAll({ _ in }, look)
         }
       }
       let done = check.withLock { $0 }
       print(done.summary)
       return done.findings
     }
-  }
-}
-
-private struct ContentCheck {
-  private(set) var findings = 0
-  private var rooms = 0
-  private var rows: [String: Int] = [:]
-
-  /// The store's content, one line each.
-  var summary: String {
-    let counts = rows.sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)" }
-    return (["rooms: \(rooms)"] + counts + ["findings: \(findings)"]).joined(separator: "\n")
-  }
-
-  mutating func look(at entry: StoredEntry) {
-    switch entry {
-    case .room(let room, let content, _):
-      rooms += 1
-      if let problem = content.problem { return find("room \(room): \(problem)") }
-      do throws(RoomFault) {
-        _ = try RoomMachine<OrderLogic>(room: room, stored: content)
-      } catch {
-        find("room \(room): \(error.message)")
-      }
-    case .row(let row): rows[row.table, default: 0] += 1
-    }
-  }
-
-  private mutating func find(_ line: String) {
-    findings += 1
-    print(line)
   }
 }

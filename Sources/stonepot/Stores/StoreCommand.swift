@@ -10,7 +10,9 @@ struct StoreCommand: AsyncParsableCommand {
     abstract:
       "Export, import, check and restore a store, or convert phone numbers.",
     discussion: "Example: stonepot store export --store sqlite:data/stonepot.sqlite > store.jsonl",
-    subcommands: [ExportStore.self, ImportStore.self, CheckStore.self, NewHistory.self, RewritePhones.self])
+    subcommands: [
+      ExportStore.self, ImportStore.self, CheckStore.self, RestoreStore.self, NewHistory.self, RewritePhones.self,
+    ])
 }
 
 private struct ExportStore: AsyncParsableCommand {

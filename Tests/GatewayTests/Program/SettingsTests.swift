@@ -33,6 +33,15 @@ struct SettingsTests {
     }
   }
 
+  @Test("backups are off unless a folder is given, and need SQLite")
+  func backups() async throws {
+    #expect(try await Self.settings().backups == nil)
+    #expect(try await Self.settings(["--backups", "off"], ["STONEPOT_BACKUPS": "/b"]).backups == nil)
+    #expect(try await Self.settings([], ["STONEPOT_BACKUPS": "/b"]).backups == "/b")
+    #expect(await Self.refusal(["--backups", "true"]).contains("must be a folder"))
+    #expect(await Self.refusal(["--backups", "/b", "--store", "postgres://127.0.0.1/s"]).contains("pg_dump"))
+  }
+
   @Test(
     "origins are compared in the form that browsers send",
     arguments: [

@@ -43,17 +43,20 @@ final class ClusterStats: Sendable {
   /// Nil for a gateway without a store.
   private let records: ProcessRecords?
   private let roomCount: @Sendable () -> Int
+  private let backups: @Sendable () -> BackupFigures?
   private let state: Mutex<State>
 
   init(
     name: String, node: NodeID, metrics: PrometheusRegistry, records: ProcessRecords?,
-    startedAt: Timestamp, roomCount: @escaping @Sendable () -> Int = { 0 }
+    startedAt: Timestamp, roomCount: @escaping @Sendable () -> Int = { 0 },
+    backups: @escaping @Sendable () -> BackupFigures? = { nil }
   ) {
     self.name = name
     self.node = node
     self.metrics = metrics
     self.records = records
     self.roomCount = roomCount
+    self.backups = backups
     state = Mutex(State(own: OwnStats(startedAt: startedAt)))
   }
 
@@ -97,6 +100,7 @@ final class ClusterStats: Sendable {
     return state.withLock { state in
       state.own.rooms = roomCount()
       state.own.sessions = sessions
+      state.own.backups = backups()
       if let counts {
         state.samples.append(Sample(at: now, operations: counts))
         if state.samples.count > Self.span + 1 { state.samples.removeFirst() }

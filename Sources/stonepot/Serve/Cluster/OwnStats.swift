@@ -15,6 +15,8 @@ struct OwnStats {
   /// and of 99 %. Nil if there were none.
   var p50Micros: Int64?
   var p99Micros: Int64?
+  /// Nil for a gateway, and with PostgreSQL.
+  var backups: BackupFigures?
 
   /// A JSON object.
   var text: String {
@@ -30,6 +32,10 @@ struct OwnStats {
         guard let micros else { continue }
         writer.key(name)
         writer.decimal(units: micros, digits: 3)
+      }
+      if let backups {
+        writer.key("backups")
+        backups.write(to: &writer)
       }
     }
     return String(decoding: bytes, as: UTF8.self)

@@ -1,0 +1,30 @@
+/// When a backup is due, and which ones are kept.
+///
+/// The clock may be wrong, or have been. So the rule counts the days that have a backup, not days back from now, and
+/// the newest backup displaces none: what is deleted after a jump forward would have been deleted without it. Backups
+/// from the future are left alone, and do not count as recent.
+enum BackupRule {
+  /// Besides the newest backup, the last one of so many days, weeks and months is kept. More: more space, and erased
+  /// customers stay longer. docs/personal-data.md says how long.
+  static let (days, weeks, months) = (6, 4, 4)
+
+  static func newest(of backups: [BackupTime], at now: BackupTime) -> BackupTime? { backups.filter { $0 <= now }.max() }
+
+  static func isDue(after backups: [BackupTime], at now: BackupTime) -> Bool {
+    newest(of: backups, at: now).map { now.seconds - $0.seconds >= 86400 } ?? true
+  }
+
+  /// The backups that are not needed any more, newest first.
+  static func surplus(of backups: [BackupTime], at now: BackupTime) -> [BackupTime] {
+    let past = backups.filter { $0 <= now }.sorted(by: >).dropFirst()
+    func firsts(_ count: Int, of period: (BackupTime) -> Int) -> ArraySlice<BackupTime> {
+      var seen: Set<Int> = []
+      return past.filter { seen.insert(period($0)).inserted }.prefix(count)
+    }
+    let kept = Set([firsts(days, of: \.day), firsts(weeks, of: \.week), firsts(months, of: \.month)].joined())
+    return past.filter { !kept.contains($0) }
+  }
+
+  /// The minutes until the next attempt: 1, 2, 4, and so on up to an hour.
+  static func pause(afterFailures count: Int) -> Int { min(60, 1 << min(6, count - 1)) }
+}

@@ -1,0 +1,62 @@
+import Ordering
+import RoomCore
+import Rooms
+import Store
+import Synchronization
+
+/// Replays a store's rooms, and counts its records.
+struct ContentCheck {
+  private(set) var findings = 0
+  private(set) var firstFinding: String?
+  /// By table.
+  private(set) var rows: [String: Int] = [:]
+  private var rooms = 0
+
+  /// The store's content, one line each.
+  var summary: String {
+    let counts = rows.sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)" }
+    return (["rooms: \(rooms)"] + counts + ["findings: \(findings)"]).joined(separator: "\n")
+  }
+
+  /// - Returns: what is wrong with the entry.
+  mutating func look(at entry: StoredEntry) -> String? {
+    switch entry {
+    case .room(let room, let content, _):
+      rooms += 1
+      if let problem = content.problem { return find("room \(room): \(problem)") }
+      do throws(RoomFault) {
+        _ = try RoomMachine<OrderLogic>(room: room, stored: content)
+      } catch {
+        return find("room \(room): \(error.message)")
+      }
+    case .row(let row): rows[row.table, default: 0] += 1
+    }
+    return nil
+  }
+
+  private mutating func find(_ line: String) -> String {
+    findings += 1
+    firstFinding = firstFinding ?? line
+    return line
+  }
+
+  /// Runs SQLite's check of a file and then this one, on threads of the store, and closes it.
+  static func closing(
+    _ store: SQLiteStore, isStopped: @escaping @Sendable () -> Bool = { false }
+  ) async throws -> ContentCheck {
+    let check = Mutex(ContentCheck())
+    do {
+      for problem in try await store.inspectFile() { check.withLock { _ = $0.find(problem) } }
+      try await store.readAll { _ in
+      } _: { entry in
+        if isStopped() { throw CancellationError() }
+        check.withLock { _ = $0.look(at: entry) }
+      }
+    } catch {
+      await store.close()
+      throw error
+    }
+    await store.close()
+    return check.withLock { $0 }
+  }
+}
