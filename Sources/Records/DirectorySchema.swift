@@ -314,5 +314,6 @@ package enum DirectorySchema {
     DeliverySchema.migration,
     RecordMigration(number: 23, sql: "ALTER TABLE webhook_deliveries ADD COLUMN traceparent text;"),
     ConversationSchema.voice,
+    SetupSchema.migration,
   ]
 }
