@@ -22,6 +22,9 @@ package struct RecordRejection: Error, Equatable, Sendable {
     case staffNotFound = "staff_not_found"
     /// Nobody can sign in with this code.
     case wrongCode = "wrong_code"
+    /// A set-up link works once, and not for long.
+    case linkUsed = "link_used"
+    case linkExpired = "link_expired"
     /// It has expired or was withdrawn.
     case invitationEnded = "invitation_ended"
     /// The tenant does not allow guests, or not this way.

@@ -130,6 +130,22 @@ final class Authority: Sendable {
     }
   }
 
+  /// Handles a request that only operators may send, outside of `TenantGate`.
+  func answerOperator(
+    _ request: Request, _ context: GatewayContext, _ body: () async throws -> Response
+  ) async throws -> Response {
+    let admission = await admit(request, to: nil, from: context.rateLimitKey)
+    var response: Response
+    do {
+      _ = try admission.require()
+      response = try await Problem.translating(body)
+    } catch let problem as Problem {
+      response = problem.response
+    }
+    if let reading = admission.reading { rates?.note(reading, in: &response.headers) }
+    return response
+  }
+
   /// Handles a request without a key.
   ///
   /// - Parameter guest: the name of who sends it, from a token or link that has been verified. Nil: it is counted by

@@ -10,6 +10,7 @@ import RoomCore
 /// - `/` is the page of the restaurant in the settings, and `/at/{tenant}/` that of any other.
 /// - Under both, `order/{room}` is an order's page and `me` a customer's own. All are the same document, which shows
 ///   what its address names. `desk` is the desk's, and `app.webmanifest` describes the page for installing it.
+/// - `/setup` is the page that a set-up link opens.
 struct PageRoutes: Sendable {
   let settings: GatewaySettings
   /// Nil if this process serves no records.
@@ -45,6 +46,11 @@ struct PageRoutes: Sendable {
     }
     get("at/{tenant}/desk") { request, context in
       answer(request, page.deskHTML(for: try await profile(try Self.tenant(context), path: Self.path(context))))
+    }
+    // It contains no data, and the link's code does not reach the server.
+    get("setup") { request, _ in
+      guard let html = page.setupHTML else { throw HTTPError(.notFound) }
+      return answer(request, html)
     }
     get(OrderPage.manifest) { request, _ in
       guard let tenant = try await presentTenant() else { throw Problem.severalRestaurants }
@@ -88,8 +94,8 @@ struct PageRoutes: Sendable {
   /// The restaurant at `/`; nil if there are several. The sample is not one of them, even with a menu of its own.
   private func presentTenant() async throws -> TenantID? {
     if let tenant = settings.restaurant { return tenant }
-    let tenants = (try await directory?.tenantsWithMenu(atMost: 3) ?? []).filter { $0 != Tenant.sample }
-    return tenants.count < 2 ? tenants.first ?? Tenant.sample : nil
+    guard let directory else { return Tenant.sample }
+    return try await directory.frontTenant()
   }
 
   private func profile(_ tenant: TenantID, path: String, _ known: Tenant? = nil) async throws -> Restaurant {

@@ -13,7 +13,7 @@ struct ProblemPage {
   static let type = "text/html; charset=utf-8"
 
   /// The first segments of the pages' addresses.
-  private static let pages: Set<Substring> = ["", "at", "order", "me", "desk", "operator"]
+  private static let pages: Set<Substring> = ["", "at", "order", "me", "desk", "operator", "setup"]
   /// Those of the API. Some HTTP libraries ask for HTML by default.
   private static let interfaces: Set<Substring> = ["v1", "parties", "party", ".well-known"]
 

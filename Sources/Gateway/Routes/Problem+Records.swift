@@ -56,6 +56,7 @@ extension Problem {
         .billNotFound, .paymentNotFound, .refundNotFound, .sittingNotFound, .invoiceNotFound:
         404
       case .wrongCode: 401
+      case .linkUsed, .linkExpired: 410
       case .notMember, .notJoined, .notOwner, .noGuests, .forbidden: 403
       case .ownerStays, .orderEnded, .circleClosed, .dishUnavailable, .limitExceeded, .invalidTransition,
         .webhookDisabled, .invitationEnded, .nothingOwed, .amountChanged, .providerRefused:

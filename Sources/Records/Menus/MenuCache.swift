@@ -54,8 +54,8 @@ package final class MenuCache: Sendable {
       var context = base
       let stored = try await directory.storedMenu(tenant)
       context.menu = stored ?? directory.sampleMenu(of: tenant)
-      if let menu = context.menu { context.currency = menu.currency }
       let known = try await directory.tenantIfAny(tenant)
+      context.currency = context.menu?.currency ?? known?.currency ?? base.currency
       context.hasRecords = known != nil || context.menu != nil
       let schedule = Schedule(known?.settings ?? .none)
       context.closure = schedule.closure(at: directory.now())

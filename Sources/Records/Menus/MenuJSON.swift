@@ -30,7 +30,7 @@ package struct MenuRequest: Equatable, Sendable {
     guard let name else { return present ?? new }
     if let named = [new, present].compactMap({ $0 }).first(where: { $0.code == name }) { return named }
     let others = present.map { $0.code == new.code ? "" : ", or \($0.code) as the menu has been" } ?? ""
-    throw WireError(.invalidMessage, "currency must be \(new.code), as --currency says\(others)")
+    throw WireError(.invalidMessage, "currency must be \(new.code), as the settings or --currency say\(others)")
   }
 }
 

@@ -16,18 +16,12 @@ extension Directory {
     return try await write(tenant) { records in
       let known = try records.menu(tenant)
       try condition.check(known?.version)
-      let menu = Menu(
-        tenant: tenant, currency: currency, dishes: dishes, charges: known?.charges ?? Charges(),
-        includedTaxes: known?.includedTaxes ?? [],
-        updatedAt: max(known?.updatedAt ?? now, now), version: (known?.version ?? 0) + 1)
-      if let known, known.currency != currency, !known.charges.areZero {
-        throw RecordRejection(
-          .invalidField,
-          "the menu's charges are in \(known.currency.code): remove them before changing the menu to \(currency.code)")
+      if let own = try records.first(
+        Currency.self, "SELECT currency FROM tenants WHERE id = $1 AND currency <> $2", tenant, currency)
+      {
+        throw RecordRejection(.invalidField, "currency must be \(own.code), as the settings say")
       }
-      if known?.currency != currency { try records.paymentSettings(of: tenant).requireWays(for: currency) }
-      try records.save(menu, by: staff)
-      return menu
+      return try records.replace(known, of: tenant, with: dishes, in: currency, by: staff, at: now)
     }
   }
 
@@ -53,19 +47,15 @@ extension Directory {
     }
   }
 
-  /// The currency of a tenant's menu; nil if it has none.
-  package func currency(of tenant: TenantID) async throws -> Currency? {
-    try await store.readWithOneStatement {
-      try $0.first(Currency.self, "SELECT currency FROM menus WHERE tenant = $1", tenant)
-    }
-  }
-
-  /// The number of menus in each other currency.
+  /// The number of menus in each other currency, without those of tenants that have chosen it.
   package func menus(inOthersThan currency: Currency) async throws -> [(currency: String, count: Int)] {
     try await store.readRecords { records in
       try records.run(
-        "SELECT currency, count(*) AS count FROM menus WHERE currency <> $1 GROUP BY currency ORDER BY currency",
-        currency
+        """
+        SELECT currency, count(*) AS count FROM menus
+        WHERE currency <> $1 AND tenant NOT IN (SELECT id FROM tenants WHERE currency IS NOT NULL)
+        GROUP BY currency ORDER BY currency
+        """, currency
       ).map { try ($0["currency"], $0["count"]) }
     }
   }
@@ -86,12 +76,6 @@ extension Directory {
   }
 
   func sampleMenu(of tenant: TenantID) -> Menu? { tenant == sampleMenu?.tenant ? sampleMenu : nil }
-
-  package func tenantsWithMenu(atMost limit: Int) async throws -> [TenantID] {
-    try await store.readRecords {
-      try $0.values(TenantID.self, "SELECT tenant FROM menus ORDER BY tenant LIMIT $1", limit)
-    }
-  }
 }
 
 extension Menu: StoredRecord {
@@ -135,6 +119,27 @@ extension RecordTransaction {
     try publish(
       RecordEvent(.menuUpdated, tenant: menu.tenant, key: "\(menu.version)", at: menu.updatedAt, data: data))
     try log(StaffAction(.menuChanged, nil, detail), by: staff, at: menu.updatedAt)
+  }
+
+  /// Stores other dishes in place of a menu's. Its charges stay.
+  ///
+  /// - Throws: `invalid_field` if they or the ways to pay do not fit a new currency.
+  func replace(
+    _ known: Menu?, of tenant: TenantID, with dishes: [Menu.Dish], in currency: Currency, by staff: StaffMember?,
+    at now: Timestamp
+  ) throws -> Menu {
+    let menu = Menu(
+      tenant: tenant, currency: currency, dishes: dishes, charges: known?.charges ?? Charges(),
+      includedTaxes: known?.includedTaxes ?? [],
+      updatedAt: max(known?.updatedAt ?? now, now), version: (known?.version ?? 0) + 1)
+    if let known, known.currency != currency, !known.charges.areZero {
+      throw RecordRejection(
+        .invalidField,
+        "the menu's charges are in \(known.currency.code): remove them before changing the menu to \(currency.code)")
+    }
+    if known?.currency != currency { try paymentSettings(of: tenant).requireWays(for: currency) }
+    try save(menu, by: staff)
+    return menu
   }
 
   /// - Parameter withDishes: false to leave them out, which is fast for any size.

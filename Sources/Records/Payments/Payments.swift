@@ -86,7 +86,7 @@ package struct Payments: Sendable {
       let ways = settings.ways
       request.apply(to: &settings)
       try settings.check()
-      try settings.requireWays(for: try records.menu(tenant, withDishes: false)?.currency ?? currency)
+      try settings.requireWays(for: try records.currency(of: tenant) ?? currency)
       settings.version += 1
       for entry in stored {
         try records.run(

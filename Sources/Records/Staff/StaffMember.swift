@@ -59,6 +59,9 @@ package struct StaffSession: Equatable, Sendable {
   /// A session ends when it was not used for this time.
   private static let idleLimit = Duration.seconds(30 * 24 * 3600)
 
+  /// Whether its token has arrived at the device. The first use is always stored.
+  var wasUsed: Bool { lastUsedAt != createdAt }
+
   package func isGood(at now: Timestamp) -> Bool {
     endedAt == nil && member.removedAt == nil && now < lastUsedAt.advanced(by: Self.idleLimit)
   }

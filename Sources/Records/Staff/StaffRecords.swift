@@ -12,27 +12,20 @@ extension Directory {
     let (now, code) = (now(), SignInCode(random: makeSecret()))
     let member = try StaffMember.make(id: makeID(), tenant: tenant, name: name, role: role, at: now)
     try await write(tenant) { records in
-      guard try records.staff(of: tenant).count < Self.mostStaff else {
-        throw RecordRejection(.limitExceeded, "a tenant has at most \(Self.mostStaff) members of staff")
-      }
-      try records.insert(member)
+      try records.add(member)
       try records.set(code, of: member, at: now)
       try records.log(StaffAction(.staffAdded, member.id, "\(name), \(role.rawValue)"), by: staff, at: now)
     }
     return (member, code)
   }
 
-  private static let mostStaff = 500
-
   /// All members who work for a tenant, and the devices on which they are signed in.
   package func staff(of tenant: TenantID) async throws -> [(member: StaffMember, sessions: [StaffSession])] {
     let now = now()
     return try await store.readRecords { records in
-      let sessions = Dictionary(
-        grouping: try records.sessions("m.tenant = $1 AND s.ended_at IS NULL AND m.removed_at IS NULL", tenant),
-        by: \.session.member.id)
+      let sessions = Dictionary(grouping: try records.openSessions(of: tenant), by: \.member.id)
       return try records.staff(of: tenant).map { member in
-        (member, sessions[member.id, default: []].map(\.session).filter { $0.isGood(at: now) })
+        (member, sessions[member.id, default: []].filter { $0.isGood(at: now) })
       }
     }
   }
@@ -93,8 +86,17 @@ extension Directory {
 }
 
 extension RecordTransaction {
+  /// - Throws: `limit_exceeded`.
+  func add(_ member: StaffMember) throws {
+    let most = 500
+    guard try staff(of: member.tenant).count < most else {
+      throw RecordRejection(.limitExceeded, "a tenant has at most \(most) members of staff")
+    }
+    try insert(member)
+  }
+
   /// All of them, as there are few.
-  fileprivate func staff(of tenant: TenantID) throws -> [StaffMember] {
+  func staff(of tenant: TenantID) throws -> [StaffMember] {
     try select(StaffMember.self, "WHERE tenant = $1 AND removed_at IS NULL ORDER BY created_at, id", tenant)
   }
 

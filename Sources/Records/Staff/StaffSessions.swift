@@ -23,12 +23,7 @@ extension Directory {
         RETURNING \(StaffMember.table.columns)
         """, code.digest, now)
       guard let member = try rows.first.map(StaffMember.init(row:)) else { throw RecordRejection.wrongCode }
-      try records.run(
-        """
-        INSERT INTO staff_sessions (id, staff, hash, device, created_at, last_used_at) VALUES ($1, $2, $3, $4, $5, $5)
-        """, token.id, member.id, Base64URL.text(of: token.digest), device, now)
-      try records.log(StaffAction(.signedIn, member.id, device), by: member, at: now)
-      return StaffSession(id: token.id, member: member, device: device, createdAt: now, lastUsedAt: now)
+      return try records.openSession(token, of: member, on: device, at: now)
     }
     return (session, token)
   }
@@ -55,6 +50,21 @@ extension RecordRejection {
 }
 
 extension RecordTransaction {
+  func openSession(
+    _ token: CredentialText, of member: StaffMember, on device: String, at now: Timestamp
+  ) throws -> StaffSession {
+    try run(
+      "INSERT INTO staff_sessions (id, staff, hash, device, created_at, last_used_at) VALUES ($1, $2, $3, $4, $5, $5)",
+      token.id, member.id, Base64URL.text(of: token.digest), device, now)
+    try log(StaffAction(.signedIn, member.id, device), by: member, at: now)
+    return StaffSession(id: token.id, member: member, device: device, createdAt: now, lastUsedAt: now)
+  }
+
+  /// Those that nobody has ended. Some may have been idle for too long.
+  func openSessions(of tenant: TenantID) throws -> [StaffSession] {
+    try sessions("m.tenant = $1 AND s.ended_at IS NULL AND m.removed_at IS NULL", tenant).map(\.session)
+  }
+
   /// Sessions, last used first, each with the digest of its secret.
   ///
   /// - Parameter condition: SQL about the sessions `s` and the members `m`, whose parameter is `value`.

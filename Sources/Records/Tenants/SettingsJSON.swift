@@ -1,4 +1,5 @@
 package import JSONText
+import Ordering
 import RoomCore
 package import Wire
 
@@ -8,6 +9,7 @@ package struct SettingsRequest: RecordRequest, Equatable {
 
   package let name: String?
   package let guests: GuestRule?
+  package let currency: String?
   private let address, phone, taxNumber, logo, colour, timeZone: String?
   private let openingHours: [TenantSettings.OpeningHours]?
   private let service: ServiceSettings?
@@ -16,6 +18,7 @@ package struct SettingsRequest: RecordRequest, Equatable {
   package init(from body: inout InputObject) throws(WireError) {
     name = try body.optional("name", emptyIsAbsent: true)
     guests = try body.optional("guests", emptyIsAbsent: true)
+    currency = try body.optional("currency")
     address = try body.optional("address")
     phone = try body.optional("phone")
     taxNumber = try body.optional("taxNumber")
@@ -55,6 +58,7 @@ extension JSONWriter {
     field("tenantId", tenant.id)
     field("name", tenant.name)
     field("guests", tenant.guests?.rawValue)
+    field("currency", tenant.currency?.code)
     tenant.settings.writeFields(to: &self)
     times(tenant.createdAt, tenant.updatedAt, tenant.version)
   }

@@ -1,4 +1,4 @@
-import Ordering
+package import Ordering
 package import RoomCore
 
 /// A restaurant.
@@ -8,6 +8,8 @@ package struct Tenant: Versioned, Equatable, Sendable {
   /// Nil if it is not set.
   package var guests: GuestRule?
   package var settings = TenantSettings()
+  /// Nil if it is not set. A menu always has the same.
+  package var currency: Currency?
   package let createdAt: Timestamp
   package var updatedAt: Timestamp
   /// Counts changes, from 1.
@@ -19,6 +21,11 @@ package struct Tenant: Versioned, Equatable, Sendable {
   /// What people call a tenant that has no record.
   package static func nameWithoutRecord(_ id: TenantID) -> String { id == sample ? "Stonepot Kitchen" : id.value }
 
+  /// What a tenant has before anything is stored of it.
+  static func unsaved(_ id: TenantID, at now: Timestamp) throws(RecordRejection) -> Tenant {
+    try make(id: id, name: nameWithoutRecord(id), at: now)
+  }
+
   package static func make(
     id: TenantID, name: String, guests: GuestRule? = nil, at now: Timestamp
   ) throws(RecordRejection) -> Tenant {
@@ -29,18 +36,20 @@ package struct Tenant: Versioned, Equatable, Sendable {
   /// - Parameters:
   ///   - guests: nil leaves it unchanged.
   ///   - settings: nil leaves them unchanged.
+  ///   - currency: nil leaves it unchanged, `.some(nil)` removes it.
   /// - Returns: whether anything has changed.
   package mutating func change(
-    name: String, guests: GuestRule? = nil, settings: TenantSettings? = nil, at now: Timestamp
+    name: String, guests: GuestRule? = nil, settings: TenantSettings? = nil, currency: Currency?? = nil,
+    at now: Timestamp
   ) throws(RecordRejection) -> Bool {
     try TextRule.name.require(name, "name")
     try settings?.check(replacing: self.settings)
-    guard (name, guests ?? self.guests, settings ?? self.settings) != (self.name, self.guests, self.settings) else {
-      return false
-    }
+    let before = self
     self.name = name
     self.guests = guests ?? self.guests
     self.settings = settings ?? self.settings
+    if let currency { self.currency = currency }
+    guard self != before else { return false }
     touch(at: now)
     return true
   }

@@ -1,5 +1,5 @@
 import JSONText
-import Ordering
+package import Ordering
 package import RoomCore
 import Store
 
@@ -25,43 +25,34 @@ extension Directory {
 
   /// Changes a tenant's settings. A server without keys has tenants of which nothing is stored yet.
   ///
+  /// - Parameter usual: the server's currency.
   /// - Throws: `invalid_field`, `version_mismatch`.
   package func changeSettings(
-    of id: TenantID, _ request: SettingsRequest, by staff: StaffMember? = nil, if condition: Precondition = .none
+    of id: TenantID, _ request: SettingsRequest, usual: Currency = .inr, by staff: StaffMember? = nil,
+    if condition: Precondition = .none
   ) async throws -> Tenant {
-    try await changeTenant(id, by: staff, as: StaffAction(.settingsChanged), if: condition) { tenant, records in
-      let areas = tenant.settings.service.deliveryAreas
-      tenant.name = request.name ?? tenant.name
-      tenant.guests = request.guests ?? tenant.guests
-      request.apply(to: &tenant.settings)
-      if tenant.settings.service.deliveryAreas != areas, let menu = try records.menu(id, withDishes: false) {
-        try DeliveryArea.check(tenant.settings.service.deliveryAreas, in: menu.currency)
+    try await writeNow(id) { records, now in
+      try records.changeTenant(id, by: staff, as: StaffAction(.settingsChanged), if: condition, at: now) { tenant, _ in
+        let areas = tenant.settings.service.deliveryAreas
+        tenant.name = request.name ?? tenant.name
+        tenant.guests = request.guests ?? tenant.guests
+        request.apply(to: &tenant.settings)
+        if let name = request.currency { try records.setCurrency(name, of: &tenant, usual: usual, by: staff, at: now) }
+        if tenant.settings.service.deliveryAreas != areas,
+          let currency = try tenant.currency ?? records.currency(of: id)
+        {
+          try DeliveryArea.check(tenant.settings.service.deliveryAreas, in: currency)
+        }
       }
     }
   }
 
-  /// Checks, stores and publishes a change of a tenant's name, rule for guests or settings.
+  /// The transaction's `changeTenant`, in a turn of its own.
   func changeTenant(
     _ id: TenantID, by staff: StaffMember?, as action: StaffAction, if condition: Precondition = .none,
     _ change: @escaping @Sendable (inout Tenant, any RecordTransaction) throws -> Void
   ) async throws -> Tenant {
-    let new = try unsavedTenant(id)
-    return try await write(id) { records in
-      let known = try records.tenant(id)
-      var tenant = known ?? new
-      // Settings can be read before they are stored, and the version that they have then is the one to send back.
-      try Precondition(match: condition.match).check(tenant.version)
-      try Precondition(noneMatch: condition.noneMatch).check(known?.version)
-      var wanted = tenant
-      try change(&wanted, records)
-      let hasChanged = try tenant.change(
-        name: wanted.name, guests: wanted.guests, settings: wanted.settings, at: new.createdAt)
-      if known == nil { try records.insert(tenant) } else if hasChanged { try records.update(tenant) }
-      guard hasChanged else { return tenant }
-      try records.log(action, by: staff, at: tenant.updatedAt)
-      try records.publish(RecordEvent(settingsOf: tenant))
-      return tenant
-    }
+    try await writeNow(id) { try $0.changeTenant(id, by: staff, as: action, if: condition, at: $1, change) }
   }
 
   /// - Throws: `tenant_not_found`.
@@ -71,12 +62,8 @@ extension Directory {
 
   /// The tenant, or what it has before anything is stored of it.
   package func tenantOrNew(_ id: TenantID) async throws -> Tenant {
-    let new = try unsavedTenant(id)
+    let new = try Tenant.unsaved(id, at: now())
     return try await store.readRecords { try $0.tenant(id) } ?? new
-  }
-
-  private func unsavedTenant(_ id: TenantID) throws -> Tenant {
-    try Tenant.make(id: id, name: Tenant.nameWithoutRecord(id), at: now())
   }
 
   package func tenantIfAny(_ id: TenantID) async throws -> Tenant? {
@@ -90,6 +77,28 @@ extension Directory {
 }
 
 extension RecordTransaction {
+  /// Checks, stores and publishes a change of a tenant's name, rule for guests, currency or settings.
+  @discardableResult
+  func changeTenant(
+    _ id: TenantID, by staff: StaffMember?, as action: StaffAction, if condition: Precondition = .none,
+    at now: Timestamp, _ change: (inout Tenant, any RecordTransaction) throws -> Void
+  ) throws -> Tenant {
+    let known = try self.tenant(id)
+    var tenant = try known ?? Tenant.unsaved(id, at: now)
+    // Settings can be read before they are stored, and the version that they have then is the one to send back.
+    try Precondition(match: condition.match).check(tenant.version)
+    try Precondition(noneMatch: condition.noneMatch).check(known?.version)
+    var wanted = tenant
+    try change(&wanted, self)
+    let hasChanged = try tenant.change(
+      name: wanted.name, guests: wanted.guests, settings: wanted.settings, currency: .some(wanted.currency), at: now)
+    if known == nil { try insert(tenant) } else if hasChanged { try update(tenant) }
+    guard hasChanged else { return tenant }
+    try log(action, by: staff, at: tenant.updatedAt)
+    try publish(RecordEvent(settingsOf: tenant))
+    return tenant
+  }
+
   func requireTenant(_ id: TenantID) throws -> Tenant {
     guard let tenant = try tenant(id) else { throw RecordRejection(.tenantNotFound, "there is no such tenant") }
     return tenant
@@ -119,7 +128,7 @@ extension RecordEvent {
 
 extension Tenant: StoredRecord {
   enum Column: Int, TableColumn {
-    case id, name, guests, settings, logo, version, createdAt, updatedAt
+    case id, name, guests, settings, logo, currency, version, createdAt, updatedAt
   }
 
   static let table = Table<Column>("tenants", key: [.id], fixed: [.createdAt])
@@ -132,6 +141,7 @@ extension Tenant: StoredRecord {
     case .guests: guests
     case .settings: settings.withoutLogo
     case .logo: settings.logo
+    case .currency: currency
     case .version: version
     case .createdAt: createdAt
     case .updatedAt: updatedAt
@@ -141,7 +151,7 @@ extension Tenant: StoredRecord {
   init(_ row: Row<Column>) throws {
     try self.init(
       id: row[.id], name: row[.name], guests: row[.guests], settings: row[.settings] ?? TenantSettings(),
-      createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
+      currency: row[.currency], createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
     // Settings that an earlier release has written contain the logo.
     if settings.logo == nil { settings.logo = try row[.logo] }
   }

@@ -134,6 +134,7 @@ struct ProcessRecords: Sendable {
         while try await directory.deleteStaffActions() > 0 {}
         while try await directory.deleteEvents() > 0 {}
         try await directory.deleteAllowances()
+        try await directory.deleteSetupLinks()
         try await directory.deleteGuestCircles()
         try await directory.deleteUnusedContacts()
         try await directory.deletePlaces()

@@ -59,7 +59,7 @@ struct DocumentTests {
 
   /// Whether the path is a page for people, which is not documented.
   private static func isPage(_ path: String) -> Bool {
-    ["/", "/me", "/desk", "/operator", "/app.webmanifest"].contains(path)
+    ["/", "/me", "/desk", "/operator", "/setup", "/app.webmanifest"].contains(path)
       || ["/order/", "/at/", "/page/"].contains { path.hasPrefix($0) }
   }
 
@@ -116,6 +116,7 @@ struct DocumentTests {
       try await ownRecords(&caller)
       try await DocumentedVisits(port: port, subscription: Self.subscription).check(&caller)
       try await deliveries(&caller)
+      try await DocumentedSetup().check(&caller)
       try await staff(&caller)
       try await desk(&caller)
       try await DocumentedInvoices().check(&caller)

@@ -23,7 +23,8 @@ struct MenuRoutes: Sendable {
   private func dishes(_ router: RouteGroup) {
     router.answer(.put, "", staff: .manager) { call in
       let asked = try MenuRequest(
-        try await call.body(), present: try await directory.currency(of: call.tenant), new: tenant.currency)
+        try await call.body(), present: try await directory.currency(of: call.tenant),
+        new: try await directory.tenantIfAny(call.tenant)?.currency ?? tenant.currency)
       let menu = try await directory.putMenu(
         call.tenant, asked.dishes, currency: asked.currency, by: call.member, if: call.condition)
       await services.menuCache.refresh(call.tenant)
@@ -55,7 +56,8 @@ struct MenuRoutes: Sendable {
   private func files(_ router: RouteGroup) {
     router.answer(.post, "import", staff: .manager) { call in
       let present = try await directory.storedMenu(call.tenant)
-      let currency = present?.currency ?? tenant.currency
+      let own = try await directory.tenantIfAny(call.tenant)?.currency
+      let currency = own ?? present?.currency ?? tenant.currency
       let query = call.request.uri.queryParameters
       let choices = try MenuChoices(ignoresCurrency: try call.flag("ignore_currency")) { name in
         query[values: name[...]].map { String($0) }

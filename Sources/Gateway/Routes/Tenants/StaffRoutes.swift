@@ -31,10 +31,7 @@ struct StaffRoutes: Sendable {
         try await Problem.translating {
           let asked = try SignInRequest(try await request.wholeBody(upTo: 1 << 16))
           let (session, token) = try await directory.signIn(with: asked.code, on: asked.device)
-          return .object(status: .created) { writer in
-            writer.field("token", token.text)
-            writer.object("staff") { $0.staff(session.member) }
-          }
+          return .signedIn(session, token)
         }
       }
     }
@@ -115,6 +112,15 @@ struct StaffRoutes: Sendable {
     router.answer(method, path, staff: .manager) { call in
       if call.member == nil { try call.requireOperator() }
       return try await body(call)
+    }
+  }
+}
+
+extension Response {
+  static func signedIn(_ session: StaffSession, _ token: CredentialText) -> Response {
+    .object(status: .created) { writer in
+      writer.field("token", token.text)
+      writer.object("staff") { $0.staff(session.member) }
     }
   }
 }

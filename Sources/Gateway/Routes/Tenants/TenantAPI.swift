@@ -13,7 +13,8 @@ struct TenantAPI: Sendable {
 
   func add(to router: Router<GatewayContext>) {
     let (tenant, urls, payments) = (router.ofTenant, RoomURLs(settings: settings, time: time), services.payments)
-    TenantRoutes(directory: services.directory, authority: authority).add(to: router)
+    TenantRoutes(services: services, authority: authority).add(to: router)
+    SetupRoutes(services: services, urls: urls, authority: authority, tries: SetupTries(time: time)).add(to: router)
     CustomerRoutes(services: services, urls: urls).add(to: tenant)
     CircleRoutes(services: services).add(to: tenant)
     OrderRoutes(services: services).add(to: tenant)

@@ -1,10 +1,13 @@
 import Hummingbird
+import Ordering
 import Records
 
 /// Tenants, their API keys and their settings. All but the settings are for operators.
 struct TenantRoutes: Sendable {
-  let directory: Directory
+  let services: RecordServices
   let authority: Authority
+
+  private var directory: Directory { services.directory }
 
   func add(to router: Router<GatewayContext>) {
     router.answer(.get, "v1/tenants") { call in
@@ -34,8 +37,10 @@ struct TenantRoutes: Sendable {
       return .entity(tenant.version) { $0.settings(of: tenant) }
     }
     router.answer(.patch, "", staff: .manager) { call in
+      let asked = try SettingsRequest(try await call.body())
       let tenant = try await directory.changeSettings(
-        of: call.tenant, try SettingsRequest(try await call.body()), by: call.member, if: call.condition)
+        of: call.tenant, asked, usual: services.tenant.currency, by: call.member, if: call.condition)
+      if asked.currency != nil { await services.menuCache.refresh(call.tenant) }
       return .entity(tenant.version) { $0.settings(of: tenant) }
     }
   }

@@ -13,7 +13,8 @@ struct CurrencySign: Hashable {
       ("a$", "aud"), ("nz$", "nzd"), ("c$", "cad"), ("hk$", "hkd"), ("r$", "brl"), ("€ euro euros", "eur"),
       ("£", "gbp egp"), ("¥", "jpy cny"), ("₱", "php"), ("৳ tk", "bdt"), ("฿", "thb"), ("₩", "krw"), ("₫", "vnd"),
       ("₺ tl", "try"), ("₽ руб", "rub"), ("₴ грн", "uah"), ("₦", "ngn"), ("₪", "ils"), ("rm", "myr"), ("rp", "idr"),
-      ("kr", "dkk sek nok isk"), ("zł", "pln"), ("kč", "czk"), ("dh dhs", "aed mad"), ("ksh", "kes"), ("kd", "kwd"),
+      ("kr", "dkk sek nok isk"), ("zł", "pln"), ("kč", "czk"), ("dh dhs", "aed mad"), ("ksh", "kes"), ("kd دك", "kwd"),
+      ("円 yen", "jpy"), ("元", "cny twd"), ("원", "krw"),
     ]
     var signs: [String: Set<String>] = [:]
     for (spellings, codes) in table {

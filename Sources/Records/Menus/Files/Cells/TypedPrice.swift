@@ -40,7 +40,7 @@ enum TypedPrice: Equatable {
 
   var amount: Money? { if case .amount(let amount) = self { amount } else { nil } }
 
-  /// The price as digits. Three decimals get a fourth, because `1.250` could be a thousand.
+  /// The price as digits. Three decimals get a fourth, so that no spreadsheet reads `1.250` as a thousand.
   static func text(of price: Money, in currency: Currency) -> String {
     var writer = JSONWriter()
     writer.decimal(units: price.minorUnits, digits: currency.minorDigits)
@@ -54,7 +54,8 @@ enum TypedPrice: Equatable {
     let marks = text.filter { !$0.isNumber }
     var fraction: Substring = ""
     if let last = marks.last, ",.".contains(last), marks.count(where: { $0 == last }) == 1 {
-      let isSingle = marks.count == 1 && groups.last?.count == 3
+      // Where amounts have three decimals, `1.250` is how every price is written.
+      let isSingle = marks.count == 1 && groups.last?.count == 3 && !(last == "." && minorDigits == 3)
       if isSingle, last == "." || minorDigits == 3 { return nil }
       if !isSingle { fraction = groups.removeLast() }
     }

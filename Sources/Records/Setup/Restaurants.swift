@@ -1,0 +1,62 @@
+package import RoomCore
+import Store
+
+/// A tenant with a record or a menu, other than the sample.
+package struct ListedRestaurant: Equatable, Sendable {
+  package let id: TenantID
+  package let name: String
+  /// Whether a manager is signed in on a device that has used its token. If not, nobody may be able to open the desk.
+  package let hasManager: Bool
+}
+
+extension Directory {
+  /// The first ones, by id.
+  package func restaurants(atMost limit: Int) async throws -> [ListedRestaurant] {
+    let now = now()
+    return try await store.readRecords { records in
+      let ids = try Set(records.tenantsWithRecord(atMost: limit) + records.tenantsWithMenu(atMost: limit))
+      return try ids.sorted { $0.value < $1.value }.prefix(limit).map { id in
+        let sessions = try records.openSessions(of: id)
+        return ListedRestaurant(
+          id: id, name: try records.name(ofTenant: id),
+          hasManager: sessions.contains { $0.member.role == .manager && $0.wasUsed && $0.isGood(at: now) })
+      }
+    }
+  }
+
+  /// The restaurant at the server's own address; the sample if there is none, and nil if there are several.
+  package func frontTenant() async throws -> TenantID? {
+    try await store.readRecords { try $0.keptFrontTenant() ?? $0.onlyTenant() }
+  }
+}
+
+extension RecordTransaction {
+  /// Lets the restaurant at the server's own address stay there, because people have printed and saved that address.
+  /// Call it before a new restaurant is stored. If that is the first, the address becomes its own.
+  func keepFrontTenant(adding new: TenantID) throws {
+    guard try keptFrontTenant() == nil, let only = try onlyTenant() else { return }
+    guard try only != Tenant.sample || tenantsWithRecord(atMost: 1).isEmpty else { return }
+    try run("INSERT INTO front_tenant (tenant) VALUES ($1)", only == Tenant.sample ? new : only)
+  }
+
+  fileprivate func keptFrontTenant() throws -> TenantID? {
+    try first(TenantID.self, "SELECT tenant FROM front_tenant ORDER BY tenant LIMIT 1")
+  }
+
+  /// Those with a menu come first, so one that is being prepared does not take the address from one that serves guests.
+  fileprivate func onlyTenant() throws -> TenantID? {
+    let serving = try tenantsWithMenu(atMost: 2)
+    guard serving.isEmpty else { return serving.count == 1 ? serving[0] : nil }
+    let known = try tenantsWithRecord(atMost: 2)
+    return known.count == 1 ? known[0] : Tenant.sample
+  }
+
+  fileprivate func tenantsWithMenu(atMost limit: Int) throws -> [TenantID] {
+    try values(
+      TenantID.self, "SELECT tenant FROM menus WHERE tenant <> $1 ORDER BY tenant LIMIT $2", Tenant.sample, limit)
+  }
+
+  fileprivate func tenantsWithRecord(atMost limit: Int) throws -> [TenantID] {
+    try values(TenantID.self, "SELECT id FROM tenants WHERE id <> $1 ORDER BY id LIMIT $2", Tenant.sample, limit)
+  }
+}
