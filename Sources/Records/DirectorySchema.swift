@@ -315,5 +315,6 @@ package enum DirectorySchema {
     RecordMigration(number: 23, sql: "ALTER TABLE webhook_deliveries ADD COLUMN traceparent text;"),
     ConversationSchema.voice,
     SetupSchema.migration,
+    PictureSchema.migration,
   ]
 }

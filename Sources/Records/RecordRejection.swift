@@ -52,6 +52,13 @@ package struct RecordRejection: Error, Equatable, Sendable {
     case tooManyRecordings = "too_many_recordings"
     /// A recording cannot be read, or is too long.
     case invalidAudio = "invalid_audio"
+    case notAPicture = "not_a_picture"
+    /// It is a picture, but in a format that is not taken, such as HEIC.
+    case unsupportedPicture = "unsupported_picture"
+    case damagedPicture = "damaged_picture"
+    case tooManyPixels = "too_many_pixels"
+    case pictureTooLarge = "picture_too_large"
+    case tooManyPictures = "too_many_pictures"
     /// This status cannot follow the present one.
     case invalidTransition = "invalid_transition"
     /// The record has changed since the caller saw it.

@@ -79,6 +79,8 @@ private struct Watched: RecordTransaction {
     // Commands of operators, and checks at the start: no request causes them.
     "AS found FROM customers", "FROM customers AS other",
     "count(*) FROM orders WHERE collaborative_order IS NOT NULL",
+    // A tenant has a limited number of pictures, which are counted for a new one, and looked at once an hour.
+    "AS bytes FROM pictures WHERE tenant = $1", "FROM pictures WHERE tenant = $1 AND needed_at < $2",
     // Once an hour.
     "DELETE FROM staff_sessions WHERE ended_at < $1", "DELETE FROM erased_participants WHERE erased_at < $1",
   ]

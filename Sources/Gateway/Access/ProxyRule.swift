@@ -14,6 +14,8 @@ struct ProxyRule: RouterMiddleware {
     var context = context
     context.proxiedClient = proxies.client(
       behind: ClientAddress(of: context.channel.remoteAddress), forwardedFor: request.headers[values: .forwardedFor])
+    // A restaurant's guests ask for hundreds at once, which would keep their orders out. `PictureCache` has its own limit.
+    if context.endpointPath == PictureRoutes.route { return try await next(request, context) }
     let place: AddressConnections.Place?
     do throws(Problem) {
       place = try connections.enter(context.proxiedClient)

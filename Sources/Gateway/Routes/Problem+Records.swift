@@ -65,6 +65,9 @@ extension Problem {
       case .typeNotOffered, .outsideArea, .timeUnavailable, .timeFull, .restaurantClosed, .ordersPaused: 409
       case .tableClosed, .splitFixed, .sittingEnded: 409
       case .providerUnavailable: 503
+      case .notAPicture, .unsupportedPicture, .damagedPicture, .tooManyPixels: 422
+      case .pictureTooLarge: 413
+      case .tooManyPictures: 409
       case .versionMismatch: 412
       }
     self.init(

@@ -47,11 +47,15 @@ extension Menu.Dish {
     try requireGroups("\(field).optionGroups", currency)
   }
 
-  /// Pages show the picture, so only image URLs are allowed.
+  /// Pages show the picture, so only image URLs and the server's own pictures are allowed.
   private func requirePicture(_ address: String, _ field: String) throws(RecordRejection) {
+    if PictureAddress(path: address) != nil { return }
     guard address.utf8.count <= 2000, address.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }),
       address.wholeMatch(of: /https:\/\/[0-9A-Za-z][0-9A-Za-z._:-]*([\/?#].*)?/) != nil
-    else { throw RecordRejection(.invalidField, "\(field) must be a URL that begins with https://") }
+    else {
+      throw RecordRejection(
+        .invalidField, "\(field) must be a URL that begins with https://, or the url of a picture that was sent")
+    }
   }
 
   private func requireSizes(_ field: String, _ currency: Currency) throws(RecordRejection) {

@@ -138,6 +138,7 @@ extension RecordTransaction {
         "the menu's charges are in \(known.currency.code): remove them before changing the menu to \(currency.code)")
     }
     if known?.currency != currency { try paymentSettings(of: tenant).requireWays(for: currency) }
+    try usePictures(of: menu, replacing: known)
     try save(menu, by: staff)
     return menu
   }

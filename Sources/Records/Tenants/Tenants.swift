@@ -36,7 +36,9 @@ extension Directory {
         let areas = tenant.settings.service.deliveryAreas
         tenant.name = request.name ?? tenant.name
         tenant.guests = request.guests ?? tenant.guests
+        let logo = tenant.settings.logo
         request.apply(to: &tenant.settings)
+        if tenant.settings.logo != logo { try tenant.settings.cleanLogo() }
         if let name = request.currency { try records.setCurrency(name, of: &tenant, usual: usual, by: staff, at: now) }
         if tenant.settings.service.deliveryAreas != areas,
           let currency = try tenant.currency ?? records.currency(of: id)

@@ -138,6 +138,7 @@ struct ProcessRecords: Sendable {
         try await directory.deleteGuestCircles()
         try await directory.deleteUnusedContacts()
         try await directory.deletePlaces()
+        try await directory.deleteUnusedPictures()
       } catch {
         logger.warning("old records cannot be deleted now", metadata: ["reason": "\(error)"])
       }

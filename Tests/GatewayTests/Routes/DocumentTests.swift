@@ -120,6 +120,7 @@ struct DocumentTests {
       try await staff(&caller)
       try await desk(&caller)
       try await DocumentedInvoices().check(&caller)
+      try await DocumentedPictures().check(&caller)
       try await DocumentedFulfilment(port: port).check(&caller)
       try await DocumentedChanges(port: port).check(&caller)
       try await DocumentedDictation(provider: provider, port: port).check(&caller)

@@ -19,6 +19,7 @@ struct TenantAPI: Sendable {
     CircleRoutes(services: services).add(to: tenant)
     OrderRoutes(services: services).add(to: tenant)
     MenuRoutes(services: services).add(to: tenant)
+    PictureRoutes(directory: services.directory, time: time).add(to: router)
     WebhookRoutes(webhooks: services.webhooks).add(to: tenant)
     EventRoutes(feed: services.feed, authority: authority).add(to: tenant)
     StaffRoutes(directory: services.directory, urls: urls, authority: authority).add(to: router)

@@ -153,6 +153,14 @@ package struct MenuFile: Sendable {
       Set(choices.sectionMarks.keys).subtracting(sections).sorted().map { "section \($0)" }
       + Set(choices.dishMarks.keys).subtracting(dishes.map(\.name.folded)).sorted().map { "dish \($0)" }
     warnings += unknown.map { MenuWarning(.choice, "the file has no \($0.excerpt)") }
+    let ids = Set(dishes.map(\.id))
+    for dish in present?.dishes ?? [] where dish.image != nil && !ids.contains(dish.id) {
+      warnings.append(
+        MenuWarning(
+          .picture,
+          "\(dish.name.excerpt) is not in the file, so its picture goes, too: if it has a new name, rename it on the menu first"
+        ))
+    }
     let unmarked = dishes.count(where: \.isUnmarked)
     guard unmarked > 0 else { return }
     let count = unmarked == 1 ? "1 dish is" : "\(unmarked) dishes are"

@@ -20,6 +20,8 @@ package struct MenuWarning: Equatable, Sendable {
     case name
     case description
     case id
+    /// A dish that has a picture is not in the file.
+    case picture
     /// Several sheets were read.
     case sheets
     /// A choice names a section or a dish that the file does not have.

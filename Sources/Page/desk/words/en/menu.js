@@ -92,6 +92,7 @@ export default {
     name: "Duplicate names",
     description: "Shortened descriptions",
     id: "Check the dish id",
+    picture: "Pictures that will be removed",
   },
   allDishes: "All dishes",
   unmarked: "No mark",

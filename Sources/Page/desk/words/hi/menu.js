@@ -82,6 +82,7 @@ export default {
     name: "दो बार आए नाम",
     description: "छोटी की गई जानकारी",
     id: "डिश आईडी जाँचें",
+    picture: "ये तस्वीरें हट जाएँगी",
   },
   allDishes: "सारी डिश",
   unmarked: "कोई निशान नहीं",
