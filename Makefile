@@ -8,6 +8,7 @@ SWIFT_BUILD = swift build --scratch-path '$(SCRATCH)'
 PRODUCTS = $$($(SWIFT_BUILD) --show-bin-path)
 BUILT = $(PRODUCTS)/stonepot
 SOURCES = Package.swift Sources Tests benchmarks/micro benchmarks/load
+ADDRESS =
 DEMO_PORT = 2700
 DRILL = kill
 MINUTES = 10
@@ -19,13 +20,14 @@ PEER_SCENARIOS = group-orders group-orders-deltas big-room
 PROFILED = group-orders group-orders-deltas steady-orders idle lunch-rush reconnect-storm
 MICRO_BASELINE = benchmarks/baselines/micro.json
 
-.PHONY: help run server build driver cluster cluster-down demo drill drills soak simulate simulate-mutants test test-released test-page \
+.PHONY: help run run-network server build driver cluster cluster-down demo drill drills soak simulate simulate-mutants test test-released test-page \
 	try-cluster try-released try-examples try-page try-package package install test-tsan test-asan test-api screenshots fuzz conformance \
 	bench bench-micro bench-peers bench-scale bench-page bench-desk bench-orders bench-voice profile page-list format lint setup setup-cluster setup-demo setup-tools \
 	setup-drill setup-patroni setup-test setup-page setup-package setup-conformance setup-api setup-bench setup-peers setup-scale
 
 help:
 	@echo 'make run          build and run a server on $(LISTEN), with its data in ./data'
+	@echo 'make run-network  the same for phones in the local network, in token mode; prints QR codes. ADDRESS= chooses the network'
 	@echo 'make cluster      build and start three nodes and two gateways on this machine; cluster/local does more'
 	@echo 'make cluster-down stop them'
 	@echo 'make demo         show what guests notice when nodes fail, on a page at port $(DEMO_PORT)'
@@ -63,6 +65,11 @@ help:
 run: server
 	@echo 'Order together at http://$(LISTEN); stop with Ctrl-C.'
 	@bin/stonepot serve --listen '$(LISTEN)' --store '$(STORE)'
+
+# Its settings and secrets are in ./data, too. Of LISTEN only the port counts.
+run-network: server
+	@STONEPOT_STORE='$(STORE)' bin/stonepot setup --local-network --run --folder data \
+	  --port '$(lastword $(subst :, ,$(LISTEN)))' $(if $(ADDRESS),--address '$(ADDRESS)')
 
 cluster: setup-cluster server
 	@cluster/local up

@@ -98,6 +98,7 @@ package struct GatewaySettings: Sendable {
   package var tokens: RoomTokens?
   /// For changing the cluster; nil: nobody may.
   package var adminToken: AdminToken?
+  package var monitoring = Monitoring.everybody
   /// Chooses the requests and operations that are traced; nil: none are.
   package var sampler: TraceSampler?
 

@@ -14,7 +14,7 @@ struct Stonepot: AsyncParsableCommand {
       """,
     version: serverVersion,
     subcommands: [
-      ServeCommand.self, NodeCommand.self, GatewayCommand.self, AdminCommand.self, RoomsCommand.self,
+      SetupCommand.self, ServeCommand.self, NodeCommand.self, GatewayCommand.self, AdminCommand.self, RoomsCommand.self,
       RecordsCommand.self, StoreCommand.self, LoadCommand.self, DrillCommand.self,
     ])
 }

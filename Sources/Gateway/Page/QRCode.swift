@@ -1,21 +1,29 @@
 import CQREncode
 
-/// A QR code (ISO/IEC 18004) as SVG.
-enum QRCode {
+/// A QR code (ISO/IEC 18004).
+package enum QRCode {
   /// The required light border, in modules.
-  private static let margin = 4
+  package static let margin = 4
 
+  /// The rows of modules, without the border; true is dark.
+  ///
   /// - Returns: nil if the text is too long: over about two thousand bytes.
-  static func svg(of text: String) -> String? {
+  package static func modules(of text: String) -> [[Bool]]? {
     guard let code = QRcode_encodeString(text, 0, QR_ECLEVEL_M, QR_MODE_8, 1) else { return nil }
     defer { QRcode_free(code) }
     let width = Int(code.pointee.width)
+    return (0..<width).map { row in (0..<width).map { code.pointee.data[row * width + $0] & 1 == 1 } }
+  }
+
+  static func svg(of text: String) -> String? {
+    guard let modules = modules(of: text) else { return nil }
+    let width = modules.count
     var path = ""
     for row in 0..<width {
       var column = 0
       while column < width {
         let start = column
-        while column < width, code.pointee.data[row * width + column] & 1 == 1 { column += 1 }
+        while column < width, modules[row][column] { column += 1 }
         if column > start { path += "M\(start + margin) \(row + margin)h\(column - start)v1h-\(column - start)z" }
         column += 1
       }

@@ -8,7 +8,7 @@ import Store
 
 /// Information about the cluster and its rooms, and changes for operators.
 ///
-/// Reading the cluster is open to everybody, like metrics. Rooms and changes need the admin token, or a code that was
+/// Reading the cluster follows `--monitoring`, like metrics. Rooms and changes need the admin token, or a code that was
 /// signed with it.
 struct ClusterRoutes: Sendable {
   let control: any ClusterControl
@@ -19,8 +19,14 @@ struct ClusterRoutes: Sendable {
   private static let maxBodyBytes = 4096
 
   func add(to router: Router<GatewayContext>) {
-    router.get("v1/cluster") { _, _ in await report() }
-    router.get("v1/cluster/slots") { _, _ in Response(json: control.slots()) }
+    router.get("v1/cluster") { request, context in
+      try hub.admitMonitor(request, context)
+      return await report()
+    }
+    router.get("v1/cluster/slots") { request, context in
+      try hub.admitMonitor(request, context)
+      return Response(json: control.slots())
+    }
     router.post("v1/cluster/drain") { request, _ in
       try await change(request) { () throws(OperatorRefusal) in try control.setDraining(true, request.query("node")) }
     }

@@ -1,8 +1,10 @@
 import CServedFiles
 import HTTPTypes
 import Hummingbird
+import JSONText
 import Link
 import NIOCore
+import Records
 import RoomCore
 import Rooms
 import Store
@@ -33,13 +35,15 @@ struct Routes: Sendable {
     router.get("healthz") { _, _ in Self.text("ok\n") }
     router.get("openapi.json") { _, _ in Self.document }
     router.get("readyz") { _, _ in await ready() }
-    router.get("metrics") { _, _ in
-      Self.text(metrics.render(), contentType: "text/plain; version=0.0.4; charset=utf-8")
+    router.get("metrics") { request, context in
+      try hub.admitMonitor(request, context)
+      return Self.text(metrics.render(), contentType: "text/plain; version=0.0.4; charset=utf-8")
     }
     if hub.settings.waitsFor != nil {
       router.add(middleware: StartingRule())
       return router
     }
+    router.get("v1/process") { _, _ in process }
     let pages = PageRoutes(settings: hub.settings, directory: records?.services.directory, guests: records?.guests)
     pages.addFiles(to: router)
     if let cluster {
@@ -76,6 +80,17 @@ struct Routes: Sendable {
     response.headers[.contentType] = "application/jwk-set+json"
     response.headers[.cacheControl] = "public, max-age=60"
     return response
+  }
+
+  /// Lets `stonepot setup` see whether an address leads to this process, and whether that has its new settings.
+  private var process: Response {
+    .object { writer in
+      // Unique like the prefix, which clients need not learn.
+      writer.field("id", Signer(secret: hub.operationPrefix, purpose: "process").signature(of: []))
+      writer.field("auth", hub.settings.tokens == nil ? "open" : "token")
+      writer.field("monitoring", hub.settings.monitoring.rawValue)
+      if let url = hub.settings.publicURL { writer.field("publicUrl", "http" + url.dropFirst("ws".count)) }
+    }
   }
 
   private func ready() async -> Response {

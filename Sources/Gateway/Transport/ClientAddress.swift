@@ -31,6 +31,7 @@ struct ClientAddress: Sendable, Equatable {
   }
 
   var isV4: Bool { bits >> 32 == Self.mapped >> 32 }
+  var isLoopback: Bool { isV4 ? UInt8(truncatingIfNeeded: bits >> 24) == 127 : bits == 1 }
 
   /// The key for limits by address: the IPv4 address, or the first 64 bits of the IPv6 address, which one household
   /// shares.

@@ -1,9 +1,9 @@
 import Foundation
-import NIOCore
+package import NIOCore
 
 /// Resolves host names. Blocks.
-enum HostLookup {
-  static func addresses(of host: String, port: Int) throws(AttemptFailure) -> [SocketAddress] {
+package enum HostLookup {
+  package static func addresses(of host: String, port: Int) throws(AttemptFailure) -> [SocketAddress] {
     var hints = addrinfo()
     hints.ai_socktype = Int32(SOCK_STREAM.rawValue)
     hints.ai_flags = AI_NUMERICSERV

@@ -51,13 +51,29 @@ struct AdminClient {
     _ method: HTTPMethod, _ path: String, body: [UInt8] = [], type: String = "application/json",
     headers others: HTTPHeaders = [:]
   ) async throws -> [UInt8] {
+    try Self.body(of: try await ask(method, path, body: body, type: type, headers: others), path: path)
+  }
+
+  /// Reads what is at a path; nil if there is nothing.
+  func find<Answer: Decodable>(_ path: String, as _: Answer.Type) async throws -> Answer? {
+    let answer = try await ask(.GET, path, body: [], type: "", headers: [:])
+    guard answer.status != 404 else { return nil }
+    return try JSONDecoder().decode(Answer.self, from: Data(try Self.body(of: answer, path: path)))
+  }
+
+  private func ask(
+    _ method: HTTPMethod, _ path: String, body: [UInt8], type: String, headers others: HTTPHeaders
+  ) async throws -> HTTPAnswer {
     var headers: HTTPHeaders = ["Host": "\(host.contains(":") ? "[\(host)]" : host):\(port)", "Connection": "close"]
     if let token { headers.add(name: "Authorization", value: "Bearer \(token)") }
     if !body.isEmpty { headers.add(name: "Content-Type", value: type) }
     headers.add(name: "Content-Length", value: "\(body.count)")
     headers.add(contentsOf: others)
     let head = HTTPRequestHead(version: .http1_1, method: method, uri: path, headers: headers)
-    let answer = try await exchange(head, body)
+    return try await exchange(head, body)
+  }
+
+  private static func body(of answer: HTTPAnswer, path: String) throws -> [UInt8] {
     guard answer.body.count < Self.maxAnswerBytes else {
       throw StartFailure(message: "the answer is too large")
     }

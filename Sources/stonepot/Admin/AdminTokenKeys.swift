@@ -1,7 +1,6 @@
 import ArgumentParser
 import Foundation
 import Gateway
-import SystemPackage
 
 /// `admin token-keys` works on a file, without a server.
 struct AdminTokenKeys: ParsableCommand {
@@ -92,23 +91,11 @@ private struct RemoveTokenKey: ParsableCommand {
 private func changeKeySet(in path: String, mayBeNew: Bool = false, _ body: (inout TokenKeySet) throws -> Void) throws {
   let url = URL(fileURLWithPath: path)
   var set = TokenKeySet()
-  var mode: Any = 0o600
   if FileManager.default.fileExists(atPath: path) {
     set = try TokenKeySet(Array(try Data(contentsOf: url)))
-    mode = try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions] ?? mode
   } else if !mayBeNew {
     throw StartFailure(message: "there is no file \(path)")
   }
   try body(&set)
-  let new = url.deletingLastPathComponent().appendingPathComponent(".\(url.lastPathComponent).\(randomName())")
-  // Created with private permissions, before it gets those of the file that it replaces.
-  let descriptor = try FileDescriptor.open(
-    FilePath(new.path), .writeOnly, options: [.create, .exclusiveCreate], permissions: .ownerReadWrite)
-  _ = try descriptor.closeAfter { try descriptor.writeAll(set.text + Array("\n".utf8)) }
-  try FileManager.default.setAttributes([.posixPermissions: mode], ofItemAtPath: new.path)
-  guard rename(new.path, path) == 0 else {
-    let reason = String(cString: strerror(errno))
-    try FileManager.default.removeItem(at: new)
-    throw StartFailure(message: "\(path) cannot be replaced: \(reason)")
-  }
+  try replaceFile(path, with: set.text + Array("\n".utf8), mode: 0o600)
 }

@@ -126,6 +126,12 @@ struct ServeCommand: AsyncParsableCommand {
   @Option(help: ArgumentHelp("A file with the admin token.", valueName: "path"))
   var adminTokenFile: String?
 
+  @Option(
+    help: ArgumentHelp(
+      "Who may read /metrics and /v1/cluster. Operators have the admin token or are on this machine (default: everybody).",
+      valueName: "everybody|operators"))
+  var monitoring: String?
+
   @Flag(help: "Listen on other addresses than loopback although --auth is open.")
   var openBeyondLoopback = false
 

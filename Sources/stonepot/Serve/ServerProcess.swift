@@ -25,9 +25,12 @@ struct ServerProcess {
   /// The kind of process, as traces name it.
   private let service: String
 
-  init(options: ServeCommand, takesClients: Bool = true, service: String = "stonepot") async throws {
+  init(
+    options: ServeCommand, takesClients: Bool = true, service: String = "stonepot",
+    environment: [String: String] = ProcessInfo.processInfo.environment
+  ) async throws {
     self.service = service
-    let settings = try await ServeSettings(options: options, takesClients: takesClients)
+    let settings = try await ServeSettings(options: options, takesClients: takesClients, environment: environment)
     LoggingSystem.bootstrap { label in
       var handler = StreamLogHandler.standardError(label: label)
       handler.logLevel = settings.logLevel

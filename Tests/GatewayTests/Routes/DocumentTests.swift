@@ -151,6 +151,7 @@ struct DocumentTests {
     for id in ["getHealth", "getReadiness", "getMetrics", "getDocument", "getTokenKeys", "getCluster", "getSlots"] {
       try await caller.call(id, 200, headers: [])
     }
+    try await caller.call("getProcess", 200, headers: [])
   }
 
   private func tenants(_ caller: inout DocumentCaller) async throws {

@@ -124,6 +124,11 @@ struct ServeSettings {
     gateway.page = try sources.optionalString("page", options.page).map(SettingForms.page)
     warnings += gateway.page?.warnings ?? []
     gateway.adminToken = try Self.adminToken(&sources, options)
+    let monitors = sources.string("monitoring", options.monitoring, default: "everybody").lowercased()
+    guard let monitoring = Monitoring(rawValue: monitors) else {
+      throw ValidationError("--monitoring must be everybody or operators")
+    }
+    gateway.monitoring = monitoring
     let insists = try sources.flag("open.beyond.loopback", options.openBeyondLoopback)
     if isOpen, !listening.isLoopback, !insists {
       throw ValidationError(

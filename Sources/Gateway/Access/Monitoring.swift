@@ -1,0 +1,25 @@
+import HTTPTypes
+import Hummingbird
+import NIOCore
+import RoomCore
+import Rooms
+
+/// Who may read `/metrics`, and the cluster's members and slots. They show how busy the restaurants are.
+package enum Monitoring: String, Sendable {
+  case everybody
+  /// Those with the admin token or an operator's link, and programs on this machine.
+  case operators
+}
+
+extension SessionHub {
+  /// - Throws: `unauthorized` if `--monitoring` does not allow the request.
+  func admitMonitor(_ request: Request, _ context: GatewayContext) throws(Problem) {
+    guard settings.monitoring == .operators else { return }
+    // A proxy on this machine asks for somebody else, and says so.
+    let isProxied = request.headers[.forwardedFor] != nil || request.headers[.forwarded] != nil
+    if !isProxied, ClientAddress(of: context.channel.remoteAddress)?.isLoopback == true { return }
+    guard let bearer = request.bearer, settings.adminToken?.matches(bearer, at: time.now()) == true else {
+      throw Problem(status: 401, code: "unauthorized", title: "The admin token is required")
+    }
+  }
+}

@@ -1,0 +1,251 @@
+import ArgumentParser
+import Foundation
+
+/// Carries out a `SetupPlan`.
+///
+/// Everything is validated BEFORE a file is written. The server is seen to run in token mode BEFORE Caddy lets the
+/// internet in. A run that was interrupted is finished by the next one, which also compares the running services with
+/// the files.
+struct Setup {
+  private let options: SetupCommand
+  private let folders: SetupFolders
+  private let network: MachineNetwork
+  private let plan: SetupPlan
+  /// Nil for the local network.
+  private let site: CaddySite?
+
+  private var patience: Duration { .seconds(options.wait) }
+
+  init(_ reach: Reach, in folders: SetupFolders, options: SetupCommand) throws {
+    (self.options, self.folders) = (options, folders)
+    network = try MachineNetwork.present()
+    if case .domain(let site) = reach { self.site = site } else { site = nil }
+    var machine = SetupPlan.Surroundings(network: network) { randomName() + randomName() }
+    if options.runsHere {
+      machine.environment = ProcessInfo.processInfo.environment
+      machine.store = "sqlite:\(folders.own)/stonepot.sqlite"
+    }
+    let files = try folders.read([.settings, .secrets, .site] + (site == nil ? [] : [.caddyfile]))
+    plan = try SetupPlan(reach, port: options.port, from: files, in: machine)
+  }
+
+  // MARK: As services
+
+  func changeServices() async throws {
+    try await validateSettings()
+    if let site { try await validate(site) }
+    let server = try LocalServer(plan.server)
+    var hasChanged = try writeServerFiles()
+
+    var isCurrent = false
+    // Any failure means that it needs a restart.
+    if plan.changed(.settings, .secrets).isEmpty { isCurrent = (try? await server.require(serving: plan.url)) != nil }
+    if !isCurrent {
+      guard try start("stonepot", by: "restart") else {
+        try write(plan.changed(.site, .caddyfile))
+        throw withoutSystemd(server: true)
+      }
+      say("Restarted the server.")
+      hasChanged = true
+    }
+    let check = try await check(of: server, log: "`sudo journalctl -u stonepot -n 30` says why")
+    if try await changeCaddy(check) { hasChanged = true }
+    if !hasChanged { say("Everything was set up already. Nothing was changed or restarted.") }
+    try await finish(check)
+    try await SetupLinks(server).showNextStep(at: plan.url)
+  }
+
+  /// - Returns: whether anything was changed.
+  private func changeCaddy(_ check: AddressCheck) async throws -> Bool {
+    let files = plan.changed(.site, .caddyfile)
+    try write(files)
+    guard site != nil else {
+      if !files.isEmpty, try SystemTool("systemctl")?.run(["try-reload-or-restart", "caddy"]).isSuccess != true {
+        say("Caddy could not be told. If it runs, reload it, so that it no longer serves the domain.")
+      }
+      return !files.isEmpty
+    }
+    // Without a certificate, too: after a reload Caddy asks for it at once.
+    let answer = files.isEmpty ? try await check.probe(directly: true) : .closed
+    guard answer != .ours else { return false }
+    let isStarted: Bool
+    do {
+      isStarted = try start("caddy", by: "reload-or-restart")
+    } catch {
+      // Otherwise Caddy would not start after the next reboot, and take the owner's other sites with it.
+      for file in files.reversed() { try folders.write(file, plan.before[file]) }
+      throw StartFailure(
+        message: "\(error)\nOften another web server has port \(options.httpPort) or \(options.httpsPort). "
+          + "Caddy's files are as they were before")
+    }
+    if !isStarted, answer == .closed { throw withoutSystemd(server: false) }
+    if isStarted { say("Reloaded Caddy.") }
+    return isStarted
+  }
+
+  /// - Returns: false if this machine has no systemd.
+  private func start(_ unit: String, by verb: String) throws -> Bool {
+    guard let systemctl = SystemTool("systemctl") else { return false }
+    let outcome = try systemctl.run([verb, unit])
+    // In a container it may be installed and not run; in a chroot it then even succeeds.
+    if outcome.output.contains(where: { $0.contains("not been booted with systemd") || $0.contains("in chroot") }) {
+      return false
+    }
+    guard outcome.isSuccess else {
+      throw StartFailure(
+        message: "`systemctl \(verb) \(unit)` has failed. `sudo journalctl -u \(unit) -n 30` says why."
+          + outcome.output.suffix(5).map { "\n  \($0)" }.joined())
+    }
+    if try !systemctl.run(["enable", unit]).isSuccess {
+      say("`systemctl enable \(unit)` has failed, so it may not start after a reboot.")
+    }
+    return true
+  }
+
+  private func withoutSystemd(server: Bool) -> StartFailure {
+    var steps: [String] = []
+    if server {
+      steps.append(
+        "Stop the server if it runs, and start it with its secrets:\n"
+          + "    (set -a; . \(folders.own)/secret.env; stonepot serve --config \(folders.own)/serve.json)")
+    }
+    if site != nil {
+      steps.append(
+        "\(server ? "Only then start" : "Start") Caddy; if it runs, say `reload` in place of `start`:\n"
+          + "    caddy start --config \(options.caddyFolder)/Caddyfile")
+    }
+    return StartFailure(
+      message: (["the files are ready, but this machine has no systemd to start the services."] + steps)
+        .joined(separator: "\n  ") + "\nThen run this command again")
+  }
+
+  // MARK: In this process
+
+  /// Runs the server until it is stopped.
+  func serveHere() async throws {
+    try await validateSettings()
+    _ = try writeServerFiles()
+    let arguments = ["--config", "\(folders.own)/\(SetupFile.settings.name)"]
+    let environment = plan.server.environment
+    try await withThrowingTaskGroup(of: Void.self) { group in
+      group.addTask { try await announce() }
+      defer { group.cancelAll() }
+      try await ServerProcess(options: try ServeCommand.parse(arguments), environment: environment).run()
+    }
+  }
+
+  /// The server goes on if this fails: its address may still work for others.
+  private func announce() async throws {
+    do {
+      let server = try LocalServer(plan.server)
+      try await finish(try await check(of: server, log: "its log says why"))
+      let links = SetupLinks(server, command: "\(CommandLine.arguments[0]) setup --folder \(folders.own)")
+      try await links.admitVisitors()
+      try await links.showNextStep(at: plan.url)
+      TerminalCode.show(plan.url, caption: "Friends in this network order together here. Stop the server with Ctrl-C.")
+    } catch let error where !Task.isCancelled {
+      say("Error: \(error)")
+    }
+  }
+
+  // MARK: Steps
+
+  private func validateSettings() async throws {
+    do {
+      try await SetupFolders.withDraft(plan.after[.settings] ?? "{}", in: folders.own) { draft in
+        _ = try await ServeSettings(
+          options: try ServeCommand.parse(["--config", draft]), takesClients: true,
+          environment: plan.server.environment)
+      }
+    } catch {
+      throw StartFailure(
+        message: "the server would not start with the settings in \(folders.own): \(error). Nothing was changed")
+    }
+  }
+
+  private func validate(_ site: CaddySite) async throws {
+    guard let caddy = SystemTool("caddy") else {
+      throw StartFailure(
+        message: "HTTPS needs the web server Caddy. Install it, and run this command again:\n\n"
+          + "  sudo apt install caddy\n\nNothing was changed")
+    }
+    if let authority = options.authority, !site.isPrivate, access(authority, R_OK) != 0 {
+      throw StartFailure(message: "--authority \(authority) cannot be read. Nothing was changed")
+    }
+    // A server that works must not move to a name with a typing error.
+    if !options.skipCheck, try await AddressCheck.resolve("\(site.name)").isEmpty {
+      throw StartFailure(
+        message: "nothing was changed.\n\n\(AddressFindings.unresolved(site.name, network))\n\n"
+          + "Then run this command again. To go on without the name, add --skip-check.")
+    }
+    guard !plan.changed(.site, .caddyfile).isEmpty else { return }
+    try SetupFolders.prepare(options.caddyFolder)
+    // Validating creates keys, which must not stay in this user's home.
+    let home = FileManager.default.temporaryDirectory.appending(path: "stonepot-\(randomName())")
+    try FileManager.default.createDirectory(
+      at: home, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
+    let whole = CaddySite.joining(plan.after[.caddyfile] ?? "", plan.after[.site] ?? "")
+    let outcome = try await SetupFolders.withDraft(whole, in: options.caddyFolder) { draft in
+      try caddy.run(
+        ["validate", "--adapter", "caddyfile", "--config", draft],
+        adding: ["XDG_DATA_HOME": home.path, "XDG_CONFIG_HOME": home.path])
+    }
+    try FileManager.default.removeItem(at: home)
+    guard outcome.isSuccess else {
+      throw StartFailure(
+        message: "Caddy refuses \(options.caddyFolder)/Caddyfile with a site for \(site.name) added:\n"
+          + "  \(outcome.output.last ?? "")\nIf the file has a site of this name, remove that. Nothing was changed")
+    }
+  }
+
+  /// - Returns: whether anything was changed.
+  private func writeServerFiles() throws -> Bool {
+    let wasExposed = try folders.protectSecrets()
+    if wasExposed { say("Other users of this machine could read \(folders.own)/secret.env. Now they cannot.") }
+    // Secrets first: settings that need them would keep the server from starting.
+    let files = plan.changed(.secrets, .settings)
+    try write(files)
+    for note in plan.notes { say("  \(note)") }
+    if let former = plan.formerURL {
+      say("The address is no longer \(former). Print the tables' codes again, and let your staff sign in again.")
+    }
+    return wasExposed || !files.isEmpty
+  }
+
+  private func write(_ files: [SetupFile]) throws {
+    for file in files {
+      try folders.write(file, plan.after[file])
+      say("Wrote \(folders.path(of: file) ?? file.name).")
+    }
+  }
+
+  /// Waits for the server.
+  private func check(of server: LocalServer, log: String) async throws -> AddressCheck {
+    do {
+      return AddressCheck(
+        url: plan.url, site: site,
+        authority: options.authority ?? (site?.isPrivate == true ? CaddySite.ownAuthority : nil),
+        process: try await server.wait(untilServing: plan.url, atMost: patience))
+    } catch {
+      throw StartFailure(message: "the server does not run with its new settings; \(log). (\(error))")
+    }
+  }
+
+  private func finish(_ check: AddressCheck) async throws {
+    if options.skipCheck {
+      say("\(plan.url) was not checked.")
+    } else {
+      try await check.run(in: network, atMost: patience)
+      say("\(plan.url) answers.")
+    }
+    if site == nil {
+      say(
+        """
+        Phones must be in the same network. Connections are not encrypted.
+        Tell your router to always give this machine the same address.
+        """)
+    } else if site?.isPrivate == true {
+      say("Browsers will warn until they trust Caddy's authority: \(check.authority ?? "").")
+    }
+  }
+}
