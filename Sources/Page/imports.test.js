@@ -7,6 +7,7 @@ const layers = Object.entries({
   deskData: /^desk\/data\//,
   deskParts: /^desk\/parts\//,
   tabs: /^desk\/(?!words|data|parts)\w+\//,
+  setup: /^desk\/setup\//,
   entries: /^(desk\/)?[^/]+$/,
 });
 const root = new URL(".", import.meta.url);

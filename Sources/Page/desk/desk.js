@@ -9,10 +9,11 @@ import { button, icon, make, write } from "../shared/dom.js";
 import { languageSwitch } from "../shared/languages.js";
 import { loaded, sheet } from "../shared/sheet.js";
 import { clock } from "../shared/text.js";
-import { ask, base, keepToken, may, restaurant, token } from "./data/api.js";
+import { ask, base, forgetToken, may, restaurant, token } from "./data/api.js";
 import { Bills } from "./data/bills.js";
+import { Checklist } from "./data/checklist.js";
 import { SharedEvents } from "./data/events.js";
-import { forgetOrders, Orders } from "./data/orders.js";
+import { forgetOrders, open, Orders } from "./data/orders.js";
 import { doubtSettings } from "./data/settings.js";
 import { Sittings } from "./data/sittings.js";
 import { speakDesk, words } from "./data/words.js";
@@ -28,6 +29,7 @@ import { remember, signIn } from "./sign-in.js";
 /** The tabs, and the role that each needs. `menu` is shown by `open` in `menu/menu.js`. */
 const views = /** @type {const} */ ([
   { name: "orders", role: "kitchen" },
+  { name: "setup", role: "manager" },
   { name: "tables", role: "till" },
   { name: "groups", role: "till" },
   { name: "payments", role: "till" },
@@ -53,6 +55,7 @@ const main = /** @type {HTMLElement} */ (document.querySelector("main"));
 const orders = new Orders(() => {
   board.update();
   soldOut.update();
+  showChecklist();
 });
 const sittings = new Sittings();
 const calls = new BillCalls(sittings, () => bell.ring("bill", calls.isRinging));
@@ -68,6 +71,8 @@ const sound = make("button.sound", {
 const bell = new Bell(showSound);
 const bills = new Bills();
 const board = new Board(orders, bills, member, bell);
+const checklist = new Checklist();
+const reminder = make("section.panel.reminder", { hidden: true });
 opened.set("orders", { element: board.element });
 
 // A link with only a fragment counts as a skip link, and one without the query would load the page again.
@@ -77,15 +82,21 @@ const tabs = make(
   ...views.filter(({ role }) => may(member, role)).map(({ name }) =>
     make(
       "a",
-      { href: `${location.pathname}${location.search}#${name}`, "data-view": name, onclick: leave },
-      words[name],
+      {
+        href: `${location.pathname}${location.search}#${name}`,
+        "data-view": name,
+        hidden: name === "setup",
+        onclick: leave,
+      },
+      name === "setup" ? words.setup.tab : words[name],
     )
   ),
 );
-bills.listen(() => {
-  const tab = tabs.querySelector("[data-view=payments]");
-  const count = bills.forStaff.length;
-  if (tab) tab.replaceChildren(words.payments, ...(count > 0 ? [make("span.count", null, count)] : []));
+bills.listen(() => showCount("payments", words.payments, bills.forStaff.length));
+checklist.listen(async () => {
+  showCount("setup", words.setup.tab, checklist.left.length);
+  if (checklist.isOpen) (await loaded(import("./setup/reminder.js")))?.remind(reminder, checklist);
+  showChecklist();
 });
 
 const top = make(
@@ -104,7 +115,7 @@ const top = make(
 document.body.prepend(top);
 // What sticks below the header must know its height, which depends on language and type size.
 new ResizeObserver(() => main.style.setProperty("--top", `${top.offsetHeight}px`)).observe(top);
-main.replaceChildren(away, lostOrders(orders.losses), calls.element, soldOut.element);
+main.replaceChildren(away, lostOrders(orders.losses), calls.element, soldOut.element, reminder);
 showSound();
 
 /** Whether new orders are heard. The first tap anywhere wakes the sound, so nothing may move then. */
@@ -112,6 +123,19 @@ function showSound() {
   const isHeard = bell.isAwake && !bell.isMuted;
   sound.setAttribute("aria-pressed", `${isHeard}`);
   sound.replaceChildren(icon(isHeard ? "bell" : "silent"), isHeard ? words.soundOn : words.soundOff);
+}
+
+/** Says on a tab how much there is to do. @param {string} view @param {string} name @param {number} count */
+function showCount(view, name, count) {
+  tabs.querySelector(`[data-view=${view}]`)?.replaceChildren(name, count > 0 ? make("span.count", null, count) : "");
+}
+
+/** The checklist of a new restaurant has a tab, and takes room on the board only while no order needs it. */
+function showChecklist() {
+  const tab = tabs.querySelector("[data-view=setup]");
+  if (tab) tab.hidden = !checklist.isOpen && !tab.hasAttribute("aria-current");
+  reminder.hidden = !checklist.isOpen || !reminder.hasChildNodes() || shown !== opened.get("orders") ||
+    open.some((status) => orders.in(status).length > 0);
 }
 
 /**
@@ -138,6 +162,7 @@ async function show() {
     if (tab.dataset.view === wanted) tab.setAttribute("aria-current", "page");
     else tab.removeAttribute("aria-current");
   }
+  showChecklist();
   // A phone shows only some of the tabs.
   const current = tabs.querySelector("[aria-current]").getBoundingClientRect();
   tabs.scrollBy({ left: current.left + current.width / 2 - innerWidth / 2 });
@@ -146,7 +171,7 @@ async function show() {
     const file = await loaded(import(`./${wanted}/${wanted}.js`));
     // Somebody quick may have chosen another view meanwhile.
     if (!file || location.hash !== hash) return;
-    if (!opened.has(wanted)) opened.set(wanted, file.open(member, { bills, orders, sittings }));
+    if (!opened.has(wanted)) opened.set(wanted, file.open(member, { bills, orders, sittings, checklist }));
   }
   const view = /** @type {View} */ (opened.get(wanted));
   view.turn?.(part);
@@ -154,7 +179,8 @@ async function show() {
   shown?.close?.();
   shown?.element.remove();
   shown = view;
-  main.append(view.element);
+  reminder.before(view.element);
+  showChecklist();
   view.open?.();
 }
 
@@ -167,7 +193,7 @@ function showMember() {
 
 async function signOut() {
   await ask("/session", { method: "DELETE" });
-  keepToken(undefined);
+  forgetToken();
   forgetOrders();
   location.reload();
 }
@@ -188,6 +214,7 @@ new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.rol
     if (event.type === "sitting.updated") sittings.take(event.data);
     if (event.type === "bill.updated") bills.take(event.data);
     if (event.type === "settings.updated") takeSettings(event.data);
+    if (checklist.isOpen && /^(menu|settings)\./.test(event.type)) checklist.refresh();
     for (const view of opened.values()) view.event?.(event);
   },
   gap: () => {
@@ -233,6 +260,7 @@ async function load() {
       await Promise.all([orders.load(), ask("/settings").then(takeSettings), soldOut.read()]);
       // Bills are called by the numbers of their orders.
       if (may(member, "till")) await Promise.all([bills.load(), sittings.load()]);
+      if (may(member, "manager")) checklist.refresh();
     }
     write(away, "");
   } catch {

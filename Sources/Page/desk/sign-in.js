@@ -1,7 +1,8 @@
 import { button, make, write } from "../shared/dom.js";
 import { call, reason, Refused } from "../shared/http.js";
 import { languageSwitch } from "../shared/languages.js";
-import { ask, keepToken, restaurant } from "./data/api.js";
+import { ask, forgetToken, restaurant } from "./data/api.js";
+import { deskPath, deviceName, keepTokenFor } from "./data/device.js";
 import { words } from "./data/words.js";
 import { sendForm } from "./parts/form.js";
 
@@ -13,21 +14,13 @@ const codeInAddress = () => {
   return /^[\w-]{10,12}$/.test(code) ? code : undefined;
 };
 
-/** A name by which managers recognize this device. */
-function deviceName() {
-  const { userAgent } = navigator;
-  const system = ["Android", "iPad", "iPhone", "Windows", "Mac", "Linux"].find((name) => userAgent.includes(name));
-  const browser = ["Edg", "Firefox", "Chrome", "Safari"].find((name) => userAgent.includes(name));
-  return [browser === "Edg" ? "Edge" : browser, system].filter(Boolean).join(", ") || "browser";
-}
-
 /** @param {string} code */
 async function enter(code) {
   const { token, staff: { tenantId } } = await call("/v1/staff/sessions", { code, device: deviceName() });
-  keepToken(token, tenantId);
+  keepTokenFor(tenantId, token);
   if (tenantId === restaurant.tenant) return;
   // The code is used up now. `/desk` is the sample's until a restaurant has a menu.
-  location.replace(`/at/${encodeURIComponent(tenantId)}/desk${location.search}`);
+  location.replace(deskPath(tenantId) + location.search);
   await new Promise(() => {});
 }
 
@@ -52,7 +45,7 @@ export async function signIn() {
       return await ask("/session");
     } catch (error) {
       if (error instanceof Refused && ["unauthorized", "forbidden"].includes(error.code)) {
-        keepToken(undefined);
+        forgetToken();
         await askForCode(trouble);
         trouble = "";
       } else {

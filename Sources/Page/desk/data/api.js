@@ -5,6 +5,7 @@
  */
 
 import { request } from "../../shared/http.js";
+import { keepTokenFor, tokenFor } from "./device.js";
 
 /**
  * @typedef {object} Restaurant
@@ -28,20 +29,16 @@ import { request } from "../../shared/http.js";
 /** @type {Restaurant} */
 export const restaurant = JSON.parse(/** @type {HTMLElement} */ (document.getElementById("restaurant")).textContent);
 
-const tokenKey = (tenant = restaurant.tenant) => `stonepot:staff:${tenant}`;
 const roles = /** @type {const} */ (["kitchen", "till", "manager"]);
 
 /** How long an answer may take, in milliseconds. Staff must soon know that a tap has not arrived. */
 const waits = { change: 10_000, reading: 30_000, file: 300_000 };
 
 /** The token of this device's session. */
-export const token = () => localStorage.getItem(tokenKey()) ?? undefined;
+export const token = () => tokenFor(restaurant.tenant);
 
-/** @param {string | undefined} token @param {string} [tenant] If it is for another restaurant's desk. */
-export function keepToken(token, tenant) {
-  if (token) localStorage.setItem(tokenKey(tenant), token);
-  else localStorage.removeItem(tokenKey(tenant));
-}
+/** Ends this device's session, as far as the browser is concerned. */
+export const forgetToken = () => keepTokenFor(restaurant.tenant, undefined);
 
 /** The path of the restaurant's records. */
 export const base = `/v1/tenants/${encodeURIComponent(restaurant.tenant)}`;

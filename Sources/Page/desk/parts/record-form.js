@@ -15,6 +15,7 @@ import { labelOf, refusedInput } from "./form.js";
  * @property {() => Promise<Field[]>} load Reads the records. Returns the fields that were changed here and by others.
  * @property {() => void} [changed] Called after each change. It may change other fields.
  * @property {(fields: Field[]) => void} [saved]
+ * @property {() => void} [submit] For a form that something around it saves. It has no bar, and Enter calls this.
  * @property {(error: Refused) => Field | undefined} [about] Which field was refused, if the message does not begin with
  * its name.
  * @property {Record<string, string>} [problems] By the server's code, where the usual text does not fit.
@@ -39,10 +40,10 @@ export class RecordForm {
     "footer.unsaved",
     { hidden: true },
     this.#state,
-    button(words.undoChanges, () => this.#undo()),
+    button(words.undoChanges, () => this.undo()),
     this.#save,
   );
-  #isLoaded = false;
+  isLoaded = false;
 
   /**
    * @param {SharedRecord[]} records
@@ -61,7 +62,8 @@ export class RecordForm {
         /** @param {SubmitEvent} event */
         onsubmit: (event) => {
           event.preventDefault();
-          this.save();
+          if (options.submit) options.submit();
+          else this.save();
         },
       },
       this.#trouble,
@@ -80,10 +82,10 @@ export class RecordForm {
     try {
       const clashes = await this.options.load();
       this.parts.hidden = false;
-      this.#isLoaded = true;
+      this.isLoaded = true;
       this.#tell(clashes.length > 0 ? words.clash(labels(clashes)) : "");
     } catch (error) {
-      this.#tell(this.#isLoaded ? words.settingsMayBeOld : reason(error));
+      this.#tell(this.isLoaded ? words.settingsMayBeOld : reason(error));
       setTimeout(() => this.element.isConnected && this.load(), pause);
     }
     this.update();
@@ -92,11 +94,11 @@ export class RecordForm {
   update() {
     this.options.changed?.();
     const changed = this.#changed;
-    this.#bar.hidden = changed.length === 0;
+    this.#bar.hidden = changed.length === 0 || Boolean(this.options.submit);
     write(this.#state, changed.length > 0 ? words.notSaved(labels(changed)) : "");
   }
 
-  #undo() {
+  undo() {
     for (const record of this.records) record.undo();
     this.#tell("");
     this.update();
@@ -110,7 +112,7 @@ export class RecordForm {
    */
   #tell(text, field) {
     if (field) field.after(this.#trouble);
-    else if (this.#changed.length > 0) this.#bar.prepend(this.#trouble);
+    else if (this.#changed.length > 0 && !this.options.submit) this.#bar.prepend(this.#trouble);
     else this.parts.before(this.#trouble);
     write(this.#trouble, text);
   }
@@ -146,7 +148,8 @@ export class RecordForm {
     }
     this.#save.disabled = false;
     // It would cover the reason why the rest was not saved.
-    if (saved.length > 0 && !this.#trouble.textContent) say(words.savedFields(labels(saved)));
+    const isQuiet = this.#trouble.textContent || this.options.submit;
+    if (saved.length > 0 && !isQuiet) say(words.savedFields(labels(saved)));
     this.options.saved?.(saved);
     this.update();
     return this.#changed.length === 0;
@@ -167,7 +170,7 @@ export class RecordForm {
       ),
     ]);
     if (answer === "save") return this.save();
-    if (answer === "drop") this.#undo();
+    if (answer === "drop") this.undo();
     return answer === "drop";
   }
 }

@@ -9,19 +9,28 @@ import { upiField, waysField } from "./payment-ways.js";
 
 /** @import { Field } from "../data/shared-record.js" */
 
-/** How guests pay, and when the kitchen begins. */
-export function paymentsForm() {
+/** The ways to pay, with what each needs. @param {Field[]} rules More fields of the payment settings. */
+export function paymentsRecord(...rules) {
   const providers = /** @type {(keyof typeof words.providers)[]} */ (Object.keys(words.providers)).map(keysField);
   const upi = upiField();
   const ways = waysField([upi, ...providers]);
-  const begins = radioField("kitchenBegins", words.kitchenBegins, words.kitchenRules, "finalized");
-  const unpaid = radioField("unpaid", words.unpaidShares, words.unpaidRules, "host");
-  const minutes = minutesField();
-  const record = new SharedRecord([ways, upi, ...providers, begins, unpaid, minutes], {
+  const record = new SharedRecord([ways, upi, ...providers, ...rules], {
     path: "/payment-settings",
     method: "PATCH",
     read: () => ask("/payment-settings"),
   });
+  /** A provider's refusal does not name the field. @param {{ code: string }} refusal */
+  const about = ({ code }) =>
+    code.startsWith("provider_") ? providers.find((field) => record.changed.includes(field)) : undefined;
+  return { record, ways, about };
+}
+
+/** How guests pay, and when the kitchen begins. */
+export function paymentsForm() {
+  const begins = radioField("kitchenBegins", words.kitchenBegins, words.kitchenRules, "finalized");
+  const unpaid = radioField("unpaid", words.unpaidShares, words.unpaidRules, "host");
+  const minutes = minutesField();
+  const { record, ways, about } = paymentsRecord(begins, unpaid, minutes);
   const cancel = /** @type {HTMLInputElement} */ (unpaid.element.querySelector("[value=cancel]"));
   const noWays = make("p.hint", null, words.noWays);
   const rules = make(
@@ -39,9 +48,7 @@ export function paymentsForm() {
       cancel.disabled = begins.get() === "finalized";
       if (cancel.disabled && cancel.checked) unpaid.set("host");
     },
-    // A provider's refusal does not name the field.
-    about: ({ code }) =>
-      code.startsWith("provider_") ? providers.find((field) => record.changed.includes(field)) : undefined,
+    about,
   });
 }
 

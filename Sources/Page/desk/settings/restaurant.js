@@ -16,13 +16,16 @@ import { proposeZone, zoneField } from "./zone.js";
  * @import { Field } from "../data/shared-record.js"
  */
 
-/** Everything that a restaurant says about itself, and its charges. @param {Member} member */
-export function restaurantForm(member) {
-  const name = textField("name", words.name, { required: true, maxLength: 100 });
-  const address = textField("address", words.address, { rows: 3, maxLength: 500 }, "textarea");
-  const phone = textField("phone", words.phone, { type: "tel", maxLength: 40 });
-  const taxNumber = textField("taxNumber", words.taxNumber, { maxLength: 40 });
-  const [logo, colour, preview] = [logoField(), colourField(), new Preview()];
+/** What guests and invoices call the restaurant. */
+export const aboutFields = () => ({
+  name: textField("name", words.name, { required: true, maxLength: 100 }),
+  address: textField("address", words.address, { rows: 3, maxLength: 500 }, "textarea"),
+  phone: textField("phone", words.phone, { type: "tel", maxLength: 40 }),
+  taxNumber: textField("taxNumber", words.taxNumber, { maxLength: 40 }),
+});
+
+/** When the restaurant is open. Call `update` after each change. */
+export function openingFields() {
   const [zone, hours, refusing] = [zoneField(), hoursField(), refusingField()];
   hours.element.addEventListener("input", () => {
     // It is proposed with the first hours, and goes with the last.
@@ -31,8 +34,25 @@ export function restaurantForm(member) {
     if (hasHours) proposeZone(zone);
   });
   refusing.element.addEventListener("input", () => proposeZone(zone));
-  // Without accounts, everybody may order unless the restaurant says otherwise.
-  const guests = radioField("guests", words.guests, words.guestRules, member.id ? "invited" : "anybody");
+  return { hours, refusing, zone, update: () => refusing.element.hidden = hours.get().length === 0 };
+}
+
+/** Without accounts, everybody may order unless the restaurant says otherwise. @param {Member} member */
+export const guestsField = (member) =>
+  radioField("guests", words.guests, words.guestRules, member.id ? "invited" : "anybody");
+
+/** Gives the desk the restaurant's new name. @param {string} name */
+export function showName(name) {
+  document.title = restaurant.name = name;
+  write(/** @type {Element} */ (document.querySelector(".top h1")), name);
+}
+
+/** Everything that a restaurant says about itself, and its charges. @param {Member} member */
+export function restaurantForm(member) {
+  const { name, address, phone, taxNumber } = aboutFields();
+  const [logo, colour, preview] = [logoField(), colourField(), new Preview()];
+  const { hours, refusing, zone, update } = openingFields();
+  const guests = guestsField(member);
   const invoices = invoicesField();
   const fields = [name, address, phone, taxNumber, invoices, logo, colour, hours, refusing, zone, guests];
   const settings = new SharedRecord(fields, { path: "/settings", method: "PATCH", read: () => ask("/settings") });
@@ -79,13 +99,10 @@ export function restaurantForm(member) {
     load: async () => [...await settings.load(), ...await loadCharges()],
     changed: () => {
       preview.show({ name: name.get(), logo: logo.get(), colour: colour.get() });
-      refusing.element.hidden = hours.get().length === 0;
+      update();
     },
     saved: (saved) => {
-      if (saved.includes(name)) {
-        document.title = restaurant.name = name.get();
-        write(/** @type {Element} */ (document.querySelector(".top h1")), restaurant.name);
-      }
+      if (saved.includes(name)) showName(name.get());
       if (saved.includes(colour)) document.documentElement.style.setProperty("--brand", colour.get());
     },
   });

@@ -50,10 +50,11 @@ function count(name, label, unit, hint) {
  * All of `service`.
  *
  * @param {Text} currency
- * @param {Record<"types" | "times", HTMLElement>} notes What else two of its sections show.
+ * @param {Record<"types" | "times", HTMLElement>} [notes] What else two of its sections show. Without them it shows
+ * only order types and areas, and the rest stays as it is.
  * @returns {Field}
  */
-function serviceField(currency, notes) {
+export function serviceField(currency, notes) {
   const types = allTypes.map((type) => checkOption(words[`type_${type}`], texts.typeHints[type]));
   const areas = areaList(currency);
   const cooking = count("preparationMinutes", texts.preparation, words.minutes, texts.preparationHint);
@@ -86,10 +87,10 @@ function serviceField(currency, notes) {
       make(
         "div",
         null,
-        section(texts.types, make("div.all", null, types.map(({ element }) => element)), notes.types),
+        section(texts.types, make("div.all", null, types.map(({ element }) => element)), ...notes ? [notes.types] : []),
         delivery,
       ),
-      make(
+      notes && make(
         "div",
         null,
         section(
@@ -132,6 +133,15 @@ function serviceField(currency, notes) {
   };
 }
 
+/** Writes the sign of the menu's currency, if there is a menu. @param {Text} currency */
+export async function readSymbol(currency) {
+  try {
+    currency.data = symbol((await ask("/menu/charges")).currency);
+  } catch (error) {
+    if (!(error instanceof Refused) || error.code !== "menu_not_found") throw error;
+  }
+}
+
 /** @param {Member} member */
 export function serviceForm(member) {
   const [currency, zone] = [new Text(), zoneField()];
@@ -146,17 +156,10 @@ export function serviceForm(member) {
     return settings;
   };
   const record = new SharedRecord([service, zone], { path: "/settings", method: "PATCH", read });
-  const readCurrency = async () => {
-    try {
-      currency.data = symbol((await ask("/menu/charges")).currency);
-    } catch (error) {
-      if (!(error instanceof Refused) || error.code !== "menu_not_found") throw error;
-    }
-  };
   service.element.addEventListener("input", () => proposeZone(zone));
   return new RecordForm([record], service.element, {
     load: async () => {
-      await readCurrency();
+      await readSymbol(currency);
       return record.load();
     },
     changed: () => {

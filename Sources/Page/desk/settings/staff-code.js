@@ -10,10 +10,10 @@ import { words } from "../data/words.js";
  *
  * @param {{ staff: { name: string }, code: string, url: string, qr?: string }} created
  */
-export function showCode({ staff, code, url, qr }) {
+export function showCode({ staff, code, url, qr }, title = words.codeFor(staff.name), hint = words.codeHint) {
   const link = make("output.link", null, url);
-  return sheet(words.codeFor(staff.name), () => [
-    make("p", null, words.codeHint),
+  return sheet(title, () => [
+    make("p", null, hint),
     loopbackNote(url),
     qr && make("img.code", { src: `data:image/svg+xml,${encodeURIComponent(qr)}`, alt: words.qr }),
     make("p.typed", null, make("span", null, words.code), make("b", null, code)),

@@ -34,7 +34,8 @@ export class Staff {
   #list = make("ul.people");
   #nobody = make("p.hint", { hidden: true }, words.nobodyWorksHere);
   #trouble = make("p.warning", { role: "status" });
-  #log = new StaffLog();
+  /** @type {StaffLog | undefined} */
+  #log;
   element = make(
     "div.parts.staff",
     null,
@@ -47,16 +48,18 @@ export class Staff {
       this.#list,
       button([icon("plus"), words.addStaff], () => this.#add(), "main"),
     ),
-    this.#log.element,
   );
 
   /** @param {Member} member Who uses this desk. */
-  constructor(member) {
+  constructor(member, { hasLog = true } = {}) {
     this.member = member;
+    if (!hasLog) return;
+    this.#log = new StaffLog();
+    this.element.append(this.#log.element);
   }
 
   async load() {
-    this.#log.load();
+    this.#log?.load();
     try {
       /** @type {{ staff: Colleague[] }} */
       const { staff } = await ask("/staff");

@@ -22,7 +22,7 @@ import { clear, unpaidWarning } from "./clear.js";
 const perPage = 6;
 
 /** @param {Code} code */
-const picture = ({ qr, table }) =>
+export const picture = ({ qr, table }) =>
   qr && make("img.qr", { src: `data:image/svg+xml,${encodeURIComponent(qr)}`, alt: words.codeOf(table) });
 
 /** The codes in the order of their tables' names. @returns {Promise<Code[]>} @throws {Error} */
@@ -143,7 +143,7 @@ const showCode = (code) =>
   ]);
 
 /** Prints codes to cut out. @param {Code[]} codes */
-function printCodes(codes) {
+export function printCodes(codes) {
   const pages = [];
   for (let first = 0; first < codes.length; first += perPage) {
     pages.push(make(

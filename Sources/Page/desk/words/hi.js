@@ -8,6 +8,7 @@ import orders from "./hi/orders.js";
 import paper from "./hi/paper.js";
 import payments from "./hi/payments.js";
 import settings from "./hi/settings.js";
+import setup from "./hi/setup.js";
 import staff from "./hi/staff.js";
 import tables from "./hi/tables.js";
 
@@ -24,4 +25,5 @@ export default {
   ...figures,
   ...settings,
   ...staff,
+  ...setup,
 };

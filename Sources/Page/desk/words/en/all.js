@@ -8,6 +8,7 @@ import orders from "./orders.js";
 import paper from "./paper.js";
 import payments from "./payments.js";
 import settings from "./settings.js";
+import setup from "./setup.js";
 import staff from "./staff.js";
 import tables from "./tables.js";
 
@@ -25,4 +26,5 @@ export default {
   ...figures,
   ...settings,
   ...staff,
+  ...setup,
 };
