@@ -17,7 +17,7 @@ DISHES = [
         "name": "Chicken Biryani",
         "type": "non-veg",
         "section": "Mains",
-        "image": "https://example.com/biryani.webp",
+        "image": "https://127.0.0.1:1/biryani.webp",
         "sizes": [{"name": "Half", "price": 299}, {"name": "Full", "price": 549}],
         "optionGroups": [{"name": "Raita", "options": [{"name": "plain", "price": 20}]}],
     },
@@ -316,8 +316,9 @@ def test_aliases_of_a_dish_its_sizes_and_options_are_typed_and_stay(desk, page):
     page.get_by_role("button", name="Chicken Biryani").click()
     page.get_by_label("Also called", exact=True).fill("murgh biryani, , चिकन बिरयानी ")
     page.get_by_label("This size is also called").first.fill("aadha")
-    page.get_by_text("What the extras are also called").click()
-    page.get_by_label("Raita: plain").fill("dahi")
+    page.get_by_text("Optional · plain").click()
+    press(page, "More about plain")
+    page.get_by_label("This option is also called").fill("dahi")
     check(page)
     press(page, "Save")
     until(lambda: "aliases" in dishes(desk)["biryani"])

@@ -30,6 +30,9 @@ import { words } from "./words.js";
  * @property {Dish[]} after
  */
 
+/** How long saving the whole menu may take, in milliseconds. */
+const patience = 45_000;
+
 const replacedKey = `stonepot:menu-before:${restaurant.tenant}`;
 
 /** What somebody is told about an error. @param {unknown} error */
@@ -39,6 +42,7 @@ export const said = (error) => {
   }
   if (error.code === "dish_not_found") return words.dishIsGone;
   if (error.code === "version_mismatch") return words.menuKeepsChanging;
+  if (error.code === "too_large") return words.menuTooLarge;
   return sentence(reason(error));
 };
 
@@ -91,7 +95,7 @@ export class Dishes {
       try {
         const [before, found] = [this.menu, await ask("/menu")];
         // Then it is no late answer, and a lower version means that the store has lost changes.
-        if (this.menu === before) this.menu = found;
+        if (this.menu === before) this.menu = before && { ...before, version: found.version };
         this.take(found);
       } catch (error) {
         if (/** @type {Refused} */ (error).code !== "menu_not_found") throw error;
@@ -103,7 +107,15 @@ export class Dishes {
   /** Answers may arrive late. @param {Menu} menu */
   take(menu) {
     if (menu.version < (this.menu?.version ?? 0)) return;
-    this.menu = menu;
+    // A dish that has not changed stays the same object, so that its row is left alone.
+    const known = new Map(
+      this.menu?.currency === menu.currency ? this.menu?.dishes.map((dish) => [dish.id, dish]) : [],
+    );
+    const dishes = menu.dishes.map((dish) => {
+      const old = known.get(dish.id);
+      return old && JSON.stringify(old) === JSON.stringify(dish) ? old : dish;
+    });
+    this.menu = { ...menu, dishes };
     this.changed();
   }
 
@@ -139,11 +151,18 @@ export class Dishes {
    *
    * @param {(dishes: Dish[]) => Dish[]} change
    */
-  async edit(change) {
+  edit(change) {
+    const done = this.#last.then(() => this.#edit(change));
+    this.#last = done.catch(() => {});
+    return done;
+  }
+
+  /** @param {(dishes: Dish[]) => Dish[]} change */
+  async #edit(change) {
     for (let tries = 3;; tries--) {
       const { version, dishes } = /** @type {Menu} */ (this.menu);
       try {
-        return this.take(await ask("/menu", { method: "PUT", body: { dishes: change(dishes) }, version }));
+        return this.take(await ask("/menu", { method: "PUT", body: { dishes: change(dishes) }, version, patience }));
       } catch (error) {
         if (/** @type {Refused} */ (error).code !== "version_mismatch" || tries === 0) throw error;
         await this.read();

@@ -12,6 +12,7 @@ import { words } from "../data/words.js";
 import { saveFile } from "../parts/save-file.js";
 import { dishForm, editDish } from "./dish-form.js";
 import { importMenu, templateButton } from "./import/import.js";
+import { editSections } from "./sections/sections.js";
 
 /** @import { Dishes } from "../data/dishes.js" */
 
@@ -41,6 +42,10 @@ export const showWays = (dishes) =>
       close();
       editDish(dishes);
     }, "main"),
+    button(words.sectionsAndOrder, () => {
+      close();
+      editSections(dishes);
+    }),
     make(
       "section",
       null,

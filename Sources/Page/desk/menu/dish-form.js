@@ -1,26 +1,31 @@
 /**
- * A dish with everything that can be typed about it.
+ * A dish with everything that it can have.
  *
  * @module
  */
 
 import { randomName } from "../../client/stonepot.js";
-import { dietMark, folded, kindOf } from "../../shared/dishes.js";
-import { button, make } from "../../shared/dom.js";
+import { dietMark, kindOf } from "../../shared/dishes.js";
+import { button, icon, make } from "../../shared/dom.js";
+import { capital, Refused } from "../../shared/http.js";
 import { say, sheet } from "../../shared/sheet.js";
 import { said } from "../data/dishes.js";
 import { words } from "../data/words.js";
 import { confirm } from "../parts/confirm.js";
 import { sendForm } from "../parts/form.js";
-import { aliasesField, optionAliases } from "./aliases.js";
+import { aliasesField } from "./aliases.js";
+import { choicesField } from "./groups.js";
+import { labelled, limits, nameInput } from "./inputs.js";
+import { nameKey } from "./merge.js";
+import { pictureField } from "./pictures/field.js";
+import { Unsaved, withForm, withoutCopies } from "./saving.js";
+import { sectionsOf, withDishesBack } from "./sections/moves.js";
 import { sizesField } from "./sizes.js";
 
 /**
  * @import { Dish } from "../../shared/dishes.js"
  * @import { Dishes } from "../data/dishes.js"
  */
-
-/** @typedef {Exclude<keyof Dish, "id" | "available" | "image" | "spicy">} Typed */
 
 /** @type {Record<"veg" | "vegan" | "egg" | "nonVeg" | "unmarked", Pick<Dish, "type" | "diet" | "unmarked">>} */
 const kinds = {
@@ -35,55 +40,90 @@ const kindNames = /** @type {(keyof typeof kinds)[]} */ (Object.keys(kinds));
 /**
  * @param {Dishes} dishes
  * @param {Dish | undefined} dish None for a new one.
- * @param {() => void} close
+ * @param {() => void} close Called when it is saved.
+ * @param {string} [firstSection] Of a new dish.
  * @returns {HTMLFormElement}
  */
-export function dishForm(dishes, dish, close) {
-  const known = dishes.menu?.dishes ?? [];
-  const sections = [...new Set(known.map(({ section }) => section).filter((section) => section !== undefined))];
+export function dishForm(dishes, dish, close, firstSection = "") {
+  const { dishes: known = [], currency } = dishes.menu ?? {};
+  const sections = [...sectionsOf(known).keys()].filter(Boolean);
   const options = make(
     "datalist",
     { id: `sections-${randomName()}` },
     ...sections.map((value) => make("option", { value })),
   );
-  const name = make("input", { required: true, autocomplete: "off", maxLength: 120, value: dish?.name ?? "" });
-  const section = make("input", { autocomplete: "off", maxLength: 120, value: dish?.section ?? "", list: options.id });
-  const description = make("textarea", { rows: 2, value: dish?.description ?? "" });
+  const name = nameInput(dish?.name);
+  const section = make("input", {
+    autocomplete: "off",
+    maxLength: limits.name,
+    value: dish?.section ?? firstSection,
+    list: options.id,
+  });
+  const description = make("textarea", { rows: 2, maxLength: limits.description, value: dish?.description ?? "" });
   const present = dish && kindOf(dish);
   const radios = kindNames.map((value) =>
     make("input", { type: "radio", name: "kind", value, required: true, checked: value === present })
   );
-  const prices = sizesField(dish, dishes.menu?.currency);
+  const spicy = make("input", { type: "checkbox", checked: dish?.spicy === true });
+  const prices = sizesField(dish, currency);
+  const picture = pictureField(dish?.image);
+  const choices = choicesField(dish, known.filter(({ id }) => id !== dish?.id), currency);
   const aliases = aliasesField(dish);
-  const ofOptions = optionAliases(dish);
   const aliasesHint = make("p.hint", { id: `aliases-${randomName()}` }, words.aliasesHint);
   aliases.input.setAttribute("aria-describedby", aliasesHint.id);
+  for (const [field, input] of Object.entries({ name, section, description, aliases: aliases.input })) {
+    input.dataset.field = field;
+  }
 
-  /** Names must differ, however they are written. */
-  const checkName = () => {
-    const isTaken = dishes.menu?.dishes.some((other) => other.id !== dish?.id && isSame(other.name, name.value));
-    name.setCustomValidity(isTaken ? words.nameIsTaken : "");
-  };
-  name.addEventListener("input", checkName);
+  /** The spelling of the section that the menu has, if it has it. @param {string} text */
+  const sectionFor = (text) =>
+    sections.includes(text) ? text : sections.find((one) => nameKey(one) === nameKey(text)) ?? (text || undefined);
 
+  /** @type {Dish | undefined} */
+  let overruled;
+  /** @type {ReturnType<typeof withForm> | undefined} */
+  let sent;
   const send = async () => {
+    if (!await picture.arrived()) throw new Unsaved(words.pictureNotSent);
+    for (const input of form.querySelectorAll(".sizes input, .option-list input")) input.removeAttribute("data-field");
     const typed = {
       name: name.value.trim(),
-      section: sections.find((one) => isSame(one, section.value)) ?? (section.value.trim() || undefined),
+      section: sectionFor(section.value.trim()),
       description: description.value.trim() || undefined,
+      image: picture.read(),
       ...kinds[/** @type {keyof typeof kinds} */ (radios.find(({ checked }) => checked).value)],
+      spicy: spicy.checked,
       ...prices.read(),
       aliases: aliases.read(),
-      ...ofOptions.read(),
+      ...choices.read(),
     };
-    await dishes.edit((all) => dish ? withChanges(all, dish, typed) : withNew(all, typed));
+    const copies = choices.copies();
+    await dishes.edit((all) => (sent = withForm(all, { before: dish, typed, copies, overruled })).dishes);
     close();
-    say(dish ? words.saved : words.dishAdded(typed.name));
+    const copied = sent?.copied ?? [];
+    if (copied.length === 0) return say(dish ? words.saved : words.dishAdded(typed.name));
+    say(words.copiedTo(copied.length), {
+      label: words.undo,
+      act: () => dishes.edit((all) => withoutCopies(all, copied)).catch((error) => say(said(error))),
+    });
+  };
+
+  /** @param {unknown} error */
+  const explain = (error) => {
+    if (error instanceof Unsaved) {
+      overruled = error.theirs ?? overruled;
+      if (error.field) pointAt(form, error.field, error.message);
+      return error.message;
+    }
+    const refusal = error instanceof Refused ? error.message : "";
+    const [, place, field, rule] = /^dishes\[(\d+)\]\.(\S+?)(?:\[\d+\])? (.*)/s.exec(refusal) ?? [];
+    if (field && Number(place) === sent?.place) pointAt(form, field, capital(rule));
+    return said(error);
   };
 
   const content = [
-    make("label", null, make("span", null, words.name), name),
-    make("label", null, make("span", null, words.section), section),
+    labelled(words.name, name),
+    labelled(words.section, section),
     options,
     make(
       "fieldset.kinds",
@@ -92,19 +132,33 @@ export function dishForm(dishes, dish, close) {
       ...radios.map((radio, index) =>
         make("label.option", null, radio, kindMark(kindNames[index]), make("span", null, words[kindNames[index]]))
       ),
+      make("label.option", null, spicy, icon("chilli"), make("span", null, words.spicy)),
     ),
     prices.element,
-    make("label", null, make("span", null, words.description), description),
+    labelled(words.description, description),
+    picture.element,
+    ...choices.elements,
     make("div", null, aliases.element, aliasesHint),
-    ofOptions.element,
   ];
-  return sendForm(
-    "form.dish-form",
-    content,
-    dish ? words.save : words.addDish,
-    send,
-    (error) => error instanceof Gone ? words.dishIsGone : said(error),
-  );
+  const form = sendForm("form.dish-form", content, dish ? words.save : words.addDish, send, explain);
+  // The form is long, so its button and what it says stay in view.
+  form.append(make("div.form-end", null, ...[...form.children].slice(-2)));
+  // A browser cannot point at a wrong field that is folded away.
+  form.addEventListener("invalid", ({ target }) => {
+    /** @type {Element} */ (target).closest("details")?.setAttribute("open", "");
+  }, true);
+  picture.dropOn(form);
+  return form;
+}
+
+/** Shows a refusal at its field. @param {HTMLFormElement} form @param {string} field @param {string} text */
+function pointAt(form, field, text) {
+  const inputs = form.querySelectorAll(/** @type {"input"} */ ("[data-field]"));
+  const input = [...inputs].find(({ dataset }) => dataset.field === field);
+  input?.setCustomValidity(text);
+  input?.reportValidity();
+  // The cure may be in another field. This runs before the fields' own checks.
+  form.addEventListener("input", () => input?.setCustomValidity(""), { once: true, capture: true });
 }
 
 /** The text beside it says the same. @param {keyof typeof kinds} kind */
@@ -115,41 +169,30 @@ function kindMark(kind) {
   return mark;
 }
 
-/** @param {string} one @param {string} other */
-const isSame = (one, other) => folded(one).trim() === folded(other).trim();
-
-/** Somebody else has removed the dish. */
-class Gone extends Error {}
-
 /**
- * Only what was changed here, so that somebody else's change of the same dish stays.
- *
- * @param {Dish[]} all
- * @param {Dish} before
- * @param {Pick<Dish, Typed>} typed
+ * @param {Dishes} dishes
+ * @param {Dish} [dish] None for a new one.
+ * @param {string} [section] Of a new one.
  */
-function withChanges(all, before, typed) {
-  if (!all.some(({ id }) => id === before.id)) throw new Gone();
-  const changes = Object.fromEntries(
-    Object.entries(typed).filter(([name, value]) =>
-      JSON.stringify(value) !== JSON.stringify(before[/** @type {Typed} */ (name)])
-    ),
-  );
-  return all.map((dish) => dish.id === before.id ? { ...dish, ...changes } : dish);
+export function editDish(dishes, dish, section) {
+  let isChanged = false;
+  let close = () => {};
+  const finish = () => {
+    isChanged = false;
+    close();
+  };
+  const form = dishForm(dishes, dish, finish, section);
+  form.addEventListener("input", () => isChanged = true);
+  const open = async () => {
+    await sheet(dish?.name ?? words.newDish, (closeSheet) => {
+      close = closeSheet;
+      return [form, dish && button(words.removeDish, async () => await remove(dishes, dish) && finish(), "danger")];
+    });
+    // A tap beside the sheet must not cost twenty options.
+    if (isChanged) say(words.dishNotSaved, { label: words.reopenDish, act: open });
+  };
+  return open();
 }
-
-/** At the end of its section. @param {Dish[]} all @param {Pick<Dish, Typed>} typed */
-function withNew(all, typed) {
-  const last = all.findLastIndex(({ section }) => section === typed.section);
-  return all.toSpliced(last < 0 ? all.length : last + 1, 0, { id: randomName(), available: true, ...typed });
-}
-
-/** @param {Dishes} dishes @param {Dish} [dish] None for a new one. */
-export const editDish = (dishes, dish) =>
-  sheet(dish?.name ?? words.addDish, (close) => [
-    dishForm(dishes, dish, close),
-    dish && button(words.removeDish, async () => await remove(dishes, dish) && close(), "danger"),
-  ]);
 
 /** @param {Dishes} dishes @param {Dish} dish */
 async function remove(dishes, dish) {
@@ -172,7 +215,7 @@ async function remove(dishes, dish) {
     words.dishRemoved(dish.name),
     back && {
       label: words.undo,
-      act: () => dishes.edit((all) => all.toSpliced(place, 0, back)).catch((error) => say(said(error))),
+      act: () => dishes.edit((all) => withDishesBack(all, [back], place)).catch((error) => say(said(error))),
     },
   );
   return true;

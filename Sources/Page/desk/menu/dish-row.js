@@ -3,10 +3,12 @@ import { button, list, make, write } from "../../shared/dom.js";
 import { money } from "../../shared/text.js";
 import { words } from "../data/words.js";
 import { priceField } from "../parts/price-field.js";
+import { showPicture, thumbnailOf } from "./pictures/frame.js";
 
 /**
  * @import { Dish } from "../../shared/dishes.js"
  * @import { Change } from "../data/dishes.js"
+ * @import { Photo } from "./pictures/photos.js"
  */
 
 /**
@@ -15,23 +17,33 @@ import { priceField } from "../parts/price-field.js";
  * @typedef {object} Actions
  * @property {(dish: Dish, change: Change) => void} change
  * @property {(dish: Dish) => void} [open] Only managers change more than what is sold out.
+ * @property {(dish: Dish) => void} [photograph]
  */
 
-/** A dish in the list: its prices, and whether it is sold out. */
+let count = 0;
+
+/** A dish in the list: its picture, its prices, and whether it is sold out. */
 export class DishRow {
-  #name = make("span");
+  #name = make("span", { id: `menu-dish-${++count}` });
   #mark = make("span");
   #prices = make("div.prices");
   #state = make("span");
   /** @type {WeakMap<Element, ReturnType<typeof priceField>>} */
   #fields = new WeakMap();
   #switch;
+  /** @type {HTMLElement | undefined} */
+  #picture;
 
   /** @param {Dish} dish @param {Actions} actions */
   constructor(dish, actions) {
     this.dish = dish;
     this.actions = actions;
-    const { open } = actions;
+    const { open, photograph } = actions;
+    this.#picture = photograph && make("button.dish-picture", {
+      type: "button",
+      "aria-describedby": this.#name.id,
+      onclick: () => photograph(this.dish),
+    });
     const name = [this.#mark, this.#name];
     this.#switch = make(
       "button.available",
@@ -45,6 +57,7 @@ export class DishRow {
     this.element = make(
       "li.dish",
       null,
+      this.#picture,
       open ? button(name, () => open(this.dish), "name") : make("div.name", null, ...name),
       this.#prices,
       this.#switch,
@@ -80,6 +93,16 @@ export class DishRow {
         else write(element, [size.name, money(size.price, currency)].filter(Boolean).join(" "));
       },
     );
+  }
+
+  /** @param {Photo | undefined} photo One that is under way. */
+  showPicture(photo) {
+    if (!this.#picture) return;
+    const { image } = this.dish;
+    const state = photo ? (photo.trouble ? "failed" : "sending") : image ? "shown" : "none";
+    this.#picture.dataset.state = state;
+    this.#picture.setAttribute("aria-label", words.pictureStates[state]);
+    showPicture(this.#picture, photo?.preview ?? thumbnailOf(image));
   }
 
   /** @param {string} size @returns {HTMLElement} */

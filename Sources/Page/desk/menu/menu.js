@@ -10,12 +10,14 @@ import { words } from "../data/words.js";
 import { dropArea } from "../parts/drop-area.js";
 import { DishRow } from "./dish-row.js";
 import { showReplaced } from "./import/undo.js";
+import { takeDrops } from "./pictures/frame.js";
 
 /**
  * @import { Dish } from "../../shared/dishes.js"
  * @import { Member } from "../data/api.js"
  * @import { Change } from "../data/dishes.js"
  * @import { View } from "../parts/view.js"
+ * @import { Photos } from "./pictures/photos.js"
  */
 
 /** In milliseconds, until the menu is asked for again if it could not be read. */
@@ -29,6 +31,8 @@ class MenuView {
   #dishes = new Dishes(() => this.#update());
   /** @type {WeakMap<Element, DishRow>} */
   #rows = new WeakMap();
+  /** Loaded with the first picture. @type {Photos | undefined} */
+  #photos;
   /** Dishes that were sold out since only those are shown. They stay in their place, so that no tap hits another. */
   #kept = new Set();
   #isOpen = false;
@@ -72,6 +76,14 @@ class MenuView {
     );
     this.drop = dropArea(this.element, words.dropHere, async (files) => {
       (await loaded(import("./import/import.js")))?.importMenu(files, this.#dishes);
+    });
+    takeDrops(this.#sections, ({ dataTransfer, target }) => {
+      const isPicture = dataTransfer?.items[0]?.type.startsWith("image/");
+      return isPicture ? /** @type {Element} */ (target).closest("li.dish") : undefined;
+    }, async (file, element) => {
+      const row = element && this.#rows.get(element);
+      if (row) (await this.#loadPhotos())?.take(row.dish, file);
+      else say(words.dropOnDish);
     });
   }
 
@@ -127,6 +139,17 @@ class MenuView {
 
   /** @param {Dish} dish */
   #edit = async (dish) => (await loaded(import("./dish-form.js")))?.editDish(this.#dishes, dish);
+
+  /** @param {Dish} dish */
+  #photograph = async (dish) => (await this.#loadPhotos())?.open(dish);
+
+  async #loadPhotos() {
+    const file = await loaded(import("./pictures/photos.js"));
+    return this.#photos ??= file && new file.Photos(this.#dishes, (id) => {
+      const rows = [...this.#sections.querySelectorAll("li.dish")].map((element) => this.#rows.get(element));
+      rows.find((row) => row?.dish.id === id)?.showPicture(this.#photos?.of(id));
+    });
+  }
 
   /** @param {Dish[]} some @param {boolean} available */
   async #changeAll(some, available) {
@@ -195,7 +218,7 @@ class MenuView {
     list(
       this.#jumps,
       this.#jumps.hidden ? [] : some,
-      ({ firstElementChild }) => firstElementChild?.id ?? "",
+      (section) => section.getAttribute("aria-labelledby") ?? "",
       jump,
       () => {},
     );
@@ -204,18 +227,30 @@ class MenuView {
   /** @param {string} name @returns {HTMLElement} */
   #section(name) {
     const id = `menu-section-${++this.#sectionCount}`;
-    return make("section", { "aria-labelledby": id }, make("h2", { id }, name || words.noSection), make("ul"));
+    const onclick = async () => (await loaded(import("./sections/sections.js")))?.editSection(this.#dishes, name);
+    const heading = make(
+      "div.section-top",
+      null,
+      make("h2", { id }, name || words.noSection),
+      this.isManager && make("button.quiet", { type: "button", "aria-describedby": id, onclick }, words.editSection),
+    );
+    return make("section", { "aria-labelledby": id }, heading, make("ul"));
   }
 
   /** @param {HTMLElement} section @param {Dish[]} some @param {Set<Dish>} isShown @param {string} currency */
   #fill(section, some, isShown, currency) {
     const place = /** @type {HTMLElement} */ (section.lastElementChild);
     list(place, some, ({ id }) => id, (dish) => {
-      const row = new DishRow(dish, { change: this.#change, open: this.isManager ? this.#edit : undefined });
+      const row = new DishRow(dish, {
+        change: this.#change,
+        ...(this.isManager && { open: this.#edit, photograph: this.#photograph }),
+      });
       this.#rows.set(row.element, row);
       return row.element;
     }, (element, dish) => {
-      this.#rows.get(element)?.show(dish, currency);
+      const row = this.#rows.get(element);
+      row?.show(dish, currency);
+      row?.showPicture(this.#photos?.of(dish.id));
       element.classList.toggle("sending", this.#dishes.isSending(dish.id));
     });
     // Rows stay while others are searched, with everything that is typed there.

@@ -1,10 +1,18 @@
-import { button, icon, make } from "../../shared/dom.js";
+import { icon, make } from "../../shared/dom.js";
 import { typedNumber } from "../../shared/number.js";
 import { words } from "../data/words.js";
-import { symbol, typed } from "../parts/price-field.js";
 import { aliasesField } from "./aliases.js";
+import { labelled, limits, nameInput, priceInput, requireDifferent, Rows, withSymbol } from "./inputs.js";
 
 /** @import { Dish } from "../../shared/dishes.js" */
+
+/**
+ * @typedef {object} Row
+ * @property {HTMLElement} element
+ * @property {HTMLInputElement} name
+ * @property {HTMLInputElement} price
+ * @property {ReturnType<typeof aliasesField>} aliases
+ */
 
 /**
  * One price, or several sizes with a price each.
@@ -13,87 +21,58 @@ import { aliasesField } from "./aliases.js";
  * @param {string} [currency]
  */
 export function sizesField(dish, currency) {
-  /**
-   * @type {{
-   *   element: HTMLElement, name: HTMLInputElement, price: HTMLInputElement, aliases: ReturnType<typeof aliasesField>
-   * }[]}
-   */
-  const rows = [];
-  const place = make("div.size-rows");
+  /** @type {Rows<Row>} */
+  const rows = new Rows("div.size-rows", limits.sizes, words.addSize, () => {
+    const { name } = add();
+    (rows.all.length === 2 ? rows.all[0].name : name).focus();
+  });
 
-  /** A single price needs no name. */
-  const update = () => {
-    const isOne = rows.length === 1;
-    place.classList.toggle("one", isOne);
-    for (const { name, aliases } of rows) {
-      name.required = !isOne;
-      aliases.element.hidden = aliases.input.disabled = isOne;
+  // A single price needs no name.
+  rows.element.addEventListener("input", () => {
+    const isOne = rows.all.length === 1;
+    rows.element.classList.toggle("one", isOne);
+    for (const { name, aliases } of rows.all) {
+      name.disabled = aliases.element.hidden = aliases.input.disabled = isOne;
       /** @type {HTMLElement} */ (name.parentElement).hidden = isOne;
-      const isTwice = rows.some((other) => other.name !== name && other.name.value.trim() === name.value.trim());
-      name.setCustomValidity(!isOne && name.value.trim() && isTwice ? words.sizeTwice : "");
     }
-  };
+    requireDifferent(rows.all.map(({ name }) => name), words.sizeTwice);
+  });
 
-  /** @param {{ name: string, price?: number }} [size] */
+  /** @param {{ name: string, price?: number }} [size] @returns {Row} */
   const add = (size = { name: "" }) => {
-    const amount = size.price;
     const aliases = aliasesField(size, words.sizeAlsoCalled);
-    const name = make("input", { value: size.name, autocomplete: "off", maxLength: 60, oninput: update });
-    const price = make("input", {
-      inputMode: "decimal",
-      autocomplete: "off",
-      required: true,
-      value: amount === undefined ? "" : currency ? typed(amount, currency) : `${amount}`,
-      oninput: () => price.setCustomValidity(!price.value || typedNumber(price.value) >= 0 ? "" : words.noNumber),
-    });
-    const row = {
-      name,
-      price,
-      aliases,
-      element: make(
-        "div",
-        null,
-        make("label", null, make("span", null, words.size), name),
-        make("label", null, make("span", null, currency ? `${words.price} (${symbol(currency)})` : words.price), price),
-        make("button.round", {
-          type: "button",
-          "aria-label": words.removeSize,
-          onclick: () => {
-            rows.splice(rows.indexOf(row), 1);
-            row.element.remove();
-            update();
-          },
-        }, icon("cross")),
-        aliases.element,
-      ),
-    };
-    rows.push(row);
-    place.append(row.element);
-    update();
-    return row;
+    const name = nameInput(size.name);
+    const price = Object.assign(priceInput(size.price, currency), { required: true, pattern: ".*\\S.*" });
+    const remove = { type: "button", "aria-label": words.removeSize, onclick: () => rows.remove(row) };
+    const element = make(
+      "div",
+      null,
+      labelled(words.size, name),
+      labelled(withSymbol(words.price, currency), price),
+      make("button.round", remove, icon("cross")),
+      aliases.element,
+      rows.mover(() => row, "up"),
+    );
+    /** @type {Row} */
+    const row = { name, price, aliases, element };
+    return rows.add(row);
   };
 
   for (const size of dish?.sizes?.length ? dish.sizes : [{ name: "", price: dish?.price }]) add(size);
+  /** A dish that came with a single size keeps it. */
+  const only = dish?.sizes?.length === 1 ? rows.all[0] : undefined;
   return {
-    element: make(
-      "div.sizes",
-      null,
-      place,
-      button(words.addSize, () => {
-        const isFirst = rows.length === 1;
-        const { name } = add();
-        (isFirst ? rows[0].name : name).focus();
-      }, "quiet"),
-    ),
+    element: make("div.sizes", null, rows.element, rows.adder),
     /** @returns {Pick<Dish, "price" | "sizes">} */
     read: () => {
-      const sizes = rows.map(({ name, price, aliases }) => ({
-        name: name.value.trim(),
-        price: typedNumber(price.value),
-        aliases: aliases.read(),
-      }));
-      const [{ price }] = sizes;
-      return { price, sizes: sizes.length > 1 ? sizes : undefined };
+      const hasSizes = rows.all.length > 1 || rows.all[0] === only && only.name.value.trim() !== "";
+      const sizes = rows.all.map(({ name, price, aliases }, place) => {
+        name.dataset.field = `sizes[${place}].name`;
+        price.dataset.field = hasSizes ? `sizes[${place}].price` : "price";
+        aliases.input.dataset.field = `sizes[${place}].aliases`;
+        return { name: name.value.trim(), price: typedNumber(price.value), aliases: aliases.read() };
+      });
+      return { price: sizes[0].price, sizes: hasSizes ? sizes : undefined };
     },
   };
 }

@@ -1,5 +1,6 @@
 import changes from "./hi/changes.js";
 import customers from "./hi/customers.js";
+import editor from "./hi/editor.js";
 import figures from "./hi/figures.js";
 import frame from "./hi/frame.js";
 import groups from "./hi/groups.js";
@@ -21,6 +22,7 @@ export default {
   ...groups,
   ...tables,
   ...menu,
+  ...editor,
   ...customers,
   ...figures,
   ...settings,

@@ -1,5 +1,6 @@
 import changes from "./changes.js";
 import customers from "./customers.js";
+import editor from "./editor.js";
 import figures from "./figures.js";
 import frame from "./frame.js";
 import groups from "./groups.js";
@@ -22,6 +23,7 @@ export default {
   ...groups,
   ...tables,
   ...menu,
+  ...editor,
   ...customers,
   ...figures,
   ...settings,

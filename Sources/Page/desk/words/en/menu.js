@@ -20,7 +20,6 @@ export default {
   alsoCalled: "Also called",
   sizeAlsoCalled: "This size is also called",
   aliasesHint: "What guests may say or type instead, separated by commas: kaali daal, black dal",
-  optionAliases: "What the extras are also called",
   /** @param {number} most @param {number} longest */
   tooManyAliases: (most, longest) => `At most ${most}, each of up to ${longest} characters`,
   size: "Size",

@@ -18,7 +18,6 @@ export default {
   alsoCalled: "दूसरे नाम",
   sizeAlsoCalled: "इस साइज़ के दूसरे नाम",
   aliasesHint: "मेहमान इसके बदले जो बोल या लिख सकते हैं, कॉमा लगाकर लिखें: काली दाल, black dal",
-  optionAliases: "एक्स्ट्रा के दूसरे नाम",
   /** @param {number} most @param {number} longest */
   tooManyAliases: (most, longest) => `ज़्यादा से ज़्यादा ${most} नाम, हर एक ${longest} अक्षरों तक`,
   size: "साइज़",
