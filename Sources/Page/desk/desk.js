@@ -219,14 +219,13 @@ new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.rol
   },
   gap: () => {
     hasGap = true;
-    load();
-    for (const view of opened.values()) view.gap?.();
+    catchUp();
   },
   status: (status) => {
     if (status === "refused") return location.reload();
     isStreaming = status === "open";
     // Something may have happened between the last reading and the stream's beginning.
-    if (isStreaming) load();
+    if (isStreaming) catchUp();
     else showAway();
   },
 }, token);
@@ -235,6 +234,12 @@ new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.rol
 function takeSettings(settings) {
   keepTimeOf(settings.timeZone);
   board.takeSettings(settings);
+}
+
+/** Reads what events may not have told, also for the views that read their own records. */
+function catchUp() {
+  load();
+  for (const view of opened.values()) view.gap?.();
 }
 
 function showAway() {

@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from conftest import Person, Server, until
-from desks import line, send_order
+from desks import line, open_view, send_order
 
 BASE = "/v1/tenants/t"
 
@@ -59,6 +59,18 @@ def test_tabs_share_one_stream_and_go_on_when_its_tab_closes_or_hangs(server, st
     reaches_all("Chai")
     expect(second.locator(".card")).to_have_count(5)
     assert leader(pages).evaluate("streams") == 1
+
+
+@pytest.mark.intercepts
+def test_the_menu_shows_what_has_changed_before_the_stream_began(server, staff):
+    server.ask("PUT", f"{BASE}/menu", {"dishes": [{"id": "dal", "name": "Dal", "type": "veg", "price": 100}]})
+    streams = []
+    staff.context.route(f"**{BASE}/events", lambda route: streams.append(route))
+    page = open_view(server, staff, "menu")
+    expect(page.get_by_role("switch", name="Available: Dal")).to_be_visible()
+    server.ask("PATCH", f"{BASE}/menu/dishes/dal", {"available": False})
+    until(lambda: page.evaluate("true") and streams)[0].continue_()
+    expect(page.get_by_role("switch", name="Sold out: Dal")).to_be_visible()
 
 
 @pytest.fixture

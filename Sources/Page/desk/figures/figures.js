@@ -27,6 +27,7 @@ export function open() {
     open: () => view.start(),
     close: () => view.stop(),
     event: ({ type }) => /^(order|invoice|bill)\./.test(type) && view.readSoon(pauses.order),
+    gap: () => view.readSoon(pauses.order),
   };
 }
 

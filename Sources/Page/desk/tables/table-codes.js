@@ -63,8 +63,8 @@ export async function showCodes(member, sittings) {
     if (!await confirm(`${words.atTable(table)}: ${words.replaceCode}`, lines, words.replaceCode)) return;
     await attempt(async () => {
       const made = await ask(`/tables/${encodeURIComponent(table)}/replace`, { method: "POST" });
-      showCode(made);
-      await read();
+      // The list first, because until then it shows and prints the code that no longer works.
+      await read().finally(() => void showCode(made));
     });
   };
   /** @param {Code} code */

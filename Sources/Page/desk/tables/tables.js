@@ -5,6 +5,7 @@ import { attempt } from "../../shared/sheet.js";
 import { clock, money } from "../../shared/text.js";
 import { ask } from "../data/api.js";
 import { groupOf, when } from "../data/bill-facts.js";
+import { keepSettings, settings } from "../data/settings.js";
 import { words } from "../data/words.js";
 import { refill } from "../parts/refill.js";
 import { sittingPage } from "./sitting-page.js";
@@ -43,6 +44,7 @@ export function open(member, known) {
       if (type === "settings.updated") floor.follow(data);
       if (type.startsWith("order.")) page?.update();
     },
+    gap: () => floor.read(),
   };
 }
 
@@ -55,7 +57,6 @@ class Floor {
   #unpaid = make("section", { hidden: true }, make("h2", null, words.sitting.unpaid), this.#bills);
   /** @type {string[]} */
   #tables = [];
-  #staffOpenTables = false;
   #known;
 
   /** @param {Member} member @param {Known} known */
@@ -73,19 +74,19 @@ class Floor {
 
   async read() {
     try {
-      const [codes, settings] = await Promise.all([readCodes(), ask("/settings")]);
+      const [codes, found] = await Promise.all([readCodes(), ask("/settings")]);
       this.#tables = codes.map(({ table }) => table);
       this.#nothing.hidden = codes.length > 0;
       write(this.#trouble, "");
-      this.follow(settings);
+      this.follow(found);
     } catch (error) {
       write(this.#trouble, reason(error));
     }
   }
 
-  /** @param {{ service?: { staffOpenTables?: boolean } }} settings */
-  follow({ service }) {
-    this.#staffOpenTables = service?.staffOpenTables ?? false;
+  /** @param {import("../data/settings.js").Settings} found */
+  follow(found) {
+    keepSettings(found);
     this.#update();
   }
 
@@ -127,7 +128,7 @@ class Floor {
       null,
       make("b", null, name),
       make("span", null, words.sitting.free),
-      this.#staffOpenTables && button([words.sitting.open, make("span.unseen", null, name)], open),
+      settings.service?.staffOpenTables && button([words.sitting.open, make("span.unseen", null, name)], open),
     );
   }
 }

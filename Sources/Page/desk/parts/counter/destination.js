@@ -35,7 +35,6 @@ export class Destination {
     make("input", { name, autocomplete: "off", maxLength: 120, required: name === "street" })
   );
   #note = make("input", { name: "note", autocomplete: "off", maxLength: 200 });
-  #areas = settings.service?.deliveryAreas ?? [];
   #terms = make("p.wide.hint", { role: "status" });
   #currency;
   #saves = make("input", { type: "checkbox" });
@@ -114,9 +113,11 @@ export class Destination {
   /** The server refuses staff no address, so they must see beforehand what it means. */
   #addressChanged() {
     this.#saving.hidden = !this.#customer || !this.#isOther();
-    if (this.#areas.length === 0) return;
+    // The settings may arrive after the form has opened.
+    const areas = settings.service?.deliveryAreas ?? [];
+    if (areas.length === 0) return;
     const { pincode } = this.#typed();
-    const area = areaOf(this.#areas, pincode);
+    const area = areaOf(areas, pincode);
     const amount = (/** @type {number} */ value) => money(value, this.#currency);
     const terms = area && words.areaTerms(amount(area.fee), area.minimum > 0 ? amount(area.minimum) : undefined);
     write(this.#terms, terms ?? (pincode ? words.outsideAreas : words.areaUnknown));
