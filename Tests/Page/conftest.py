@@ -66,6 +66,12 @@ def until(look: Callable[[], object]):
     return found
 
 
+def zone_at(hour: int) -> str:
+    """Returns a time zone in which it is between this hour and the next."""
+    ahead = (hour - time.gmtime().tm_hour + 11) % 24 - 11
+    return f"Etc/GMT{-ahead:+d}" if ahead else "Etc/GMT"
+
+
 def free_port() -> int:
     """Returns a port that the kernel gives to no outgoing connection, so that it stays free during a restart."""
     while True:
@@ -252,10 +258,16 @@ class Person:
         self.page.goto(link)
         self.add(dish)
         self.introduce()
+        self.wait_for_dish(dish)
 
     def add(self, dish: str) -> None:
         """Adds a dish without options to the cart."""
         self.page.get_by_role("button", name=f"Add {dish}").click()
+
+    def wait_for_dish(self, dish: str) -> None:
+        """Waits until the room has a dish that this person has added. Their cart shows it before."""
+        expect(self.cart).to_contain_text(dish)
+        expect(self.cart.locator(".pending")).to_have_count(0)
 
     def introduce(self) -> None:
         """Enters the name, for which the page asks with the first dish."""

@@ -10,7 +10,7 @@ from pathlib import Path
 from playwright.sync_api import Page
 
 from bills import SETTINGS, UPI, claim, finish
-from conftest import ENTER, Server
+from conftest import ENTER, Server, zone_at
 from tour import FRIENDS, GUESTS
 from tour_tables import tables_tour
 
@@ -59,7 +59,6 @@ def order(server: Server, number: int, kind: str, dishes: list) -> str:
 
 def busy_evening(server: Server) -> None:
     """A restaurant where it is eight o'clock in the evening, with its orders of today and a week ago."""
-    ahead = (20 - time.gmtime().tm_hour + 11) % 24 - 11
     hours = [{"days": ["mon", "tue", "wed", "thu", "fri", "sat"], "opens": "12:00", "closes": "23:30"}]
     settings = {
         "name": "Spice Garden",
@@ -67,7 +66,7 @@ def busy_evening(server: Server) -> None:
         "phone": "080 4123 4567",
         "taxNumber": "29ABCDE1234F1Z5",
         "logo": f"data:image/svg+xml;base64,{base64.b64encode(LOGO).decode()}",
-        "timeZone": f"Etc/GMT{-ahead:+d}" if ahead else "Etc/GMT",
+        "timeZone": zone_at(20),
         "openingHours": hours,
     }
     server.ask("PATCH", f"{BASE}/settings", settings)

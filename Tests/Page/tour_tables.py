@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator
 from playwright.sync_api import Page
 
 from bills import BASE, SETTINGS
-from conftest import Server
+from conftest import Server, until
 from parties import Party
 
 
@@ -22,6 +22,8 @@ def tables_tour(page: Page, server: Server, press: Callable[[str], None]) -> Ite
     four = Party(guests, server, server.ask("PUT", f"{BASE}/tables/4")["url"])
     four.order({"Farah": "Paneer Tikka", "Arjun": "Chicken 65", "आशा दीदी": "Samosa"})
     four.order({"Arjun": "Dal Makhani", "Priya": "Mango Lassi"})
+    # A round that reaches the records later would take the request back.
+    until(lambda: any(len(one["rounds"]) == 2 for one in server.ask("GET", f"{BASE}/sittings")["sittings"]))
     four.ask("Farah", "POST", "/sitting/bill-request", {})
     guests.close()
     service = server.ask("GET", f"{BASE}/settings").get("service", {})

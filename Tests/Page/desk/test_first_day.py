@@ -85,6 +85,7 @@ def test_a_tables_code_outlives_a_limit(server, person):
     page.wait_for_url("**/order/*")
 
 
+@pytest.mark.intercepts
 def test_why_a_form_was_not_saved_is_on_the_screen(server, person):
     meera = person("Meera")
     # The sample has no stored menu.

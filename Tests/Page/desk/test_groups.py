@@ -89,6 +89,7 @@ def test_an_order_that_has_just_changed_is_not_placed(desk, staff, order):
     assert desk.ask("GET", f"{BASE}/collaborative-orders/{order}")["status"] == "active"
 
 
+@pytest.mark.intercepts
 def test_groups_that_need_help_come_first(desk, person):
     now = time.time() * 1000
 

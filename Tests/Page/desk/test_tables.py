@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from conftest import TABLET, Person, check, press, until
+from conftest import TABLET, Person, check, press, until, zone_at
 from inn import Inn
 from parties import Party
 
@@ -138,6 +138,7 @@ def test_a_served_line_is_changed_after_a_payment(inn, four, till):
     page = till.page
     look_at(page, "4")
     press(page, "Cash ₹40 from Asha")
+    expect(page.locator(".shares")).to_contain_text("Paid · Cash")
     press(page, "Change Samosa")
     expect(page.locator(".effects")).to_have_text("Asha gets ₹40 back.")
     press(page, "Change the order")
@@ -154,6 +155,7 @@ def test_a_party_that_has_left_without_paying_keeps_its_bill(four, till):
     four.order({"Asha": "Dal"})
     page = till.page
     look_at(page, "4")
+    expect(page.locator(".sums")).to_contain_text("₹200")
     press(page, "Clear table")
     expect(page.get_by_text("₹200 is not paid")).to_be_visible()
     page.locator("dialog").get_by_role("button", name="Clear table").click()
@@ -168,10 +170,12 @@ def test_a_party_that_has_left_without_paying_keeps_its_bill(four, till):
     expect(page.get_by_role("button", name="Write off")).to_be_hidden()
     press(page, "Cash ₹200 from Asha")
     page.get_by_role("link", name="All tables").click()
+    expect(tile(page, "4")).to_be_visible()
     expect(page.get_by_role("heading", name="Left without paying")).to_be_hidden()
 
 
 def test_a_manager_writes_off_what_was_not_paid_and_counts_the_till(inn, four, staff):
+    inn.ask("PATCH", "/settings", {"timeZone": zone_at(12)})
     four.order({"Asha": "Samosa", "Bela": "Dal"})
     page = staff.page
     page.goto(inn.ask("POST", "/staff", {"name": "Meera", "role": "manager"})["url"])

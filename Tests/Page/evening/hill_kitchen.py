@@ -88,7 +88,7 @@ def choose(one: Person, dish: str) -> None:
     """Adds somebody's first dish, for which the page asks their name."""
     one.add(dish)
     one.introduce()
-    expect(one.cart).to_contain_text(dish)
+    one.wait_for_dish(dish)
 
 
 def fill(one: Person, fields: dict[str, str], button: str = "Save and continue") -> None:

@@ -7,7 +7,7 @@ from hill_kitchen import HillKitchen, choose, fill, pay_by_upi
 from playwright.sync_api import expect
 from stage import Stage
 
-from conftest import Person, check, press, until
+from conftest import Person, check, press, settle, until
 from inn import payment, place, receipt, sitting
 from push_service import PushService, allow
 
@@ -167,7 +167,7 @@ class Evening:
         press(bela.page, "Order more")
         expect(receipt(bela)).to_have_count(0)
         bela.add("Mutton")
-        expect(bela.cart).to_contain_text("Mutton")
+        bela.wait_for_dish("Mutton")
         press(chitra.page, "Join")
         expect(receipt(chitra)).to_have_count(0)
         chitra.add("Dal")
@@ -236,6 +236,7 @@ class Evening:
         expect(hill.kitchen.locator(".card")).to_have_count(15)
         note = hill.card(order).get_by_text("No peanuts, allergy.")
         below = hill.kitchen.get_by_role("button", name=re.compile(r"\d+ more Allergy"))
+        settle(hill.kitchen)
         if below.is_visible():
             below.click()
         expect(note).to_be_in_viewport(ratio=1)

@@ -117,7 +117,7 @@ def order_as_asha(server: Server, one: Person, dish: str, street: str) -> None:
     """Orders delivery with Asha's phone number, which the browser then remembers."""
     one.begin(server)
     one.add(dish)
-    expect(one.cart).to_contain_text(dish)
+    one.wait_for_dish(dish)
     one.page.evaluate(
         """async (contact) => {
           const load = (file) => import(new URL(file, document.querySelector("script").src));

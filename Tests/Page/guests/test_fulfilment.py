@@ -1,12 +1,11 @@
 """Where and when guests want their order."""
 
 import re
-from datetime import UTC, datetime
 
 import pytest
 from playwright.sync_api import expect
 
-from conftest import Person, check, meet, press, until
+from conftest import Person, check, meet, press, until, zone_at
 
 BASE = "/v1/tenants/inn"
 SERVICE = {
@@ -19,9 +18,7 @@ ADDRESS = {"Postal code": "560002", "Street address": "7 Lake View", "Name": "As
 
 @pytest.fixture
 def zone() -> str:
-    """A time zone in which it is between two and three in the afternoon."""
-    ahead = (14 - datetime.now(UTC).hour + 11) % 24 - 11
-    return f"Etc/GMT{-ahead:+d}"
+    return zone_at(14)
 
 
 @pytest.fixture
@@ -60,7 +57,6 @@ def start(one: Person, server, dish: str = "Dal") -> None:
     if one.page.url == "about:blank":
         one.page.goto(server.url)
     one.follow(one.page.url, dish)
-    expect(one.cart).to_contain_text(dish)
 
 
 def placed(server, count: int = 1) -> list[dict]:

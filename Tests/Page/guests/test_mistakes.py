@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from conftest import meet
@@ -31,6 +32,7 @@ def test_going_back_closes_what_is_open_and_then_leaves(server, person):
     expect(asha.cart).to_contain_text("Samosa")
 
 
+@pytest.mark.intercepts
 def test_a_new_price_and_a_dish_that_sells_out(server, person):
     def put_menu(price: float, *, is_there: bool) -> None:
         dishes = [
@@ -43,7 +45,7 @@ def test_a_new_price_and_a_dish_that_sells_out(server, person):
     asha = person("Asha")
     asha.begin(server)
     asha.add("Dal")
-    expect(asha.cart).to_contain_text("Dal")
+    asha.wait_for_dish("Dal")
     # This browser is told of the new menu, but cannot get it.
     asha.page.route(f"{server.url}/", lambda route: route.abort())
     with asha.page.expect_event("requestfailed"):

@@ -140,7 +140,8 @@ def test_each_kind_can_be_switched_off(server, person, pushes):
     room = ravi.page.url.rsplit("/", 1)[1]
     me = ravi.page.evaluate(f"JSON.parse(localStorage['stonepot:entry:{room}']).participantId")
     path = f"/v1/rooms/{room}/notices?participantId={me}"
-    until(lambda: "placed" not in server.ask("GET", path)["subscriptions"][0]["kinds"])
+    # The browser keeps the choice when the server has answered.
+    ravi.wait("!localStorage['stonepot:notices:order'].includes('placed')")
     assert server.ask("GET", path)["subscriptions"][0]["kinds"] == ["choose", "deadline", "due", "ready"]
     # The next order knows it without a question.
     ravi.page.reload()

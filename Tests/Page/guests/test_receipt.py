@@ -22,13 +22,6 @@ def inn(serve) -> Inn:
     return inn
 
 
-def begin_alone(inn: Inn, one: Person, dish: str) -> None:
-    one.page.goto(inn.server.url)
-    one.add(dish)
-    one.introduce()
-    expect(one.cart).to_contain_text(dish)
-
-
 def want(inn: Inn, host: Person, kind: str, **more: object) -> None:
     """The restaurant begins to offer this type of order, and the host chooses it."""
     inn.ask("PATCH", "/settings", {"service": {"orderTypes": [kind]}})
@@ -43,7 +36,7 @@ def want(inn: Inn, host: Person, kind: str, **more: object) -> None:
 def test_one_who_takes_away_gets_a_number_a_time_and_no_word_about_groups(inn, person):
     inn.takes("till")
     kabir = person("Kabir", **CALM)
-    begin_alone(inn, kabir, "Dal")
+    kabir.follow(inn.server.url, "Dal")
     want(inn, kabir, "takeaway")
     shown = place(kabir)
     expect(shown.locator("> header")).to_have_text("Order #1Takeaway")
@@ -153,7 +146,7 @@ def test_a_host_restores_the_dishes_of_all_and_hears_what_is_gone(inn, person):
 
 def test_one_who_ordered_alone_restores_the_cart_unless_the_cancellation_is_taken_back(inn, person):
     kabir = person("Kabir")
-    begin_alone(inn, kabir, "Dal")
+    kabir.follow(inn.server.url, "Dal")
     shown = place(kabir)
     order = inn.order()
     inn.move(order, "cancelled", reason="Closing early")

@@ -43,7 +43,7 @@ def order_more(one: Person, dish: str, button: str = "Order more") -> None:
     press(one.page, button)
     expect(receipt(one)).to_have_count(0)
     one.add(dish)
-    expect(one.cart).to_contain_text(dish)
+    one.wait_for_dish(dish)
 
 
 def test_three_rounds_have_one_total_and_nobody_is_asked_to_pay_in_between(code, party, person):
@@ -88,6 +88,8 @@ def test_the_bill_is_split_over_all_rounds_and_paying_frees_the_table(inn, code,
     mia = person("Mia", **CALM)
     mia.follow(code, "Lassi")
     place(mia)
+    # A round that reaches the records later would take the request back.
+    expect(total(ravi)).to_have_text("₹300")
     press(ravi.page, "Bill, please")
     expect(sitting(ravi)).to_contain_text("The staff know you'd like the bill.")
     assert [one["status"] for one in inn.ask("GET", "/sittings")["sittings"]] == ["bill_requested"]
@@ -155,6 +157,7 @@ def test_a_change_shows_at_the_table_and_a_cancelled_round_is_restored(inn, part
 def test_who_is_looking_at_the_menu_when_the_table_is_cleared_is_told(inn, code, party, person):
     asha, _ = party
     press(asha.page, "Order more")
+    expect(receipt(asha)).to_have_count(0)
     mia = person("Mia")
     mia.page.goto(code)
     expect(total(mia)).to_have_text("₹240")
@@ -190,6 +193,8 @@ const send = fetch;
 window.fetch = async (path, options) => {
   if (!`${path}`.startsWith("/v1/")) return send(path, options);
   asked.count++;
+  // The page asks about speech once, beside all else.
+  if (`${path}`.includes("/speech")) return send(path, options);
   asked.most = Math.max(asked.most, ++asked.open);
   try {
     const answer = await send(path, options);
@@ -230,8 +235,13 @@ def test_the_page_asks_nothing_while_its_connection_tells_and_else_one_thing_at_
             asha.wait("asked.open === 0 && !asked.isPinging")
         return page.evaluate("asked.count") - before
 
+    def pause() -> None:
+        # The jump would end a request that is under way, and the page would send it again.
+        asha.wait("asked.open === 0 && !asked.isPinging")
+        page.clock.pause_at(page.evaluate("Date.now()") / 1000 + 600)
+
     order = inn.order()
-    page.clock.pause_at(page.evaluate("Date.now()") / 1000 + 600)
+    pause()
     before = page.evaluate("asked.count")
     inn.move(order, "confirmed", "preparing")
     expect(receipt(asha).locator("[aria-current=step]")).to_contain_text("Preparing")
@@ -242,7 +252,7 @@ def test_the_page_asks_nothing_while_its_connection_tells_and_else_one_thing_at_
     page.clock.resume()
     page.reload()
     expect(payment(asha)).to_be_visible()
-    page.clock.pause_at(page.evaluate("Date.now()") / 1000 + 600)
+    pause()
     assert requests_in_a_minute() == 6
     page.evaluate("isHidden = true")
     assert requests_in_a_minute() == 0

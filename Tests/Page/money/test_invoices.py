@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from bills import BASE, SETTINGS
-from conftest import BUILT, TABLET, Person, Server, check, press, until
+from conftest import BUILT, TABLET, Person, Server, check, press, until, zone_at
 
 HOUR = 3_600_000
 RATES = [{"name": "CGST", "rate": 2.5}, {"name": "SGST", "rate": 2.5}]
@@ -23,12 +23,11 @@ CONTACT = {"name": "Asha", "phone": "9876543210", "deliveryAddress": ADDRESS, "n
 @pytest.fixture
 def kitchen(server: Server) -> Server:
     """A restaurant where it is between midnight and one o'clock, and which is open until one."""
-    ahead = (11 - time.gmtime().tm_hour) % 24 - 11
     settings = {
         "name": "Hill Kitchen",
         "address": "12 MG Road\nBengaluru",
         "taxNumber": "29ABCDE1234F1Z5",
-        "timeZone": f"Etc/GMT{-ahead:+d}" if ahead else "Etc/GMT",
+        "timeZone": zone_at(0),
         "openingHours": [
             {"days": ["mon", "tue", "wed", "thu", "fri", "sat", "sun"], "opens": "18:00", "closes": "01:00"}
         ],
