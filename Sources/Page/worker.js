@@ -16,6 +16,8 @@ worker.addEventListener("fetch", (/** @type {any} */ event) => {
   const request = event.request;
   const { origin, pathname } = new URL(request.url);
   if (request.method !== "GET" || origin !== location.origin) return;
+  // Pictures stay in the browser's own cache, which has a limit. One that is opened in a tab is no page, either.
+  if (pathname.startsWith("/pictures/")) return;
   if (request.mode === "navigate") event.respondWith(page(request));
   else if (pathname.startsWith("/page/")) event.respondWith(file(request));
 });

@@ -9,7 +9,7 @@ import { dishLine, showCosts } from "../cart/cart.js";
 import { timeName } from "../fulfilment/plan.js";
 import { addressText } from "../shared/address.js";
 import { words } from "../shared/all-words.js";
-import { countOf, dietMark, hasChoices } from "../shared/dishes.js";
+import { countOf, dietMark, hasChoices, thumbnail } from "../shared/dishes.js";
 import { button, icon, make } from "../shared/dom.js";
 import { loaded } from "../shared/sheet.js";
 import { money, wishes } from "../shared/text.js";
@@ -39,7 +39,7 @@ export function dishCard(session, dish) {
   return make(
     "article.shown-dish",
     { "aria-label": name },
-    dish.image && make("img", { src: dish.image, alt: "", width: 64, height: 64 }),
+    thumbnail(dish),
     make(
       "div",
       null,

@@ -138,6 +138,9 @@ order-talk .shown-dish > div {
   min-width: 0;
 }
 order-talk .shown-dish img {
+  flex: none;
+  width: 4rem;
+  height: 4rem;
   border-radius: .625rem;
   object-fit: cover;
 }

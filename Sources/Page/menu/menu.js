@@ -1,4 +1,4 @@
-import { countOf, dietMark, dishStepper, folded, hasChoices } from "../shared/dishes.js";
+import { countOf, dietMark, dishStepper, folded, hasChoices, thumbnail } from "../shared/dishes.js";
 import { icon, make, searchField } from "../shared/dom.js";
 import { money, words } from "../shared/text.js";
 
@@ -7,6 +7,9 @@ import { money, words } from "../shared/text.js";
  * @import { Dish } from "../shared/dishes.js"
  * @import { Shop } from "../shared/restaurant.js"
  */
+
+/** The file of the dishes' sheets; undefined if it cannot be loaded. */
+const sheets = async () => (await import("../shared/sheet.js")).loaded(import("../shared/choose-dish.js"));
 
 /** The menu: sections, search, and the reader's items. */
 export class OrderMenu extends HTMLElement {
@@ -149,8 +152,11 @@ export class OrderMenu extends HTMLElement {
       ),
     );
     this.#nothing.hidden = dishes.length > 0;
-    // The first screen is created at once.
-    for (const section of [...this.#sections.children].slice(0, 2)) this.#fill(section);
+    // The first screen is created at once. A dish covers at least this many pixels.
+    const fitting = innerWidth * innerHeight / 30_000;
+    for (const [index, section] of [...this.#sections.children].entries()) {
+      if (index < 2 || this.#rows.size < fitting) this.#fill(section);
+    }
   }
 
   /**
@@ -184,12 +190,19 @@ export class OrderMenu extends HTMLElement {
     const { currency } = /** @type {Shop} */ (this.#shop);
     const least = Math.min(dish.price, ...(dish.sizes ?? []).map(({ price }) => price));
     const cost = money(least, currency);
+    const picture = thumbnail(dish);
+    const onclick = async () => {
+      // Styles hide the buttons wherever nothing can be added.
+      const mayAdd = row.querySelector(".stepper button")?.offsetParent;
+      const file = await sheets();
+      await (mayAdd ? file?.chooseDish(/** @type {Shop} */ (this.#shop), dish) : file?.showDish(dish));
+    };
     const row = make(
       "li.dish",
       null,
       make(
         "div.text",
-        null,
+        picture || dish.description ? { onclick } : null,
         make(
           "h3",
           null,
@@ -207,8 +220,8 @@ export class OrderMenu extends HTMLElement {
       make(
         "div.side",
         null,
-        dish.image &&
-          make("img", { src: dish.image, alt: "", loading: "lazy", width: 112, height: 112, decoding: "async" }),
+        picture &&
+          make("button.picture", { type: "button", "aria-label": words.showDish(dish.name), onclick }, picture),
         make("div.stepper"),
       ),
     );
@@ -238,10 +251,7 @@ export class OrderMenu extends HTMLElement {
     const newest = () => /** @type {Shop} */ (this.#shop).mine.findLast(({ dishName }) => dishName === name);
     const more = async () => {
       const last = newest();
-      if (hasChoices(dish)) {
-        const { loaded } = await import("../shared/sheet.js");
-        return (await loaded(import("../shared/choose-dish.js")))?.chooseDish(shop, dish);
-      }
+      if (hasChoices(dish)) return (await sheets())?.chooseDish(shop, dish);
       if (last) shop.setQuantity(last, last.quantity + 1);
       else shop.add(dish, { quantity: 1, options: [] });
     };

@@ -1,5 +1,5 @@
 import { addWords } from "./all-words.js";
-import { price } from "./dishes.js";
+import { pictureAt, price, thumbnailOf } from "./dishes.js";
 import { make, stepper, write } from "./dom.js";
 import { say, sheet } from "./sheet.js";
 import { money, names, words } from "./text.js";
@@ -58,8 +58,25 @@ export const openGroup = (dish, { options }) =>
  */
 export async function chooseDish(shop, dish, before, warning) {
   await addWords();
-  const choice = await askChoice(shop, dish, before, { warning });
+  const choice = await askChoice(shop, dish, before, { warning, picture: largePicture(dish) });
   return choice !== undefined && await shop.add(dish, choice) === true;
+}
+
+/** Shows the picture and the whole description of a dish that cannot be added. @param {Dish} dish */
+export const showDish = (dish) =>
+  sheet(dish.name, () => [
+    largePicture(dish),
+    dish.description && make("p.hint", null, dish.description),
+    !dish.available && make("p.warning", null, words.soldOut),
+  ]);
+
+/** The thumbnail, which the browser has already, stands in until it has come. @param {Dish} dish */
+function largePicture({ image = "" }) {
+  const picture = pictureAt(image);
+  if (!picture) return;
+  picture.className = "large-picture";
+  picture.style.backgroundImage = `url("${CSS.escape(thumbnailOf(image))}")`;
+  return picture;
 }
 
 /**
@@ -68,10 +85,10 @@ export async function chooseDish(shop, dish, before, warning) {
  * @param {{ currency: string }} shop
  * @param {Dish} dish
  * @param {Choice} [before] The previous choice.
- * @param {{ warning?: string, label?: string }} [texts] `label` is the button's, if it adds nothing.
+ * @param {{ warning?: string, label?: string, picture?: HTMLElement }} [shown] `label` is the button's, if it adds nothing.
  * @returns {Promise<Choice | undefined>}
  */
-export function askChoice(shop, dish, before, { warning, label } = {}) {
+export function askChoice(shop, dish, before, { warning, label, picture } = {}) {
   return sheet(dish.name, (/** @type {(choice?: Choice) => void} */ close) => {
     let quantity = before?.quantity ?? 1;
     const groups = groupsOf(dish);
@@ -149,7 +166,7 @@ export function askChoice(shop, dish, before, { warning, label } = {}) {
     );
     if (before) restore(form, groups, before);
     count();
-    return [form];
+    return [picture, form];
   });
 }
 

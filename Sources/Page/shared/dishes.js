@@ -60,6 +60,33 @@ export function dietMark(/** @type {Marked} */ dish) {
     : make(`span.diet.${kind}`, { role: "img", "aria-label": words[kind] });
 }
 
+/** Pictures that could not be loaded. Each search draws the rows anew, and they must not jump each time. */
+const failed = new Set();
+addEventListener("online", () => failed.clear());
+
+/** Only the server's own pictures have a thumbnail. @param {string} image */
+export const thumbnailOf = (image) => image.startsWith("/pictures/") ? `${image}?size=small` : image;
+
+/**
+ * A picture of a dish, if there is one. If it cannot be loaded, it removes itself, and its `.picture` with it.
+ *
+ * @param {string | undefined} src
+ * @returns {HTMLImageElement | undefined}
+ */
+export function pictureAt(src) {
+  if (!src || failed.has(src)) return;
+  const onerror = () => {
+    failed.add(src);
+    (picture.closest(".picture") ?? picture).remove();
+  };
+  // Firefox and Safari load at once unless `loading` is set before `src`.
+  const picture = make("img", { loading: "lazy", decoding: "async", alt: "", onerror, src });
+  return picture;
+}
+
+/** @param {Dish} dish */
+export const thumbnail = ({ image }) => pictureAt(image && thumbnailOf(image));
+
 /** @param {Dish} dish */
 export const hasChoices = ({ sizes, options, optionGroups }) =>
   Boolean(sizes?.length || options?.length || optionGroups?.length);

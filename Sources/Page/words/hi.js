@@ -21,6 +21,7 @@ export default {
   soldOut: "ख़त्म हो गया",
   add: "जोड़ें",
   addDish: (dish) => `${dish} जोड़ें`,
+  showDish: (dish) => `${dish} देखें`,
   from: (price) => `${price} से`,
   veg: "शाकाहारी",
   nonVeg: "मांसाहारी",

@@ -26,6 +26,8 @@ export default {
   add: "Add",
   /** @param {string} dish */
   addDish: (dish) => `Add ${dish}`,
+  /** @param {string} dish */
+  showDish: (dish) => `Show ${dish}`,
   /** @param {string} price */
   from: (price) => `from ${price}`,
   veg: "Vegetarian",

@@ -1,0 +1,51 @@
+"""The menu with pictures."""
+
+import base64
+import struct
+import zlib
+
+from playwright.sync_api import expect
+
+from bills import BASE
+from conftest import until
+
+
+def png(width: int, height: int, grey: int) -> str:
+    """A picture of one shade, in Base64."""
+
+    def chunk(content: bytes) -> bytes:
+        return struct.pack(">I", len(content) - 4) + content + struct.pack(">I", zlib.crc32(content))
+
+    header = struct.pack(">IIBBBBB", width, height, 8, 0, 0, 0, 0)
+    rows = zlib.compress(bytes([0, *[grey] * width]) * height)
+    chunks = map(chunk, [b"IHDR" + header, b"IDAT" + rows, b"IEND"])
+    return base64.b64encode(b"\x89PNG\r\n\x1a\n" + b"".join(chunks)).decode()
+
+
+def dish(name: str, **more: object) -> dict:
+    return {"id": name, "name": name, "type": "veg", "price": 100, **more}
+
+
+def test_a_picture_moves_nothing_when_it_comes_and_leaves_no_hole_when_it_fails(server, person):
+    dishes = [dish("Dal", image="https://pictures.test/dal"), dish("Roti", image="https://pictures.test/roti")]
+    server.ask("PUT", f"{BASE}/menu", {"dishes": [*dishes, dish("Rice"), dish("Lassi")]})
+    page, held = person("Asha", service_workers="block").page, {}
+    page.route("https://pictures.test/*", lambda route: held.update({route.request.url.split("/")[-1]: route}))
+    page.goto(server.url, wait_until="commit")
+    dal, roti, rice = (page.locator(".dish").nth(index) for index in range(3))
+    until(lambda: page.evaluate("true") and len(held) == 2)
+    before = dal.bounding_box()["height"]
+    held["dal"].fulfill(body=base64.b64decode(png(100, 900, 50)), content_type="image/png")
+    expect(dal.locator("img")).to_have_js_property("naturalWidth", 100)
+    assert dal.bounding_box()["height"] == before
+    held["roti"].abort()
+    expect(roti.locator(".picture")).to_have_count(0)
+    assert roti.bounding_box()["height"] == rice.bounding_box()["height"]
+
+
+def test_many_sections_leave_room_for_the_cart_on_a_laptop(server, person):
+    dishes = [dish(f"Dish {number}", section=f"Section {number}") for number in range(30)]
+    server.ask("PUT", f"{BASE}/menu", {"dishes": dishes})
+    asha = person("Asha", viewport={"width": 1280, "height": 800})
+    asha.follow(server.url, "Dish 0")
+    expect(asha.cart.get_by_text("Dish 0")).to_be_in_viewport()
