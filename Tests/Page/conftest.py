@@ -29,6 +29,9 @@ pytest_plugins = ["payers", "push_service"]
 BUILT = os.environ["BUILT"]
 CHROMIUM = os.environ.get("CHROMIUM", "/usr/bin/chromium-headless-shell")
 
+# Leads to this machine, but browsers treat it like an address on a local network: over HTTP it is no secure context.
+LOCAL_NAME = "inn.test"
+
 # Gives scripts `enter(code, name)`, which joins an order with the page's own client.
 ENTER = """
 void (window.enter = async (code, name) => {
@@ -163,7 +166,9 @@ def playwright() -> Iterator[Playwright]:
 
 @pytest.fixture(scope="session")
 def browser(playwright: Playwright) -> Iterator[Browser]:
-    browser = playwright.chromium.launch(executable_path=CHROMIUM)
+    browser = playwright.chromium.launch(
+        executable_path=CHROMIUM, args=[f"--host-resolver-rules=MAP {LOCAL_NAME} 127.0.0.1"]
+    )
     yield browser
     browser.close()
 

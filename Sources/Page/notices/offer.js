@@ -63,7 +63,8 @@ const choose = (ask, topic, session) =>
   );
 
 /**
- * A button for being told, and afterwards one for choosing what. Empty if the browser cannot do it.
+ * A button for being told, and afterwards one for choosing what. Empty if the browser cannot do it; over plain HTTP,
+ * where none can, it says so.
  *
  * @param {Ask} ask
  * @param {"order" | "circles"} topic
@@ -84,6 +85,7 @@ function offer(ask, topic, label, session) {
     );
   };
   if (isPossible) draw();
+  else if (!isSecureContext) place.append(make("p.hint", null, session ? words.keepOpen : words.pushesNeedHTTPS));
   return place;
 }
 

@@ -161,6 +161,8 @@ export default {
   notice_due: "my payment is due",
   notice_ready: "the order is ready",
   notAllowed: "Notifications are blocked. Allow them in your browser's settings for this site.",
+  keepOpen: "Keep this page open to follow your order. Notifications need an address that begins with https.",
+  pushesNeedHTTPS: "Notifications need an address that begins with https.",
   noPushes: "Notifications are not available right now",
 
   // The host
