@@ -100,6 +100,10 @@ export async function ask(path, { method = "GET", body } = {}) {
     cache: "no-store",
     signal: AbortSignal.timeout(10_000),
   });
+  // The proxy of `stonepot setup` hides these paths from those without a link.
+  if (response.status === 404 && !code && !response.headers.get("content-type")) {
+    throw new Refused({ code: "unauthorized" });
+  }
   const answer = await response.json();
   if (!response.ok) throw new Refused(answer);
   return answer;
@@ -109,5 +113,6 @@ export async function ask(path, { method = "GET", body } = {}) {
 export function reason(error) {
   if (!(error instanceof Refused)) return "The server does not answer.";
   if (error.code !== "unauthorized") return `${error.message}.`;
-  return `${hasCode() ? "This link has expired. " : ""}Open this page with a link from “stonepot admin view”.`;
+  const advice = "Open this page with a link from “stonepot admin view” or “sudo stonepot setup --link operator”.";
+  return `${hasCode() ? "This link has expired. " : ""}${advice}`;
 }

@@ -6,7 +6,8 @@
 
 import "../shared/all-words.js";
 import { make, write } from "../shared/dom.js";
-import { ask } from "./api.js";
+import { Refused } from "../shared/http.js";
+import { ask, reason } from "./api.js";
 import { backups, processesAfter, state, storePatience, totals, visible } from "./cluster.js";
 import { Processes } from "./processes.js";
 import { Ring } from "./ring.js";
@@ -99,14 +100,16 @@ function draw(cluster) {
 }
 
 while (true) {
+  let refusal = "";
   try {
     await read();
-  } catch {
+  } catch (error) {
     // The last truth stays, with its age.
+    if (error instanceof Refused && error.code === "unauthorized") refusal = reason(error);
   }
-  const isAway = Date.now() - heardAt > 3000;
+  const isAway = refusal !== "" || Date.now() - heardAt > 3000;
   heard.hidden = !isAway;
   document.body.classList.toggle("away", isAway);
-  if (isAway) write(heard, `No answer from the server. This is ${age(heardAt)} old.`);
+  if (isAway) write(heard, refusal || `No answer from the server. This is ${age(heardAt)} old.`);
   await new Promise((resolve) => setTimeout(resolve, 1000));
 }

@@ -82,9 +82,6 @@ struct SetupLinks {
       let url: String
       let expiresAt: Int64
     }
-    if let restaurant, !restaurant.isStored {
-      try await server.client.send(.PATCH, try path(of: restaurant.id) + "/settings", body: Array("{}".utf8))
-    }
     let body = JSONWriter.object { if let restaurant { $0.field("tenantId", restaurant.id) } }
     let link = try await server.client.send(.POST, "/v1/setup-links", body: body, as: Answer.self)
     let minutes = (link.expiresAt - WallClock().now().millis + 30_000) / 60_000
@@ -108,40 +105,43 @@ struct SetupLinks {
 
   // MARK: What the server has
 
-  private struct Restaurant {
-    let id: String
-    let name: String
-    /// In open mode a restaurant can have a menu without a record of its own.
-    let isStored: Bool
-  }
-
-  private struct Named: Decodable {
+  private struct Restaurant: Decodable {
     let id: String
     let name: String
   }
 
-  /// With the sample restaurant, if somebody has made it their own.
+  /// The sample restaurant counts if somebody has made it their own.
   private func restaurants() async throws -> [Restaurant] {
-    struct Answer: Decodable { let tenants: [Named] }
-    let stored = try await server.client.send(.GET, "/v1/tenants?page_size=\(Self.pageSize)", as: Answer.self).tenants
-    guard stored.isEmpty else { return stored.map { Restaurant(id: $0.id, name: $0.name, isStored: true) } }
-    return try await unstored(Self.sample).map { [$0] } ?? []
+    struct Answer: Decodable { let tenants: [Restaurant] }
+    var all = try await server.client.send(.GET, "/v1/tenants?page_size=\(Self.pageSize)", as: Answer.self).tenants
+    if let id = try await frontTenant(), !all.contains(where: { $0.id == id }), let found = try await unlisted(id) {
+      all.append(found)
+    }
+    if all.count > 1, try await manager(of: Self.sample) == nil { all.removeAll { $0.id == Self.sample } }
+    return all
   }
 
-  /// - Returns: nil unless it has a menu of its own.
-  private func unstored(_ id: String) async throws -> Restaurant? {
-    struct Menu: Decodable { let updatedAt: Int64? }
-    let menu = try await server.client.find(try path(of: id) + "/menu", as: Menu.self)
+  /// The tenant whose page is at `/`; nil if there are several.
+  private func frontTenant() async throws -> String? {
+    struct Manifest: Decodable { let id: String? }
+    guard let manifest = try await server.client.find("/app.webmanifest", as: Manifest.self) else { return nil }
+    return manifest.id?.wholeMatch(of: /\/at\/([^\/]+)\//).map { String($0.1) } ?? Self.sample
+  }
+
+  /// A restaurant from open mode, where it can have a menu without a record of its own.
+  private func unlisted(_ id: String) async throws -> Restaurant? {
+    struct Menu: Decodable { let updatedAt: Int64 }
     // The built-in menu was never changed.
-    return menu?.updatedAt ?? 0 > 0 ? Restaurant(id: id, name: "your restaurant", isStored: false) : nil
+    guard let menu = try await server.client.find(try path(of: id) + "/menu", as: Menu.self), menu.updatedAt > 0 else {
+      return nil
+    }
+    return Restaurant(id: id, name: Tenant.nameWithoutRecord(TenantID(id)))
   }
 
   private func restaurant(_ id: String?) async throws -> Restaurant {
     if let id {
-      if let stored = try await server.client.find(try path(of: id), as: Named.self) {
-        return Restaurant(id: id, name: stored.name, isStored: true)
-      }
-      if let found = try await unstored(id) { return found }
+      if let stored = try await server.client.find(try path(of: id), as: Restaurant.self) { return stored }
+      if let found = try await unlisted(id) { return found }
     }
     let all = try await restaurants()
     if id == nil, all.count == 1 { return all[0] }
