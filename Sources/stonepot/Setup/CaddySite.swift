@@ -98,6 +98,13 @@ struct CaddySite {
       .map { directives(in: String($0)) == [importLine] ? site : String($0) }.joined(separator: "\n")
   }
 
+  /// - Parameter configuration: the JSON that `caddy adapt` prints.
+  func isServed(by configuration: String) -> Bool {
+    configuration.lowercased().split(separator: #""host":["#).dropFirst().contains { rest in
+      rest.prefix { $0 != "]" }.contains("\"\(name)\"")
+    }
+  }
+
   /// The lines without comments and surplus blanks.
   private static func directives(in text: String) -> [String] {
     text.split(whereSeparator: \.isNewline).map { line in

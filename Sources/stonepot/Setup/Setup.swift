@@ -76,7 +76,8 @@ struct Setup {
       for file in files.reversed() { try folders.write(file, plan.before[file]) }
       throw StartFailure(
         message: "\(error)\nOften another web server has port \(options.httpPort) or \(options.httpsPort). "
-          + "Caddy's files are as they were before")
+          + "Caddy's files are as they were before. The server has its new address already, so mend that, "
+          + "and run this command again")
     }
     if !isStarted, answer == .closed { throw withoutSystemd(server: false) }
     if isStarted { say("Reloaded Caddy.") }
@@ -180,22 +181,35 @@ struct Setup {
     }
     guard !plan.changed(.site, .caddyfile).isEmpty else { return }
     try SetupFolders.prepare(options.caddyFolder)
+    let caddyfile = plan.after[.caddyfile] ?? ""
+    // Caddy takes one name twice if it is written in two ways, and then serves only one of the sites.
+    let others = try await run(caddy, "adapt", on: CaddySite.joining(caddyfile, ""))
+    guard !site.isServed(by: others) else {
+      throw StartFailure(
+        message: "\(options.caddyFolder)/Caddyfile already has a site for \(site.name). "
+          + "Remove it, or choose another name. Nothing was changed")
+    }
+    _ = try await run(caddy, "validate", on: CaddySite.joining(caddyfile, plan.after[.site] ?? ""))
+  }
+
+  /// - Returns: the command's output.
+  private func run(_ caddy: SystemTool, _ command: String, on caddyfile: String) async throws -> String {
     // Validating creates keys, which must not stay in this user's home.
     let home = FileManager.default.temporaryDirectory.appending(path: "stonepot-\(randomName())")
     try FileManager.default.createDirectory(
       at: home, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
-    let whole = CaddySite.joining(plan.after[.caddyfile] ?? "", plan.after[.site] ?? "")
-    let outcome = try await SetupFolders.withDraft(whole, in: options.caddyFolder) { draft in
+    let outcome = try await SetupFolders.withDraft(caddyfile, in: options.caddyFolder) { draft in
       try caddy.run(
-        ["validate", "--adapter", "caddyfile", "--config", draft],
+        [command, "--adapter", "caddyfile", "--config", draft],
         adding: ["XDG_DATA_HOME": home.path, "XDG_CONFIG_HOME": home.path])
     }
     try FileManager.default.removeItem(at: home)
     guard outcome.isSuccess else {
       throw StartFailure(
-        message: "Caddy refuses \(options.caddyFolder)/Caddyfile with a site for \(site.name) added:\n"
-          + "  \(outcome.output.last ?? "")\nIf the file has a site of this name, remove that. Nothing was changed")
+        message: "Caddy refuses \(options.caddyFolder)/Caddyfile with Stonepot's site at its end:\n"
+          + "  \(outcome.output.last ?? "")\nNothing was changed")
     }
+    return outcome.output.joined(separator: "\n")
   }
 
   /// - Returns: whether anything was changed.

@@ -10,7 +10,7 @@ struct SystemTool {
 
   let path: String
 
-  private static let keptBytes: UInt64 = 4096
+  private static let keptBytes: UInt64 = 4 << 20
 
   /// Nil if it is not on the PATH.
   init?(_ name: String) {

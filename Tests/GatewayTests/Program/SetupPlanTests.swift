@@ -146,6 +146,13 @@ struct SetupPlanTests {
     }
   }
 
+  @Test("a site of the same name is found in Caddy's configuration")
+  func sameName() throws {
+    let site = try Self.site()
+    #expect(site.isServed(by: #"{"match":[{"host":["a.example.com","Orders.example.com"]}]}"#))
+    #expect(!site.isServed(by: #"{"match":[{"host":["my-orders.example.com"]}],"body":"orders.example.com"}"#))
+  }
+
   @Test("nothing but a name gets into the Caddyfile")
   func names() throws {
     #expect(try Self.site(" https://Orders.Example.com/").url == "https://orders.example.com")
