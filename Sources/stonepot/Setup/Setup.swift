@@ -52,7 +52,7 @@ struct Setup {
     if try await changeCaddy(check) { hasChanged = true }
     if !hasChanged { say("Everything was set up already. Nothing was changed or restarted.") }
     try await finish(check)
-    try await SetupLinks(server).showNextStep(at: plan.url)
+    try await SetupLinks(server, command: options.command).showNextStep(at: plan.url)
   }
 
   /// - Returns: whether anything was changed.
@@ -140,7 +140,7 @@ struct Setup {
     do {
       let server = try LocalServer(plan.server)
       try await finish(try await check(of: server, log: "its log says why"))
-      let links = SetupLinks(server, command: "\(CommandLine.arguments[0]) setup --folder \(folders.own)")
+      let links = SetupLinks(server, command: options.command)
       try await links.admitVisitors()
       try await links.showNextStep(at: plan.url)
       TerminalCode.show(plan.url, caption: "Friends in this network order together here. Stop the server with Ctrl-C.")

@@ -97,7 +97,7 @@ struct SetupCommand: AsyncParsableCommand {
       own: folder ?? (runsHere ? "data" : "/etc/stonepot"), caddy: runsHere ? nil : caddyFolder)
     if let link {
       let settings = try ServerFiles(try folders.read([.settings, .secrets]), environment: [:])
-      return try await SetupLinks(LocalServer(settings)).show(link, tenant: tenant)
+      return try await SetupLinks(LocalServer(settings), command: command).show(link, tenant: tenant)
     }
     // Before any question, so that nobody answers in vain.
     try folders.prepare()
@@ -111,6 +111,12 @@ struct SetupCommand: AsyncParsableCommand {
     }
     let setup = try Setup(reach, in: folders, options: self)
     if runsHere { try await setup.serveHere() } else { try await setup.changeServices() }
+  }
+
+  /// How to run `setup` for the same server, for hints.
+  var command: String {
+    guard let folder = folder ?? (runsHere ? "data" : nil) else { return "sudo stonepot setup" }
+    return "\(CommandLine.arguments[0]) setup --folder \(folder)"
   }
 
   private func site(_ name: String) throws -> CaddySite {

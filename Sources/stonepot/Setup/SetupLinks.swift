@@ -20,7 +20,7 @@ struct SetupLinks {
   private static let pageSize = 20
   private static let sample = Tenant.sample.value
 
-  init(_ server: LocalServer, command: String = "sudo stonepot setup") {
+  init(_ server: LocalServer, command: String) {
     self.server = server
     self.command = command
   }
