@@ -6,7 +6,8 @@ struct CheckStore: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "check", abstract: "Check a store or an export, and count its content. Changes nothing.",
     discussion: """
-      Replays each room. `stonepot rooms verify` checks an SQLite file more thoroughly.
+      Replays each room, and compares each picture with its hash. `stonepot rooms verify` checks an SQLite file more \
+      thoroughly.
 
       Example: stonepot store check --store sqlite:data/stonepot.sqlite
       Example: stonepot store check store.jsonl
@@ -22,7 +23,7 @@ struct CheckStore: AsyncParsableCommand {
 
   func run() async throws {
     try await endWithFindings {
-      let check = Mutex(ContentCheck())
+      let check = Mutex(ContentCheck(checksPictures: true))
       let look: @Sendable (StoredEntry) -> Void = { entry in
         if let finding = check.withLock({ $0.look(at: entry) }) { print(finding) }
       }

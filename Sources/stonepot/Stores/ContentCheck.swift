@@ -1,4 +1,5 @@
 import Ordering
+import Records
 import RoomCore
 import Rooms
 import Store
@@ -11,6 +12,10 @@ struct ContentCheck {
   /// By table.
   private(set) var rows: [String: Int] = [:]
   private var rooms = 0
+  private var pictures: PictureAudit?
+
+  /// - Parameter checksPictures: not for backups, which one damaged picture must not stop.
+  init(checksPictures: Bool = false) { pictures = checksPictures ? PictureAudit() : nil }
 
   /// The store's content, one line each.
   var summary: String {
@@ -29,7 +34,9 @@ struct ContentCheck {
       } catch {
         return find("room \(room): \(error.message)")
       }
-    case .row(let row): rows[row.table, default: 0] += 1
+    case .row(let row):
+      rows[row.table, default: 0] += 1
+      if let problem = pictures?.look(at: row) { return find(problem) }
     }
     return nil
   }
