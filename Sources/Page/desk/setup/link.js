@@ -5,7 +5,7 @@
  */
 
 import { button, make } from "../../shared/dom.js";
-import { reason, Refused, request } from "../../shared/http.js";
+import { call, reason, Refused, request } from "../../shared/http.js";
 import { languageSwitch } from "../../shared/languages.js";
 import { readStorage } from "../../shared/text.js";
 import { deskPath, deviceName, keepTokenFor, signedInAt } from "../data/device.js";
@@ -74,7 +74,11 @@ function showEnd(title, why) {
   show(
     title,
     make("p.hint", null, why),
-    desks.length > 0 ? way(texts.signedIn, ...desks) : way(texts.setUpBefore, make("p", null, texts.otherDevice)),
+    desks.length > 0 ? way(texts.signedIn, ...desks) : way(
+      texts.setUpBefore,
+      make("p", null, texts.otherDevice),
+      make("code", null, "sudo stonepot setup --link manager"),
+    ),
     way(texts.newLink, make("p", null, texts.newLinkHint), make("code", null, "sudo stonepot setup")),
   );
 }
@@ -85,6 +89,11 @@ function showIfEnded(error) {
   if (ending) showEnd(ending.title, ending.why);
   return Boolean(ending);
 }
+
+/** A restaurant that is running needs no set-up. @param {string} tenant @param {string} token */
+const firstView = (tenant, token) =>
+  call(`/v1/tenants/${encodeURIComponent(tenant)}/checklist`, null, token)
+    .then(({ isOpen, steps }) => isOpen || steps.menu !== "done" ? "setup" : "orders", () => "orders");
 
 /** @param {Checked} checked */
 function showForm({ tenant, currencies }) {
@@ -110,15 +119,17 @@ function showForm({ tenant, currencies }) {
     try {
       const { token, staff: { tenantId } } = await send("/v1/setup", { ...answers, device: deviceName() });
       keepTokenFor(tenantId, token);
-      // The first step counts as done by now, but has address and phone, too.
-      location.replace(`${deskPath(tenantId)}${location.search}#${tenant ? "setup" : "setup/restaurant"}`);
+      // For a new restaurant the first step counts as done by now, but it has address and phone, too.
+      const view = tenant ? await firstView(tenantId, token) : "setup/restaurant";
+      location.replace(`${deskPath(tenantId)}${location.search}#${view}`);
       // The button stays off until the desk is there.
       await new Promise(() => {});
     } catch (error) {
       if (!showIfEnded(error)) throw error;
     }
   });
-  show(texts.title, make("p.hint", null, texts.lead), form, make("small.hint", null, texts.once));
+  const [title, lead] = tenant ? [texts.titleFor(tenant.name), texts.leadFor] : [texts.title, texts.lead];
+  show(title, make("p.hint", null, lead), form, make("small.hint", null, texts.once));
 }
 
 async function begin() {

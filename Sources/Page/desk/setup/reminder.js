@@ -16,7 +16,6 @@ export function remind(element, checklist) {
     make("h2", null, texts.reminder),
     make("p.hint", null, texts.progress(steps.length - left.length, steps.length)),
     progress(checklist),
-    stepList(checklist),
     make(
       "div.ways",
       null,
@@ -27,5 +26,6 @@ export function remind(element, checklist) {
       ),
       left.length > 0 && make("a.button", { href: addressOf("setup/end"), "data-step": "end" }, texts.leaveRest),
     ),
+    stepList(checklist),
   );
 }

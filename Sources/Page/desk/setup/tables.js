@@ -20,7 +20,7 @@ const mostTables = 150;
 const mostShown = 6;
 
 /** Codes for all tables at once. @param {Desk} desk @returns {Step} */
-export function tables({ member, sittings }) {
+export function tables({ member, sittings, checklist }) {
   const texts = words.setupSteps.tables;
   /** @type {Code[]} */
   let codes = [];
@@ -50,6 +50,7 @@ export function tables({ member, sittings }) {
   const form = sendForm("form", [count.element, make("small.hint", null, texts.countHint)], texts.create, async () => {
     // If some fail, the next try has only the rest to do.
     await create().finally(read);
+    checklist.refresh();
     print.focus();
   });
   const others = button(texts.others, async () => {

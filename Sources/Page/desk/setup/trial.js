@@ -59,6 +59,8 @@ export function trial(desk) {
   const end = async () => {
     outcome = await endTrial(desk);
     code = null;
+    // The trial's table has counted as a table.
+    checklist.refresh();
     update();
   };
   const hasArrived = () => Object.values(trialOrders(desk)).some((some) => some.length > 0);

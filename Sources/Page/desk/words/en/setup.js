@@ -3,6 +3,9 @@ export default {
   setupLink: {
     title: "Set up your restaurant",
     lead: "Four answers now, and then a few short steps to your first order.",
+    /** @param {string} restaurant */
+    titleFor: (restaurant) => `Become the manager of ${restaurant}`,
+    leadFor: "Menu and orders stay as they are. If you were its manager before, enter your name as you did then.",
     name: "Restaurant’s name",
     ownerName: "Your name",
     currency: "Currency",
@@ -28,7 +31,7 @@ export default {
     openDesk: "Open the desk",
     setUpBefore: "Is the restaurant set up already?",
     otherDevice:
-      "Open the desk on the device where that was done. Under Settings, Staff, tap your name for a code for this device.",
+      "Open the desk on the device where that was done. Under Settings, Staff, tap your name for a code for this device. Without such a device, run this on the server:",
     newLink: "Do you need a new link?",
     newLinkHint: "Ask whoever runs the server. If that is you, run this there:",
     noStorage: "This browser cannot keep you signed in",
