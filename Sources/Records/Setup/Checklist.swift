@@ -65,7 +65,8 @@ extension RecordTransaction {
       case .menu: try !run("SELECT tenant FROM menus WHERE tenant = $1 AND dishes <> '[]'", tenant).isEmpty
       case .tax: menu.map { !$0.charges.tax.isNone || !$0.includedTaxes.isEmpty } ?? false
       case .hours: !settings.openingHours.isEmpty
-      case .service: settings.service != ServiceSettings()
+      // That one setting is chosen with the hours.
+      case .service: settings.service != ServiceSettings(refusesWhileClosed: settings.service.refusesWhileClosed)
       case .payments: try !paymentSettings(of: tenant).ways.isEmpty
       case .tables: try hasTables(tenant)
       case .staff: try staff(of: tenant).count > 1

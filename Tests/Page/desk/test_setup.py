@@ -62,6 +62,7 @@ def test_an_owner_gets_from_the_link_to_a_trial_order_that_leaves_no_trace(serve
     go_on(page, "When are you open?")
     press(page, "Add hours")
     go_on(page, "What do you offer?")
+    expect(page.locator("nav a[data-step=service]")).to_have_class("open")
     page.get_by_role("checkbox", name="Takeaway").check()
     expect(page.get_by_text("Guests at home cannot order")).to_be_visible()
     page.get_by_role("radio", name="Everybody").check()
