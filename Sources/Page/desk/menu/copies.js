@@ -22,6 +22,7 @@ import { sectionsOf } from "./sections/moves.js";
  * @property {string} name The group's.
  * @property {string} before Its name when the form was opened.
  * @property {(dish: Dish) => boolean} isFor
+ * @property {boolean} [addsNothing] Only extras that a dish has already are replaced.
  */
 
 /** How many groups are listed. The search finds the others. */
@@ -38,16 +39,19 @@ export function ruleOf({ min = 0, max = Infinity }, count) {
  *
  * @param {Dish[]} others
  * @param {string} label
- * @param {string} [before] The group's name.
+ * @param {OptionGroup} group As the form was opened.
  */
-export function copyField(others, label, before = "") {
-  const key = nameKey(before);
-  const hasIt = (/** @type {Dish} */ { optionGroups = [] }) => optionGroups.some(({ name }) => nameKey(name) === key);
-  const count = before ? others.filter(hasIt).length : 0;
-  /** @type {{ text: string, isFor?: Copy["isFor"] }[]} */
+export function copyField(others, label, { name: before, options }) {
+  const keys = new Set((before ? [before] : options.map(({ name }) => name)).map(nameKey));
+  /** @param {Dish} dish */
+  const hasIt = (dish) =>
+    (before ? dish.optionGroups : dish.options)?.some(({ name }) => keys.has(nameKey(name))) ?? false;
+  const count = others.filter(hasIt).length;
+  const same = before ? words.dishesWithGroup(before, count) : words.dishesWithExtras(count);
+  /** @type {({ text: string } & Partial<Copy>)[]} */
   const targets = [
     { text: words.noOtherDish },
-    ...(count > 0 ? [{ text: words.dishesWithGroup(before, count), isFor: hasIt }] : []),
+    ...(count > 0 ? [{ text: same, isFor: hasIt, addsNothing: true }] : []),
     ...[...sectionsOf(others)].map(([name, { length }]) => ({
       text: words.dishesOfSection(name || words.noSection, length),
       isFor: (/** @type {Dish} */ { section = "" }) => section === name,
@@ -58,8 +62,8 @@ export function copyField(others, label, before = "") {
     element: Object.assign(labelled(label, select), { hidden: others.length === 0 }),
     /** @param {string} name @returns {Copy | undefined} */
     read: (name) => {
-      const { isFor } = targets[select.selectedIndex];
-      return isFor && { name, before, isFor };
+      const { isFor, addsNothing } = targets[select.selectedIndex];
+      return isFor && { name, before, isFor, addsNothing };
     },
   };
 }
@@ -88,12 +92,14 @@ function withEntry(entries, entry, names) {
  * @returns {Dish} The same object if no copy is for it.
  */
 export const withCopies = (dish, source, copies) =>
-  copies.filter(({ isFor }) => isFor(dish)).reduce((dish, { name, before }) => {
+  copies.filter(({ isFor }) => isFor(dish)).reduce((dish, { name, before, addsNothing }) => {
     const { options = [], optionGroups = [] } = dish;
     if (!name) {
+      const known = new Set(options.map(({ name }) => nameKey(name)));
+      const extras = (source.options ?? []).filter(({ name }) => !addsNothing || known.has(nameKey(name)));
       return {
         ...dish,
-        options: (source.options ?? []).reduce((all, one) => withEntry(all, one, [one.name]), options),
+        options: extras.reduce((all, one) => withEntry(all, one, [one.name]), options),
       };
     }
     const group = source.optionGroups?.find((group) => group.name === name);

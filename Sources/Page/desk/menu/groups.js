@@ -65,7 +65,7 @@ function ruleField(group, count) {
  */
 export function choicesField(dish, others, currency) {
   const extras = optionsField(dish?.options ?? [], currency, { name: words.extraName, add: words.addExtra });
-  const extrasCopy = copyField(others, words.copyExtrasTo);
+  const extrasCopy = copyField(others, words.copyExtrasTo, { name: "", options: dish?.options ?? [] });
   const updateExtras = () => extrasCopy.element.hidden = others.length === 0 || extras.names().length === 0;
   extras.element.addEventListener("input", updateExtras);
   updateExtras();
@@ -85,7 +85,7 @@ export function choicesField(dish, others, currency) {
       isNeeded: true,
     });
     const rule = ruleField(group, () => options.names().length);
-    const copy = copyField(others, words.copyGroupTo, group.name);
+    const copy = copyField(others, words.copyGroupTo, group);
     const [title, summary] = [make("b"), make("small")];
     const update = () => {
       rule.check();

@@ -10,7 +10,7 @@ import { words } from "../data/words.js";
 import { dropArea } from "../parts/drop-area.js";
 import { DishRow } from "./dish-row.js";
 import { showReplaced } from "./import/undo.js";
-import { takeDrops } from "./pictures/frame.js";
+import { hasPicture, takeDrops } from "./pictures/frame.js";
 
 /**
  * @import { Dish } from "../../shared/dishes.js"
@@ -77,10 +77,9 @@ class MenuView {
     this.drop = dropArea(this.element, words.dropHere, async (files) => {
       (await loaded(import("./import/import.js")))?.importMenu(files, this.#dishes);
     });
-    takeDrops(this.#sections, ({ dataTransfer, target }) => {
-      const isPicture = dataTransfer?.items[0]?.type.startsWith("image/");
-      return isPicture ? /** @type {Element} */ (target).closest("li.dish") : undefined;
-    }, async (file, element) => {
+    /** @param {DragEvent} event */
+    const findRow = (event) => hasPicture(event) ? /** @type {Element} */ (event.target).closest("li.dish") : undefined;
+    takeDrops(this.#sections, findRow, async (file, element) => {
       const row = element && this.#rows.get(element);
       if (row) (await this.#loadPhotos())?.take(row.dish, file);
       else say(words.dropOnDish);

@@ -2,7 +2,7 @@ import { button, make, write } from "../../../shared/dom.js";
 import { words } from "../../data/words.js";
 import { changed } from "../../parts/fields.js";
 import { labelled } from "../inputs.js";
-import { showPicture, takeDrops, thumbnailOf } from "./frame.js";
+import { hasPicture, showPicture, takeDrops, thumbnailOf } from "./frame.js";
 import { pictureTrouble, upload } from "./upload.js";
 
 /**
@@ -102,8 +102,8 @@ export function pictureField(image) {
   set(image);
   return {
     element,
-    /** Lets a picture be dropped anywhere on an element. @param {HTMLElement} area */
-    dropOn: (area) => takeDrops(area, () => frame, take),
+    /** Lets a picture be dropped on an element. Outside of a sheet, other files may be menus. @param {HTMLElement} area */
+    dropOn: (area) => takeDrops(area, (event) => hasPicture(event) || area.closest("dialog") ? frame : undefined, take),
     /** Waits for a picture that is under way. False if that one has failed. */
     arrived: async () => {
       while (sending) if (!await sending) return false;

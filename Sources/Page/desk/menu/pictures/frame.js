@@ -22,6 +22,9 @@ export function showPicture(frame, source) {
   if (source) frame.append(make("img", { alt: "", loading: "lazy", decoding: "async", src: source }));
 }
 
+/** Whether it is a picture that is dragged. @param {DragEvent} event */
+export const hasPicture = ({ dataTransfer }) => dataTransfer?.items[0]?.type.startsWith("image/") === true;
+
 /**
  * Takes files that are dropped on an element, before the page's own drop area does.
  *

@@ -67,6 +67,8 @@ export default {
   noOtherDish: "No other dish",
   /** @param {string} name @param {number} count */
   dishesWithGroup: (name, count) => `All others with “${name}” (${count})`,
+  /** @param {number} count */
+  dishesWithExtras: (count) => `Wherever they are already (${count})`,
   /** @param {string} name @param {number} count */
   dishesOfSection: (name, count) => `All of ${name} (${count})`,
   /** @param {number} count */
