@@ -42,6 +42,8 @@ struct RecordCall {
   private let context: GatewayContext
 
   private static let maxBodyBytes = 1 << 20
+  /// The desk saves a menu as a whole: 2000 dishes, each with a description, a picture and options.
+  private static let maxMenuBytes = 4 << 20
   /// Workbooks may have pictures.
   private static let maxFileBytes = 8 << 20
 
@@ -166,6 +168,8 @@ struct RecordCall {
   func allowLongResponse() { context.channel.triggerUserOutboundEvent(ResponseDeadline.Lift(), promise: nil) }
 
   func body() async throws -> [UInt8] { try await request.wholeBody(upTo: Self.maxBodyBytes) }
+
+  func menuBody() async throws -> [UInt8] { try await request.wholeBody(upTo: Self.maxMenuBytes) }
 
   /// A body in any format.
   func file() async throws -> [UInt8] { try await request.bytes(upTo: Self.maxFileBytes) }

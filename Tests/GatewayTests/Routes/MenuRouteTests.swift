@@ -82,6 +82,15 @@ struct MenuRouteTests {
     }
   }
 
+  @Test("a menu may be larger than other bodies, since the desk saves it as a whole")
+  func largeMenu() async throws {
+    try await withServer { server async throws in
+      let connection = try await RawConnection.open(server.port)
+      let menu = Self.dishes + String(repeating: " ", count: 1 << 20)
+      #expect(try await connection.call("PUT \(Self.menu)", menu).status == 201)
+    }
+  }
+
   @Test("the program saves a menu as a file, and takes it back without a change")
   func files() async throws {
     try await withPrograms { directory async throws in

@@ -23,7 +23,7 @@ struct MenuRoutes: Sendable {
   private func dishes(_ router: RouteGroup) {
     router.answer(.put, "", staff: .manager) { call in
       let asked = try MenuRequest(
-        try await call.body(), present: try await directory.currency(of: call.tenant),
+        try await call.menuBody(), present: try await directory.currency(of: call.tenant),
         new: try await directory.tenantIfAny(call.tenant)?.currency ?? tenant.currency)
       let menu = try await directory.putMenu(
         call.tenant, asked.dishes, currency: asked.currency, by: call.member, if: call.condition)
