@@ -511,6 +511,8 @@
 #include "file.inc"
 #define FILE "../Page/operator/rooms.js"
 #include "file.inc"
+#define FILE "../Page/operator/setup-link.js"
+#include "file.inc"
 #define FILE "../Page/operator/texts.js"
 #include "file.inc"
 #define FILE "../Page/order/bar.css"

@@ -84,6 +84,18 @@ def test_a_node_is_drained_and_a_room_followed(cluster, person):
     expect(page.locator(".journal")).to_contain_text("Dal Makhani")
 
 
+def test_a_restaurant_is_added(serve, person):
+    server = serve("--admin-token", OPERATOR)
+    page = person("Mina").page
+    page.goto(link(server))
+    page.get_by_role("button", name="Add a restaurant").click()
+    page.get_by_role("button", name="Create the link").click()
+    shown = page.locator("output.setup-link")
+    expect(shown).to_contain_text(f"{server.url}/setup#")
+    code = shown.inner_text().split("#")[1]
+    assert server.ask("POST", "/v1/setup", {"code": code, "name": "Inn"})["staff"]["tenantId"] == "inn"
+
+
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_axe_finds_nothing(cluster, person, scheme):
     operator = person("Mina", color_scheme=scheme, reduced_motion="reduce")

@@ -105,6 +105,15 @@ struct SetupTests {
     #expect(try await directory.frontTenant() == "inn")
   }
 
+  @Test("the sample keeps the server's address if an owner has made it their restaurant")
+  func sample() async throws {
+    let harness = try await DirectoryHarness(.sqlite)
+    let directory = harness.directory
+    _ = try await directory.addStaff(Tenant.sample, name: "Meera", role: .manager)
+    _ = try await Self.use(try await directory.createSetupLink().code, in: directory)
+    #expect(try await directory.frontTenant() == Tenant.sample)
+  }
+
   @Test("ids are made from names in any script")
   func ids() {
     let names: [String: TenantID] = [

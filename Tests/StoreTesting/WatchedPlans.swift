@@ -88,7 +88,7 @@ private struct Watched: RecordTransaction {
   /// They have a row for each tenant or process, a few for each tenant, or only work that waits.
   private static let shortTables: Set = [
     "tenants", "menus", "payment_settings", "payment_keys", "order_numbers", "webhook_endpoints", "staff", "processes",
-    "secrets", "notices", "invoice_numbers", "voice_settings", "voice_conversations",
+    "secrets", "notices", "invoice_numbers", "voice_settings", "voice_conversations", "checklists",
   ]
 
   /// Other indexes with a condition have only what is running or waiting.

@@ -38,8 +38,7 @@ package struct OrderPage: Sendable {
 
   private let files: [String: File]
   private let document, desk: PageDocument
-  let operatorHTML: [UInt8]
-  let setupHTML: [UInt8]?
+  let operatorHTML, setupHTML: [UInt8]
   /// A hash of all files, used in their addresses so that browsers can cache them for ever.
   let version: String
   /// Shown for a restaurant without a menu.
@@ -71,9 +70,7 @@ package struct OrderPage: Sendable {
     desk = try PageDocument("desk.html", first: "desk/desk.js", texts, version: version)
     let operators = try PageDocument.text("operator.html", first: "operator/operator.js", texts, version: version)
     operatorHTML = Array(operators.utf8)
-    setupHTML =
-      texts["setup.html"] == nil
-      ? nil : Array(try PageDocument.text("setup.html", first: "desk/setup/link.js", texts, version: version).utf8)
+    setupHTML = Array(try PageDocument.text("setup.html", first: "desk/setup/link.js", texts, version: version).utf8)
     sample = try Menu(sample: texts["menu/sample.json"] ?? [])
     files = texts.reduce(into: [:]) { files, entry in
       let compressed = Gzip.compress(entry.value, level: 9)

@@ -48,10 +48,7 @@ struct PageRoutes: Sendable {
       answer(request, page.deskHTML(for: try await profile(try Self.tenant(context), path: Self.path(context))))
     }
     // It contains no data, and the link's code does not reach the server.
-    get("setup") { request, _ in
-      guard let html = page.setupHTML else { throw HTTPError(.notFound) }
-      return answer(request, html)
-    }
+    get("setup") { request, _ in answer(request, page.setupHTML) }
     get(OrderPage.manifest) { request, _ in
       guard let tenant = try await presentTenant() else { throw Problem.severalRestaurants }
       return manifest(request, try await profile(tenant, path: "/"))

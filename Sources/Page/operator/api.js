@@ -85,15 +85,18 @@ addEventListener("hashchange", takeCode);
 /** Whether this tab was opened with a link from `stonepot admin view`. */
 export const hasCode = () => sessionStorage.getItem(key) !== null;
 
+/** @param {string} path Below `/v1/cluster`. @param {Parameters<typeof send>[1]} [options] */
+export const ask = (path, options) => send(`/v1/cluster${path}`, options);
+
 /**
- * @param {string} path Below `/v1/cluster`.
+ * @param {string} path
  * @param {{ method?: string, body?: object }} [options]
  * @returns {Promise<any>}
  * @throws {Refused}
  */
-export async function ask(path, { method = "GET", body } = {}) {
+export async function send(path, { method = "GET", body } = {}) {
   const code = sessionStorage.getItem(key);
-  const response = await fetch(`/v1/cluster${path}`, {
+  const response = await fetch(path, {
     method,
     headers: code ? { authorization: `Bearer ${code}` } : {},
     body: body && JSON.stringify(body),

@@ -5,13 +5,14 @@
  */
 
 import "../shared/all-words.js";
-import { make, write } from "../shared/dom.js";
+import { button, make, write } from "../shared/dom.js";
 import { Refused } from "../shared/http.js";
 import { ask, reason } from "./api.js";
 import { backups, processesAfter, state, storePatience, totals, visible } from "./cluster.js";
 import { Processes } from "./processes.js";
 import { Ring } from "./ring.js";
 import { Rooms } from "./rooms.js";
+import { addRestaurant } from "./setup-link.js";
 import { age, count, duration } from "./texts.js";
 
 /**
@@ -36,6 +37,8 @@ const ring = new Ring();
 const cards = new Processes();
 const rooms = new Rooms(() => processes);
 
+const adding = button("Add a restaurant", addRestaurant);
+
 const tiles = {
   operations: tile("operations a second"),
   p50: tile("p50"),
@@ -46,7 +49,7 @@ const tiles = {
   webhooks: tile("webhooks waiting"),
 };
 
-document.body.prepend(make("header.top", null, headline, heard, rooms.element));
+document.body.prepend(make("header.top", null, headline, heard, adding, rooms.element));
 /** @type {HTMLElement} */ (document.querySelector("main")).append(
   ring.element,
   make("dl.tiles", null, ...Object.values(tiles).map(({ element }) => element)),

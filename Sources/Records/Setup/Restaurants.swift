@@ -35,8 +35,10 @@ extension RecordTransaction {
   /// Call it before a new restaurant is stored. If that is the first, the address becomes its own.
   func keepFrontTenant(adding new: TenantID) throws {
     guard try keptFrontTenant() == nil, let only = try onlyTenant() else { return }
-    guard try only != Tenant.sample || tenantsWithRecord(atMost: 1).isEmpty else { return }
-    try run("INSERT INTO front_tenant (tenant) VALUES ($1)", only == Tenant.sample ? new : only)
+    // An owner may have made the sample their restaurant.
+    let isFree = try only == Tenant.sample && staff(of: only).isEmpty
+    if isFree, try !tenantsWithRecord(atMost: 1).isEmpty { return }
+    try run("INSERT INTO front_tenant (tenant) VALUES ($1)", isFree ? new : only)
   }
 
   fileprivate func keptFrontTenant() throws -> TenantID? {

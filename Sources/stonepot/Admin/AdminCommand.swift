@@ -19,7 +19,7 @@ struct AdminCommand: AsyncParsableCommand {
       """,
     subcommands: [
       AdminMembers.self, AdminSlots.self, AdminView.self, AdminDrain.self, AdminMove.self, AdminTenants.self,
-      AdminKeys.self,
+      AdminSetupLink.self, AdminKeys.self,
       AdminTokenKeys.self, AdminMenu.self, AdminStaff.self, AdminWebhooks.self,
     ])
 }

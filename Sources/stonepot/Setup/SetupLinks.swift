@@ -54,7 +54,7 @@ struct SetupLinks {
       throw StartFailure(message: "the server is not ready for guests. Run `\(command)` first")
     }
     switch kind {
-    case .restaurant: try await showSetupLink(for: nil)
+    case .restaurant: try await showSetupLink(for: nil, withdrawsEarlier: false)
     case .manager: try await showSignIn(at: try await restaurant(tenant))
     case .operator:
       let code = try AdminToken(server.adminToken).code(until: WallClock().now().advanced(by: AdminToken.codeLifetime))
@@ -77,12 +77,16 @@ struct SetupLinks {
 
   // MARK: Links
 
-  private func showSetupLink(for restaurant: Restaurant?) async throws {
+  /// - Parameter withdrawsEarlier: an owner who runs `setup` twice must not leave a link behind that still works.
+  private func showSetupLink(for restaurant: Restaurant?, withdrawsEarlier: Bool = true) async throws {
     struct Answer: Decodable {
       let url: String
       let expiresAt: Int64
     }
-    let body = JSONWriter.object { if let restaurant { $0.field("tenantId", restaurant.id) } }
+    let body = JSONWriter.object { body in
+      body.field("tenantId", restaurant?.id)
+      body.field("withdrawsEarlier", withdrawsEarlier)
+    }
     let link = try await server.client.send(.POST, "/v1/setup-links", body: body, as: Answer.self)
     let minutes = (link.expiresAt - WallClock().now().millis + 30_000) / 60_000
     let life = minutes < 120 ? "\(minutes) minutes" : "\(minutes / 60) hours"

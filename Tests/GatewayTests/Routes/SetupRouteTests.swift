@@ -1,3 +1,4 @@
+import Foundation
 import Load
 import Records
 import RoomCore
@@ -83,6 +84,23 @@ struct SetupRouteTests {
       #expect(try await menu() == "KWD true")
       #expect(try await manager("PATCH \(Self.base)/settings", #"{"currency":"EUR"}"#)["currency"] == "EUR")
       #expect(try await menu() == "EUR true")
+    }
+  }
+
+  @Test("the program prints a link that opens a page and works, and logs neither its code nor the token")
+  func program() async throws {
+    try await withPrograms { directory async throws in
+      let server = try await ServingProcess.start(directory.file("store.sqlite"), ["--log-level", "trace"])
+      let printed = try await ChildProcess.run(["admin", "setup-link", "--url", "http://127.0.0.1:\(server.port)"])
+      let code = try #require(printed.output.firstMatch(of: /\/setup#([0-9a-f]{32})\n/)).1
+      let owner = Caller(connection: try await RawConnection.open(server.port))
+      #expect(try await owner.connection.get("/setup").status == 200 && printed.output.contains("█"))
+      let token = try await owner("POST /v1/setup", #"{"code":"\#(code)","name":"Inn"}"#, status: 201)["token"]
+      let metrics = try await owner.connection.get("/metrics").body
+      await owner.connection.close()
+      server.child.kill(SIGTERM)
+      let log = try await server.child.result().errors
+      for secret in [String(code), try #require(token.string)] { #expect(!(log + metrics).contains(secret)) }
     }
   }
 
