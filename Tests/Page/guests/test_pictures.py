@@ -7,7 +7,13 @@ import zlib
 from playwright.sync_api import expect
 
 from bills import BASE
-from conftest import until
+from conftest import Server, check, press, until
+from inn import CALM
+
+STORED = """async () => {
+  const stores = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
+  return (await Promise.all(stores.map((store) => store.keys()))).flat().map(({ url }) => url);
+}"""
 
 
 def png(width: int, height: int, grey: int) -> str:
@@ -22,8 +28,46 @@ def png(width: int, height: int, grey: int) -> str:
     return base64.b64encode(b"\x89PNG\r\n\x1a\n" + b"".join(chunks)).decode()
 
 
+def upload(server: Server, grey: int) -> str:
+    pictures = {"image": png(800, 600, grey), "thumbnail": png(400, 300, grey)}
+    return server.ask("POST", f"{BASE}/pictures", pictures)["url"]
+
+
 def dish(name: str, **more: object) -> dict:
     return {"id": name, "name": name, "type": "veg", "price": 100, **more}
+
+
+def test_thumbnails_come_when_needed_and_a_tap_shows_the_large_picture(server, person):
+    server.ask("PUT", BASE, {"name": "The Inn"})
+    first, last = upload(server, 50), upload(server, 200)
+    dishes = [
+        dish("Dal", image=first),
+        dish("Kulfi", image=first, available=False),
+        *[dish(f"Dish {number}") for number in range(150)],
+        dish("Lassi", image=last),
+    ]
+    server.ask("PUT", f"{BASE}/menu", {"dishes": dishes})
+    asha = person("Asha", **CALM)
+    page, asked = asha.page, set()
+    page.on("request", lambda request: "/pictures/" in request.url and asked.add(request.url))
+    page.goto(server.url)
+    expect(page.locator(".dish img").first).to_have_js_property("naturalWidth", 400)
+    asha.wait_for_worker()
+    assert asked == {f"{server.url}{first}?size=small"}
+
+    press(page, "Show Kulfi")
+    expect(page.get_by_role("dialog")).to_have_text("KulfiSold out")
+    press(page, "Close")
+    press(page, "Show Dal")
+    expect(page.locator("dialog img")).to_have_js_property("naturalWidth", 800)
+    check(page)
+    press(page, "Add for ₹100")
+    asha.introduce()
+    expect(asha.cart).to_contain_text("Dal")
+
+    # The service worker keeps none, not even one that is opened in a tab.
+    asha.context.new_page().goto(server.url + last)
+    assert [url for url in page.evaluate(STORED) if "/pictures/" in url] == []
 
 
 def test_a_picture_moves_nothing_when_it_comes_and_leaves_no_hole_when_it_fails(server, person):
