@@ -332,7 +332,7 @@ setup-tools:
 	  cp Tests/Page/requirements.txt '$(TOOLS)/'; }
 
 setup-page: setup-tools
-	@.ci/setup chromium-headless-shell fonts-noto-core
+	@.ci/setup chromium-headless-shell fonts-noto-core iproute2 zxing-cpp-tools
 
 setup-conformance: setup-package setup-page
 	@.ci/setup python3 python3-venv python3-websockets python3-yaml openssl curl nghttp2-client postgresql nginx haproxy \
