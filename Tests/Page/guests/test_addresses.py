@@ -47,7 +47,7 @@ def test_links_and_codes_with_a_loopback_address_say_so(serve, person, staff):
     expect(note).to_contain_text(LOOPBACK)
     page.evaluate("window.print = () => {}")
     press(page, "Print all codes")
-    expect(page.locator(".paper")).to_contain_text("phones cannot open this code")
+    expect(page.locator(".paper")).to_contain_text("Phones cannot open this code")
     press(page, "Close")
 
     page.get_by_role("link", name="Customers").click()

@@ -145,7 +145,7 @@ export default {
   loopback: (host) => `Phones and other computers cannot open this address (${host}).`,
   loopbackRemedy:
     "To get one that they can, run `sudo stonepot setup` on the server, or `make run-network` in a checkout.",
-  loopbackCode: "Sample only: phones cannot open this code.",
+  loopbackCode: "Phones cannot open this code. Run “sudo stonepot setup”, then print it again.",
 
   // Notifications
   tellMe: "Yes",

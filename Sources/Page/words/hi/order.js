@@ -115,7 +115,7 @@ export default {
   loopback: (host) => `यह पता (${host}) फ़ोन या दूसरे कंप्यूटर पर नहीं खुलेगा।`,
   loopbackRemedy:
     "सबके लिए खुलने वाला पता पाने के लिए सर्वर पर `sudo stonepot setup` चलाएँ, या सोर्स कोड के फ़ोल्डर में `make run-network`।",
-  loopbackCode: "सिर्फ़ नमूना: यह कोड फ़ोन पर नहीं खुलेगा।",
+  loopbackCode: "यह कोड फ़ोन पर नहीं खुलेगा। “sudo stonepot setup” चलाएँ, फिर दोबारा प्रिंट करें।",
 
   tellMe: "हाँ",
   tellLater: "ऑर्डर होने और खाना तैयार होने पर बता दें?",
