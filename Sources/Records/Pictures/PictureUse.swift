@@ -26,18 +26,21 @@ extension Directory {
 
   func deletePictures(of tenant: TenantID, unusedSince time: Timestamp) async throws {
     let (old, named) = try await store.readRecords { records in
-      (
-        try records.values(String.self, "SELECT hash FROM pictures WHERE tenant = $1 AND needed_at < $2", tenant, time),
-        try records.menu(tenant)?.pictureHashes ?? []
-      )
+      let rows = try records.run(
+        "SELECT hash, needed_at FROM pictures WHERE tenant = $1 AND needed_at < $2", tenant, time)
+      let old: [(hash: String, neededAt: Timestamp)] = try rows.map { (try $0["hash"], try $0["needed_at"]) }
+      return (old, try records.menu(tenant)?.pictureHashes ?? [])
     }
-    try await writeNow(tenant) { try $0.notePictures(named.intersection(old), of: tenant, neededAt: $1) }
+    let needed = named.intersection(old.map { $0.hash })
+    // Not before `time`, or a clock that was set back would have the sweep find them again and again.
+    try await writeNow(tenant) { try $0.notePictures(needed, of: tenant, neededAt: max($1, time)) }
     // One in each turn, so that the tenant's orders come in between.
-    for hash in old where !named.contains(hash) {
+    for (hash, neededAt) in old where !named.contains(hash) {
       try await write(tenant) { records in
-        // It may have been sent again, or put on the menu, since that was read.
+        // It may have been sent again, or put on the menu, since that was read, and by a process whose clock is behind.
         let deleted = try records.run(
-          "DELETE FROM pictures WHERE tenant = $1 AND hash = $2 AND needed_at < $3 RETURNING hash", tenant, hash, time)
+          "DELETE FROM pictures WHERE tenant = $1 AND hash = $2 AND needed_at = $3 RETURNING hash", tenant, hash,
+          neededAt)
         if deleted.isEmpty { return }
         try records.run("DELETE FROM picture_parts WHERE tenant = $1 AND hash = $2", tenant, hash)
       }

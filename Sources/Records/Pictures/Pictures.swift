@@ -16,7 +16,7 @@ extension Directory {
 
   /// Stores a picture, unless the tenant has it. Its bytes are written outside of the tenant's turn, a part at a time.
   ///
-  /// - Throws: `too_many_pictures`.
+  /// - Throws: `too_many_pictures`, or `StoreError.unavailable` if some of it was deleted meanwhile.
   package func addPicture(
     _ tenant: TenantID, _ upload: PictureUpload, within quota: PictureQuota = PictureQuota()
   ) async throws -> PictureAddress {
@@ -33,16 +33,18 @@ extension Directory {
       isWhole = try await writeNow(tenant, reserve)
     }
     if isWhole { return address }
-    try await writeParts(of: upload.picture, at: address, isSmall: false)
-    if let thumbnail = upload.thumbnail { try await writeParts(of: thumbnail, at: address, isSmall: true) }
-    try await write(tenant) {
-      _ = try $0.run("UPDATE pictures SET is_whole = 1 WHERE tenant = $1 AND hash = $2", tenant, address.hash)
+    var parts = try await writeParts(of: upload.picture, at: address, isSmall: false)
+    if let thumbnail = upload.thumbnail { parts += try await writeParts(of: thumbnail, at: address, isSmall: true) }
+    guard try await write(tenant, { [parts] in try $0.complete(address, parts: parts) }) else {
+      throw StoreError.unavailable("the picture was deleted while it was being stored: send it again")
     }
     return address
   }
 
-  private func writeParts(of file: PictureFile, at address: PictureAddress, isSmall: Bool) async throws {
-    for (number, start) in stride(from: 0, to: file.bytes.count, by: Self.picturePartBytes).enumerated() {
+  /// - Returns: how many there are.
+  private func writeParts(of file: PictureFile, at address: PictureAddress, isSmall: Bool) async throws -> Int {
+    let starts = Array(stride(from: 0, to: file.bytes.count, by: Self.picturePartBytes))
+    for (number, start) in starts.enumerated() {
       let text = Data(file.bytes[start...].prefix(Self.picturePartBytes)).base64EncodedString()
       try await store.writeWithOneStatement {
         _ = try $0.run(
@@ -52,6 +54,7 @@ extension Directory {
           """, address.tenant, address.hash, isSmall, number, text)
       }
     }
+    return starts.count
   }
 
   /// A picture's file; nil if there is none.
@@ -108,6 +111,20 @@ extension RecordTransaction {
     try run(
       "INSERT INTO pictures (tenant, hash, bytes, is_whole, needed_at) VALUES ($1, $2, $3, 0, $4)", tenant, hash, bytes,
       now)
+    return false
+  }
+
+  /// Marks a picture as whole if its row and all its parts are there: a sweep may have come between them.
+  ///
+  /// - Returns: false if they are not. Its parts are then deleted, because no sweep finds those without a row.
+  fileprivate func complete(_ address: PictureAddress, parts: Int) throws -> Bool {
+    let (tenant, hash) = (address.tenant, address.hash)
+    let found = try first(Int.self, "SELECT count(*) FROM picture_parts WHERE tenant = $1 AND hash = $2", tenant, hash)
+    let isWhole = found == parts
+    let marked = try run(
+      "UPDATE pictures SET is_whole = $3 WHERE tenant = $1 AND hash = $2 RETURNING hash", tenant, hash, isWhole)
+    if isWhole, !marked.isEmpty { return true }
+    try run("DELETE FROM picture_parts WHERE tenant = $1 AND hash = $2", tenant, hash)
     return false
   }
 }

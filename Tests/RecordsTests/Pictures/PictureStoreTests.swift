@@ -54,6 +54,37 @@ struct PictureStoreTests {
     }
   }
 
+  /// Lets something happen before one of a directory's turns, which are counted from 1.
+  private final class Interrupted: RecordStore {
+    private let store: any RecordStore
+    private let turn: Int
+    private let event: @Sendable () async throws -> Void
+    private let turns = Atomic(0)
+
+    init(_ store: any RecordStore, beforeTurn turn: Int, by event: @escaping @Sendable () async throws -> Void) {
+      self.store = store
+      self.turn = turn
+      self.event = event
+    }
+
+    func readRecords<Value: Sendable>(
+      _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+    ) async throws -> Value { try await store.readRecords(body) }
+
+    func writeRecords<Value: Sendable>(
+      _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+    ) async throws -> Value { try await store.writeRecords(body) }
+
+    func writeRecords<Value: Sendable>(
+      inTurnOf tenant: TenantID, _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+    ) async throws -> Value {
+      if turns.add(1, ordering: .relaxed).newValue == turn { try await event() }
+      return try await store.writeRecords(inTurnOf: tenant, body)
+    }
+  }
+
+  private static let monthLater = Timestamp(millis: 30 * 24 * 3_600_000)
+
   @Test("a picture is stored once and in parts, and an upload that broke off is repeated", arguments: Engine.allCases)
   func storing(engine: Engine) async throws {
     let scene = try await Scene(engine)
@@ -104,6 +135,50 @@ struct PictureStoreTests {
       #expect(try await scene.add(4, within: quota) == new)
     }
     await scene.harness.store.close()
+  }
+
+  @Test("a sweep keeps a picture that a process with a slower clock puts on the menu", arguments: Engine.allCases)
+  func sweepingAhead(engine: Engine) async throws {
+    let scene = try await Scene(engine)
+    let picture = try await scene.add(1)
+    _ = try await scene.add(2)
+    scene.pass(hours: 1)
+    let store = Interrupted(scene.harness.store, beforeTurn: 1) { try await scene.show([picture]) }
+    try await Directory(store: store, now: { Self.monthLater }, makeID: { "" }).deleteUnusedPictures()
+    #expect(try await scene.stored() == [picture.hash])
+    await scene.harness.store.close()
+  }
+
+  @Test("a sweep ends although the clock is set back", arguments: Engine.allCases)
+  func sweepingBack(engine: Engine) async throws {
+    let scene = try await Scene(engine)
+    try await scene.show([try await scene.add(1)])
+    let readings = Atomic(0)
+    // It recovers, so that a sweep that goes in circles fails and does not hang.
+    let now: @Sendable () -> Timestamp = {
+      (2...9).contains(readings.add(1, ordering: .relaxed).newValue) ? Timestamp(millis: 0) : Self.monthLater
+    }
+    try await Directory(store: scene.harness.store, now: now, makeID: { "" }).deleteUnusedPictures()
+    let count = readings.load(ordering: .relaxed)
+    #expect(count < 9)
+    #expect(try await scene.stored().count == 1)
+    await scene.harness.store.close()
+  }
+
+  @Test("an upload that loses its row or a part fails, and can be repeated", arguments: Engine.allCases)
+  func losing(engine: Engine) async throws {
+    let scene = try await Scene(engine)
+    let store = scene.harness.store
+    let upload = try PictureUpload(SamplePictures.jpeg(adding: 100_000, of: 7))
+    for (loss, rows) in [("DELETE FROM pictures", 0), ("DELETE FROM picture_parts WHERE number = 1", 1)] {
+      let losing = Interrupted(store, beforeTurn: 2) { try await store.writeRecords { _ = try $0.run(loss) } }
+      let directory = Directory(store: losing, now: { Self.monthLater }, makeID: { "" })
+      await #expect(throws: StoreError.self) { try await directory.addPicture("t", upload) }
+      #expect(try await scene.stored().count == rows)
+    }
+    let address = try await scene.directory.addPicture("t", upload)
+    #expect(try await scene.directory.picture(at: address, isSmall: false) == upload.picture.bytes)
+    await store.close()
   }
 
   @Test("an export that is imported keeps its pictures, and an import warns of those that it removes")
