@@ -28,6 +28,9 @@ actor PictureCache {
     var reads = 2048
     /// So that invented hashes from one address cannot keep the others out. A restaurant's guests share their reads.
     var readsOfClient = 512
+    /// Reads that find nothing, for one address. It may have `readsOfClient` of them at once, because each read counts until
+    /// it has ended.
+    var missesPerSecond = 1.0
   }
 
   /// So that a deleted picture goes from here, too.
@@ -46,6 +49,7 @@ actor PictureCache {
   private var reads: [Key: Task<File?, any Error>] = [:]
   private var lastRead: Task<File?, any Error>?
   private var readsOfClients: [String: Int] = [:]
+  private var misses: TokenBuckets
 
   init(
     limits: Limits = Limits(), now: @escaping @Sendable () -> Timestamp,
@@ -54,6 +58,7 @@ actor PictureCache {
     self.limits = limits
     self.now = now
     self.read = read
+    misses = TokenBuckets(burst: limits.readsOfClient, perSecond: limits.missesPerSecond)
   }
 
   /// - Parameter client: the key of the address that asks.
@@ -69,12 +74,21 @@ actor PictureCache {
       throw Problem(
         status: 503, code: "overloaded", title: "Too many pictures are being read", detail: "ask again in a moment")
     }
+    // Counted first, so that many at once do not pass, and given back unless there is no such picture.
+    guard misses.take(client, now: UInt64(clamping: now().millis) &* 1_000_000)?.isAdmitted != false else {
+      throw Problem(
+        status: 503, code: "overloaded", title: "Too many pictures are being read",
+        detail: "too many unknown pictures were asked for from this network address: ask again later")
+    }
     readsOfClients[client, default: 0] += 1
     let task = Task { [before = lastRead] in
-      defer { endRead(of: key, for: client) }
+      var isUnknown = false
+      defer { endRead(of: key, for: client, isUnknown: isUnknown) }
       // Each of those that wait would take as long to find that the store does not answer.
       if case .failure(let error) = await before?.result, case StoreError.unavailable = error { throw error }
-      return try await load(key)
+      let file = try await load(key)
+      isUnknown = file == nil
+      return file
     }
     (reads[key], lastRead) = (task, task)
     return try await task.value
@@ -89,7 +103,8 @@ actor PictureCache {
     return file
   }
 
-  private func endRead(of key: Key, for client: String) {
+  private func endRead(of key: Key, for client: String, isUnknown: Bool) {
+    if !isUnknown { misses.giveBack(client) }
     reads[key] = nil
     if reads.isEmpty { lastRead = nil }
     readsOfClients[client] = readsOfClients[client].flatMap { $0 > 1 ? $0 - 1 : nil }

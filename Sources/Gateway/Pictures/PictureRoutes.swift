@@ -6,7 +6,7 @@ import Rooms
 
 /// Dishes' pictures: managers send them, and everybody may see them.
 ///
-/// Reading one counts for no rate. A restaurant's guests have one address, and each loads a hundred pictures.
+/// Reading one that exists counts for no rate. A restaurant's guests have one address, and each loads a hundred pictures.
 struct PictureRoutes: Sendable {
   private let directory: Directory
   private let cache: PictureCache

@@ -79,11 +79,26 @@ struct PictureRouteTests {
     for guest in guests { #expect(try await guest.value?.bytes.readableBytes == 4096) }
 
     await #expect(throws: StoreError.self) { try await cache.file(try Self.key("down"), for: "wifi") }
-    #expect(try await cache.file(try Self.key("none"), for: "wifi") == nil)
+    #expect(try await cache.file(try Self.key("none"), for: "stranger") == nil)
     // Each half has two.
     for name in ["b", "c", "a", "d", "a", "b"] { _ = try await cache.file(try Self.key(name), for: "wifi") }
     shelf.now.store(3_600_000, ordering: .relaxed)
     _ = try await cache.file(first, for: "wifi")
     #expect(shelf.asked.withLock { $0 } == ["a", "down", "none", "b", "c", "d", "b", "a"])
+  }
+
+  @Test("an address that asks for invented pictures is slowed down, and no other is")
+  func inventing() async throws {
+    let shelf = Shelf()
+    let cache = shelf.cache(PictureCache.Limits(readsOfClient: 2))
+    let (invented, real) = (try Self.key("none"), try Self.key("a"))
+    for _ in 0..<2 { #expect(try await cache.file(invented, for: "stranger") == nil) }
+    await #expect(throws: Problem.self) { try await cache.file(invented, for: "stranger") }
+    for name in ["a", "b", "c"] { #expect(try await cache.file(try Self.key(name), for: "wifi") != nil) }
+    #expect(try await cache.file(real, for: "stranger") != nil)
+    shelf.now.store(1500, ordering: .relaxed)
+    #expect(try await cache.file(invented, for: "stranger") == nil)
+    await #expect(throws: Problem.self) { try await cache.file(invented, for: "stranger") }
+    #expect(shelf.asked.withLock { $0 } == ["none", "none", "a", "b", "c", "none"])
   }
 }
