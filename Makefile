@@ -47,7 +47,7 @@ help:
 	@echo 'make build        build bin/stonepot, and bin/stonepot-load for load tests and drills'
 	@echo 'make package      build packages that need no Swift toolchain, and the npm package of the client library, in bin/packages'
 	@echo 'make install      install the programs and systemd units below PREFIX=/usr/local'
-	@echo 'make try-package  install, upgrade and remove the Debian packages on a bare Debian, as root'
+	@echo 'make try-package  on a bare Debian, as root: open a restaurant with HTTPS, restore, upgrade and remove; PARTS= selects'
 	@echo 'make fuzz         fuzz the parsers, SECONDS=60 for each target'
 	@echo 'make conformance  test the protocols with third-party clients'
 	@echo 'make bench        measure, beside a plain Node server, and compare with the baseline; SCENARIOS=all for everything'
@@ -96,8 +96,9 @@ package: setup-package build
 	@CHECKOUTS='$(SCRATCH)/checkouts' cluster/package/build
 
 # The packages that make package has made.
-try-package: setup-package
-	@Tests/Packages/run
+try-package: setup-package setup-page
+	@.ci/setup curl iproute2 libnss3-tools openssl pebble procps systemd-container
+	@PYTHON='$(TOOLS)/bin/python' Tests/Packages/run $(PARTS)
 
 # Builds only if nothing is built yet, so that root need not compile. After `make server` there is no load generator.
 install: $(if $(wildcard bin/swift-backtrace),,build)
@@ -289,8 +290,10 @@ lint: setup-tools
 	  '$(TOOLS)/bin/ruff' format --quiet --no-cache --check --config ../Page/ruff.toml spoken
 	cd Tests/Released/c0662b7 && '$(TOOLS)/bin/ruff' check --quiet --no-cache && \
 	  '$(TOOLS)/bin/deno' lint --quiet --rules-exclude=require-await library.mjs
+	cd Tests/Page && '$(TOOLS)/bin/ruff' check --quiet --config ruff.toml ../Packages && \
+	  '$(TOOLS)/bin/ruff' format --quiet --check --config ruff.toml ../Packages
 	shellcheck .ci/setup cluster/patroni cluster/drills/evening Tests/first-order Tests/Released/run \
-	  $$(find cluster/package Tests/Packages -maxdepth 1 -type f)
+	  $$(find cluster/package Tests/Packages -maxdepth 1 -type f ! -name '*.py')
 
 # Names with a slash begin with the build folder, so they would match on no other machine.
 profile: setup-bench setup-scale driver
