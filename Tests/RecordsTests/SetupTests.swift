@@ -105,13 +105,53 @@ struct SetupTests {
     #expect(try await directory.frontTenant() == "inn")
   }
 
-  @Test("the sample keeps the server's address if an owner has made it their restaurant")
-  func sample() async throws {
+  @Test("the sample keeps the server's address if an owner has made it their restaurant", arguments: [true, false])
+  func sample(hasStaff: Bool) async throws {
     let harness = try await DirectoryHarness(.sqlite)
     let directory = harness.directory
-    _ = try await directory.addStaff(Tenant.sample, name: "Meera", role: .manager)
+    #expect(try await directory.restaurants(atMost: 9).isEmpty)
+    if hasStaff {
+      _ = try await directory.addStaff(Tenant.sample, name: "Meera", role: .manager)
+    } else {
+      _ = try await directory.putMenu(Tenant.sample, [], currency: .inr)
+    }
+    _ = try await Self.use(try await directory.createSetupLink().code, in: directory)
+    _ = try await directory.putMenu("inn", [], currency: .inr)
+    #expect(try await directory.frontTenant() == Tenant.sample)
+    #expect(try await directory.restaurants(atMost: 9).map(\.id) == ["inn", Tenant.sample])
+  }
+
+  @Test("a tenant that no link has created gets the server's address only with a menu")
+  func withoutMenu() async throws {
+    let harness = try await DirectoryHarness(.sqlite)
+    let directory = harness.directory
+    _ = try await directory.changeSettings(of: "old", try SettingsRequest(Array(#"{"name":"Old"}"#.utf8)))
+    #expect(try await directory.frontTenant() == Tenant.sample)
     _ = try await Self.use(try await directory.createSetupLink().code, in: directory)
     #expect(try await directory.frontTenant() == Tenant.sample)
+    _ = try await directory.putMenu("old", [], currency: .inr)
+    #expect(try await directory.frontTenant() == "old")
+  }
+
+  @Test("a repeated set-up takes the new answers, and the financial year follows a mended currency")
+  func mended() async throws {
+    let harness = try await DirectoryHarness(.sqlite)
+    let directory = harness.directory
+    let code = try await directory.createSetupLink().code
+    _ = try await Self.use(code, in: directory, key: "mine")
+    _ = try await Self.use(code, in: directory, #""name":"Hof","currency":"EUR""#, key: "mine")
+    let tenant = try await directory.tenant("inn")
+    #expect(tenant.name == "Hof" && tenant.currency?.code == "EUR" && tenant.settings.invoices.yearBeginsIn == 1)
+
+    func month(after change: String) async throws -> Int {
+      let request = try SettingsRequest(Array(change.utf8))
+      return try await directory.changeSettings(of: "inn", request).settings.invoices.yearBeginsIn
+    }
+    #expect(try await month(after: #"{"currency":"INR"}"#) == 4)
+    #expect(try await month(after: #"{"currency":"GBP","invoices":{"yearBeginsIn":4}}"#) == 4)
+    #expect(try await month(after: #"{"currency":"INR"}"#) == 4)
+    _ = try await directory.changeChecklist(of: "inn", try ChecklistRequest(Array(#"{"isOpen":false}"#.utf8)))
+    #expect(try await month(after: #"{"currency":"EUR"}"#) == 4)
   }
 
   @Test("ids are made from names in any script")

@@ -51,7 +51,7 @@ extension Directory {
 }
 
 extension RecordTransaction {
-  fileprivate func storedChecklist(of tenant: TenantID) throws -> StoredChecklist {
+  func storedChecklist(of tenant: TenantID) throws -> StoredChecklist {
     try select(StoredChecklist.self, "WHERE tenant = $1", tenant).first ?? StoredChecklist(tenant: tenant)
   }
 

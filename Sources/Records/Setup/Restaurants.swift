@@ -1,7 +1,7 @@
 package import RoomCore
 import Store
 
-/// A tenant with a record or a menu, other than the sample.
+/// A tenant with a record or a menu. The sample is one only if an owner has made it their restaurant.
 package struct ListedRestaurant: Equatable, Sendable {
   package let id: TenantID
   package let name: String
@@ -14,7 +14,8 @@ extension Directory {
   package func restaurants(atMost limit: Int) async throws -> [ListedRestaurant] {
     let now = now()
     return try await store.readRecords { records in
-      let ids = try Set(records.tenantsWithRecord(atMost: limit) + records.tenantsWithMenu(atMost: limit))
+      var ids = try Set(records.tenantsWithRecord(atMost: limit) + records.tenantsWithMenu(atMost: limit))
+      if try records.isSampleInUse() { ids.insert(Tenant.sample) }
       return try ids.sorted { $0.value < $1.value }.prefix(limit).map { id in
         let sessions = try records.openSessions(of: id)
         return ListedRestaurant(
@@ -26,7 +27,7 @@ extension Directory {
 
   /// The restaurant at the server's own address; the sample if there is none, and nil if there are several.
   package func frontTenant() async throws -> TenantID? {
-    try await store.readRecords { try $0.keptFrontTenant() ?? $0.onlyTenant() }
+    try await store.readRecords { try $0.frontTenant() }
   }
 }
 
@@ -35,22 +36,27 @@ extension RecordTransaction {
   /// Call it before a new restaurant is stored. If that is the first, the address becomes its own.
   func keepFrontTenant(adding new: TenantID) throws {
     guard try keptFrontTenant() == nil, let only = try onlyTenant() else { return }
-    // An owner may have made the sample their restaurant.
-    let isFree = try only == Tenant.sample && staff(of: only).isEmpty
+    let isFree = try only == Tenant.sample && !isSampleInUse()
     if isFree, try !tenantsWithRecord(atMost: 1).isEmpty { return }
     try run("INSERT INTO front_tenant (tenant) VALUES ($1)", isFree ? new : only)
+  }
+
+  fileprivate func frontTenant() throws -> TenantID? { try keptFrontTenant() ?? onlyTenant() }
+
+  /// A changed menu counts only at the server's own address. Elsewhere it is left over from trying things out.
+  fileprivate func isSampleInUse() throws -> Bool {
+    if try !staff(of: Tenant.sample).isEmpty { return true }
+    return try menu(Tenant.sample, withDishes: false) != nil && frontTenant() == Tenant.sample
   }
 
   fileprivate func keptFrontTenant() throws -> TenantID? {
     try first(TenantID.self, "SELECT tenant FROM front_tenant ORDER BY tenant LIMIT 1")
   }
 
-  /// Those with a menu come first, so one that is being prepared does not take the address from one that serves guests.
+  /// Only those with a menu count, so one that is being prepared does not take the address from one that serves guests.
   fileprivate func onlyTenant() throws -> TenantID? {
     let serving = try tenantsWithMenu(atMost: 2)
-    guard serving.isEmpty else { return serving.count == 1 ? serving[0] : nil }
-    let known = try tenantsWithRecord(atMost: 2)
-    return known.count == 1 ? known[0] : Tenant.sample
+    return serving.count > 1 ? nil : serving.first ?? Tenant.sample
   }
 
   fileprivate func tenantsWithMenu(atMost limit: Int) throws -> [TenantID] {

@@ -44,6 +44,7 @@ extension Directory {
       let manager: StaffMember
       if let lost {
         try records.run("UPDATE staff_sessions SET ended_at = $1 WHERE id = $2", now, lost.id)
+        try records.change(lost.member.tenant, by: request, usual: usual, at: now)
         manager = lost.member
       } else {
         if turn != .nobody { try records.change(turn, by: request, usual: usual, at: now) }
@@ -71,8 +72,7 @@ extension RecordTransaction {
     var tenant = try Tenant.make(id: id, name: name, at: now)
     tenant.currency = try request.currency.map { try Currency(named: $0, known: [usual]) } ?? usual
     tenant.settings.timeZone = request.timeZone
-    // The default is India's financial year.
-    if tenant.currency?.code != Currency.inr.code { tenant.settings.invoices.yearBeginsIn = 1 }
+    tenant.settings.invoices.yearBeginsIn = (tenant.currency ?? usual).usualFirstMonth
     try tenant.settings.check(replacing: .none)
     try keepFrontTenant(adding: id)
     try insert(tenant)
@@ -84,8 +84,20 @@ extension RecordTransaction {
     try changeTenant(id, by: nil, as: StaffAction(.settingsChanged), at: now) { tenant, records in
       tenant.name = request.name ?? tenant.name
       tenant.settings.timeZone = request.timeZone ?? tenant.settings.timeZone
-      if let name = request.currency { try records.setCurrency(name, of: &tenant, usual: usual, by: nil, at: now) }
+      guard let name = request.currency else { return }
+      let former = tenant.currency
+      try records.setCurrency(name, of: &tenant, usual: usual, by: nil, at: now)
+      try records.mendFinancialYear(of: &tenant, after: former)
     }
+  }
+
+  /// The year that came with a wrong currency goes with it, as long as the restaurant is being set up.
+  func mendFinancialYear(of tenant: inout Tenant, after former: Currency?) throws {
+    guard let old = former?.usualFirstMonth, let new = tenant.currency?.usualFirstMonth, new != old,
+      tenant.settings.invoices.yearBeginsIn == old, try storedChecklist(of: tenant.id).isOpen,
+      try run("SELECT tenant FROM invoices WHERE tenant = $1 LIMIT 1", tenant.id).isEmpty
+    else { return }
+    tenant.settings.invoices.yearBeginsIn = new
   }
 
   /// An owner who has lost their phone stays one member of staff.
@@ -101,4 +113,9 @@ extension RecordTransaction {
     try add(member)
     return member
   }
+}
+
+extension Currency {
+  /// Of a new restaurant's financial year. India's begins in April.
+  fileprivate var usualFirstMonth: Int { code == Currency.inr.code ? 4 : 1 }
 }

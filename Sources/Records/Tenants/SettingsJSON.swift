@@ -13,7 +13,7 @@ package struct SettingsRequest: RecordRequest, Equatable {
   private let address, phone, taxNumber, logo, colour, timeZone: String?
   private let openingHours: [TenantSettings.OpeningHours]?
   private let service: ServiceSettings?
-  private let invoices: InvoiceSettings?
+  let invoices: InvoiceSettings?
 
   package init(from body: inout InputObject) throws(WireError) {
     name = try body.optional("name", emptyIsAbsent: true)

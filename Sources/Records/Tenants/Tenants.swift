@@ -33,13 +33,14 @@ extension Directory {
   ) async throws -> Tenant {
     try await writeNow(id) { records, now in
       try records.changeTenant(id, by: staff, as: StaffAction(.settingsChanged), if: condition, at: now) { tenant, _ in
-        let areas = tenant.settings.service.deliveryAreas
+        let (areas, formerCurrency) = (tenant.settings.service.deliveryAreas, tenant.currency)
         tenant.name = request.name ?? tenant.name
         tenant.guests = request.guests ?? tenant.guests
         let logo = tenant.settings.logo
         request.apply(to: &tenant.settings)
         if tenant.settings.logo != logo { try tenant.settings.cleanLogo() }
         if let name = request.currency { try records.setCurrency(name, of: &tenant, usual: usual, by: staff, at: now) }
+        if request.invoices == nil { try records.mendFinancialYear(of: &tenant, after: formerCurrency) }
         if tenant.settings.service.deliveryAreas != areas,
           let currency = try tenant.currency ?? records.currency(of: id)
         {

@@ -116,38 +116,15 @@ struct SetupLinks {
 
   /// The sample restaurant counts if somebody has made it their own.
   private func restaurants() async throws -> [Restaurant] {
-    struct Answer: Decodable { let tenants: [Restaurant] }
-    var all = try await server.client.send(.GET, "/v1/tenants?page_size=\(Self.pageSize)", as: Answer.self).tenants
-    if let id = try await frontTenant(), !all.contains(where: { $0.id == id }), let found = try await unlisted(id) {
-      all.append(found)
-    }
-    if all.count > 1, try await manager(of: Self.sample) == nil { all.removeAll { $0.id == Self.sample } }
-    return all
-  }
-
-  /// The tenant whose page is at `/`; nil if there are several.
-  private func frontTenant() async throws -> String? {
-    struct Manifest: Decodable { let id: String? }
-    guard let manifest = try await server.client.find("/app.webmanifest", as: Manifest.self) else { return nil }
-    return manifest.id?.wholeMatch(of: /\/at\/([^\/]+)\//).map { String($0.1) } ?? Self.sample
-  }
-
-  /// A restaurant from open mode, where it can have a menu without a record of its own.
-  private func unlisted(_ id: String) async throws -> Restaurant? {
-    struct Menu: Decodable { let updatedAt: Int64 }
-    // The built-in menu was never changed.
-    guard let menu = try await server.client.find(try path(of: id) + "/menu", as: Menu.self), menu.updatedAt > 0 else {
-      return nil
-    }
-    return Restaurant(id: id, name: Tenant.nameWithoutRecord(TenantID(id)))
+    struct Answer: Decodable { let restaurants: [Restaurant] }
+    return Array(try await server.client.send(.GET, "/v1/setup", as: Answer.self).restaurants.prefix(Self.pageSize))
   }
 
   private func restaurant(_ id: String?) async throws -> Restaurant {
-    if let id {
-      if let stored = try await server.client.find(try path(of: id), as: Restaurant.self) { return stored }
-      if let found = try await unlisted(id) { return found }
-    }
+    if let id, let stored = try await server.client.find(try path(of: id), as: Restaurant.self) { return stored }
     let all = try await restaurants()
+    // One from open mode can have a menu without a record of its own.
+    if let found = all.first(where: { $0.id == id }) { return found }
     if id == nil, all.count == 1 { return all[0] }
     guard !all.isEmpty else {
       throw StartFailure(message: "there is no restaurant yet. `\(command) --link restaurant` adds one")
