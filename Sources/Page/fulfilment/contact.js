@@ -101,7 +101,8 @@ export async function askContact(plan, isDue = false) {
         const isOutside = error instanceof Refused && error.code === "outside_area";
         const input = inputs.get(isOutside ? "pincode" : refusedField(error)?.path.at(-1) ?? "");
         (input?.parentElement ?? save).after(warning);
-        write(warning, reason(error, input?.parentElement?.textContent));
+        const lacksCode = refusedField(error)?.rule.startsWith("must start with '+'");
+        write(warning, lacksCode ? words.needsCountryCode : reason(error, input?.parentElement?.textContent));
         input?.focus();
       }
     };

@@ -99,8 +99,9 @@ extension JSONWriter {
   }
 
   /// - Parameter usual: the server's currency.
-  package mutating func setupOffer(_ offer: SetupOffer, usual: Currency) {
+  package mutating func setupOffer(_ offer: SetupOffer, usual: Currency, phones: PhoneRule) {
     field("expiresAt", offer.expiresAt.millis)
+    field("phone", phones == .e164 ? "e164" : "ten-digits")
     if let tenant = offer.tenant {
       object("tenant") { writer in
         writer.field("id", tenant.id)

@@ -21,6 +21,7 @@ struct Setup {
     network = try MachineNetwork.present()
     if case .domain(let site) = reach { self.site = site } else { site = nil }
     var machine = SetupPlan.Surroundings(network: network) { randomName() + randomName() }
+    machine.phone = options.phone
     if options.runsHere {
       machine.environment = ProcessInfo.processInfo.environment
       machine.store = "sqlite:\(folders.own)/stonepot.sqlite"

@@ -37,6 +37,12 @@ struct SetupCommand: AsyncParsableCommand {
       valueName: "address"))
   var address: String?
 
+  @Option(
+    help: ArgumentHelp(
+      "The form of guests' phone numbers; e164 takes those of any country (default: the present one).",
+      valueName: "ten-digits|e164"))
+  var phone: String?
+
   @Flag(name: .customLong("run"), help: "For --local-network: run the server in this terminal, not as a service.")
   var runsHere = false
 
@@ -87,6 +93,7 @@ struct SetupCommand: AsyncParsableCommand {
     guard ports.allSatisfy({ (1...65535).contains($0) }), localNetwork || Set(ports).count == ports.count else {
       throw ValidationError("ports must be from 1 to 65535, and differ from each other")
     }
+    guard link == nil || phone == nil else { throw ValidationError("--link changes nothing, so it takes no --phone") }
     guard (1...3600).contains(wait) else { throw ValidationError("--wait must be from 1 to 3600") }
     if let domain { _ = try site(domain) }
     if let address { _ = try HostName(address) }

@@ -25,6 +25,8 @@ struct SetupPlan {
     var environment: [String: String] = [:]
     /// The store, if there is no `serve.json` yet.
     var store = "sqlite:/var/lib/stonepot/stonepot.sqlite"
+    /// The form of phone numbers where the machine stands; nil keeps the present one.
+    var phone: String?
     var drawSecret: () -> String
   }
 
@@ -45,7 +47,9 @@ struct SetupPlan {
   ///   - port: the server's own; nil keeps it.
   ///   - present: the files that exist.
   /// - Throws: `StartFailure` if the owner must decide something first.
-  init(_ reach: Reach, port: Int?, from present: [SetupFile: String], in machine: Surroundings) throws {
+  init(_ reach: Reach, port: Int?, from present: [SetupFile: String], in machine: Surroundings)
+    throws
+  {
     let old = try ServerFiles(present, environment: machine.environment)
     try Self.requirePlainServer(old)
     (before, after, server) = (present, present, old)
@@ -80,6 +84,7 @@ struct SetupPlan {
     if oldURL != url { try set("public.url", to: url) }
     if proxies != oldProxies { try set("trusted.proxies", to: proxies.isEmpty ? nil : proxies.joined(separator: ",")) }
     try set("monitoring", to: "operators")
+    if let phone = machine.phone { try set("phone", to: phone) }
     try planBackups()
     if server.values != old.values { after[.settings] = server.json }
 

@@ -97,6 +97,14 @@ struct SetupPlanTests {
     #expect(throws: StartFailure.self) { try Self.plan(.localNetwork(nil), [.settings: settings, .secrets: secrets]) }
   }
 
+  @Test("the form of phone numbers changes only when asked, and then stays")
+  func phones() throws {
+    let machine = SetupPlan.Surroundings(network: Self.network("eth0=192.168.1.20"), phone: "e164") { "new" }
+    #expect(try Self.plan(.localNetwork(nil), Self.package).server["phone"] == nil)
+    let chosen = try SetupPlan(.localNetwork(nil), port: nil, from: Self.package, in: machine)
+    #expect(try Self.plan(.localNetwork(nil), chosen.after).server["phone"] == "e164")
+  }
+
   @Test("a server moves to the local network, follows the machine's address, and moves back")
   func moving() throws {
     let first = try Self.plan(.domain(try Self.site()), Self.package)

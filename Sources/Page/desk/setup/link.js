@@ -19,6 +19,7 @@ import { currencyField, guessCurrency } from "./currency.js";
  * @typedef {object} Checked
  * @property {{ id: string, name: string, currency?: string, timeZone?: string }} [tenant] If the restaurant exists.
  * @property {string[]} currencies
+ * @property {string} phone The server's form of phone numbers.
  */
 
 const codeKey = "stonepot:setup-code";
@@ -96,7 +97,7 @@ const firstView = (tenant, token) =>
     .then(({ isOpen, steps }) => isOpen || steps.menu !== "done" ? "setup" : "orders", () => "orders");
 
 /** @param {Checked} checked */
-function showForm({ tenant, currencies }) {
+function showForm({ tenant, currencies, phone }) {
   const needed = { required: true, maxLength: 100 };
   const name = textField("name", texts.name, { ...needed, autocomplete: "organization", value: tenant?.name });
   const owner = textField("ownerName", texts.ownerName, { ...needed, autocomplete: "name" });
@@ -107,12 +108,17 @@ function showForm({ tenant, currencies }) {
   proposeZone(zone);
   // The restaurant keeps a place of its own, wherever its owner's device goes.
   zone.element.querySelector("option")?.remove();
+  const phones = make("p.warning", { role: "status" }, texts.tenDigits, " ", make("code", null, "--phone e164"));
+  const notePhones = () => phones.hidden = phone !== "ten-digits" || ["", "INR"].includes(currency.get());
+  currency.element.addEventListener("change", notePhones);
+  notePhones();
   const content = [
     name.element,
     owner.element,
     currency.element,
     zone.element,
     make("small.hint", null, tenant ? texts.check : texts.guessed),
+    phones,
   ];
   const form = sendForm("form.panel", content, texts.begin, async (typed) => {
     const answers = Object.fromEntries(["name", "ownerName", "currency", "timeZone"].map((one) => [one, typed(one)]));

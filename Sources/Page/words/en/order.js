@@ -26,6 +26,7 @@ export default {
   contact_phone: "Phone number",
   contact_note: "Delivery instructions (optional)",
   detailsHint: "Only you and the restaurant see this. It is saved on this device for next time.",
+  needsCountryCode: "Begin your phone number with + and your country’s code.",
   pickUpInstead: "Switch to takeaway",
   forgetDetails: "Remove saved details",
   saveDetails: "Save",

@@ -23,6 +23,7 @@ export default {
   contact_phone: "फ़ोन नंबर",
   contact_note: "डिलीवरी के लिए निर्देश (वैकल्पिक)",
   detailsHint: "यह सिर्फ़ आपको और रेस्टोरेंट को दिखेगा। अगली बार के लिए यह इसी डिवाइस में सेव रहेगा।",
+  needsCountryCode: "फ़ोन नंबर की शुरुआत में + और अपने देश का कोड लिखें।",
   pickUpInstead: "टेकअवे चुनें",
   forgetDetails: "सेव की हुई जानकारी हटाएँ",
   saveDetails: "सेव करें",

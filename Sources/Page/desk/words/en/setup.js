@@ -11,6 +11,8 @@ export default {
     currency: "Currency",
     guessed: "Currency and time zone are guessed from this device. Please check both.",
     check: "Please check currency and time zone.",
+    tenDigits:
+      "This server takes only phone numbers of ten digits. If your guests have others, they cannot order takeaway or delivery. In that case, run the set-up command on the server again before your first order, with this at its end:",
     begin: "Start",
     once: "This link works once. It signs you in as the manager, in this browser.",
     /** By the server's code. */
