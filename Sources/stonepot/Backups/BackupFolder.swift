@@ -1,4 +1,5 @@
 import Foundation
+import RoomCore
 
 /// The files of one store in a folder. It only touches names that it gives itself. All methods block.
 struct BackupFolder {
@@ -35,6 +36,13 @@ struct BackupFolder {
       .compactMap { BackupTime($0.dropFirst(stem.count + 1).dropLast(Self.suffix.count)) }.sorted()
   }
 
+  /// When the damaged copy was written; nil if there is none.
+  func damagedAt() throws -> BackupTime? {
+    guard StoreFiles.exists(damaged) else { return nil }
+    let date = try FileManager.default.attributesOfItem(atPath: damaged)[.modificationDate] as? Date
+    return date.map { BackupTime(Timestamp(millis: Int64($0.timeIntervalSince1970) * 1000)) }
+  }
+
   /// Creates no folders above it: if one is missing, so may be its disk.
   func create() throws {
     guard !FileManager.default.fileExists(atPath: path) else { return }
@@ -52,7 +60,7 @@ struct BackupFolder {
   /// - Returns: whether the file was there.
   @discardableResult
   func remove(_ file: String) throws -> Bool {
-    guard FileManager.default.fileExists(atPath: file) else { return false }
+    guard StoreFiles.exists(file) else { return false }
     try BackupFailure.unless("delete \(file)") { unlink(file) }
     return true
   }
@@ -60,6 +68,12 @@ struct BackupFolder {
   /// The new name is on the disk when this returns.
   func move(_ file: String, to name: String) throws {
     try BackupFailure.unless("rename \(file) to \(name)") { rename(file, name) }
+    try Self.sync(path)
+  }
+
+  /// Gives a file a second name, which is on the disk when this returns.
+  func alias(_ file: String, as name: String) throws {
+    try BackupFailure.unless("link \(file) to \(name)") { link(file, name) }
     try Self.sync(path)
   }
 

@@ -25,6 +25,12 @@ enum BackupRule {
     return past.filter { !kept.contains($0) }
   }
 
+  /// Whether a damaged copy may go: when ten later backups are kept, which takes some weeks. One would not do. It
+  /// may be of a new, empty store, while the copy has the last orders of the lost one.
+  static func isOutdated(damaged: BackupTime, beside kept: [BackupTime]) -> Bool {
+    kept.count { $0 > damaged } >= 10
+  }
+
   /// The minutes until the next attempt: 1, 2, 4, and so on up to an hour.
   static func pause(afterFailures count: Int) -> Int { min(60, 1 << min(6, count - 1)) }
 }

@@ -133,7 +133,9 @@ final class Backups: Sendable {
         "a backup is dated in the future, and stays: check the clock", metadata: ["file": "\(folder.file(at: last))"])
     }
     for old in BackupRule.surplus(of: backups, at: newest) { try folder.remove(folder.file(at: old)) }
-    try folder.remove(folder.damaged)
+    if let damaged = try folder.damagedAt(), BackupRule.isOutdated(damaged: damaged, beside: try folder.backups()) {
+      try folder.remove(folder.damaged)
+    }
   }
 
   private func note(_ error: any Error) {

@@ -6,7 +6,9 @@ struct HeldLock {
 
   /// - Returns: nil if somebody else has it.
   init?(_ path: String) throws {
-    let file = try BackupFailure.unless("open \(path)") { open(path, O_RDONLY | O_CREAT | O_CLOEXEC, 0o644) }
+    let file = try BackupFailure.unless("open \(path)") {
+      open(path, O_RDONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0o644)
+    }
     guard flock(file, LOCK_EX | LOCK_NB) == 0 else {
       let code = errno
       close(file)

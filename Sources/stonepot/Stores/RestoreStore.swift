@@ -27,6 +27,9 @@ struct RestoreStore: AsyncParsableCommand {
       throw ValidationError(
         "only an SQLite store can be restored from a file. For PostgreSQL use pg_restore, or store import")
     }
+    guard !StoreFiles(path: given).isForeignLink else {
+      throw StartFailure(message: "\(given) is another user's link. If it is right, name the file that it leads to")
+    }
     // A link to the store stays one.
     let path = URL(fileURLWithPath: given).resolvingSymlinksInPath()
     let (target, folder) = (path.path, BackupFolder(path.deletingLastPathComponent().path, of: path.path))
@@ -40,14 +43,16 @@ struct RestoreStore: AsyncParsableCommand {
     defer { StoreFiles(path: given).giveToOwnerOfFolder() }
     try folder.removeUnfinished()
     let check: ContentCheck
+    let replaced: String?
     do {
       check = try await prepare(folder.unfinished)
+      StoreFiles(path: folder.unfinished).giveToOwnerOfFolder()
+      replaced = try setAside(target, in: folder)
     } catch {
       try folder.removeUnfinished()
       let reason = (error as? StoreError)?.message.replacing(folder.unfinished, with: file) ?? "\(error)"
       throw StartFailure(message: "\(reason). The store was not changed")
     }
-    let replaced = try setAside(target, in: folder)
     try folder.move(folder.unfinished, to: target)
     try folder.removeUnfinished()
 
@@ -105,16 +110,24 @@ struct RestoreStore: AsyncParsableCommand {
     return check
   }
 
-  /// - Returns: the new name of the store, which keeps its log; nil if there was no store.
+  /// Gives the store and its log second names, and then removes the log. The store keeps its own name until the copy
+  /// takes it: if this process were killed without one, a server would create an empty store.
+  ///
+  /// - Returns: the second name; nil if there was no store.
   private func setAside(_ target: String, in folder: BackupFolder) throws -> String? {
-    let ends = ["", "-wal"].filter { FileManager.default.fileExists(atPath: target + $0) }
+    let ends = ["", "-wal"].filter { StoreFiles.exists(target + $0) }
     var now = WallClock().now()
-    while FileManager.default.fileExists(atPath: folder.replaced(at: BackupTime(now))) {
+    while ends.contains(where: { StoreFiles.exists(folder.replaced(at: BackupTime(now)) + $0) }) {
       now = now.advanced(by: .seconds(1))
     }
     let name = folder.replaced(at: BackupTime(now))
-    for end in ends { try folder.move(target + end, to: name + end) }
-    try folder.remove(target + "-shm")
+    do {
+      for end in ends { try folder.alias(target + end, as: name + end) }
+      for end in ["-shm", "-wal"] { try folder.remove(target + end) }
+    } catch {
+      for end in ends { try folder.remove(name + end) }
+      throw error
+    }
     return ends.contains("") ? name : nil
   }
 }

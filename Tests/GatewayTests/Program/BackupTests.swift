@@ -107,10 +107,37 @@ struct BackupTests {
         try "x".write(toFile: "\(folder)/\(name)", atomically: false, encoding: .utf8)
       }
       for _ in 0...Backups.pauseAfterLeftover { await backups.takeTurn() }
-      #expect(try Self.names(in: folder) == (foreign + [first, "s-2026-12-27T030000Z.sqlite"]).sorted())
+      #expect(
+        try Self.names(in: folder) == (foreign + [first, "s-2026-12-27T030000Z.sqlite", "s-damaged.sqlite"]).sorted())
       await cramped.takeTurn()
       for process in [backups, cramped] { #expect(process.figures == BackupFigures(isOn: true, ageSeconds: 0)) }
+
+      // The damaged copy goes when ten later backups are kept.
+      let damaged = folder + "/s-damaged.sqlite"
+      try FileManager.default.setAttributes([.modificationDate: Date(timeIntervalSince1970: 0)], ofItemAtPath: damaged)
+      for day in ["10-31", "11-30", "12-22", "12-23", "12-24", "12-25", "12-13"] {
+        try "x".write(toFile: "\(folder)/s-2026-\(day)T030000Z.sqlite", atomically: false, encoding: .utf8)
+      }
+      clock.millis.add(86_400_000, ordering: .relaxed)
+      await backups.takeTurn()
+      #expect(!FileManager.default.fileExists(atPath: damaged))
     }
+  }
+
+  @Test(
+    "root gives a store's files to the folder's owner, but not what that user's links lead to",
+    .enabled(if: geteuid() == 0))
+  func links() throws {
+    let (folder, other, user) = (try TemporaryDirectory(), try TemporaryDirectory(), uid_t(64999))
+    let (file, linked, secret) = (folder.file("s"), folder.file("linked"), other.file("secret"))
+    for path in [file, secret] { try "x".write(toFile: path, atomically: false, encoding: .utf8) }
+    for link in [file + ".key", linked] { try #require(symlink(secret, link) == 0 && lchown(link, user, user) == 0) }
+    try #require(chown(folder.path, user, user) == 0)
+    for path in [file, linked] { StoreFiles(path: path).giveToOwnerOfFolder() }
+    let owners = try [file, secret].map { try FileManager.default.attributesOfItem(atPath: $0)[.ownerAccountID] }
+    #expect(owners.map { ($0 as? NSNumber)?.intValue } == [64999, 0])
+    #expect(StoreFiles(path: linked).isForeignLink)
+    withExtendedLifetime((folder, other)) {}
   }
 
   // MARK: The program
@@ -155,7 +182,21 @@ struct BackupTests {
         let refused = try await restore(wrong)
         #expect(refused.exit == .code(1) && refused.errors.contains(reason), "\(refused.errors)")
       }
+      // A failure at the last moment leaves the store and its log under their names.
+      try FileManager.default.removeItem(atPath: file + "-shm")
+      try FileManager.default.createDirectory(atPath: file + "-shm", withIntermediateDirectories: false)
+      let names = try Self.names(in: directory.path)
+      #expect(try await restore(backup).errors.contains("not changed"))
+      #expect(try Self.names(in: directory.path) == names)
+      try FileManager.default.removeItem(atPath: file + "-shm")
+      // A link that leads nowhere is not followed.
+      let outside = directory.file("outside")
+      try FileManager.default.removeItem(atPath: file + ".lock")
+      try #require(symlink(outside, file + ".lock") == 0)
+      #expect(try await restore(backup).exit == .code(1))
+      try #require(rename(file + ".lock", directory.file("stonepot.unfinished.lock")) == 0)
       let restored = try await restore(backup)
+      #expect(!FileManager.default.fileExists(atPath: outside))
       try #require(restored.exit == .code(0), "\(restored.errors)")
 
       let third = try await ServingProcess.start(file)
