@@ -14,6 +14,13 @@ OPERATOR = "the operator's token of the tests"
 GUESTS = {"Asha": "Dosa", "Ravi": "Dal"}
 DISHES = [{"id": name, "name": name, "type": "veg", "price": price} for name, price in [("Dosa", 100), ("Dal", 200)]]
 
+HOLD_BILLS = """{
+  const send = fetch;
+  const released = new Promise((resolve) => window.releaseBills = resolve);
+  window.fetch = (path, options) =>
+    `${path}`.includes("/bills") ? released.then(() => send(path, options)) : send(path, options);
+}"""
+
 
 @pytest.fixture
 def desk(serve) -> Server:
@@ -39,6 +46,19 @@ def test_the_till_takes_money(desk, person, staff):
     press(page, "Card ₹150 from Ravi")
     expect(other.locator(".card .paid")).to_have_text("Paid")
     check(page)
+
+
+def test_an_open_order_gets_its_bill_when_that_arrives(desk, staff):
+    finish(desk, GUESTS)
+    staff.page.add_init_script(HOLD_BILLS)
+    page = open_view(desk, staff, "orders")
+    press(page, "More: #1")
+    sheet = page.get_by_role("dialog")
+    expect(sheet).to_contain_text("Dosa")
+    expect(sheet.locator(".bill-part")).to_have_count(0)
+    page.evaluate("releaseBills()")
+    expect(sheet.locator(".bill-part")).to_contain_text("₹300 to pay")
+    expect(sheet.locator("a[href^='#payments/']")).to_have_count(1)
 
 
 def test_a_kitchen_that_waits_gets_the_order_when_it_is_paid(desk, staff):

@@ -43,7 +43,10 @@ import { step } from "./card.js";
  */
 export async function show(order, board) {
   const bill = board.bills.of(order);
-  const payments = bill && billPart(bill.orderId, board.bills);
+  let payments = bill && billPart(bill.orderId, board.bills);
+  // The bill may arrive after the sheet has opened.
+  const [partPlace, linkPlace] = [new Text(), new Text()];
+  let endWaiting = () => {};
   /** @param {"ticket" | "labels" | "bill"} kind */
   const print = async (kind) =>
     (await import("../parts/paper.js")).print(kind, board.orders.present(order), board.bills.of(order));
@@ -61,6 +64,13 @@ export async function show(order, board) {
     };
     /** @param {Line} line */
     const change = (line) => closing(() => changeLine(order, order.items.indexOf(line), board));
+    endWaiting = board.bills.listen(() => {
+      const late = board.bills.of(order);
+      if (payments || !late) return;
+      payments = billPart(late.orderId, board.bills);
+      partPlace.replaceWith(payments.element);
+      linkPlace.replaceWith(billLink(late.orderId, close));
+    });
     return [
       make("p.hint", null, facts.filter(Boolean).join(" · ")),
       order.status === "cancelled" &&
@@ -69,7 +79,7 @@ export async function show(order, board) {
         null,
         [words.status_cancelled, words.commonReason(order.reason ?? "")].filter(Boolean).join(": "),
       ),
-      payments?.element,
+      payments?.element ?? partPlace,
       dishes(order, order.status === "cancelled" ? undefined : change),
       !hasEnded(order) && estimate(order, board),
       reach(order, board.member),
@@ -79,7 +89,7 @@ export async function show(order, board) {
         button(words.printTicket, () => print("ticket")),
         button(words.printLabels, () => print("labels")),
         may(board.member, "till") && button(words.printBill, () => print("bill")),
-        bill && billLink(bill.orderId, close),
+        bill ? billLink(bill.orderId, close) : linkPlace,
       ),
       make(
         "div.ways",
@@ -89,6 +99,7 @@ export async function show(order, board) {
       ),
     ];
   });
+  endWaiting();
   payments?.end();
 }
 
