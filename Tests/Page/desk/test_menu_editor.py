@@ -5,7 +5,7 @@ import struct
 import zlib
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Locator, Page, Route, expect
 
 from bills import BASE
 from conftest import Server, check, press, until
@@ -199,3 +199,24 @@ def test_photos_are_scaled_down_and_other_files_are_refused(server, page, person
     press(page, "Remove the picture")
     expect(page.get_by_text("Picture removed: Dal")).to_be_visible()
     assert "image" not in dishes(server)["Dal"]
+
+
+def test_a_price_is_put_back_after_a_save_whose_answer_was_lost(server, page):
+    def lose_answer(route: Route) -> None:
+        server.ask("PUT", MENU, route.request.post_data_json)
+        route.abort()
+
+    page.get_by_role("button", name="Dal").click()
+    price = page.get_by_label("Price (₹)")
+    price.fill("1.200")
+    assert "two ways" in price.evaluate("(input) => input.validationMessage")
+    price.fill("120")
+    page.route(f"**{MENU}", lambda route: lose_answer(route) if route.request.method == "PUT" else route.fallback())
+    press(page, "Save")
+    expect(page.get_by_role("alert").last).to_contain_text("No reply")
+    page.unroute(f"**{MENU}")
+    assert dishes(server)["Dal"]["price"] == 120
+    price.fill("100")
+    press(page, "Save")
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    assert dishes(server)["Dal"]["price"] == 100

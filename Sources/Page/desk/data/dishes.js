@@ -38,7 +38,7 @@ const replacedKey = `stonepot:menu-before:${restaurant.tenant}`;
 /** What somebody is told about an error. @param {unknown} error */
 export const said = (error) => {
   if (!(error instanceof Refused)) {
-    return error instanceof Unanswered && error.isLate ? reason(error) : words.nothingChanged;
+    return error instanceof Unanswered && error.isLate ? words.noReply : words.nothingChanged;
   }
   if (error.code === "dish_not_found") return words.dishIsGone;
   if (error.code === "version_mismatch") return words.menuKeepsChanging;
@@ -51,6 +51,21 @@ export const sentence = (text) => {
   const plain = text.replace(/\bdish(es\[\d+\])?\.(?=\w)/g, "").replace(/\b(\w+)\[\d+\]\.(?=\w)/g, "$1: ");
   return capital(plain);
 };
+
+/**
+ * Sends a change. A connection can break after the server has stored it, so only one that was never sent is known to
+ * have changed nothing.
+ *
+ * @type {typeof ask}
+ */
+async function send(path, options) {
+  const mayArrive = navigator.onLine;
+  try {
+    return await ask(path, options);
+  } catch (error) {
+    throw error instanceof Unanswered && mayArrive ? new Unanswered(true) : error;
+  }
+}
 
 /** The restaurant's menu, with this desk's changes before the server has confirmed them. */
 export class Dishes {
@@ -131,7 +146,7 @@ export class Dishes {
     this.changed();
     try {
       const answer = this.#last.then(() =>
-        ask(`/menu/dishes/${encodeURIComponent(id)}`, { method: "PATCH", body: change })
+        send(`/menu/dishes/${encodeURIComponent(id)}`, { method: "PATCH", body: change })
       );
       this.#last = answer.catch(() => {});
       const { dish, version } = await answer;
@@ -162,7 +177,7 @@ export class Dishes {
     for (let tries = 3;; tries--) {
       const { version, dishes } = /** @type {Menu} */ (this.menu);
       try {
-        return this.take(await ask("/menu", { method: "PUT", body: { dishes: change(dishes) }, version, patience }));
+        return this.take(await send("/menu", { method: "PUT", body: { dishes: change(dishes) }, version, patience }));
       } catch (error) {
         if (/** @type {Refused} */ (error).code !== "version_mismatch" || tries === 0) throw error;
         await this.read();

@@ -20,9 +20,9 @@ import { sectionsOf } from "./sections/moves.js";
 /**
  * @typedef {object} Copy
  * @property {string} name The group's.
- * @property {string} before Its name when the form was opened.
+ * @property {string} before Its name when the form was opened, or when it was taken from another dish.
  * @property {(dish: Dish) => boolean} isFor
- * @property {boolean} [addsNothing] Only extras that a dish has already are replaced.
+ * @property {boolean} [addsNothing] It only replaces what a dish has: these extras, or the group called `before`.
  */
 
 /** How many groups are listed. The search finds the others. */
@@ -103,7 +103,8 @@ export const withCopies = (dish, source, copies) =>
       };
     }
     const group = source.optionGroups?.find((group) => group.name === name);
-    return group ? { ...dish, optionGroups: withEntry(optionGroups, group, [name, before]) } : dish;
+    const replaced = addsNothing ? [name, before] : [name];
+    return group ? { ...dish, optionGroups: withEntry(optionGroups, group, replaced) } : dish;
   }, dish);
 
 /**

@@ -7,7 +7,7 @@
 import { randomName } from "../../client/stonepot.js";
 import { dietMark, kindOf } from "../../shared/dishes.js";
 import { button, icon, make } from "../../shared/dom.js";
-import { capital, Refused } from "../../shared/http.js";
+import { capital, Refused, Unanswered } from "../../shared/http.js";
 import { say, sheet } from "../../shared/sheet.js";
 import { said } from "../data/dishes.js";
 import { words } from "../data/words.js";
@@ -25,6 +25,7 @@ import { sizesField } from "./sizes.js";
 /**
  * @import { Dish } from "../../shared/dishes.js"
  * @import { Dishes } from "../data/dishes.js"
+ * @import { Typed } from "./merge.js"
  */
 
 /** @type {Record<"veg" | "vegan" | "egg" | "nonVeg" | "unmarked", Pick<Dish, "type" | "diet" | "unmarked">>} */
@@ -79,6 +80,9 @@ export function dishForm(dishes, dish, close, firstSection = "") {
   const sectionFor = (text) =>
     sections.includes(text) ? text : sections.find((one) => nameKey(one) === nameKey(text)) ?? (text || undefined);
 
+  const id = dish?.id ?? randomName();
+  /** @type {Typed[]} */
+  const unanswered = [];
   /** @type {Dish | undefined} */
   let overruled;
   /** @type {ReturnType<typeof withForm> | undefined} */
@@ -98,7 +102,18 @@ export function dishForm(dishes, dish, close, firstSection = "") {
       ...choices.read(),
     };
     const copies = choices.copies();
-    await dishes.edit((all) => (sent = withForm(all, { before: dish, typed, copies, overruled })).dishes);
+    try {
+      await dishes.edit((all) =>
+        (sent = withForm(all, { id, opened: dish, typed, unanswered, copies, overruled })).dishes
+      );
+    } catch (error) {
+      if (error instanceof Unanswered || error instanceof Refused && error.code === "outcome_unknown") {
+        unanswered.push(typed);
+        // Without a connection, the next save finds the newer menu by its version.
+        dishes.read().catch(() => {});
+      }
+      throw error;
+    }
     close();
     const copied = sent?.copied ?? [];
     if (copied.length === 0) return say(dish ? words.saved : words.dishAdded(typed.name));

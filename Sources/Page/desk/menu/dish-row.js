@@ -1,9 +1,9 @@
-import { dietMark } from "../../shared/dishes.js";
+import { dietMark, thumbnailOf } from "../../shared/dishes.js";
 import { button, list, make, write } from "../../shared/dom.js";
 import { money } from "../../shared/text.js";
 import { words } from "../data/words.js";
 import { priceField } from "../parts/price-field.js";
-import { showPicture, thumbnailOf } from "./pictures/frame.js";
+import { showPicture } from "./pictures/frame.js";
 
 /**
  * @import { Dish } from "../../shared/dishes.js"
@@ -102,7 +102,7 @@ export class DishRow {
     const state = photo ? (photo.trouble ? "failed" : "sending") : image ? "shown" : "none";
     this.#picture.dataset.state = state;
     this.#picture.setAttribute("aria-label", words.pictureStates[state]);
-    showPicture(this.#picture, photo?.preview ?? thumbnailOf(image));
+    showPicture(this.#picture, photo?.preview ?? (image && thumbnailOf(image)));
   }
 
   /** @param {string} size @returns {HTMLElement} */

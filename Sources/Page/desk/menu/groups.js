@@ -53,7 +53,11 @@ function ruleField(group, count) {
       const noCount = words.noCount(limits.options);
       leastLabel.hidden = least.disabled = !isRequired.checked;
       least.setCustomValidity(!isCount(min) ? noCount : min > (count() || 1) ? words.tooFewOptions(count()) : "");
-      most.setCustomValidity(max === undefined ? "" : !isCount(max) ? noCount : max < min ? words.maxBelowMin : "");
+      // Programs may have stored a larger one.
+      const isKept = max === group.max;
+      most.setCustomValidity(
+        max === undefined ? "" : !isKept && !isCount(max) ? noCount : max < min ? words.maxBelowMin : "",
+      );
     },
   };
 }

@@ -10,7 +10,7 @@ import { icon, make } from "../../shared/dom.js";
 import { typedNumber } from "../../shared/number.js";
 import { words } from "../data/words.js";
 import { changed } from "../parts/fields.js";
-import { symbol, typed } from "../parts/price-field.js";
+import { isUnclear, symbol, typed } from "../parts/price-field.js";
 import { nameKey } from "./merge.js";
 
 export const limits = { dishes: 2000, sizes: 20, groups: 20, options: 50, name: 120, description: 500, price: 1e7 };
@@ -30,6 +30,7 @@ export function priceInput(amount, currency) {
   const trouble = () => {
     const number = input.value.trim() ? typedNumber(input.value) : 0;
     if (!(number >= 0)) return words.noNumber;
+    if (isUnclear(input.value, currency)) return words.unclearPrice(input.value.trim());
     if (number > limits.price) return words.priceTooHigh(limits.price.toLocaleString());
     const digits = currency ? minorDigits(currency) : 3;
     return Number(number.toFixed(digits)) === number ? "" : words.tooManyDecimals(digits);

@@ -25,11 +25,16 @@ const plainOption = ({ name, price, available, aliases }) => ({
   aliases,
 });
 
-/** Without a `max` if guests may take all, so that this still holds with another option. @param {OptionGroup} group */
-export const plainGroup = ({ name, min = 0, max = Infinity, options }) => ({
+/**
+ * Without a `max` if guests may take any, so that this still holds with another option. The server stores a missing
+ * `max` as the number of options.
+ *
+ * @param {OptionGroup} group
+ */
+export const plainGroup = ({ name, options, min = 0, max = options.length }) => ({
   name,
   min,
-  max: max === Infinity || max >= options.length && max > Math.max(min, 1) ? undefined : max,
+  max: min === 0 && max === options.length && max > 1 ? undefined : max,
   options: options.map(plainOption),
 });
 
@@ -103,4 +108,21 @@ export function mergeDish(before, typed, stored) {
   const single = prices.find((/** @type {Option} */ { name }) => !name);
   const price = single ? { price: single.price, sizes: undefined } : { price: prices[0].price, sizes: prices };
   return { dish: { ...stored, ...others, type, diet, unmarked, ...price }, clashes: [...clashes] };
+}
+
+/**
+ * What a form's changes count from. A save without an answer may have been stored, and then they count from that.
+ *
+ * @param {Dish | undefined} opened None for a new dish.
+ * @param {Typed[]} unanswered What the form had at each such save, the oldest first.
+ * @param {Dish | undefined} stored
+ * @returns {Dish | undefined}
+ */
+export function lastSaved(opened, unanswered, stored) {
+  if (!stored) return opened;
+  return unanswered.reduce((before, typed) => {
+    const isStored = !before || isEqual(plain(mergeDish(before, typed, stored).dish), plain(stored));
+    // Not the stored dish: the form does not show what others have changed, and would take it back.
+    return isStored ? { id: stored.id, available: stored.available, ...typed } : before;
+  }, opened);
 }

@@ -1,5 +1,5 @@
 import { same } from "../../shared/tests/testing.js";
-import { mergeDish, nameKey } from "./merge.js";
+import { lastSaved, mergeDish, nameKey, plainGroup } from "./merge.js";
 
 /** @import { Dish, Option } from "../../shared/dishes.js" */
 
@@ -38,4 +38,19 @@ Deno.test("changes that cannot both stay are a clash", () => {
 
 Deno.test("names differ by their vowel signs, but not by case or blanks", () => {
   same([nameKey("दाल") === nameKey("दिल"), nameKey("Mom’s  Dal") === nameKey("mom's dal")], [false, true]);
+});
+
+Deno.test("only a choice of any options loses its upper limit", () => {
+  const options = [plain, jeera, ghee];
+  const rules = [{ min: 2, max: 3 }, { min: 0, max: 5 }, { min: 0, max: 3 }, { min: 0 }, { min: 1 }];
+  same(rules.map((rule) => plainGroup({ name: "Sides", options, ...rule }).max ?? "all"), [3, 5, "all", "all", 3]);
+});
+
+Deno.test("changes count from a save that was stored without an answer", () => {
+  const dearer = { ...before, price: 120 };
+  const stored = { ...dearer, description: "By another manager" };
+  const { dish, clashes } = mergeDish(lastSaved(before, [dearer, before], stored) ?? before, before, stored);
+  same([dish.price, dish.description, clashes], [100, "By another manager", []]);
+  same(lastSaved(before, [dearer], before)?.price, 100);
+  same([lastSaved(undefined, [before, dearer], stored)?.price, lastSaved(undefined, [dearer], undefined)], [120, null]);
 });

@@ -4,13 +4,12 @@
  * @module
  */
 
-import { randomName } from "../../client/stonepot.js";
 import { Refused } from "../../shared/http.js";
 import { names } from "../../shared/text.js";
 import { words } from "../data/words.js";
 import { withCopies } from "./copies.js";
 import { limits } from "./inputs.js";
-import { isEqual, mergeDish, nameKey, plainGroup } from "./merge.js";
+import { isEqual, lastSaved, mergeDish, nameKey, plainGroup } from "./merge.js";
 import { withDishesIn } from "./sections/moves.js";
 
 /**
@@ -42,20 +41,23 @@ const labelOf = (part) =>
 /**
  * @param {Dish[]} all
  * @param {object} form
- * @param {Dish} [form.before] As the form was opened. None for a new dish.
+ * @param {string} form.id
+ * @param {Dish} [form.opened] As the form was opened. None for a new dish.
  * @param {Typed} form.typed
+ * @param {Typed[]} form.unanswered What it had at saves that may have been stored.
  * @param {Copy[]} form.copies
  * @param {Dish} [form.overruled] Somebody else's version that people have been told of.
  * @returns {{ dishes: Dish[], place: number, copied: { before: Dish, after: Dish }[] }}
  * @throws {Unsaved | Refused}
  */
-export function withForm(all, { before, typed, copies, overruled }) {
-  const stored = before && all.find(({ id }) => id === before.id);
+export function withForm(all, { id, opened, typed, unanswered, copies, overruled }) {
+  const stored = all.find((dish) => dish.id === id);
+  const before = lastSaved(opened, unanswered, stored);
   if (before && !stored) throw new Refused({ code: "dish_not_found" });
   if (!before && all.length >= limits.dishes) throw new Unsaved(words.menuIsFull(limits.dishes));
   const { dish, clashes } = before && stored
     ? mergeDish(before, typed, stored)
-    : { dish: { id: randomName(), available: true, ...typed }, clashes: [] };
+    : { dish: { id, available: true, ...typed }, clashes: [] };
   if (clashes.length > 0 && !isEqual(stored, overruled)) {
     throw new Unsaved(words.dishClash(names(clashes.map(labelOf))), { theirs: stored });
   }
@@ -75,7 +77,7 @@ export function withForm(all, { before, typed, copies, overruled }) {
     return after;
   });
   if (!stored || stored.section !== dish.section) dishes = withDishesIn(dishes, [dish], dish.section ?? "");
-  return { dishes, place: dishes.findIndex(({ id }) => id === dish.id), copied };
+  return { dishes, place: dishes.findIndex((one) => one.id === id), copied };
 }
 
 /**

@@ -25,7 +25,25 @@ export function symbol(currency) {
 }
 
 /** As it is typed: `95` or `249.50`. @param {number} price @param {string} currency */
-export const typed = (price, currency) => Number.isInteger(price) ? `${price}` : price.toFixed(minorDigits(currency));
+export function typed(price, currency) {
+  // The server may give a currency more decimals than the browser does.
+  const fixed = price.toFixed(minorDigits(currency));
+  return Number.isInteger(price) || Number(fixed) !== price ? `${price}` : fixed;
+}
+
+/**
+ * Whether a mark may be for thousands or for decimals, as in `45.000`. The server refuses the same in a menu's file.
+ *
+ * @param {string} text
+ * @param {string} [currency]
+ */
+export function isUnclear(text, currency) {
+  const [shape = ""] = /0.*0/.exec(text.replace(/\s/g, "").replace(/\p{Nd}/gu, "0")) ?? [];
+  // Where amounts have three decimals, `1.250` is how every price is written.
+  const single = currency && minorDigits(currency) === 3 ? /^0+,000$/ : /^0+\.000$/;
+  // `typedNumber` would read `45.000,00` as 45.
+  return single.test(shape) || /\..*,/.test(shape);
+}
 
 /**
  * A price in a row. What somebody types there stays when the row is updated.
@@ -48,6 +66,7 @@ export function priceField(dish, size, save) {
     onchange: () => {
       const number = typedNumber(input.value);
       if (!(number >= 0)) say(words.noPrice(input.value.trim(), money(price, currency)));
+      else if (isUnclear(input.value, currency)) say(words.unclearPrice(input.value.trim()));
       else if (number !== price) save(number);
     },
     onblur: () => input.value = text,

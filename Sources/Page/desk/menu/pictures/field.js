@@ -1,8 +1,9 @@
+import { thumbnailOf } from "../../../shared/dishes.js";
 import { button, make, write } from "../../../shared/dom.js";
 import { words } from "../../data/words.js";
 import { changed } from "../../parts/fields.js";
 import { labelled } from "../inputs.js";
-import { hasPicture, showPicture, takeDrops, thumbnailOf } from "./frame.js";
+import { hasPicture, showPicture, takeDrops } from "./frame.js";
 import { pictureTrouble, upload } from "./upload.js";
 
 /**
@@ -65,7 +66,7 @@ export function pictureField(image) {
     address.value = image?.startsWith("https:") ? image : "";
     address.setCustomValidity("");
     remove.hidden = !image;
-    showPicture(frame, thumbnailOf(image));
+    showPicture(frame, image && thumbnailOf(image));
     showProgress();
     write(refusal, "");
     changed(frame);

@@ -6,9 +6,6 @@
 
 import { make } from "../../../shared/dom.js";
 
-/** Only the restaurant's own pictures have a thumbnail. @param {string | undefined} image */
-export const thumbnailOf = (image) => image?.startsWith("/") ? `${image}?size=small` : image;
-
 /**
  * Puts a picture into an element of the class `dish-picture`, which shows a camera without one.
  *

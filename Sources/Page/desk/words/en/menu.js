@@ -11,6 +11,9 @@ export default {
   availableAgain: (count) => count === 1 ? "1 dish is available again" : `${count} dishes are available again`,
   /** @param {string} text @param {string} price */
   noPrice: (text, price) => text ? `“${text}” is not a price. It is still ${price}.` : `The price is still ${price}.`,
+  /** @param {string} text */
+  unclearPrice: (text) =>
+    `“${text}” can be read in two ways. Write thousands without a mark (4500), and decimals after a point (4.50).`,
   dishIsGone: "Somebody else has just removed this dish from the menu.",
   menuKeepsChanging: "Others are changing the menu right now. Please try again.",
   section: "Section",

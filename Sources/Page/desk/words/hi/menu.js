@@ -9,6 +9,7 @@ export default {
   allAvailable: "सब फिर से चालू करें",
   availableAgain: (count) => `${count} डिश फिर से चालू`,
   noPrice: (text, price) => text ? `“${text}” दाम नहीं है। दाम अभी भी ${price} है।` : `दाम अभी भी ${price} है।`,
+  unclearPrice: (text) => `“${text}” के दो मतलब हो सकते हैं। हज़ार बिना चिह्न के लिखें (4500), और दशमलव बिंदु के बाद (4.50)।`,
   dishIsGone: "किसी और ने यह डिश अभी मेन्यू से हटा दी है।",
   menuKeepsChanging: "कोई और अभी मेन्यू बदल रहा है। फिर कोशिश करें।",
   section: "हिस्सा",
