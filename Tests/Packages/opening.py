@@ -267,7 +267,7 @@ def lose_and_restore(backup: str, owner: Person, guest: Person) -> str:
     link = link_from("stonepot setup --link manager")
     owner.page.goto(link)
     expect(owner.page.locator(".card")).to_contain_text("Lassi")
-    # The address that the page tells owners to keep.
+    # The only restaurant also has the short address.
     owner.page.goto(f"{URL}/desk")
     expect(owner.page.locator(".card .paid")).to_have_text("Paid")
     guest.page.goto(URL)
