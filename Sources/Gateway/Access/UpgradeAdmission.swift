@@ -1,5 +1,6 @@
 import CoreMetrics
 import Foundation
+import HTTPTypes
 import Link
 import NIOCore
 import NIOHTTP1
@@ -51,6 +52,9 @@ struct UpgradeAdmission: Sendable {
     if hub.isStopping {
       let problem = Problem(status: 503, code: "stopping", title: "The server is stopping")
       return .refuse(UpgradeRefusal(problem, retryAfterSeconds: 1))
+    }
+    if hub.settings.tokens == nil, head.headers.contains(name: HTTPField.Name.fromPublic.rawName) {
+      return .refuse(UpgradeRefusal(OpenModeRule.refusal))
     }
     if !hub.settings.allowsPage(of: head) {
       return .refuse(UpgradeRefusal(Problem(status: 403, code: "wrong_origin", title: "This origin is not allowed")))

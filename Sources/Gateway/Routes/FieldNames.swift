@@ -6,6 +6,7 @@ extension HTTPField.Name {
   static let forwarded = known("Forwarded")
   static let forwardedFor = known("X-Forwarded-For")
   static let forwardedProto = known("X-Forwarded-Proto")
+  static let fromPublic = known("Stonepot-Public")
   static let idempotencyKey = known("Idempotency-Key")
   static let lastEventID = known("Last-Event-ID")
   static let rateLimit = known("RateLimit")

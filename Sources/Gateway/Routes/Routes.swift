@@ -28,6 +28,7 @@ struct Routes: Sendable {
     router.add(middleware: HostRule())
     router.add(middleware: CrossOriginRule(allowedOrigins: hub.settings.allowedOrigins))
     router.add(middleware: ProblemPageRule())
+    if hub.settings.tokens == nil, hub.settings.waitsFor == nil { router.add(middleware: OpenModeRule()) }
     if !hub.settings.trustedProxies.isEmpty {
       router.add(middleware: ProxyRule(proxies: hub.settings.trustedProxies, connections: hub.addresses))
     }

@@ -55,8 +55,10 @@ struct AdminClient {
   }
 
   /// Reads what is at a path; nil if there is nothing.
-  func find<Answer: Decodable>(_ path: String, as _: Answer.Type) async throws -> Answer? {
-    let answer = try await ask(.GET, path, body: [], type: "", headers: [:])
+  func find<Answer: Decodable>(
+    _ path: String, by method: HTTPMethod = .GET, body: [UInt8] = [], as _: Answer.Type
+  ) async throws -> Answer? {
+    let answer = try await ask(method, path, body: body, type: "application/json", headers: [:])
     guard answer.status != 404 else { return nil }
     return try JSONDecoder().decode(Answer.self, from: Data(try Self.body(of: answer, path: path)))
   }

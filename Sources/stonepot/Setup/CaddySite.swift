@@ -51,6 +51,8 @@ struct CaddySite {
     \trespond @withoutLink 404
 
     \treverse_proxy 127.0.0.1:\(serverPort) {
+    \t\t# A server in open mode refuses requests with this header.
+    \t\theader_up Stonepot-Public 1
     \t\t# Requests wait while the server restarts.
     \t\tlb_try_duration 5s
     \t\ttransport http {

@@ -14,6 +14,7 @@ struct ProcessAnswer: Decodable {
 
 /// The server on this machine, at the address on which it listens.
 struct LocalServer {
+  let url: String
   let adminToken: String
   /// With the admin token.
   let client: AdminClient
@@ -25,7 +26,7 @@ struct LocalServer {
     }
     let listen = try files.listen
     let host = ["0.0.0.0", "::"].contains(listen.host) ? "127.0.0.1" : listen.host
-    let url = "http://\(host.contains(":") ? "[\(host)]" : host):\(listen.port)"
+    url = "http://\(host.contains(":") ? "[\(host)]" : host):\(listen.port)"
     adminToken = token
     client = try AdminClient(url: url, authority: nil, token: token)
     stranger = try AdminClient(url: url, authority: nil, token: nil)

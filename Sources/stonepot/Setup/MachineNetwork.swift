@@ -31,15 +31,15 @@ struct MachineNetwork {
   /// - Parameter earlier: the one in use. It stays while it may be right, because it is printed on tables' codes.
   /// - Throws: if there is none, or nothing tells several apart.
   func localAddress(earlier: HostName?) throws -> HostName {
-    if let earlier, earlier.ip == nil || has(earlier.description) { return earlier }
+    if let earlier, earlier.ip == nil || has(earlier.description), earlier.ip?.isPublic != true { return earlier }
     let real = addresses.filter { address in
       IPv4(address.text)?.isPrivate == true && !address.isTunnel
         && !Self.virtual.contains { address.interface.hasPrefix($0) }
     }
     let preferred = routed.compactMap { interface in real.first { $0.interface == interface } }.first
     if let chosen = preferred ?? (real.count == 1 ? real.first : nil) { return try HostName(chosen.text) }
-    let all = addresses.filter { IPv4($0.text)?.isLoopback == false }.map { "\n  \($0.text) (\($0.interface))" }
-      .joined()
+    let all = addresses.filter { IPv4($0.text).map { !$0.isLoopback && !$0.isPublic } == true }
+      .map { "\n  \($0.text) (\($0.interface))" }.joined()
     let problem =
       real.isEmpty
       ? "this machine is in no local network. Connect it to your router, or use --domain"

@@ -4,8 +4,8 @@ import Foundation
 /// Carries out a `SetupPlan`.
 ///
 /// Everything is validated BEFORE a file is written. The server is seen to run in token mode BEFORE Caddy lets the
-/// internet in. A run that was interrupted is finished by the next one, which also compares the running services with
-/// the files.
+/// internet in. A run that was interrupted is finished by the next one: `SetupFile.pending` is written BEFORE any
+/// other file, and removed AFTER the services have taken the changes.
 struct Setup {
   private let options: SetupCommand
   private let folders: SetupFolders
@@ -15,6 +15,8 @@ struct Setup {
   private let site: CaddySite?
 
   private var patience: Duration { .seconds(options.wait) }
+  /// Whether an earlier run was not finished, so that the services may not have read their files.
+  private var resumes: Bool { plan.before[.pending] != nil }
 
   init(_ reach: Reach, in folders: SetupFolders, options: SetupCommand) throws {
     (self.options, self.folders) = (options, folders)
@@ -26,7 +28,7 @@ struct Setup {
       machine.environment = ProcessInfo.processInfo.environment
       machine.store = "sqlite:\(folders.own)/stonepot.sqlite"
     }
-    let files = try folders.read([.settings, .secrets, .site] + (site == nil ? [] : [.caddyfile]))
+    let files = try folders.read([.settings, .secrets, .site, .pending] + (site == nil ? [] : [.caddyfile]))
     plan = try SetupPlan(reach, port: options.port, from: files, in: machine)
   }
 
@@ -41,34 +43,72 @@ struct Setup {
     var isCurrent = false
     // Any failure means that it needs a restart.
     if plan.changed(.settings, .secrets).isEmpty { isCurrent = (try? await server.require(serving: plan.url)) != nil }
-    if !isCurrent {
-      guard try start("stonepot", by: "restart") else {
+    if !isCurrent || resumes {
+      if try await orUndoSettings({ try start("stonepot", by: "restart") }) {
+        say("Restarted the server.")
+      } else if isCurrent {
+        say("This machine has no systemd. Restart the server, unless you have done so since the last run.")
+      } else {
         try write(plan.changed(.site, .caddyfile))
         throw withoutSystemd(server: true)
       }
-      say("Restarted the server.")
       hasChanged = true
     }
-    let check = try await check(of: server, log: "`sudo journalctl -u stonepot -n 30` says why")
-    if try await changeCaddy(check) { hasChanged = true }
+    let check = try await orUndoSettings {
+      try await self.check(of: server, log: "`sudo journalctl -u stonepot -n 30` says why")
+    }
+    try await leaveOpenMode(server)
+    if site == nil {
+      if try leaveCaddy() { try folders.write(.pending, nil) }
+    } else {
+      if try await changeCaddy(check) { hasChanged = true }
+      try folders.write(.pending, nil)
+    }
     if !hasChanged { say("Everything was set up already. Nothing was changed or restarted.") }
     try await finish(check)
     try await SetupLinks(server, command: options.command).showNextStep(at: plan.url)
+  }
+
+  /// If `step` fails, the server gets its former settings back. Those may be of open mode, which refuses the requests
+  /// of Caddy's site.
+  private func orUndoSettings<Result>(_ step: () async throws -> Result) async throws -> Result {
+    do {
+      return try await step()
+    } catch {
+      guard let former = plan.before[.settings], former != plan.after[.settings] else { throw error }
+      try folders.write(.settings, former)
+      let isRestarted = try SystemTool("systemctl")?.run(["restart", "stonepot"]).isSuccess == true
+      throw StartFailure(
+        message: "\(error)\nOften another program has the port, or the port is below 1024. The former settings and "
+          + "address are back, \(isRestarted ? "and the server was" : "but the server could not be") restarted with them"
+      )
+    }
+  }
+
+  private func leaveOpenMode(_ server: LocalServer) async throws {
+    guard plan.wasOpen else { return }
+    try await OpenModeRemains(server: server, secrets: "\(folders.own)/\(SetupFile.secrets.name)").review()
+    try folders.write(.pending, SetupPlan.pending.change)
+  }
+
+  /// - Returns: false if the next run should try again.
+  private func leaveCaddy() throws -> Bool {
+    let files = plan.changed(.site)
+    try write(files)
+    guard !files.isEmpty || resumes && plan.after[.site] != nil else { return true }
+    let systemctl = SystemTool("systemctl")
+    if try systemctl?.run(["try-reload-or-restart", "caddy"]).isSuccess == true { return true }
+    say("Caddy could not be told. If it runs, reload it, so that it no longer serves the domain.")
+    return systemctl == nil || SystemTool("caddy") == nil
   }
 
   /// - Returns: whether anything was changed.
   private func changeCaddy(_ check: AddressCheck) async throws -> Bool {
     let files = plan.changed(.site, .caddyfile)
     try write(files)
-    guard site != nil else {
-      if !files.isEmpty, try SystemTool("systemctl")?.run(["try-reload-or-restart", "caddy"]).isSuccess != true {
-        say("Caddy could not be told. If it runs, reload it, so that it no longer serves the domain.")
-      }
-      return !files.isEmpty
-    }
     // Without a certificate, too: after a reload Caddy asks for it at once.
     let answer = files.isEmpty ? try await check.probe(directly: true) : .closed
-    guard answer != .ours else { return false }
+    guard answer != .ours || resumes else { return false }
     let isStarted: Bool
     do {
       isStarted = try start("caddy", by: "reload-or-restart")
@@ -140,7 +180,10 @@ struct Setup {
   private func announce() async throws {
     do {
       let server = try LocalServer(plan.server)
-      try await finish(try await check(of: server, log: "its log says why"))
+      let check = try await check(of: server, log: "its log says why")
+      try await leaveOpenMode(server)
+      try folders.write(.pending, nil)
+      try await finish(check)
       let links = SetupLinks(server, command: options.command)
       try await links.admitVisitors()
       try await links.showNextStep(at: plan.url)
@@ -217,6 +260,8 @@ struct Setup {
   private func writeServerFiles() throws -> Bool {
     let wasExposed = try folders.protectSecrets()
     if wasExposed { say("Other users of this machine could read \(folders.own)/secret.env. Now they cannot.") }
+    let changes = !plan.changed(.secrets, .settings, .site, .caddyfile).isEmpty
+    if changes { try folders.write(.pending, plan.wasOpen ? SetupPlan.pending.open : SetupPlan.pending.change) }
     // Secrets first: settings that need them would keep the server from starting.
     let files = plan.changed(.secrets, .settings)
     try write(files)
@@ -224,7 +269,7 @@ struct Setup {
     if let former = plan.formerURL {
       say("The address is no longer \(former). Print the tables' codes again, and let your staff sign in again.")
     }
-    return wasExposed || !files.isEmpty
+    return wasExposed || changes
   }
 
   private func write(_ files: [SetupFile]) throws {

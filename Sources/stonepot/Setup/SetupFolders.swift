@@ -43,10 +43,13 @@ struct SetupFolders {
     return texts
   }
 
-  /// - Parameter text: nil removes the file.
+  /// - Parameter text: nil removes the file, if it exists.
   func write(_ file: SetupFile, _ text: String?) throws {
     guard let path = path(of: file) else { preconditionFailure("\(file) has no folder") }
-    guard let text else { return try FileManager.default.removeItem(atPath: path) }
+    guard let text else {
+      guard unlink(path) == 0 || errno == ENOENT else { throw Self.failure(path, "removed") }
+      return
+    }
     try replaceFile(path, with: Array(text.utf8), mode: file == .secrets ? 0o600 : 0o644)
   }
 

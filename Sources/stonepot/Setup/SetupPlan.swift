@@ -5,6 +5,8 @@ import Membership
 /// The files that `setup` may change.
 enum SetupFile: CaseIterable {
   case settings, secrets, site, caddyfile
+  /// Exists from before the first change until the services run with all changes.
+  case pending
 
   var name: String {
     switch self {
@@ -12,6 +14,7 @@ enum SetupFile: CaseIterable {
     case .secrets: "secret.env"
     case .site: CaddySite.fileName
     case .caddyfile: "Caddyfile"
+    case .pending: "setup.pending"
     }
   }
 }
@@ -38,8 +41,15 @@ struct SetupPlan {
   let url: String
   /// Where they did, if that is another address.
   let formerURL: String?
+  /// Whether the server leaves open mode, in this run or in one that was not finished.
+  let wasOpen: Bool
   /// The changes to the server's files, for people.
   private(set) var notes: [String] = []
+
+  /// The texts of `SetupFile.pending`.
+  static let pending = (
+    change: "`stonepot setup` has not finished.\n", open: "`stonepot setup` is leaving open mode.\n"
+  )
 
   private static let proxy = "127.0.0.1"
 
@@ -53,6 +63,7 @@ struct SetupPlan {
     let old = try ServerFiles(present, environment: machine.environment)
     try Self.requirePlainServer(old)
     (before, after, server) = (present, present, old)
+    wasOpen = old["auth"]?.lowercased() != "token" || present[.pending] == Self.pending.open
     let port = try port ?? old.listen.port
     // As pages' addresses are written; the setting may also begin with ws.
     let oldURL = try old["public.url"].map { "http" + (try SettingForms.publicURL($0)).dropFirst("ws".count) }
@@ -108,11 +119,16 @@ struct SetupPlan {
   /// the internet, so only the guests' address if the machine has a public one.
   private static func listeningHost(for address: HostName, in network: MachineNetwork) throws -> String {
     if address.ip?.isLoopback == true { return "\(address)" }
+    guard address.ip?.isPublic != true else {
+      throw StartFailure(
+        message: "\(address) is an address on the internet, where the server must not listen without HTTPS. "
+          + "Use --domain. Nothing was changed")
+    }
     guard let exposed = network.publicAddresses.first else { return "0.0.0.0" }
     guard network.has("\(address)") else {
       throw StartFailure(
         message: "this machine also has the public address \(exposed), where the server must not listen without HTTPS. "
-          + "Give --address one of its own IPv4 addresses")
+          + "Give --address one of its private IPv4 addresses")
     }
     return "\(address)"
   }

@@ -84,6 +84,18 @@ struct ProxyTests {
     }
   }
 
+  @Test("open mode refuses what a public proxy sends")
+  func openMode() async throws {
+    try await withServer { server async throws in
+      let probe = try await RawConnection.open(server.port)
+      for path in ["/", "/v1/tenants/test/staff"] {
+        #expect(try await probe.get(path, headers: ["Stonepot-Public: 1"]).status == 503)
+      }
+      #expect(
+        try await refusal(server.port, RoomClient.path + "room", headers: [("Stonepot-Public", "1")])?.status == 503)
+    }
+  }
+
   @Test("WebSockets and streams count as their client's connections until they end, and the proxy has no limit")
   func connections() async throws {
     let proxies = try Self.proxies("127.0.0.0/8")

@@ -53,6 +53,19 @@ struct SetupPlanTests {
     #expect(plan.after[.settings] == wanted)
     #expect(plan.changed(.secrets, .site, .caddyfile) == [.site, .caddyfile])
     #expect(plan.after[.caddyfile]?.contains("file_server") == false)
+    #expect(plan.after[.site]?.contains("header_up Stonepot-Public 1") == true)
+  }
+
+  @Test("a public address is neither taken, kept nor offered for the local network")
+  func publicAddress() throws {
+    let earlier: Files = [.settings: #"{"public": {"url": "http://203.0.113.9:1999"}}"#]
+    #expect(throws: StartFailure.self) {
+      try Self.plan(.localNetwork(try HostName("203.0.113.9")), [:], at: "eth0=203.0.113.9")
+    }
+    #expect(
+      try Self.plan(.localNetwork(nil), earlier, at: "eth0=203.0.113.9 eth1=10.0.0.2").url == "http://10.0.0.2:1999")
+    let failure = #expect(throws: StartFailure.self) { try Self.network("eth0=203.0.113.9").localAddress(earlier: nil) }
+    #expect(failure?.message.contains("203.0.113.9") == false)
   }
 
   @Test(
