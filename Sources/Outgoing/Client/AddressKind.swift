@@ -3,7 +3,7 @@
 /// A receiver's name can lead anywhere, so an address counts as public only if it cannot be anything else. For IPv6
 /// that is the range for global unicast (`2000::/3`) without the ranges for special purposes (RFC 6890 and its
 /// registry). An IPv6 address that contains an IPv4 address counts as that one.
-enum AddressKind: Sendable, Equatable {
+package enum AddressKind: Sendable, Equatable {
   case global
   /// On this machine or in a private network.
   case local
@@ -12,7 +12,7 @@ enum AddressKind: Sendable, Equatable {
   case unusable
 
   /// - Parameter bytes: 4 or 16, in network order.
-  init(_ bytes: [UInt8]) {
+  package init(_ bytes: [UInt8]) {
     switch bytes.count {
     case 4: self = Self.kind(v4: bytes)
     case 16: self = Self.kind(v6: bytes)

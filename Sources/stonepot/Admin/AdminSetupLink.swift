@@ -1,6 +1,4 @@
 import ArgumentParser
-import Foundation
-import JSONText
 import NIOHTTP1
 
 struct AdminSetupLink: AsyncParsableCommand {
@@ -29,15 +27,9 @@ struct AdminSetupLink: AsyncParsableCommand {
   }
 
   func run() async throws {
-    struct Answer: Decodable { let url: String }
-    let body = JSONWriter.object { body in
-      body.field("tenantId", tenant)
-      body.field("withdrawsEarlier", withdrawEarlier)
-    }
-    let answer = try await options.client().send(.POST, "/v1/setup-links", body: body)
-    if json { return print(String(decoding: answer, as: UTF8.self)) }
-    TerminalCode.show(
-      try JSONDecoder().decode(Answer.self, from: Data(answer)).url,
-      caption: "Send this link to the owner of \(tenant ?? "the new restaurant") only. It works once, within 24 hours:")
+    let request = SetupLinkRequest(tenant: tenant, withdrawsEarlier: withdrawEarlier)
+    guard json else { return try await request.show(from: options.client()) }
+    let answer = try await options.client().send(.POST, SetupLinkRequest.path, body: request.body)
+    print(String(decoding: answer, as: UTF8.self))
   }
 }

@@ -42,7 +42,7 @@ struct AddressFindings {
 
       \(reason)
 
-      The settings are in place. Run this command again when you have mended that. If the address opens on your \
+      The settings are in place. Run this command again when you have fixed that. If the address opens on your \
       phone, add --skip-check to get your link.
       """
   }
@@ -82,7 +82,7 @@ struct AddressFindings {
     case .noCertificate:
       return """
         Caddy has no certificate yet. For that, ports \(ports) must be open to the internet: look at the firewall, \
-        also your hoster's. \(log) has the authority's answer.
+        also your hosting provider's. \(log) has the authority's answer.
         """
     case .notForwarded:
       return """

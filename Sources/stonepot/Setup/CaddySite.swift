@@ -43,6 +43,7 @@ struct CaddySite {
     \(isPrivate ? "\ttls internal\n\n" : "")\t# For operators, on the server's own address.
     \trespond /metrics* 404
 
+    \t# Keeps the admin token's cluster routes off the internet.
     \t# The operators' page sends the code of its link, which the server checks.
     \t@withoutLink {
     \t\tpath /v1/cluster*

@@ -1,4 +1,3 @@
-import JSONText
 import NIOHTTP1
 import Records
 import RoomCore
@@ -50,11 +49,8 @@ struct OpenModeRemains {
   /// A new link ends the earlier ones, and nobody learns its code.
   private func withdrawLinks(for tenant: String?) async throws {
     struct Answer: Decodable {}
-    let body = JSONWriter.object { body in
-      body.field("tenantId", tenant)
-      body.field("withdrawsEarlier", true)
-    }
-    _ = try await server.client.find("/v1/setup-links", by: .POST, body: body, as: Answer.self)
+    let request = SetupLinkRequest(tenant: tenant, withdrawsEarlier: true)
+    _ = try await server.client.find(SetupLinkRequest.path, by: .POST, body: request.body, as: Answer.self)
   }
 
   private func credentials(of tenant: String) async throws -> [String] {

@@ -44,7 +44,7 @@ struct Setup {
     // Any failure means that it needs a restart.
     if plan.changed(.settings, .secrets).isEmpty { isCurrent = (try? await server.require(serving: plan.url)) != nil }
     if !isCurrent || resumes {
-      if try await orUndoSettings({ try start("stonepot", by: "restart") }) {
+      if try await orUndoSettings({ try Systemd.start("stonepot", by: "restart") }) {
         say("Restarted the server.")
       } else if isCurrent {
         say("This machine has no systemd. Restart the server, unless you have done so since the last run.")
@@ -66,7 +66,7 @@ struct Setup {
     }
     if !hasChanged { say("Everything was set up already. Nothing was changed or restarted.") }
     try await finish(check)
-    try await SetupLinks(server, command: options.command).showNextStep(at: plan.url)
+    try await OwnerLinks(server, command: options.command).showNextStep(at: plan.url)
   }
 
   /// If `step` fails, the server gets its former settings back. Those may be of open mode, which refuses the requests
@@ -77,7 +77,7 @@ struct Setup {
     } catch {
       guard let former = plan.before[.settings], former != plan.after[.settings] else { throw error }
       try folders.write(.settings, former)
-      let isRestarted = try SystemTool("systemctl")?.run(["restart", "stonepot"]).isSuccess == true
+      let isRestarted = try Systemd.attempt("restart", "stonepot")
       throw StartFailure(
         message: "\(error)\nOften another program has the port, or the port is below 1024. The former settings and "
           + "address are back, \(isRestarted ? "and the server was" : "but the server could not be") restarted with them"
@@ -96,10 +96,9 @@ struct Setup {
     let files = plan.changed(.site)
     try write(files)
     guard !files.isEmpty || resumes && plan.after[.site] != nil else { return true }
-    let systemctl = SystemTool("systemctl")
-    if try systemctl?.run(["try-reload-or-restart", "caddy"]).isSuccess == true { return true }
-    say("Caddy could not be told. If it runs, reload it, so that it no longer serves the domain.")
-    return systemctl == nil || SystemTool("caddy") == nil
+    if try Systemd.attempt("try-reload-or-restart", "caddy") { return true }
+    say("Caddy could not be reloaded. If it runs, reload it, so that it no longer serves the domain.")
+    return !Systemd.isInstalled || SystemTool("caddy") == nil
   }
 
   /// - Returns: whether anything was changed.
@@ -111,13 +110,13 @@ struct Setup {
     guard answer != .ours || resumes else { return false }
     let isStarted: Bool
     do {
-      isStarted = try start("caddy", by: "reload-or-restart")
+      isStarted = try Systemd.start("caddy", by: "reload-or-restart")
     } catch {
       // Otherwise Caddy would not start after the next reboot, and take the owner's other sites with it.
       for file in files.reversed() { try folders.write(file, plan.before[file]) }
       throw StartFailure(
         message: "\(error)\nOften another web server has port \(options.httpPort) or \(options.httpsPort). "
-          + "Caddy's files are as they were before. The server has its new address already, so mend that, "
+          + "Caddy's files are as they were before. The server has its new address already, so fix that, "
           + "and run this command again")
     }
     if !isStarted, answer == .closed { throw withoutSystemd(server: false) }
@@ -125,40 +124,8 @@ struct Setup {
     return isStarted
   }
 
-  /// - Returns: false if this machine has no systemd.
-  private func start(_ unit: String, by verb: String) throws -> Bool {
-    guard let systemctl = SystemTool("systemctl") else { return false }
-    let outcome = try systemctl.run([verb, unit])
-    // In a container it may be installed and not run; in a chroot it then even succeeds.
-    if outcome.output.contains(where: { $0.contains("not been booted with systemd") || $0.contains("in chroot") }) {
-      return false
-    }
-    guard outcome.isSuccess else {
-      throw StartFailure(
-        message: "`systemctl \(verb) \(unit)` has failed. `sudo journalctl -u \(unit) -n 30` says why."
-          + outcome.output.suffix(5).map { "\n  \($0)" }.joined())
-    }
-    if try !systemctl.run(["enable", unit]).isSuccess {
-      say("`systemctl enable \(unit)` has failed, so it may not start after a reboot.")
-    }
-    return true
-  }
-
   private func withoutSystemd(server: Bool) -> StartFailure {
-    var steps: [String] = []
-    if server {
-      steps.append(
-        "Stop the server if it runs, and start it with its secrets:\n"
-          + "    (set -a; . \(folders.own)/secret.env; stonepot serve --config \(folders.own)/serve.json)")
-    }
-    if site != nil {
-      steps.append(
-        "\(server ? "Only then start" : "Start") Caddy; if it runs, say `reload` in place of `start`:\n"
-          + "    caddy start --config \(options.caddyFolder)/Caddyfile")
-    }
-    return StartFailure(
-      message: (["the files are ready, but this machine has no systemd to start the services."] + steps)
-        .joined(separator: "\n  ") + "\nThen run this command again")
+    Systemd.absence(serverFolder: server ? folders.own : nil, caddyFolder: site == nil ? nil : options.caddyFolder)
   }
 
   // MARK: In this process
@@ -184,7 +151,7 @@ struct Setup {
       try await leaveOpenMode(server)
       try folders.write(.pending, nil)
       try await finish(check)
-      let links = SetupLinks(server, command: options.command)
+      let links = OwnerLinks(server, command: options.command)
       try await links.admitVisitors()
       try await links.showNextStep(at: plan.url)
       TerminalCode.show(plan.url, caption: "Friends in this network order together here. Stop the server with Ctrl-C.")
@@ -209,11 +176,7 @@ struct Setup {
   }
 
   private func validate(_ site: CaddySite) async throws {
-    guard let caddy = SystemTool("caddy") else {
-      throw StartFailure(
-        message: "HTTPS needs the web server Caddy. Install it, and run this command again:\n\n"
-          + "  sudo apt install caddy\n\nNothing was changed")
-    }
+    let caddy = try CaddyValidation(folder: options.caddyFolder)
     if let authority = options.authority, !site.isPrivate, access(authority, R_OK) != 0 {
       throw StartFailure(message: "--authority \(authority) cannot be read. Nothing was changed")
     }
@@ -224,36 +187,7 @@ struct Setup {
           + "Then run this command again. To go on without the name, add --skip-check.")
     }
     guard !plan.changed(.site, .caddyfile).isEmpty else { return }
-    try SetupFolders.prepare(options.caddyFolder)
-    let caddyfile = plan.after[.caddyfile] ?? ""
-    // Caddy takes one name twice if it is written in two ways, and then serves only one of the sites.
-    let others = try await run(caddy, "adapt", on: CaddySite.joining(caddyfile, ""))
-    guard !site.isServed(by: others) else {
-      throw StartFailure(
-        message: "\(options.caddyFolder)/Caddyfile already has a site for \(site.name). "
-          + "Remove it, or choose another name. Nothing was changed")
-    }
-    _ = try await run(caddy, "validate", on: CaddySite.joining(caddyfile, plan.after[.site] ?? ""))
-  }
-
-  /// - Returns: the command's output.
-  private func run(_ caddy: SystemTool, _ command: String, on caddyfile: String) async throws -> String {
-    // Validating creates keys, which must not stay in this user's home.
-    let home = FileManager.default.temporaryDirectory.appending(path: "stonepot-\(randomName())")
-    try FileManager.default.createDirectory(
-      at: home, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
-    let outcome = try await SetupFolders.withDraft(caddyfile, in: options.caddyFolder) { draft in
-      try caddy.run(
-        [command, "--adapter", "caddyfile", "--config", draft],
-        adding: ["XDG_DATA_HOME": home.path, "XDG_CONFIG_HOME": home.path])
-    }
-    try FileManager.default.removeItem(at: home)
-    guard outcome.isSuccess else {
-      throw StartFailure(
-        message: "Caddy refuses \(options.caddyFolder)/Caddyfile with Stonepot's site at its end:\n"
-          + "  \(outcome.output.last ?? "")\nNothing was changed")
-    }
-    return outcome.output.joined(separator: "\n")
+    try await caddy.validate(site, text: plan.after[.site] ?? "", in: plan.after[.caddyfile] ?? "")
   }
 
   /// - Returns: whether anything was changed.

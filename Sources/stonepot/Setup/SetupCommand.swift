@@ -26,7 +26,7 @@ struct SetupCommand: AsyncParsableCommand {
   @Option(
     help: ArgumentHelp(
       "Change nothing, and print a link: for a manager to sign in, to add a restaurant, or to the operators' page."))
-  var link: SetupLinks.Kind?
+  var link: OwnerLinks.Kind?
 
   @Option(help: ArgumentHelp("For --link manager: the restaurant, if there are several.", valueName: "id"))
   var tenant: String?
@@ -100,11 +100,10 @@ struct SetupCommand: AsyncParsableCommand {
   }
 
   func run() async throws {
-    let folders = SetupFolders(
-      own: folder ?? (runsHere ? "data" : "/etc/stonepot"), caddy: runsHere ? nil : caddyFolder)
+    let folders = SetupFolders(own: otherFolder ?? "/etc/stonepot", caddy: runsHere ? nil : caddyFolder)
     if let link {
       let settings = try ServerFiles(try folders.read([.settings, .secrets]), environment: [:])
-      return try await SetupLinks(LocalServer(settings), command: command).show(link, tenant: tenant)
+      return try await OwnerLinks(LocalServer(settings), command: command).show(link, tenant: tenant)
     }
     // Before any question, so that nobody answers in vain.
     try folders.prepare()
@@ -122,9 +121,12 @@ struct SetupCommand: AsyncParsableCommand {
 
   /// How to run `setup` for the same server, for hints.
   var command: String {
-    guard let folder = folder ?? (runsHere ? "data" : nil) else { return "sudo stonepot setup" }
-    return "\(CommandLine.arguments[0]) setup --folder \(folder)"
+    guard let otherFolder else { return "sudo stonepot setup" }
+    return "\(CommandLine.arguments[0]) setup --folder \(otherFolder)"
   }
+
+  /// The server's folder, unless it is the package's.
+  private var otherFolder: String? { folder ?? (runsHere ? "data" : nil) }
 
   private func site(_ name: String) throws -> CaddySite {
     try CaddySite(try HostName(name), isPrivate: privateCertificate, httpsPort: httpsPort, httpPort: httpPort)

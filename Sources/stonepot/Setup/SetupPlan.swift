@@ -3,7 +3,7 @@ import Link
 import Membership
 
 /// The files that `setup` may change.
-enum SetupFile: CaseIterable {
+enum SetupFile {
   case settings, secrets, site, caddyfile
   /// Exists from before the first change until the services run with all changes.
   case pending

@@ -7,7 +7,7 @@ import Records
 import RoomCore
 
 /// Gets from the server the link with which the owner goes on in a browser, and prints it.
-struct SetupLinks {
+struct OwnerLinks {
   enum Kind: String, CaseIterable, ExpressibleByArgument {
     case manager, restaurant, `operator`
   }
@@ -79,23 +79,8 @@ struct SetupLinks {
 
   /// - Parameter withdrawsEarlier: an owner who runs `setup` twice must not leave a link behind that still works.
   private func showSetupLink(for restaurant: Restaurant?, withdrawsEarlier: Bool = true) async throws {
-    struct Answer: Decodable {
-      let url: String
-      let expiresAt: Int64
-    }
-    let body = JSONWriter.object { body in
-      body.field("tenantId", restaurant?.id)
-      body.field("withdrawsEarlier", withdrawsEarlier)
-    }
-    let link = try await server.client.send(.POST, "/v1/setup-links", body: body, as: Answer.self)
-    let minutes = (link.expiresAt - WallClock().now().millis + 30_000) / 60_000
-    let life = minutes < 120 ? "\(minutes) minutes" : "\(minutes / 60) hours"
-    TerminalCode.show(
-      link.url,
-      caption: """
-        Scan this code with your phone, or open the link, to set up \(restaurant?.name ?? "your restaurant").
-        It works once, within \(life), and makes you the manager:
-        """)
+    try await SetupLinkRequest(tenant: restaurant?.id, withdrawsEarlier: withdrawsEarlier)
+      .show(from: server.client, name: restaurant?.name)
   }
 
   private func showSignIn(at restaurant: Restaurant) async throws {
