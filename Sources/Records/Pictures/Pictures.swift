@@ -28,7 +28,7 @@ extension Directory {
     do {
       isWhole = try await writeNow(tenant, reserve)
     } catch let full as RecordRejection where full.code == .tooManyPictures {
-      // Who has made room should not have to wait for a week.
+      // Somebody who has made room should not have to wait for a week.
       try await deletePictures(of: tenant, unusedSince: now().advanced(by: .seconds(-3600)))
       isWhole = try await writeNow(tenant, reserve)
     }

@@ -6,7 +6,7 @@ internal import Synchronization
 /// SQLite's own locks last for a transaction. This one lasts as long as the store is open, so that a second server on
 /// the same file is refused at its start. The lock file is never deleted, or two processes could hold locks on two
 /// files of the same name.
-final class FileLock: Sendable {
+package final class FileLock: Sendable {
   enum Kind { case exclusive, shared }
 
   private static let noteBytes = 4096
@@ -14,7 +14,8 @@ final class FileLock: Sendable {
   private let descriptor: Mutex<Int32>
 
   init(path: String, kind: Kind) throws(StoreError) {
-    let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
+    // Root may take the lock in a folder where the server's user can plant a link to any file.
+    let descriptor = open(path, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0o644)
     guard descriptor >= 0 else {
       throw .unavailable("cannot create the lock file \(path): \(String(cString: strerror(errno)))")
     }
@@ -27,7 +28,17 @@ final class FileLock: Sendable {
     self.descriptor = Mutex(descriptor)
   }
 
-  func release() {
+  /// - Returns: an exclusive lock; nil if another process has one of either kind.
+  package static func ifFree(_ path: String) throws(StoreError) -> FileLock? {
+    do {
+      return try FileLock(path: path, kind: .exclusive)
+    } catch {
+      guard case .refused = error else { throw error }
+      return nil
+    }
+  }
+
+  package func release() {
     descriptor.withLock { descriptor in
       guard descriptor >= 0 else { return }
       // A child process that is being started also has the descriptor until it runs its program.

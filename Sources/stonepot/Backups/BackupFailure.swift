@@ -20,7 +20,7 @@ struct BackupFailure: Error, CustomStringConvertible {
 
   /// Makes a system call, which fails with -1.
   @discardableResult
-  static func unless(_ what: String, _ call: () -> Int32) throws(BackupFailure) -> Int32 {
+  static func check(_ what: String, _ call: () -> Int32) throws(BackupFailure) -> Int32 {
     let result = call()
     guard result == -1 else { return result }
     let code = Errno(rawValue: errno)

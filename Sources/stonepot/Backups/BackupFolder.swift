@@ -46,7 +46,7 @@ struct BackupFolder {
   /// Creates no folders above it: if one is missing, so may be its disk.
   func create() throws {
     guard !FileManager.default.fileExists(atPath: path) else { return }
-    try BackupFailure.unless("create the folder \(path)") { mkdir(path, 0o700) }
+    try BackupFailure.check("create the folder \(path)") { mkdir(path, 0o700) }
     try Self.sync(URL(fileURLWithPath: path).deletingLastPathComponent().path)
   }
 
@@ -61,26 +61,26 @@ struct BackupFolder {
   @discardableResult
   func remove(_ file: String) throws -> Bool {
     guard StoreFiles.exists(file) else { return false }
-    try BackupFailure.unless("delete \(file)") { unlink(file) }
+    try BackupFailure.check("delete \(file)") { unlink(file) }
     return true
   }
 
   /// The new name is on the disk when this returns.
   func move(_ file: String, to name: String) throws {
-    try BackupFailure.unless("rename \(file) to \(name)") { rename(file, name) }
+    try BackupFailure.check("rename \(file) to \(name)") { rename(file, name) }
     try Self.sync(path)
   }
 
   /// Gives a file a second name, which is on the disk when this returns.
   func alias(_ file: String, as name: String) throws {
-    try BackupFailure.unless("link \(file) to \(name)") { link(file, name) }
+    try BackupFailure.check("link \(file) to \(name)") { link(file, name) }
     try Self.sync(path)
   }
 
   private static func sync(_ folder: String) throws {
-    let descriptor = try BackupFailure.unless("open \(folder)") { open(folder, O_RDONLY | O_CLOEXEC) }
+    let descriptor = try BackupFailure.check("open \(folder)") { open(folder, O_RDONLY | O_CLOEXEC) }
     defer { close(descriptor) }
     // Some network file systems cannot sync a folder.
-    try BackupFailure.unless("sync \(folder)") { fsync(descriptor) == 0 || errno == EINVAL ? 0 : -1 }
+    try BackupFailure.check("sync \(folder)") { fsync(descriptor) == 0 || errno == EINVAL ? 0 : -1 }
   }
 }

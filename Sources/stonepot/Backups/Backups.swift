@@ -69,7 +69,7 @@ final class Backups: Sendable {
       return state.pause == 0
     }
     do {
-      let lock = try await blocking { mayTry ? try HeldLock(self.store + ".backup-lock") : nil }
+      let lock = try await blocking { mayTry ? try FileLock.ifFree(self.store + ".backup-lock") : nil }
       defer { lock?.release() }
       let isDue = try await blocking { try self.look() }
       guard lock != nil else { return }

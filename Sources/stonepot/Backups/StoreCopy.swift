@@ -28,7 +28,7 @@ final class StoreCopy {
   static func write(
     _ source: String, to target: String, leaving reserve: (Int64) -> Int64, isStopped: @escaping () -> Bool = { false }
   ) throws {
-    let descriptor = try BackupFailure.unless("create \(target)") {
+    let descriptor = try BackupFailure.check("create \(target)") {
       open(target, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
     }
     defer { close(descriptor) }
@@ -88,7 +88,7 @@ final class StoreCopy {
     }
   }
 
-  private func sync() throws { try BackupFailure.unless("sync \(target)") { fsync(descriptor) } }
+  private func sync() throws { try BackupFailure.check("sync \(target)") { fsync(descriptor) } }
 
   private func requireSpace(for bytes: Int64) throws {
     let size = try FileManager.default.attributesOfFileSystem(forPath: target)[.systemFreeSize]

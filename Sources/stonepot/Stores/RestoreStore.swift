@@ -34,10 +34,7 @@ struct RestoreStore: AsyncParsableCommand {
     let path = URL(fileURLWithPath: given).resolvingSymlinksInPath()
     let (target, folder) = (path.path, BackupFolder(path.deletingLastPathComponent().path, of: path.path))
     try requirePlaces(target, in: folder)
-    guard let lock = try HeldLock(given + ".lock") else {
-      throw StartFailure(
-        message: "a server uses \(given). Stop it first; with the package: sudo systemctl stop stonepot")
-    }
+    let lock = try Self.lock(given)
     defer { lock.release() }
     // Also after a failure, for the lock.
     defer { StoreFiles(path: given).giveToOwnerOfFolder() }
@@ -66,14 +63,23 @@ struct RestoreStore: AsyncParsableCommand {
     }
   }
 
+  private static func lock(_ store: String) throws -> FileLock {
+    do throws(StoreError) {
+      if let lock = try FileLock.ifFree(store + ".lock") { return lock }
+    } catch {
+      throw StartFailure(message: error.message)
+    }
+    throw StartFailure(message: "a server uses \(store). Stop it first; with the package: sudo systemctl stop stonepot")
+  }
+
   private func requirePlaces(_ target: String, in folder: BackupFolder) throws {
     guard access(folder.path, F_OK) == 0 || errno != ENOENT else {
       throw StartFailure(
         message: "there is no folder \(folder.path). Name the store with --store; the package's is "
           + "sqlite:/var/lib/stonepot/stonepot.sqlite")
     }
-    try BackupFailure.unless("write in \(folder.path) (use sudo?)") { access(folder.path, W_OK) }
-    try BackupFailure.unless("read \(file)") { access(file, R_OK) }
+    try BackupFailure.check("write in \(folder.path) (use sudo?)") { access(folder.path, W_OK) }
+    try BackupFailure.check("read \(file)") { access(file, R_OK) }
     guard !Self.isFolder(target) else {
       throw StartFailure(message: "--store must name the store's file, and \(target) is a folder")
     }
