@@ -27,3 +27,10 @@ export const loopbackNote = (url) =>
     // Commands stand between backticks.
     words.loopbackRemedy.split("`").map((part, index) => index % 2 ? make("code", null, part) : part),
   );
+
+/** Puts that note into an element, which is hidden without one. @param {HTMLElement} element @param {string} [url] */
+export function showLoopback(element, url = "") {
+  const note = loopbackNote(url);
+  element.replaceChildren(note || "");
+  element.hidden = !note;
+}

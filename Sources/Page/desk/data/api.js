@@ -91,3 +91,18 @@ export async function askAll(path, name, most = Infinity) {
   } while (next && found.length < most);
   return found;
 }
+
+/**
+ * Makes a function that begins each task when the one before has ended, also if that has failed.
+ *
+ * @returns {<Result>(task: () => Promise<Result>) => Promise<Result>}
+ */
+export function inTurns() {
+  /** @type {Promise<unknown>} */
+  let last = Promise.resolve();
+  return (task) => {
+    const turn = last.then(task);
+    last = turn.catch(() => {});
+    return turn;
+  };
+}

@@ -1,4 +1,4 @@
-import { ask } from "./api.js";
+import { ask, inTurns } from "./api.js";
 
 /** In the order in which an owner takes them. */
 export const steps = /** @type {const} */ ([
@@ -25,8 +25,8 @@ export class Checklist {
   #stored;
   /** @type {Set<() => void>} */
   #listeners = new Set();
-  /** It has no version, so requests take turns, and the last answer is the newest. @type {Promise<unknown>} */
-  #last = Promise.resolve();
+  /** It has no version, so requests take turns, and the last answer is the newest. */
+  #inTurn = inTurns();
   /** A reading that has not been sent yet. @type {Promise<void> | undefined} */
   #waiting;
 
@@ -56,7 +56,7 @@ export class Checklist {
 
   /** @throws {Error} */
   read() {
-    return this.#waiting ??= this.#inTurn(() => {
+    return this.#waiting ??= this.#send(() => {
       this.#waiting = undefined;
       return ask("/checklist");
     });
@@ -69,19 +69,17 @@ export class Checklist {
 
   /** @param {StepName} step @param {StepState} state @throws {Error} */
   mark(step, state) {
-    return this.#inTurn(() => ask("/checklist", { method: "PATCH", body: { steps: { [step]: state } } }));
+    return this.#send(() => ask("/checklist", { method: "PATCH", body: { steps: { [step]: state } } }));
   }
 
   /** Takes it off the desk. @throws {Error} */
   close() {
-    return this.#inTurn(() => ask("/checklist", { method: "PATCH", body: { isOpen: false } }));
+    return this.#send(() => ask("/checklist", { method: "PATCH", body: { isOpen: false } }));
   }
 
   /** @param {() => Promise<Stored>} request */
-  async #inTurn(request) {
-    const turn = this.#last.then(request);
-    this.#last = turn.catch(() => {});
-    this.#stored = await turn;
+  async #send(request) {
+    this.#stored = await this.#inTurn(request);
     for (const listener of this.#listeners) listener();
   }
 }

@@ -1,6 +1,6 @@
 import { capital, reason, Refused, Unanswered } from "../../shared/http.js";
 import { readStorage } from "../../shared/text.js";
-import { ask, restaurant } from "./api.js";
+import { ask, inTurns, restaurant } from "./api.js";
 import { words } from "./words.js";
 
 /** @import { Dish } from "../../shared/dishes.js" */
@@ -75,8 +75,8 @@ export class Dishes {
   replaced = readStorage(() => JSON.parse(sessionStorage.getItem(replacedKey) ?? "null")) ?? undefined;
   /** @type {{ id: string, change: Change }[]} */
   #sent = [];
-  /** Changes are sent one after another, so that the last tap counts. @type {Promise<unknown>} */
-  #last = Promise.resolve();
+  /** Changes are sent one after another, so that the last tap counts. */
+  #inTurn = inTurns();
   /** @type {Promise<void> | undefined} */
   #reading;
   #isOld = false;
@@ -145,11 +145,9 @@ export class Dishes {
     this.#sent.push(sent);
     this.changed();
     try {
-      const answer = this.#last.then(() =>
+      const { dish, version } = await this.#inTurn(() =>
         send(`/menu/dishes/${encodeURIComponent(id)}`, { method: "PATCH", body: change })
       );
-      this.#last = answer.catch(() => {});
-      const { dish, version } = await answer;
       const menu = /** @type {Menu} */ (this.menu);
       if (version === menu.version + 1) {
         const dishes = menu.dishes.map((one) => one.id === id ? dish : one);
@@ -167,9 +165,7 @@ export class Dishes {
    * @param {(dishes: Dish[]) => Dish[]} change
    */
   edit(change) {
-    const done = this.#last.then(() => this.#edit(change));
-    this.#last = done.catch(() => {});
-    return done;
+    return this.#inTurn(() => this.#edit(change));
   }
 
   /** @param {(dishes: Dish[]) => Dish[]} change */

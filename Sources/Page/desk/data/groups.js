@@ -4,7 +4,7 @@
  * @module
  */
 
-import { ask, askAll } from "./api.js";
+import { ask, askAll, inTurns } from "./api.js";
 import { words } from "./words.js";
 
 /** @import { Item, Participant } from "../../client/stonepot.d.ts" */
@@ -74,8 +74,7 @@ export class Groups {
   /** @type {string[]} */
   #running = [];
   #reads = 0;
-  /** @type {Promise<unknown>} */
-  #last = Promise.resolve();
+  #inTurn = inTurns();
   /** @type {Set<() => void>} */
   #listeners = new Set();
 
@@ -130,7 +129,7 @@ export class Groups {
    * @throws {Error}
    */
   change(id, change) {
-    const done = this.#last.then(async () => {
+    return this.#inTurn(async () => {
       const group = this.get(id);
       const body = group && change(group);
       if (!body) return false;
@@ -138,8 +137,6 @@ export class Groups {
       this.#tell();
       return true;
     });
-    this.#last = done.catch(() => {});
-    return done;
   }
 
   /** @param {Group} group Without its cart if nobody has joined yet. */

@@ -7,10 +7,9 @@ import { money } from "../../shared/text.js";
 import { may, restaurant } from "../data/api.js";
 import { Dishes, said } from "../data/dishes.js";
 import { words } from "../data/words.js";
-import { dropArea } from "../parts/drop-area.js";
+import { dropArea, hasPicture, takeDrops } from "../parts/drop-area.js";
 import { DishRow } from "./dish-row.js";
 import { showReplaced } from "./import/undo.js";
-import { hasPicture, takeDrops } from "./pictures/frame.js";
 
 /**
  * @import { Dish } from "../../shared/dishes.js"
@@ -27,7 +26,7 @@ const pause = 5000;
 export const open = (member) => new MenuView(may(member, "manager"));
 
 /** All dishes, what is sold out, and prices. */
-class MenuView {
+export class MenuView {
   #dishes = new Dishes(() => this.#update());
   /** @type {WeakMap<Element, DishRow>} */
   #rows = new WeakMap();
@@ -64,12 +63,13 @@ class MenuView {
     this.#sections,
   );
 
-  /** @param {boolean} isManager */
-  constructor(isManager) {
+  /** @param {boolean} isManager @param {{ showsAdd?: boolean }} [options] Else *Add a dish* is only behind the dots. */
+  constructor(isManager, { showsAdd = false } = {}) {
     this.isManager = isManager;
     this.#soldOut.append(words.soldOut, this.#count);
     this.#allAgain.hidden = true;
     if (!isManager) return;
+    if (showsAdd) this.#sections.before(button([icon("plus"), words.addDish], () => this.#edit(), "another"));
     const showWays = async () => (await loaded(import("./actions.js")))?.showWays(this.#dishes);
     this.#jumps.before(
       button([make("span", null, words.changeMenu), icon("dots")], showWays, "more"),
@@ -136,7 +136,7 @@ class MenuView {
     });
   };
 
-  /** @param {Dish} dish */
+  /** @param {Dish} [dish] None for a new one. */
   #edit = async (dish) => (await loaded(import("./dish-form.js")))?.editDish(this.#dishes, dish);
 
   /** @param {Dish} dish */

@@ -1,6 +1,6 @@
 import { copyButton } from "../../invite/invite.js";
 import { button, make, write } from "../../shared/dom.js";
-import { loopbackNote } from "../../shared/loopback.js";
+import { showLoopback } from "../../shared/loopback.js";
 import { words } from "../data/words.js";
 
 /** @import { Field } from "../data/shared-record.js" */
@@ -91,9 +91,7 @@ export function keysField(provider) {
       if (inputs.length === 0) ask(stored);
       for (const input of inputs) input.value = "";
       write(address, stored.messagesUrl ?? "");
-      const warning = loopbackNote(stored.messagesUrl ?? "");
-      note.replaceChildren(warning || "");
-      note.hidden = !warning;
+      showLoopback(note, stored.messagesUrl);
       show(!stored.hint);
     },
     clean: (value) => value ?? {},

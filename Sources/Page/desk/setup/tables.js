@@ -1,5 +1,5 @@
 import { button, make, write } from "../../shared/dom.js";
-import { loopbackNote } from "../../shared/loopback.js";
+import { showLoopback } from "../../shared/loopback.js";
 import { attempt } from "../../shared/sheet.js";
 import { ask } from "../data/api.js";
 import { words } from "../data/words.js";
@@ -37,9 +37,7 @@ export function tables({ member, sittings, checklist }) {
     write(made, texts.made(codes.length));
     const shown = codes.slice(0, mostShown).map((code) => make("li", null, picture(code), words.atTable(code.table)));
     preview.replaceChildren(...shown);
-    const warning = loopbackNote(codes[0]?.url ?? "");
-    note.replaceChildren(warning || "");
-    note.hidden = !warning;
+    showLoopback(note, codes[0]?.url);
   };
   const create = async () => {
     const known = new Set(codes.map(({ table }) => table));

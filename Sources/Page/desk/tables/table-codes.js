@@ -1,6 +1,6 @@
 import { button, list, make } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
-import { isLoopback, loopbackNote } from "../../shared/loopback.js";
+import { isLoopback, loopbackNote, showLoopback } from "../../shared/loopback.js";
 import { attempt, say, sheet } from "../../shared/sheet.js";
 import { locale } from "../../shared/text.js";
 import { ask, may, restaurant } from "../data/api.js";
@@ -46,9 +46,7 @@ export async function showCodes(member, sittings) {
     nothing.hidden = codes.length > 0;
     print.hidden = codes.length === 0;
     // All codes have the server's one address.
-    const warning = codes.length > 0 && loopbackNote(codes[0].url);
-    note.replaceChildren(warning || "");
-    note.hidden = !warning;
+    showLoopback(note, codes[0]?.url);
     list(
       rows,
       codes,

@@ -1,9 +1,10 @@
 import { thumbnailOf } from "../../../shared/dishes.js";
 import { button, make, write } from "../../../shared/dom.js";
 import { words } from "../../data/words.js";
+import { hasPicture, takeDrops } from "../../parts/drop-area.js";
 import { changed } from "../../parts/fields.js";
 import { labelled } from "../inputs.js";
-import { hasPicture, showPicture, takeDrops } from "./frame.js";
+import { showPicture } from "./frame.js";
 import { pictureTrouble, upload } from "./upload.js";
 
 /**

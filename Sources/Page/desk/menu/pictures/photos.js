@@ -10,7 +10,8 @@ import { say, sheet } from "../../../shared/sheet.js";
 import { said } from "../../data/dishes.js";
 import { words } from "../../data/words.js";
 import { pictureButtons } from "./field.js";
-import { showPicture, takeDrops } from "./frame.js";
+import { takeDrops } from "../../parts/drop-area.js";
+import { showPicture } from "./frame.js";
 import { Unusable } from "./scale.js";
 import { pictureTrouble, upload } from "./upload.js";
 

@@ -1,5 +1,5 @@
 import { Refused } from "../../../shared/http.js";
-import { ask } from "../../data/api.js";
+import { ask, inTurns } from "../../data/api.js";
 import { said } from "../../data/dishes.js";
 import { words } from "../../data/words.js";
 import { scaled, Unusable } from "./scale.js";
@@ -7,8 +7,8 @@ import { scaled, Unusable } from "./scale.js";
 /** In milliseconds. Half a megabyte may have to cross a bad mobile network. */
 const patience = 120_000;
 
-/** Photos are scaled one after another, so that only one is in memory at its full size. @type {Promise<unknown>} */
-let scaling = Promise.resolve();
+/** Photos are scaled one after another, so that only one is in memory at its full size. */
+const inTurn = inTurns();
 
 /** @param {Blob} blob @returns {Promise<string>} */
 const dataURL = (blob) =>
@@ -31,9 +31,7 @@ export function pictureTrouble(error) {
  * @returns {Promise<string>} What a dish takes as its `image`.
  */
 export async function upload(file, sending) {
-  const small = scaling.then(() => scaled(file));
-  scaling = small.catch(() => {});
-  const blobs = await small;
+  const blobs = await inTurn(() => scaled(file));
   const urls = await Promise.all([blobs.image, blobs.thumbnail].map(dataURL));
   sending(urls[1]);
   const [image, thumbnail] = urls.map((url) => url.slice(url.indexOf(",") + 1));
