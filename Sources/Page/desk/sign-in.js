@@ -19,7 +19,7 @@ async function enter(code) {
   const { token, staff: { tenantId } } = await call("/v1/staff/sessions", { code, device: deviceName() });
   keepTokenFor(tenantId, token);
   if (tenantId === restaurant.tenant) return;
-  // The code is used up now. `/desk` is the sample's until a restaurant has a menu.
+  // The code is used up now. `/desk` may be another restaurant's.
   location.replace(deskPath(tenantId) + location.search);
   await new Promise(() => {});
 }

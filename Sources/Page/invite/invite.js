@@ -30,7 +30,8 @@ export async function remind({ entry, restaurant, room }) {
 }
 
 /**
- * Sends a link with a text, by WhatsApp if the browser cannot share. Of a link that nobody could open it says so.
+ * Sends a link with a text, by WhatsApp if the browser cannot share. If nobody could open the link, it says so
+ * instead.
  *
  * @param {string} text
  * @param {string} url

@@ -142,7 +142,7 @@ def test_a_used_link_says_what_to_do_and_skipped_steps_stay_on_the_desk(server, 
     expect(page.get_by_role("heading", name="This link has been used")).to_be_visible()
     page.get_by_role("link", name="Open the desk").click()
     expect(page.locator(".reminder a.skipped")).to_have_count(8)
-    page.get_by_role("link", name="Leave the rest").click()
+    page.get_by_role("link", name="Skip the rest").click()
     press(page, "Remove the checklist")
     expect(page.get_by_role("link", name="Set-up")).to_be_hidden()
     expect(page.locator(".reminder")).to_be_hidden()

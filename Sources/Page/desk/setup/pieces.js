@@ -13,7 +13,7 @@ import { words } from "../data/words.js";
  * @import { Checklist, StepName } from "../data/checklist.js"
  */
 
-/** One without the query would load the page again. @param {string} fragment */
+/** Keeps the query, because a link without it would reload the page. @param {string} fragment */
 export const addressOf = (fragment) => `${location.pathname}${location.search}#${fragment}`;
 
 /** @param {...Child} content @returns {HTMLElement} */

@@ -68,7 +68,7 @@ export default {
   /** @param {string} name @param {number} count */
   dishesWithGroup: (name, count) => `All others with “${name}” (${count})`,
   /** @param {number} count */
-  dishesWithExtras: (count) => `Wherever they are already (${count})`,
+  dishesWithExtras: (count) => `All others with these extras (${count})`,
   /** @param {string} name @param {number} count */
   dishesOfSection: (name, count) => `All of ${name} (${count})`,
   /** @param {number} count */
@@ -119,7 +119,7 @@ export default {
     "This browser cannot read HEIC photos. Add it from the phone that took it, or save it as a JPEG first.",
   /** @param {number} has @param {number} most */
   pictureTooLarge: (has, most) =>
-    `This picture has ${has} megapixels, and at most ${most} are possible. Take it with the camera’s normal setting.`,
+    `This picture has ${has} megapixels, and the limit is ${most}. Take it with the camera’s normal setting.`,
   /** @param {number} most */
   pictureTooHeavy: (most) => `This file is larger than ${most} MB. Choose a smaller picture.`,
 };

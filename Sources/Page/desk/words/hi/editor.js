@@ -55,7 +55,7 @@ export default {
   copyExtrasTo: "ये एक्स्ट्रा इनमें भी डालें",
   noOtherDish: "किसी और डिश में नहीं",
   dishesWithGroup: (name, count) => `“${name}” वाली बाक़ी सब (${count})`,
-  dishesWithExtras: (count) => `जहाँ ये पहले से हैं (${count})`,
+  dishesWithExtras: (count) => `इन एक्स्ट्रा वाली बाक़ी सब (${count})`,
   dishesOfSection: (name, count) => `${name} की सब (${count})`,
   copiedTo: (count) => `सेव हुआ, और ${count} डिश में कॉपी हुआ`,
   noRoomForCopy: (dish, groups, extras) => `${dish} में ${groups} पसंद या ${extras} एक्स्ट्रा से ज़्यादा हो जाएँगे।`,
