@@ -8,7 +8,7 @@ import zlib
 import pytest
 from playwright.sync_api import expect
 
-from conftest import TABLET, check
+from conftest import TABLET, check, press
 
 SETTINGS = "/v1/tenants/t/settings"
 CHARGES = "/v1/tenants/t/menu/charges"
@@ -157,6 +157,21 @@ def test_taxes_by_rate(manager):
     save(manager)
     expect(manager.get_by_text("Saved: Tax")).to_be_visible()
     assert stored["tax"] == {"rates": [{"name": "CGST", "rate": 2.5}, {"name": "SGST", "rate": 2.5}]}
+
+
+def test_the_currency_can_be_changed_and_decides_the_ways_to_pay(desk, meera):
+    desk.ask("PATCH", SETTINGS, {"currency": "INR"})
+    page = meera.page
+    page.goto(f"{desk.url}/at/t/desk#settings")
+    expect(page.get_by_label("Currency")).to_have_value("INR")
+    page.get_by_label("Currency").select_option("EUR")
+    save(page)
+    expect(page.locator("label", has_text="Delivery charge")).to_contain_text("€")
+    assert desk.ask("GET", "/v1/tenants/t/menu")["currency"] == "EUR"
+    press(page, "Payments")
+    ways = page.locator(".pay-ways > li:visible")
+    expect(ways).to_have_count(2)
+    expect(ways.last).to_contain_text("Stripe")
 
 
 def test_staff_sign_in_with_a_code(desk, manager, person):

@@ -6,6 +6,7 @@
 
 import { button, icon, make } from "../../shared/dom.js";
 import { typedNumber } from "../../shared/number.js";
+import { locale } from "../../shared/text.js";
 import { words } from "../data/words.js";
 
 /** @import { Field } from "../data/shared-record.js" */
@@ -135,6 +136,42 @@ export function numberInput(label, value, unit = "") {
     write: (value) => {
       input.value = value ? `${value}` : "";
       input.setCustomValidity("");
+    },
+  };
+}
+
+/** A choice of currencies by their names. @param {string[]} codes @returns {Field} */
+export function currencyField(codes) {
+  const names = new Intl.DisplayNames(locale, { type: "currency" });
+  const option = (/** @type {string} */ code) => new Option(`${names.of(code)} (${code})`, code);
+  const options = codes.map(option).sort((a, b) => a.text.localeCompare(b.text, locale));
+  const label = words.setupLink.currency;
+  const select = make("select", { name: "currency", "aria-label": label }, options);
+  return {
+    name: "currency",
+    label,
+    element: make("label", null, make("span", null, label), select),
+    get: () => select.value,
+    set: (code) => {
+      if (code && !options.some(({ value }) => value === code)) options.push(select.appendChild(option(code)));
+      select.value = code;
+    },
+    clean: (code) => code ?? "",
+  };
+}
+
+/** The currency in the settings. Only a restaurant that has chosen one can mend that choice. @returns {Field} */
+export function ownCurrencyField() {
+  const field = currencyField(Intl.supportedValuesOf("currency"));
+  const hint = make("small.hint", null, words.setupSteps.restaurant.currencyHint);
+  const element = make("div.all", { hidden: true }, field.element, hint);
+  field.set("");
+  return {
+    ...field,
+    element,
+    set: (code) => {
+      field.set(code);
+      element.hidden = !code;
     },
   };
 }

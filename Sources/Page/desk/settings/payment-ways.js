@@ -12,15 +12,20 @@ import { changed, checkOption, textField } from "../parts/fields.js";
 /** As a restaurant sees them that has not chosen yet. @type {Way[]} */
 const all = /** @type {Way[]} */ (Object.keys(words.ways));
 
+/** The currencies of the ways that take only a few. The server refuses others. @type {Partial<Record<Way, string[]>>} */
+const currencies = { upi: ["INR"], razorpay: ["INR", "MYR", "SGD", "USD"] };
+
 /**
  * The ways to pay that guests see, in their order.
  *
  * @param {Field[]} details What a way needs. Each is named as its way.
- * @returns {Field}
+ * @returns {Field & { offerFor: (currency?: string) => void }} Without a currency, all ways are offered.
  */
 export function waysField(details) {
   const element = make("ul.pay-ways");
   let order = all;
+  /** Those that cannot take the restaurant's currency. @type {Way[]} */
+  let unfit = [];
   const rows = new Map(all.map((way) => {
     const field = details.find(({ name }) => name === way);
     const detail = field && make("fieldset", null, field.element);
@@ -41,9 +46,13 @@ export function waysField(details) {
   }));
   /** Shows the order, and what the chosen ways need. */
   const show = () => {
+    const hidden = unfit.filter((way) => !rows.get(way)?.input.checked);
+    // They come last, so that each tap on an arrow moves a way past one that is seen.
+    order = [...order.filter((way) => !hidden.includes(way)), ...hidden];
     for (const [place, way] of order.entries()) {
       const { row, input, earlier, detail } = /** @type {any} */ (rows.get(way));
       if (element.children[place] !== row) element.insertBefore(row, element.children[place]);
+      row.hidden = hidden.includes(way);
       earlier.disabled = place === 0 || !input.checked;
       // A hidden field must not keep the form from being saved.
       if (detail) detail.hidden = detail.disabled = !input.checked;
@@ -62,6 +71,10 @@ export function waysField(details) {
       show();
     },
     clean: (value) => value ?? [],
+    offerFor: (currency) => {
+      unfit = all.filter((way) => currency && currencies[way]?.includes(currency.slice(0, 3)) === false);
+      show();
+    },
   };
 }
 

@@ -1,4 +1,5 @@
 import { make } from "../../shared/dom.js";
+import { Refused } from "../../shared/http.js";
 import { ask } from "../data/api.js";
 import { SharedRecord } from "../data/shared-record.js";
 import { words } from "../data/words.js";
@@ -9,6 +10,15 @@ import { upiField, waysField } from "./payment-ways.js";
 
 /** @import { Field } from "../data/shared-record.js" */
 
+/** The restaurant's own, or else its menu's. @returns {Promise<string | undefined>} */
+async function readCurrency() {
+  try {
+    return (await ask("/settings")).currency || (await ask("/menu/charges")).currency;
+  } catch (error) {
+    if (!(error instanceof Refused) || error.code !== "menu_not_found") throw error;
+  }
+}
+
 /** The ways to pay, with what each needs. @param {Field[]} rules More fields of the payment settings. */
 export function paymentsRecord(...rules) {
   const providers = /** @type {(keyof typeof words.providers)[]} */ (Object.keys(words.providers)).map(keysField);
@@ -17,7 +27,11 @@ export function paymentsRecord(...rules) {
   const record = new SharedRecord([ways, upi, ...providers, ...rules], {
     path: "/payment-settings",
     method: "PATCH",
-    read: () => ask("/payment-settings"),
+    read: async () => {
+      const [stored, currency] = await Promise.all([ask("/payment-settings"), readCurrency()]);
+      ways.offerFor(currency);
+      return stored;
+    },
   });
   /** A provider's refusal does not name the field. @param {{ code: string }} refusal */
   const about = ({ code }) =>

@@ -1,9 +1,10 @@
 import { make, write } from "../../shared/dom.js";
 import { reason, Refused } from "../../shared/http.js";
+import { attempt } from "../../shared/sheet.js";
 import { ask, restaurant } from "../data/api.js";
 import { SharedRecord } from "../data/shared-record.js";
 import { words } from "../data/words.js";
-import { radioField, textField } from "../parts/fields.js";
+import { ownCurrencyField, radioField, textField } from "../parts/fields.js";
 import { RecordForm, section } from "../parts/record-form.js";
 import { chargesRecord } from "./charges.js";
 import { hoursField, refusingField } from "./hours.js";
@@ -53,8 +54,8 @@ export function restaurantForm(member) {
   const [logo, colour, preview] = [logoField(), colourField(), new Preview()];
   const { hours, refusing, zone, update } = openingFields();
   const guests = guestsField(member);
-  const invoices = invoicesField();
-  const fields = [name, address, phone, taxNumber, invoices, logo, colour, hours, refusing, zone, guests];
+  const [currency, invoices] = [ownCurrencyField(), invoicesField()];
+  const fields = [name, address, phone, taxNumber, currency, invoices, logo, colour, hours, refusing, zone, guests];
   const settings = new SharedRecord(fields, { path: "/settings", method: "PATCH", read: () => ask("/settings") });
   const charges = chargesRecord();
   const noCharges = make("p.hint", { hidden: true });
@@ -83,7 +84,7 @@ export function restaurantForm(member) {
     make(
       "div",
       null,
-      section(words.restaurant, name, address, phone, taxNumber),
+      section(words.restaurant, name, address, phone, taxNumber, currency),
       section(words.openingHours, hours, refusing, zone),
       section(invoices.label, invoices),
     ),
@@ -103,6 +104,8 @@ export function restaurantForm(member) {
     },
     saved: (saved) => {
       if (saved.includes(name)) showName(name.get());
+      // The charges show its sign.
+      if (saved.includes(currency)) attempt(loadCharges);
       if (saved.includes(colour)) document.documentElement.style.setProperty("--brand", colour.get());
     },
   });

@@ -1,9 +1,4 @@
 import { zoneNamed } from "../../shared/days.js";
-import { make } from "../../shared/dom.js";
-import { locale } from "../../shared/text.js";
-import { words } from "../data/words.js";
-
-/** @import { Field } from "../data/shared-record.js" */
 
 /** A code of ISO 4217 begins with its country's, but for these currencies, which several countries share. */
 const shared = {
@@ -43,24 +38,4 @@ export function guessCurrency(codes) {
   const region = [...byRegion.keys()].find((region) => zonesOf(region).includes(zone)) ??
     new Intl.Locale(navigator.language).region;
   return codes.find((code) => code === byRegion.get(region ?? ""));
-}
-
-/** A choice of currencies by their names. @param {string[]} codes @returns {Field} */
-export function currencyField(codes) {
-  const names = new Intl.DisplayNames(locale, { type: "currency" });
-  const option = (/** @type {string} */ code) => new Option(`${names.of(code)} (${code})`, code);
-  const options = codes.map(option).sort((a, b) => a.text.localeCompare(b.text, locale));
-  const select = make("select", { name: "currency" }, options);
-  const label = words.setupLink.currency;
-  return {
-    name: "currency",
-    label,
-    element: make("label", null, make("span", null, label), select),
-    get: () => select.value,
-    set: (code) => {
-      if (code && !options.some(({ value }) => value === code)) options.push(select.appendChild(option(code)));
-      select.value = code;
-    },
-    clean: (code) => code ?? "",
-  };
 }

@@ -9,13 +9,12 @@ import { Refused } from "../../shared/http.js";
 import { ask } from "../data/api.js";
 import { SharedRecord } from "../data/shared-record.js";
 import { words } from "../data/words.js";
-import { changed } from "../parts/fields.js";
+import { changed, ownCurrencyField } from "../parts/fields.js";
 import { RecordForm } from "../parts/record-form.js";
 import { chargesRecord } from "../settings/charges.js";
 import { paymentsRecord } from "../settings/payments.js";
 import { aboutFields, guestsField, openingFields, showName } from "../settings/restaurant.js";
 import { readSymbol, serviceField } from "../settings/service.js";
-import { currencyField } from "./currency.js";
 import { needsMenu, panel } from "./pieces.js";
 
 /**
@@ -58,13 +57,10 @@ function formStep(records, panels, { lacks, ...options }) {
 /** @param {Desk} _ @param {() => void} submit */
 export function restaurant(_, submit) {
   const { name, address, phone } = aboutFields();
-  const currency = currencyField(Intl.supportedValuesOf("currency"));
-  const money = panel(currency.element, make("small.hint", null, texts.restaurant.currencyHint));
+  const currency = ownCurrencyField();
   const record = settingsRecord([name, address, phone, currency]);
-  return formStep([record], [panel(name.element, address.element, phone.element), money], {
+  return formStep([record], [panel(name.element, address.element, phone.element, currency.element)], {
     submit,
-    // Only a restaurant that has chosen its currency can mend that choice.
-    changed: () => money.hidden = !currency.get(),
     saved: (saved) => saved.includes(name) && showName(name.get()),
   });
 }

@@ -10,10 +10,10 @@ import { languageSwitch } from "../../shared/languages.js";
 import { readStorage } from "../../shared/text.js";
 import { deskPath, deviceName, keepTokenFor, signedInAt } from "../data/device.js";
 import { speakDesk, words } from "../data/words.js";
-import { textField } from "../parts/fields.js";
+import { currencyField, textField } from "../parts/fields.js";
 import { sendForm } from "../parts/form.js";
 import { proposeZone, zoneField } from "../settings/zone.js";
-import { currencyField, guessCurrency } from "./currency.js";
+import { guessCurrency } from "./currency.js";
 
 /**
  * @typedef {object} Checked
