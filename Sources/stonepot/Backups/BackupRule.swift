@@ -10,8 +10,10 @@ enum BackupRule {
 
   static func newest(of backups: [BackupTime], at now: BackupTime) -> BackupTime? { backups.filter { $0 <= now }.max() }
 
+  /// The second one comes early, because the first is often of a store that is still to be set up.
   static func isDue(after backups: [BackupTime], at now: BackupTime) -> Bool {
-    newest(of: backups, at: now).map { now.seconds - $0.seconds >= 86400 } ?? true
+    let hours = backups.count == 1 ? 2 : 24
+    return newest(of: backups, at: now).map { now.seconds - $0.seconds >= hours * 3600 } ?? true
   }
 
   /// The backups that are not needed any more, newest first.

@@ -20,9 +20,10 @@ struct BackupTests {
   // MARK: The rule
 
   @Test(
-    "a backup is due a day after the newest that is not from the future",
+    "a backup is due a day after the newest that is not from the future, and two hours after the first",
     arguments: [
-      ("", true), ("2026-12-25T030001Z", false), ("2026-12-25", true), ("2026-12-01 2026-12-26", false),
+      ("", true), ("2026-12-26T010001Z", false), ("2026-12-26T010000Z", true), ("2026-12-01 2026-12-26", false),
+      ("2026-12-01 2026-12-25T030001Z", false), ("2026-12-01 2026-12-25", true),
       ("2035-01-01", true), ("2035-01-01 2026-12-26", false),
     ])
   func due(backups: String, isDue: Bool) throws {
