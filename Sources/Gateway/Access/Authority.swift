@@ -134,13 +134,21 @@ final class Authority: Sendable {
   func answerOperator(
     _ request: Request, _ context: GatewayContext, _ body: () async throws -> Response
   ) async throws -> Response {
-    let admission = await admit(request, to: nil, from: context.rateLimitKey)
+    try await answer(request, to: nil, context) { _ in try await Problem.translating(body) }
+  }
+
+  /// Admits a request, handles it, and notes its caller's rate in the answer, also in a refusal.
+  fileprivate func answer(
+    _ request: Request, to tenant: TenantID?, _ context: GatewayContext, _ body: (Caller) async throws -> Response
+  ) async throws -> Response {
+    let admission = await admit(request, to: tenant, from: context.rateLimitKey)
     var response: Response
     do {
-      _ = try admission.require()
-      response = try await Problem.translating(body)
+      response = try await body(try admission.require())
     } catch let problem as Problem {
       response = problem.response
+    } catch let error as HTTPError {
+      response = Problem(error).response
     }
     if let reading = admission.reading { rates?.note(reading, in: &response.headers) }
     return response
@@ -292,19 +300,11 @@ struct TenantGate: RouterMiddleware {
     guard let route = context.endpointPath, route == Self.root || route.hasPrefix(Self.root + "/") else {
       return try await next(request, context)
     }
-    let admission = await authority.admit(
-      request, to: context.parameter("tenant").map { TenantID($0) }, from: context.rateLimitKey)
-    var response: Response
-    do {
+    return try await authority.answer(request, to: context.parameter("tenant").map { TenantID($0) }, context) {
+      caller in
       var context = context
-      context.caller = try admission.require()
-      response = try await next(request, context)
-    } catch let problem as Problem {
-      response = problem.response
-    } catch let error as HTTPError {
-      response = Problem(error).response
+      context.caller = caller
+      return try await next(request, context)
     }
-    if let reading = admission.reading { authority.rates?.note(reading, in: &response.headers) }
-    return response
   }
 }

@@ -218,6 +218,14 @@ extension Directory {
 }
 
 extension RecordTransaction {
+  /// Whether a table has a code.
+  func hasTables(_ tenant: TenantID) throws -> Bool {
+    try !run(
+      "SELECT tenant FROM invitations WHERE tenant = $1 AND table_name IS NOT NULL AND withdrawn_at IS NULL LIMIT 1",
+      tenant
+    ).isEmpty
+  }
+
   /// A table's invitation, with the room to which it leads.
   func code(_ tenant: TenantID, atTable table: String) throws -> InvitationRow? {
     try invitations("tenant = $1 AND table_name = $2 AND withdrawn_at IS NULL", tenant, table).first

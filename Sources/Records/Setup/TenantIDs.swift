@@ -43,12 +43,4 @@ extension RecordTransaction {
     return try !run("SELECT id FROM tenants WHERE id = $1", id).isEmpty || hasTables(id)
       || tables.contains { try !run("SELECT tenant FROM \($0) WHERE tenant = $1 LIMIT 1", id).isEmpty }
   }
-
-  /// Whether a table has a code.
-  func hasTables(_ tenant: TenantID) throws -> Bool {
-    try !run(
-      "SELECT tenant FROM invitations WHERE tenant = $1 AND table_name IS NOT NULL AND withdrawn_at IS NULL LIMIT 1",
-      tenant
-    ).isEmpty
-  }
 }

@@ -56,8 +56,7 @@ struct MenuRoutes: Sendable {
   private func files(_ router: RouteGroup) {
     router.answer(.post, "import", staff: .manager) { call in
       let present = try await directory.storedMenu(call.tenant)
-      let own = try await directory.tenantIfAny(call.tenant)?.currency
-      let currency = own ?? present?.currency ?? tenant.currency
+      let currency = try await directory.currency(of: call.tenant) ?? tenant.currency
       let query = call.request.uri.queryParameters
       let choices = try MenuChoices(ignoresCurrency: try call.flag("ignore_currency")) { name in
         query[values: name[...]].map { String($0) }
