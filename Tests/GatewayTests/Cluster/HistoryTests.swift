@@ -65,14 +65,17 @@ struct HistoryTests {
 
   /// Simulates the new timeline that a promoted standby begins, by changing the stored number of the last one.
   ///
-  /// All of it is one transaction, as when a server is replaced. A heartbeat in the database implies that everything
-  /// written before it is there, and a new connection must not see a part of the change.
+  /// All of it is one transaction, as when a server is replaced: a new connection must not see a part of the change.
+  ///
+  /// The marks of all processes are lost, too. A mark implies that everything confirmed before it is there. And only the
+  /// first process that connects sees this simulated timeline as new, so each must miss something.
   private func rewind(_ url: String, room: String, to last: Int) throws {
     try RawPostgres(url).query(
       """
       BEGIN;
       LOCK TABLE meta;
       DELETE FROM journal WHERE first > \(last) AND room = (SELECT id FROM rooms WHERE name = '\(room)');
+      DELETE FROM meta WHERE key LIKE 'mark %';
       DELETE FROM nodes;
       -- Claims may be lost as well.
       UPDATE slots SET epoch = 0, owner = NULL;
