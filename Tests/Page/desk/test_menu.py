@@ -226,6 +226,7 @@ def test_the_owner_corrects_a_file_and_guests_see_no_sign_where_nobody_gave_one(
     check(page)
     press(page, "Replace the menu")
     expect(page.get_by_label("Take the numbers as INR")).to_be_focused()
+    expect(page.get_by_label("Take the numbers as INR")).to_be_in_viewport()
     assert "biryani" in dishes(desk)
     page.get_by_label("Take the numbers as INR").check()
     press(page, "Replace the menu")

@@ -220,3 +220,14 @@ def test_a_price_is_put_back_after_a_save_whose_answer_was_lost(server, page):
     press(page, "Save")
     expect(page.get_by_role("dialog")).to_have_count(0)
     assert dishes(server)["Dal"]["price"] == 100
+
+
+def test_ticked_dishes_get_one_food_type(server, page):
+    page.get_by_role("button", name="Edit section").first.click()
+    for name in ["Dal", "Korma"]:
+        page.get_by_role("checkbox", name=name).check()
+    press(page, "Set the food type")
+    press(page, "Contains egg")
+    expect(page.get_by_text("Contains egg: 2 dishes")).to_be_visible()
+    expect(page.get_by_role("checkbox", name="Dal Contains egg")).to_be_visible()
+    assert [dishes(server)[name].get("diet") for name in SECTIONS["Curries"]] == ["egg", "egg", None]

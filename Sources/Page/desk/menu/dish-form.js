@@ -29,14 +29,14 @@ import { sizesField } from "./sizes.js";
  */
 
 /** @type {Record<"veg" | "vegan" | "egg" | "nonVeg" | "unmarked", Pick<Dish, "type" | "diet" | "unmarked">>} */
-const kinds = {
+export const kinds = {
   veg: { type: "veg", diet: undefined, unmarked: undefined },
   vegan: { type: "veg", diet: "vegan", unmarked: undefined },
   egg: { type: "non-veg", diet: "egg", unmarked: undefined },
   nonVeg: { type: "non-veg", diet: undefined, unmarked: undefined },
   unmarked: { type: "non-veg", diet: undefined, unmarked: true },
 };
-const kindNames = /** @type {(keyof typeof kinds)[]} */ (Object.keys(kinds));
+export const kindNames = /** @type {(keyof typeof kinds)[]} */ (Object.keys(kinds));
 
 /**
  * @param {Dishes} dishes

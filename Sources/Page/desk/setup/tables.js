@@ -27,8 +27,9 @@ export function tables({ member, sittings, checklist }) {
   const count = textField("count", texts.count, { type: "number", required: true, min: 1, max: mostTables });
   const made = make("h3");
   const [note, preview] = [make("div"), make("ul.code-preview")];
+  const more = make("p.hint");
   const print = button(words.printCodes, () => printCodes(codes), "main");
-  const result = panel(made, note, print, make("small.hint", null, texts.printHint), preview);
+  const result = panel(made, note, print, make("small.hint", null, texts.printHint), preview, more);
   result.hidden = true;
 
   const read = async () => {
@@ -37,6 +38,8 @@ export function tables({ member, sittings, checklist }) {
     write(made, texts.made(codes.length));
     const shown = codes.slice(0, mostShown).map((code) => make("li", null, picture(code), words.atTable(code.table)));
     preview.replaceChildren(...shown);
+    more.hidden = codes.length <= mostShown;
+    write(more, texts.more(codes.length - shown.length));
     showLoopback(note, codes[0]?.url);
   };
   const create = async () => {

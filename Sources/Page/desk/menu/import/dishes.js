@@ -75,16 +75,19 @@ export function currencyChoice({ warnings, currency }, { ignoresCurrency }, choo
  */
 export function sizeChoices({ warnings, dishes }, choices, choose) {
   const unnamed = new Set(warnings.filter(({ code }) => code === "unnamed_sizes").map(({ name }) => name));
-  const examples = new Map(
-    dishes.filter(({ name }) => unnamed.has(name)).map((
-      { sizes = [] },
-    ) => [sizes.length, sizes.map(({ name }) => name)]),
-  );
+  const asked = dishes.filter(({ name }) => unnamed.has(name));
+  const examples = new Map(asked.map(({ sizes = [] }) => [sizes.length, sizes.map(({ name }) => name)]));
+  /** @param {number} count */
+  const which = (count) => {
+    const names = asked.filter(({ sizes }) => sizes?.length === count).map(({ name }) => name);
+    return names.length > 0 && make("small.hint", null, names.slice(0, 3).join(", "), names.length > 3 && ", …");
+  };
   return [...new Map([...examples, ...choices.sizes])].sort(([one], [other]) => one - other).map(([count, names]) =>
     make(
       "fieldset.size-names",
       null,
       make("legend", null, words.nameSizes(count)),
+      which(count),
       ...names.map((value, place) => {
         const input = make("input", {
           value,

@@ -144,7 +144,7 @@ class TakeOver {
 
   /** @param {Understood} understood @param {Menu} before @param {string} [note] */
   #show(understood, before, note) {
-    const { added, changed, removed, dishes, warnings, table } = understood;
+    const { added, changed, removed, dishes, leftOut, warnings, table } = understood;
     const isSame = added.length + changed.length + removed.length === 0;
     const { menu } = this.dishes;
     if (isSame && menu && this.#unsure && menu.version > this.#unsure.version) return this.#finish(this.#unsure, menu);
@@ -156,7 +156,7 @@ class TakeOver {
       alert,
       make("p.sum", null, dishes.length > 0 ? words.dishesInFile(dishes.length) : words.noDishInFile),
       dishes.length === 0 && make("p", null, words.chooseColumns),
-      currencyChoice(understood, choices, choose),
+      dishes.length > 0 && leftOut.length > 0 && make("p", null, words.rowsLeftOut(leftOut.length)),
       sheetChoice(understood, choose),
       fold("table", words.firstRows, undefined, true, ...fileTable(table, choose)),
       dishes.length === 0 && templateButton(),
@@ -167,6 +167,8 @@ class TakeOver {
       make(
         "div.end",
         null,
+        // Beside the button that waits for it.
+        currencyChoice(understood, choices, choose),
         button(canApply ? words.leaveIt : words.close, this.close),
         canApply && make(
           "button.main",
@@ -177,8 +179,9 @@ class TakeOver {
               if (!warnings.some(({ code }) => code === "currency")) {
                 return this.#apply(before, /** @type {HTMLButtonElement} */ (currentTarget));
               }
-              /** @type {HTMLElement} */ (this.element.querySelector('[data-key="currency"]')).focus();
-              say(words.otherCurrency);
+              const box = /** @type {HTMLInputElement} */ (this.element.querySelector('[data-key="currency"]'));
+              box.setCustomValidity(words.settleCurrency);
+              box.reportValidity();
             },
           },
           before.dishes.length > 0 ? words.replaceMenu : words.useMenu,

@@ -4,10 +4,11 @@
  * @module
  */
 
+import { kindOf } from "../../../shared/dishes.js";
 import { button, icon, make, write } from "../../../shared/dom.js";
 import { say, sheet } from "../../../shared/sheet.js";
 import { words } from "../../data/words.js";
-import { editDish } from "../dish-form.js";
+import { editDish, kindNames, kinds } from "../dish-form.js";
 import { labelled, nameInput } from "../inputs.js";
 import { nameKey } from "../merge.js";
 import { Draft } from "./draft.js";
@@ -68,8 +69,15 @@ function showSection(draft, name) {
     add.focus({ preventScroll: true });
     if (await isSaved) say(words.movedTo(ids.size, titleOf(target)));
   };
+  const mark = async () => {
+    const ids = order.ticked;
+    const kind = await askKind();
+    if (!kind) return;
+    const isSaved = draft.change((all) => all.map((dish) => ids.has(dish.id) ? { ...dish, ...kinds[kind] } : dish));
+    if (await isSaved) say(words.markedAs(ids.size, words[kind]));
+  };
   const order = new OrderList((ids, way) => draft.change((all) => withDishesMoved(all, ids, way)), {
-    more: [button(words.moveToSection, moveOut)],
+    more: [button(words.moveToSection, moveOut), button(words.setKind, mark)],
   });
   const empty = make("p.hint", null, words.emptySectionHint);
   const add = button([icon("plus"), words.newDish], async () => {
@@ -79,7 +87,7 @@ function showSection(draft, name) {
   const show = () => {
     const some = own();
     empty.hidden = some.length > 0;
-    order.show(some.map(({ id, name }) => ({ key: id, name })));
+    order.show(some.map((dish) => ({ key: dish.id, name: dish.name, detail: words[kindOf(dish)] })));
   };
   const rename = async () => {
     const [before, after] = [name, await askName(draft, words.renameSection, name)];
@@ -137,6 +145,12 @@ function askName(draft, title, present) {
   input.select();
   return answer;
 }
+
+/** @returns {Promise<keyof typeof kinds | undefined>} */
+const askKind = () =>
+  sheet(words.kind, (close) => [
+    make("div.pick-list", null, ...kindNames.map((kind) => button(words[kind], () => close(kind)))),
+  ]);
 
 /**
  * Asks for another section, or a new one.

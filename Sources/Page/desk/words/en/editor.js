@@ -16,11 +16,14 @@ export default {
   emptySection: "Not saved until it has a dish",
   emptySectionHint: "A section is saved with its first dish. Add a new one, or move dishes here from another section.",
   newDish: "New dish",
-  tickToMove: "Tick what you want to move.",
+  tickToMove: "Tick what you want to change.",
   /** @param {number} count */
   ticked: (count) => `${count} ticked`,
   /** @param {string} what @param {number} place @param {number} count */
   placeOf: (what, place, count) => `Place ${place} of ${count}: ${what}`,
+  setKind: "Set the food type",
+  /** @param {number} count @param {string} kind */
+  markedAs: (count, kind) => `${kind}: ${count === 1 ? "1 dish" : `${count} dishes`}`,
   moveToSection: "Move to another section",
   /** @param {number} count @param {string} section */
   movedTo: (count, section) => `${count === 1 ? "1 dish is" : `${count} dishes are`} now in ${section}`,

@@ -79,13 +79,14 @@ export default {
   /** @param {number} row */
   rowNumber: (row) => `Row ${row}`,
   otherCurrency: "The prices in this file are in a different currency from your menu.",
+  settleCurrency: "Tick this first. Or go back, and change the restaurant’s currency.",
   /** @param {string} currency */
   takeAsCurrency: (currency) => `Take the numbers as ${currency}, without converting them`,
   /** @param {number} count */
   nameSizes: (count) => `Some dishes have ${count} prices. What are these sizes called?`,
   warningTitles: {
     meat: "Is this vegetarian?",
-    mark: "Check the mark",
+    mark: "Check veg or non-veg",
     columns: "Check the columns",
     price: "Check the price",
     availability: "Is this available?",
@@ -108,6 +109,8 @@ export default {
   allNonVeg: "All non-veg",
   /** @param {number} count */
   dishesInFile: (count) => count === 1 ? "1 dish in this file" : `${count} dishes in this file`,
+  /** @param {number} count */
+  rowsLeftOut: (count) => `${count === 1 ? "1 row is" : `${count} rows are`} left out. The list below says why.`,
   noDishInFile: "No dish in this file can be used.",
   sameMenu: "Your menu already matches this file.",
   goneDishes: "No longer on the menu",

@@ -53,7 +53,7 @@ export default {
     refusingHint: "Guests can still schedule an order for later. Tables and staff can always order.",
     types: "Order types",
     typeHints: {
-      "dine-in": "Guests order from your page and eat here. Table codes work either way.",
+      "dine-in": "Guests order from your page and eat here. Table codes also work without this.",
       takeaway: "Guests give their name and number, and pick up their order.",
       delivery: "Guests also give their address.",
     },

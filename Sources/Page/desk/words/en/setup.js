@@ -103,7 +103,7 @@ export default {
     payments: {
       name: "Ways to pay",
       title: "How do guests pay?",
-      lead: "“At the restaurant” needs nothing else. You can add the others later.",
+      lead: "Tick at least one. “At the restaurant” needs nothing else, and you can add the others later.",
       lacks: "Choose at least one way, or skip this step.",
     },
     tables: {
@@ -116,6 +116,8 @@ export default {
       others: "Name or remove tables",
       /** @param {number} count */
       made: (count) => count === 1 ? "1 table has a code" : `${count} tables have a code`,
+      /** @param {number} count */
+      more: (count) => `and ${count} more`,
       printHint: "Six codes fit on a sheet of A4. Without a printer, choose “Save as PDF” and send the file to a shop.",
       lacks: "Create the codes first, or skip this step.",
     },
@@ -141,8 +143,8 @@ export default {
       begin: "Start the trial",
       again: "Try again",
       howTo: [
-        "Scan this code with your phone’s camera.",
-        "Add a dish, and send it to the kitchen.",
+        "Scan this code with a phone, or tap the button below.",
+        "Add a dish, and send it to the kitchen. That works outside your opening hours, too.",
         "Come back here. Do not pay.",
       ],
       openHere: "Or open it on this device",
