@@ -102,6 +102,24 @@ struct MenuMarkTests {
     #expect(columns.dishes.filter { $0.type == .veg }.map(\.name) == ["Rice (Veg)", "Soup (Veg)"])
   }
 
+  @Test("a section between marks leaves the mark open, unless it speaks of meat or of both")
+  func sectionsBetweenMarks() throws {
+    let text = """
+      Category,Sub-Category,Item,Price
+      Mains,Vegetarian,Dal,90
+      Mains,Vegetarian,Rajma,90
+      Mains,Vegetarian,Chole,90
+      Mains,Non-Vegetarian,Haleem,200
+      Mains,Non-Vegetarian,Nihari,200
+      Bites (Vegetarian),Snacks,Peanuts,50
+      Others,Sweets,Kulfi,60
+      Others,Chicken,Lollipop,200
+      Others,Veg/Non-Veg,Salad,80
+      """
+    let file = try MenuFile(text: text, "unmarked=veg")
+    #expect(file.dishes.filter { $0.type == .veg }.map(\.name) == ["Dal", "Rajma", "Chole", "Peanuts", "Kulfi"])
+  }
+
   @Test("meat inside a word or in the description of a vegetarian dish is a warning")
   func meatInside() throws {
     let text = """

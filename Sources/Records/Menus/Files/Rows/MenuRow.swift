@@ -187,7 +187,7 @@ extension MenuRow {
       } else if let ofYes, case .flag(let isYes) = TypedAnswer(text) {
         // A dish that is not vegan, or has no egg, can be anything else.
         marks += isYes ? [ofYes] : ofYes == .veg ? [.nonVeg] : ofYes == .nonVeg ? [.veg] : []
-      } else if column.heading.meaning != .role(.description) || column.isChosen {
+      } else if column.isChosen || !Self.saysNothingOfMarks(text, below: column.heading) {
         isMarkUnclear = true
         warn(.mark, "\(text.excerpt) in \(column.title) is neither veg nor non-veg")
       }
@@ -197,6 +197,12 @@ extension MenuRow {
     guard mark == nil || isMarkUnclear && mark?.isVeg == true else { return }
     if mark == nil { warn(.mark, "the file marks it as \(marks.map(\.rawValue).joined(separator: " and as "))") }
     (mark, isMarkUnclear) = (nil, true)
+  }
+
+  /// A column of descriptions or sections may be mostly marks, and have "Snacks" between them.
+  private static func saysNothingOfMarks(_ text: String, below heading: ColumnHeading) -> Bool {
+    heading.meaning == .role(.description)
+      || heading.meaning == .role(.section) && Meat.named(in: text) == nil && !text.folded.contains("veg")
   }
 
   // MARK: Availability
