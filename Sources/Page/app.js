@@ -79,7 +79,7 @@ function cutOff(error) {
 
 /** @param {string} [trouble] Why they are not in an order. */
 function welcome(trouble) {
-  document.body.classList.remove("in-order");
+  document.body.classList.remove("in-order", "arriving");
   running = readStorage(lastOrder);
   // A running order has its own plan.
   const applies = restaurant.letsGuestsBegin && !running;
@@ -120,6 +120,7 @@ function welcome(trouble) {
 
 async function openOrder() {
   document.body.classList.add("in-order");
+  document.body.classList.toggle("arriving", Boolean(code));
   const plan = await planning;
   const session = await import("./order/join.js")
     .then(({ join }) => join(restaurant, menu, plan, { room, code })).catch(cutOff);

@@ -261,7 +261,8 @@ class Person:
     def follow(self, link: str, dish: str) -> None:
         """Joins an order by its link and adds a first dish."""
         self.page.goto(link)
-        self.add(dish)
+        # A click is lost if the menu moves between press and release, as when a table's rounds appear above it.
+        self.page.get_by_role("button", name=f"Add {dish}").press("Enter")
         self.introduce()
         self.wait_for_dish(dish)
 

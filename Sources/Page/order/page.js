@@ -96,7 +96,10 @@ export class OrderPage {
     document.querySelector("main")?.prepend(this.#people, hostNews(session));
     const { table, entry: { circleName } } = session;
     const title = table ? words.atTable(table) : circleName && words.orderingWith(circleName);
-    if (title) this.#people.before(make("h2.at-table", null, title));
+    if (title) {
+      this.#people.before(make("h2.at-table", null, title));
+      document.body.classList.remove("arriving");
+    }
     menu.after(this.#cart);
     document.body.append(this.#state, this.#bar, this.#news);
     // The bar is higher if its text does not fit on one line.
@@ -284,6 +287,7 @@ export class OrderPage {
     const session = this.#session;
     const { order, me } = session.room;
     this.#people.show(session);
+    if (order || session.room.isKnown) document.body.classList.remove("arriving");
     document.body.classList.toggle("alone", session.isAlone);
     this.#menu.update();
     this.#cart.update();

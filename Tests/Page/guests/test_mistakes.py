@@ -216,6 +216,22 @@ def test_a_new_link_takes_the_place_of_the_old_one_and_a_tip_is_for_all(server, 
     expect(ravi.page.locator("order-receipt")).to_contain_text("₹314.50")
 
 
+def test_the_menu_stays_in_place_while_an_invited_guest_arrives(server, person):
+    asha, ravi = person("Asha"), person("Ravi")
+    link = asha.begin(server)
+    ravi.page.add_init_script("""
+      window.tops = [];
+      new MutationObserver(() => {
+        const menu = document.querySelector("order-menu");
+        if (menu) tops.push(menu.offsetTop);
+      }).observe(document, { subtree: true, childList: true, attributes: true });
+    """)
+    ravi.page.goto(link)
+    expect(ravi.page.locator("order-people")).to_contain_text("Asha")
+    tops = ravi.page.evaluate("tops")
+    assert max(tops) - min(tops) < 15
+
+
 def test_keys_double_clicks_and_dishes_that_others_take_away(server, person):
     asha, ravi = person("Asha"), person("Ravi")
     link = asha.begin(server)
