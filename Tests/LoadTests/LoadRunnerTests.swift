@@ -48,6 +48,7 @@ struct LoadRunnerTests {
     #expect(report[.ownEcho].p50Micros > 0)
     #expect(report[.ownEcho].p50Micros <= report[.ownEcho].p999Micros)
     #expect(try #require(report.server).residentAfterKB > 0)
+    #expect(try #require(report.server?.perOperation).writeCalls > 0)
     #expect(report.bytesPerDelivery > 60)
   }
 
@@ -58,10 +59,11 @@ struct LoadRunnerTests {
     #expect(report.operations > 0)
   }
 
-  @Test("an open loop keeps its rate")
-  func openLoop() async throws {
+  @Test("an open loop keeps its rate, also if it is spread and has ids", arguments: [false, true])
+  func openLoop(isSpread: Bool) async throws {
     let report = try await run {
       $0.kind = .openLoop
+      ($0.spread, $0.opIds) = (isSpread, isSpread)
       $0.operationsPerSecond = 500
     }
     #expect(report.errors == LoadErrors())

@@ -63,17 +63,17 @@ def print_result(scenario, result):
 
 def judge(scenario, medians):
     """Yields a line for each target and each server that is not a peer."""
-    of_reference = ratios(scenario, medians)
     more = {figure.name: figure.more_is_better for figure in scenario.figures}
     for target in scenario.targets:
+        values = ratios(scenario, medians, target.ratio_to) if target.ratio_to else medians
         for server in medians:
-            found = (of_reference.get(server, {}) if target.is_ratio else medians[server]).get(target.figure)
+            found = values.get(server, {}).get(target.figure)
             if server in PEERS or found is None:
                 continue
             met = found >= target.bound if more[target.figure] else found <= target.bound
-            name = f"{target.figure} of {REFERENCE}'s" if target.is_ratio else target.figure
+            name = f"{target.figure} of {target.ratio_to}'s" if target.ratio_to else target.figure
             sign = "≥" if more[target.figure] else "≤"
-            form = "{:,.2f}" if target.is_ratio or target.bound < 100 else "{:,.0f}"
+            form = "{:,.2f}" if target.ratio_to or target.bound < 100 else "{:,.0f}"
             yield (f"target  {server}: {name} {sign} {form.format(target.bound)}:"
                    f" {'met' if met else 'MISSED'} with {form.format(found)}")
 

@@ -24,7 +24,8 @@ class Figure:
 class Target:
     figure: str
     bound: float
-    is_ratio: bool = False  # to the reference in the same run
+    # The peer whose figure of the same run it is divided by; None if the figure itself counts.
+    ratio_to: str | None = None
 
 
 @dataclasses.dataclass(frozen=True)
@@ -92,6 +93,25 @@ DISK = [
 RATE = [OPS, OPS_PER_CPU]
 
 
+def counts(unit: str, find: typing.Callable[[dict], dict]) -> list[Figure]:
+    """What the server writes, and how often its threads sleep. This hardly depends on the machine's speed."""
+    return [
+        Figure(f"{name}/{unit}", lambda r, key=key: find(r)[key], False, form, compared=False)
+        for name, key, form in (("disk bytes", "diskBytes", "{:,.0f}"), ("write calls", "writeCalls", "{:.2f}"),
+                                ("sleeps", "sleeps", "{:.2f}"))
+    ]
+
+
+# Without the others' latencies: in a room of five they equal the sender's.
+COUNTED = [OPS, OPS_PER_CPU, *counts("op", lambda r: r["server"]["perOperation"]), *OWN_LATENCIES, RSS, DRIVER_COST,
+           DRIVER_BUSY]
+FULL_LOAD = [Target("ops/CPU-s", 3.0, ratio_to="node")]
+STEADY_LOAD = [
+    Target("ops/CPU-s", 1.3, ratio_to="node-sqlite-group"), Target("disk bytes/op", 9000),
+    Target("write calls/op", 2.5), Target("sleeps/op", 3.3), Target("own p50 µs", 2000), Target("own p99 µs", 15_000),
+]
+
+
 def times_of(latency, name):
     return [
         Figure(f"{name} {short} ms", lambda r, field=field: r["latencies"][latency][field] / 1000, False, "{:,.2f}")
@@ -100,16 +120,17 @@ def times_of(latency, name):
 
 
 ALL = [
-    Scenario("group-orders", LOOP, [Target("ops/CPU-s", 3.0, is_ratio=True)]),
-    Scenario("group-orders-deltas", LOOP, [Target("ops/CPU-s", 3.6, is_ratio=True)]),
-    Scenario("steady-orders", LOOP + DISK, [Target("own p50 µs", 2000), Target("own p99 µs", 15_000)],
-             measures_disk=True),
+    Scenario("group-orders", COUNTED, FULL_LOAD),
+    Scenario("group-orders-ids", COUNTED, FULL_LOAD),
+    Scenario("group-orders-deltas", LOOP, [Target("ops/CPU-s", 3.6, ratio_to="node")]),
+    Scenario("steady-orders", COUNTED + DISK, STEADY_LOAD, measures_disk=True),
+    Scenario("steady-orders-ids", COUNTED + DISK, STEADY_LOAD, measures_disk=True),
     Scenario("one-room", [OPS, OPS_PER_CPU, *OWN_LATENCIES, RSS, BYTES, DRIVER_COST, DRIVER_BUSY, *DISK],
              [Target("ops/s", 15_000)], measures_disk=True),
     Scenario("one-room-of-four", [OPS, OPS_PER_CPU, *OWN_LATENCIES, RSS, BYTES, DRIVER_COST, DRIVER_BUSY, *DISK],
              measures_disk=True),
-    Scenario("big-room", FAN_OUT, [Target("deliveries/CPU-s", 1.1, is_ratio=True)]),
-    Scenario("big-room-deltas", FAN_OUT, [Target("deliveries/CPU-s", 1.1, is_ratio=True)]),
+    Scenario("big-room", FAN_OUT, [Target("deliveries/CPU-s", 1.1, ratio_to="node")]),
+    Scenario("big-room-deltas", FAN_OUT, [Target("deliveries/CPU-s", 1.1, ratio_to="node")]),
     Scenario(
         "idle",
         [
@@ -118,10 +139,12 @@ ALL = [
             Figure("RSS after MB", lambda r: r["server"]["residentAfterKB"] / 1024, False, "{:,.1f}"),
             Figure("joins/s", lambda r: r["setup"]["connectionsPerSecond"], gates=True),
             Figure("joins/CPU-s", lambda r: r["setup"]["connectionsPerCPUSecond"], gates=True),
+            *counts("join", lambda r: r["setup"]["perConnection"]),
             Figure("idle CPU %", lambda r: r["server"]["cpuSeconds"] / r["seconds"] * 100, False,
                    "{:.1f}"),
         ],
-        [Target("bytes/connection", 6 * 1024), Target("joins/CPU-s", 3, is_ratio=True)]),
+        [Target("bytes/connection", 6 * 1024), Target("joins/CPU-s", 2, ratio_to="node"),
+         Target("disk bytes/join", 5000)]),
     Scenario("lunch-rush", [*RATE, *times_of("order", "order"), RSS, DRIVER_BUSY], only=("stonepot",)),
     Scenario("reconnect-storm", [*RATE, *times_of("comeBack", "back"), RSS, DRIVER_BUSY], [Target("back max ms", 3000)],
              only=("stonepot",)),

@@ -219,7 +219,7 @@ function receive (room, socket, bytes) {
     const change = room.change(type, message, data)
     journal.append(room.id, room.seq, journal.keeps ? change.event() : undefined, () => {
       if (sync) socket.send(sync)
-      if (socket.dialect === 2 && message.opId !== undefined) {
+      if (message.opId !== undefined) {
         socket.send(JSON.stringify({ type: 'ack', opId: message.opId, seq: change.seq }))
       }
       room.broadcast(change)

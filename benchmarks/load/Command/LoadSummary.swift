@@ -23,6 +23,11 @@ extension LoadReport {
           + "CPU-second, \(rounded(server.cpuSeconds)) s of CPU, "
           + "\(server.residentBeforeKB / 1024) → \(server.residentAfterKB / 1024) MB"
           + (server.bytesPerConnection == 0 ? "" : ", \(server.bytesPerConnection) bytes for each connection"))
+      if let counts = server.perOperation, operations > 0 {
+        lines.append(
+          "          for each operation \(Int(counts.diskBytes)) bytes to disk, \(counts.writeCalls) write calls, "
+            + "\(counts.sleeps) sleeps")
+      }
     }
     lines.append(
       "driver:   \(driver.cpuMicrosPerOperation) µs of CPU per operation, busy \(driver.busyFraction) of its time"

@@ -45,7 +45,7 @@ final class LoadParticipant: LoadClient {
   func prepare(itemID: String) {
     phase = .operating
     operation = OperationMessage(
-      participantID: id, itemID: itemID, firstQuantity: index, dialect: worker.scenario.dialect)
+      participantID: id, itemID: itemID, firstQuantity: index, hasID: worker.scenario.sendsOpIds)
   }
 
   /// Sends an operation, or queues it if too many are in flight.
@@ -123,10 +123,10 @@ struct OperationMessage {
   private static let numberWidth = 12
 
   /// - Parameter itemID: as it is in JSON, with its escapes.
-  init(participantID: String, itemID: String, firstQuantity: Int, dialect: LoadScenario.Dialect) {
+  init(participantID: String, itemID: String, firstQuantity: Int, hasID: Bool) {
     var text = #"{"type":"update_quantity","participantId":"\#(participantID)","participantName":"\#(participantID)","#
     text += #""timestamp":1700000000000,"#
-    if dialect == .deltas {
+    if hasID {
       text += #""opId":""#
       numberOffset = text.utf8.count
       text += String(repeating: "0", count: Self.numberWidth) + "\","

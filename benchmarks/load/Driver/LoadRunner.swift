@@ -172,7 +172,8 @@ private struct Measuring<Worker: LoadWorking> {
       server = LoadReport.Server(
         cpuSeconds: cpuSeconds, operationsPerCPUSecond: rounded(ratio(tally.operations, cpuSeconds)),
         deliveriesPerCPUSecond: rounded(ratio(tally.deliveries, cpuSeconds)), residentBeforeKB: before.residentKB,
-        residentAfterKB: serverAtEnd.residentKB, bytesPerConnection: rounded(grown))
+        residentAfterKB: serverAtEnd.residentKB, bytesPerConnection: rounded(grown),
+        perOperation: serverAtEnd.counts(since: serverAtStart, per: tally.operations))
     }
     let main = runner.workload.parameters.mainLatency
     let driverSeconds = driverAtEnd - driverAtStart
@@ -207,7 +208,8 @@ private struct Measuring<Worker: LoadWorking> {
     return LoadReport.Setup(
       connections: connections, seconds: (seconds * 1000).rounded() / 1000,
       connectionsPerSecond: rounded(ratio(connections, seconds)), serverCPUSeconds: cpuSeconds,
-      connectionsPerCPUSecond: cpuSeconds.map { rounded(ratio(connections, $0)) })
+      connectionsPerCPUSecond: cpuSeconds.map { rounded(ratio(connections, $0)) },
+      perConnection: after?.counts(since: before, per: connections))
   }
 
   private func tellReadiness() async throws {

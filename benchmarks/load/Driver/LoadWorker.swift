@@ -118,9 +118,12 @@ final class LoadWorker: LoadWorking {
       let share = scenario.operationsPerSecond * Double(rooms.count) / Double(scenario.rooms)
       guard !participants.isEmpty else { return }
       hasBegunAll = false
+      let senders =
+        scenario.spread
+        ? (0..<scenario.participantsPerRoom).flatMap { index in rooms.map { $0.participants[index] } } : participants
       OpenLoopSchedule(start: NIODeadline.now().uptimeNanoseconds, rate: share)
-        .run(on: eventLoop, until: window.end) { number, due in
-          participants[number % participants.count].operationDue(at: due)
+        .run(on: eventLoop, until: window.end, isPunctual: scenario.spread) { number, due in
+          senders[number % senders.count].operationDue(at: due)
         }.assumeIsolated().whenComplete { _ in self.hasBegunAll = true }
     case .idle: break
     }
@@ -170,7 +173,7 @@ final class LoadWorker: LoadWorking {
       let received =
         room.participants.reduce(0) { $0 + $1.broadcasts.total } + room.listeners.reduce(0) { $0 + $1.broadcasts.total }
       let acknowledged = room.participants.reduce(0) { $0 + $1.acknowledged }
-      let acksMissing = scenario.dialect == .deltas ? sent - acknowledged : 0
+      let acksMissing = scenario.sendsOpIds ? sent - acknowledged : 0
       return sum + sent * (room.participants.count + room.listeners.count) - received + acksMissing
     }
   }
@@ -200,29 +203,35 @@ package struct OpenLoopSchedule: Sendable {
 
   /// The next operation, if it is due by `time`.
   package mutating func next(until time: UInt64) -> (number: Int, time: UInt64)? {
-    let due = start + UInt64(Double(issued) * nanosecondsApart)
     guard due <= time else { return nil }
     defer { issued += 1 }
     return (issued, due)
   }
+
+  private var due: UInt64 { start + UInt64(Double(issued) * nanosecondsApart) }
 
   /// Calls a closure for each operation that is due, usually less than a millisecond late. Call it on the event loop
   /// only.
   ///
   /// - Parameters:
   ///   - end: the last due time, in nanoseconds.
+  ///   - isPunctual: whether to wake up for each operation, and not once in a millisecond.
   ///   - isWanted: called after each check; false stops the loop.
   /// - Returns: completed after the last operation. If the event loop is busy, this is later than `end`.
   func run(
-    on eventLoop: any EventLoop, until end: UInt64, while isWanted: @escaping () -> Bool = { true },
-    _ begin: @escaping (_ number: Int, _ due: UInt64) -> Void
+    on eventLoop: any EventLoop, until end: UInt64, isPunctual: Bool = false,
+    while isWanted: @escaping () -> Bool = { true }, _ begin: @escaping (_ number: Int, _ due: UInt64) -> Void
   ) -> EventLoopFuture<Void> {
     var schedule = self
-    func beginDue() -> Bool {
+    let done = eventLoop.makePromise(of: Void.self)
+    func beginDue() {
       let now = NIODeadline.now().uptimeNanoseconds
       while let due = schedule.next(until: min(now, end)) { begin(due.number, due.time) }
-      return now < end && isWanted()
+      guard now < end, isWanted() else { return done.succeed() }
+      let next = isPunctual ? .uptimeNanoseconds(min(schedule.due, end)) : NIODeadline.now() + .milliseconds(1)
+      eventLoop.assumeIsolated().scheduleTask(deadline: next) { beginDue() }
     }
-    return eventLoop.wait(lookingEvery: .milliseconds(1)) { !beginDue() }
+    beginDue()
+    return done.futureResult
   }
 }

@@ -6,6 +6,26 @@ package enum ProcFile {
   package struct Usage: Sendable, Equatable {
     package var cpuSeconds: Double
     package var residentKB: Int
+    /// Nil if the processes are another user's.
+    package var counts: Counts?
+  }
+
+  /// Work that does not depend on the processor's speed.
+  package struct Counts: Codable, Sendable, Equatable {
+    /// Bytes that go to the disk, in whole pages.
+    package var diskBytes = 0.0
+    /// Calls of `write` and its variants. `send` is not among them.
+    package var writeCalls = 0.0
+    /// How often a thread has gone to sleep. Threads that have ended do not count.
+    package var sleeps = 0.0
+
+    /// What was added since `earlier`, for each of `count` operations.
+    func since(_ earlier: Counts, per count: Int) -> Counts {
+      func share(_ figure: KeyPath<Counts, Double>) -> Double {
+        (ratio(max(0, self[keyPath: figure] - earlier[keyPath: figure]), Double(count)) * 100).rounded() / 100
+      }
+      return Counts(diskBytes: share(\.diskBytes), writeCalls: share(\.writeCalls), sleeps: share(\.sleeps))
+    }
   }
 
   /// The sum over several processes; nil if one of them does not exist.
@@ -17,6 +37,23 @@ package enum ProcFile {
       else { return nil }
       sum.cpuSeconds += Double(ticks) / Double(sysconf(Int32(_SC_CLK_TCK)))
       sum.residentKB += resident
+    }
+    sum.counts = counts(of: processIDs)
+    return sum
+  }
+
+  private static func counts(of processIDs: [Int32]) -> Counts? {
+    func number(_ name: String, in text: String) -> Double { value(name, in: text).flatMap { Double($0) } ?? 0 }
+    var sum = Counts()
+    for id in processIDs {
+      guard let io = read("/proc/\(id)/io"), !io.isEmpty else { return nil }
+      let threads: [String]
+      do { threads = try FileManager.default.contentsOfDirectory(atPath: "/proc/\(id)/task") } catch { return nil }
+      sum.diskBytes += number("write_bytes", in: io)
+      sum.writeCalls += number("syscw", in: io)
+      for thread in threads {
+        sum.sleeps += number("voluntary_ctxt_switches", in: read("/proc/\(id)/task/\(thread)/status") ?? "")
+      }
     }
     return sum
   }
@@ -49,6 +86,12 @@ package enum ProcFile {
     // Files in /proc report no size and must be read to the end.
     guard let data = FileManager.default.contents(atPath: path) else { return nil }
     return String(decoding: data, as: UTF8.self)
+  }
+}
+
+extension ProcFile.Usage {
+  func counts(since earlier: ProcFile.Usage?, per count: Int) -> ProcFile.Counts? {
+    earlier?.counts.flatMap { counts?.since($0, per: count) }
   }
 }
 

@@ -45,6 +45,7 @@ package struct LoadReport: Codable, Sendable {
     /// Nil if no process of the server was given.
     package var serverCPUSeconds: Double?
     package var connectionsPerCPUSecond: Double?
+    package var perConnection: ProcFile.Counts?
   }
 
   package struct Server: Codable, Sendable, Equatable {
@@ -59,6 +60,7 @@ package struct LoadReport: Codable, Sendable {
     /// Memory growth per connection from before the first connection to the end, including the connection's share of
     /// its room; 0 if connections come and go.
     package var bytesPerConnection: Double
+    package var perOperation: ProcFile.Counts?
   }
 
   package struct Driver: Codable, Sendable, Equatable {

@@ -28,8 +28,13 @@ package struct LoadScenario: LoadParameters {
   package var listenersPerRoom = 0
   package var itemsPerRoom = 5
   package var dialect = Dialect.fullState
+  /// Whether operations have an `opId` in dialect 1, too.
+  package var opIds = false
   /// Over all rooms, for open loops.
   package var operationsPerSecond = 2000.0
+  /// For open loops: whether each operation is sent by itself, and to another room than the last one. Otherwise those of
+  /// a millisecond are sent together, and mostly to one room, which is cheaper for a server.
+  package var spread = false
   /// The most operations that each participant may have in flight. Further ones wait.
   package var operationsInFlight = 1
   package var warmupSeconds = 3.0
@@ -70,6 +75,7 @@ package struct LoadScenario: LoadParameters {
       Self.check("operationsPerSecond", operationsPerSecond, 1...10_000_000))
   }
 
+  var sendsOpIds: Bool { opIds || dialect == .deltas }
   package var mainLatency: LoadLatency { .ownEcho }
   package var connections: Int { rooms * (participantsPerRoom + listenersPerRoom) }
 }
