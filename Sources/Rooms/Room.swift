@@ -315,7 +315,10 @@ public actor Room<Encoder: RoomEncoder> {
       case .set(let due): armed = due
       case .clear: armed = nil
       }
-      if let last = turn.reported.last { environment.reported(id, Logic.tenant(of: last.state)) }
+      if let last = turn.reported.last {
+        let isBeginning = turn.records[0].sequence == SequenceNumber.zero.next && !Logic.hasEnded(last.state)
+        environment.reported(id, Logic.tenant(of: last.state), isBeginning)
+      }
       if Logic.beginsUnreported(turn.records[0].event) {
         environment.noteUnreported(id, of: Logic.tenant(of: machine.state), at: turn.now)
       }

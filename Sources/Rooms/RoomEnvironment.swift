@@ -47,6 +47,11 @@ public struct SoleOwner: OwnershipWitness {
   public func confirm(_ slot: Slot, at epoch: Epoch) async -> Bool? { true }
 }
 
+/// Hears that a room has written a report. Called on the room's executor; must not block.
+///
+/// - Parameter isBeginning: whether the report is of the room's first turn, and the room has not ended.
+public typealias ReportListener = @Sendable (RoomID, TenantID?, _ isBeginning: Bool) -> Void
+
 /// Shared by all rooms of a node.
 final class RoomEnvironment<Encoder: RoomEncoder>: Sendable {
   let store: any RoomStore
@@ -60,8 +65,7 @@ final class RoomEnvironment<Encoder: RoomEncoder>: Sendable {
   let creations: CreationLimits
   let unloadedHosts = UnloadedHosts()
   let witness: any OwnershipWitness
-  /// Called by a room that has written a report.
-  let reported: @Sendable (RoomID, TenantID?) -> Void
+  let reported: ReportListener
   /// Called by a room whose write was refused because another node owns its slot.
   let deposed: @Sendable (Slot, Epoch) -> Void
   /// Called by a room that leaves memory.
@@ -72,7 +76,7 @@ final class RoomEnvironment<Encoder: RoomEncoder>: Sendable {
   init(
     store: any RoomStore, encoder: Encoder, settings: RoomSettings, time: any TimeSource,
     contexts: TenantContexts<Encoder.Logic.Context>, logger: Logger, metrics: RoomMetrics, memory: MemoryBudget,
-    creations: CreationLimits, witness: any OwnershipWitness, reported: @escaping @Sendable (RoomID, TenantID?) -> Void,
+    creations: CreationLimits, witness: any OwnershipWitness, reported: @escaping ReportListener,
     deposed: @escaping @Sendable (Slot, Epoch) -> Void, retired: @escaping @Sendable (Room<Encoder>) -> Void
   ) {
     self.store = store

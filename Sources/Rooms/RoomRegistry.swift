@@ -39,7 +39,7 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   let ownership: SlotOwnership
   private let witness: any OwnershipWitness
   private let contexts: TenantContexts<Logic.Context>
-  private let reported: @Sendable (RoomID, TenantID?) -> Void
+  private let reported: ReportListener
   let logger: Logger
   let metrics = RoomMetrics()
   let memory: MemoryBudget
@@ -50,13 +50,11 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   let lookedAt = Atomic<Int64>(.min)
   private let warmMeter = Meter(label: "stonepot_rooms_warm")
 
-  /// - Parameters:
-  ///   - reported: called for rooms that have written a report, on their executors; must not block.
-  ///   - contexts: the tenants' settings, read at each decision.
+  /// - Parameter contexts: the tenants' settings, read at each decision.
   public init(
     store: any RoomStore, encoder: Encoder, settings: RoomSettings, time: any TimeSource, lanes: [any RoomLane],
     ownership: SlotOwnership, witness: any OwnershipWitness = SoleOwner(), logger: Logger,
-    reported: @escaping @Sendable (RoomID, TenantID?) -> Void = { _, _ in },
+    reported: @escaping ReportListener = { _, _, _ in },
     contexts: TenantContexts<Logic.Context>
   ) {
     precondition(!lanes.isEmpty, "rooms need a lane to run on")

@@ -27,10 +27,11 @@ package final class TestNode: Sendable {
   ///   - projects: whether reports are processed as they arrive.
   ///   - time: the rooms' clock.
   ///   - now: the records' clock, if it is another one.
+  ///   - clock: for the projector's pauses.
   package init(
     _ place: RecordPlace, tenant: TenantContext = TenantContext(), projects: Bool = true,
     time: any TimeSource = TimeOfDay(), now: (@Sendable () -> Timestamp)? = nil,
-    makeID: @escaping @Sendable () -> String = { UUID().uuidString }
+    clock: any Clock<Duration> = ContinuousClock(), makeID: @escaping @Sendable () -> String = { UUID().uuidString }
   ) async throws {
     self.place = place
     store = try await place.open()
@@ -43,7 +44,8 @@ package final class TestNode: Sendable {
     registry = OrderRegistry(
       store: store, encoder: OrderEncoder(history: "history"), settings: RoomSettings(), time: time,
       lanes: [TestRoomLane()],
-      ownership: ownership, logger: logger, reported: { if projects { projector.reported($0, of: $1) } },
+      ownership: ownership, logger: logger,
+      reported: { if projects { projector.reported($0, of: $1, isBeginning: $2) } },
       contexts: menuCache.contexts)
     link = WatchedLink(LocalLink(to: registry))
     orders = CollaborativeOrders(
@@ -52,7 +54,7 @@ package final class TestNode: Sendable {
     self.menuCache = menuCache
     work = Task {
       guard projects else { return }
-      await projector.run(clock: ContinuousClock())
+      await projector.run(clock: clock)
     }
   }
 

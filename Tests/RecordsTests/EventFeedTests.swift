@@ -48,6 +48,21 @@ struct EventFeedTests {
     RecordEvent(.menuUpdated, tenant: tenant, key: key, at: Timestamp(millis: millis), data: Array("{}".utf8))
   }
 
+  @Test("ids of events keep their form, and grow with time")
+  func ids() {
+    let ids = [0, 15, 16, 1_798_000_000_000, 1_798_000_000_001].map { Self.event("\($0 % 7)", at: $0).id }
+    #expect(ids == ids.sorted() && ids.allSatisfy { $0.wholeMatch(of: /evt_[0-9a-f]{32}/) != nil })
+    #expect(Set([Self.event("a"), Self.event("a"), Self.event("b"), Self.event("a", of: "u")].map(\.id)).count == 3)
+  }
+
+  @Test("an order that is placed again after lost commits is announced under its first id")
+  func placedAgain() {
+    for millis: Int64 in [5, 6] {
+      let event = RecordEvent(.orderCreated, tenant: "t", key: "order/1", at: Timestamp(millis: millis), data: [])
+      #expect(event.id == "evt_" + shortDigest("t\norder.created\norder/1"))
+    }
+  }
+
   @Test("each event of concurrent transactions comes once, and only to its own tenant", arguments: Engine.allCases)
   func order(engine: Engine) async throws {
     try await withFeed(engine) { directory, feed in

@@ -10,6 +10,9 @@ import Synchronization
 /// A room's node tells the node that owns the tenant's slot, which processes the reports of all waiting rooms in one
 /// transaction. If that news is lost, the room's node finds the report in the store and tells again. Whoever needs the result
 /// sooner processes the report itself.
+///
+/// No kitchen waits for the beginning of an order. So while rooms begin in quick succession, their news is gathered, and
+/// they share a transaction.
 package final class Projector: Sendable {
   /// Rooms with reports, in the order of their news.
   private struct Queue {
@@ -29,6 +32,9 @@ package final class Projector: Sendable {
   /// A tenant has an entry while a task works for it, or is about to.
   private let waiting = Mutex<[TenantID: Queue]>([:])
   private let (busy, markBusy) = AsyncStream<TenantID>.makeStream()
+  /// Rooms that have begun, whose news is not told yet.
+  private let begun = Mutex<[TenantID: [RoomID]]>([:])
+  private let (beginnings, markBegun) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
   private let projected = Counter(label: "stonepot_reports_projected_total")
   private let failures = Counter(label: "stonepot_reports_failed_total")
   private let oldest = Gauge(label: "stonepot_oldest_report_age_seconds")
@@ -37,6 +43,8 @@ package final class Projector: Sendable {
   private static let mostWaiting = 10_000
   private static let roomsAtOnce = 100
   private static let lookInterval = Duration.seconds(1)
+  /// How long beginnings gather. Longer: fewer pages are written for each. Shorter: desks see a new cart sooner.
+  private static let gathering = Duration.milliseconds(50)
 
   package init(directory: Directory, logger: Logger) {
     self.directory = directory
@@ -44,8 +52,25 @@ package final class Projector: Sendable {
   }
 
   /// A room has written a report. Called on the room's executor.
-  package func reported(_ room: RoomID, of tenant: TenantID?) {
-    if let tenant { directory.news.tell(TenantNews(tenant: tenant, topics: .reports, rooms: [room])) }
+  package func reported(_ room: RoomID, of tenant: TenantID?, isBeginning: Bool) {
+    guard let tenant else { return }
+    guard isBeginning else { return tell(of: [room], tenant) }
+    begun.withLock { begun in
+      // More are found by a later look.
+      if begun[tenant, default: []].count < TenantNews.mostRooms { begun[tenant, default: []].append(room) }
+    }
+    markBegun.yield()
+  }
+
+  private func tell(of rooms: [RoomID], _ tenant: TenantID) {
+    directory.news.tell(TenantNews(tenant: tenant, topics: .reports, rooms: rooms))
+  }
+
+  private func tellBeginnings(clock: some Clock<Duration>) async {
+    for await _ in beginnings {
+      for (tenant, rooms) in begun.withLock({ exchange(&$0, with: [:]) }) { tell(of: rooms, tenant) }
+      do { try await clock.sleep(for: Self.gathering) } catch { return }
+    }
   }
 
   /// Processes a room's reports. The records are up to date when this returns.
@@ -59,6 +84,7 @@ package final class Projector: Sendable {
         var last = Look()
         await clock.repeatEvery(Self.lookInterval) { last = await self.look(after: last) }
       }
+      group.addTask { await self.tellBeginnings(clock: clock) }
       for await tenant in busy { group.addTask { await self.work(for: tenant) } }
     }
   }
@@ -129,7 +155,7 @@ package final class Projector: Sendable {
           guard report.number <= previous.last else { continue }
           let known = previous.tenants[report.number]
           look.tenants[report.number] = if let known { known } else { await tenant(of: report.room) }
-          reported(report.room, of: look.tenants[report.number])
+          if let tenant = look.tenants[report.number] { tell(of: [report.room], tenant) }
         }
       }
       oldest.record(Double(now.millis - first.millis) / 1000)

@@ -26,6 +26,12 @@ package enum RecordEventType: String, Sendable, CaseIterable {
     rawValue.hasPrefix("order.") || self == .menuUpdated || self == .settingsUpdated
   }
 
+  /// Whether its id must not depend on the time: if it happens again after lost commits, a receiver must recognize it, or
+  /// a kitchen cooks twice.
+  fileprivate var isActedOnOnce: Bool {
+    self == .orderCreated || self == .collaborativeOrderFinalized || self == .invoiceIssued
+  }
+
   /// Whether webhooks get it that have no list of events.
   var isOfOrders: Bool {
     self == .orderCreated || self == .orderStatusUpdated || rawValue.hasPrefix("collaborative_order.")
@@ -37,7 +43,7 @@ package struct RecordEvent: Equatable, Sendable {
   package let tenant: TenantID
   package let type: RecordEventType
   /// The same for all streams, webhooks and attempts. It contains no full stop, which separates the signed parts of a
-  /// webhook.
+  /// webhook. Most begin with the time, so that new events are close together in indexes.
   package let id: String
   package let at: Timestamp
   /// JSON text of an object.
@@ -50,7 +56,10 @@ package struct RecordEvent: Equatable, Sendable {
     self.type = type
     self.at = at
     self.data = String(decoding: data, as: UTF8.self)
-    id = "evt_" + shortDigest("\(tenant)\n\(type.rawValue)\n\(key)")
+    // 11 digits of the time, padded with zeros, and 21 of the digest: 32 in all.
+    let time = String(UInt64(truncatingIfNeeded: at.millis) | 1 << 44, radix: 16).suffix(11)
+    let digest = shortDigest("\(tenant)\n\(type.rawValue)\n\(key)")
+    id = "evt_" + (type.isActedOnOnce ? digest : String(time + digest.prefix(21)))
   }
 }
 

@@ -30,7 +30,7 @@ struct NodeRooms: Sendable {
     let registry = OrderRegistry(
       store: store, encoder: OrderEncoder(history: store.identity.history), settings: settings.rooms, time: time,
       lanes: lanes, ownership: ownership, witness: witness, logger: logger,
-      reported: { records.projector.reported($0, of: $1) }, contexts: records.menuCache.contexts)
+      reported: { records.projector.reported($0, of: $1, isBeginning: $2) }, contexts: records.menuCache.contexts)
     self.registry = registry
     // Ends with the process.
     Task { for await tenant in records.menuCache.changes { registry.announceSettings(of: tenant) } }

@@ -122,6 +122,40 @@ struct CrashTests {
     }
   }
 
+  @Test("orders that began just before a kill get their record and their event after the restart, once")
+  func beginnings() async throws {
+    try await withPrograms { directory async throws in
+      let file = directory.file("rooms.sqlite")
+      func count(_ sql: String) async throws -> Int {
+        let store = try await Self.open(file)
+        let count = try await store.readRecords { try $0.execute(sql, []).count }
+        await store.close()
+        return count
+      }
+      var rooms = 0
+      // The first kill mostly comes between a room's commit and the records. Otherwise it is tried again.
+      repeat {
+        let server = try await ServingProcess.start(file, ["--address-rooms", "off"])
+        try await withThrowingDiscardingTaskGroup { group in
+          for room in rooms..<rooms + 20 {
+            group.addTask { _ = try await RoomClient.joined(server.port, RoomClient.path + "room-\(room)", as: "asha") }
+          }
+        }
+        rooms += 20
+        server.child.kill(SIGKILL)
+        #expect(await server.child.exit == .signal(SIGKILL))
+      } while try await count("SELECT 1 FROM outbox") == 0 && rooms < 200
+
+      let server = try await ServingProcess.start(file)
+      try await eventually("the records to follow") { try await count("SELECT 1 FROM outbox") == 0 }
+      #expect(try await count("SELECT 1 FROM collaborative_orders") == rooms)
+      #expect(try await count("SELECT DISTINCT session_id FROM collaborative_orders") == rooms)
+      #expect(try await count("SELECT 1 FROM events WHERE type = 'collaborative_order.started'") == rooms)
+      server.child.kill(SIGTERM)
+      #expect(await server.child.exit == .code(0))
+    }
+  }
+
   private enum Life: Sendable {
     case participant(Int, LoadedParticipant)
     case page(Int, OriginalPage)

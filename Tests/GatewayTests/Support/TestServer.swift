@@ -87,7 +87,7 @@ final class TestServer: Sendable {
       RoomRegistry(
         store: store, encoder: OrderEncoder(history: Self.history), settings: settings.rooms, time: settings.time,
         lanes: Self.loops.makeIterator().map { EventLoopLane($0) }, ownership: SlotOwnership(), logger: logger,
-        reported: { projector.reported($0, of: $1) }, contexts: menuCache.contexts)
+        reported: { projector.reported($0, of: $1, isBeginning: $2) }, contexts: menuCache.contexts)
     }
     registry = registries[0]
     owners = TestOwners(registries, in: store)

@@ -7,6 +7,7 @@ import RoomCore
 import Rooms
 import Store
 import StoreTesting
+import Synchronization
 import TestSupport
 import Testing
 import Wire
@@ -109,6 +110,35 @@ struct UnprojectedOrderTests {
     #expect(
       try await code { _ = try await node.orders.removeFromCircle("t", circle.id, ravi, by: ravi) } == "not_member")
     #expect(try await node.orders.view("t", seat.order.id).state.participants.map(\.name) == ["Asha"])
+    await node.stop()
+  }
+
+  /// A clock whose sleeps never end.
+  private final class StoppedClock: Clock {
+    let waits = Atomic(0)
+    var now: ContinuousClock.Instant { .now }
+    var minimumResolution: Duration { .zero }
+    func sleep(until deadline: ContinuousClock.Instant, tolerance: Duration?) async throws {
+      waits.add(1, ordering: .relaxed)
+      try await Task.sleep(for: .seconds(3600))
+    }
+  }
+
+  @Test("the first beginning is processed at once, later ones gather, and the end of an order does not wait for them")
+  func gathering() async throws {
+    let clock = StoppedClock()
+    let node = try await TestNode(try await RecordPlace(.sqlite, records: DirectorySchema.migrations), clock: clock)
+    try await eventually("the first look to end") { clock.waits.load(ordering: .relaxed) == 1 }
+    func waiting() async throws -> [String] {
+      try await node.directory.reportingRooms(after: 0, limit: 10).map(\.room.name)
+    }
+    let join = OrderCommand.join(OrderCommand.Join(name: "Asha", tenant: "t", circle: "c", authority: .none))
+    try await act(ParticipantID("p"), [join], in: try #require(RoomID("first")), of: node)
+    try await eventually("the first order's record") { try await waiting().isEmpty }
+    try await act(ParticipantID("p"), [join], in: try #require(RoomID("second")), of: node)
+    try await act(ParticipantID("p"), [join, Self.dal, .finalize()], in: try #require(RoomID("third")), of: node)
+    try await eventually("the third order to be placed") { try await !waiting().contains("third") }
+    #expect(try await waiting() == ["second"])
     await node.stop()
   }
 
