@@ -6,8 +6,8 @@ internal import Synchronization
 
 /// The writer's thread.
 ///
-/// `GroupQueue` describes how writes are grouped into transactions. Results are delivered after COMMIT, with one call
-/// per lane.
+/// `GroupQueue` and `CommitPace` describe how writes are grouped into transactions. Results are delivered after COMMIT,
+/// with one call per lane.
 ///
 /// After an error (`SQLiteFailure`) there are three cases to decide. If one entry may be the cause, only that one
 /// fails, and the transaction is repeated without it. If it is certain that nothing was written, all fail and may be
@@ -25,9 +25,12 @@ final class SQLiteWriter: Sendable {
       }
     }
 
-    var isCommit: Bool {
-      if case .commit = self { true } else { false }
+    /// Nil unless it is a commit.
+    var slot: Slot? {
+      if case .commit(let commit, _) = self { commit.slot } else { nil }
     }
+
+    var isCommit: Bool { slot != nil }
 
     /// Claims, timers and similar writes are few, and may resolve an overload.
     var mayBeRefused: Bool { isCommit || bytes > 0 }
@@ -139,7 +142,14 @@ final class SQLiteWriter: Sendable {
     }
 
     func run() {
-      while let work = writer.queue.next() { perform(work) }
+      var pace = CommitPace()
+      while let work = writer.queue.next() {
+        let began = clock.now
+        perform(work, began: began)
+        guard let next = pace.next(afterTransactionOf: work.compactMap(\.slot), began: began) else { continue }
+        let micros = (next - clock.now).clampedNanoseconds / 1000
+        if micros > 0 { usleep(UInt32(micros)) }
+      }
       shutDown(checkpoint: writer.settings.mode == .exclusive ? "TRUNCATE" : "PASSIVE")
       writer.lock.release()
       writer.queue.closed()
@@ -155,8 +165,7 @@ final class SQLiteWriter: Sendable {
       case unknown(SQLiteFailure)
     }
 
-    private func perform(_ work: [Work]) {
-      let started = clock.now
+    private func perform(_ work: [Work], began: ContinuousClock.Instant) {
       var outcomes = [CommitOutcome](repeating: .committed, count: work.count)
       do throws(StoreError) {
         try reconnectIfNeeded()
@@ -173,7 +182,7 @@ final class SQLiteWriter: Sendable {
         guard case .failed(let failure, let place?, isSound: true) = end, failure.concernsOneEntry else { break }
         refused[place] = failure.storeError
       }
-      let elapsed = clock.now - started
+      let elapsed = clock.now - began
       switch end {
       case .done:
         writer.counters.withLock { $0.count(transactionOf: work.count(where: \.isCommit), took: elapsed) }

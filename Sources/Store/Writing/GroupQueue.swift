@@ -11,9 +11,9 @@ protocol GroupWork: Sendable {
 /// The queue of the writing thread, which groups entries into transactions.
 ///
 /// While one transaction is written to disk, the next ones collect: everything in the queue goes into the next
-/// transaction, with a single fsync. So nothing waits on purpose, and the busier the store, the more commits share an
-/// fsync. The commits that an event loop submits in one tick stay together: the thread is not woken for the first one,
-/// as the others would then wait for the next transaction.
+/// transaction, with a single fsync. So the busier the store, the more commits share an fsync. The commits that an
+/// event loop submits in one tick stay together: the thread is not woken for the first one, as the others would then wait
+/// for the next transaction.
 final class GroupQueue<Work: GroupWork>: Sendable {
   private struct State {
     var waiting: [Work] = []
