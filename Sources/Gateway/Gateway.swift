@@ -27,14 +27,14 @@ package struct Gateway: Sendable {
   /// - Parameters:
   ///   - group: the event loops of the connections.
   ///   - numbers: numbers the process's sessions.
-  ///   - operationPrefix: unique to this gateway and this start; begins the ids that the gateway gives to operations.
+  ///   - operationSeed: unique to this gateway and this start; the ids that it gives to operations are made from it.
   ///   - hindrance: why the process cannot serve now, for `/readyz`; nil if it can.
   ///   - cluster: nil if operators cannot ask this process.
   ///   - store: for operators who look at rooms; nil if this process has none.
   ///   - records: nil if this process serves none.
   package init(
     settings: GatewaySettings, link: any RoomLink, group: any EventLoopGroup,
-    numbers: SessionNumbers = SessionNumbers(), operationPrefix: String, time: any TimeSource,
+    numbers: SessionNumbers = SessionNumbers(), operationSeed: String, time: any TimeSource,
     metrics: PrometheusRegistry, logger: Logger,
     hindrance: @escaping @Sendable () async -> String?, cluster: (any ClusterControl)? = nil,
     store: (any RoomStore)? = nil,
@@ -53,7 +53,7 @@ package struct Gateway: Sendable {
     }
     hub = SessionHub(
       loops: loops, link: link, settings: settings, time: time, numbers: numbers,
-      operationPrefix: operationPrefix, metrics: counters, logger: logger,
+      operationSeed: operationSeed, metrics: counters, logger: logger,
       followers: records.map { Followers($0, logger: logger) },
       conversations: api.map { Conversations($0, logger: logger) })
     connections = Connections(settings: settings, addresses: hub.addresses, metrics: counters, logger: logger)

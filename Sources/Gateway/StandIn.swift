@@ -18,7 +18,7 @@ extension Gateway {
     var settings = settings
     settings.waitsFor = reason
     return try await Gateway(
-      settings: settings, link: NoRooms(), group: group, operationPrefix: "", time: time, metrics: metrics,
+      settings: settings, link: NoRooms(), group: group, operationSeed: "", time: time, metrics: metrics,
       logger: logger, hindrance: { reason })
   }
 }

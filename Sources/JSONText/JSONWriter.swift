@@ -76,6 +76,16 @@ public struct JSONWriter: ~Copyable {
 
   public mutating func integer(_ value: Int) { integer(Int64(value)) }
 
+  /// A string of lower-case hexadecimal digits, without leading zeros.
+  public mutating func hexadecimal(_ value: UInt64) {
+    reserve(19)
+    separate()
+    put(UInt8(ascii: "\""))
+    let digits = max(1, (67 - value.leadingZeroBitCount) / 4)
+    for place in (0..<digits).reversed() { put(Self.hexDigit(UInt8(value >> (place * 4) & 15))) }
+    put(UInt8(ascii: "\""))
+  }
+
   public mutating func bool(_ value: Bool) {
     reserve(6)
     separate()

@@ -263,7 +263,9 @@ public struct OrderLimits: Sendable, Equatable {
 }
 
 /// A participant's last change, with what is needed to undo it.
-public enum ReversibleChange: Sendable, Equatable {
+///
+/// Indirect, because each turn of a room copies the table of these changes.
+public indirect enum ReversibleChange: Sendable, Equatable {
   case added(itemID: String)
   /// The removed item and its position.
   case removed(OrderItem, index: Int)

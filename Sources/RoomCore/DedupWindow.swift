@@ -19,15 +19,17 @@ public struct DedupWindow: Sendable, Equatable {
   }
 
   private struct Entry: Sendable, Equatable {
-    let fingerprint: UInt64
+    let cause: Cause
     var sequence: SequenceNumber
   }
 
   /// The window contains every operation applied above this position.
   public private(set) var floor: SequenceNumber
-  private var entries: [OperationID: Entry] = [:]
-  /// Ordered by position. The first ones are removed first.
-  private var order: [OperationID] = []
+  /// Ordered by position. Those before `firstLive` are forgotten.
+  private var entries: [Entry] = []
+  /// A part of the hash of each entry's id. Comparing all of them touches less memory than a dictionary does, and
+  /// forgetting an entry touches none.
+  private var tags: [UInt16] = []
   private var firstLive = 0
 
   /// How many operations a room remembers by default. Each takes about 150 bytes of memory in a busy room and as much
@@ -41,50 +43,61 @@ public struct DedupWindow: Sendable, Equatable {
     self.floor = floor
   }
 
-  var count: Int { entries.count }
+  var count: Int { entries.count - firstLive }
 
   /// The approximate size in memory.
   var weightBytes: Int { count * Self.entryBytes }
 
-  /// An operation with ids of usual length, in both collections.
+  /// An operation with ids of usual length.
   public static let entryBytes = 150
 
   /// - Parameter after: nil if the operation is sent for the first time.
   public func check(_ cause: Cause, after: SequenceNumber?) -> Verdict {
-    if let entry = entries[cause.operation] {
-      return entry.fingerprint == cause.fingerprint ? .applied(at: entry.sequence) : .conflict
+    if let index = index(of: cause.operation, tag: Self.tag(of: cause.operation)) {
+      return entries[index].cause.fingerprint == cause.fingerprint ? .applied(at: entries[index].sequence) : .conflict
     }
     return after.map { $0 < floor } ?? false ? .expired : .new
   }
 
   /// Records that an operation caused the event at `sequence`. Call it for each event of the operation.
   public mutating func record(_ cause: Cause, at sequence: SequenceNumber) {
-    if entries[cause.operation] != nil {
-      entries[cause.operation]?.sequence = sequence
-      return
+    let tag = Self.tag(of: cause.operation)
+    if let index = index(of: cause.operation, tag: tag) {
+      entries[index].sequence = sequence
+    } else {
+      entries.append(Entry(cause: cause, sequence: sequence))
+      tags.append(tag)
     }
-    entries[cause.operation] = Entry(fingerprint: cause.fingerprint, sequence: sequence)
-    order.append(cause.operation)
+  }
+
+  private static func tag(of operation: OperationID) -> UInt16 { UInt16(truncatingIfNeeded: operation.hashValue) }
+
+  private func index(of operation: OperationID, tag: UInt16) -> Int? {
+    // Mostly no tag matches. A loop without an early exit finds that out with vector instructions.
+    let matches = tags.withUnsafeBufferPointer { $0[firstLive...].reduce(0 as UInt16) { $0 | ($1 == tag ? 1 : 0) } }
+    guard matches != 0 else { return nil }
+    return (firstLive..<entries.count).last { tags[$0] == tag && entries[$0].cause.operation == operation }
   }
 
   /// Removes the oldest operations beyond the capacity. Call it only after the last events were committed, because it
   /// cannot be undone.
   public mutating func trim() {
-    while entries.count > capacity, let forgotten = entries.removeValue(forKey: order[firstLive]) {
-      floor = max(floor, forgotten.sequence)
+    while count > capacity {
+      floor = max(floor, entries[firstLive].sequence)
       firstLive += 1
     }
-    if firstLive > capacity {
-      order.removeFirst(firstLive)
+    if firstLive > capacity / 4 {
+      entries.removeFirst(firstLive)
+      tags.removeFirst(firstLive)
       firstLive = 0
     }
   }
 
   /// Removes the operations after a position, which were not committed.
   public mutating func forget(after head: SequenceNumber) {
-    while let last = order.last, let entry = entries[last], entry.sequence > head {
-      entries[last] = nil
-      order.removeLast()
+    while count > 0, entries[entries.count - 1].sequence > head {
+      entries.removeLast()
+      tags.removeLast()
     }
   }
 }
@@ -94,12 +107,11 @@ extension DedupWindow {
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("floor", floor.number)
-    writer.array("operations", order[firstLive...]) { writer, operation in
-      guard let entry = entries[operation] else { preconditionFailure("\(operation) is in order but not in entries") }
+    writer.array("operations", entries[firstLive...]) { writer, entry in
       writer.beginArray()
-      writer.string(operation.participant.value)
-      writer.string(operation.value)
-      writer.string(String(entry.fingerprint, radix: 16))
+      writer.string(entry.cause.operation.participant.value)
+      writer.string(entry.cause.operation.value)
+      writer.hexadecimal(entry.cause.fingerprint)
       writer.integer(entry.sequence.number)
       writer.endArray()
     }

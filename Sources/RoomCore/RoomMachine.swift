@@ -164,7 +164,7 @@ extension RoomMachine {
 /// The commit has their positions.
 public enum JournalText {
   public static func write<Event: Storable>(_ records: [Recorded<Event>]) -> [UInt8] {
-    var writer = JSONWriter()
+    var writer = JSONWriter(reservingCapacity: 1024)
     writer.beginArray()
     for record in records {
       writer.beginObject()
@@ -172,7 +172,8 @@ public enum JournalText {
       if let cause = record.cause {
         writer.field("participant", cause.operation.participant.value)
         writer.field("operation", cause.operation.value)
-        writer.field("fingerprint", String(cause.fingerprint, radix: 16))
+        writer.key("fingerprint")
+        writer.hexadecimal(cause.fingerprint)
       }
       writer.field("event", record.event)
       writer.endObject()

@@ -215,7 +215,8 @@ extension Room {
         return refuse(.tooManyRooms(because: limit), sender, in: &turn)
       }
       let wasIncluded = Logic.includes(participant, in: machine.state)
-      var change = bind(sender, to: participant, in: &turn)
+      // Mostly the session is bound already, and need not be looked up again.
+      var change = entry.participant == nil ? bind(sender, to: participant, in: &turn) : nil
       apply(records, to: &machine, in: &turn)
       if !wasIncluded, sessions.online.contains(participant) {
         change = PresenceChange(participant: participant, isOnline: true)
@@ -310,9 +311,7 @@ extension Room {
       turn.announce(machine.head, full: state, delta: nil, among: sessions)
     }
     guard records.contains(where: { Logic.revokesTokens($0.event) }) else { return }
-    for session in sessions.entries.keys.sorted(by: { $0.number < $1.number }) {
-      closeIfRevoked(session, on: machine, in: &turn)
-    }
+    for session in sessions.numbers { closeIfRevoked(session, on: machine, in: &turn) }
   }
 
   private func announcement(

@@ -17,15 +17,21 @@ struct SessionTable {
   private(set) var online: Set<ParticipantID> = []
   /// The number of sessions per subscriber. Most rooms have one subscriber.
   private var subscriberCounts: [(subscriber: any RoomSubscriber, sessions: Int)] = []
-  private var dialectCounts: [Dialect: Int] = [:]
+  /// The number of sessions in dialect `delta`.
+  private var deltaCount = 0
   var hostWatch = HostWatch()
 
   var isEmpty: Bool { entries.isEmpty }
   var subscribers: some Sequence<any RoomSubscriber> { subscriberCounts.lazy.map(\.subscriber) }
 
+  /// In the order of their opening. If the sorting were inlined, its caller would not be specialized for orders.
+  var numbers: [SessionNumber] {
+    @inline(never) get { entries.keys.sorted { $0.number < $1.number } }
+  }
+
   subscript(session: SessionNumber) -> Entry? { entries[session] }
 
-  func hasSessions(in dialect: Dialect) -> Bool { dialectCounts[dialect, default: 0] > 0 }
+  func hasSessions(in dialect: Dialect) -> Bool { dialect == .delta ? deltaCount > 0 : deltaCount < entries.count }
 
   mutating func open(_ opening: SessionOpening, for subscriber: any RoomSubscriber) -> PresenceChange? {
     var change: PresenceChange?
@@ -33,7 +39,7 @@ struct SessionTable {
     entries[opening.session] = Entry(
       subscriber: subscriber, dialect: opening.dialect, address: opening.address, admittedAt: opening.admittedAt,
       participant: nil)
-    dialectCounts[opening.dialect, default: 0] += 1
+    if opening.dialect == .delta { deltaCount += 1 }
     if let index = subscriberCounts.firstIndex(where: { $0.subscriber === subscriber }) {
       subscriberCounts[index].sessions += 1
     } else {
@@ -57,7 +63,7 @@ struct SessionTable {
 
   mutating func close(_ session: SessionNumber) -> PresenceChange? {
     guard let entry = entries.removeValue(forKey: session) else { return nil }
-    dialectCounts[entry.dialect, default: 0] -= 1
+    if entry.dialect == .delta { deltaCount -= 1 }
     if let index = subscriberCounts.firstIndex(where: { $0.subscriber === entry.subscriber }) {
       subscriberCounts[index].sessions -= 1
       if subscriberCounts[index].sessions == 0 { subscriberCounts.remove(at: index) }

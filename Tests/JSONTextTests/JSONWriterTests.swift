@@ -36,6 +36,12 @@ import Testing
     #expect(written == #"{"a":[1,{},[],null],"b":true,"c":"x","e":"w","\"k\"":false,"v":[1,2],"n":12}"#)
   }
 
+  @Test func writesHexadecimalNumbersAsTheStandardLibraryDoes() {
+    for number in (0...64).flatMap({ bits in [UInt64.max, 1 << 63, 0x0123_4567_89AB_CDEF].map { $0 >> bits } }) {
+      #expect(text { $0.hexadecimal(number) } == "\"\(String(number, radix: 16))\"")
+    }
+  }
+
   @Test func writesEveryDigitCount() {
     var numbers: [Int64] = [0, 1, -1, .max, .min]
     var power: Int64 = 1

@@ -77,6 +77,37 @@ import Testing
     }
   }
 
+  /// With this many operations some share their tag, and the forgotten ones are removed several times.
+  @Test func knowsExactlyTheLastOperationsThatWereCommitted() {
+    let seed: UInt64 = 12
+    var generator = SplitMix64(seed: seed)
+    var window = DedupWindow()
+    var committed: [Int] = []
+    var name = 0
+    while name < 5000 {
+      let turn = name..<(name + 1 + generator.below(20))
+      name = turn.upperBound
+      for (index, name) in turn.enumerated() {
+        #expect(window.check(cause(name), after: nil) == .new, "seed \(seed): \(name)")
+        window.record(cause(name), at: SequenceNumber(Int64(committed.count + index + 1)))
+      }
+      if generator.below(5) == 0 {
+        window.forget(after: SequenceNumber(Int64(committed.count)))
+        #expect(turn.allSatisfy { window.check(cause($0), after: nil) == .new }, "seed \(seed): \(turn)")
+      } else {
+        committed += turn
+        window.trim()
+      }
+      let forgotten = max(0, committed.count - DedupWindow.defaultCapacity)
+      #expect(window.floor.number == forgotten, "seed \(seed)")
+      for index in [forgotten - 1, forgotten, generator.below(name), committed.count - 1]
+      where committed.indices.contains(index) {
+        let verdict: DedupWindow.Verdict = index < forgotten ? .expired : .applied(at: SequenceNumber(Int64(index + 1)))
+        #expect(window.check(cause(committed[index]), after: .zero) == verdict, "seed \(seed): \(index)")
+      }
+    }
+  }
+
   @Test func survivesASnapshot() throws {
     var window = DedupWindow(capacity: 5)
     for index in 1...23 {

@@ -93,7 +93,7 @@ final class VirtualProcess: @unchecked Sendable {
       let way: any RoomLink = cluster.mutant.map { MutantLink(link, $0) } ?? link
       hub = SessionHub(
         loops: [LoopHandle(onLoop: loop, settings: settings)], link: way, settings: settings, time: time,
-        numbers: numbers, operationPrefix: node.name, metrics: GatewayMetrics(), logger: logger)
+        numbers: numbers, operationSeed: node.name, metrics: GatewayMetrics(), logger: logger)
     } else {
       hub = nil
     }

@@ -87,7 +87,7 @@ struct Routes: Sendable {
   private var process: Response {
     .object { writer in
       // Unique like the prefix, which clients need not learn.
-      writer.field("id", Signer(secret: hub.operationPrefix, purpose: "process").signature(of: []))
+      writer.field("id", Signer(secret: hub.operationSeed, purpose: "process").signature(of: []))
       writer.field("auth", hub.settings.tokens == nil ? "open" : "token")
       writer.field("monitoring", hub.settings.monitoring.rawValue)
       if let url = hub.settings.publicURL { writer.field("publicUrl", "http" + url.dropFirst("ws".count)) }

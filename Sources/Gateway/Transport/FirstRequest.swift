@@ -89,8 +89,9 @@ final class FirstRequest: ChannelDuplexHandler, RemovableChannelHandler, Watched
     }
     bytes.moveReaderIndex(forwardBy: request.length)
     loopContext.forget(self)
+    // The channel remembers the address; the context would ask the kernel.
     conclude(
-      admission.decide(request.head, route: route, from: context.remoteAddress), on: request.head, rest: bytes,
+      admission.decide(request.head, route: route, from: context.channel.remoteAddress), on: request.head, rest: bytes,
       context: context)
   }
 

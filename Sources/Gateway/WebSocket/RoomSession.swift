@@ -161,7 +161,7 @@ final class RoomSession: WebSocketApplication {
       }
       if operationCount == 0 { firstSender = message.participant }
       operationCount += 1
-      let name = message.opId ?? "\(hub.operationPrefix).\(number.number).\(operationCount)"
+      let name = message.opId ?? hub.operationName(operationCount, of: number)
       let span = sampler.flatMap { beginSpan(of: message, $0) }
       let operation = Operation(
         id: OperationID(participant: message.participant, value: name), after: after(of: message), command: command,

@@ -17,7 +17,7 @@ final class SessionHub: Sendable {
   let tenants: TenantLimits?
   let addresses: AddressConnections
   /// Unique to this gateway and this start.
-  let operationPrefix: String
+  let operationSeed: String
   let revocations = Revocations()
   /// Nil if this process serves no records.
   let followers: Followers?
@@ -29,7 +29,7 @@ final class SessionHub: Sendable {
 
   init(
     loops: [LoopHandle], link: any RoomLink, settings: GatewaySettings, time: any TimeSource,
-    numbers: SessionNumbers, operationPrefix: String, metrics: GatewayMetrics, logger: Logger,
+    numbers: SessionNumbers, operationSeed: String, metrics: GatewayMetrics, logger: Logger,
     followers: Followers? = nil, conversations: Conversations? = nil
   ) {
     self.conversations = conversations
@@ -39,10 +39,20 @@ final class SessionHub: Sendable {
     self.settings = settings
     self.time = time
     self.numbers = numbers
-    self.operationPrefix = operationPrefix
+    self.operationSeed = operationSeed
     self.metrics = metrics
     tenants = TenantLimits(settings: settings)
     addresses = AddressConnections(limit: settings.connectionsPerAddress, metrics: metrics, logger: logger)
+  }
+
+  /// The id of an operation whose client has set none. Swift stores a string this short without allocating. It
+  /// need only differ from the last ones of its participant in its room.
+  func operationName(_ count: Int, of session: SessionNumber) -> String {
+    var hasher = StableHasher()
+    hasher.combine(bytesOf: operationSeed)
+    hasher.combine(Int64(truncatingIfNeeded: session.number))
+    hasher.combine(Int64(count))
+    return String(hasher.finish(), radix: 36)
   }
 
   func loopIndex(of loop: any EventLoop) -> Int {

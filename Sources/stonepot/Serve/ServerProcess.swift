@@ -134,7 +134,7 @@ struct ServerProcess {
     let readiness = Readiness(of: store, for: .writes, logger: logger)
     let gateway = try await Gateway(
       settings: beginning.gateway, link: rooms.link, group: group, numbers: rooms.numbers,
-      operationPrefix: randomName(), time: time, metrics: beginning.metrics, logger: logger,
+      operationSeed: randomName(), time: time, metrics: beginning.metrics, logger: logger,
       hindrance: { await readiness.hindrance() }, cluster: rooms.control(stats, address: settings.gateway.address),
       store: store, records: try records.services(link: rooms.link))
     let cluster: [any Service] = rooms.member.map { [ClusterService(member: $0)] } ?? []
@@ -192,7 +192,7 @@ struct ServerProcess {
       name: peers.name, node: member.agent.me, metrics: beginning.metrics, records: records, startedAt: time.now())
     let readiness = store.map { Readiness(of: $0, for: .answers, logger: logger) }
     let gateway = try await Gateway(
-      settings: beginning.gateway, link: member.agent.link, group: group, operationPrefix: randomName(),
+      settings: beginning.gateway, link: member.agent.link, group: group, operationSeed: randomName(),
       time: time, metrics: beginning.metrics, logger: logger,
       hindrance: { member.agent.knowsOwners ? await readiness?.hindrance() : "no slot has an owner" },
       cluster: MemberControl(agent: member.agent, stats: stats), store: store,

@@ -114,7 +114,7 @@ final class TestServer: Sendable {
     }
     let gateway = try await Gateway(
       settings: settings.gateway, link: link, group: Self.loops, numbers: numbers,
-      operationPrefix: "\(UInt64.random(in: .min ... .max))", time: settings.time, metrics: metrics, logger: logger,
+      operationSeed: "\(UInt64.random(in: .min ... .max))", time: settings.time, metrics: metrics, logger: logger,
       hindrance: {
         do throws(StoreError) {
           try await store.checkHealth()

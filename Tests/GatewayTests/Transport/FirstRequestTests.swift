@@ -29,7 +29,7 @@ struct FirstRequestTests {
     let metrics = GatewayMetrics()
     let hub = SessionHub(
       loops: [LoopHandle(onLoop: loop, settings: settings)], link: NoRooms(), settings: settings, time: TimeOfDay(),
-      numbers: SessionNumbers(), operationPrefix: "test", metrics: metrics, logger: Logger(label: "test"))
+      numbers: SessionNumbers(), operationSeed: "test", metrics: metrics, logger: Logger(label: "test"))
     weak var gone: FirstRequest?
     do {
       let first = FirstRequest(hub: hub, deadline: .now() + .seconds(10), loopContext: hub.loops[0].onLoop) {
