@@ -16,13 +16,13 @@ ROUNDS = 1
 ONLY =
 SECONDS = 60
 SCENARIOS = group-orders
-PEER_SCENARIOS = group-orders group-orders-deltas big-room
+PEER_SCENARIOS = group-orders group-orders-ids steady-orders steady-orders-ids idle
 PROFILED = group-orders group-orders-deltas steady-orders idle lunch-rush reconnect-storm
 MICRO_BASELINE = benchmarks/baselines/micro.json
 
 .PHONY: help run run-network server build driver cluster cluster-down demo drill drills soak simulate simulate-mutants test test-released test-page \
 	try-cluster try-released try-examples try-page try-package package install test-tsan test-asan test-api screenshots fuzz conformance \
-	bench bench-micro bench-peers bench-scale bench-page bench-desk bench-orders bench-voice profile page-list format lint setup setup-cluster setup-demo setup-tools \
+	bench bench-micro bench-peers bench-allocations bench-scale bench-page bench-desk bench-orders bench-voice profile page-list format lint setup setup-cluster setup-demo setup-tools \
 	setup-drill setup-patroni setup-test setup-page setup-package setup-conformance setup-api setup-bench setup-peers setup-scale
 
 help:
@@ -52,6 +52,7 @@ help:
 	@echo 'make conformance  test the protocols with third-party clients'
 	@echo 'make bench        measure, beside a plain Node server, and compare with the baseline; SCENARIOS=all for everything'
 	@echo 'make bench-peers  compare with Node servers in memory and with SQLite'
+	@echo 'make bench-allocations  count the allocations for an operation, and compare with their limits'
 	@echo 'make bench-scale  measure how cost grows with rooms, people, connections, event loops and nodes'
 	@echo 'make bench-page   measure loading and drawing of the order page on a simulated phone'
 	@echo 'make bench-desk   measure how long a new order takes to reach 500 desks'
@@ -233,7 +234,10 @@ bench: setup-bench build
 
 # Node in memory, Node with SQLite, and stonepot, in one run.
 bench-peers: setup-peers build
-	benchmarks/run $(PEER_SCENARIOS) --only stonepot,node,node-sqlite,node-sqlite-group
+	benchmarks/run $(PEER_SCENARIOS) --only stonepot,node,node-sqlite-group $(PEERS)
+
+bench-allocations: setup-bench build
+	benchmarks/allocations
 
 bench-page: setup-page server
 	BUILT='$(CURDIR)/bin/stonepot' '$(TOOLS)/bin/python' benchmarks/page $(PAGE)
@@ -280,8 +284,8 @@ lint: setup-tools
 	  '$(TOOLS)/bin/ruff' check --quiet --config ruff.toml --ignore ANN,S310 ../../cluster/drills/restore && \
 	  '$(TOOLS)/bin/ruff' check --quiet --config ruff.toml $(DEMO) $(DRILL_SCRIPTS) && \
 	  '$(TOOLS)/bin/ruff' format --quiet --check --config ruff.toml $(DEMO) $(DRILL_SCRIPTS)
-	cd benchmarks && '$(TOOLS)/bin/ruff' check --quiet --no-cache --config ../Tests/Page/ruff.toml orders voice harness/deployment.py && \
-	  '$(TOOLS)/bin/ruff' format --quiet --no-cache --check --config ../Tests/Page/ruff.toml orders voice harness/deployment.py
+	cd benchmarks && '$(TOOLS)/bin/ruff' check --quiet --no-cache --config ../Tests/Page/ruff.toml allocations orders voice harness/deployment.py && \
+	  '$(TOOLS)/bin/ruff' format --quiet --no-cache --check --config ../Tests/Page/ruff.toml allocations orders voice harness/deployment.py
 	cd Tests/Payments && '$(TOOLS)/bin/ruff' check --quiet --config ../Page/ruff.toml $(PAYMENTS) && \
 	  '$(TOOLS)/bin/ruff' format --quiet --check --config ../Page/ruff.toml $(PAYMENTS)
 	cd Tests/Voice && '$(TOOLS)/bin/ruff' check --quiet --config ../Page/ruff.toml && \
