@@ -1,10 +1,10 @@
-"""Calculates the cost of larger deployments from the curves, and writes it to docs/results.md."""
+"""Calculates the cost of larger deployments from the curves, and writes it to docs/scaling-results.md."""
 
 import re
 
 from . import curves, servers
 
-PAGE = servers.ROOT / "docs" / "results.md"
+PAGE = servers.ROOT / "docs" / "scaling-results.md"
 BEGIN, END = "<!-- benchmarks/scale --write-page: begin -->\n", "<!-- benchmarks/scale --write-page: end -->\n"
 # The other half is reserved for peaks, reconnecting clients, and the failure of a node.
 UTILIZATION = 0.5
