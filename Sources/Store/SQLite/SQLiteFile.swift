@@ -128,7 +128,6 @@ enum SQLiteFile {
       throw StoreError.refused("\(settings.path): SQLite does not take synchronous = FULL")
     }
     sqlite3_limit(connection, SQLITE_LIMIT_LENGTH, settings.maxTextBytes)
-    if let sql = settings.setUpSQL { try executeSQL(sql, on: connection) }
   }
 
   /// Sets the journal mode with which readers do not wait for the writer, nor it for them.

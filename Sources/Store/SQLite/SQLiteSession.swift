@@ -57,9 +57,6 @@ final class SQLiteSession {
     self.database = database
     self.connection = connection
     self.commitFault = commitFault
-    // Otherwise a savepoint that changes more than 64 KiB copies the old pages to a temporary file. Migrations run before
-    // this, so they still sort in files.
-    try executeSQL("PRAGMA temp_store = MEMORY", on: connection)
     beginStatement = try database.cached("BEGIN IMMEDIATE")
     commitStatement = try database.cached("COMMIT")
     rollbackStatement = try database.cached("ROLLBACK")

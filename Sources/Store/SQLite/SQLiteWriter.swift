@@ -265,6 +265,10 @@ final class SQLiteWriter: Sendable {
     // MARK: The connection
 
     private func adopt(_ connection: SQLiteConnection) throws {
+      // Otherwise a savepoint that changes more than 64 KiB copies the old pages to a temporary file. Migrations have run
+      // by now, so they still sort in files.
+      try executeSQL("PRAGMA temp_store = MEMORY", on: connection.pointer)
+      if let sql = writer.settings.setUpSQL { try executeSQL(sql, on: connection.pointer) }
       session = try SQLiteSession(connection, commitFault: writer.settings.commitFault)
       writer.readers.start()
     }
