@@ -89,6 +89,10 @@ struct DocumentedPayments {
   private func cancelledByStaff(_ caller: inout DocumentCaller) async throws {
     let dinner = try await begin(&caller)
     let (room, asHost, asGuest) = (dinner.room, dinner.asHost, dinner.asGuest)
+    // Before any payment is open, because the worker that asks providers changes the bill.
+    let bill = try await caller.call("getBillOfTenant", 200, dinner.order)
+    let seen = headers + [#"If-None-Match: "\#(try #require(bill["version"].int))""#]
+    try await caller.call("getBillOfTenant", 304, dinner.order, headers: seen)
     provider.at("/v1/checkout/sessions", .answer(400, body: #"{"error":{"message":"The amount is too small"}}"#))
     try await caller.call("beginPayment", 409, room, #"{"way":"stripe"}"#, headers: asGuest)
     provider.at("/v1/checkout/sessions", .answer(200, body: #"{"id":"cs_1","url":"https://pay.invalid/1"}"#))
@@ -113,9 +117,6 @@ struct DocumentedPayments {
     try await caller.call("vouchForShares", 403, room, headers: asGuest)
     try await caller.call("vouchForShares", 200, room, headers: asHost)
     try await caller.call("cancelBill", 409, room, headers: asHost)
-    let bill = try await caller.call("getBillOfTenant", 200, dinner.order)
-    let seen = headers + [#"If-None-Match: "\#(try #require(bill["version"].int))""#]
-    try await caller.call("getBillOfTenant", 304, dinner.order, headers: seen)
     try await caller.call("writeOffBill", 409, dinner.order, #"{"amount":0.01}"#)
     try await caller.call("writeOffBill", 422, dinner.order, #"{"amount":"1"}"#)
     try await caller.call("cancelBillOfTenant", 200, dinner.order)
