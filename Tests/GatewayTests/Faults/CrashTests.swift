@@ -1,6 +1,7 @@
 import Load
 import NIOPosix
 import Ordering
+import Records
 import RoomCore
 import Store
 import Synchronization
@@ -122,7 +123,7 @@ struct CrashTests {
     }
   }
 
-  @Test("orders that began just before a kill get their record and their event after the restart, once")
+  @Test("orders that are killed between their commit and their record get the record and its event, once")
   func beginnings() async throws {
     try await withPrograms { directory async throws in
       let file = directory.file("rooms.sqlite")
@@ -132,19 +133,26 @@ struct CrashTests {
         await store.close()
         return count
       }
-      var rooms = 0
-      // The first kill mostly comes between a room's commit and the records. Otherwise it is tried again.
-      repeat {
-        let server = try await ServingProcess.start(file, ["--address-rooms", "off"])
-        try await withThrowingDiscardingTaskGroup { group in
-          for room in rooms..<rooms + 20 {
-            group.addTask { _ = try await RoomClient.joined(server.port, RoomClient.path + "room-\(room)", as: "asha") }
-          }
+      func change(_ sql: String) async throws {
+        var configuration = SQLiteConfiguration(path: file, history: "history")
+        configuration.records = DirectorySchema.migrations
+        let store = try await SQLiteStore.open(configuration)
+        try await store.writeRecords { _ = try $0.run(sql) }
+        await store.close()
+      }
+      // Keeps the records behind until the kill.
+      try await change("CREATE TRIGGER hold BEFORE INSERT ON events BEGIN SELECT RAISE(ABORT, 'held'); END")
+      let rooms = 20
+      let killed = try await ServingProcess.start(file, ["--address-rooms", "off"])
+      try await withThrowingDiscardingTaskGroup { group in
+        for room in 0..<rooms {
+          group.addTask { _ = try await RoomClient.joined(killed.port, RoomClient.path + "room-\(room)", as: "asha") }
         }
-        rooms += 20
-        server.child.kill(SIGKILL)
-        #expect(await server.child.exit == .signal(SIGKILL))
-      } while try await count("SELECT 1 FROM outbox") == 0 && rooms < 200
+      }
+      killed.child.kill(SIGKILL)
+      #expect(await killed.child.exit == .signal(SIGKILL))
+      try await change("DROP TRIGGER hold")
+      #expect(try await count("SELECT 1 FROM outbox") == rooms)
 
       let server = try await ServingProcess.start(file)
       try await eventually("the records to follow") { try await count("SELECT 1 FROM outbox") == 0 }
