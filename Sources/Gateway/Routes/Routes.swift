@@ -86,7 +86,7 @@ struct Routes: Sendable {
   /// Lets `stonepot setup` see whether an address leads to this process, and whether that has its new settings.
   private var process: Response {
     .object { writer in
-      // Unique like the prefix, which clients need not learn.
+      // Unique like the seed, which clients need not learn.
       writer.field("id", Signer(secret: hub.operationSeed, purpose: "process").signature(of: []))
       writer.field("auth", hub.settings.tokens == nil ? "open" : "token")
       writer.field("monitoring", hub.settings.monitoring.rawValue)

@@ -205,7 +205,7 @@ final class UpgradeGate: ChannelDuplexHandler, RemovableChannelHandler, Watched 
   private func takeTurn(_ context: ChannelHandlerContext) {
     guard case .waiting(let head, let route) = phase, dueAnswers == 0 else { return }
     phase = .deciding(head)
-    conclude(admission.decide(head, route: route, from: context.remoteAddress), context: context)
+    conclude(admission.decide(head, route: route, from: context.channel.remoteAddress), context: context)
   }
 
   private func conclude(_ decision: UpgradeDecision, context: ChannelHandlerContext) {
