@@ -2,6 +2,7 @@
 
 import dataclasses
 import json
+import math
 import pathlib
 import typing
 
@@ -93,17 +94,19 @@ DISK = [
 RATE = [OPS, OPS_PER_CPU]
 
 
-def counts(unit: str, find: typing.Callable[[dict], dict]) -> list[Figure]:
-    """What the server writes, and how often its threads sleep. This hardly depends on the machine's speed."""
+def counts(unit: str, find: typing.Callable[[dict], dict | None]) -> list[Figure]:
+    """What the server writes, and how often its threads sleep. This hardly depends on the machine's speed.
+
+    The figures are `nan` if the kernel does not tell."""
     return [
-        Figure(f"{name}/{unit}", lambda r, key=key: find(r)[key], False, form, compared=False)
+        Figure(f"{name}/{unit}", lambda r, key=key: (find(r) or {}).get(key, math.nan), False, form, compared=False)
         for name, key, form in (("disk bytes", "diskBytes", "{:,.0f}"), ("write calls", "writeCalls", "{:.2f}"),
                                 ("sleeps", "sleeps", "{:.2f}"))
     ]
 
 
 # Without the others' latencies: in a room of five they equal the sender's.
-COUNTED = [OPS, OPS_PER_CPU, *counts("op", lambda r: r["server"]["perOperation"]), *OWN_LATENCIES, RSS, DRIVER_COST,
+COUNTED = [OPS, OPS_PER_CPU, *counts("op", lambda r: r["server"].get("perOperation")), *OWN_LATENCIES, RSS, DRIVER_COST,
            DRIVER_BUSY]
 FULL_LOAD = [Target("ops/CPU-s", 3.0, ratio_to="node")]
 STEADY_LOAD = [
@@ -139,7 +142,7 @@ ALL = [
             Figure("RSS after MB", lambda r: r["server"]["residentAfterKB"] / 1024, False, "{:,.1f}"),
             Figure("joins/s", lambda r: r["setup"]["connectionsPerSecond"], gates=True),
             Figure("joins/CPU-s", lambda r: r["setup"]["connectionsPerCPUSecond"], gates=True),
-            *counts("join", lambda r: r["setup"]["perConnection"]),
+            *counts("join", lambda r: r["setup"].get("perConnection")),
             Figure("idle CPU %", lambda r: r["server"]["cpuSeconds"] / r["seconds"] * 100, False,
                    "{:.1f}"),
         ],
