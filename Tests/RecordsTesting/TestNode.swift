@@ -15,6 +15,8 @@ package final class TestNode: Sendable {
   package let store: any RoomStore & RecordStore
   package let directory: Directory
   package let registry: OrderRegistry
+  /// On which all rooms run.
+  package let lane: any RoomLane = TestRoomLane()
   package let link: WatchedLink
   package let projector: Projector
   package let menuCache: MenuCache
@@ -43,8 +45,7 @@ package final class TestNode: Sendable {
     let ownership = SlotOwnership(try await store.claim(claims, for: NodeID(UUID().uuidString)))
     registry = OrderRegistry(
       store: store, encoder: OrderEncoder(history: "history"), settings: RoomSettings(), time: time,
-      lanes: [TestRoomLane()],
-      ownership: ownership, logger: logger,
+      lanes: [lane], ownership: ownership, logger: logger,
       reported: { if projects { projector.reported($0, of: $1, isBeginning: $2) } },
       contexts: menuCache.contexts)
     link = WatchedLink(LocalLink(to: registry))

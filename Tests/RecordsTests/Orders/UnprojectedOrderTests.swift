@@ -139,6 +139,21 @@ struct UnprojectedOrderTests {
     try await act(ParticipantID("p"), [join, Self.dal, .finalize()], in: try #require(RoomID("third")), of: node)
     try await eventually("the third order to be placed") { try await !waiting().contains("third") }
     #expect(try await waiting() == ["second"])
+
+    // The room cannot run while its lane is busy, so it begins and ends in one turn.
+    let fourth = try #require(RoomID("fourth"))
+    await withCheckedContinuation { (placed: CheckedContinuation<Void, Never>) in
+      node.lane.post {
+        for (number, command) in [join, Self.dal, .finalize()].enumerated() {
+          let id = OperationID(participant: ParticipantID("p"), value: "\(number)")
+          node.registry.ask(RoomQuestion(Operation(id: id, after: nil, command: command)), of: fourth) { _ in
+            if number == 2 { placed.resume() }
+          }
+        }
+      }
+    }
+    #expect(try await node.store.journal(of: fourth, after: .zero, through: SequenceNumber(.max))?.count == 1)
+    try await eventually("the fourth order to be placed") { try await waiting() == ["second"] }
     await node.stop()
   }
 
