@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from conftest import BUILT, free_port
+from conftest import BUILT, free_port, until
 
 CLUSTER = Path(__file__).resolve().parents[2] / "cluster"
 
@@ -57,6 +57,8 @@ def test_a_visitor_kills_the_node_of_their_order_and_nothing_is_lost(demo, brows
     phone = page.frame_locator("#phone iframe")
     phone.get_by_role("button", name="Add Monsoon Dal").click()
     phone.get_by_label("Your name").last.fill("Asha")
+    # The others are ready first, and do not order without the visitor.
+    until(lambda: "is waiting for you" in page.locator("#party").inner_text())
     phone.get_by_role("button", name="Continue").click()
     page.locator(".node", has_text="the phone’s").get_by_role("button", name="Kill").click()
     expect(page.locator("#log")).to_contain_text(re.compile(r"was killed\. Its .*went on after [0-9.]+ s"))

@@ -10,7 +10,7 @@ from demonstration.phones import Phones
 from demonstration.records import NoAnswer, Records, Refused, new_key
 from demonstration.restaurant import DISHES, Circle
 
-# Seconds that a circle waits for a visitor who has joined on the phone and is not ready.
+# Seconds that a circle waits for the visitor to join on the phone and be ready.
 PATIENCE_FOR_VISITOR = 120
 WISHES = [*[""] * 12, "please pack separately", "for the little one", "to share"]
 
@@ -30,6 +30,10 @@ class Party(threading.Thread):
         self.phones, self.haste = phones, haste
         """0 for the first order without any pause, so that the kitchen has something to do from the start."""
         self.is_ready = False
+        self.is_waiting = False
+        """Everybody is ready but the visitor."""
+        self.on_phone: Order | None = None
+        """The last of its orders to which the visitor was invited."""
         self.order: Order | None = None
         self.link = ""
         """An invitation to the last order."""
@@ -96,7 +100,7 @@ class Party(threading.Thread):
         self.audit.running.append(order)
         self.audit.acknowledged += 1
         self.link = self.records.insist(f"collaborative-orders/{order.id}/invitations", {})["url"]
-        self.order, self.is_ready = order, False
+        self.order, self.is_ready, self.is_waiting = order, False, False
 
     def join_order(self, phone: str) -> None:
         with self.order.lock:
@@ -160,7 +164,7 @@ class Party(threading.Thread):
         return operation(key)
 
     def wait_for_visitor(self) -> None:
-        """Guests who have joined on the phone get time to choose."""
+        """The visitor gets time to read the menu, join and choose."""
         end = time.monotonic() + PATIENCE_FOR_VISITOR
         while time.monotonic() < end and not self.records.is_ending.is_set():
             try:
@@ -168,8 +172,10 @@ class Party(threading.Thread):
             except NoAnswer:
                 continue
             others = [one for one in now["participants"] if one["id"] not in self.order.people]
-            if all(one["ready"] for one in others):
+            is_expected = self.on_phone is self.order and not others and now["status"] == "active"
+            if not is_expected and all(one["ready"] for one in others):
                 return
+            self.is_waiting = True
             self.pause(1)
 
     def stood_still(self) -> float | None:

@@ -36,7 +36,6 @@ class Show:
         self.owners: list[str] = []
         """The node of each slot."""
         self.phone: Party | None = None
-        self.phone_order = ""
         self.is_restarting = False
         self.lock = threading.Lock()
         self.log.say(f"{len(parties)} groups are ordering. Kill a node, both gateways, or everything at once.")
@@ -59,12 +58,12 @@ class Show:
 
     def follow(self) -> Party | None:
         """The party whose order the phone shows. It stays until the order is placed."""
-        if not (self.phone and self.phone.order and self.phone.order.id == self.phone_order):
+        if not (self.phone and self.phone.order and self.phone.order is self.phone.on_phone):
             # An order without pauses would be placed before a visitor can join it.
             running = [party for party in self.parties if party.order and party.haste and not party.is_ready]
             if running:
                 self.phone = max(running, key=lambda party: party.order.began)
-                self.phone_order = self.phone.order.id
+                self.phone.on_phone = self.phone.order
         return self.phone
 
     def state(self) -> dict:
@@ -82,7 +81,7 @@ class Show:
                 for name, state in self.states.items()
             ],
             "owners": "".join(str(NODES.index(name) + 1) if name in NODES else "0" for name in self.owners),
-            "phone": phone and {"url": phone.link, "title": phone.circle.name},
+            "phone": phone and {"url": phone.link, "title": phone.circle.name, "isWaiting": phone.is_waiting},
             "acknowledged": self.audit.acknowledged,
             "placed": len(self.audit.placed),
             "lost": len(self.audit.findings) if self.audit.has_compared else None,

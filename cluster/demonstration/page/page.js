@@ -75,7 +75,9 @@ function makeProcess({ name }) {
       "",
       isOnly ? "the phone’s" : "one is the phone’s",
     );
-    facts.replaceChildren(orders, ...(process.hasPhone ? [phones] : []));
+    // Until the visitor joins the next order, the phone shows one that has ended.
+    const hasPhone = process.hasPhone && find("#next").hidden;
+    facts.replaceChildren(orders, ...(hasPhone ? [phones] : []));
     for (const button of buttons) {
       button.disabled = isRestarting || process.state !== "runs";
     }
@@ -143,17 +145,22 @@ addEventListener(
 );
 
 /** The phone follows an order until it is placed, and then the next one, unless the visitor uses it. */
-function showPhone({ url, title }, clients) {
+function showPhone({ url, title, isWaiting }, clients) {
   const address = new URL(url);
   address.host = `${location.hostname}:${clients}`;
-  if (phone.dataset.url === address.href) return;
+  if (phone.dataset.url === address.href) {
+    find("#party").textContent = isWaiting
+      ? `“${title}” is waiting for you`
+      : `invited by “${title}”`;
+    return;
+  }
+  find("#party").textContent = "";
   find("#next").hidden = !isPhoneUsed;
   const go = () => {
     phone.dataset.url = address.href;
     // A new frame, because only the part after the # may differ.
     phone.src = "about:blank";
     setTimeout(() => phone.src = address.href, 50);
-    find("#party").textContent = `invited by “${title}”`;
     find("#next").hidden = true;
     isPhoneUsed = false;
   };
