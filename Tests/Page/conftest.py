@@ -193,7 +193,12 @@ class Tunnel:
         with self.listener as listener:
             while True:
                 near, _ = listener.accept()
-                far = socket.create_connection(("127.0.0.1", self.target))
+                try:
+                    far = socket.create_connection(("127.0.0.1", self.target))
+                except ConnectionRefusedError:
+                    # The test has ended, and so has its server.
+                    near.close()
+                    return
                 for one, other in [(near, far), (far, near)]:
                     threading.Thread(target=self.carry, args=(one, other), daemon=True).start()
 
