@@ -10,7 +10,7 @@ package import Rooms
 import ServiceLifecycle
 package import Store
 
-package let serverVersion = "0.3.0"
+package let serverVersion = "0.4.0"
 
 /// The part of a node that clients talk to: HTTP and WebSocket on one port.
 ///

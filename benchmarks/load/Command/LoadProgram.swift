@@ -6,5 +6,5 @@ struct LoadProgram: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "stonepot",
     abstract: "Load tests and failover drills.",
-    version: "0.3.0", subcommands: [LoadCommand.self, DrillCommand.self])
+    version: "0.4.0", subcommands: [LoadCommand.self, DrillCommand.self])
 }
