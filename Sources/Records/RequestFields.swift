@@ -6,20 +6,30 @@ package import Wire
 /// The body of a request: a JSON object whose fields `init(from:)` reads.
 package protocol RecordRequest: Sendable {
   init(from body: inout InputObject) throws(WireError)
-  static var others: OtherFields { get }
+  /// Fields that only responses have.
+  static var readOnlyFields: Set<String> { get }
+  /// Whether unknown fields are always refused, because ignoring one would change what guests pay.
+  static var isStrict: Bool { get }
 }
 
 extension RecordRequest {
-  package static var others: OtherFields { .refused() }
+  package static var readOnlyFields: Set<String> { [] }
+  package static var isStrict: Bool { false }
 
   package init(_ body: [UInt8]) throws(WireError) {
-    self = try readRequest(body, others: Self.others) { body throws(WireError) in try Self(from: &body) }
+    let unknown = Self.isStrict ? UnknownFields(isStrict: true) : UnknownFields.current
+    let result = UnknownFields.$current.withValue(unknown) {
+      Result { () throws(WireError) -> Self in
+        try readRequest(body, readOnly: Self.readOnlyFields) { body throws(WireError) in try Self(from: &body) }
+      }
+    }
+    self = try result.get()
   }
 }
 
 /// Reads a request's body, which is one JSON object. `null` counts as absent. Errors name the field and the rule.
 func readRequest<Value>(
-  _ body: [UInt8], others: OtherFields = .refused(), _ read: (inout InputObject) throws(WireError) -> Value
+  _ body: [UInt8], readOnly: Set<String> = [], _ read: (inout InputObject) throws(WireError) -> Value
 ) throws(WireError) -> Value {
   let result = body.withUnsafeBytes { text in
     Result { () throws(WireError) -> Value in
@@ -32,7 +42,7 @@ func readRequest<Value>(
         }
         throw WireError(.invalidMessage, "the body must be an object")
       }
-      let value = try reader.requestObject(others: others, read)
+      let value = try reader.requestObject(in: nil, readOnly: readOnly, read)
       try reader.strictly { reader throws(JSONError) in try reader.finish() }
       return value
     }
@@ -75,7 +85,7 @@ extension InputObject {
   ///
   /// - Parameter title: the field that identifies an element in errors, because nobody counts through a menu.
   mutating func objects<Element>(
-    _ name: StaticString, atMost limit: Int, title: StaticString = "name", others: OtherFields = .refused(),
+    _ name: StaticString, atMost limit: Int, title: StaticString = "name", readOnly: Set<String> = [],
     _ read: (inout InputObject) throws(WireError) -> Element
   ) throws(WireError) -> [Element]? {
     try value(name) { reader throws(WireError) -> [Element] in
@@ -88,7 +98,7 @@ extension InputObject {
             }
             let start = reader
             do throws(WireError) {
-              return try reader.requestObject(others: others, read)
+              return try reader.requestObject(in: name, readOnly: readOnly, read)
             } catch {
               throw error.inElement(index, called: start.fieldIfReadable(title))
             }

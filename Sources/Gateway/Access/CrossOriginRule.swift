@@ -48,11 +48,12 @@ struct CrossOriginRule: RouterMiddleware {
   /// Request headers in openapi.json, and those of W3C Trace Context.
   private static let sendable = """
     Authorization, Content-Type, If-Match, If-None-Match, Idempotency-Key, Last-Event-ID, MCP-Protocol-Version, Mcp-Session-Id, \
-    Mcp-Method, Mcp-Name, Stonepot-Session, traceparent, tracestate
+    Mcp-Method, Mcp-Name, Prefer, Stonepot-Session, traceparent, tracestate
     """
 
   /// Response headers that pages may read.
   private static let readable = """
-    Allow, Date, ETag, Location, Mcp-Session-Id, RateLimit, RateLimit-Policy, Retry-After, WWW-Authenticate
+    Allow, Date, ETag, Location, Mcp-Session-Id, RateLimit, RateLimit-Policy, Retry-After, Stonepot-Ignored-Fields, \
+    WWW-Authenticate
     """
 }

@@ -36,7 +36,9 @@ struct PictureRoutes: Sendable {
     } catch let problem as Problem where problem.status == 413 {
       throw RecordRejection.oversizedPicture
     }
-    let upload = try await place.run { try PictureUpload(body) }
+    let upload = try await place.run { [unknown = UnknownFields.current] in
+      try UnknownFields.$current.withValue(unknown) { try PictureUpload(body) }
+    }
     let address = try await directory.addPicture(call.tenant, upload)
     return .object(status: .created) { $0.picture(upload, at: address) }
   }

@@ -32,7 +32,10 @@ struct Routes: Sendable {
     if !hub.settings.trustedProxies.isEmpty {
       router.add(middleware: ProxyRule(proxies: hub.settings.trustedProxies, connections: hub.addresses))
     }
-    if let records { router.add(middleware: TenantGate(authority: records.authority)) }
+    if let records {
+      router.add(middleware: TenantGate(authority: records.authority))
+      router.add(middleware: UnknownFieldsMiddleware())
+    }
     router.get("healthz") { _, _ in Self.text("ok\n") }
     router.get("openapi.json") { _, _ in Self.document }
     router.get("readyz") { _, _ in await ready() }

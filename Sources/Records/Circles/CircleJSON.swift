@@ -13,7 +13,7 @@ package struct CircleRequest: Equatable, Sendable {
 extension CircleRequest {
   /// - Parameter asker: the owner, if it is known from the request's authentication.
   package init(_ body: [UInt8], by asker: PhoneNumber? = nil) throws(WireError) {
-    self = try readRequest(body, others: .ignored()) { body throws(WireError) in
+    self = try readRequest(body) { body throws(WireError) in
       try Self(name: body.required("name"), kind: body.required("type"), owner: body.phone("owner", of: asker))
     }
   }
@@ -29,7 +29,7 @@ package struct MemberRequest: Equatable, Sendable {
 extension MemberRequest {
   /// - Parameter asker: who acts, if it is known from the request's authentication.
   package init(_ body: [UInt8], by asker: PhoneNumber? = nil) throws(WireError) {
-    self = try readRequest(body, others: .ignored()) { body throws(WireError) in
+    self = try readRequest(body) { body throws(WireError) in
       try Self(
         phone: body.phone(), by: body.phone("by", of: asker), name: body.optional("name", emptyIsAbsent: true))
     }

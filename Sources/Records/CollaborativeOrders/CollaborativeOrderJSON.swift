@@ -5,8 +5,6 @@ package import Wire
 
 /// `{phone, orderType?}`: starts an order.
 package struct StartRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.ignored(unlessLike: ["orderType"])
-
   package let phone: String
   package let kind: OrderType
 
@@ -19,30 +17,25 @@ package struct StartRequest: RecordRequest, Equatable {
 /// `{phone, dishName, quantity?, dishType?, price?, size?, options?, customization?, id?}`: adds a dish for a
 /// participant.
 package struct DishRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.ignored(
-    unlessLike: ["quantity", "qty", "price", "dishType", "size", "options", "customization", "note", "notes"])
-
   package let phone: String
   package let item: OrderCommand.NewItem
+  package let note: ItemNote
 
   package init(from body: inout InputObject) throws(WireError) {
     phone = try body.phone()
     let dishName: String = try body.required("dishName", .invalidItem)
     let dishType: DishType? = try body.optional("dishType", .invalidItem, emptyIsAbsent: true)
     let quantity: DecimalNumber? = try body.optional("quantity", .invalidQuantity)
+    note = try ItemNote(from: &body)
     item = OrderCommand.NewItem(
       id: try body.optional("id", .invalidItem, emptyIsAbsent: true), dishName: dishName, dishType: dishType,
       quantity: quantity ?? 1, price: try body.optional("price", .invalidPrice),
-      customization: try body.optional("customization", .invalidItem, emptyIsAbsent: true),
-      choice: try DishChoice(from: &body))
+      customization: note.text, choice: try DishChoice(from: &body))
   }
 }
 
 /// An operation of a participant: a message as over a WebSocket, with `phone` or `participantId`.
 package struct MemberOperation: RecordRequest, Equatable {
-  /// As in a room's messages.
-  package static let others = OtherFields.ignored()
-
   package enum Participant: Equatable, Sendable {
     case phone(String)
     case id(ParticipantID)
@@ -72,8 +65,7 @@ package struct MemberOperation: RecordRequest, Equatable {
   /// - Parameter type: the type of a client's message.
   package init(_ body: [UInt8], as type: String) throws(WireError) {
     guard let message = MessageType(rawValue: type) else { preconditionFailure("\(type) is no message's type") }
-    let others = OtherFields.ignored(unlessLike: message == .finalize ? ["orders", "seen"] : [])
-    self = try readRequest(body, others: others) { body throws(WireError) in
+    self = try readRequest(body) { body throws(WireError) in
       let participant = try Participant(from: &body)
       return try MemberOperation(participant, try message.body(of: &body))
     }

@@ -40,8 +40,9 @@ package struct VoiceSettings: Equatable, Sendable {
 
 /// The body of a change to a tenant's voice settings. Missing fields stay unchanged.
 package struct VoiceSettingsRequest: RecordRequest {
-  package static let others = OtherFields.refused(
-    besides: OtherFields.ofRecords.union(["provider", "host", "needsKey", "keyHint", "minutesUsed", "conversations"]))
+  package static let readOnlyFields = Set.recordFields.union([
+    "provider", "host", "needsKey", "keyHint", "minutesUsed", "conversations",
+  ])
 
   private let isOn: Bool?
   /// Empty: the stored one is deleted.

@@ -5,9 +5,6 @@ package import Wire
 
 /// `{phone, name?, email?, language?, deliveryAddress?, addressLabel?}`
 package struct CustomerRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.ignored(
-    unlessLike: ["name", "email", "language", "deliveryAddress", "address", "addressLabel"])
-
   package let phone: String
   package let change: CustomerChange
 
@@ -25,8 +22,6 @@ package struct CustomerRequest: RecordRequest, Equatable {
 
 /// `{text}`: a part of a name or a number.
 package struct CustomerSearch: RecordRequest, Equatable {
-  package static let others = OtherFields.ignored()
-
   package let text: String
 
   package init(from body: inout InputObject) throws(WireError) { text = try body.required("text") }
@@ -34,8 +29,6 @@ package struct CustomerSearch: RecordRequest, Equatable {
 
 /// `{phone}`: a customer's new number.
 package struct NumberRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.ignored()
-
   package let phone: String
 
   package init(from body: inout InputObject) throws(WireError) { phone = try body.phone() }
@@ -48,8 +41,7 @@ extension Address: FieldValue {
 
   package static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> Address? {
     guard case .object = kind else { return nil }
-    let others = OtherFields.ignored(unlessLike: ["street", "apartment", "city", "state", "pincode", "landmark"])
-    return try reader.requestObject(others: others) { address throws(WireError) in
+    return try reader.requestObject(in: "deliveryAddress") { address throws(WireError) in
       try Address(
         street: address.optional("street"), apartment: address.optional("apartment"), city: address.optional("city"),
         state: address.optional("state"), pincode: address.optional("pincode"), landmark: address.optional("landmark"))

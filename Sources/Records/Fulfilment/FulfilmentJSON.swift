@@ -12,7 +12,7 @@ package struct ContactRequest: FieldValue, Equatable, Sendable {
 
   package static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> Self? {
     guard case .object = kind else { return nil }
-    return try reader.requestObject { body throws(WireError) in
+    return try reader.requestObject(in: "contact") { body throws(WireError) in
       let phone: PhoneText? = try body.optional("phone", emptyIsAbsent: true)
       return try ContactRequest(
         name: body.optional("name", emptyIsAbsent: true), phone: phone?.text,
@@ -37,7 +37,7 @@ package struct ContactRequest: FieldValue, Equatable, Sendable {
 /// `{orderType, wantedAt?, contact?, keepsContact?}`
 package struct FulfilmentRequest: RecordRequest, Equatable {
   /// What answers have, and who asks if the server has no tokens.
-  package static let others = OtherFields.refused(besides: ["fee", "minimum", "isComplete", "participantId"])
+  package static let readOnlyFields: Set<String> = ["fee", "minimum", "isComplete", "participantId"]
 
   private let type: OrderType
   private let wantedAt: Timestamp?

@@ -99,7 +99,7 @@ extension ServiceSettings: FieldValue {
 
   package static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> Self? {
     guard case .object = kind else { return nil }
-    return try reader.requestObject { body throws(WireError) in try ServiceSettings(request: &body) }
+    return try reader.requestObject(in: "service") { body throws(WireError) in try ServiceSettings(request: &body) }
   }
 }
 

@@ -6,8 +6,6 @@ package import Wire
 /// `{guest, code?, tenantId?, sessionId?, name?}`: a guest, by a secret of their browser, who comes by invitation,
 /// starts an order at a tenant, or returns to a room.
 package struct GuestRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.ignored()
-
   package enum Way: Equatable, Sendable {
     case invitation(code: String)
     case tenant(TenantID)

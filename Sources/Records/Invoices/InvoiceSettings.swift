@@ -51,7 +51,7 @@ extension InvoiceSettings: FieldValue {
 
   package static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> Self? {
     guard case .object = kind else { return nil }
-    return try reader.requestObject { body throws(WireError) in
+    return try reader.requestObject(in: "invoices") { body throws(WireError) in
       let month: Int64? = try body.optional("yearBeginsIn")
       return try InvoiceSettings(
         dayEndsAt: body.optional("dayEndsAt", emptyIsAbsent: true),

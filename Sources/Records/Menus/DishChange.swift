@@ -7,7 +7,7 @@ package import Wire
 /// What changes about a dish during the day: `{available?, price?, sizes?, aliases?}`. Missing fields stay unchanged,
 /// and so do sizes that are not in the list.
 package struct DishChange: RecordRequest {
-  package static let others = OtherFields.refused(besides: ["id"])
+  package static let readOnlyFields: Set<String> = ["id"]
 
   private let isAvailable: Bool?
   private let price: DecimalNumber?

@@ -5,6 +5,8 @@ package import Wire
 /// The charges for a menu's orders: like `TenantsCharges`, but the tax may be
 /// `{rates: [{name, rate}], included?, allocation?}`, with rates in percent.
 package struct MenuChargesRequest: RecordRequest, Equatable {
+  package static let isStrict = true
+
   /// If the tax has rates, its amount is 0.
   package let amounts: OrderCommand.ChargesRequest
   package let taxRates: [TaxRate]
@@ -31,7 +33,7 @@ private struct TaxRequest: FieldValue {
       return TaxRequest(charge: .init(amount: amount), rates: [])
     }
     guard case .object = kind else { return nil }
-    return try reader.requestObject { tax throws(WireError) in
+    return try reader.requestObject(in: "tax") { tax throws(WireError) in
       let allocation: Allocation? = try tax.optional("allocation", .invalidCharge, emptyIsAbsent: true)
       let rates = try tax.objects("rates", atMost: TaxRate.maxCount) { rate throws(WireError) in
         try TaxRate(name: rate.required("name", .invalidCharge), milliPercent: rate.milliPercent("rate"))
@@ -59,7 +61,7 @@ private struct ExactCharge: FieldValue {
   static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> ExactCharge? {
     if let amount = try DecimalNumber.read(kind, from: &reader) { return ExactCharge(charge: .init(amount: amount)) }
     guard case .object = kind else { return nil }
-    return try reader.requestObject { charge throws(WireError) in
+    return try reader.requestObject(in: nil) { charge throws(WireError) in
       let amount: DecimalNumber = try charge.required("amount", .invalidCharge)
       let allocation: Allocation? = try charge.optional("allocation", .invalidCharge, emptyIsAbsent: true)
       return ExactCharge(charge: .init(amount: amount, allocation: allocation))

@@ -13,11 +13,12 @@ package struct MenuRequest: Equatable, Sendable {
   ///   - new: the currency of new menus.
   package init(_ body: [UInt8], present: Currency?, new: Currency) throws(WireError) {
     // The page's sample menu has its restaurant's name, and included taxes are set with the charges.
-    let others = OtherFields.refused(besides: OtherFields.ofRecords.union(["name", "includedTaxes"]))
-    (currency, dishes) = try readRequest(body, others: others) { body throws(WireError) -> (Currency, [Menu.Dish]) in
+    let readOnly = Set.recordFields.union(["name", "includedTaxes"])
+    (currency, dishes) = try readRequest(body, readOnly: readOnly) {
+      body throws(WireError) -> (Currency, [Menu.Dish]) in
       let currency = try Self.currency(
         try body.optional("currency", emptyIsAbsent: true), present: present, new: new)
-      let dishes = try body.objects("dishes", atMost: Menu.maxDishes, others: .refused(besides: ["price"])) {
+      let dishes = try body.objects("dishes", atMost: Menu.maxDishes, readOnly: ["price"]) {
         dish throws(WireError) in
         try Menu.Dish(from: &dish, currency)
       }
@@ -36,6 +37,8 @@ package struct MenuRequest: Equatable, Sendable {
 
 /// `{tax?, delivery?, tip?, discount?}`, each an amount or `{amount, allocation}`.
 package struct TenantsCharges: RecordRequest, Equatable {
+  package static let isStrict = true
+
   package let request: OrderCommand.ChargesRequest
 
   package init(from body: inout InputObject) throws(WireError) {

@@ -12,15 +12,10 @@ package struct OrderRequest: Equatable, Sendable {
 
 extension OrderRequest {
   package init(_ body: [UInt8], currency: Currency) throws(WireError) {
-    // An order's charges are the menu's.
-    let others = OtherFields.ignored(unlessLike: ["sessionId", "tax", "taxes", "delivery", "tip", "discount"])
-    let ofItems = OtherFields.ignored(unlessLike: [
-      "dishType", "size", "options", "customization", "note", "notes", "tax", "discount",
-    ])
-    self = try readRequest(body, others: others) { body throws(WireError) in
+    self = try readRequest(body) { body throws(WireError) in
       let phone = try body.phone()
       let kind: OrderType = try body.required("orderType")
-      let items = try body.objects("items", atMost: PlacedOrder.maxItems, title: "dishName", others: ofItems) {
+      let items = try body.objects("items", atMost: PlacedOrder.maxItems, title: "dishName") {
         item throws(WireError) in
         try PlacedOrder.Item(from: &item, currency)
       }
@@ -33,8 +28,6 @@ extension OrderRequest {
 
 /// `{status, takeBack?, reason?}`
 package struct StatusRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.ignored(unlessLike: ["takeBack"])
-
   package let status: PlacedOrder.Status
   /// Whether the last step was a mistake and the order returns to this status.
   package let takesBack: Bool
@@ -59,7 +52,7 @@ extension PlacedOrder.Item {
       dishName: try item.required("dishName", .invalidItem),
       dishType: try item.optional("dishType", .invalidItem, emptyIsAbsent: true), quantity: count,
       price: try item.money("price", in: currency),
-      customization: try item.optional("customization", .invalidItem, emptyIsAbsent: true),
+      customization: try ItemNote(from: &item).text,
       choice: try DishChoice(from: &item), addedBy: try item.optional("addedBy", .invalidItem, emptyIsAbsent: true))
   }
 }

@@ -4,7 +4,8 @@ package import Wire
 
 /// The body of a change to a tenant's payments. Missing fields stay unchanged.
 package struct PaymentSettingsRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.refused(besides: OtherFields.ofRecords)
+  package static let readOnlyFields = Set.recordFields
+  package static let isStrict = true
 
   private let ways: [PaymentWay]?
   private let start: PaymentTerms.Start?
@@ -22,7 +23,7 @@ package struct PaymentSettingsRequest: RecordRequest, Equatable {
     minutes = try body.optional("minutes")
     upi = try body.value("upi") { reader throws(WireError) in
       do throws(WireError) {
-        return try reader.requestObject { upi throws(WireError) in
+        return try reader.requestObject(in: "upi") { upi throws(WireError) in
           PaymentSettings.UPIAccount(
             address: try upi.required("address"), name: try upi.required("name"),
             merchantCode: try upi.optional("merchantCode"))

@@ -63,7 +63,7 @@ private struct StepStates: FieldValue {
 
   static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> Self? {
     guard case .object = kind else { return nil }
-    return try reader.requestObject { body throws(WireError) in
+    return try reader.requestObject(in: "steps") { body throws(WireError) in
       var read = StepStates()
       for step in Checklist.Step.allCases {
         let state: Checklist.State? = try body.optional(step.field)

@@ -6,7 +6,7 @@ extension StaffRole: FieldValue {}
 
 /// `{name, role}`
 package struct StaffRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.refused(besides: OtherFields.ofRecords.union(["sessions"]))
+  package static let readOnlyFields = Set.recordFields.union(["sessions"])
 
   package let name: String
   package let role: StaffRole
@@ -19,7 +19,7 @@ package struct StaffRequest: RecordRequest, Equatable {
 
 /// `{name?, role?}`; missing fields stay unchanged.
 package struct StaffChangeRequest: RecordRequest, Equatable {
-  package static let others = StaffRequest.others
+  package static let readOnlyFields = StaffRequest.readOnlyFields
 
   package let name: String?
   package let role: StaffRole?
@@ -32,8 +32,6 @@ package struct StaffChangeRequest: RecordRequest, Equatable {
 
 /// `{code, device?}`
 package struct SignInRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.ignored()
-
   package let code: String
   package let device: String
 

@@ -5,7 +5,7 @@ package import Wire
 
 /// The body of a change to a tenant's settings. Missing fields stay unchanged, empty ones are removed.
 package struct SettingsRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.refused(besides: OtherFields.ofRecords.union(["pausedUntil"]))
+  package static let readOnlyFields = Set.recordFields.union(["pausedUntil"])
 
   package let name: String?
   package let guests: GuestRule?

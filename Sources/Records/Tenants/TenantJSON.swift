@@ -4,7 +4,7 @@ package import Wire
 
 /// `{name, guests?}`
 package struct TenantRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.refused(besides: OtherFields.ofRecords)
+  package static let readOnlyFields = Set.recordFields
 
   package let name: String
   /// Nil leaves it unchanged.

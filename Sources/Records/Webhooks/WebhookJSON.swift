@@ -6,7 +6,7 @@ package import Wire
 
 /// `{url, events?, secret?}`; without `events`, all events of orders are sent.
 package struct WebhookRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.refused(besides: OtherFields.ofRecords)
+  package static let readOnlyFields = Set.recordFields
 
   package let url: String
   package let events: [RecordEventType]
@@ -22,8 +22,7 @@ package struct WebhookRequest: RecordRequest, Equatable {
 
 /// `{url?, events?, enabled?}`; missing fields stay unchanged.
 package struct WebhookChangeRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.refused(
-    besides: OtherFields.ofRecords.union(["disabledReason", "oldSecretUntil"]))
+  package static let readOnlyFields = Set.recordFields.union(["disabledReason", "oldSecretUntil"])
 
   package let url: String?
   package let events: [RecordEventType]?

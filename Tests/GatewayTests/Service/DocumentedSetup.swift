@@ -20,6 +20,6 @@ struct DocumentedSetup {
     try await caller.call("changeSettings", 200, tenant, #"{"currency":"KWD/2"}"#)
     try await caller.call("getChecklist", 200, tenant)
     try await caller.call("changeChecklist", 200, tenant, #"{"isOpen":false,"steps":{"tax":"skipped"}}"#)
-    try await caller.call("changeChecklist", 422, tenant, #"{"steps":{"dessert":"done"}}"#)
+    try await caller.call("changeChecklist", 422, tenant, #"{"steps":{"tax":"half"}}"#)
   }
 }

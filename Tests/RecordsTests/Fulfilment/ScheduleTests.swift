@@ -147,7 +147,7 @@ struct ScheduleTests {
     (#""deliveryAreas":[{"pincodes":[560001]}]"#, "in quotes"),
     (#""deliveryAreas":[{"pincodes":["--"]}]"#, "digits or letters"),
     (#""deliveryAreas":[{"pincodes":["560001"]},{"pincodes":["560 001"]}]"#, "[1].pincodes has 560 001"),
-    (#""deliveryAreas":[{"pincodes":["1"],"fee":-1}]"#, "fee must be"), (#""limit":3"#, "limit is not a field"),
+    (#""deliveryAreas":[{"pincodes":["1"],"fee":-1}]"#, "fee must be"),
   ]
 
   @Test("wrong settings are refused with their field", arguments: faults)

@@ -59,13 +59,7 @@ struct CollaborativeOrderRoutes: Sendable {
         call.tenant, call.parameter("order"), by: try services.tenant.phone(asked.phone, "phone"))
       return try await answer(seat, call.request)
     }
-    router.answer(.post, "items") { call in
-      let asked = try DishRequest(try await call.body())
-      var item = asked.item
-      // Derived from the idempotency key, so that a late retry adds the same item.
-      item.id = try item.id ?? call.repeatable("item").map { "item_\($0)" }
-      return try await perform(.addItem(item), call, by: .phone(asked.phone))
-    }
+    router.answer(.post, "items") { call in try await addItem(call) }
     router.answer(.post, "finalize") { call in
       let asked = try MemberOperation(try await call.body(), as: "finalize")
       return try await perform(asked.command, call, by: asked.participant)
@@ -100,6 +94,22 @@ struct CollaborativeOrderRoutes: Sendable {
     router.answer(.get, "orders", staff: .till) { call in
       let placed = try await directory.orders(call.tenant, placedBy: call.parameter("order"))
       return .list("orders", Page(entries: placed)) { $0.order($1) }
+    }
+  }
+
+  private func addItem(_ call: RecordCall) async throws -> Response {
+    let request = try DishRequest(try await call.body())
+    var item = request.item
+    // Derived from the idempotency key, so that a late retry adds the same item.
+    item.id = try item.id ?? call.repeatable("item").map { "item_\($0)" }
+    do {
+      return try await perform(.addItem(item), call, by: .phone(request.phone))
+    } catch let refusal as RefusalNotice where !refusal.isRetryable && !request.note.extraFields.isEmpty {
+      // A note may name an option that the sender's price does not include. That must not cost the dish.
+      guard let unknown = UnknownFields.current, !unknown.isStrict else { throw refusal }
+      for field in request.note.extraFields { try unknown.ignore(field) }
+      item.customization = request.note.customization
+      return try await perform(.addItem(item), call, by: .phone(request.phone))
     }
   }
 

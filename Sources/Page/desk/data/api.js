@@ -57,7 +57,7 @@ export const may = (member, role) => roles.indexOf(member.role) >= roles.indexOf
  * @throws {import("../../shared/http.js").Refused | import("../../shared/http.js").Unanswered}
  */
 export function ask(path, { body, method = body ? "POST" : "GET", version, unless, key, patience } = {}) {
-  const headers = new Headers();
+  const headers = new Headers({ prefer: "handling=strict" });
   const bearer = token();
   if (bearer) headers.set("authorization", `Bearer ${bearer}`);
   if (key) headers.set("idempotency-key", key);

@@ -36,8 +36,8 @@ package struct PushSubscription: Equatable, Sendable {
 /// `{endpoint, keys: {p256dh, auth}, kinds?, language?, participantId?}`: a browser's `PushSubscription` as JSON, and
 /// what it wants.
 package struct PushRequest: RecordRequest, Sendable {
-  /// Browsers add fields of their own.
-  package static let others = OtherFields.ignored(unlessLike: ["kinds", "kind", "language"])
+  /// A browser's subscription has it.
+  package static let readOnlyFields: Set<String> = ["expirationTime"]
 
   let endpoint, key, secret: String
   let kinds: [NoticeKind]
@@ -62,7 +62,7 @@ package struct PushRequest: RecordRequest, Sendable {
 
     static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> Keys? {
       guard case .object = kind else { return nil }
-      return try reader.inputObject { keys throws(WireError) in
+      return try reader.requestObject(in: "keys") { keys throws(WireError) in
         try Keys(key: keys.required("p256dh"), secret: keys.required("auth"))
       }
     }

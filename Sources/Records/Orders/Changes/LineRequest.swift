@@ -87,10 +87,8 @@ package struct EstimateRequest: RecordRequest, Equatable {
   }
 }
 
-/// `{reason?}`. Released clients may send anything here.
+/// `{reason?}`
 package struct CancelRequest: RecordRequest, Equatable {
-  package static let others = OtherFields.ignored()
-
   package let reason: String?
 
   package init(from body: inout InputObject) throws(WireError) {
