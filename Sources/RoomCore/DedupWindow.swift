@@ -70,6 +70,10 @@ public struct DedupWindow: Sendable, Equatable {
     }
   }
 
+  func operations(of participant: ParticipantID) -> some Sequence<String> {
+    entries[firstLive...].lazy.filter { $0.cause.operation.participant == participant }.map(\.cause.operation.value)
+  }
+
   private static func tag(of operation: OperationID) -> UInt16 { UInt16(truncatingIfNeeded: operation.hashValue) }
 
   private func index(of operation: OperationID, tag: UInt16) -> Int? {

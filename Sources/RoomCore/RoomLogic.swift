@@ -66,6 +66,11 @@ public protocol RoomLogic: Sendable {
   /// The participant whose absence the room watches; nil if there is none.
   static func host(of state: State) -> ParticipantID?
 
+  /// Whether the host is known to be a person. A program that only makes requests is never away.
+  ///
+  /// - Parameter operations: the ids of the host's operations that the room remembers.
+  static func isHostAPerson(in state: State, operations: some Sequence<String>) -> Bool
+
   /// The room's tenant; nil if it has none yet.
   static func tenant(of state: State) -> TenantID?
 
@@ -83,13 +88,14 @@ extension RoomLogic {
   public static func revokesTokens(_ event: Event) -> Bool { false }
 
   public static func host(of state: State) -> ParticipantID? { nil }
+  public static func isHostAPerson(in state: State, operations: some Sequence<String>) -> Bool { true }
 }
 
 /// The time of a decision, and the position of its first event.
 public struct Moment: Sendable, Equatable {
   public let now: Timestamp
   public let sequence: SequenceNumber
-  /// Nil while the host is connected.
+  /// Nil while the host is connected, or if it is a program.
   public let hostAbsence: HostAbsence?
 
   public init(now: Timestamp, sequence: SequenceNumber, hostAbsence: HostAbsence? = nil) {

@@ -35,6 +35,11 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
     window = DedupWindow(capacity: windowCapacity)
   }
 
+  /// Whether the journal shows that the host is a person.
+  public var isHostAPerson: Bool {
+    Logic.host(of: state).map { Logic.isHostAPerson(in: state, operations: window.operations(of: $0)) } ?? false
+  }
+
   /// Decides an operation without changing anything.
   public func decide(
     _ operation: Operation<Logic.Command>, context: Logic.Context, now: Timestamp, hostAbsence: HostAbsence? = nil

@@ -9,11 +9,14 @@ struct HostWatch {
   private(set) var host: ParticipantID?
   /// Nil while the host is connected, or if there is none.
   private(set) var awaySince: Timestamp?
+  /// False until the host shows to be a person, and not a program that acts in their name.
+  var isPerson = false
 
   /// Follows a change of the host or of who is connected. A new host's absence counts from now.
   mutating func look(at host: ParticipantID?, among online: Set<ParticipantID>, now: Timestamp) {
+    if host != self.host { isPerson = false }
     if host.map(online.contains) ?? true {
-      awaySince = nil
+      (awaySince, isPerson) = (nil, true)
     } else if host != self.host || awaySince == nil {
       awaySince = now
     }
@@ -47,15 +50,20 @@ extension Room {
   func watchHost(of machine: Machine, at now: Timestamp) -> HostAbsence? {
     let online = sessions.online
     sessions.hostWatch.look(at: Logic.host(of: machine.state), among: online, now: now)
+    if !sessions.hostWatch.isPerson { sessions.hostWatch.isPerson = machine.isHostAPerson }
+    guard sessions.hostWatch.isPerson else { return nil }
     return sessions.hostWatch.awaySince.map {
       HostAbsence(since: $0, takeOverAt: $0.advanced(by: environment.settings.hostAwayLimit))
     }
   }
 
   /// A host without a connection, such as a voice agent's caller, is there as long as they make requests.
-  func hear(from participant: ParticipantID?, in turn: inout Turn<Logic>) {
+  func hear(_ question: RoomQuestion<Logic.Command>, in turn: inout Turn<Logic>) {
+    let participant = question.operation?.id.participant ?? question.reader
     guard sessions.hostWatch.awaySince != nil, participant == sessions.hostWatch.host else { return }
-    sessions.hostWatch = HostWatch(host: participant, awaySince: turn.now)
+    // A tenant's server reads in nobody's name.
+    let isPerson = sessions.hostWatch.isPerson || question.reader != nil
+    sessions.hostWatch = HostWatch(host: participant, awaySince: turn.now, isPerson: isPerson)
     turn.stateChanged()
   }
 

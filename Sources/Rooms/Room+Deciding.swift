@@ -245,7 +245,7 @@ extension Room {
   private func reply(
     to question: RoomQuestion<Logic.Command>, on machine: inout Machine, in turn: inout Turn<Logic>
   ) -> RoomReply<Logic.State> {
-    hear(from: question.operation?.id.participant ?? question.reader, in: &turn)
+    hear(question, in: &turn)
     guard let operation = question.operation else { return .stands(at: machine.head, machine.state) }
     guard let context = turn.context else { return .refused(.storeUnavailable) }
     switch machine.decide(operation, context: context, now: turn.now, hostAbsence: watchHost(of: machine, at: turn.now))

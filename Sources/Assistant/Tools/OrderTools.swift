@@ -47,7 +47,7 @@ extension Tool {
       }
       order = only
     }
-    let seat = try await call.orders.join(call.tenant, order, by: phone)
+    let seat = try await call.orders.join(call.tenant, order, by: phone, from: .person)
     let url = try await call.services.roomURL(seat.order, seat.participant.id)
     return ToolOutcome(
       .done("joined", "You take part in the order. What would you like to add?") { $0.seat(seat, url) },

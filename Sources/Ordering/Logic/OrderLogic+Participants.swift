@@ -134,7 +134,9 @@ extension Decision {
   /// Allowed in a locked order, which nobody else could unlock.
   func takeOver() throws(OrderRejection) -> [OrderEvent] {
     if actor.id == order.owner { return [.unchanged] }
-    guard let absence = moment.hostAbsence else { throw OrderRejection(.hostPresent, "the owner is connected") }
+    guard let absence = moment.hostAbsence else {
+      throw OrderRejection(.hostPresent, "the owner is connected, or is the restaurant's server")
+    }
     guard absence.takeOverAt <= moment.now else {
       let seconds = (absence.takeOverAt.millis - moment.now.millis + 999) / 1000
       throw OrderRejection(.hostPresent, "the owner was here a moment ago; try again in \(seconds) s")

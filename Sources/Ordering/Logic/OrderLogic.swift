@@ -86,6 +86,11 @@ public enum OrderLogic: RoomLogic {
 
   public static func host(of state: OrderRoom) -> ParticipantID? { hasEnded(state) ? nil : state.order?.owner }
 
+  /// A tenant's server can only start a circle's order.
+  public static func isHostAPerson(in state: OrderRoom, operations: some Sequence<String>) -> Bool {
+    state.order?.isForMembers != true || !operations.allSatisfy(OperationSource.mayBeOfServer)
+  }
+
   public static func tenant(of state: OrderRoom) -> TenantID? { state.order?.tenant }
 
   public static func hasEnded(_ state: OrderRoom) -> Bool { state.order?.status.isTerminal ?? false }

@@ -31,6 +31,7 @@ package struct CollaborativeOrders: Sendable {
 
   /// Starts a circle's order or joins the running one.
   ///
+  /// - Parameter isLimited: whether the member asks for it, and not the tenant.
   /// - Throws: `RecordRejection`, `RefusalNotice`, `StoreError`.
   package func start(
     _ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: OrderType = .dineIn, isLimited: Bool = false
@@ -39,22 +40,26 @@ package struct CollaborativeOrders: Sendable {
       try await directory.startOrder(tenant, circle: circle, by: phone, kind: kind, isLimited: isLimited)
     }
     let admission = try await admit()
+    let source: OperationSource = isLimited ? .person : .records
     do {
-      return try await enter(admission)
+      return try await enter(admission, from: source)
     } catch let notice as RefusalNotice where notice.isEndOfOrder {
       // The order has ended and the records do not know yet. After the update a new one can be started.
       try await projector.project(admission.order.room)
-      return try await enter(try await admit())
+      return try await enter(try await admit(), from: source)
     }
   }
 
-  package func join(_ tenant: TenantID, _ order: String, by phone: PhoneNumber) async throws -> OrderSeat {
-    try await enter(try await directory.joinOrder(tenant, order, phone))
+  package func join(
+    _ tenant: TenantID, _ order: String, by phone: PhoneNumber, from source: OperationSource = .records
+  ) async throws -> OrderSeat {
+    try await enter(try await directory.joinOrder(tenant, order, phone), from: source)
   }
 
-  private func enter(_ admission: OrderAdmission) async throws -> OrderSeat {
+  private func enter(_ admission: OrderAdmission, from source: OperationSource) async throws -> OrderSeat {
     if !admission.order.isOpen { try await open(admission) }
-    let view = try await ask(join(admission.participant, .membership, of: admission.order), admission.order)
+    let view = try await ask(
+      join(admission.participant, .membership, of: admission.order, from: source), admission.order)
     // A room accepts a join after its end, but nobody is added.
     if let ended = RefusalNotice(endOf: view.state) { throw ended }
     try await checkMembership(of: admission)
@@ -90,7 +95,7 @@ package struct CollaborativeOrders: Sendable {
     let charges = OrderCommand.ChargesRequest(
       delivery: OrderCommand.ChargesRequest.Charge(listed, in: menu.currency), isTenants: true)
     // A fixed id, so that a later change by the tenant is not undone when the room is opened again.
-    let id = OperationID(participant: admission.initiator.id, value: "records:delivery")
+    let id = OperationSource.records.id("delivery", by: admission.initiator.id)
     _ = try await ask(Operation(id: id, after: nil, command: ofArea ?? .setCharges(charges)), admission.order)
   }
 
@@ -116,16 +121,19 @@ package struct CollaborativeOrders: Sendable {
   private static let patience = Duration.seconds(10)
 
   private func join(
-    _ participant: KnownParticipant, _ authority: OrderCommand.JoinAuthority, of order: CollaborativeOrderRecord
+    _ participant: KnownParticipant, _ authority: OrderCommand.JoinAuthority, of order: CollaborativeOrderRecord,
+    from source: OperationSource = .records
   ) -> Operation<OrderCommand> {
     let join = OrderCommand.Join(
       name: participant.name, tenant: order.tenant, circle: order.circle, authority: authority)
-    return operation(.join(join), by: participant.id)
+    return operation(.join(join), by: participant.id, from: source)
   }
 
   /// An operation with an id that is not used again.
-  func operation(_ command: OrderCommand, by participant: ParticipantID) -> Operation<OrderCommand> {
-    Operation(id: OperationID(participant: participant, value: "records:\(makeName())"), after: nil, command: command)
+  func operation(
+    _ command: OrderCommand, by participant: ParticipantID, from source: OperationSource = .records
+  ) -> Operation<OrderCommand> {
+    Operation(id: source.id(makeName(), by: participant), after: nil, command: command)
   }
 
   // MARK: Taking part
@@ -188,7 +196,7 @@ package struct CollaborativeOrders: Sendable {
   private func perform(
     _ command: OrderCommand, _ record: CollaborativeOrderRecord, as participant: ParticipantID, operation: String
   ) async throws -> CollaborativeOrderView {
-    let id = OperationID(participant: participant, value: "http:\(operation)")
+    let id = OperationSource.request.id(operation, by: participant)
     let view = try await ask(Operation(id: id, after: nil, command: command), record)
     guard view.state.status.isTerminal else { return view }
     try await projector.project(record.room)
@@ -204,7 +212,7 @@ package struct CollaborativeOrders: Sendable {
     _ tenant: TenantID, _ order: String, _ request: OrderCommand.ChargesRequest, operation: String
   ) async throws -> CollaborativeOrderView {
     let view = try await view(tenant, order)
-    let id = OperationID(participant: view.state.owner, value: "http:\(operation)")
+    let id = OperationSource.request.id(operation, by: view.state.owner)
     return try await ask(Operation(id: id, after: nil, command: .setCharges(request)), view.order)
   }
 

@@ -100,6 +100,6 @@ package struct GuestAccess: Sendable {
 
   private func join(_ entry: Entry, called name: String) async throws {
     let join = OrderCommand.Join(name: name, tenant: entry.tenant, authority: .membership)
-    _ = try await orders.ask(orders.operation(.join(join), by: entry.participant), entry.room)
+    _ = try await orders.ask(orders.operation(.join(join), by: entry.participant, from: .person), entry.room)
   }
 }

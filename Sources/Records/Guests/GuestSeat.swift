@@ -81,7 +81,7 @@ extension CollaborativeOrders {
   package func perform(
     _ command: OrderCommand, from seat: GuestSeat, operation: String
   ) async throws -> CollaborativeOrderView {
-    let id = OperationID(participant: seat.participant, value: "http:\(operation)")
+    let id = OperationSource.request.id(operation, by: seat.participant)
     let view = try await ask(Operation(id: id, after: nil, command: command), from: seat)
     if view.state.status.isTerminal { try await update(seat.room) }
     return view

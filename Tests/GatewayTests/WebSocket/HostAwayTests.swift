@@ -121,6 +121,34 @@ struct HostAwayTests {
     }
   }
 
+  enum Owner: CaseIterable { case server, ownLink, connected }
+
+  @Test("only a person's order can be taken over, also on its next node", arguments: Owner.allCases)
+  func owners(owner: Owner) async throws {
+    try await withClock(nodes: 2) { server, clock in
+      let (asha, ravi) = (try PhoneNumber("9876543210"), try PhoneNumber("9876543211"))
+      _ = try await server.directory.upsertCustomer("t", asha, CustomerChange(name: "Asha"))
+      let circle = try await server.directory.createCircle("t", name: "Home", kind: .family, owner: asha).id
+      _ = try await server.directory.inviteToCircle("t", circle, ravi, name: "Ravi", by: asha)
+      let seat = try await server.orders.start("t", circle: circle, by: asha, isLimited: owner == .ownLink)
+      let guestID = try await server.orders.join("t", seat.order.id, by: ravi).participant.id.value
+      _ = try await server.orders.perform("t", seat.order.id, .lock, by: asha, operation: "lock")
+      let path = "\(RoomClient.path)\(seat.order.room)?v=2"
+      let guest = try await RoomClient.open(server.port, path)
+      #expect((try await guest.next("sync")["hostAway"] != .missing) == (owner == .ownLink))
+      if owner == .connected {
+        let host = try await RoomClient.open(server.port, path)
+        #expect(try await takeOver(host, as: seat.participant.id.value, "own") == "ack")
+        _ = try await leave(host, seenBy: guest)
+      }
+      try await server.owners.claim(for: 1)
+      server.owners.tell(1)
+      #expect(try await takeOver(guest, as: guestID, "early") == "host_present")
+      clock.set(to: 3600)
+      #expect(try await takeOver(guest, as: guestID, "late") == (owner == .server ? "host_present" : "ack"))
+    }
+  }
+
   @Test("a host without a connection is there while they change the order, or ask an agent about it")
   func withoutConnection() async throws {
     try await withClock { server, clock in
