@@ -81,7 +81,9 @@ extension Directory {
 
   /// Cancels an order with its bill, for the restaurant.
   ///
-  /// - Parameter reason: for the guests.
+  /// - Parameters:
+  ///   - id: the bill's, or that of the one round of a sitting that is to be cancelled.
+  ///   - reason: for the guests.
   /// - Throws: `invalid_transition` if a part of it is ready; `invalid_field`.
   package func cancelBill(
     _ tenant: TenantID, _ id: String, because reason: String? = nil, by staff: StaffMember? = nil
@@ -89,7 +91,6 @@ extension Directory {
     if let reason { try TextRule.reason.require(reason, "reason") }
     return try await writeNow(tenant) { records, now in
       let old = try records.requireBill(tenant, id)
-      let id = old.id
       var placed = try records.placedOrders(tenant, ofBill: id)
       for index in placed.indices where try placed[index].become(.cancelled, because: reason, at: now) {
         try records.updateStatus(of: placed[index])

@@ -159,6 +159,18 @@ struct SittingTests {
     }
   }
 
+  @Test("a round's id cancels only that round", arguments: [0, 1])
+  func cancellingOneRound(index: Int) async throws {
+    try await TableScene.with { scene in
+      let room = try await scene.round(("asha", 100))
+      try await scene.round(("bela", 200))
+      _ = try await scene.directory.cancelBill("t", try await scene.sitting(room).rounds[index].order.id)
+      #expect(try await scene.sitting(room).rounds.map(\.isCancelled) == [index == 0, index == 1])
+      #expect(try await scene.owed(room, "asha", "bela") == (index == 0 ? [0, 200] : [100, 0]))
+      #expect(try await scene.faults() == [])
+    }
+  }
+
   @Test("who has left after a cancelled round pays nothing of the next party's", arguments: [1, 10])
   func leftAfterCancelling(minutes: Int) async throws {
     try await TableScene.with { scene in
