@@ -135,6 +135,7 @@ extension Timestamp {
 extension Directory {
   /// - Throws: the allowance's refusal if no use is left.
   package func use(_ tenant: TenantID, _ allowance: Allowance) async throws {
+    guard hasGuestQuotas else { return }
     try await writeNow(tenant) { try $0.use(allowance, at: $1) }
   }
 

@@ -17,6 +17,8 @@ package struct Directory: Sendable {
   /// For tenants without a menu.
   let sampleMenu: Menu?
   package let news: NewsExchange
+  /// Whether guests and customers have quotas for circles, orders, invitations and changes of bills.
+  package var hasGuestQuotas = true
   let menuIndexes = MenuIndexes()
   private let turns: TenantTurns
 

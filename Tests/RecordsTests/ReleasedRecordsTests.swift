@@ -1,9 +1,11 @@
+import Foundation
 import Ordering
-import Records
 import RoomCore
 import Store
 import StoreTesting
 import Testing
+
+@testable import Records
 
 @Suite("Records of released versions", .timeLimit(.minutes(10)))
 struct ReleasedRecordsTests {
@@ -38,6 +40,25 @@ struct ReleasedRecordsTests {
     let order = try await directory.order("t", "o")
     #expect(order.total == Money(minorUnits: 49900) && order.items.map(\.quantity) == [2])
     #expect(try await directory.updateOrderStatus("t", "o", to: .confirmed).version == 2)
+    await store.close()
+  }
+
+  @Test(
+    "tables of a store from before sittings have no shared bill until the tenant asks for it",
+    arguments: Engine.allCases, [10, 26])
+  func tables(engine: Engine, version: Int) async throws {
+    let place = try await RecordPlace(engine, records: DirectorySchema.migrations)
+    let old = try await place.open(Array(DirectorySchema.migrations.prefix(version)))
+    _ = try await old.writeRecords { try $0.run(String(Self.rows.prefix { $0 != ";" })) }
+    await old.close()
+
+    let store = try await place.open()
+    let directory = Directory(store: store, now: { Timestamp(millis: 2000) }, makeID: { UUID().uuidString })
+    for (table, service, isShared) in [("1", "{}", version == 26), ("2", #"{"tablesPay":"atEnd"}"#, true)] {
+      _ = try await directory.changeSettings(of: "t", try SettingsRequest(Array(#"{"service":\#(service)}"#.utf8)))
+      _ = try await directory.inviteToTable("t", table)
+      #expect(try await directory.openTable("t", table).sitting.hasRounds == isShared)
+    }
     await store.close()
   }
 }

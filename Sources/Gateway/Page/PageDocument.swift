@@ -11,12 +11,15 @@ struct Restaurant: Sendable {
   /// The order page's path, ending with a slash.
   let path: String
   let settings: TenantSettings
+  /// Nil if it depends on the payment settings.
+  let defaultTablesPay: ServiceSettings.TablesPay?
 
   fileprivate func write(to writer: inout JSONWriter) {
     writer.field("tenant", tenant)
     writer.field("name", name)
     writer.field("path", path)
     writer.field("about", settings.forGuests)
+    writer.field("defaultTablesPay", defaultTablesPay?.rawValue)
   }
 }
 

@@ -82,9 +82,9 @@ export class Session {
 
   /** Whether the order is a round of a sitting, which has the split and the bill. */
   get isRound() {
-    const { about, payments } = this.restaurant;
+    const { about, payments, defaultTablesPay } = this.restaurant;
     const usual = payments && payments.kitchenBegins !== "finalized" ? "eachRound" : "atEnd";
-    return this.table !== undefined && (about.service?.tablesPay ?? usual) === "atEnd";
+    return this.table !== undefined && (about.service?.tablesPay ?? defaultTablesPay ?? usual) === "atEnd";
   }
 
   /** Whether nobody else takes part or is expected to. Then the page says nothing about groups. */

@@ -20,7 +20,7 @@ extension Directory {
         return known
       }
       _ = try records.requireCustomer(tenant, owner)
-      if isLimited {
+      if isLimited, hasGuestQuotas {
         try records.requirePlaceInCircles(tenant, for: owner)
         try records.use(.circles(tenant, createdBy: owner), at: circle.createdAt)
       }
@@ -41,7 +41,7 @@ extension Directory {
     try CustomerChange(name: name).check()
     return try await changeCircle(tenant, circle, by: staff, if: condition) { circle, now, records in
       guard try circle.invite(phone, by: inviter, at: now) else { return false }
-      if isLimited {
+      if isLimited, hasGuestQuotas {
         try records.requirePlaceInCircles(tenant, for: phone)
         try records.use(.invitations(tenant, by: inviter), at: now)
       }

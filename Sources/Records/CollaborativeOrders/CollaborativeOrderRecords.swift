@@ -34,7 +34,7 @@ extension Directory {
         return try records.admit(phone, to: running, as: ParticipantID(participant), at: now)
       }
       try records.settings(of: tenant).service.requireServes(try records.requireCustomer(tenant, phone), kind)
-      if isLimited { try records.use(.orders(tenant, startedBy: phone), at: now) }
+      if isLimited, hasGuestQuotas { try records.use(.orders(tenant, startedBy: phone), at: now) }
       let order = CollaborativeOrderRecord(
         id: id, tenant: tenant, circle: circle.id, room: room, initiatedBy: ParticipantID(participant), kind: kind,
         isForMembers: true, isOpen: false, createdAt: now, updatedAt: now)

@@ -23,7 +23,7 @@ package struct ServiceSettings: Equatable, Sendable {
   package var refusesWhileClosed = false
   /// Whether a table's code only works after staff have opened the table.
   package var staffOpenTables = false
-  /// Nil: at the end, unless the kitchen waits for payments.
+  /// Nil: at the end, unless the kitchen waits for payments or the store has `LegacyDefaults`.
   package var tablesPay: TablesPay?
 
   static let mostAreas = 100

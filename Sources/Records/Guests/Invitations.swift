@@ -39,7 +39,7 @@ extension Directory {
     try await write(tenant) { records in
       let made = try records.run(
         "SELECT id FROM invitations WHERE session_id = $1 AND table_name IS NULL LIMIT $2", room, most)
-      guard made.count < most else {
+      guard made.count < most || !hasGuestQuotas else {
         throw RecordRejection(
           .tooManyInvitations, "an order has at most \(most) invitations: several guests can share one")
       }

@@ -178,6 +178,7 @@ extension RecordTransaction {
   /// A kitchen that waits for payments cannot cook on credit, unless the restaurant says so.
   fileprivate func paysAtEnd(_ tenant: TenantID) throws -> Bool {
     if let chosen = try settings(of: tenant).service.tablesPay { return chosen == .atEnd }
+    if try hasLegacyDefaults() { return false }
     let payments = try paymentSettings(of: tenant)
     return payments.ways.isEmpty || payments.terms.start == .finalized
   }

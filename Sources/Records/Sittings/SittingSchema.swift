@@ -28,5 +28,6 @@ enum SittingSchema {
       CREATE UNIQUE INDEX sittings_at_table ON sittings (tenant, table_name) WHERE ended_at IS NULL;
       CREATE INDEX sittings_open ON sittings (tenant, created_at, id) WHERE ended_at IS NULL;
       CREATE INDEX sittings_ending ON sittings (ends_at) WHERE ends_at IS NOT NULL;
+      \(LegacyDefaults.markIfInUse)
       """)
 }

@@ -15,6 +15,7 @@ import Voice
 /// A process's access to the records.
 struct ProcessRecords: Sendable {
   let directory: Directory
+  let hasLegacyDefaults: Bool
   let feed: EventFeed
   let webhooks: Webhooks
   let payments: Payments
@@ -36,9 +37,12 @@ struct ProcessRecords: Sendable {
     group: any EventLoopGroup, time: WallClock,
     logger: Logger
   ) async throws {
-    directory = Directory(
+    var directory = Directory(
       store: store, now: { time.now() }, makeID: randomName, sampleMenu: (settings.gateway.page ?? .own).sample,
       news: news)
+    hasLegacyDefaults = try await directory.hasLegacyDefaults()
+    directory.hasGuestQuotas = settings.hasGuestQuotas ?? !hasLegacyDefaults
+    self.directory = directory
     try await directory.requireReach(of: settings.tenant.phoneRule, in: settings.store, logger: logger)
     feed = EventFeed(directory: directory, history: store.identity.history, logger: logger)
     histories.listen { [feed] in feed.beginAnew(in: $0) }

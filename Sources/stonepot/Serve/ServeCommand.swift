@@ -178,6 +178,12 @@ struct ServeCommand: AsyncParsableCommand {
   @Option(help: ArgumentHelp("New rooms per hour and table (default: 30).", valueName: "n|off"))
   var tableRooms: String?
 
+  @Option(
+    help: ArgumentHelp(
+      "Quotas for what guests and customers create. auto: on, unless the store is from before 0.3.0 (default: auto).",
+      valueName: "on|off|auto"))
+  var guestQuotas: String?
+
   @Option(help: ArgumentHelp("Connections per tenant (default: off).", valueName: "n|off"))
   var tenantConnections: String?
 

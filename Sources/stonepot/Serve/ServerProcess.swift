@@ -112,6 +112,18 @@ struct ServerProcess {
     return most
   }
 
+  /// With the defaults that depend on the store.
+  private func gatewaySettings(_ beginning: Beginning, _ records: ProcessRecords?) -> GatewaySettings {
+    var gateway = beginning.gateway
+    guard let records else { return gateway }
+    gateway.tablesPayEachRound = records.hasLegacyDefaults
+    if !records.directory.hasGuestQuotas {
+      gateway.ordersPerAddress = nil
+      if !settings.isTableQuotaGiven { gateway.ordersPerTable = nil }
+    }
+    return gateway
+  }
+
   private func makeLoops() -> MultiThreadedEventLoopGroup {
     MultiThreadedEventLoopGroup(numberOfThreads: settings.loops ?? max(1, System.coreCount / 2))
   }
@@ -133,7 +145,7 @@ struct ServerProcess {
       roomCount: { rooms.registry.warmCount }, backups: backups.figures)
     let readiness = Readiness(of: store, for: .writes, logger: logger)
     let gateway = try await Gateway(
-      settings: beginning.gateway, link: rooms.link, group: group, numbers: rooms.numbers,
+      settings: gatewaySettings(beginning, records), link: rooms.link, group: group, numbers: rooms.numbers,
       operationSeed: randomName(), time: time, metrics: beginning.metrics, logger: logger,
       hindrance: { await readiness.hindrance() }, cluster: rooms.control(stats, address: settings.gateway.address),
       store: store, records: try records.services(link: rooms.link))
@@ -192,7 +204,7 @@ struct ServerProcess {
       name: peers.name, node: member.agent.me, metrics: beginning.metrics, records: records, startedAt: time.now())
     let readiness = store.map { Readiness(of: $0, for: .answers, logger: logger) }
     let gateway = try await Gateway(
-      settings: beginning.gateway, link: member.agent.link, group: group, operationSeed: randomName(),
+      settings: gatewaySettings(beginning, records), link: member.agent.link, group: group, operationSeed: randomName(),
       time: time, metrics: beginning.metrics, logger: logger,
       hindrance: { member.agent.knowsOwners ? await readiness?.hindrance() : "no slot has an owner" },
       cluster: MemberControl(agent: member.agent, stats: stats), store: store,

@@ -7,7 +7,7 @@
 import { defaultService } from "../../client/fulfilment.js";
 import { make } from "../../shared/dom.js";
 import { Refused } from "../../shared/http.js";
-import { ask } from "../data/api.js";
+import { ask, restaurant } from "../data/api.js";
 import { SharedRecord } from "../data/shared-record.js";
 import { words } from "../data/words.js";
 import { checkOption, numberInput, radioField } from "../parts/fields.js";
@@ -66,7 +66,8 @@ export function serviceField(currency, notes) {
     Array.from({ length: mostDaysAhead + 1 }, (_, days) => new Option(texts.days(days), `${days}`)),
   );
   const opening = checkOption(texts.staffOpenTables, texts.staffOpenHint);
-  const paying = radioField("tablesPay", texts.tablesPay, texts.payRules, "");
+  const automatic = { ...texts.payRules[""], hint: texts.payRules[restaurant.defaultTablesPay ?? ""].hint };
+  const paying = radioField("tablesPay", texts.tablesPay, { ...texts.payRules, "": automatic }, "");
   const delivery = section(texts.areas, areas.element, riding.element);
   const chosen = () => allTypes.filter((_, index) => types[index].input.checked);
   const show = () => {

@@ -41,6 +41,10 @@ struct ServeSettings {
   /// Nil: nothing is traced.
   var traces: TraceSettings?
   var isOpen: Bool
+  /// Nil: unless the store is from before 0.3.0.
+  var hasGuestQuotas: Bool?
+  /// Whether `--table-rooms` is set explicitly. It then applies without the other quotas, too.
+  var isTableQuotaGiven = false
 
   /// Settings for the cluster.
   struct Peers {
@@ -165,6 +169,12 @@ struct ServeSettings {
       || sources.isGiven("address.rooms", options.addressRooms)
     gateway.ordersPerAddress = gateway.knowsAddresses ? rooms.addressRoomsPerHour : nil
     gateway.ordersPerTable = try sources.limit("table.rooms", options.tableRooms, default: "30")
+    isTableQuotaGiven = sources.isGiven("table.rooms", options.tableRooms)
+    let quotas = sources.string("guest.quotas", options.guestQuotas, default: "auto").lowercased()
+    guard ["on", "off", "auto"].contains(quotas) else {
+      throw ValidationError("--guest-quotas must be on, off or auto")
+    }
+    hasGuestQuotas = quotas == "auto" ? nil : quotas == "on"
     let mebibytes = try sources.limit("room.memory", options.roomMemory, default: "1024", atMost: 1 << 24)
     rooms.memoryBytes = mebibytes.map { $0 << 20 }
     gateway.maxMessageBytes = try sources.int(
