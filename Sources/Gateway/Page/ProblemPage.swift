@@ -12,18 +12,15 @@ struct ProblemPage {
 
   static let type = "text/html; charset=utf-8"
 
-  /// The first segments of the pages' addresses.
-  private static let pages: Set<Substring> = ["", "at", "order", "me", "desk", "operator", "setup"]
-  /// Those of the API. Some HTTP libraries ask for HTML by default.
+  /// The first segments of the API's paths. Some HTTP libraries ask for HTML by default.
   private static let interfaces: Set<Substring> = ["v1", "parties", "party", ".well-known"]
 
-  /// - Returns: nil if the client gets JSON: from the API, at a page's address if it asks for JSON, and elsewhere unless
-  ///   it asks for HTML.
+  /// - Returns: nil if the client gets JSON: from the API, and elsewhere unless it asks for HTML.
   init?(_ problem: Problem, target: String, accept: String?, languages: String?) {
     let path = target.prefix { $0 != "?" }.split(separator: "/")
-    let (first, accept) = (path.first ?? "", accept?.lowercased() ?? "")
-    let isForPeople = accept.contains("text/html") || Self.pages.contains(first) && !accept.contains("json")
-    guard isForPeople, !Self.interfaces.contains(first) else { return nil }
+    guard accept?.lowercased().contains("text/html") == true, !Self.interfaces.contains(path.first ?? "") else {
+      return nil
+    }
     self.problem = problem
     self.path = path
     // As on the pages: the address decides, or else the first of the browser's languages that they have.

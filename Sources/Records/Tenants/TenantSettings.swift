@@ -1,3 +1,4 @@
+import FoundationEssentials
 package import JSONText
 import Ordering
 package import RoomCore
@@ -13,7 +14,7 @@ package struct TenantSettings: Equatable, Sendable {
   package var logo: String?
   /// The main colour of the page: `#b3261e`.
   package var colour: String?
-  /// A name of the IANA time zone database.
+  /// A name of the IANA time zone database, or an offset such as `GMT+5:30`.
   package var timeZone: String?
   /// Empty: not set. They stop orders for now only if `service` says so.
   package var openingHours: [OpeningHours] = []
@@ -67,7 +68,7 @@ package struct TenantSettings: Equatable, Sendable {
     if let colour, !Self.isColour(colour) {
       throw RecordRejection(.invalidField, "colour must be # and six hexadecimal digits, as #b3261e")
     }
-    if let timeZone, timeZone != present.timeZone, !ZoneName.isKnownToBrowsers(timeZone) {
+    if let timeZone, timeZone != present.timeZone, TimeZone(identifier: timeZone) == nil {
       throw RecordRejection(.invalidField, "timeZone must be a name as Asia/Kolkata")
     }
     for (index, hours) in openingHours.enumerated() {

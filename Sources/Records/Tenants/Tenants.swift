@@ -38,7 +38,7 @@ extension Directory {
         tenant.guests = request.guests ?? tenant.guests
         let logo = tenant.settings.logo
         request.apply(to: &tenant.settings)
-        if tenant.settings.logo != logo { try tenant.settings.cleanLogo() }
+        if tenant.settings.logo != logo { tenant.settings.cleanLogo() }
         if let name = request.currency { try records.setCurrency(name, of: &tenant, usual: usual, by: staff, at: now) }
         if request.invoices == nil { try records.mendFinancialYear(of: &tenant, after: formerCurrency) }
         if tenant.settings.service.deliveryAreas != areas,

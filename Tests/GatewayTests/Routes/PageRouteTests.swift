@@ -81,7 +81,7 @@ struct PageRouteTests {
     }
   }
 
-  @Test("people get a page that says what is wrong, and programs that ask for JSON get it")
+  @Test("people get a page that says what is wrong, and programs get JSON")
   func problems() async throws {
     try await withServer { server async throws in
       let connection = try await RawConnection.open(server.port)
@@ -96,10 +96,12 @@ struct PageRouteTests {
         let page = try await connection.get(path, headers: Self.browser)
         #expect(page.status == 404 && page.header("content-type") == ProblemPage.type, "\(path)")
         #expect(page.body.contains(text) && !page.body.contains("%22"), "\(path): \(page.body)")
-        let json = try await connection.get(path, headers: ["Accept: application/json"])
+        let json = try await connection.get(path, headers: ["Accept: */*"])
         #expect(try JSON(parsing: json.body)["code"] == "not_found", "\(path)")
       }
-      #expect(try await connection.get("/", headers: ["Accept-Language: ta, hi-IN;q=0.9, en"]).body.contains("कई"))
+      #expect(
+        try await connection.get("/", headers: Self.browser + ["Accept-Language: ta, hi-IN;q=0.9, en"]).body.contains(
+          "कई"))
       for (path, headers) in [("/v1/nothing", Self.browser), ("/nothing", [])] {
         #expect(try await connection.get(path, headers: headers).header("content-type") == "application/problem+json")
       }

@@ -51,15 +51,15 @@ struct PictureFileTests {
     #expect(try PictureFile(sized(4096)).width == 4096)
     #expect(refusal(sized(1025), .thumbnail)?.message.hasPrefix("the thumbnail") == true)
 
-    // A logo is refused only for its pixels.
-    func logo(_ file: [UInt8]) throws -> [UInt8] {
+    // A logo is never refused.
+    func logo(_ file: [UInt8]) -> [UInt8] {
       var settings = TenantSettings()
       settings.logo = "data:image/png;base64," + Data(file).base64EncodedString()
-      try settings.cleanLogo()
+      settings.cleanLogo()
       return SamplePictures.bytes(String(settings.logo?.dropFirst(22) ?? ""))
     }
     #expect(try logo(png) == PictureFile(png).bytes)
-    #expect(try logo(flipped) == flipped)
-    #expect(throws: RecordRejection.self) { try logo(sized(10_000)) }
+    #expect(logo(flipped) == flipped)
+    #expect(logo(sized(10_000)).starts(with: sized(10_000).prefix(24)))
   }
 }
