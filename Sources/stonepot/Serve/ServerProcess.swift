@@ -260,8 +260,9 @@ struct ServerProcess {
   }
 
   private func logSettings() {
-    let text = settings.summary.map { "\($0.name)=\($0.value)" }.joined(separator: " ")
-    logger.info("settings: \(text)")
+    let shown = isatty(STDERR_FILENO) == 1 ? settings.summary.filter(\.isSet) : settings.summary
+    let text = shown.map { "\($0.name)=\($0.value)" }.joined(separator: " ")
+    logger.info("settings: \(shown.isEmpty ? "defaults" : text)")
     for warning in settings.warnings { logger.warning("\(warning)") }
     if settings.isOpen {
       logger.warning(
@@ -347,6 +348,8 @@ private struct GatewayService: Service {
       if settings.gateway.takesClients {
         let scheme = settings.tls == nil ? "ws" : "wss"
         logger.notice("listening: \(scheme)://\(host):\(port)/parties/collaborative_order/{room}")
+        let pages = settings.pagesURL(port: port)
+        if settings.peers == nil { logger.info("the order page is at \(pages), the desk at \(pages)/desk") }
       } else {
         let scheme = settings.tls == nil ? "http" : "https"
         logger.notice("listening, but not for clients: \(scheme)://\(host):\(port)/v1/cluster")

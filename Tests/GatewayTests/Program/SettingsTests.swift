@@ -33,6 +33,12 @@ struct SettingsTests {
     }
   }
 
+  @Test("the summary knows which settings are set, also to their default")
+  func summary() async throws {
+    let settings = try await Self.settings(["--host-away", "120"], ["STONEPOT_ORIGINS": "https://a.example"])
+    #expect(settings.summary.filter(\.isSet).map(\.name).sorted() == ["host-away", "origins"])
+  }
+
   @Test("backups are off unless a folder is given, and need SQLite")
   func backups() async throws {
     #expect(try await Self.settings().backups == nil)

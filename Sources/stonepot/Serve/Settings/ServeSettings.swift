@@ -60,9 +60,11 @@ struct ServeSettings {
   }
 
   /// The base URL of the pages, for links in messages that no request has caused.
-  var pagesURL: String {
+  var pagesURL: String { pagesURL(port: gateway.port) }
+
+  func pagesURL(port: Int) -> String {
     gateway.publicURL.map { "http" + $0.dropFirst("ws".count) }
-      ?? "\(tls == nil ? "http" : "https")://\(gateway.urlHost):\(gateway.port)"
+      ?? "\(tls == nil ? "http" : "https")://\(gateway.urlHost):\(port)"
   }
 
   /// The limits for clients, for metrics. Disabled ones are left out.
@@ -81,7 +83,7 @@ struct ServeSettings {
   }
 
   /// All settings for the log, without secrets.
-  private(set) var summary: [(name: String, value: String)] = []
+  private(set) var summary: [(name: String, value: String, isSet: Bool)] = []
 
   /// Valid settings that are probably mistakes.
   private(set) var warnings: [String] = []

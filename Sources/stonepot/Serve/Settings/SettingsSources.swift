@@ -16,7 +16,7 @@ struct SettingsSources {
   private let inFile: Set<String>
   /// Environment variables with this program's prefix.
   private let variables: Set<String>
-  private(set) var summary: [(name: String, value: String)] = []
+  private(set) var summary: [(name: String, value: String, isSet: Bool)] = []
 
   private static let prefix = "STONEPOT_"
 
@@ -97,7 +97,7 @@ struct SettingsSources {
     _ key: ConfigKey, _ option: String?, default fallback: String, shownAs shown: (String) -> String = { $0 }
   ) -> String {
     let value = option?.bare ?? text(key) ?? fallback
-    note(key, shown(value))
+    note(key, shown(value), isOption: option != nil)
     return value
   }
 
@@ -106,7 +106,7 @@ struct SettingsSources {
     _ key: ConfigKey, _ option: String?, default fallback: String, shownAs shown: (String) -> String = { $0 }
   ) -> String {
     let value = option ?? raw(key) ?? fallback
-    note(key, shown(value))
+    note(key, shown(value), isOption: option != nil)
     return value
   }
 
@@ -120,20 +120,20 @@ struct SettingsSources {
     guard value != "" else {
       throw ValidationError("\(Self.name(of: key)) is empty: set it, or leave it out")
     }
-    note(key, value ?? "unset")
+    note(key, value ?? "unset", isOption: option != nil)
     return value
   }
 
   mutating func list(_ key: ConfigKey, _ option: String?) -> [String] {
     let value = option?.bare ?? reader.stringArray(forKey: key)?.joined(separator: ",").bare ?? text(key) ?? ""
-    note(key, value)
+    note(key, value, isOption: option != nil)
     return value.split(separator: ",").map { String($0).bare }.filter { !$0.isEmpty }
   }
 
   /// The text as written. Surrounding blanks are handled when it is compared.
   mutating func secret(_ key: ConfigKey, _ option: String?) -> String? {
     let value = option ?? reader.string(forKey: key, isSecret: true)
-    note(key, value == nil ? "unset" : "********")
+    note(key, value == nil ? "unset" : "********", isOption: option != nil)
     return value
   }
 
@@ -146,19 +146,19 @@ struct SettingsSources {
       default: throw ValidationError("\(Self.name(of: key)) must be true or false")
       }
     }
-    note(key, "\(value)")
+    note(key, "\(value)", isOption: option)
     return value
   }
 
   mutating func int(_ key: ConfigKey, _ option: Int?, default fallback: Int, in range: ClosedRange<Int>) throws -> Int {
     let value = try number(key, option, in: range) ?? fallback
-    note(key, "\(value)")
+    note(key, "\(value)", isOption: option != nil)
     return value
   }
 
   mutating func optionalInt(_ key: ConfigKey, _ option: Int?, in range: ClosedRange<Int>) throws -> Int? {
     let value = try number(key, option, in: range)
-    note(key, value.map { "\($0)" } ?? "automatic")
+    note(key, value.map { "\($0)" } ?? "automatic", isOption: option != nil)
     return value
   }
 
@@ -193,9 +193,10 @@ struct SettingsSources {
       ?? reader.double(forKey: key).map { "\($0)" } ?? reader.bool(forKey: key).map { "\($0)" }
   }
 
-  private mutating func note(_ key: ConfigKey, _ value: String) {
-    known.insert(key.components.joined(separator: "."))
-    summary.append((Self.name(of: key), value))
+  private mutating func note(_ key: ConfigKey, _ value: String, isOption: Bool) {
+    let path = key.components.joined(separator: ".")
+    known.insert(path)
+    summary.append((Self.name(of: key), value, isOption || inFile.contains(path) || raw(key) != nil))
   }
 
   private static func name(of key: ConfigKey) -> String { key.components.joined(separator: "-") }
