@@ -2,20 +2,12 @@ import CServedFiles
 import Crypto
 package import Foundation
 import JSONText
-import NIOCore
 package import Ordering
 import Records
 import RoomCore
 
 /// The files of the order page, the desk and the operators' page: the built-in ones, with replacements from a folder.
 package struct OrderPage: Sendable {
-  struct File: Sendable {
-    let bytes: ByteBuffer
-    /// Nil if compression does not help.
-    let compressed: ByteBuffer?
-    let type: String
-  }
-
   package struct Unusable: Error, CustomStringConvertible {
     package let description: String
   }
@@ -36,7 +28,7 @@ package struct OrderPage: Sendable {
 
   static let manifest = "app.webmanifest"
 
-  private let files: [String: File]
+  private let files: [String: PageFile]
   private let document, desk: PageDocument
   let operatorHTML, setupHTML: [UInt8]
   /// A hash of all files, used in their addresses so that browsers can cache them for ever.
@@ -73,15 +65,11 @@ package struct OrderPage: Sendable {
     setupHTML = Array(try PageDocument.text("setup.html", first: "desk/setup/link.js", texts, version: version).utf8)
     sample = try Menu(sample: texts["menu/sample.json"] ?? [])
     files = texts.reduce(into: [:]) { files, entry in
-      let compressed = Gzip.compress(entry.value, level: 9)
-      files[entry.key] = File(
-        bytes: ByteBuffer(bytes: entry.value),
-        compressed: compressed.count < entry.value.count ? ByteBuffer(bytes: compressed) : nil,
-        type: Self.type(of: entry.key))
+      files[entry.key] = PageFile(entry.value, type: Self.type(of: entry.key))
     }
   }
 
-  subscript(path: String) -> File? { files[path] }
+  subscript(path: String) -> PageFile? { files[path] }
 
   func html(for front: Storefront) -> [UInt8] {
     let html = document.html(for: front)

@@ -113,7 +113,10 @@ struct PageDocument: Sendable {
 
   /// The paths in `import … from`, as `deno fmt` formats them.
   private static func imports(in text: [UInt8]) -> [String] {
-    String(decoding: text, as: UTF8.self).split(separator: "\n").compactMap { line in
+    // Splitting characters instead of bytes would be a large part of a server's start.
+    text.split(separator: UInt8(ascii: "\n")).compactMap { bytes in
+      guard bytes.last == UInt8(ascii: ";") else { return nil }
+      let line = String(decoding: bytes, as: UTF8.self)
       guard line.hasSuffix(#"";"#), ["import ", "export ", "} from "].contains(where: { line.hasPrefix($0) }) else {
         return nil
       }
