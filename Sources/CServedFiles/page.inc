@@ -637,6 +637,8 @@
 #include "file.inc"
 #define FILE "../Page/shared/sheet.js"
 #include "file.inc"
+#define FILE "../Page/shared/steady.js"
+#include "file.inc"
 #define FILE "../Page/shared/text.js"
 #include "file.inc"
 #define FILE "../Page/sitting/rounds.js"

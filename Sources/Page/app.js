@@ -10,7 +10,7 @@
 import { OrderMenu } from "./menu/menu.js";
 import { loadOrder } from "./order/open.js";
 import { keepTimeOf } from "./shared/days.js";
-import { button, icon, make, write } from "./shared/dom.js";
+import { button, icon, make, pending, write } from "./shared/dom.js";
 import { dayAfter, minuteOfWeek, opening, timeOfDay } from "./shared/hours.js";
 import { languageSwitch } from "./shared/languages.js";
 import { dialled, names, readStorage, speak, words } from "./shared/text.js";
@@ -48,12 +48,15 @@ document.body.prepend(make("header.top", null, logo, make("h1", null, restaurant
 const menu = new OrderMenu();
 /** Keeps the place of where and when, so that the menu does not move. */
 const planPlace = make("div.plan-place", { hidden: true });
-const planning = import("./fulfilment/summary.js").then(({ showPlan }) => showPlan(restaurant, planPlace), cutOff);
+const planning = pending(import("./fulfilment/summary.js")).then(
+  ({ showPlan }) => showPlan(restaurant, planPlace),
+  cutOff,
+);
 /** The running order, to which dishes from this page are added. @type {string | undefined} */
 let running;
 
 /** @param {import("./order/begin.js").Wish} wish @param {string} [order] A running order. */
-const begin = async (wish, order) => (await import("./order/begin.js")).begin(restaurant, wish, order);
+const begin = async (wish, order) => (await pending(import("./order/begin.js"))).begin(restaurant, wish, order);
 
 // The page may come from the browser's cache, and an order may have started since.
 addEventListener(
@@ -67,7 +70,7 @@ addEventListener("hashchange", () => secret() && location.reload());
 async function showOwnRecords() {
   const wanted = Object.fromEntries(new URLSearchParams(location.search));
   history.replaceState(null, "", location.pathname);
-  (await import("./me/me.js")).open(restaurant, code, wanted);
+  (await pending(import("./me/me.js"))).open(restaurant, code, wanted);
 }
 
 /** A file could not be loaded. Browsers only try again after a reload. @param {unknown} error @returns {never} */
@@ -90,7 +93,7 @@ function welcome(trouble) {
     plan.applies = applies;
     plan.tell();
     plan.renew();
-    const again = (await import("./shared/remembered.js")).takeDishes();
+    const again = (await pending(import("./shared/remembered.js"))).takeDishes();
     if (again.length > 0 && !trouble) begin({ again }, running);
   });
   if (restaurant.letsGuestsBegin) {
@@ -114,7 +117,7 @@ function welcome(trouble) {
   if (trouble) document.querySelector("main")?.prepend(make("p.warning.closed", { role: "alert" }, trouble));
   if (readStorage(() => Object.keys(localStorage).some((name) => name.startsWith("stonepot:entry:")))) {
     // The menu works without it.
-    import("./me/welcome.js").then(({ welcomeBack }) => welcomeBack(restaurant, greeting), () => {});
+    pending(import("./me/welcome.js")).then(({ welcomeBack }) => welcomeBack(restaurant, greeting), () => {});
   }
 }
 
@@ -122,7 +125,7 @@ async function openOrder() {
   document.body.classList.add("in-order");
   document.body.classList.toggle("arriving", Boolean(code));
   const plan = await planning;
-  const session = await import("./order/join.js")
+  const session = await pending(import("./order/join.js"))
     .then(({ join }) => join(restaurant, menu, plan, { room, code })).catch(cutOff);
   if (typeof session !== "string") return session;
   welcome(session);
@@ -193,7 +196,7 @@ function showMenu() {
     setQuantity: () => {},
   });
   const dictation = async () =>
-    (await import("./order/dictation.js")).dictationOf(menu, restaurant, await session, running);
+    (await pending(import("./order/dictation.js"))).dictationOf(menu, restaurant, await session, running);
   // The search works without it.
   menu.field.onfocus = () => dictation().catch(() => {});
   const onclick = async () => (await dictation()).open();
@@ -207,9 +210,9 @@ async function offerConversation(opening) {
   const [plan, session] = [await planning, await opening];
   if (!session && !running && !restaurant.letsGuestsBegin) return;
   const { conversation } = await (session?.speech() ??
-    (await fetch(`/v1/restaurants/${restaurant.tenant}/speech`)).json());
+    pending(fetch(`/v1/restaurants/${restaurant.tenant}/speech`).then((response) => response.json())));
   if (!conversation) return;
-  const { offer } = await import("./order/conversation.js");
+  const { offer } = await pending(import("./order/conversation.js"));
   offer(menu.ways, conversation, plan, session, (wish) => begin(wish, running));
 }
 

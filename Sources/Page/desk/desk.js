@@ -5,9 +5,10 @@
  */
 
 import { keepTimeOf } from "../shared/days.js";
-import { button, icon, make, write } from "../shared/dom.js";
+import { button, icon, make, pending, write } from "../shared/dom.js";
 import { languageSwitch } from "../shared/languages.js";
 import { loaded, sheet } from "../shared/sheet.js";
+import { steadyUnderFinger } from "../shared/steady.js";
 import { clock } from "../shared/text.js";
 import { ask, base, forgetToken, may, restaurant, token } from "./data/api.js";
 import { Bills } from "./data/bills.js";
@@ -44,7 +45,7 @@ const opened = new Map();
 /** @type {View | undefined} */
 let shown;
 
-await speakDesk();
+await pending(speakDesk());
 keepTimeOf(restaurant.about.timeZone);
 document.title = restaurant.name;
 if (restaurant.about.colour) document.documentElement.style.setProperty("--brand", restaurant.about.colour);
@@ -52,6 +53,7 @@ const member = await signIn();
 remember(member);
 
 const main = /** @type {HTMLElement} */ (document.querySelector("main"));
+steadyUnderFinger(main);
 const orders = new Orders(() => {
   board.update();
   soldOut.update();

@@ -1,5 +1,5 @@
 import { countOf, dietMark, dishStepper, folded, hasChoices, thumbnail } from "../shared/dishes.js";
-import { icon, make, searchField } from "../shared/dom.js";
+import { icon, make, pending, searchField } from "../shared/dom.js";
 import { money, words } from "../shared/text.js";
 
 /**
@@ -9,7 +9,7 @@ import { money, words } from "../shared/text.js";
  */
 
 /** The file of the dishes' sheets; undefined if it cannot be loaded. */
-const sheets = async () => (await import("../shared/sheet.js")).loaded(import("../shared/choose-dish.js"));
+const sheets = async () => (await pending(import("../shared/sheet.js"))).loaded(import("../shared/choose-dish.js"));
 
 /** The menu: sections, search, and the reader's items. */
 export class OrderMenu extends HTMLElement {

@@ -1,3 +1,4 @@
+import { pending } from "../shared/dom.js";
 import { enter } from "../shared/entry.js";
 import { reason } from "../shared/http.js";
 import { keepDishes } from "../shared/remembered.js";
@@ -49,6 +50,8 @@ export const pageOf = (restaurant, { sessionId, tenantId }) =>
 export function go(restaurant, entry, { again, ...wish }) {
   if (again) keepDishes(again);
   sessionStorage.setItem(key, JSON.stringify(wish));
+  // Until the next page replaces this one.
+  pending(new Promise((resolve) => addEventListener("pagehide", resolve, { once: true })));
   location.assign(pageOf(restaurant, entry));
 }
 

@@ -1,8 +1,10 @@
 import { addWords } from "../shared/all-words.js";
+import { pending } from "../shared/dom.js";
 import { enter, placeIn } from "../shared/entry.js";
 import { reason, Refused } from "../shared/http.js";
 import { takeDishes } from "../shared/remembered.js";
 import { Session } from "../shared/session.js";
+import { steadyUnderFinger } from "../shared/steady.js";
 import { begin, endings, pageOf, takeWish } from "./begin.js";
 import { preload } from "./open.js";
 import { OrderPage } from "./page.js";
@@ -42,6 +44,7 @@ const later = [
  * @returns {Promise<Session | string>} Or why the code is refused.
  */
 export async function join(restaurant, menu, plan, { room = "", code }) {
+  steadyUnderFinger(/** @type {HTMLElement} */ (document.querySelector("main")));
   await addWords();
   setTimeout(() => preload(later), 1000);
   const entry = code ? await accept(restaurant, code) : await placeIn(room, restaurant.tenant).catch(reason);
@@ -51,7 +54,7 @@ export async function join(restaurant, menu, plan, { room = "", code }) {
   session.wantsToTalk = talks;
   grant({ ...wish, again: takeDishes() }, session, new OrderPage(session, menu, plan));
   if (spoken) {
-    import("./dictation.js").then(async ({ dictationOf }) =>
+    pending(import("./dictation.js")).then(async ({ dictationOf }) =>
       (await dictationOf(menu, restaurant, session)).resume(spoken)
     );
   }
@@ -79,7 +82,7 @@ async function grant({ first = [], again = [], invites, isNew }, session, page) 
   if (refusals.some((code) => typeof code === "string" && endings.has(code))) {
     return begin(session.restaurant, { first });
   }
-  if (again.length > 0) await (await import("../shared/choose-dish.js")).orderAgain(again, session, find);
+  if (again.length > 0) await (await pending(import("../shared/choose-dish.js"))).orderAgain(again, session, find);
 }
 
 /**
@@ -118,6 +121,6 @@ async function admit(code, tenant) {
     if (!(error instanceof Refused) || error.code !== "table_closed") throw error;
     // A reload must still find the code.
     history.replaceState(null, "", `#${code}`);
-    return (await import("../sitting/seat.js")).whenOpened(() => enter({ code }, tenant));
+    return (await pending(import("../sitting/seat.js"))).whenOpened(() => enter({ code }, tenant));
   }
 }

@@ -28,6 +28,7 @@ export const orderFiles = [
   "shared/entry",
   "shared/lines",
   "shared/session",
+  "shared/steady",
   "words/en/after",
   "words/en/order",
 ];

@@ -6,7 +6,7 @@ import { ofParticipant, renew, wanted } from "../notices/push.js";
 import { hostNews } from "../people/absence.js";
 import { OrderPeople } from "../people/people.js";
 import { countOf } from "../shared/dishes.js";
-import { button, icon, make, write } from "../shared/dom.js";
+import { button, icon, make, pending, write } from "../shared/dom.js";
 import { closeOnBack, loaded, say } from "../shared/sheet.js";
 import { clock, money, names, words } from "../shared/text.js";
 import { go } from "./begin.js";
@@ -33,14 +33,14 @@ export class OrderPage {
     type: "button",
     hidden: true,
     "aria-label": words.options,
-    onclick: async () => (await import("../people/host.js")).host(this.#session),
+    onclick: async () => (await pending(import("../people/host.js"))).host(this.#session),
   }, icon("dots"));
   /** For guests; the host has it among the options. */
   #notices = make("button.round", {
     type: "button",
     hidden: true,
     "aria-label": words.tellMeWhen,
-    onclick: async () => (await import("../notices/offer.js")).chooseNotices(this.#session),
+    onclick: async () => (await pending(import("../notices/offer.js"))).chooseNotices(this.#session),
   }, icon("bell"));
   #share = make("output");
   #about = make("span");
@@ -196,7 +196,7 @@ export class OrderPage {
     this.#drawSoon(true);
     // The first to join is the host, so join before the link is shared.
     if (!this.#session.room.order && !await this.#session.enter()) return;
-    const { invite } = await import("../invite/invite.js");
+    const { invite } = await pending(import("../invite/invite.js"));
     return invite(this.#session);
   }
 
@@ -211,8 +211,8 @@ export class OrderPage {
   /** Replaces the menu by the order's result. */
   async #end() {
     const [{ OrderReceipt }, { restoring }] = await Promise.all([
-      import("../after/receipt.js"),
-      import("./restore.js"),
+      pending(import("../after/receipt.js")),
+      pending(import("./restore.js")),
     ]);
     this.#receipt = new OrderReceipt(this.#session, restoring(this.#session));
     this.#receipt.regret(this.#session.missed);
@@ -235,7 +235,7 @@ export class OrderPage {
   async #offerNotices() {
     if (this.#hasOffered) return;
     this.#hasOffered = true;
-    (await import("../notices/offer.js")).offerInPassing(this.#session.entry);
+    (await pending(import("../notices/offer.js"))).offerInPassing(this.#session.entry);
   }
 
   /** Places the order, after showing who and what is missing. */
@@ -269,18 +269,14 @@ export class OrderPage {
    *
    * @param {boolean} isOwn
    */
-  #drawSoon(isOwn) {
+  async #drawSoon(isOwn) {
     if (this.#isDue) return;
     this.#isDue = true;
-    const draw = () =>
-      requestAnimationFrame((now) => {
-        this.#isDue = false;
-        this.#drawnAt = now;
-        this.#draw();
-      });
     const pause = this.#drawnAt + 50 - performance.now();
-    if (isOwn || pause <= 0) draw();
-    else setTimeout(draw, pause);
+    if (!isOwn && pause > 0) await pending(new Promise((resolve) => setTimeout(resolve, pause)));
+    this.#drawnAt = await pending(new Promise((resolve) => requestAnimationFrame(resolve)));
+    this.#isDue = false;
+    this.#draw();
   }
 
   #draw() {

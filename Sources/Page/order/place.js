@@ -8,7 +8,7 @@ import { timeName } from "../fulfilment/plan.js";
 import { askTime } from "../fulfilment/time.js";
 import { rulesForHost } from "../pay/rules.js";
 import { countOf } from "../shared/dishes.js";
-import { button, make, write } from "../shared/dom.js";
+import { button, make, pending, write } from "../shared/dom.js";
 import { reason } from "../shared/http.js";
 import { numberField, typedNumber } from "../shared/number.js";
 import { whyNot } from "../shared/session.js";
@@ -33,7 +33,7 @@ import { money, names, words } from "../shared/text.js";
 export async function place(session, plan, following) {
   if (hasEnded(/** @type {Order} */ (session.room.order))) return;
   const answer = await review(session, plan);
-  if (answer === "split") return (await import("../split/split.js")).divide(session);
+  if (answer === "split") return (await pending(import("../split/split.js"))).divide(session);
   if (!answer) return;
   session.isPlacing = true;
   const isToReview = await finalize(session, plan, following, contentsOf(answer))
@@ -184,7 +184,7 @@ function warningsOf(session, order, split, redraw) {
     redraw();
   };
   const lack = toMajor(missing(order), order.currency);
-  const remind = async () => (await import("../invite/invite.js")).remind(session);
+  const remind = async () => (await pending(import("../invite/invite.js"))).remind(session);
   /** @param {string | false} text @param {string} [label] @param {() => void} [act] */
   const warning = (text, label, act) =>
     text &&

@@ -1,3 +1,4 @@
+import { pending } from "../shared/dom.js";
 import { enter, enterCircle } from "../shared/entry.js";
 import { Refused } from "../shared/http.js";
 import { keepDishes } from "../shared/remembered.js";
@@ -42,7 +43,7 @@ export function restoring(session) {
 /** @param {Session} session @returns The place in it; undefined if the sitting is over. */
 async function nextRound({ entry }) {
   try {
-    return await (await import("../sitting/seat.js")).enterNextRound(entry);
+    return await (await pending(import("../sitting/seat.js"))).enterNextRound(entry);
   } catch (error) {
     if (error instanceof Refused && error.code.startsWith("sitting_")) return undefined;
     throw error;

@@ -7,6 +7,7 @@
 import after from "../words/en/after.js";
 import menu from "../words/en/menu.js";
 import order from "../words/en/order.js";
+import { pending } from "./dom.js";
 import { locale, words as known } from "./text.js";
 
 /**
@@ -34,7 +35,7 @@ export async function addWords(more = {}) {
   if (!inParts.includes(language())) return;
   // The language's own file is last, because a restaurant's copy of it may have texts of every part.
   const names = [...Object.keys(parts).map((part) => `${language()}/${part}`), language()];
-  const files = await Promise.allSettled(names.map((name) => import(`../words/${name}.js`)));
+  const files = await Promise.allSettled(names.map((name) => pending(import(`../words/${name}.js`))));
   // What cannot be loaded stays English, like any missing text.
   for (const file of files) if (file.status === "fulfilled") Object.assign(words, file.value.default);
 }

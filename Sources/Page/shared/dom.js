@@ -99,6 +99,21 @@ export const searchField = (label, look) =>
     oninput: look,
   });
 
+let pendingCount = 0;
+
+/**
+ * Keeps `data-pending` on the root element until all such work has ended.
+ *
+ * @template Result
+ * @param {Promise<Result>} work
+ */
+export function pending(work) {
+  const count = (/** @type {number} */ step) =>
+    globalThis.document?.documentElement.toggleAttribute("data-pending", (pendingCount += step) > 0);
+  count(1);
+  return work.finally(() => count(-1));
+}
+
 const vectors = "http://www.w3.org/2000/svg";
 
 /**

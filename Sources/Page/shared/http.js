@@ -4,6 +4,7 @@
  * @module
  */
 
+import { pending } from "./dom.js";
 import { words } from "./text.js";
 
 /** An error from the server. */
@@ -78,9 +79,9 @@ export async function request(path, options, patience = 45_000) {
   const isChange = options.method !== "GET";
   let response, answer;
   try {
-    response = await fetch(path, { ...options, signal: stop.signal }).finally(() => clearTimeout(timer));
+    response = await pending(fetch(path, { ...options, signal: stop.signal })).finally(() => clearTimeout(timer));
     if (response.status === 204 || response.status === 304) return undefined;
-    answer = response.headers.get("content-type")?.includes("json") ? await response.json() : await response.blob();
+    answer = await pending(response.headers.get("content-type")?.includes("json") ? response.json() : response.blob());
   } catch {
     throw new Unanswered(isChange && stop.signal.aborted);
   }

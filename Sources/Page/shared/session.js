@@ -1,6 +1,7 @@
 import { speech } from "../client/dictation.js";
 import { hasEnded, Room } from "../client/stonepot.js";
 import { itemOf } from "./dishes.js";
+import { pending } from "./dom.js";
 import { introduce, ofRoom, ownName, tableOf, token } from "./entry.js";
 import { reason, Refused } from "./http.js";
 import { hush, say } from "./sheet.js";
@@ -22,6 +23,16 @@ import { words } from "./text.js";
 export const whyNot = ({ code, message }) =>
   /** @type {Record<string, string>} */ (words.refusals)[code] ??
     `${words.refusedDish}: ${reason(new Refused({ code, detail: message }))}`;
+
+/** A room whose operations keep the page pending until they are acknowledged or refused. */
+class PageRoom extends Room {
+  /** @override @type {Room["do"]} */
+  do(type, data) {
+    const result = super.do(type, data);
+    pending(Promise.allSettled([result]));
+    return result;
+  }
+}
 
 /**
  * An order and this browser's part in it.
@@ -55,7 +66,8 @@ export class Session {
     this.me = { id: entry.participantId, name: ownName() };
     const url = new URL(entry.roomUrl, location.href);
     url.search = "";
-    this.room = new Room(url, { participant: this.me, token: () => token(entry) });
+    this.room = new PageRoom(url, { participant: this.me, token: () => token(entry) });
+    pending(this.#hear());
     this.room.on("refused", ({ operation, error }) => {
       // The host's own dialog asks again.
       if (this.isPlacing && operation.type === "finalize") return;
@@ -125,7 +137,7 @@ export class Session {
     const { room } = this;
     if (room.me) return true;
     if (room.status === "refused" || this.isOut) return this.#staysOut();
-    const name = this.me.name ?? await (await import("./ask-name.js")).askName(this.isAlone);
+    const name = this.me.name ?? await (await pending(import("./ask-name.js"))).askName(this.isAlone);
     if (!name) return false;
     this.me.name = ownName(name);
     // The server must first say which order there is and how it is divided.
@@ -167,8 +179,8 @@ export class Session {
   async renewMenu() {
     const { menu, path } = this.restaurant;
     try {
-      const response = await fetch(path, { signal: AbortSignal.timeout(3000) });
-      const page = new DOMParser().parseFromString(await response.text(), "text/html");
+      const response = await pending(fetch(path, { signal: AbortSignal.timeout(3000) }));
+      const page = new DOMParser().parseFromString(await pending(response.text()), "text/html");
       const restaurant = JSON.parse(page.getElementById("restaurant")?.textContent ?? "null");
       if (restaurant) {
         this.restaurant.menu = restaurant.menu;
@@ -213,7 +225,7 @@ export class Session {
     if (!this.restaurant.menu.dishes.some((one) => JSON.stringify(one) === JSON.stringify(dish))) return answer;
     hush();
     const warning = answer === "dish_unavailable" ? words.noteSoldOut : words.noteHasExtra;
-    return (await import("./choose-dish.js")).chooseDish(this, dish, choice, warning);
+    return (await pending(import("./choose-dish.js"))).chooseDish(this, dish, choice, warning);
   }
 
   /**

@@ -1,4 +1,4 @@
-import { button, icon, make } from "./dom.js";
+import { button, icon, make, pending } from "./dom.js";
 import { reason, Refused, Unanswered } from "./http.js";
 import { words } from "./text.js";
 
@@ -103,7 +103,7 @@ export function sheet(title, content) {
  * @returns {Promise<File | undefined>}
  */
 export const loaded = (file) =>
-  file.catch(() => {
+  pending(file).catch(() => {
     offerReload();
     return undefined;
   });

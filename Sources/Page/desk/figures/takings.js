@@ -7,7 +7,7 @@
 import { invoiceFile, invoices } from "../../client/invoices.js";
 import { sum } from "../../client/money.js";
 import { day, instantOf, wallTime } from "../../shared/days.js";
-import { button, list, make, write } from "../../shared/dom.js";
+import { button, list, make, pending, write } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
 import { amountRow, effect, exactly, invoiceSheet, titleOf } from "../../shared/invoice.js";
 import { attempt, sheet } from "../../shared/sheet.js";
@@ -52,7 +52,8 @@ export function takings(sums, received, currency) {
 const show = (invoice) =>
   sheet(invoice.number, () => [
     invoiceSheet(invoice),
-    button(words.print, () => attempt(async () => (await import("../parts/paper.js")).printInvoice(invoice)), "main"),
+    button(words.print, () =>
+      attempt(async () => (await pending(import("../parts/paper.js"))).printInvoice(invoice)), "main"),
   ]);
 
 /** Asks for dates, by default this month's, and saves the invoices that were issued on them. @param {string} zone */

@@ -1,5 +1,5 @@
 import { addressText } from "../../shared/address.js";
-import { button, make, write } from "../../shared/dom.js";
+import { button, make, pending, write } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
 import { loaded, say, sheet } from "../../shared/sheet.js";
 import { dayAndTime, dialled } from "../../shared/text.js";
@@ -49,7 +49,7 @@ export async function show(order, board) {
   let endWaiting = () => {};
   /** @param {"ticket" | "labels" | "bill"} kind */
   const print = async (kind) =>
-    (await import("../parts/paper.js")).print(kind, board.orders.present(order), board.bills.of(order));
+    (await pending(import("../parts/paper.js"))).print(kind, board.orders.present(order), board.bills.of(order));
   const facts = [
     placeOf(order),
     order.round && words.roundNumber(order.round),
