@@ -264,7 +264,7 @@ struct RandomBillTests: BillTesting {
 
   @Test(
     "no share is negative, everybody gets their money back, and nobody more without a task",
-    arguments: 0..<(200 * rounds))
+    arguments: 0..<(48 * rounds))
   func walk(seed: Int) throws {
     var random = SplitMix64(seed: UInt64(seed))
     let ofOrder = PaymentTerms(

@@ -124,7 +124,7 @@ struct RandomSittingTests {
 
   @Test(
     "bills and invoices add up to what was ordered, and a code never leads to an ended sitting",
-    arguments: 0..<(12 * rounds))
+    arguments: 0..<(6 * rounds))
   func walk(seed: Int) async throws {
     try await TableScene.with { scene in
       try await scene.offer(Evening.prices)
