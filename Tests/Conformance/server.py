@@ -2,15 +2,19 @@
 
 import contextlib
 import pathlib
-import secrets
 import shutil
 import socket
 import subprocess
+import sys
 import tempfile
 import time
 import venv
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
+sys.path.append(str(ROOT / "Tests/Support"))
+
+from blackbox import free_port
+
 HOST = "127.0.0.1"
 START_TIMEOUT_SECONDS = 30
 STOP_TIMEOUT_SECONDS = 15
@@ -28,15 +32,6 @@ class Wrong(Exception):
 def expect(is_so, what):
     if not is_so:
         raise Wrong(what)
-
-
-def free_port():
-    """Returns a port that the kernel gives to no outgoing connection."""
-    while True:
-        port = 15000 + secrets.randbelow(17000)
-        with socket.socket() as probe, contextlib.suppress(OSError):
-            probe.bind((HOST, port))
-            return port
 
 
 def call(command, limit=60, **options):

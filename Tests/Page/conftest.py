@@ -1,30 +1,37 @@
 """A server, and people with their own browsers."""
 
-import contextlib
+import functools
 import json
 import os
 import re
-import secrets
-import signal
-import socket
-import subprocess
 import sys
 import tempfile
-import threading
 import time
 import urllib.request
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Page, Playwright, expect, sync_playwright
+from axe_playwright_python.base import AXE_SCRIPT, AxeResults
+from playwright.sync_api import (
+    Browser,
+    BrowserContext,
+    ConsoleMessage,
+    Locator,
+    Page,
+    Playwright,
+    expect,
+    sync_playwright,
+)
 
-# The stand-ins for payment providers.
-sys.path.append(str(Path(__file__).parents[1] / "Payments"))
+# Benchmarks and other programs import this file without pytest.
+sys.path += [str(Path(__file__).parents[1] / name) for name in ("Payments", "Support")]
+
+from blackbox import Server, free_port, until
+from tab_pool import TabPool
 
 # Fixtures of other files.
-pytest_plugins = ["payers", "push_service"]
+pytest_plugins = ["failures", "payers", "push_service"]
 
 BUILT = os.environ["BUILT"]
 CHROMIUM = os.environ.get("CHROMIUM", "/usr/bin/chromium-headless-shell")
@@ -45,6 +52,34 @@ void (window.enter = async (code, name) => {
 })
 """
 
+# Starts an order as the page does after "Invite", and leaves in the browser what the page would.
+BEGIN = """
+async ([tenantId, name]) => {
+  const guest = localStorage["stonepot:guest"] ??= `${Math.random()}`.padEnd(32, "x");
+  const entry = await (await fetch("/v1/guests", { method: "POST", body: JSON.stringify({ guest, tenantId }) })).json();
+  const { sessionId, participantId, roomUrl } = entry;
+  localStorage["stonepot:name"] = name;
+  localStorage[`stonepot:entry:${sessionId}`] = JSON.stringify({ ...entry, at: Date.now() });
+  sessionStorage[`stonepot:invited:${sessionId}`] = "true";
+  const socket = new WebSocket(roomUrl);
+  const send = (type, data) =>
+    socket.send(JSON.stringify({ type, opId: type, participantId, participantName: name, data }));
+  await new Promise((resolve, reject) => {
+    socket.onopen = () => {
+      send("join", { tenantId, circleId: sessionId });
+      send("update_split", { splitType: "itemized" });
+    };
+    socket.onmessage = ({ data }) => {
+      const { type, opId } = JSON.parse(data);
+      if (type === "error") reject(new Error(data));
+      if (type === "ack" && opId === "update_split") resolve();
+    };
+    socket.onclose = ({ code }) => reject(new Error(`closed with ${code}`));
+  });
+  return entry;
+}
+"""
+
 # The tablet beside a restaurant's till.
 TABLET = {"viewport": {"width": 1180, "height": 820}, "reduced_motion": "reduce"}
 
@@ -52,21 +87,12 @@ TABLET = {"viewport": {"width": 1180, "height": 820}, "reduced_motion": "reduce"
 expect.set_options(timeout=60_000)
 
 
-def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line(
-        "markers",
-        "intercepts: the test routes requests of an open page. Its browsers have no service worker, because requests "
-        "that pass one can miss a new route.",
-    )
-
-
-def until(look: Callable[[], object]):
-    """Polls until the result is true, and returns it."""
-    end = time.monotonic() + 300
-    while not (found := look()):
-        assert time.monotonic() < end, "it does not happen"
-        time.sleep(0.02)
-    return found
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Long tests begin early and in different workers, so that all workers end together."""
+    long = [item for item in items if item.get_closest_marker("long")]
+    items[:] = [item for item in items if item not in long]
+    for index, item in enumerate(long):
+        items.insert(2 * index, item)
 
 
 def zone_at(hour: int) -> str:
@@ -75,77 +101,27 @@ def zone_at(hour: int) -> str:
     return f"Etc/GMT{-ahead:+d}" if ahead else "Etc/GMT"
 
 
-def free_port() -> int:
-    """Returns a port that the kernel gives to no outgoing connection, so that it stays free during a restart."""
-    while True:
-        port = 15000 + secrets.randbelow(17000)
-        with socket.socket() as probe, contextlib.suppress(OSError):
-            probe.bind(("127.0.0.1", port))
-            return port
+@pytest.fixture(scope="session")
+def first_port() -> int:
+    """That of each test's first server, so that reused tabs have its scripts in their cache."""
+    return free_port()
 
 
-class Server:
-    """The server program with its own store, or as a part of a cluster."""
-
-    def __init__(self, folder: Path, *options: str, command: str = "serve") -> None:
-        self.folder = folder
-        self.command = command
-        self.options = options
-        self.port = free_port()
-        self.start()
-
-    def start(self) -> None:
-        command = [BUILT, self.command, "--listen", f"127.0.0.1:{self.port}", *self.options]
-        if self.command == "serve":
-            command += ["--store", f"sqlite:{self.folder}/stonepot.sqlite"]
-        log = self.folder / f"{time.monotonic_ns()}.log"
-        with log.open("w") as output:
-            self.process = subprocess.Popen(command, stderr=output, stdout=output)
-        while not re.search(r"listening.*: \w+://127\.0\.0\.1:\d+", log.read_text()):
-            assert self.process.poll() is None, log.read_text()
-            time.sleep(0.05)
-
-    def wait_until_ready(self) -> None:
-        """A gateway listens before it knows a node."""
-
-        def is_ready() -> bool:
-            with contextlib.suppress(urllib.error.HTTPError), urllib.request.urlopen(f"{self.url}/readyz"):  # noqa: S310
-                return True
-            return False
-
-        until(is_ready)
-
-    def kill(self) -> None:
-        self.process.send_signal(signal.SIGKILL)
-        self.process.wait()
-
-    @property
-    def url(self) -> str:
-        return f"http://127.0.0.1:{self.port}"
-
-    def ask(self, method: str, path: str, body: dict | None = None, token: str = "") -> dict:
-        """Sends a request as a restaurant's own programs do."""
-        data = None if body is None else json.dumps(body).encode()
-        headers = {"authorization": f"Bearer {token}"}
-        request = urllib.request.Request(self.url + path, data, headers, method=method)  # noqa: S310
-        try:
-            with urllib.request.urlopen(request) as answer:  # noqa: S310
-                text = answer.read()
-                return json.loads(text) if text else {}
-        except urllib.error.HTTPError as error:
-            raise AssertionError(error.read().decode()) from error
+@pytest.fixture(scope="session")
+def tabs(first_port) -> TabPool:
+    return TabPool(f"http://127.0.0.1:{first_port}")
 
 
 @pytest.fixture
-def serve() -> Iterator[object]:
+def serve(evidence, first_port) -> Iterator[object]:
     """Starts servers, and stops them after the test."""
-    servers: list[Server] = []
+    servers: list[Server] = evidence.servers
     with tempfile.TemporaryDirectory() as folder:
 
         def start(*options: str, command: str = "serve") -> Server:
             place = Path(folder) / str(len(servers))
             place.mkdir()
-            servers.append(Server(place, *options, command=command))
+            servers.append(Server(place, *options, command=command, port=None if servers else first_port))
             return servers[-1]
 
         yield start
@@ -173,61 +149,27 @@ def browser(playwright: Playwright) -> Iterator[Browser]:
     browser.close()
 
 
-class Tunnel:
-    """A network between browsers and a server. It can be slow or stop passing data."""
-
-    def __init__(self, server: Server, delay: float = 0) -> None:
-        self.port = free_port()
-        self.delay = delay
-        self.is_open = threading.Event()
-        self.is_open.set()
-        self.target = server.port
-        self.listener = socket.create_server(("127.0.0.1", self.port))
-        threading.Thread(target=self.listen, daemon=True).start()
-
-    @property
-    def url(self) -> str:
-        return f"http://127.0.0.1:{self.port}"
-
-    def listen(self) -> None:
-        with self.listener as listener:
-            while True:
-                near, _ = listener.accept()
-                try:
-                    far = socket.create_connection(("127.0.0.1", self.target))
-                except ConnectionRefusedError:
-                    # The test has ended, and so has its server.
-                    near.close()
-                    return
-                for one, other in [(near, far), (far, near)]:
-                    threading.Thread(target=self.carry, args=(one, other), daemon=True).start()
-
-    def carry(self, source: socket.socket, sink: socket.socket) -> None:
-        with contextlib.suppress(OSError):
-            while data := source.recv(1 << 16):
-                time.sleep(self.delay)
-                self.is_open.wait()
-                sink.sendall(data)
-            sink.shutdown(socket.SHUT_WR)
-
-
 class Person:
     """A person with a phone."""
 
     def __init__(self, browser: Browser, name: str, **options: object) -> None:
-        self.name = name
+        self.reset(name)
         self.context: BrowserContext = browser.new_context(
             **{"viewport": {"width": 390, "height": 844}, "has_touch": True, "locale": "en-IN", **options}
         )
         self.context.set_default_timeout(60_000)
-        self.faults: list[str] = []
-        self.expected: set[int] = set()
         self.page = self.tab()
+
+    def reset(self, name: str) -> None:
+        self.name = name
+        self.faults: list[str] = []
+        self.console: list[str] = []
+        self.expected: set[int] = set()
 
     def tab(self) -> Page:
         page = self.context.new_page()
         page.on("pageerror", lambda error: self.faults.append(str(error)))
-        page.on("console", lambda message: message.type == "error" and self.hear(message))
+        page.on("console", self.hear)
         return page
 
     def expects(self, *statuses: int) -> None:
@@ -236,6 +178,9 @@ class Person:
 
     def hear(self, message: ConsoleMessage) -> None:
         text, url = message.text, message.location["url"]
+        self.console.append(f"{message.type}: {text} ({url})")
+        if message.type != "error":
+            return
         status = int(found[1]) if (found := re.search(r"responded with a status of (\d+)", text)) else None
         is_unreached = "ERR_" in text or "WebSocket connection" in text
         # The records get an order a moment after it is final. Until then its page asks in vain.
@@ -254,9 +199,22 @@ class Person:
         """Waits until the page is stored for use offline. A worker whose loading is cut off is reported as an error."""
         self.wait("navigator.serviceWorker.getRegistration().then(found => found?.active?.state === 'activated')")
 
-    def begin(self, server: Server | Tunnel) -> str:
-        """Starts an order and returns the link for others."""
-        self.page.goto(server.url)
+    def begin(self, server: Server) -> str:
+        """Starts an order over the API, opens it, and returns the link for others."""
+        with urllib.request.urlopen(server.url) as response:  # noqa: S310
+            restaurant = json.loads(re.search('id="restaurant">(.*?)</script>', response.read().decode())[1])
+        self.page.goto(f"{server.url}/healthz")
+        entry = self.page.evaluate(BEGIN, [restaurant["tenant"], self.name])
+        self.open(f"{server.url}/order/{entry['sessionId']}")
+        return entry["invitation"]["url"]
+
+    def open(self, url: str) -> None:
+        self.page.goto(url)
+        idle(self.page).wait_for(state="attached")
+
+    def invite(self, url: str) -> str:
+        """Starts an order on the restaurant's page, and returns the link for others."""
+        self.open(url)
         self.page.get_by_role("button", name="Invite").click()
         self.introduce()
         link = self.page.locator(".link").inner_text()
@@ -265,9 +223,8 @@ class Person:
 
     def follow(self, link: str, dish: str) -> None:
         """Joins an order by its link and adds a first dish."""
-        self.page.goto(link)
-        # A click is lost if the menu moves between press and release, as when a table's rounds appear above it.
-        self.page.get_by_role("button", name=f"Add {dish}").press("Enter")
+        self.open(link)
+        self.add(dish)
         self.introduce()
         self.wait_for_dish(dish)
 
@@ -277,8 +234,7 @@ class Person:
 
     def wait_for_dish(self, dish: str) -> None:
         """Waits until the room has a dish that this person has added. Their cart shows it before."""
-        expect(self.cart).to_contain_text(dish)
-        expect(self.cart.locator(".pending")).to_have_count(0)
+        expect(idle(self.page).locator("order-cart")).to_contain_text(dish)
 
     def introduce(self) -> None:
         """Enters the name, for which the page asks with the first dish."""
@@ -299,14 +255,19 @@ def meet(server: Server, host: Person, guest: Person, dishes: tuple[str, str] = 
     return link
 
 
+def idle(page: Page) -> Locator:
+    """The document, once it waits for no response, script, acknowledgement or drawing."""
+    return page.locator("html:not([data-pending])")
+
+
 def press(page: Page, name: str) -> None:
-    """Presses the topmost button with this name."""
-    page.get_by_role("button", name=name, exact=True).last.click()
+    """Presses the topmost button with this name, when nothing is pending."""
+    idle(page).get_by_role("button", name=name, exact=True).last.click()
 
 
 def settle(page: Page) -> None:
-    """Waits until the page is drawn as it stands, and nothing slides or fades any more."""
-    page.evaluate(
+    """Waits until nothing is pending, and nothing slides or fades any more."""
+    idle(page).evaluate(
         """async () => {
           const ending = document.getAnimations().filter(({ effect }) => effect.getComputedTiming().endTime < 2000);
           await Promise.allSettled([document.fonts.ready, ...ending.map(({ finished }) => finished)]);
@@ -315,29 +276,36 @@ def settle(page: Page) -> None:
     )
 
 
-def check(page: Page) -> None:
-    """Checks that people who use a screen reader or a keyboard can use what is shown."""
+def violations(page: Page) -> str:
+    """What keeps people with a screen reader or a keyboard from using what is shown; empty if nothing does."""
     settle(page)
-    results = Axe().run(page)
-    assert results.violations_count == 0, results.generate_report()
+    if not page.evaluate("'axe' in window"):
+        page.evaluate(AXE_SCRIPT)
+    found = page.evaluate("axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations)")
+    return AxeResults({"violations": found}).generate_report() if found else ""
+
+
+def check(page: Page) -> None:
+    assert not (report := violations(page)), report
 
 
 @pytest.fixture
-def person(browser: Browser, serve, request) -> Iterator[object]:  # noqa: ARG001
-    """Creates people, and checks that their browsers have reported no errors. They leave before the servers stop."""
-    people: list[Person] = []
+def person(browser: Browser, serve, tabs, evidence, request) -> Iterator[object]:  # noqa: ARG001
+    """Creates people, who leave before the servers stop. An error in their consoles fails the test."""
+    has_worker = request.node.get_closest_marker("service_worker")
+    defaults = {"service_workers": "allow" if has_worker else "block", "reduced_motion": "reduce"}
 
     def make(name: str, **options: object) -> Person:
-        if request.node.get_closest_marker("intercepts"):
-            options["service_workers"] = "block"
-        people.append(Person(browser, name, **options))
-        return people[-1]
+        create = functools.partial(Person, browser, name, **defaults | options)
+        is_usual = options in ({}, TABLET) and not has_worker and not request.node.get_closest_marker("cold")
+        one = tabs.take(browser, options, create) if is_usual else create()
+        one.reset(name)
+        evidence.people.append(one)
+        return one
 
     yield make
-    faults = [f"{one.name}: {fault}" for one in people for fault in one.faults]
-    for one in people:
-        one.context.close()
-    assert faults == []
+    for one in evidence.people:
+        tabs.release(one)
 
 
 @pytest.fixture

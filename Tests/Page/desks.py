@@ -9,7 +9,7 @@ CUSTOMER = {"phone": "9876543210", "name": "Asha"}
 
 
 def open_view(server: Server, staff: Person, view: str = "orders") -> Page:
-    staff.page.goto(f"{server.url}/at/t/desk#{view}")
+    staff.open(f"{server.url}/at/t/desk#{view}")
     return staff.page
 
 

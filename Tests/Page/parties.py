@@ -23,7 +23,7 @@ async ([code, dishes]) => {
 class Party:
     def __init__(self, page: Page, server: Server, link: str) -> None:
         self.page, self.server, self.code = page, server, link.split("#")[1]
-        page.goto(link.split("#")[0])
+        page.goto(f"{server.url}/healthz")
         page.evaluate(ENTER)
 
     def scan(self, name: str) -> dict:

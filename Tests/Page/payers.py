@@ -5,13 +5,13 @@ from collections.abc import Iterator
 
 import pytest
 import razorpay
+import stripe
+
 import stand_in_razorpay
 import stand_in_stripe
-import stripe
-from stand_in import Message, StandIn
-
 from bills import finish
 from conftest import Server, until
+from stand_in import Message, StandIn
 
 DAL = {"id": "dal", "name": "Dal", "type": "veg", "price": 249.5}
 

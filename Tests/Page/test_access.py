@@ -1,53 +1,51 @@
 """The page with a screen reader and without a pointer."""
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
-from conftest import settle
+from conftest import violations
 from tour import tour
 from tour_desk import desk_tour
 
+ENGLISH = {"color_scheme": "light"}
+HINDI = {"color_scheme": "dark", "locale": "hi-IN"}
 
-@pytest.mark.parametrize("tour", [tour, desk_tour])
-@pytest.mark.parametrize("options", [{"color_scheme": "light"}, {"color_scheme": "dark", "locale": "hi-IN"}])
-def test_axe_finds_nothing_on_any_view(server, person, tour, options):
-    asha = person("Asha", reduced_motion="reduce", **options)
-    found = {}
-    for name in tour(asha.page, server):
-        settle(asha.page)
-        if (results := Axe().run(asha.page)).violations_count:
-            found[name] = results.generate_report()
-    assert found == {}
-
-
-@pytest.mark.parametrize("width", [360, 768, 1024])
-def test_the_desk_fits_on_phones_and_tablets(server, person, width):
-    staff = person("Staff", viewport={"width": width, "height": 800}, locale="hi-IN")
-    out = {}
-    for name in desk_tour(staff.page, server):
-        if (wide := staff.page.evaluate("document.documentElement.scrollWidth")) > width:
-            out[name] = wide
-    assert out == {}
+# The page's width with another direction and size of text, after its scripts have heard of the new screen.
+WIDTH = """
+async ({ direction = "", size = "" }) => {
+  const root = document.documentElement;
+  const before = root.dir;
+  [root.dir, root.style.fontSize] = [direction, size];
+  await new Promise((resolve) => requestAnimationFrame(resolve));
+  const width = root.scrollWidth;
+  [root.dir, root.style.fontSize] = [before, ""];
+  return width;
+}
+"""
 
 
-@pytest.mark.parametrize(("direction", "locale", "size"), [("ltr", "hi-IN", "125%"), ("rtl", "en-IN", "100%")])
-def test_nothing_sticks_out_of_a_small_screen(server, person, direction, locale, size):
-    asha = person("Asha", viewport={"width": 320, "height": 640}, locale=locale)
-    out = {}
-    for name in tour(asha.page, server):
-        width = asha.page.evaluate(
-            """([direction, size]) => {
-              const root = document.documentElement;
-              root.dir = direction;
-              root.style.fontSize = size;
-              return root.scrollWidth;
-            }""",
-            [direction, size],
-        )
-        if width > 320:
-            out[name] = width
-    assert out == {}
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("views", "options", "widths", "text"),
+    [
+        pytest.param(tour, ENGLISH, [320], {"direction": "rtl"}, id="guests-en"),
+        pytest.param(tour, HINDI, [320], {"size": "125%"}, id="guests-hi"),
+        pytest.param(desk_tour, ENGLISH, [], {}, id="desk-en"),
+        pytest.param(desk_tour, HINDI, [360, 768, 1024], {}, id="desk-hi"),
+    ],
+)
+def test_every_view_is_accessible_and_fits_its_screens(server, person, views, options, widths, text):
+    page = person("Asha", **options).page
+    screen, found = page.viewport_size, []
+    for view in views(page, server):
+        if report := violations(page):
+            found.append(f"{view}: {report}")
+        for width in widths:
+            page.set_viewport_size(screen | {"width": width})
+            if (needed := page.evaluate(WIDTH, text)) > width:
+                found.append(f"{view} needs {needed} of {width} pixels")
+        page.set_viewport_size(screen)
+    assert found == []
 
 
 def test_an_order_by_keyboard_alone(server, person):

@@ -11,7 +11,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from conftest import BUILT, free_port, until
+from blackbox import free_port
+from conftest import BUILT, until
 
 CLUSTER = Path(__file__).resolve().parents[2] / "cluster"
 
@@ -49,6 +50,7 @@ def remains(folder: Path) -> list[str]:
     return found
 
 
+@pytest.mark.long
 def test_a_visitor_kills_the_node_of_their_order_and_nothing_is_lost(demo, browser, tmp_path):
     process, port = demo
     page = browser.new_page(viewport={"width": 1440, "height": 900})

@@ -99,7 +99,7 @@ def test_friends_scan_the_printed_code_and_fill_one_cart(printed, person, tmp_pa
     assert address == f"http://{LAPTOP}:1999"
     assert f"  {address}\n" in printed
 
-    asha, ravi = person("Asha", reduced_motion="reduce"), person("Ravi")
+    asha, ravi = person("Asha"), person("Ravi")
     asha.page.goto(address)
     press(asha.page, "Invite")
     asha.introduce()

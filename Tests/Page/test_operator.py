@@ -5,7 +5,8 @@ import subprocess
 import pytest
 from playwright.sync_api import expect
 
-from conftest import BUILT, check, free_port
+from blackbox import free_port
+from conftest import BUILT, check
 
 OPERATOR = "the operators' token of these tests"
 WALL = {"viewport": {"width": 1920, "height": 1080}}
@@ -40,6 +41,7 @@ def card(page, name: str):
     return page.get_by_role("article").filter(has=page.get_by_role("heading", name=name))
 
 
+@pytest.mark.long
 def test_a_node_dies_and_the_others_take_its_slots(cluster, person):
     (first, _), gateway = cluster
     operator = person("Mina", **WALL)
@@ -96,9 +98,10 @@ def test_a_restaurant_is_added(serve, person):
     assert server.ask("POST", "/v1/setup", {"code": code, "name": "Inn"})["staff"]["tenantId"] == "inn"
 
 
-@pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_axe_finds_nothing(cluster, person, scheme):
-    operator = person("Mina", color_scheme=scheme, reduced_motion="reduce")
+def test_axe_finds_nothing(cluster, person):
+    operator = person("Mina")
     operator.page.goto(link(cluster[1]))
     expect(card(operator.page, "node-2")).to_be_visible()
-    check(operator.page)
+    for scheme in ["light", "dark"]:
+        operator.page.emulate_media(color_scheme=scheme)
+        check(operator.page)

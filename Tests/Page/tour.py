@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from playwright.sync_api import Page
 
-from conftest import ENTER, Server
+from conftest import ENTER, Server, idle
 from tour_after import after_tour
 from tour_back import back_tour
 
@@ -70,6 +70,10 @@ def word(page: Page, name: str) -> str:
     return page.evaluate(script, name)
 
 
+def dismiss_toast(page: Page) -> None:
+    idle(page).evaluate("() => document.querySelector('.toast')?.remove()")
+
+
 def where_and_when(page: Page, server: Server) -> Iterator[str]:
     """One person orders a delivery."""
     base = "/v1/tenants/~sample"
@@ -114,11 +118,11 @@ def tour(page: Page, server: Server) -> Iterator[str]:
 
     def press(name: str) -> None:
         # The last one, because a sheet may cover another button with the same name.
-        page.get_by_role("button", name=word(page, name), exact=True).last.click()
+        idle(page).get_by_role("button", name=word(page, name), exact=True).last.click()
 
     def call_friends(link: str) -> None:
         friends = page.context.new_page()
-        friends.goto(server.url)
+        friends.goto(f"{server.url}/healthz")
         friends.evaluate(ENTER)
         friends.evaluate(FRIENDS, [link.split("#")[1], GUESTS])
         # A background tab draws only once a second.
@@ -168,7 +172,7 @@ def tour(page: Page, server: Server) -> Iterator[str]:
     yield "placing"
     press("orderNow")
     page.locator("order-receipt h2").wait_for()
-    page.locator(".toast").wait_for(state="detached")
+    dismiss_toast(page)
     yield "receipt"
     yield from back_tour(page, server, press)
 
@@ -189,7 +193,7 @@ def tour(page: Page, server: Server) -> Iterator[str]:
     take_from("Ravi", server)
     page.reload()
     page.locator(".owed .face .sign").wait_for()
-    page.locator(".toast").wait_for(state="detached")
+    dismiss_toast(page)
     yield "paying"
     page.locator("order-payment .main").last.click()
     page.locator("dialog[open]").wait_for()

@@ -22,7 +22,7 @@ def after_tour(page: Page, server: Server, press: Callable[[str], None]) -> Iter
 
     def add_as(name: str, dish: str, price: float) -> None:
         friend = page.context.new_page()
-        friend.goto(server.url)
+        friend.goto(f"{server.url}/healthz")
         friend.evaluate(ENTER)
         friend.evaluate(FRIEND, [code.split("#")[1], name, dish, price])
         friend.close()

@@ -10,7 +10,7 @@ from pathlib import Path
 from playwright.sync_api import Page
 
 from bills import SETTINGS, UPI, claim, finish
-from conftest import ENTER, Server, zone_at
+from conftest import ENTER, Server, idle, zone_at
 from tour import FRIENDS, GUESTS
 from tour_tables import tables_tour
 
@@ -162,14 +162,14 @@ def desk_tour(page: Page, server: Server) -> Iterator[str]:
             "async name => (await import(new URL('data/words.js', document.querySelector('script').src))).words[name]",
             name,
         )
-        page.get_by_role("button", name=text, exact=True).last.click()
+        idle(page).get_by_role("button", name=text, exact=True).last.click()
 
     def close() -> None:
         page.locator(".inside > header > button").last.click()
 
     busy_evening(server)
     guests = page.context.new_page()
-    guests.goto(server.url)
+    guests.goto(f"{server.url}/healthz")
     guests.evaluate(ENTER)
     for table, people in [("7", GUESTS), ("12", [["Priya", [["Dal Makhani", 249.5]], True]])]:
         link = server.ask("PUT", f"{BASE}/tables/{table}")["url"]

@@ -2,19 +2,15 @@
 
 import contextlib
 import json
-import os
 import re
 import secrets
-import subprocess
-import time
-import urllib.error
-import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from websockets.sync.client import ClientConnection, connect
 
+from blackbox import Server
 from voice_stand_in import PATIENCE, Json, Session, StandIn, stand_in, tone
 
 OPERATOR = "the operators' token of these tests"
@@ -26,31 +22,19 @@ class Restaurant:
     """A server with one tenant."""
 
     def __init__(self, folder: Path, provider: StandIn) -> None:
-        self.provider, self.log = provider, folder / "log"
-        options = ["--listen", "127.0.0.1:0", "--store", f"sqlite:{folder}/stonepot.sqlite", *provider.options]
-        options += ["--auth", "token", "--token-secret", "x" * 32, "--admin-token", OPERATOR]
-        with self.log.open("w") as log:
-            self.process = subprocess.Popen([os.environ["BUILT"], "serve", *options], stdout=log, stderr=log)
+        self.provider = provider
+        access = ["--auth", "token", "--token-secret", "x" * 32, "--admin-token", OPERATOR]
+        self.server = Server(folder, *provider.options, *access)
+        self.address = f"127.0.0.1:{self.server.port}"
 
     def open(self) -> None:
-        while not (found := re.search(r"listening.*: \w+://(127\.0\.0\.1:\d+)", self.log.read_text())):
-            assert self.process.poll() is None, self.log.read_text()
-            time.sleep(0.02)
-        self.address = found[1]
         self.ask("PUT", "/tenants/inn", {"name": "The Inn", "guests": "anybody"})
         self.ask("PUT", "/tenants/inn/menu", {"dishes": [DISH]})
         self.ask("PATCH", "/tenants/inn/settings", {"service": {"orderTypes": ["takeaway"]}})
         self.ask("PATCH", "/tenants/inn/voice-settings", {"isOn": True, "key": self.provider.key})
 
     def ask(self, method: str, path: str, body: Json) -> Json:
-        headers = {} if path == "/guests" else {"authorization": f"Bearer {OPERATOR}"}
-        url = f"http://{self.address}/v1{path}"
-        request = urllib.request.Request(url, json.dumps(body).encode(), headers, method=method)
-        try:
-            with urllib.request.urlopen(request) as answer:  # noqa: S310
-                return json.load(answer)
-        except urllib.error.HTTPError as error:
-            raise ValueError(error.read().decode()) from error
+        return self.server.ask(method, f"/v1{path}", body, "" if path == "/guests" else OPERATOR)
 
     @contextlib.contextmanager
     def conversation(self, mode: str) -> Iterator[tuple["Guest", Session]]:
@@ -97,8 +81,7 @@ def inn(request, tmp_path_factory) -> Iterator[Restaurant]:
             restaurant.open()
             yield restaurant
         finally:
-            restaurant.process.kill()
-            restaurant.process.wait()
+            restaurant.server.kill()
 
 
 def naans(agent: Session) -> int:
@@ -177,7 +160,7 @@ def test_a_cancelled_call_leaves_nothing_in_the_cart(inn):
 
 def test_a_wrong_key_is_refused_with_a_reason_and_never_shown(inn):
     key = inn.provider.key_file() if inn.provider.name == "vertex" else "wrong-key-9876543210"
-    with pytest.raises(ValueError, match=r"provider_refused") as refusal:
+    with pytest.raises(AssertionError, match=r"provider_refused") as refusal:
         inn.ask("PATCH", "/tenants/inn/voice-settings", {"key": key})
     assert "refuses the key" in str(refusal.value)
-    assert not re.search(r"wrong-ke|stand-in-key|PRIVATE KEY|ya29", str(refusal.value) + inn.log.read_text())
+    assert not re.search(r"wrong-ke|stand-in-key|PRIVATE KEY|ya29", str(refusal.value) + inn.server.log)

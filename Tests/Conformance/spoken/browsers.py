@@ -3,12 +3,12 @@
 import contextlib
 import re
 import tempfile
-import types
 from collections.abc import Iterator
 
-from conftest import CHROMIUM, Person, press
 from playwright.sync_api import Playwright, expect, sync_playwright
 from restaurant import SERVER, as_wave, open_restaurant, silence, speak
+
+from conftest import CHROMIUM, Person, press
 
 
 @contextlib.contextmanager
@@ -20,7 +20,7 @@ def guests(playwright: Playwright, microphone: bytes) -> Iterator[tuple[Person, 
         arguments = [*(f"--use-fake-{one}" for one in fake), f"--use-file-for-fake-audio-capture={file.name}%noloop"]
         with contextlib.closing(playwright.chromium.launch(executable_path=CHROMIUM, args=arguments)) as browser:
             asha, ravi = (Person(browser, name, reduced_motion="reduce") for name in ("Asha", "Ravi"))
-            ravi.follow(asha.begin(types.SimpleNamespace(url=SERVER)), "Garlic Naan")
+            ravi.follow(asha.invite(SERVER), "Garlic Naan")
             yield asha, ravi
             assert asha.faults + ravi.faults == [], asha.faults + ravi.faults
 

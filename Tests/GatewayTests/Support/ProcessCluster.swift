@@ -205,15 +205,17 @@ final class ProcessCluster: Sendable {
 enum FreePorts {
   /// The kernel gives none of these to an outgoing connection.
   private static let range = 15_000..<32_000
-  private static let given = Mutex<Set<Int>>([])
+  /// The UDP port of the same number is the lock, also for tests in other processes.
+  private static let reservations = Mutex<[any Channel]>([])
 
   static func find(_ count: Int) async throws -> [Int] {
     var ports: [Int] = []
     while ports.count < count {
       let port = Int.random(in: range)
-      guard given.withLock({ $0.insert(port).inserted }) else { continue }
       do {
         let group = MultiThreadedEventLoopGroup.singleton
+        let reservation = try await DatagramBootstrap(group: group).bind(host: "127.0.0.1", port: port).get()
+        reservations.withLock { $0.append(reservation) }
         let channel = try await ServerBootstrap(group: group).bind(host: "127.0.0.1", port: port).get()
         try await channel.close().get()
         ports.append(port)

@@ -144,7 +144,6 @@ def test_ticks_reach_all_devices_and_leave_the_count(hill, staff, person):
     expect(card(other, 1).get_by_role("checkbox", name=NAAN)).to_be_checked()
 
 
-@pytest.mark.intercepts
 def test_a_tick_that_does_not_arrive_is_taken_off_again(hill, staff):
     hill.take("takeaway", (DAL, 2))
     page = hill.sign_in(staff, "kitchen")

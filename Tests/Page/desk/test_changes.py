@@ -235,7 +235,6 @@ def test_another_address_is_stored_only_if_staff_say_so(desk, staff, saves):
     assert stored == ("Her office" if saves else "12 Lake Road")
 
 
-@pytest.mark.intercepts
 def test_an_order_whose_answer_was_lost_is_placed_once_at_its_table(desk, staff):
     desk.ask("PUT", f"{BASE}/tables/4")
     page = open_view(desk, staff)

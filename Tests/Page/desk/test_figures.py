@@ -83,6 +83,7 @@ def test_new_and_cancelled_orders_appear(desk, person):
     expect(tile(manager.page, "Cancelled").locator("b")).to_have_text("1")
 
 
+@pytest.mark.service_worker
 def test_figures_stay_without_a_network(desk, person):
     manager = person("Meera", **TABLET)
     open_view(desk, manager, "figures")

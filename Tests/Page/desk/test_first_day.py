@@ -73,7 +73,6 @@ def test_a_guest_gets_the_way_that_works_for_the_upi_address(server, person, add
     assert page.evaluate("navigator.clipboard.readText()") == "q123@ybl"
 
 
-@pytest.mark.intercepts
 def test_a_tables_code_outlives_a_limit(server, person):
     asha = person("Asha")
     asha.expects(429)
@@ -85,7 +84,6 @@ def test_a_tables_code_outlives_a_limit(server, person):
     page.wait_for_url("**/order/*")
 
 
-@pytest.mark.intercepts
 def test_why_a_form_was_not_saved_is_on_the_screen(server, person):
     meera = person("Meera")
     # The sample has no stored menu.

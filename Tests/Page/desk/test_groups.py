@@ -89,7 +89,6 @@ def test_an_order_that_has_just_changed_is_not_placed(desk, staff, order):
     assert desk.ask("GET", f"{BASE}/collaborative-orders/{order}")["status"] == "active"
 
 
-@pytest.mark.intercepts
 def test_groups_that_need_help_come_first(desk, person):
     now = time.time() * 1000
 
@@ -124,7 +123,6 @@ def test_groups_stay_visible_without_a_connection(desk, staff):
     page = staff.page
     page.goto(f"{desk.url}/at/t/desk#groups")
     expect(page.locator(".group")).to_be_visible()
-    staff.wait_for_worker()
     desk.kill()
     expect(page.get_by_text("You are offline")).to_be_visible()
     expect(page.locator(".group")).to_contain_text("Asha")

@@ -123,7 +123,7 @@ def test_a_long_menu_fits_and_keeps_its_place(desk, person, width):
         for number in range(80)
     ]
     desk.ask("PUT", MENU, {"dishes": menu})
-    page = person("Staff", viewport={"width": width, "height": 800}, reduced_motion="reduce").page
+    page = person("Staff", viewport={"width": width, "height": 800}).page
     page.goto(f"{desk.url}/at/t/desk#menu")
     row = page.get_by_role("switch", name="Dish 55")
     row.scroll_into_view_if_needed()
@@ -172,7 +172,6 @@ def test_nobodys_change_is_lost_between_preview_and_confirmation(desk, staff, pa
     assert dishes(desk)["dal"]["price"] == 270
 
 
-@pytest.mark.intercepts
 def test_a_lost_answer_leaves_no_doubt(desk, page):
     def lose(route) -> None:
         route.fetch()
@@ -372,7 +371,6 @@ def test_the_kitchen_marks_dishes_but_changes_no_prices(serve, staff):
 
 
 def test_without_a_network_nothing_seems_changed(staff, page):
-    staff.wait_for_worker()
     staff.context.set_offline(True)
     page.get_by_role("switch", name="Dal Makhani").click()
     expect(page.get_by_text("No connection. Nothing has changed.")).to_be_visible()

@@ -44,7 +44,7 @@ def page(server, person) -> Page:
         for name in names
     ]
     server.ask("PUT", MENU, {"dishes": menu})
-    manager = person("Manager", reduced_motion="reduce")
+    manager = person("Manager")
     manager.expects(400, 412, 422)
     manager.page.goto(f"{server.url}/at/t/desk#menu")
     return manager.page

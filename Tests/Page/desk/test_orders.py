@@ -91,6 +91,7 @@ def copy_store(source: str, target: str) -> None:
         one.backup(other)
 
 
+@pytest.mark.service_worker
 def test_a_desk_without_a_network_shows_what_it_knew_and_names_what_the_store_has_lost(server, person):
     first = send_order(server)
     ravi = at_desk(person, server)

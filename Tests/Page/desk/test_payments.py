@@ -51,8 +51,9 @@ def test_the_till_takes_money(desk, person, staff):
 def test_an_open_order_gets_its_bill_when_that_arrives(desk, staff):
     finish(desk, GUESTS)
     staff.page.add_init_script(HOLD_BILLS)
-    page = open_view(desk, staff, "orders")
-    press(page, "More: #1")
+    page = staff.page
+    page.goto(f"{desk.url}/at/t/desk")
+    page.get_by_role("button", name="More: #1").click()
     sheet = page.get_by_role("dialog")
     expect(sheet).to_contain_text("Dosa")
     expect(sheet.locator(".bill-part")).to_have_count(0)

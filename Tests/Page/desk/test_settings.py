@@ -77,7 +77,6 @@ def test_everything_is_saved_at_once(desk, manager):
     assert desk.ask("GET", CHARGES)["delivery"]["amount"] == 1200.5
 
 
-@pytest.mark.intercepts
 def test_a_refusal_that_stays_ends_saving(manager, meera):
     meera.expects(412)
     refusal = {"code": "version_mismatch", "detail": "There is another version"}
@@ -136,7 +135,6 @@ def test_a_large_picture_becomes_a_small_logo(desk, manager):
     assert len(desk.ask("GET", SETTINGS)["logo"]) <= 128 * 1024
 
 
-@pytest.mark.intercepts
 def test_taxes_by_rate(manager):
     stored = {"currency": "INR", "tax": {"rates": [{"name": "CGST", "rate": 2.5}]}}
 

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from conftest import TABLET, Person, Server, check, press
-from inn import CALM, place
+from inn import place
 
 OPERATOR = "the operator's token of the tests"
 MENU = b"Section,Dish,Price\nStarters,Samosa,40\nMains,Dal,200\n"
@@ -80,7 +80,7 @@ def test_an_owner_gets_from_the_link_to_a_trial_order_that_leaves_no_trace(serve
     expect(page.locator(".paper img")).to_have_count(7)
     go_on(page, "Who works with you?")
 
-    phone = person("Meera", **CALM)
+    phone = person("Meera")
     press(page, "Continue on my phone")
     phone.page.goto(page.locator("dialog .link").inner_text())
     expect(phone.page.get_by_role("region", name="Finish setting up")).to_contain_text("7 of 9 steps done")
@@ -119,7 +119,7 @@ def test_an_owner_gets_from_the_link_to_a_trial_order_that_leaves_no_trace(serve
 
 
 def test_a_used_link_says_what_to_do_and_skipped_steps_stay_on_the_desk(server, person):
-    meera = person("Meera", reduced_motion="reduce", timezone_id="Europe/Berlin")
+    meera = person("Meera", timezone_id="Europe/Berlin")
     # There is no menu, and the link is opened twice.
     meera.expects(404, 410)
     page = meera.page

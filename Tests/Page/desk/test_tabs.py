@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from conftest import Person, Server, until
+from conftest import Person, Server, idle, until
 from desks import line, open_view, send_order
 
 BASE = "/v1/tenants/t"
@@ -25,7 +25,7 @@ window.fetch = (path, options) => {
 def open_tab(server: Server, staff: Person) -> Page:
     page = staff.tab()
     page.goto(f"{server.url}/at/t/desk")
-    expect(page.locator(".card").first).to_be_visible()
+    expect(idle(page).locator(".card").first).to_be_visible()
     return page
 
 
@@ -61,7 +61,6 @@ def test_tabs_share_one_stream_and_go_on_when_its_tab_closes_or_hangs(server, st
     assert leader(pages).evaluate("streams") == 1
 
 
-@pytest.mark.intercepts
 def test_the_menu_shows_what_has_changed_before_the_stream_began(server, staff):
     server.ask("PUT", f"{BASE}/menu", {"dishes": [{"id": "dal", "name": "Dal", "type": "veg", "price": 100}]})
     streams = []

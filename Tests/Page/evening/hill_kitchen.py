@@ -46,9 +46,7 @@ class HillKitchen(Restaurant):
         return page
 
     def guest(self, name: str, **options: object) -> Person:
-        return self.stage.enter(
-            self.person(name, **{"reduced_motion": "reduce", "timezone_id": "Asia/Kolkata"} | options)
-        )
+        return self.stage.enter(self.person(name, **{"timezone_id": "Asia/Kolkata"} | options))
 
     def orders(self, *statuses: str) -> list[dict]:
         pages = [self.ask("GET", f"/orders?status={status}&page_size=200") for status in statuses or STATUSES]

@@ -14,7 +14,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from conftest import BUILT, Person, Server, free_port
+from blackbox import free_port
+from conftest import BUILT, Person, Server
 from inn import OPERATOR
 
 FAULTS = Path(__file__).parents[3] / "cluster/faults"
@@ -78,7 +79,8 @@ class Stage:
     def leave(self, *people: Person) -> None:
         """They put their phones away."""
         for one in people:
-            one.wait_for_worker()
+            if one.context.service_workers:
+                one.wait_for_worker()
             one.page.close()
 
     @contextlib.contextmanager

@@ -3,6 +3,7 @@
 import re
 from decimal import Decimal
 
+import pytest
 from hill_kitchen import HillKitchen, choose, fill, pay_by_upi
 from playwright.sync_api import expect
 from stage import Stage
@@ -130,7 +131,7 @@ class Evening:
     def one_man_one_biryani(self) -> None:
         hill = self.hill
         self.stage.set_clock("18:05")
-        omar = hill.guest("Omar")
+        omar = hill.guest("Omar", service_workers="allow")
         allow(omar, self.pushes)
         omar.page.goto(hill.url)
         omar.page.get_by_role("radio", name="Takeaway").click()
@@ -247,7 +248,7 @@ class Evening:
         hill = self.hill
         self.stage.set_clock("19:40")
         host = hill.guest("Priya")
-        self.office = sam, tara = hill.guest("Sam"), hill.guest("Tara")
+        self.office = sam, tara = hill.guest("Sam"), hill.guest("Tara", service_workers="allow")
         allow(tara, self.pushes)
         host.page.goto(hill.url)
         host.page.get_by_role("radio", name="Takeaway").click()
@@ -380,6 +381,7 @@ class Evening:
         assert hill.ask("GET", f"/customers/{ASHAS['Phone number']}")["name"] == "Asha Rao"
 
 
+@pytest.mark.long
 def test_a_whole_evening(serve, person, pushes, tmp_path, monkeypatch):
     stage = Stage(serve, tmp_path, monkeypatch)
     evening = Evening(HillKitchen(stage, person), pushes)

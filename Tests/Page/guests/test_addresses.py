@@ -5,7 +5,7 @@ import re
 from playwright.sync_api import Page, expect
 
 from conftest import LOCAL_NAME, Person, check, press
-from inn import CALM, Inn, place
+from inn import Inn, place
 from voices import stand_in
 
 LOOPBACK = re.compile(r"cannot open this address \(127\.0\.0\.1\).*stonepot setup.*make run")
@@ -27,7 +27,7 @@ def show_staff_code(page: Page) -> None:
 
 def test_links_and_codes_with_a_loopback_address_say_so(serve, person, staff):
     inn = Inn(serve)
-    asha = person("Asha", **CALM)
+    asha = person("Asha")
     asha.page.goto(inn.server.url)
     press(asha.page, "Invite")
     asha.introduce()
@@ -68,7 +68,7 @@ def test_over_plain_http_everything_works_or_says_why_not(serve, person, staff):
         server.start()
         desk = sign_in(inn, staff)
 
-        asha = person("Asha", **CALM)
+        asha = person("Asha")
         page = asha.page
         page.goto(f"http://{address}")
         assert not page.evaluate("isSecureContext")

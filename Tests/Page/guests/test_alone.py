@@ -63,7 +63,6 @@ def test_the_chosen_language_stays_and_so_does_the_cart(server, person):
     asha = person("Asha")
     asha.follow(f"{server.url}/?lang=en", "Samosa")
     expect(asha.cart).to_contain_text("Samosa")
-    asha.wait_for_worker()
     press(asha.page, "हिन्दी")
     expect(asha.cart).to_contain_text(re.compile("कार्ट.*Samosa"))
     other = asha.tab()
@@ -76,8 +75,7 @@ def test_the_chosen_language_stays_and_so_does_the_cart(server, person):
 
 def test_dishes_that_are_kept_begin_the_next_order_at_present_prices(server, person):
     asha = person("Asha")
-    asha.page.goto(server.url)
-    asha.wait_for_worker()
+    asha.open(server.url)
     items = [{"dishName": "Samosa", "quantity": 2, "price": 1}, {"dishName": "Soup", "quantity": 1}]
     asha.page.evaluate("items => sessionStorage.setItem('stonepot:again', JSON.stringify({ items }))", items)
     asha.page.reload(wait_until="commit")
@@ -102,9 +100,10 @@ def test_a_long_name_stays_beside_its_mark_and_sold_out_clear_of_its_border(serv
     assert page.locator(".sold").evaluate(margin) > 12
 
 
+@pytest.mark.cold
 def test_the_first_load_is_at_most_60_kilobytes(server, person):
     server.ask("PATCH", f"{BASE}/settings", SETTINGS)
-    asha = person("Asha", service_workers="block")
+    asha = person("Asha")
     loaded = []
     asha.page.on("requestfinished", lambda request: loaded.append(request))
     asha.page.goto(server.url)
@@ -115,9 +114,10 @@ def test_the_first_load_is_at_most_60_kilobytes(server, person):
 
 
 @pytest.mark.parametrize("width", [390, 768])
+@pytest.mark.cold
 def test_the_menu_does_not_wait_for_where_and_when_and_keeps_its_place(server, person, width):
     server.ask("PATCH", f"{BASE}/settings", SETTINGS)
-    page = person("Asha", service_workers="block", viewport={"width": width, "height": 844}).page
+    page = person("Asha", viewport={"width": width, "height": 844}).page
     held = []
     page.route("**/fulfilment/summary.js", lambda route: held.append(route))
     page.goto(server.url, wait_until="commit")

@@ -68,6 +68,7 @@ def test_a_family_is_one_tap_away(tokens, person):
     expect(ravi.cart).not_to_contain_text("Samosa")
 
 
+@pytest.mark.service_worker
 def test_a_notification_leads_into_the_groups_order(serve, person, pushes):
     server = serve("--webhook-private-addresses")
     asha, ravi = person("Asha"), person("Ravi")

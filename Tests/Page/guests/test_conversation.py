@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, Locator, Playwright, expect
 from bills import BASE
 from conftest import Person, check, press, until
 from desks import open_view
-from inn import CALM, Inn, place, receipt, sitting
+from inn import Inn, place, receipt, sitting
 from voices import PITCH, StandIn, browser_with_microphone, pitch_of, stand_in
 
 # Keeps the microphones that the page opens. While `isBlocked` is set, the user refuses.
@@ -54,7 +54,7 @@ def microphones(one: Person) -> list[str]:
 def test_speech_becomes_a_line_in_another_cart_and_a_yes_places_the_order(provider, serve, person):
     inn = Inn(serve, *provider.options)
     inn.ask("PATCH", "/voice-settings", {"isOn": True, "key": provider.key})
-    asha, ravi = person("Asha", **CALM), person("Ravi", **CALM)
+    asha, ravi = person("Asha"), person("Ravi")
     asha.context.add_init_script(MICROPHONES)
     ravi.follow(asha.begin(inn.server), "Lassi")
     talk = panel(asha)
@@ -108,7 +108,7 @@ def test_a_manager_switches_it_on_and_somebody_alone_pushes_to_talk_and_types(pr
     press(desk, "Save")
     expect(desk.get_by_text(f"{provider.key[-4:]} is stored")).to_be_visible()
 
-    asha = person("Asha", **CALM)
+    asha = person("Asha")
     asha.context.add_init_script(MICROPHONES)
     page, talk = asha.page, panel(asha)
     page.goto(server.url)
@@ -165,7 +165,7 @@ def test_a_manager_switches_it_on_and_somebody_alone_pushes_to_talk_and_types(pr
 def test_at_a_table_the_talk_leads_from_round_to_round(provider, serve, person):
     inn = Inn(serve, *provider.options)
     inn.ask("PATCH", "/voice-settings", {"isOn": True, "key": provider.key})
-    asha = person("Asha", **CALM)
+    asha = person("Asha")
     page, talk = asha.page, panel(asha)
     asha.follow(inn.ask("PUT", "/tables/4")["url"], "Samosa")
     place(asha)

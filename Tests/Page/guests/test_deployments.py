@@ -3,7 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from conftest import free_port, meet
+from blackbox import free_port
+from conftest import meet
 
 OPERATOR = "the operators' token of these tests"
 
@@ -47,7 +48,7 @@ def test_nodes_die_behind_a_gateway_and_the_cart_goes_on(serve, person, tmp_path
         # The page asks for invitations, and there are none.
         asha.expects(404)
     gateway.wait_until_ready()
-    link = asha.begin(gateway)
+    link = asha.invite(gateway.url)
     asha.add("Samosa")
     ravi.follow(link, "Dal Makhani")
     expect(asha.cart).to_contain_text("Dal Makhani")

@@ -77,7 +77,7 @@ def test_a_typed_order_reaches_the_others_and_nothing_is_lost_on_its_way(serve, 
     inn = Inn(serve)
     inn.ask("PUT", "/menu", MENU)
     inn.ask("PUT", "/pause", {"minutes": 20})
-    asha, ravi = person("Asha", **CALM), person("Ravi", **CALM)
+    asha, ravi = person("Asha"), person("Ravi")
     page = asha.page
     page.goto(inn.server.url)
     field = page.get_by_role("searchbox")
@@ -109,7 +109,7 @@ def test_a_typed_order_reaches_the_others_and_nothing_is_lost_on_its_way(serve, 
 def test_a_line_that_the_room_refuses_comes_back_and_the_others_are_added_once(serve, person):
     inn = Inn(serve)
     inn.ask("PUT", "/menu", MENU)
-    asha = person("Asha", **CALM)
+    asha = person("Asha")
     page = asha.page
     page.add_init_script(RECOGNITION)
     page.goto(inn.ask("PUT", "/tables/4")["url"])

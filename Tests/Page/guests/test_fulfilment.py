@@ -288,7 +288,6 @@ def test_a_round_at_a_table_has_no_question_no_split_and_no_rules_for_paying(inn
     assert placed(inn)[0]["orderType"] == "dine-in"
 
 
-@pytest.mark.intercepts
 def test_a_place_that_is_held_is_not_taken_for_full(inn, guest):
     inn.ask("PATCH", f"{BASE}/settings", {"service": {"ordersPerQuarter": 1}})
     asha, ravi = guest("Asha"), guest("Ravi")

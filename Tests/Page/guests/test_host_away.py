@@ -14,7 +14,6 @@ def test_a_guest_takes_over_and_the_host_learns_of_it(serve, person):
     expect(mia.page.locator("order-people li", has_text="Asha")).to_contain_text("Host")
     expect(ravi.page.locator(".host-news")).to_be_hidden()
     address = asha.page.url
-    asha.wait_for_worker()
     asha.page.close()
 
     for one in (ravi, mia):
@@ -40,7 +39,6 @@ def test_the_offer_goes_when_the_host_is_back_and_handing_over_is_no_news(serve,
     asha, ravi = person("Asha"), person("Ravi")
     meet(server, asha, ravi)
     address = asha.page.url
-    asha.wait_for_worker()
     asha.page.goto(server.url)
     # Without its copy of the order the page cannot resume, and must still say who it is.
     asha.page.evaluate("room => localStorage.removeItem(`stonepot:order:${room}`)", address.split("/")[-1])
@@ -59,7 +57,6 @@ def test_the_wait_does_not_depend_on_the_phones_clock(serve, person):
     asha, ravi = person("Asha"), person("Ravi")
     ravi.context.clock.install(time="2040-01-01T12:00:00")
     meet(server, asha, ravi)
-    asha.wait_for_worker()
     asha.page.close()
     expect(ravi.page.locator("order-people li.away")).to_contain_text("Asha")
     # In steps, so that the page's connection stays alive.

@@ -5,16 +5,12 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from conftest import meet
-
-
-def press(one, name: str) -> None:
-    one.page.get_by_role("button", name=name, exact=True).last.click()
+from conftest import meet, press
 
 
 def test_going_back_closes_what_is_open_and_then_leaves(server, person):
     asha = person("Asha")
-    asha.begin(server)
+    asha.invite(server.url)
     asha.page.get_by_role("button", name="Add Paneer Tikka").click()
     asha.page.get_by_placeholder("Less spicy").fill("hot")
     asha.page.go_back()
@@ -32,7 +28,6 @@ def test_going_back_closes_what_is_open_and_then_leaves(server, person):
     expect(asha.cart).to_contain_text("Samosa")
 
 
-@pytest.mark.intercepts
 def test_a_new_price_and_a_dish_that_sells_out(server, person):
     def put_menu(price: float, *, is_there: bool) -> None:
         dishes = [
@@ -57,7 +52,7 @@ def test_a_new_price_and_a_dish_that_sells_out(server, person):
     asha.add("Tea")
     expect(asha.cart).to_contain_text("₹35")
     expect(asha.page.locator("order-menu").get_by_text("Sold out", exact=True)).to_be_visible()
-    press(asha, "Checkout")
+    press(asha.page, "Checkout")
     expect(asha.page.get_by_text("Not available right now: Dal")).to_be_visible()
 
 
@@ -65,7 +60,7 @@ def test_amounts_that_no_longer_add_up(server, person):
     asha, ravi = person("Asha"), person("Ravi")
     meet(server, asha, ravi)
     asha.page.locator(".bar .open").click()
-    press(asha, "Split the bill")
+    press(asha.page, "Split the bill")
     asha.page.get_by_text("By amount").click()
     asha.page.get_by_role("textbox", name="Asha").fill("₹ 200")
     asha.page.get_by_role("textbox", name="Ravi").fill("94,50")
@@ -73,17 +68,17 @@ def test_amounts_that_no_longer_add_up(server, person):
     expect(ravi.cart).to_contain_text("Agreed amount")
     ravi.add("Samosa")
     expect(asha.page.locator(".rest")).to_contain_text("₹45 left to assign")
-    press(asha, "Close")
+    press(asha.page, "Close")
     asha.page.go_back()
-    press(asha, "Checkout")
+    press(asha.page, "Checkout")
     expect(asha.page.locator("dialog")).to_contain_text("₹45 left to assign")
     expect(asha.page.get_by_role("button", name="Place order")).to_have_count(0)
-    press(asha, "Split the bill")
+    press(asha.page, "Split the bill")
     asha.page.get_by_text("By percentage").click()
     for name, part in [("Asha", "66.66"), ("Ravi", "33.33")]:
         asha.page.get_by_role("textbox", name=name).fill(part)
     expect(ravi.cart).to_contain_text("Your part")
-    press(asha, "I'll pay for everyone")
+    press(asha.page, "I'll pay for everyone")
     expect(ravi.page.locator(".bar output")).to_have_text("₹0")
     asha.page.get_by_text("By item").click()
     expect(ravi.page.locator(".bar output")).to_have_text("₹294.50")
@@ -93,7 +88,7 @@ def test_who_may_change_what_and_whose_dishes_stay(server, person):
     asha, ravi = person("Asha"), person("Ravi")
     meet(server, asha, ravi)
     expect(ravi.cart.locator(".plate:not(.fixed)")).to_have_count(2)
-    press(asha, "Host options")
+    press(asha.page, "Host options")
     asha.page.get_by_text("People can only edit their own items").click()
     limit = asha.page.get_by_label("Spending limit per person")
     limit.fill("two")
@@ -102,24 +97,24 @@ def test_who_may_change_what_and_whose_dishes_stay(server, person):
     limit.fill("₹ 1,000")
     limit.blur()
     expect(ravi.cart.locator(".fixed")).to_have_count(1)
-    press(asha, "Lock cart")
-    press(asha, "Host options")
+    press(asha.page, "Lock cart")
+    press(asha.page, "Host options")
     asha.page.get_by_role("button", name="Remove: Ravi").click()
     expect(asha.page.locator("order-people li")).to_have_count(1)
-    press(asha, "Checkout")
-    press(asha, "Place order")
+    press(asha.page, "Checkout")
+    press(asha.page, "Place order")
     expect(asha.page.locator("order-receipt")).to_contain_text(re.compile("Dal Makhani.*Ravi"))
 
 
 def test_the_first_one_is_the_host_although_they_would_not_say_their_name(server, person):
     asha = person("Asha")
     asha.page.goto(server.url)
-    press(asha, "Invite")
-    press(asha, "Close")
-    press(asha, "Invite")
+    press(asha.page, "Invite")
+    press(asha.page, "Close")
+    press(asha.page, "Invite")
     asha.introduce()
     link = asha.page.locator(".link").inner_text()
-    press(asha, "Close")
+    press(asha.page, "Close")
     ravi = person("Ravi")
     ravi.follow(link, "Samosa")
     expect(ravi.cart).to_contain_text("Samosa")
@@ -135,6 +130,7 @@ def test_the_first_one_is_the_host_although_they_would_not_say_their_name(server
     expect(ravi.page.locator("order-people li")).to_have_count(2)
 
 
+@pytest.mark.service_worker
 def test_guests_are_told_what_the_host_has_done(server, person):
     asha, ravi, mia = person("Asha"), person("Ravi"), person("Mia")
     link = asha.begin(server)
@@ -142,25 +138,25 @@ def test_guests_are_told_what_the_host_has_done(server, person):
     for guest in [ravi, mia]:
         guest.follow(link, "Dal Makhani")
     expect(asha.page.locator("order-people li")).to_have_count(3)
-    press(asha, "Host options")
+    press(asha.page, "Host options")
     asha.page.get_by_role("button", name="Remove: Ravi").click()
     expect(ravi.page.get_by_text("The host removed you")).to_be_visible()
     ravi.add("Samosa")
     expect(ravi.page.locator("order-people li")).to_have_count(2)
-    press(asha, "Host options")
-    press(asha, "Lock cart")
+    press(asha.page, "Host options")
+    press(asha.page, "Lock cart")
     expect(mia.page.get_by_text("Cart locked")).to_be_visible()
     expect(mia.page.get_by_role("button", name="Add Samosa")).to_have_count(0)
-    press(asha, "Host options")
-    press(asha, "Unlock cart")
+    press(asha.page, "Host options")
+    press(asha.page, "Unlock cart")
     expect(mia.page.get_by_role("button", name="Add Samosa")).to_be_visible()
     # A dish that is added offline may arrive after the order has ended. Browsers do not retry a script that has failed.
     mia.wait_for_worker()
     mia.wait("customElements.get('order-receipt') !== undefined")
     mia.context.set_offline(True)
     mia.add("Palak Paneer")
-    press(asha, "Checkout")
-    press(asha, "Place order")
+    press(asha.page, "Checkout")
+    press(asha.page, "Place order")
     expect(asha.page.locator("order-receipt")).to_be_visible()
     mia.context.set_offline(False)
     expect(mia.page.get_by_text("Added too late, so not ordered: Palak Paneer")).to_be_visible()
@@ -171,9 +167,9 @@ def test_a_table_has_one_order_after_the_other_and_a_full_invitation_says_so(ser
     table = server.ask("PUT", "/v1/tenants/~sample/tables/9")["url"]
     asha.follow(table, "Samosa")
     first = asha.page.url
-    press(asha, "Send to kitchen")
-    press(asha, "Send now")
-    press(asha, "Order more")
+    press(asha.page, "Send to kitchen")
+    press(asha.page, "Send now")
+    press(asha.page, "Order more")
     expect(asha.page.locator("order-receipt")).to_have_count(0)
     asha.add("Dal Makhani")
     expect(asha.cart).to_contain_text("Dal Makhani")
@@ -189,30 +185,30 @@ def test_a_new_link_takes_the_place_of_the_old_one_and_a_tip_is_for_all(server, 
     old = asha.begin(server)
     mia.follow(old, "Samosa")
     expect(asha.page.locator("order-people li")).to_have_count(2)
-    press(asha, "Invite")
-    press(asha, "Reset link")
+    press(asha.page, "Invite")
+    press(asha.page, "Reset link")
     link = asha.page.locator(".link")
     expect(link).not_to_have_text(old)
     new = link.inner_text()
     ravi.expects(409)
-    press(asha, "Close")
+    press(asha.page, "Close")
     ravi.page.goto(old)
     expect(ravi.page.get_by_role("alert")).to_be_visible()
     ravi.page.goto("about:blank")
     ravi.follow(new, "Dal Makhani")
     expect(asha.cart).to_contain_text("Dal Makhani")
-    press(asha, "Host options")
+    press(asha.page, "Host options")
     asha.page.get_by_text("More limits").click()
     asha.page.get_by_label("Maximum people").fill("1")
     asha.page.get_by_label("Maximum people").blur()
     expect(asha.page.get_by_text("Something went wrong")).to_be_visible()
-    press(asha, "Close")
-    press(asha, "Checkout")
+    press(asha.page, "Close")
+    press(asha.page, "Checkout")
     asha.page.get_by_label("Tip").fill("20")
     asha.page.get_by_label("Tip").blur()
     expect(asha.page.locator("dialog .total")).to_contain_text("₹314.50")
     expect(ravi.cart).to_contain_text("Tip")
-    press(asha, "Place order")
+    press(asha.page, "Place order")
     expect(ravi.page.locator("order-receipt")).to_contain_text("₹314.50")
 
 
@@ -236,7 +232,7 @@ def test_keys_double_clicks_and_dishes_that_others_take_away(server, person):
     asha, ravi = person("Asha"), person("Ravi")
     link = asha.begin(server)
     asha.page.get_by_role("button", name="Add Paneer Tikka").dblclick()
-    press(asha, "Add for ₹265")
+    press(asha.page, "Add for ₹265")
     expect(asha.page.locator("dialog")).to_have_count(0)
     asha.add("Samosa")
     menu = asha.page.locator("order-menu")
@@ -255,5 +251,5 @@ def test_keys_double_clicks_and_dishes_that_others_take_away(server, person):
     asha.page.locator(".bar .open").click()
     asha.cart.get_by_role("button", name="One less: Dal Makhani").click()
     expect(ravi.page.get_by_text("Asha removed Dal Makhani")).to_be_visible()
-    press(asha, "Undo")
+    press(asha.page, "Undo")
     expect(ravi.cart).to_contain_text("Dal Makhani")

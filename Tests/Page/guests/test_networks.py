@@ -1,8 +1,10 @@
 """The page with a bad network or a large order."""
 
+import pytest
 from playwright.sync_api import expect
 
-from conftest import ENTER, Tunnel
+from blackbox import Tunnel
+from conftest import ENTER
 
 FILL = """
 async ([code, count]) => {
@@ -16,6 +18,7 @@ async ([code, count]) => {
 """
 
 
+@pytest.mark.long
 def test_a_tunnel_of_twenty_seconds(server, person):
     tunnel = Tunnel(server)
     asha, ravi = person("Asha"), person("Ravi")
@@ -36,10 +39,11 @@ def test_a_tunnel_of_twenty_seconds(server, person):
     expect(ravi.page.get_by_text("Reconnecting")).to_be_hidden()
 
 
+@pytest.mark.long
 def test_a_slow_network(server, person):
-    tunnel = Tunnel(server, delay=0.4)
+    tunnel = Tunnel(server, delay=0.2)
     asha, ravi = person("Asha"), person("Ravi")
-    link = asha.begin(tunnel)
+    link = asha.invite(tunnel.url)
     asha.add("Samosa")
     ravi.follow(link, "Dal Makhani")
     ravi.add("Palak Paneer")

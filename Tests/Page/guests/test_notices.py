@@ -69,6 +69,7 @@ def place(host: Person) -> None:
     press(host.page, "Place order")
 
 
+@pytest.mark.service_worker
 def test_whoever_has_chosen_is_told_when_it_is_ordered_and_ready(server, person, pushes):
     asha, ravi = person("Asha"), person("Ravi")
     allow(ravi, pushes)
@@ -107,6 +108,7 @@ localStorage["stonepot:notices:order"] = '["ready"]';
 """
 
 
+@pytest.mark.service_worker
 def test_a_later_order_is_subscribed_without_a_question_and_a_refusal_is_logged(server, person, pushes):
     asha = person("Asha")
     allow(asha, pushes)
@@ -127,6 +129,7 @@ def test_a_later_order_is_subscribed_without_a_question_and_a_refusal_is_logged(
     assert "/Asha" not in lines[0]
 
 
+@pytest.mark.service_worker
 def test_each_kind_can_be_switched_off(server, person, pushes):
     asha, ravi = person("Asha"), person("Ravi")
     allow(ravi, pushes)
@@ -150,6 +153,7 @@ def test_each_kind_can_be_switched_off(server, person, pushes):
     expect(ravi.page.get_by_role("switch", name="the order is ready")).to_be_checked()
 
 
+@pytest.mark.service_worker
 def test_the_host_reminds_those_who_have_not_chosen(server, person, pushes):
     asha, ravi = person("Asha"), person("Ravi")
     allow(ravi, pushes)
@@ -201,6 +205,7 @@ def test_a_message_leads_a_customer_into_the_running_order_of_their_circle(serve
     expect(ravi.page.locator("order-people")).to_contain_text("You")
 
 
+@pytest.mark.service_worker
 def test_a_guest_at_a_table_hears_of_the_next_round_and_is_led_into_it(serve, person, pushes):
     inn = Inn(serve, "--webhook-private-addresses")
     code = inn.ask("PUT", "/tables/4")["url"]

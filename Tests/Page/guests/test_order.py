@@ -2,14 +2,16 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from conftest import meet, until
 
 
+@pytest.mark.service_worker
 def test_from_the_link_to_the_receipt(server, person):
-    asha, ravi, mia = person("Asha"), person("Ravi"), person("Mia")
-    link = asha.begin(server)
+    asha, ravi, mia = (person(name, reduced_motion="no-preference") for name in ["Asha", "Ravi", "Mia"])
+    link = asha.invite(server.url)
     asha.add("Samosa")
     expect(asha.cart).to_contain_text("Samosa")
     for guest, dish in [(ravi, "Dal Makhani"), (mia, "Palak Paneer")]:
@@ -81,6 +83,7 @@ def test_each_tax_is_named_in_the_cart_and_on_the_receipt(server, person):
     expect(asha.page.locator("order-receipt")).to_contain_text(lines)
 
 
+@pytest.mark.service_worker
 def test_what_is_done_without_a_network_comes_when_there_is_one(server, person):
     asha, ravi = person("Asha"), person("Ravi")
     meet(server, asha, ravi)

@@ -4,11 +4,11 @@ import base64
 import struct
 import zlib
 
+import pytest
 from playwright.sync_api import expect
 
 from bills import BASE
 from conftest import Server, check, press, until
-from inn import CALM
 
 STORED = """async () => {
   const stores = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
@@ -37,6 +37,7 @@ def dish(name: str, **more: object) -> dict:
     return {"id": name, "name": name, "type": "veg", "price": 100, **more}
 
 
+@pytest.mark.service_worker
 def test_thumbnails_come_when_needed_and_a_tap_shows_the_large_picture(server, person):
     server.ask("PUT", BASE, {"name": "The Inn"})
     first, last = upload(server, 50), upload(server, 200)
@@ -47,7 +48,7 @@ def test_thumbnails_come_when_needed_and_a_tap_shows_the_large_picture(server, p
         dish("Lassi", image=last),
     ]
     server.ask("PUT", f"{BASE}/menu", {"dishes": dishes})
-    asha = person("Asha", **CALM)
+    asha = person("Asha")
     page, asked = asha.page, set()
     page.on("request", lambda request: "/pictures/" in request.url and asked.add(request.url))
     page.goto(server.url)
@@ -73,7 +74,7 @@ def test_thumbnails_come_when_needed_and_a_tap_shows_the_large_picture(server, p
 def test_a_picture_moves_nothing_when_it_comes_and_leaves_no_hole_when_it_fails(server, person):
     dishes = [dish("Dal", image="https://pictures.test/dal"), dish("Roti", image="https://pictures.test/roti")]
     server.ask("PUT", f"{BASE}/menu", {"dishes": [*dishes, dish("Rice"), dish("Lassi")]})
-    page, held = person("Asha", service_workers="block").page, {}
+    page, held = person("Asha").page, {}
     page.route("https://pictures.test/*", lambda route: held.update({route.request.url.split("/")[-1]: route}))
     page.goto(server.url, wait_until="commit")
     dal, roti, rice = (page.locator(".dish").nth(index) for index in range(3))

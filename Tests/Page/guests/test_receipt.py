@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from conftest import Person, check, meet, press
-from inn import CALM, Inn, entry, payment, place, receipt
+from inn import Inn, entry, payment, place, receipt
 
 TIME = r"\d+:\d\d\s?[ap]m"
 GROUP_WORDS = re.compile(r"group|host|share|split|every(one|body)|others|invite|people", re.IGNORECASE)
@@ -35,7 +35,7 @@ def want(inn: Inn, host: Person, kind: str, **more: object) -> None:
 
 def test_one_who_takes_away_gets_a_number_a_time_and_no_word_about_groups(inn, person):
     inn.takes("till")
-    kabir = person("Kabir", **CALM)
+    kabir = person("Kabir")
     kabir.follow(inn.server.url, "Dal")
     want(inn, kabir, "takeaway")
     shown = place(kabir)
@@ -67,7 +67,7 @@ def test_one_who_takes_away_gets_a_number_a_time_and_no_word_about_groups(inn, p
 
 def test_a_later_delivery_says_for_when_and_shows_the_address_only_to_who_entered_it(inn, person):
     inn.takes("till", kitchenBegins="vouched")
-    asha, ravi = person("Asha", **CALM), person("Ravi", **CALM)
+    asha, ravi = person("Asha"), person("Ravi")
     meet(inn.server, asha, ravi, ("Samosa", "Dal"))
     later = (int(time.time()) // 900 + 12) * 900_000
     want(inn, asha, "delivery", wantedAt=later)
@@ -90,7 +90,7 @@ def test_a_later_delivery_says_for_when_and_shows_the_address_only_to_who_entere
 
 def test_a_changed_line_has_its_reason_and_who_has_paid_for_it_gets_the_difference(inn, person):
     inn.takes("till")
-    asha, ravi = person("Asha", **CALM), person("Ravi", **CALM)
+    asha, ravi = person("Asha"), person("Ravi")
     meet(inn.server, asha, ravi, ("Samosa", "Mutton Curry"))
     place(asha)
     order = inn.order()
@@ -113,7 +113,7 @@ def test_a_changed_line_has_its_reason_and_who_has_paid_for_it_gets_the_differen
 
 def test_a_refused_group_hears_why_and_each_gets_their_dishes_into_one_new_cart(inn, person):
     inn.takes("till")
-    asha, ravi = person("Asha", **CALM), person("Ravi", **CALM)
+    asha, ravi = person("Asha"), person("Ravi")
     meet(inn.server, asha, ravi, ("Samosa", "Dal"))
     place(asha)
     order = inn.order()

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from conftest import Person, check, press
-from inn import CALM, Inn, payment, place, receipt, sitting
+from inn import Inn, payment, place, receipt, sitting
 
 
 @pytest.fixture
@@ -24,7 +24,7 @@ def code(inn) -> str:
 @pytest.fixture
 def party(code, person) -> tuple[Person, Person]:
     """Two friends who have sent their starters."""
-    asha, ravi = person("Asha", **CALM), person("Ravi", **CALM)
+    asha, ravi = person("Asha"), person("Ravi")
     asha.follow(code, "Samosa")
     expect(asha.cart).to_contain_text("Samosa")
     ravi.follow(code, "Dal")
@@ -61,7 +61,7 @@ def test_three_rounds_have_one_total_and_nobody_is_asked_to_pay_in_between(code,
     expect(sitting(ravi).get_by_role("button")).to_have_count(0)
     expect(place(ravi).locator("> header")).to_have_text("Order #2Table 4 · Round 2")
 
-    mia = person("Mia", **CALM)
+    mia = person("Mia")
     mia.page.goto(code)
     expect(total(mia)).to_have_text("₹940")
     assert sitting(mia).bounding_box()["y"] < mia.page.locator("order-menu").bounding_box()["y"]
@@ -85,7 +85,7 @@ def test_three_rounds_have_one_total_and_nobody_is_asked_to_pay_in_between(code,
 
 def test_the_bill_is_split_over_all_rounds_and_paying_frees_the_table(inn, code, party, person):
     asha, ravi = party
-    mia = person("Mia", **CALM)
+    mia = person("Mia")
     mia.follow(code, "Lassi")
     place(mia)
     # A round that reaches the records later would take the request back.
@@ -172,7 +172,7 @@ def test_who_is_looking_at_the_menu_when_the_table_is_cleared_is_told(inn, code,
 
 def test_a_table_that_staff_must_open_says_so_and_lets_guests_in_afterwards(inn, code, person):
     inn.ask("PATCH", "/settings", {"service": {"staffOpenTables": True}})
-    asha = person("Asha", **CALM)
+    asha = person("Asha")
     asha.expects(409)
     asha.page.goto(code)
     expect(asha.page.get_by_role("alert")).to_contain_text("This table isn't open yet.")

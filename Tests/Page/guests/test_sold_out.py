@@ -20,7 +20,7 @@ def put_menu(server, *, dal=True, large=True, token=""):
 
 def test_what_is_sold_out_is_marked_and_must_be_changed_or_removed(server, person):
     put_menu(server)
-    asha, ravi = person("Asha"), person("Ravi", reduced_motion="reduce")
+    asha, ravi = person("Asha"), person("Ravi")
     meet(server, asha, ravi, ("Dal", "Tea"))
     # An extra in the note is neither free nor charged without a word.
     ravi.add("Curry")

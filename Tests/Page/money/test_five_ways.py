@@ -1,16 +1,15 @@
 """One order of five people who pay in five ways, from the link to the money that comes back."""
 
 import re
-import time
 from collections import Counter
 
 import pytest
 from playwright.sync_api import expect
-from stand_in import StandIn
 
 from bills import BASE, SETTINGS, UPI, bill_of
-from conftest import Person, Server, check, press
-from test_paying import CALM, bill, share
+from conftest import Person, Server, check, press, until
+from stand_in import StandIn
+from test_paying import bill, share
 
 PRICES = {"Asha": 45, "Ravi": 249.5, "Mia": 279, "Kabir": 189, "Noor": 60}
 DISHES = [{"id": name, "name": f"{name}'s thali", "type": "veg", "price": price} for name, price in PRICES.items()]
@@ -28,8 +27,9 @@ def server(serve, stripe, razorpay) -> Server:
     return server
 
 
+@pytest.mark.long
 def test_everybody_has_their_money_when_the_restaurant_cancels(server, stripe, razorpay, person):
-    people = [person(name, **CALM) for name in PRICES]
+    people = [person(name) for name in PRICES]
     asha, ravi, mia, kabir, noor = people
     order_together(server, people)
 
@@ -119,17 +119,16 @@ def expect_after_a_look(one: Person, *texts: str) -> None:
 
 def refunded(server: Server, order: str) -> dict:
     """Staff pay back what they have taken. Returns the bill when the providers have also done so."""
-    end = time.monotonic() + 300
-    while True:
+
+    def pay_back() -> dict | None:
         known = bill_of(server, order)
         pending = [refund for refund in known["refunds"] if refund["status"] != "done"]
-        if not pending:
-            return known
         for refund in pending:
             if refund["byHand"]:
                 server.ask("POST", f"{BASE}/refunds/{refund['id']}/done")
-        assert time.monotonic() < end, pending
-        time.sleep(0.05)
+        return None if pending else known
+
+    return until(pay_back)
 
 
 def require_balance(known: dict, stripe: StandIn, razorpay: StandIn) -> None:

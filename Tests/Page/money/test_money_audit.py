@@ -12,11 +12,11 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
-from stand_in import StandIn
 
 from bills import BASE, bill_of
 from conftest import BUILT, Server, until
 from payers import Razorpay, Stripe, pay, place, take_payments
+from stand_in import StandIn
 
 FOUND_NOTHING, FINDINGS, UNREADABLE = 0, 1, 2
 

@@ -3,11 +3,11 @@
 import subprocess
 
 from playwright.sync_api import expect
-from stand_in import Refusal
 
 from bills import BASE, bill_of
 from conftest import BUILT, Server, check, press, until
 from payers import pay, place, take_payments
+from stand_in import Refusal
 
 
 def audit(server: Server) -> str:

@@ -12,8 +12,6 @@ DISHES = [
     {"id": "samosa", "name": "Samosa", "type": "veg", "price": 45},
     {"id": "dal", "name": "Dal Makhani", "type": "veg", "price": 249.5},
 ]
-# Checks look at sheets as soon as they are open.
-CALM = {"reduced_motion": "reduce"}
 
 
 @pytest.fixture
@@ -23,7 +21,7 @@ def order(server, person):
     def place(**rules: object) -> tuple[Person, Person]:
         server.ask("PUT", f"{BASE}/menu", {"dishes": DISHES})
         server.ask("PATCH", SETTINGS, rules)
-        asha, ravi = person("Asha", **CALM), person("Ravi", **CALM)
+        asha, ravi = person("Asha"), person("Ravi")
         meet(server, asha, ravi)
         press(asha.page, "Checkout")
         expect(asha.page.locator(".sheet")).to_contain_text("Everyone then has 15 minutes to pay their share.")

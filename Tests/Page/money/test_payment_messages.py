@@ -11,11 +11,12 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 import pytest
-from stand_in import PATIENCE, StandIn
 
 from bills import bill_of
-from conftest import Server, free_port, until
+from blackbox import free_port
+from conftest import Server, until
 from payers import Razorpay, Stripe, pay, place, take_payments
+from stand_in import PATIENCE, StandIn
 
 
 @pytest.fixture(params=[Stripe, Razorpay])
