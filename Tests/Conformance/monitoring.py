@@ -1,4 +1,4 @@
-"""Prometheus' own checks of the files in cluster/, and whether the alerts and the dashboard use what a server offers."""
+"""Prometheus' own checks of the files in cluster/, and whether alerts and dashboard use what a server offers."""
 
 import json
 import pathlib
@@ -32,7 +32,7 @@ def run(options, _):
     return passed
 
 
-def promtool(*arguments):
+def promtool(*arguments: object):
     answer = call(["promtool", *arguments])
     expect(answer.returncode == 0, answer.stdout + answer.stderr)
 

@@ -1,5 +1,5 @@
-"""Spoken orders with real speech: Piper speaks for the guests, Whisper listens, and Hugging Face's speech-to-speech is the
-Realtime server. Only the model that chooses tools is a script. The programs are in spoken/."""
+"""Spoken orders with real speech: Piper speaks for the guests, Whisper listens, and Hugging Face's speech-to-speech
+is the Realtime server. Only the model that chooses tools is a script. The programs are in spoken/."""
 
 import contextlib
 import os
@@ -23,7 +23,7 @@ def run(options, scratch):
         raise NotReady(f"{with_browser} is missing; `make setup-page` installs it")
     with contextlib.ExitStack() as stack:
 
-        def start(name, *arguments):
+        def start(name, *arguments: object) -> str:
             port = free_port()
             command = [python, FOLDER / f"{name}.py", str(port), *arguments]
             stack.enter_context(listening(command, port, scratch / f"speech-{name}.log", START_SECONDS))

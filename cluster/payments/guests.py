@@ -12,8 +12,9 @@ from dataclasses import dataclass, field
 
 from payments.processes import NODES, Processes
 from payments.providers import Razorpay, Stripe
-from stand_in import Refusal
 from tokens import room_token, secret
+
+from stand_in import Refusal
 
 BASE = "/v1/tenants/drill"
 PRICES = {"Dal": 249.5, "Samosa": 45}

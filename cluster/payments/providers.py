@@ -8,9 +8,10 @@ import time
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from payments.processes import Processes
+
 import stand_in_razorpay
 import stand_in_stripe
-from payments.processes import Processes
 from stand_in import Answer, Message, Refusal, Request, StandIn
 
 

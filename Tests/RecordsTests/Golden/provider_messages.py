@@ -1,6 +1,6 @@
 """Writes messages of payment providers to provider_messages.json, signed with the providers' own packages.
 
-usage: python provider_messages.py      with the packages of Tests/Page/requirements.txt
+usage: python provider_messages.py      with the packages of Tests/Support/requirements.txt
 """
 
 import hashlib

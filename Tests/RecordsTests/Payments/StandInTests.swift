@@ -11,7 +11,7 @@ import Testing
 
 /// A server in `Tests/Payments` that stands in for a provider. It refuses what the provider's own package does not know.
 private struct StandIn {
-  /// Has the packages of `Tests/Page/requirements.txt`.
+  /// Has the packages of `Tests/Support/requirements.txt`.
   static let python = ProcessInfo.processInfo.environment["STONEPOT_TEST_PYTHON"]
 
   let url: String

@@ -17,8 +17,7 @@ function make(kind, className, text, ...children) {
   return element;
 }
 
-const press = (button, name) =>
-  fetch("/press", { method: "POST", body: JSON.stringify({ button, name }) });
+const press = (button, name) => fetch("/press", { method: "POST", body: JSON.stringify({ button, name }) });
 
 function makeButton(label, kind, name, title) {
   const button = make("button", kind, label);
@@ -66,9 +65,7 @@ function makeProcess({ name }) {
   return (process, isRestarting) => {
     card.className = `process ${isNode ? "node" : "gateway"} ${process.state}`;
     state.textContent = words[process.state];
-    const orders = process.orders === 1
-      ? "1 open order"
-      : `${process.orders} open orders`;
+    const orders = process.orders === 1 ? "1 open order" : `${process.orders} open orders`;
     const isOnly = process.orders === 1;
     const phones = make(
       "strong",
@@ -128,9 +125,7 @@ const unbroken = (text) => text.replaceAll(/(node|gateway)-/g, "$1\u2011");
 
 function showLog(log) {
   const list = find("#log");
-  const lines = log.map(({ at, text, tone }) =>
-    make("li", tone, "", make("time", "", at), unbroken(text))
-  ).reverse();
+  const lines = log.map(({ at, text, tone }) => make("li", tone, "", make("time", "", at), unbroken(text))).reverse();
   // Screen readers read what is new.
   if (list.textContent !== lines.map((line) => line.textContent).join("")) {
     list.replaceChildren(...lines);
@@ -149,9 +144,7 @@ function showPhone({ url, title, isWaiting }, clients) {
   const address = new URL(url);
   address.host = `${location.hostname}:${clients}`;
   if (phone.dataset.url === address.href) {
-    find("#party").textContent = isWaiting
-      ? `“${title}” is waiting for you`
-      : `invited by “${title}”`;
+    find("#party").textContent = isWaiting ? `“${title}” is waiting for you` : `invited by “${title}”`;
     return;
   }
   find("#party").textContent = "";
@@ -185,17 +178,11 @@ function show(state) {
   // Without a recent comparison, nobody knows.
   const isKnown = state.lost !== null && state.secondsBehind < 15;
   find("#lost").textContent = state.lost || isKnown ? state.lost : "?";
-  find("#verdict").className = state.lost
-    ? "bad"
-    : isKnown
-    ? "good"
-    : "unknown";
+  find("#verdict").className = state.lost ? "bad" : isKnown ? "good" : "unknown";
   find("#verdict").title = state.findings.join("\n") ||
     `Compared with the server ${state.secondsBehind} s ago. Changed by you: ${state.byVisitor}`;
   showLog(state.log);
-  const hasGateway = state.processes.some((one) =>
-    one.name.startsWith("gateway") && one.state === "runs"
-  );
+  const hasGateway = state.processes.some((one) => one.name.startsWith("gateway") && one.state === "runs");
   if (state.phone && hasGateway) showPhone(state.phone, state.clients);
   const desk = find("#desk iframe");
   if (!desk.src && hasGateway) desk.src = `${clients}${state.restaurant}desk`;
@@ -208,9 +195,7 @@ find("#operator").onclick = ({ target }) => {
   for (const frame of document.querySelectorAll("#desk iframe")) {
     frame.hidden = !frame.hidden;
   }
-  target.textContent = find("#desk iframe").hidden
-    ? "Show the desk"
-    : "Show the operators’ page";
+  target.textContent = find("#desk iframe").hidden ? "Show the desk" : "Show the operators’ page";
 };
 
 find("#restart").onclick = () => press("restart");
@@ -222,8 +207,7 @@ async function follow() {
     if (!(error instanceof TypeError)) throw error;
     find("#lost").textContent = "?";
     find("#verdict").className = "unknown";
-    find("header p").textContent =
-      "The demo has ended. Its last words are in the terminal.";
+    find("header p").textContent = "The demo has ended. Its last words are in the terminal.";
   }
   setTimeout(follow, 300);
 }
