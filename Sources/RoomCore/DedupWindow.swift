@@ -70,8 +70,9 @@ public struct DedupWindow: Sendable, Equatable {
     }
   }
 
-  func operations(of participant: ParticipantID) -> some Sequence<String> {
-    entries[firstLive...].lazy.filter { $0.cause.operation.participant == participant }.map(\.cause.operation.value)
+  func operations(of participant: ParticipantID, after position: SequenceNumber) -> some Sequence<String> {
+    let start = entries[firstLive...].lastIndex { $0.sequence <= position }.map { $0 + 1 } ?? firstLive
+    return entries[start...].lazy.map(\.cause.operation).filter { $0.participant == participant }.map(\.value)
   }
 
   private static func tag(of operation: OperationID) -> UInt16 { UInt16(truncatingIfNeeded: operation.hashValue) }

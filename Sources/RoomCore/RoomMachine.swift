@@ -35,9 +35,10 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
     window = DedupWindow(capacity: windowCapacity)
   }
 
-  /// Whether the journal shows that the host is a person.
-  public var isHostAPerson: Bool {
-    Logic.host(of: state).map { Logic.isHostAPerson(in: state, operations: window.operations(of: $0)) } ?? false
+  /// Whether the state, or an operation after `position`, shows that the host is a person.
+  public func isHostAPerson(after position: SequenceNumber) -> Bool {
+    guard let host = Logic.host(of: state) else { return false }
+    return Logic.isHostAPerson(in: state, operations: window.operations(of: host, after: position))
   }
 
   /// Decides an operation without changing anything.

@@ -9,12 +9,14 @@ struct HostWatch {
   private(set) var host: ParticipantID?
   /// Nil while the host is connected, or if there is none.
   private(set) var awaySince: Timestamp?
-  /// False until the host shows to be a person, and not a program that acts in their name.
+  /// False while the host may be a program that acts in somebody's name.
   var isPerson = false
+  /// No operation up to this position shows that the host is a person.
+  var checkedUpTo = SequenceNumber.zero
 
   /// Follows a change of the host or of who is connected. A new host's absence counts from now.
   mutating func look(at host: ParticipantID?, among online: Set<ParticipantID>, now: Timestamp) {
-    if host != self.host { isPerson = false }
+    if host != self.host { (isPerson, checkedUpTo) = (false, .zero) }
     if host.map(online.contains) ?? true {
       (awaySince, isPerson) = (nil, true)
     } else if host != self.host || awaySince == nil {
@@ -22,6 +24,8 @@ struct HostWatch {
     }
     self.host = host
   }
+
+  mutating func resetAbsence(at now: Timestamp) { awaySince = now }
 }
 
 /// For each slot, the latest time at which the host of one of its unloaded rooms was there.
@@ -50,7 +54,10 @@ extension Room {
   func watchHost(of machine: Machine, at now: Timestamp) -> HostAbsence? {
     let online = sessions.online
     sessions.hostWatch.look(at: Logic.host(of: machine.state), among: online, now: now)
-    if !sessions.hostWatch.isPerson { sessions.hostWatch.isPerson = machine.isHostAPerson }
+    if !sessions.hostWatch.isPerson {
+      sessions.hostWatch.isPerson = machine.isHostAPerson(after: sessions.hostWatch.checkedUpTo)
+      sessions.hostWatch.checkedUpTo = machine.head
+    }
     guard sessions.hostWatch.isPerson else { return nil }
     return sessions.hostWatch.awaySince.map {
       HostAbsence(since: $0, takeOverAt: $0.advanced(by: environment.settings.hostAwayLimit))
@@ -62,8 +69,8 @@ extension Room {
     let participant = question.operation?.id.participant ?? question.reader
     guard sessions.hostWatch.awaySince != nil, participant == sessions.hostWatch.host else { return }
     // A tenant's server reads in nobody's name.
-    let isPerson = sessions.hostWatch.isPerson || question.reader != nil
-    sessions.hostWatch = HostWatch(host: participant, awaySince: turn.now, isPerson: isPerson)
+    if question.reader != nil { sessions.hostWatch.isPerson = true }
+    sessions.hostWatch.resetAbsence(at: turn.now)
     turn.stateChanged()
   }
 

@@ -86,7 +86,7 @@ public enum OrderLogic: RoomLogic {
 
   public static func host(of state: OrderRoom) -> ParticipantID? { hasEnded(state) ? nil : state.order?.owner }
 
-  /// A tenant's server can only start a circle's order.
+  /// Only a circle's order can be hosted by a tenant's server.
   public static func isHostAPerson(in state: OrderRoom, operations: some Sequence<String>) -> Bool {
     state.order?.isForMembers != true || !operations.allSatisfy(OperationSource.mayBeOfServer)
   }
