@@ -81,7 +81,10 @@ package enum WorkbookFile {
   /// For XML. Characters that XML cannot have are escaped as workbooks do it: `_x000D_`.
   fileprivate static func escaped(_ text: String) -> String {
     var escaped = ""
-    for scalar in text.replacing(#/_(?=x[0-9A-Fa-f]{4}_)/#, with: "_x005F_").unicodeScalars {
+    // A regex is compiled at each use, which takes far longer than writing a cell.
+    let mayHaveEscape = zip(text.utf8, text.utf8.dropFirst()).contains { $0 == (UInt8(ascii: "_"), UInt8(ascii: "x")) }
+    let text = mayHaveEscape ? text.replacing(#/_(?=x[0-9A-Fa-f]{4}_)/#, with: "_x005F_") : text
+    for scalar in text.unicodeScalars {
       switch scalar {
       case "&": escaped += "&amp;"
       case "<": escaped += "&lt;"
