@@ -33,8 +33,6 @@ package struct GatewaySettings: Sendable {
   /// Orders per hour that a table's code may start; nil: no limit. A table needs a few, a code at a counter more. Whoever
   /// has a photo of the code can send so many to the kitchen.
   package var ordersPerTable: Int? = 30
-  /// Whether the store is from before 0.3.0, so that tables pay each round unless the tenant says otherwise.
-  package var tablesPayEachRound = false
   /// Connections of one tenant's clients; nil: no limit.
   package var connectionsPerTenant: Int?
   /// Messages per second of all clients of one tenant, with a burst of five seconds' worth; nil: no limit. Each client

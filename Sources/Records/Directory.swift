@@ -18,7 +18,9 @@ package struct Directory: Sendable {
   let sampleMenu: Menu?
   package let news: NewsExchange
   /// Whether guests and customers have quotas for circles, orders, invitations and changes of bills.
-  package var hasGuestQuotas = true
+  package internal(set) var hasGuestQuotas = true
+  /// False until `loadDefaults` has run.
+  package internal(set) var hasLegacyDefaults = false
   let menuIndexes = MenuIndexes()
   private let turns: TenantTurns
 

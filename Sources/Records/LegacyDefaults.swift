@@ -18,6 +18,11 @@ extension RecordTransaction {
 }
 
 extension Directory {
-  /// Whether the store was in use before 0.3.0. That never changes.
-  package func hasLegacyDefaults() async throws -> Bool { try await store.readRecords { try $0.hasLegacyDefaults() } }
+  /// Reads which defaults the store has. That never changes.
+  ///
+  /// - Parameter guestQuotas: nil for the store's default.
+  package mutating func loadDefaults(guestQuotas: Bool?) async throws {
+    hasLegacyDefaults = try await store.readRecords { try $0.hasLegacyDefaults() }
+    hasGuestQuotas = guestQuotas ?? !hasLegacyDefaults
+  }
 }

@@ -1,7 +1,7 @@
 import JSONText
 import Ordering
 import Synchronization
-package import Wire
+import Wire
 
 /// Collects the fields of one request's body that nothing reads.
 ///
@@ -16,7 +16,7 @@ package final class UnknownFields: Sendable {
   private static let maxNameLength = 100
 
   /// Whether an unknown field is an error.
-  package let isStrict: Bool
+  let isStrict: Bool
   /// `parents` leads to the object that is being read.
   private let state = Mutex<(parents: [String], ignored: [String])>(([], []))
 
@@ -28,7 +28,7 @@ package final class UnknownFields: Sendable {
   /// Records a field of the object that is being read.
   ///
   /// - Throws: if the request is strict.
-  package func ignore(_ name: String, because reason: String = "is not a field of this request") throws(WireError) {
+  func ignore(_ name: String, because reason: String = "is not a field of this request") throws(WireError) {
     let name = String(name.unicodeScalars.prefix(Self.maxNameLength))
     if isStrict { throw WireError(.invalidMessage, "\(name) \(reason)") }
     state.withLock { state in

@@ -99,7 +99,7 @@ struct PageRoutes: Sendable {
     let known = if let known { known } else { try await directory?.tenantIfAny(tenant) }
     return Restaurant(
       tenant: tenant, name: known?.name ?? Tenant.nameWithoutRecord(tenant), path: path,
-      settings: known?.settings ?? .none, defaultTablesPay: settings.tablesPayEachRound ? .eachRound : nil)
+      settings: known?.settings ?? .none, defaultTablesPay: directory?.hasLegacyDefaults == true ? .eachRound : nil)
   }
 
   private func storefront(_ tenant: TenantID, path: String) async throws -> Storefront {

@@ -19,18 +19,16 @@ package struct StartRequest: RecordRequest, Equatable {
 package struct DishRequest: RecordRequest, Equatable {
   package let phone: String
   package let item: OrderCommand.NewItem
-  package let note: ItemNote
 
   package init(from body: inout InputObject) throws(WireError) {
     phone = try body.phone()
     let dishName: String = try body.required("dishName", .invalidItem)
     let dishType: DishType? = try body.optional("dishType", .invalidItem, emptyIsAbsent: true)
     let quantity: DecimalNumber? = try body.optional("quantity", .invalidQuantity)
-    note = try ItemNote(from: &body)
     item = OrderCommand.NewItem(
       id: try body.optional("id", .invalidItem, emptyIsAbsent: true), dishName: dishName, dishType: dishType,
       quantity: quantity ?? 1, price: try body.optional("price", .invalidPrice),
-      customization: note.text, choice: try DishChoice(from: &body))
+      customization: try ItemNote.read(from: &body), choice: try DishChoice(from: &body))
   }
 }
 

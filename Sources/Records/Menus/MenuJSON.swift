@@ -82,7 +82,7 @@ extension Menu.Dish {
 
 extension InputObject {
   /// An unknown field is refused: `PUT /menu/charges` removes charges that are left out, so a misspelt one would be
-  /// lost.
+  /// lost. Released clients expect `invalid_charge` for it, which `UnknownFields` does not give.
   func requireOnlyCharges() throws(WireError) {
     for name in try allNames() where !["tax", "delivery", "tip", "discount"].contains(name) {
       throw WireError(.invalidCharge, "\(name) is not a charge; there are tax, delivery, tip and discount")

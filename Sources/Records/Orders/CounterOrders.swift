@@ -22,7 +22,7 @@ package struct CounterRequest: RecordRequest, Equatable {
       let quantity: Int64 = try item.optional("quantity", .invalidQuantity) ?? 1
       return PlacedOrder.Item(
         dishName: try item.required("dishName", .invalidItem), quantity: Int(clamping: quantity), price: .zero,
-        customization: try ItemNote(from: &item).text,
+        customization: try ItemNote.read(from: &item),
         choice: try DishChoice(from: &item))
     }
     self.items = items ?? []

@@ -52,7 +52,7 @@ extension PlacedOrder.Item {
       dishName: try item.required("dishName", .invalidItem),
       dishType: try item.optional("dishType", .invalidItem, emptyIsAbsent: true), quantity: count,
       price: try item.money("price", in: currency),
-      customization: try ItemNote(from: &item).text,
+      customization: try ItemNote.read(from: &item),
       choice: try DishChoice(from: &item), addedBy: try item.optional("addedBy", .invalidItem, emptyIsAbsent: true))
   }
 }

@@ -15,7 +15,6 @@ import Voice
 /// A process's access to the records.
 struct ProcessRecords: Sendable {
   let directory: Directory
-  let hasLegacyDefaults: Bool
   let feed: EventFeed
   let webhooks: Webhooks
   let payments: Payments
@@ -40,8 +39,7 @@ struct ProcessRecords: Sendable {
     var directory = Directory(
       store: store, now: { time.now() }, makeID: randomName, sampleMenu: (settings.gateway.page ?? .own).sample,
       news: news)
-    hasLegacyDefaults = try await directory.hasLegacyDefaults()
-    directory.hasGuestQuotas = settings.hasGuestQuotas ?? !hasLegacyDefaults
+    try await directory.loadDefaults(guestQuotas: settings.hasGuestQuotas)
     self.directory = directory
     try await directory.requireReach(of: settings.tenant.phoneRule, in: settings.store, logger: logger)
     feed = EventFeed(directory: directory, history: store.identity.history, logger: logger)

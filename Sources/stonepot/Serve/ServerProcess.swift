@@ -115,9 +115,7 @@ struct ServerProcess {
   /// With the defaults that depend on the store.
   private func gatewaySettings(_ beginning: Beginning, _ records: ProcessRecords?) -> GatewaySettings {
     var gateway = beginning.gateway
-    guard let records else { return gateway }
-    gateway.tablesPayEachRound = records.hasLegacyDefaults
-    if !records.directory.hasGuestQuotas {
+    if records?.directory.hasGuestQuotas == false {
       gateway.ordersPerAddress = nil
       if !settings.isTableQuotaGiven { gateway.ordersPerTable = nil }
     }

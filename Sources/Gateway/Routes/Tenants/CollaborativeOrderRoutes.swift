@@ -98,18 +98,16 @@ struct CollaborativeOrderRoutes: Sendable {
   }
 
   private func addItem(_ call: RecordCall) async throws -> Response {
-    let request = try DishRequest(try await call.body())
-    var item = request.item
-    // Derived from the idempotency key, so that a late retry adds the same item.
-    item.id = try item.id ?? call.repeatable("item").map { "item_\($0)" }
-    do {
+    let body = try await call.body()
+    return try await NoteFallback.run {
+      let request = try DishRequest(body)
+      var item = request.item
+      // Derived from the idempotency key, so that a late retry adds the same item.
+      item.id = try item.id ?? call.repeatable("item").map { "item_\($0)" }
       return try await perform(.addItem(item), call, by: .phone(request.phone))
-    } catch let refusal as RefusalNotice where !refusal.isRetryable && !request.note.extraFields.isEmpty {
-      // A note may name an option that the sender's price does not include. That must not cost the dish.
-      guard let unknown = UnknownFields.current, !unknown.isStrict else { throw refusal }
-      for field in request.note.extraFields { try unknown.ignore(field) }
-      item.customization = request.note.customization
-      return try await perform(.addItem(item), call, by: .phone(request.phone))
+    } retryWithoutNotesIf: { error in
+      // A note may name an option that the sender's price does not include.
+      (error as? RefusalNotice)?.isRetryable == false
     }
   }
 

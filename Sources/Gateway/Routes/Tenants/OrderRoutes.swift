@@ -14,10 +14,16 @@ struct OrderRoutes: Sendable {
   func add(to router: RouteGroup) {
     router.answer(.post, "orders", staff: .till) { call in
       let currency = try await directory.currency(of: call.tenant) ?? tenant.currency
-      let asked = try OrderRequest(try await call.body(), currency: currency)
-      let order = try await directory.createOrder(
-        call.tenant, try tenant.phone(asked.phone, "phone"), asked.draft, currency: currency,
-        id: try call.repeatable("order"), by: call.member)
+      let body = try await call.body()
+      let order = try await NoteFallback.run {
+        let request = try OrderRequest(body, currency: currency)
+        return try await directory.createOrder(
+          call.tenant, try tenant.phone(request.phone, "phone"), request.draft, currency: currency,
+          id: try call.repeatable("order"), by: call.member)
+      } retryWithoutNotesIf: { error in
+        // 0.2.0 may have placed the order without its notes.
+        directory.hasLegacyDefaults && (error as? RecordRejection)?.code == .idempotencyConflict
+      }
       return call.answer(order, status: .created)
     }
     router.answer(.get, "orders", staff: .kitchen) { call in
