@@ -104,7 +104,8 @@ struct ServerProcess {
   private func connections(within descriptors: Int) -> Int {
     let (wanted, most) = (settings.gateway.maxConnections, Descriptors.connections(of: descriptors))
     guard most < wanted else { return wanted }
-    logger.warning(
+    logger.log(
+      level: deploymentAdviceLevel,
       """
       clients may have \(most) connections, not the \(wanted) of --max-connections: the process may have \(descriptors) \
       files and sockets open. Raise its hard limit (ulimit -Hn, LimitNOFILE=), or lower --max-connections
@@ -257,13 +258,19 @@ struct ServerProcess {
     }
   }
 
+  private var isOnTerminal: Bool { isatty(STDERR_FILENO) == 1 }
+
+  /// What is wrong for a deployment is expected when somebody tries the server on their own machine.
+  private var deploymentAdviceLevel: Logger.Level { isOnTerminal && settings.isLoopbackOnly ? .notice : .warning }
+
   private func logSettings() {
-    let shown = isatty(STDERR_FILENO) == 1 ? settings.summary.filter(\.isSet) : settings.summary
+    let shown = isOnTerminal ? settings.summary.filter(\.isSet) : settings.summary
     let text = shown.map { "\($0.name)=\($0.value)" }.joined(separator: " ")
     logger.info("settings: \(shown.isEmpty ? "defaults" : text)")
     for warning in settings.warnings { logger.warning("\(warning)") }
     if settings.isOpen {
-      logger.warning(
+      logger.log(
+        level: deploymentAdviceLevel,
         """
         authentication is OPEN: everybody is who they say they are. This is for development; \
         use --auth token for anything else

@@ -150,6 +150,18 @@ struct StartTests {
     }
   }
 
+  @Test("on a terminal a first start has only the given settings, no warning, and the addresses to open")
+  func onTerminal() async throws {
+    try await withPrograms { directory async throws in
+      let serve = "'\(ChildProcess.stonepot)' serve --listen 127.0.0.1:0 --store 'sqlite:\(directory.file("a"))'"
+      let child = try ChildProcess("/bin/sh", ["-c", #"ulimit -n 900; exec script -qec "$0" /dev/null >&2"#, serve])
+      let settings = try await child.errorLine { $0.contains("settings:") }
+      #expect(settings.contains("listen=") && !settings.contains("auth="))
+      let last = try await child.errorLine { $0.contains("warning") || $0.contains("/desk") }
+      #expect(last.contains("the order page is at http://127.0.0.1:"))
+    }
+  }
+
   @Test("with more clients than descriptors, the process still answers health checks")
   func fullTable() async throws {
     try await withPrograms { directory async throws in

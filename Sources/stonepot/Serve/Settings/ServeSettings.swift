@@ -41,6 +41,7 @@ struct ServeSettings {
   /// Nil: nothing is traced.
   var traces: TraceSettings?
   var isOpen: Bool
+  var isLoopbackOnly = false
   /// Nil: unless the store is from before 0.3.0.
   var hasGuestQuotas: Bool?
   /// Whether `--table-rooms` is set explicitly. It then applies without the other quotas, too.
@@ -136,7 +137,8 @@ struct ServeSettings {
     }
     gateway.monitoring = monitoring
     let insists = try sources.flag("open.beyond.loopback", options.openBeyondLoopback)
-    if isOpen, !listening.isLoopback, !insists {
+    isLoopbackOnly = listening.isLoopback
+    if isOpen, !isLoopbackOnly, !insists {
       throw ValidationError(
         "refusing to listen on \(gateway.host) with --auth open, where anybody could act for anybody. "
           + "Use --auth token, or --open-beyond-loopback")
