@@ -236,7 +236,7 @@ import Testing
     let seed: UInt64 = 20_250_101
     var generator = SplitMix64(seed: seed)
     let alphabet = Array("{}[]\",:\\u0123eE+-. \n\ttruefalsn\u{1}é".utf8)
-    for round in 0..<50_000 {
+    for round in 0..<(10_000 * rounds) {
       let bytes: [UInt8]
       if round % 5 == 0 {
         bytes = (0..<(1 + generator.below(12))).map { _ in generator.pick(alphabet) }
@@ -263,7 +263,7 @@ import Testing
       }
       if expected != nil { accepted += 1 }
     }
-    #expect((10_000...45_000).contains(accepted), "\(accepted) texts were accepted: the test compares too little")
+    #expect((2000...9000).contains(accepted / rounds), "\(accepted) texts were accepted: the test compares too little")
   }
 
   /// Skips the intended differences. A NUL makes Foundation assume UTF-16, and it keeps a random one of repeated keys.

@@ -125,7 +125,7 @@ struct EventFeedTests {
 
   @Test("events of released programs come in their order, and their ids keep working", arguments: Engine.allCases)
   func released(engine: Engine) async throws {
-    let place = try await RecordPlace(engine, records: DirectorySchema.migrations)
+    let place = try await RecordPlace(engine, records: DirectorySchema.migrations, isMigrated: false)
     let old = try await place.open(DirectorySchema.migrations.filter { $0.number < EventSchema.migration.number })
     @Sendable func write(_ event: RecordEvent, number: Int?) async throws {
       _ = try await old.writeRecords { records in

@@ -25,7 +25,7 @@ struct ReleasedRecordsTests {
 
   @Test("a store with five migrations can be opened and keeps its data", arguments: Engine.allCases)
   func fiveSteps(engine: Engine) async throws {
-    let place = try await RecordPlace(engine, records: DirectorySchema.migrations)
+    let place = try await RecordPlace(engine, records: DirectorySchema.migrations, isMigrated: false)
     let old = try await place.open(Array(DirectorySchema.migrations.prefix(5)))
     try await old.writeRecords { records in
       for statement in Self.rows.split(separator: ";") { try records.run(String(statement)) }
@@ -47,7 +47,7 @@ struct ReleasedRecordsTests {
     "tables of a store from before sittings have no shared bill until the tenant asks for it",
     arguments: Engine.allCases, [10, 26])
   func tables(engine: Engine, version: Int) async throws {
-    let place = try await RecordPlace(engine, records: DirectorySchema.migrations)
+    let place = try await RecordPlace(engine, records: DirectorySchema.migrations, isMigrated: false)
     let old = try await place.open(Array(DirectorySchema.migrations.prefix(version)))
     _ = try await old.writeRecords { try $0.run(String(Self.rows.prefix { $0 != ";" })) }
     await old.close()

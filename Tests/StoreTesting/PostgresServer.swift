@@ -131,11 +131,11 @@ package final class PostgresServer: Sendable {
   /// The URL of a new, empty database, which exists until the server stops.
   package func makeDatabase() throws -> String { url(of: try makeNamedDatabase()) }
 
-  fileprivate func makeNamedDatabase() throws -> String {
+  fileprivate func makeNamedDatabase(from template: String? = nil) throws -> String {
     let connection = try RawPostgres(url(of: "postgres"))
     try deleteReleased(connection)
     let name = "test_\(databases.add(1, ordering: .relaxed).newValue)"
-    try connection.query("CREATE DATABASE \(name) TEMPLATE template0")
+    try connection.query("CREATE DATABASE \(name) TEMPLATE \(template ?? "template0") STRATEGY FILE_COPY")
     return name
   }
 
@@ -182,7 +182,7 @@ package final class PostgresServer: Sendable {
   }
 }
 
-/// An empty database for one test, deleted after this value is released.
+/// A database for one test, deleted after this value is released.
 ///
 /// Hundreds of databases kept until the server stops would be gigabytes, which the disk would write and then take
 /// minutes to delete.
@@ -190,9 +190,9 @@ package final class TestDatabase: Sendable {
   private let server: PostgresServer
   private let name: String
 
-  package init(on server: PostgresServer) throws {
+  package init(on server: PostgresServer, template: TestDatabase? = nil) throws {
     self.server = server
-    name = try server.makeNamedDatabase()
+    name = try server.makeNamedDatabase(from: template?.name)
   }
 
   deinit { server.release(name) }

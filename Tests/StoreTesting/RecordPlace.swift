@@ -10,19 +10,23 @@ package struct RecordPlace: Sendable {
   private let records: [RecordMigration]
   private let openStore: @Sendable ([RecordMigration]) async throws -> any RoomStore & RecordStore
 
-  package init(_ engine: Engine, records: [RecordMigration]) async throws {
+  /// - Parameter isMigrated: false if an older program is to open it first.
+  package init(_ engine: Engine, records: [RecordMigration], isMigrated: Bool = true) async throws {
     self.records = records
     switch engine {
     case .sqlite:
       let file = try TemporaryFile()
-      openStore = { records in
+      @Sendable func configuration(_ records: [RecordMigration]) -> SQLiteConfiguration {
         var configuration = SQLiteConfiguration(path: file.path, history: "history")
         configuration.records = records
         configuration.mode = .shared
-        return try await SQLiteStore.open(configuration)
+        return configuration
       }
+      if isMigrated { try await StoreTemplates.shared.createFile(configuration(records)) }
+      openStore = { try await SQLiteStore.open(configuration($0)) }
     case .postgres:
-      let database = try TestDatabase(on: await .shared())
+      let database =
+        try await isMigrated ? StoreTemplates.shared.createDatabase(with: records) : TestDatabase(on: .shared())
       openStore = { records in
         var configuration = PostgresConfiguration.patient(database.url)
         configuration.records = records

@@ -73,6 +73,7 @@ final class TestServer: Sendable {
     let metrics = Self.metrics
     var configuration = SQLiteConfiguration(path: path, history: Self.history)
     configuration.records = DirectorySchema.migrations
+    try await StoreTemplates.shared.createFile(configuration)
     let sqlite = try await SQLiteStore.open(configuration)
     let store = FaultyStore(sqlite)
     let time = settings.time

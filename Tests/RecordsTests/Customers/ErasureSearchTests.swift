@@ -27,7 +27,9 @@ struct ErasureSearchTests {
     /// The tables, except those of rooms, that have a text as it is or inside a link's code.
     func tables(with text: String) async throws -> Set<String> {
       let rows = try await DirectoryHarness.everything(in: scene.node.store, engine).filter { row in
-        let codes = row.row.matches(of: /#([\w-]{30,})\./).compactMap { Base64URL.bytes(of: $0.output.1) }
+        // The regex is slow, and few rows have a link.
+        let links = row.row.utf8.contains(UInt8(ascii: "#")) ? row.row.matches(of: /#([\w-]{30,})\./) : []
+        let codes = links.compactMap { Base64URL.bytes(of: $0.output.1) }
         return row.row.contains(text) || codes.contains { String(decoding: $0, as: UTF8.self).contains(text) }
       }
       return Set(rows.map(\.table)).subtracting(["journal", "snapshots"])

@@ -51,8 +51,16 @@ struct DirectoryHarness: Sendable {
           : "SELECT CAST(tablename AS text) FROM pg_tables WHERE schemaname = current_schema()")
       return try names.flatMap { name in
         let sql = engine == .sqlite ? "SELECT * FROM \"\(name)\"" : "SELECT CAST(t AS text) FROM \"\(name)\" AS t"
-        return try records.run(sql).map { (name, "\($0.values)") }
+        return try records.run(sql).map { (name, $0.values.map(text).joined(separator: ", ")) }
       }
+    }
+  }
+
+  private static func text(of value: RecordValue) -> String {
+    switch value {
+    case .null: "null"
+    case .integer(let number): String(number)
+    case .text(let text): text.debugDescription
     }
   }
 
