@@ -52,36 +52,37 @@ void (window.enter = async (code, name) => {
 })
 """
 
-# Starts an order as the page does after "Invite", and leaves in the browser what the page would.
-BEGIN = """
-async ([tenantId, name]) => {
-  const guest = localStorage["stonepot:guest"] ??= `${Math.random()}`.padEnd(32, "x");
-  const entry = await (await fetch("/v1/guests", { method: "POST", body: JSON.stringify({ guest, tenantId }) })).json();
-  const { sessionId, participantId, roomUrl } = entry;
-  localStorage["stonepot:name"] = name;
-  localStorage[`stonepot:entry:${sessionId}`] = JSON.stringify({ ...entry, at: Date.now() });
-  sessionStorage[`stonepot:invited:${sessionId}`] = "true";
-  const socket = new WebSocket(roomUrl);
-  const send = (type, data) =>
-    socket.send(JSON.stringify({ type, opId: type, participantId, participantName: name, data }));
-  await new Promise((resolve, reject) => {
-    socket.onopen = () => {
-      send("join", { tenantId, circleId: sessionId });
-      send("update_split", { splitType: "itemized" });
-    };
-    socket.onmessage = ({ data }) => {
-      const { type, opId } = JSON.parse(data);
-      if (type === "error") reject(new Error(data));
-      if (type === "ack" && opId === "update_split") resolve();
-    };
-    socket.onclose = ({ code }) => reject(new Error(`closed with ${code}`));
-  });
+# Starts an order, or joins one by its code, and leaves in the browser what the page would.
+JOIN = """
+async ({ files, tenantId, code, name, dishes }) => {
+  const [{ Room }, { enter, ownName }] = await Promise.all(
+    ["client/stonepot", "shared/entry"].map((file) => import(`${files}${file}.js`)),
+  );
+  const entry = await enter(code ? { code } : { tenantId }, tenantId);
+  const participant = { id: entry.participantId, name: ownName(name) };
+  const room = new Room(entry.roomUrl, { participant, storage: null });
+  await room.join({ tenantId, circleId: entry.sessionId });
+  if (!code) {
+    sessionStorage[`stonepot:invited:${entry.sessionId}`] = "true";
+    await room.do("update_split", { splitType: "itemized" });
+  }
+  for (const { name, type, price } of dishes) await room.addItem({ dishName: name, dishType: type, price });
   return entry;
+}
+"""
+
+# For speed: the pages have no media that would need `preload`, and only a report needs `selectors`.
+AXE = """
+async () => {
+  const run = async (selectors) =>
+    (await axe.run({ resultTypes: ["violations"], preload: false, selectors })).violations;
+  return (await run(false)).length > 0 ? run(true) : [];
 }
 """
 
 # The tablet beside a restaurant's till.
 TABLET = {"viewport": {"width": 1180, "height": 820}, "reduced_motion": "reduce"}
+PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "locale": "en-IN"}
 
 # Only ends tests that hang. On a busy machine everything can be slow.
 expect.set_options(timeout=60_000)
@@ -142,8 +143,10 @@ def playwright() -> Iterator[Playwright]:
 
 @pytest.fixture(scope="session")
 def browser(playwright: Playwright) -> Iterator[Browser]:
+    # These save a tenth of the processor time.
+    fewer_processes = ["--disable-gpu", "--in-process-gpu", "--enable-features=NetworkServiceInProcess2"]
     browser = playwright.chromium.launch(
-        executable_path=CHROMIUM, args=[f"--host-resolver-rules=MAP {LOCAL_NAME} 127.0.0.1"]
+        executable_path=CHROMIUM, args=[*fewer_processes, f"--host-resolver-rules=MAP {LOCAL_NAME} 127.0.0.1"]
     )
     yield browser
     browser.close()
@@ -153,24 +156,29 @@ class Person:
     """A person with a phone."""
 
     def __init__(self, browser: Browser, name: str, **options: object) -> None:
-        self.reset(name)
-        self.context: BrowserContext = browser.new_context(
-            **{"viewport": {"width": 390, "height": 844}, "has_touch": True, "locale": "en-IN", **options}
-        )
+        options = PHONE | options
+        self.reset(name, options["viewport"])
+        self.context: BrowserContext = browser.new_context(**options)
         self.context.set_default_timeout(60_000)
         self.page = self.tab()
 
-    def reset(self, name: str) -> None:
-        self.name = name
+    def reset(self, name: str, viewport: dict) -> None:
+        self.name, self.viewport = name, viewport
         self.faults: list[str] = []
         self.console: list[str] = []
         self.expected: set[int] = set()
 
     def tab(self) -> Page:
         page = self.context.new_page()
+        self.resize(page)
         page.on("pageerror", lambda error: self.faults.append(str(error)))
         page.on("console", self.hear)
         return page
+
+    def resize(self, page: Page) -> None:
+        """The tabs of a reused browser have the viewport of an earlier test."""
+        if page.viewport_size != self.viewport:
+            page.set_viewport_size(self.viewport)
 
     def expects(self, *statuses: int) -> None:
         """Answers with these statuses are no faults from now on. Browsers log each as an error, and may do so late."""
@@ -199,14 +207,32 @@ class Person:
         """Waits until the page is stored for use offline. A worker whose loading is cut off is reported as an error."""
         self.wait("navigator.serviceWorker.getRegistration().then(found => found?.active?.state === 'activated')")
 
-    def begin(self, server: Server) -> str:
+    def begin(self, server: Server, dish: str | None = None) -> str:
         """Starts an order over the API, opens it, and returns the link for others."""
+        return self._enter(server, dish)["invitation"]["url"]
+
+    def join(self, server: Server, link: str, dish: str) -> None:
+        """Joins an order and adds a dish over the API, and opens the order."""
+        self._enter(server, dish, code=link.split("#")[1])
+
+    def _enter(self, server: Server, dish: str | None, code: str | None = None) -> dict:
         with urllib.request.urlopen(server.url) as response:  # noqa: S310
-            restaurant = json.loads(re.search('id="restaurant">(.*?)</script>', response.read().decode())[1])
-        self.page.goto(f"{server.url}/healthz")
-        entry = self.page.evaluate(BEGIN, [restaurant["tenant"], self.name])
+            html = response.read().decode()
+        restaurant = json.loads(re.search('id="restaurant">(.*?)</script>', html)[1])
+        if self.page.url != (blank := f"{server.url}/healthz"):
+            self.page.goto(blank)
+        arguments = {
+            # Files with a version in their path are in the browser's cache.
+            "files": re.search(r"/page/\w+/", html)[0],
+            "tenantId": restaurant["tenant"],
+            "code": code,
+            "name": self.name,
+            "dishes": [one for one in restaurant["menu"]["dishes"] if one["name"] == dish],
+        }
+        assert arguments["dishes"] or not dish, f"{dish} is not on the menu"
+        entry = self.page.evaluate(JOIN, arguments)
         self.open(f"{server.url}/order/{entry['sessionId']}")
-        return entry["invitation"]["url"]
+        return entry
 
     def open(self, url: str) -> None:
         self.page.goto(url)
@@ -222,7 +248,7 @@ class Person:
         return link
 
     def follow(self, link: str, dish: str) -> None:
-        """Joins an order by its link and adds a first dish."""
+        """Joins an order and adds a first dish through the page."""
         self.open(link)
         self.add(dish)
         self.introduce()
@@ -248,9 +274,8 @@ class Person:
 
 def meet(server: Server, host: Person, guest: Person, dishes: tuple[str, str] = ("Samosa", "Dal Makhani")) -> str:
     """Two people with a dish each in the same cart. Returns the link by which the second one joined."""
-    link = host.begin(server)
-    host.add(dishes[0])
-    guest.follow(link, dishes[1])
+    link = host.begin(server, dishes[0])
+    guest.join(server, link, dishes[1])
     expect(host.cart).to_contain_text(dishes[1])
     return link
 
@@ -281,7 +306,7 @@ def violations(page: Page) -> str:
     settle(page)
     if not page.evaluate("'axe' in window"):
         page.evaluate(AXE_SCRIPT)
-    found = page.evaluate("axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations)")
+    found = page.evaluate(AXE)
     return AxeResults({"violations": found}).generate_report() if found else ""
 
 
@@ -293,13 +318,16 @@ def check(page: Page) -> None:
 def person(browser: Browser, serve, tabs, evidence, request) -> Iterator[object]:  # noqa: ARG001
     """Creates people, who leave before the servers stop. An error in their consoles fails the test."""
     has_worker = request.node.get_closest_marker("service_worker")
-    defaults = {"service_workers": "allow" if has_worker else "block", "reduced_motion": "reduce"}
+    defaults = PHONE | {"service_workers": "allow" if has_worker else "block", "reduced_motion": "reduce"}
+    may_reuse = not has_worker and not request.node.get_closest_marker("cold")
 
     def make(name: str, **options: object) -> Person:
-        create = functools.partial(Person, browser, name, **defaults | options)
-        is_usual = options in ({}, TABLET) and not has_worker and not request.node.get_closest_marker("cold")
-        one = tabs.take(browser, options, create) if is_usual else create()
-        one.reset(name)
+        options = defaults | options
+        create = functools.partial(Person, browser, name, **options)
+        is_usual = options == defaults | {"viewport": options["viewport"]}
+        one = tabs.take(browser, create) if may_reuse and is_usual else create()
+        one.reset(name, options["viewport"])
+        one.resize(one.page)
         evidence.people.append(one)
         return one
 

@@ -3,12 +3,15 @@
 import functools
 from collections import defaultdict
 from collections.abc import Callable
+from contextlib import ExitStack
 
 from playwright.sync_api import Browser, Error, Page
 
 # The methods of pages, contexts and clocks whose effect would outlast a test.
 LASTING = ("add_", "emulate_", "expose_", "grant_", "new_cdp", "on", "route", "set_")
 LASTING += ("install", "fast_forward", "pause_at", "run_for")
+# Those among them whose effect is undone.
+UNDONE = ("add_init_script", "set_viewport_size")
 
 
 class TabPool:
@@ -16,36 +19,40 @@ class TabPool:
 
     def __init__(self, origin: str) -> None:
         self.origin = origin
-        self.free: dict[tuple[Browser, str], list] = defaultdict(list)
-        self.reusable: dict[Page, tuple[Browser, str]] = {}
+        self.free: dict[Browser, list] = defaultdict(list)
+        self.reusable: set[Page] = set()
+        self.init_scripts: dict[Page, ExitStack] = defaultdict(ExitStack)
 
-    def take(self, browser: Browser, options: dict, create: Callable[[], object]):
-        """Returns a person with these options, an empty storage and no history."""
-        key = (browser, repr(options))
-        if self.free[key]:
-            return self.free[key].pop()
+    def take(self, browser: Browser, create: Callable[[], object]):
+        """Returns a person with an empty storage and no history."""
+        if self.free[browser]:
+            return self.free[browser].pop()
         one = create()
-        self.reusable[one.page] = key
+        self.reusable.add(one.page)
+        for part in (one.page, one.context):
+            part.add_init_script = functools.partial(self._add_init_script, one.page, part.add_init_script)
         for part in (one.page, one.context, one.context.clock):
             for name in dir(part):
-                if name.startswith(LASTING):
+                if name.startswith(LASTING) and name not in UNDONE:
                     setattr(part, name, functools.partial(self._retire, one.page, getattr(part, name)))
         return one
 
+    def _add_init_script(self, page: Page, method: Callable, script: str) -> None:
+        self.init_scripts[page].enter_context(method(script))
+
     def _retire(self, page: Page, method: Callable, *arguments: object, **options: object) -> object:
-        self.reusable.pop(page, None)
+        self.reusable.discard(page)
         return method(*arguments, **options)
 
     def release(self, one) -> None:
         """Closes the person's browser, unless it can be reset."""
-        key = self.reusable.pop(one.page, None)
-        if key and one.context.pages == [one.page] and self._reset(one.page):
-            self.reusable[one.page] = key
-            self.free[key].append(one)
+        if one.page in self.reusable and one.context.pages == [one.page] and self._reset(one.page):
+            self.free[one.context.browser].append(one)
         else:
             one.context.close()
 
     def _reset(self, page: Page) -> bool:
+        self.init_scripts[page].close()
         try:
             page.goto(f"{self.origin}/healthz")
             page.evaluate("localStorage.clear(), sessionStorage.clear()")

@@ -48,6 +48,15 @@ def test_every_view_is_accessible_and_fits_its_screens(server, person, views, op
     assert found == []
 
 
+@pytest.mark.cold
+def test_the_check_finds_violations(person):
+    page = person("Asha").page
+    page.set_content('<main><h1>Inn</h1><h3 id="pale" style="color: #eee">Dal</h3><button></button></main>')
+    report = violations(page)
+    for finding in ["color-contrast", "heading-order", "button-name", "#pale"]:
+        assert finding in report
+
+
 def test_an_order_by_keyboard_alone(server, person):
     asha = person("Asha")
     keys = asha.page.keyboard
@@ -82,8 +91,7 @@ def test_an_order_by_keyboard_alone(server, person):
 
 def test_what_others_do_is_said_to_screen_readers(server, person):
     asha, ravi = person("Asha"), person("Ravi")
-    link = asha.begin(server)
-    asha.add("Samosa")
+    link = asha.begin(server, "Samosa")
     # Records all announcements to screen readers, in order.
     asha.page.evaluate(
         """() => {

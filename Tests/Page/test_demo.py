@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import expect
 
 from blackbox import free_port
-from conftest import BUILT, until
+from conftest import BUILT
 
 CLUSTER = Path(__file__).resolve().parents[2] / "cluster"
 
@@ -60,7 +60,7 @@ def test_a_visitor_kills_the_node_of_their_order_and_nothing_is_lost(demo, brows
     phone.get_by_role("button", name="Add Monsoon Dal").click()
     phone.get_by_label("Your name").last.fill("Asha")
     # The others are ready first, and do not order without the visitor.
-    until(lambda: "is waiting for you" in page.locator("#party").inner_text())
+    expect(page.locator("#party")).to_contain_text("is waiting for you", timeout=300_000)
     phone.get_by_role("button", name="Continue").click()
     page.locator(".node", has_text="the phone’s").get_by_role("button", name="Kill").click()
     expect(page.locator("#log")).to_contain_text(re.compile(r"was killed\. Its .*went on after [0-9.]+ s"))

@@ -64,8 +64,7 @@ def test_a_node_dies_and_the_others_take_its_slots(cluster, person):
 def test_a_node_is_drained_and_a_room_followed(cluster, person):
     _, gateway = cluster
     asha, operator = person("Asha"), person("Mina", **WALL)
-    asha.begin(gateway)
-    asha.add("Samosa")
+    asha.begin(gateway, "Samosa")
     expect(asha.cart).to_contain_text("Samosa")
     expect(asha.cart.locator(".pending")).to_have_count(0)
     page = operator.page

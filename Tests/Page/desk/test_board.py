@@ -50,7 +50,7 @@ class Kitchen(Inn):
 
     def sign_in(self, member: Person, role: str) -> Page:
         member.context.add_init_script(TONES)
-        member.page.goto(self.ask("POST", "/staff", {"name": member.name, "role": role})["url"])
+        member.open(self.ask("POST", "/staff", {"name": member.name, "role": role})["url"])
         # The first tap allows sound.
         member.page.locator(".find input").click()
         expect(member.page.locator(".sound")).to_have_attribute("aria-pressed", "true")
@@ -76,20 +76,18 @@ def rush(hill: Kitchen, count: int) -> None:
         hill.move(order, "confirmed", "preparing")
 
 
-@pytest.mark.parametrize(
-    ("width", "height", "locale"), [(1024, 768, "en-IN"), (1024, 768, "hi-IN"), (1180, 820, "en-IN")]
-)
-def test_a_tablet_shows_twelve_whole_orders(hill, person, width, height, locale):
+@pytest.mark.parametrize("options", [{}, {"locale": "hi-IN"}], ids=["en", "hi"])
+def test_a_tablet_shows_twelve_whole_orders(hill, person, options):
     rush(hill, 15)
-    page = hill.sign_in(person("Meera", viewport={"width": width, "height": height}, locale=locale), "manager")
+    page = hill.sign_in(person("Meera", **TABLET | options), "manager")
     expect(page.locator(".card")).to_have_count(15)
-    settle(page)
-    boxes = [one.bounding_box() for one in page.locator(".card").all()]
-    whole = [box for box in boxes if box["y"] + box["height"] <= height and box["x"] + box["width"] <= width]
-    assert len(whole) >= 12
-    for index, box in enumerate(boxes):
-        above = [other for other in boxes[:index] if other["x"] == box["x"]]
-        assert all(other["y"] + other["height"] < box["y"] for other in above)
+    for width, height in [(1180, 820), (1024, 768)]:
+        page.set_viewport_size({"width": width, "height": height})
+        settle(page)
+        boxes = page.locator(".card").evaluate_all("all => all.map(one => one.getBoundingClientRect().toJSON())")
+        assert len([box for box in boxes if box["bottom"] <= height and box["right"] <= width]) >= 12
+        for index, box in enumerate(boxes):
+            assert all(other["bottom"] < box["top"] for other in boxes[:index] if other["left"] == box["left"])
     # Capitals of 27 pixels are 3.7 mm high on a tablet, which normal eyes read from two metres.
     sizes = page.locator(".card h3 b").evaluate_all("all => all.map(one => parseFloat(getComputedStyle(one).fontSize))")
     assert min(sizes) >= 27

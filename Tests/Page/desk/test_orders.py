@@ -172,8 +172,7 @@ def test_guests_see_at_once_what_is_sold_out(server, person):
     dishes = [{"id": name.lower(), "name": name, "type": "veg", "price": 100} for name in ["Dal", "Naan"]]
     server.ask("PUT", "/v1/tenants/t/menu", {"dishes": dishes})
     asha = person("Asha")
-    asha.begin(server)
-    asha.add("Naan")
+    asha.begin(server, "Naan")
     ravi = at_desk(person, server)
     ravi.page.get_by_role("link", name="Menu").click()
     ravi.page.get_by_role("switch", name="Dal").click()

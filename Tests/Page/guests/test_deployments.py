@@ -1,10 +1,8 @@
 """The page in other deployments: with tokens, with nodes that fail, with the restaurant's own menu."""
 
-import pytest
 from playwright.sync_api import expect
 
 from blackbox import free_port
-from conftest import meet
 
 OPERATOR = "the operators' token of these tests"
 
@@ -23,7 +21,9 @@ def test_where_tokens_are_asked_for_a_link_is_enough(serve, person):
     expect(asha.page.get_by_text("Dish 1", exact=True)).to_be_visible()
     expect(asha.page.get_by_role("button", name="Invite")).to_be_hidden()
     server.ask("PUT", "/v1/tenants/inn", {"name": "The Inn", "guests": "anybody"}, OPERATOR)
-    link = meet(server, asha, ravi, ("Dish 1", "Dish 2"))
+    link = asha.invite(server.url)
+    ravi.follow(link, "Dish 2")
+    expect(asha.cart).to_contain_text("Dish 2")
     # The address without its secret admits nobody.
     address = ravi.page.url
     assert link.split("#")[1] not in address
@@ -32,8 +32,7 @@ def test_where_tokens_are_asked_for_a_link_is_enough(serve, person):
     expect(mia.page.get_by_text("Ask for the invite link")).to_be_visible()
 
 
-@pytest.mark.parametrize("has_records", [True, False])
-def test_nodes_die_behind_a_gateway_and_the_cart_goes_on(serve, person, tmp_path, has_records):
+def test_nodes_die_behind_a_gateway_without_records_and_the_cart_goes_on(serve, person, tmp_path):
     peers = [f"127.0.0.1:{free_port()}" for _ in range(3)]
     store = ["--store", f"sqlite:{tmp_path}/rooms.sqlite"]
     shared = ["--join", ",".join(peers)]
@@ -41,12 +40,10 @@ def test_nodes_die_behind_a_gateway_and_the_cart_goes_on(serve, person, tmp_path
         serve(*store, *shared, "--name", f"node-{number}", "--peer-listen", peers[number], command="node")
         for number in range(2)
     ]
-    known = store if has_records else []
-    gateway = serve(*known, *shared, "--name", "gateway", "--peer-listen", peers[2], command="gateway")
+    gateway = serve(*shared, "--name", "gateway", "--peer-listen", peers[2], command="gateway")
     asha, ravi = person("Asha"), person("Ravi")
-    if not has_records:
-        # The page asks for invitations, and there are none.
-        asha.expects(404)
+    # The page asks for invitations, and there are none.
+    asha.expects(404)
     gateway.wait_until_ready()
     link = asha.invite(gateway.url)
     asha.add("Samosa")

@@ -10,7 +10,7 @@ def test_a_guest_takes_over_and_the_host_learns_of_it(serve, person):
     server = serve("--host-away", "1")
     asha, ravi, mia = person("Asha"), person("Ravi"), person("Mia")
     link = meet(server, asha, ravi)
-    mia.follow(link, "Palak Paneer")
+    mia.join(server, link, "Palak Paneer")
     expect(mia.page.locator("order-people li", has_text="Asha")).to_contain_text("Host")
     expect(ravi.page.locator(".host-news")).to_be_hidden()
     address = asha.page.url

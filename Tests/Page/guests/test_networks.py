@@ -22,8 +22,7 @@ async ([code, count]) => {
 def test_a_tunnel_of_twenty_seconds(server, person):
     tunnel = Tunnel(server)
     asha, ravi = person("Asha"), person("Ravi")
-    link = asha.begin(server)
-    asha.add("Samosa")
+    link = asha.begin(server, "Samosa")
     ravi.follow(link.replace(server.url, tunnel.url), "Dal Makhani")
     expect(asha.cart).to_contain_text("Dal Makhani")
     tunnel.is_open.clear()
@@ -52,8 +51,7 @@ def test_a_slow_network(server, person):
 
 def test_of_five_hundred_dishes_only_the_one_that_changes_is_drawn(server, person):
     asha, ravi = person("Asha"), person("Ravi")
-    link = asha.begin(server)
-    asha.add("Samosa")
+    link = asha.begin(server, "Samosa")
     ravi.page.goto(server.url)
     ravi.page.evaluate(ENTER)
     ravi.page.evaluate(FILL, [link.split("#")[1], 499])

@@ -115,8 +115,7 @@ def test_a_later_order_is_subscribed_without_a_question_and_a_refusal_is_logged(
     asha.context.add_init_script(SAFARI)
     pushes.answer = (403, b'{"reason":\n"BadJwtToken"}')
     with asha.page.expect_response(lambda answer: "/notices" in answer.url and answer.request.method == "PUT"):
-        asha.begin(server)
-        asha.add("Samosa")
+        asha.begin(server, "Samosa")
     place(asha)
     orders = "/v1/tenants/~sample/orders"
     found = until(lambda: server.ask("GET", f"{orders}?status=pending")["orders"])
@@ -173,8 +172,7 @@ def test_the_host_reminds_those_who_have_not_chosen(server, person, pushes):
 
 def test_without_permission_the_page_says_where_to_allow_it(server, person):
     asha = person("Asha")
-    asha.begin(server)
-    asha.add("Samosa")
+    asha.begin(server, "Samosa")
     place(asha)
     # A browser without a window refuses by itself.
     press(asha.page, "Notify me when it's ready")
@@ -184,8 +182,7 @@ def test_without_permission_the_page_says_where_to_allow_it(server, person):
 def test_a_browser_without_notifications_offers_none(server, person):
     asha = person("Asha")
     asha.context.add_init_script("delete globalThis.PushManager")
-    asha.begin(server)
-    asha.add("Samosa")
+    asha.begin(server, "Samosa")
     place(asha)
     expect(asha.page.locator("order-receipt")).to_contain_text("Samosa")
     expect(asha.page.get_by_role("button", name="Notify me when it's ready")).to_have_count(0)

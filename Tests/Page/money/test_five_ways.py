@@ -86,10 +86,9 @@ def test_everybody_has_their_money_when_the_restaurant_cancels(server, stripe, r
 def order_together(server: Server, people: list[Person]) -> None:
     """The first one begins an order, the others come by the link, and each has a dish."""
     host, *guests = people
-    link = host.begin(server)
-    host.add(f"{host.name}'s thali")
+    link = host.begin(server, f"{host.name}'s thali")
     for guest in guests:
-        guest.follow(link, f"{guest.name}'s thali")
+        guest.join(server, link, f"{guest.name}'s thali")
         expect(host.cart).to_contain_text(f"{guest.name}'s thali")
     press(host.page, "Checkout")
     press(host.page, "Place order")

@@ -65,7 +65,7 @@ def has_in_order(text: str, *parts: str) -> None:
 
 def test_the_bill_is_a_tax_invoice_with_one_number(kitchen, staff):
     order(kitchen, Mutton=1, Naan=2)
-    staff.page.goto(f"{kitchen.url}/at/t/desk")
+    staff.open(f"{kitchen.url}/at/t/desk")
     press(staff.page, "More: #1")
     [invoice] = printed(staff, "Bill")
     has_in_order(
@@ -84,7 +84,7 @@ def test_paper_says_where_when_and_what_has_changed(kitchen, staff):
     path = f"{BASE}/orders/{kitchen.ask('POST', f'{BASE}/counter-orders', body)['id']}"
     kitchen.ask("POST", f"{path}/invoices")
     kitchen.ask("POST", f"{path}/lines/0/change", {"reason": "Sold out", "dishName": "Chicken"})
-    staff.page.goto(f"{kitchen.url}/at/t/desk")
+    staff.open(f"{kitchen.url}/at/t/desk")
     press(staff.page, "Later 1")
     press(staff.page, "More: #1")
     [ticket], [label], [invoice, note] = (printed(staff, name) for name in ["Kitchen ticket", "Bag labels", "Bill"])
@@ -101,7 +101,7 @@ def test_each_round_has_a_ticket_and_the_table_one_invoice(kitchen, staff):
     for dish in ["Naan", "Mutton"]:
         body = {"orderType": "dine-in", "table": "4", "items": [{"dishName": dish, "quantity": 1}]}
         kitchen.ask("POST", f"{BASE}/counter-orders", body)
-    staff.page.goto(f"{kitchen.url}/at/t/desk")
+    staff.open(f"{kitchen.url}/at/t/desk")
     press(staff.page, "More: #2")
     [ticket], [invoice] = printed(staff, "Kitchen ticket"), printed(staff, "Bill")
     assert "Table 4 · Round 2" in ticket
@@ -163,8 +163,7 @@ def test_a_manager_sets_numbers_and_prices_that_include_tax(kitchen, person):
 def test_a_guest_who_has_paid_reads_and_prints_the_invoice(kitchen, person):
     kitchen.ask("PATCH", SETTINGS, {"ways": ["till"]})
     asha = person("Asha")
-    asha.begin(kitchen)
-    asha.add("Mutton")
+    asha.begin(kitchen, "Mutton")
     press(asha.page, "Checkout")
     press(asha.page, "Place order")
     [bill] = until(lambda: kitchen.ask("GET", f"{BASE}/bills?status=open")["bills"])
