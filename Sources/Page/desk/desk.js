@@ -63,6 +63,8 @@ const sittings = new Sittings();
 const calls = new BillCalls(sittings, () => bell.ring("bill", calls.isRinging));
 const soldOut = new SoldOut(orders);
 const away = make("p.warning.away", { role: "status" });
+// Buttons at the bottom of the screen stay above it.
+new ResizeObserver(() => document.body.style.setProperty("--away-height", `${away.offsetHeight}px`)).observe(away);
 const sound = make("button.sound", {
   type: "button",
   onclick: () => {
@@ -208,6 +210,9 @@ let isLoading = false;
 let isOld = true;
 /** Whether it may even be newer than what the store has now. */
 let hasGap = false;
+/** The desk is pending until its stream has opened or failed, because it then reads everything again. */
+let endConnecting = () => {};
+pending(new Promise((resolve) => endConnecting = () => resolve(undefined)));
 
 new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.role}`, `${base}/events`, {
   event: (event) => {
@@ -229,6 +234,7 @@ new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.rol
     // Something may have happened between the last reading and the stream's beginning.
     if (isStreaming) catchUp();
     else showAway();
+    endConnecting();
   },
 }, token);
 

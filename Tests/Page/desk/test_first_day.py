@@ -60,8 +60,7 @@ def test_a_guest_gets_the_way_that_works_for_the_upi_address(server, person, add
     server.ask("PATCH", f"{base}/payment-settings", {"ways": ["upi"], "upi": {"address": address, "name": "Spice"}})
     asha = person("Asha", permissions=["clipboard-read", "clipboard-write"])
     page = asha.page
-    asha.begin(server)
-    asha.add("Samosa")
+    asha.begin(server, "Samosa")
     press(page, "Checkout")
     press(page, "Place order")
     page.get_by_role("button", name="Pay ₹").click()
@@ -89,7 +88,7 @@ def test_why_a_form_was_not_saved_is_on_the_screen(server, person):
     # The sample has no stored menu.
     meera.expects(404, 422, 502, 503)
     page = meera.page
-    page.goto(f"{server.url}/desk#settings")
+    meera.open(f"{server.url}/desk#settings")
     page.get_by_label("Phone").fill("080 1")
     for answer, text in [
         ({"status": 502, "body": "<h1>Bad Gateway</h1>"}, "may not have gone through"),
@@ -100,6 +99,18 @@ def test_why_a_form_was_not_saved_is_on_the_screen(server, person):
         page.route("**/settings", lambda route, _, answer=answer: route.fulfill(**answer))
         press(page, "Save")
         expect(page.get_by_role("alert").filter(has_text=text)).to_be_in_viewport(ratio=1)
+
+
+def test_a_lost_stream_does_not_cover_the_button_that_saves(server, person):
+    meera = person("Meera")
+    meera.expects(404)
+    meera.page.route("**/events", lambda route: route.abort())
+    meera.page.route("**/orders?*", lambda route: route.abort())
+    meera.open(f"{server.url}/desk#settings")
+    meera.page.get_by_label("Phone").fill("080 4123 4567")
+    expect(meera.page.get_by_text("No connection since")).to_be_visible()
+    press(meera.page, "Save")
+    expect(meera.page.locator(".toast")).to_contain_text("Phone")
 
 
 def test_a_wrong_address_leads_back_to_the_menu(server, person):

@@ -42,7 +42,7 @@ def desk(serve) -> Server:
 
 @pytest.fixture
 def page(desk, staff) -> Page:
-    staff.page.goto(f"{desk.url}/at/t/desk#menu")
+    staff.open(f"{desk.url}/at/t/desk#menu")
     expect(staff.page.get_by_role("switch")).to_have_count(3)
     return staff.page
 

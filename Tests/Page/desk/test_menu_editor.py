@@ -46,7 +46,7 @@ def page(server, person) -> Page:
     server.ask("PUT", MENU, {"dishes": menu})
     manager = person("Manager")
     manager.expects(400, 412, 422)
-    manager.page.goto(f"{server.url}/at/t/desk#menu")
+    manager.open(f"{server.url}/at/t/desk#menu")
     return manager.page
 
 

@@ -23,7 +23,7 @@ def post(desk: Server, path: str, body: dict | None = None) -> dict:
 
 
 def sign_in(desk: Server, member: Person, role: str) -> Page:
-    member.page.goto(post(desk, "/staff", {"name": member.name, "role": role})["url"])
+    member.open(post(desk, "/staff", {"name": member.name, "role": role})["url"])
     return member.page
 
 

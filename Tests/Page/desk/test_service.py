@@ -15,7 +15,7 @@ def meera(server, person):
     server.ask("PATCH", SETTINGS, {"name": "Hill Kitchen"})
     server.ask("PUT", "/v1/tenants/t/menu", {"dishes": [{"id": "dal", "name": "Dal", "type": "veg", "price": 100}]})
     meera = person("Meera", **TABLET, timezone_id="Asia/Kolkata")
-    meera.page.goto(f"{server.url}/at/t/desk#settings")
+    meera.open(f"{server.url}/at/t/desk#settings")
     expect(meera.page.get_by_label("Name", exact=True)).to_have_value("Hill Kitchen")
     return meera
 

@@ -31,7 +31,7 @@ def meera(person):
 @pytest.fixture
 def manager(desk, meera):
     """The settings, opened by Meera."""
-    meera.page.goto(f"{desk.url}/at/t/desk#settings")
+    meera.open(f"{desk.url}/at/t/desk#settings")
     expect(meera.page.get_by_label("Phone")).to_have_value("080 1")
     expect(meera.page.get_by_label("Delivery charge")).to_be_visible()
     return meera.page

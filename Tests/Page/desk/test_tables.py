@@ -33,7 +33,7 @@ def four(inn, person) -> Party:
 def till(inn, person) -> Person:
     till = person("Till", **TABLET)
     till.context.add_init_script(COUNT_TONES)
-    till.page.goto(inn.ask("POST", "/staff", {"name": "Tara", "role": "till"})["url"])
+    till.open(inn.ask("POST", "/staff", {"name": "Tara", "role": "till"})["url"])
     return till
 
 

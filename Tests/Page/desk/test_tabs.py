@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from conftest import Person, Server, idle, until
-from desks import line, open_view, send_order
+from desks import line, send_order
 
 BASE = "/v1/tenants/t"
 
@@ -65,7 +65,8 @@ def test_the_menu_shows_what_has_changed_before_the_stream_began(server, staff):
     server.ask("PUT", f"{BASE}/menu", {"dishes": [{"id": "dal", "name": "Dal", "type": "veg", "price": 100}]})
     streams = []
     staff.context.route(f"**{BASE}/events", lambda route: streams.append(route))
-    page = open_view(server, staff, "menu")
+    page = staff.page
+    page.goto(f"{server.url}/at/t/desk#menu")
     expect(page.get_by_role("switch", name="Available: Dal")).to_be_visible()
     server.ask("PATCH", f"{BASE}/menu/dishes/dal", {"available": False})
     until(lambda: page.evaluate("true") and streams)[0].continue_()
@@ -77,6 +78,8 @@ def held(server, staff) -> Page:
     """A desk whose stream never opens, and whose taps never arrive."""
     send_order(server, line("Dal"))
     staff.context.route(f"**{BASE}/events", lambda _: None)
+    # It is pending until its first attempt has ended.
+    staff.context.route(f"**{BASE}/events", lambda route: route.abort(), times=1)
     staff.context.route(f"**{BASE}/orders/*/status", lambda _: None)
     staff.context.clock.install()
     return open_tab(server, staff)
