@@ -85,13 +85,16 @@ def test_a_tablet_shows_twelve_whole_orders(hill, person, options):
         page.set_viewport_size({"width": width, "height": height})
         settle(page)
         boxes = page.locator(".card").evaluate_all("all => all.map(one => one.getBoundingClientRect().toJSON())")
+        assert all(box["height"] > 0 for box in boxes)
         assert len([box for box in boxes if box["bottom"] <= height and box["right"] <= width]) >= 12
         for index, box in enumerate(boxes):
             assert all(other["bottom"] < box["top"] for other in boxes[:index] if other["left"] == box["left"])
-    # Capitals of 27 pixels are 3.7 mm high on a tablet, which normal eyes read from two metres.
-    sizes = page.locator(".card h3 b").evaluate_all("all => all.map(one => parseFloat(getComputedStyle(one).fontSize))")
-    assert min(sizes) >= 27
-    check(page)
+        # Capitals of 27 pixels are 3.7 mm high on a tablet, which normal eyes read from two metres.
+        sizes = page.locator(".card h3 b").evaluate_all(
+            "all => all.map(one => parseFloat(getComputedStyle(one).fontSize))"
+        )
+        assert min(sizes) >= 27
+        check(page)
 
 
 def test_a_card_says_where_its_order_goes(hill, staff):
