@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from conftest import Server, check, press, settle, until
+from desks import open_view
 
 BASE = "/v1/tenants/t"
 MENU = f"{BASE}/menu"
@@ -42,7 +43,7 @@ def desk(serve) -> Server:
 
 @pytest.fixture
 def page(desk, staff) -> Page:
-    staff.open(f"{desk.url}/at/t/desk#menu")
+    open_view(desk, staff, "menu")
     expect(staff.page.get_by_role("switch")).to_have_count(3)
     return staff.page
 

@@ -9,6 +9,7 @@ from playwright.sync_api import Locator, Page, Route, expect
 
 from bills import BASE
 from conftest import Server, check, press, until
+from desks import open_view
 
 MENU = f"{BASE}/menu"
 SECTIONS = {"Curries": ["Dal", "Korma", "Rajma"], "Breads": ["Naan", "Lassi"], "Specials": ["Thali"]}
@@ -46,7 +47,7 @@ def page(server, person) -> Page:
     server.ask("PUT", MENU, {"dishes": menu})
     manager = person("Manager")
     manager.expects(400, 412, 422)
-    manager.open(f"{server.url}/at/t/desk#menu")
+    open_view(server, manager, "menu")
     return manager.page
 
 

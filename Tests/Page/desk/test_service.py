@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from conftest import TABLET, check, press
+from desks import open_view
 
 SETTINGS = "/v1/tenants/t/settings"
 EVENINGS = [{"days": ["sat"], "opens": "18:00", "closes": "01:00"}]
@@ -15,7 +16,7 @@ def meera(server, person):
     server.ask("PATCH", SETTINGS, {"name": "Hill Kitchen"})
     server.ask("PUT", "/v1/tenants/t/menu", {"dishes": [{"id": "dal", "name": "Dal", "type": "veg", "price": 100}]})
     meera = person("Meera", **TABLET, timezone_id="Asia/Kolkata")
-    meera.open(f"{server.url}/at/t/desk#settings")
+    open_view(server, meera, "settings")
     expect(meera.page.get_by_label("Name", exact=True)).to_have_value("Hill Kitchen")
     return meera
 

@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 from conftest import TABLET, check, press
+from desks import open_view
 
 SETTINGS = "/v1/tenants/t/settings"
 CHARGES = "/v1/tenants/t/menu/charges"
@@ -31,7 +32,7 @@ def meera(person):
 @pytest.fixture
 def manager(desk, meera):
     """The settings, opened by Meera."""
-    meera.open(f"{desk.url}/at/t/desk#settings")
+    open_view(desk, meera, "settings")
     expect(meera.page.get_by_label("Phone")).to_have_value("080 1")
     expect(meera.page.get_by_label("Delivery charge")).to_be_visible()
     return meera.page
