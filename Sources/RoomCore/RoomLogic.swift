@@ -68,7 +68,7 @@ public protocol RoomLogic: Sendable {
 
   /// Whether the host is known to be a person. A program that only makes requests is never away.
   ///
-  /// - Parameter operations: the ids of the host's operations since the last call.
+  /// - Parameter operations: the ids of the host's operations that have not been checked yet.
   static func isHostAPerson(in state: State, operations: some Sequence<String>) -> Bool
 
   /// The room's tenant; nil if it has none yet.

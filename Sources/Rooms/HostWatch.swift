@@ -10,9 +10,11 @@ struct HostWatch {
   /// Nil while the host is connected, or if there is none.
   private(set) var awaySince: Timestamp?
   /// False while the host may be a program that acts in somebody's name.
-  var isPerson = false
+  private(set) var isPerson = false
   /// No operation up to this position shows that the host is a person.
-  var checkedUpTo = SequenceNumber.zero
+  private var checkedUpTo = SequenceNumber.zero
+
+  init(host: ParticipantID? = nil, awaySince: Timestamp? = nil) { (self.host, self.awaySince) = (host, awaySince) }
 
   /// Follows a change of the host or of who is connected. A new host's absence counts from now.
   mutating func look(at host: ParticipantID?, among online: Set<ParticipantID>, now: Timestamp) {
@@ -25,7 +27,14 @@ struct HostWatch {
     self.host = host
   }
 
-  mutating func resetAbsence(at now: Timestamp) { awaySince = now }
+  /// - Parameter showsPerson: whether the host's operations after a position show that they are a person.
+  mutating func check(upTo head: SequenceNumber, showsPerson: (SequenceNumber) -> Bool) {
+    if !isPerson { (isPerson, checkedUpTo) = (showsPerson(checkedUpTo), head) }
+  }
+
+  mutating func resetAbsence(at now: Timestamp, isPerson: Bool) {
+    (awaySince, self.isPerson) = (now, self.isPerson || isPerson)
+  }
 }
 
 /// For each slot, the latest time at which the host of one of its unloaded rooms was there.
@@ -54,10 +63,7 @@ extension Room {
   func watchHost(of machine: Machine, at now: Timestamp) -> HostAbsence? {
     let online = sessions.online
     sessions.hostWatch.look(at: Logic.host(of: machine.state), among: online, now: now)
-    if !sessions.hostWatch.isPerson {
-      sessions.hostWatch.isPerson = machine.isHostAPerson(after: sessions.hostWatch.checkedUpTo)
-      sessions.hostWatch.checkedUpTo = machine.head
-    }
+    sessions.hostWatch.check(upTo: machine.head) { machine.isHostAPerson(after: $0) }
     guard sessions.hostWatch.isPerson else { return nil }
     return sessions.hostWatch.awaySince.map {
       HostAbsence(since: $0, takeOverAt: $0.advanced(by: environment.settings.hostAwayLimit))
@@ -69,8 +75,7 @@ extension Room {
     let participant = question.operation?.id.participant ?? question.reader
     guard sessions.hostWatch.awaySince != nil, participant == sessions.hostWatch.host else { return }
     // A tenant's server reads in nobody's name.
-    if question.reader != nil { sessions.hostWatch.isPerson = true }
-    sessions.hostWatch.resetAbsence(at: turn.now)
+    sessions.hostWatch.resetAbsence(at: turn.now, isPerson: question.reader != nil)
     turn.stateChanged()
   }
 
