@@ -156,8 +156,13 @@ private struct ReportRow {
   var mark: String? {
     for index in columns.marks where cells.indices.contains(index) {
       let cell = cells[index]
-      if let match = cell.firstMatch(of: /stonepot_payment\W+([A-Za-z0-9-]+)/) { return String(match.1) }
-      if cell.wholeMatch(of: /[A-Za-z0-9-]{10,40}/) != nil { return cell }
+      // A regex would be compiled for each cell.
+      func isOfMark(_ sign: Character) -> Bool { sign.isASCII && (sign.isLetter || sign.isNumber || sign == "-") }
+      let noted = cell.firstRange(of: "stonepot_payment").map {
+        cell[$0.upperBound...].drop { !$0.isLetter && !$0.isNumber && $0 != "_" }.prefix(while: isOfMark)
+      }
+      if let noted, !noted.isEmpty { return String(noted) }
+      if (10...40).contains(cell.count), cell.allSatisfy(isOfMark) { return cell }
     }
     return nil
   }
