@@ -34,10 +34,6 @@ package final class OutgoingClient: Sendable {
   /// servers send no webhooks.
   private let tls: Mutex<NIOSSLContext?>
 
-  /// How many addresses of a host are tried.
-  private static let maxAddresses = 3
-  private static let connectLimit = TimeAmount.seconds(5)
-
   /// - Throws: if the authority that the settings name cannot be read.
   package init(
     settings: OutgoingSettings, group: any EventLoopGroup,
@@ -125,7 +121,7 @@ package final class OutgoingClient: Sendable {
   ///
   /// - Parameters:
   ///   - allowsLocal: whether the server may be in a private network, as one that the operator has chosen.
-  ///   - prepare: adds the handlers behind TLS. It is called on `loop`, for each address that is tried.
+  ///   - prepare: adds the handlers behind TLS. It is called on `loop`, once the connection is open.
   package func connect(
     to url: OutgoingURL, allowsLocal: Bool, on loop: any EventLoop,
     prepare: @escaping @Sendable (any Channel) throws -> Void
@@ -133,7 +129,7 @@ package final class OutgoingClient: Sendable {
     find(Server(host: url.host, port: url.port, isSecure: url.isSecure), on: loop)
       .flatMapThrowing { addresses, tls in (try Self.allowed(addresses, allowsLocal: allowsLocal), tls) }
       .flatMap { addresses, tls in
-        Self.connect(toFirstOf: addresses[...], on: loop) { channel in
+        HappyEyeballs(addresses: addresses, loop: loop).connect { channel in
           if let tls { try channel.pipeline.syncOperations.addHandler(NamedPeer.handler(tls, host: url.host)) }
           try prepare(channel)
         }
@@ -164,25 +160,7 @@ package final class OutgoingClient: Sendable {
       }
     }
     guard !allowed.isEmpty else { throw .refusedAddress(first.ipAddress ?? "an address of another kind") }
-    return Array(allowed.prefix(maxAddresses))
-  }
-
-  /// Connects to the first address that accepts a connection.
-  private static func connect(
-    toFirstOf addresses: ArraySlice<SocketAddress>, on loop: any EventLoop,
-    prepare: @escaping @Sendable (any Channel) throws -> Void
-  ) -> EventLoopFuture<Void> {
-    guard let address = addresses.first else { return loop.makeFailedFuture(AttemptFailure.unreachable("no address")) }
-    return ClientBootstrap(group: loop)
-      .connectTimeout(connectLimit)
-      .channelInitializer { channel in channel.eventLoop.makeCompletedFuture { try prepare(channel) } }
-      .connect(to: address)
-      .map { _ in }
-      .flatMapError { error in
-        // After a failure to connect, try the next address.
-        guard addresses.count > 1 else { return loop.makeFailedFuture(error) }
-        return connect(toFirstOf: addresses.dropFirst(), on: loop, prepare: prepare)
-      }
+    return allowed
   }
 }
 
