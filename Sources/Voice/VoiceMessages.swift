@@ -35,6 +35,8 @@ package enum VoiceEvent: Sendable, Equatable {
   case caption(Speaker, text: String, isFinal: Bool)
   /// The guest has said or typed something. It comes before the calls and the audio that answer it.
   case guestSpoke
+  /// A late caption shows that the guest had spoken, before so many bytes of the agent's latest audio.
+  case guestSpokeEarlier(audioBytesAgo: Int)
   /// Audio that was not played yet must be dropped. It ends the agent's turn.
   case interrupted
   /// The agent's turn has no more audio.
@@ -71,6 +73,8 @@ package struct VoiceFailure: Error, Equatable, CustomStringConvertible {
     case keyRefused = "key_refused"
     /// The account has no credit, or is over a limit.
     case quotaExceeded = "quota_exceeded"
+    /// The provider's rate limit asks for a longer wait than a guest would bear.
+    case rateLimited = "rate_limited"
     /// The provider does not accept the address, the model, the voice or the tools.
     case setupRefused = "setup_refused"
     /// The provider cannot be reached, or keeps closing or stalling.
@@ -88,7 +92,8 @@ package struct VoiceFailure: Error, Equatable, CustomStringConvertible {
     let advice =
       switch kind {
       case .keyRefused: "The voice provider refuses the key. Enter a valid one that may use this model"
-      case .quotaExceeded: "The account at the voice provider is over a limit. Check its billing and quotas"
+      case .quotaExceeded, .rateLimited:
+        "The account at the voice provider is over a limit. Check its billing and quotas"
       case .setupRefused: "The voice provider refuses the settings. The operator must check address, model and voice"
       case .unavailable: "The voice provider is not available. Try again later"
       }

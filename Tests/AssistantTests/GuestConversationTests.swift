@@ -43,9 +43,15 @@ struct GuestConversationTests {
       return result.fields
     }
 
+    /// The agent says something, and then the guest.
+    func answer() {
+      conversation.agentSpoke(audioBytes: 2)
+      conversation.guestSpoke()
+    }
+
     func place() async throws -> JSONTree {
       let asked = try await call(GuestConversationTests.finalize)
-      conversation.guestSpoke()
+      answer()
       return try await call(GuestConversationTests.finalize, asked.confirmation)
     }
   }
@@ -58,6 +64,8 @@ struct GuestConversationTests {
     let talk = try await Talk(harness, "a")
     #expect(try await talk.call("show_dish", #"{"dishName":"naan"}"#).isDone && talk.display == .dish(id: "d3"))
     #expect(try await harness.orders.view(from: talk.seat)?.state == nil)
+    #expect(try await talk.call("set_dietary_note").status == "missing_argument")
+    #expect(try await talk.call("set_dietary_note", #"{"dietaryNote":"no kiwi"}"#).status == "updated")
     #expect(try await talk.call("add_item", #"{"dishName":"Dal","customization":"no salt"}"#).status == "added")
     #expect(try await talk.call(Self.finalize).status == "contact_missing")
     try await talk.call("capture_customer_info", #"{"name":"Usha","phone":"9876543219"}"#)
@@ -65,20 +73,23 @@ struct GuestConversationTests {
     #expect(saved["phoneReadBack"]?.text == "nine, eight, seven, six, five, four, three, two, one, zero")
 
     // What was said before the summary is no answer to it, and neither is an answer to one that was cut off.
-    talk.conversation.guestSpoke()
+    talk.answer()
     let cutOff = try await talk.call(Self.finalize, id: "cut off")
-    #expect(try await talk.call(Self.finalize, cutOff.confirmation).status == "confirmation_missing")
     talk.conversation.guestSpoke()
+    talk.conversation.agentSpoke(audioBytes: 100)
+    talk.conversation.guestSpoke(audioBytesAgo: 100)
+    #expect(try await talk.call(Self.finalize, cutOff.confirmation).status == "confirmation_missing")
+    talk.answer()
     #expect(await talk.conversation.cancel(["cut off"]) == nil)
     #expect(try await talk.call(Self.finalize, cutOff.confirmation).status == "confirmation_missing")
 
     let asked = try await talk.call(Self.finalize)
     let summary =
-      "In the order there are 1 Dal (no salt). The total is 199.00 INR. It is for dine-in, for Asha, in about 20 minutes."
+      "In the order there are 1 Dal (no salt). Allergy or diet: no kiwi. The total is 199.00 INR. It is for dine-in, for Asha, in about 20 minutes."
     #expect(asked["summary"]?.text == summary)
     guard case .summary(let shown)? = talk.display else { throw ToolFailure("test", "no summary is shown") }
     #expect(try JSONTree(parsing: shown)["order"] == asked["order"])
-    talk.conversation.guestSpoke()
+    talk.answer()
     let done = try await talk.call(Self.finalize, asked.confirmation)
     #expect(done.status == "finalized" && done.message.contains("Its number is 1"), "\(done)")
     #expect(done["shares"]?.elements?.map { $0["participantName"]?.text } == ["Asha"], "\(done)")

@@ -92,7 +92,7 @@ def test_a_spoken_order_is_placed_although_calls_repeat_and_the_provider_goes_aw
     is_google = inn.provider.name != "openai"
     with inn.conversation("open") as (guest, agent):
         assert "Butter Naan" in agent.instructions
-        assert {tool.get("behavior") for tool in agent.tools} == {"BLOCKING" if inn.provider.name == "gemini" else None}
+        assert {tool.get("behavior") for tool in agent.tools} == {"BLOCKING" if is_google else None}
         assert guest.speak() == agent.hear("two naan")
         assert agent.call("add_item", NAAN, times=2)["status"] == "added"
         agent.say("Two naan.")
@@ -117,6 +117,44 @@ def test_a_spoken_order_is_placed_although_calls_repeat_and_the_provider_goes_aw
     agent.wait_closed()
     if inn.provider.name == "vertex":
         assert len(inn.provider.tokens) == 1
+
+
+@pytest.mark.parametrize(
+    "place", ["before the call", "after the call", "after the result", "after the turn", "after a pause"]
+)
+def test_wherever_a_caption_comes_only_a_yes_after_the_summary_places_the_order(inn, place):
+    def turn(caption: str, arguments: Json) -> Json:
+        def caption_at(now: str) -> None:
+            if now == ("before the call" if arguments and place == "after a pause" else place):
+                agent.caption(caption)
+
+        guest.speak()
+        agent.hear(None)
+        caption_at("before the call")
+        call = agent.start_call("finalize_collaborative_order", arguments)
+        caption_at("after the call")
+        result = agent.result(call)
+        caption_at("after the result")
+        agent.say(result["status"])
+        guest.expect("turn_ended")
+        caption_at("after the turn")
+        if place == "after a pause" and not arguments and inn.provider.name != "openai":
+            # A page sends its silence, too.
+            guest.socket.send(bytes(guest.rate * 12 // 5))
+            agent.hear(caption, millis=1200)
+        return result
+
+    with inn.conversation("open") as (guest, agent):
+        agent.call("add_item", NAAN)
+        agent.call("capture_customer_info", {"name": "Asha", "phone": "9876543210"})
+        agent.say("Anything else?")
+        guest.expect("turn_ended")
+        token = {"confirmationToken": turn("that is all", {})["confirmationToken"]}
+        assert agent.call("finalize_collaborative_order", token)["status"] == "confirmation_missing"
+        agent.say("Is that right?")
+        guest.expect("turn_ended")
+        # A caption that comes too late for its own call counts for the next.
+        assert any(turn("yes", token)["status"] == "finalized" for _ in range(1 if place == "before the call" else 2))
 
 
 def test_a_close_during_a_call_and_a_press_over_the_agent(inn):

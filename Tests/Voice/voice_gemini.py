@@ -138,7 +138,7 @@ class GeminiSession(Session):
         part = {"inlineData": {"mimeType": f"audio/pcm;rate={OUTPUT_RATE}", "data": base64}}
         self.send({"serverContent": {"modelTurn": {"parts": [part]}}}, is_validated)
 
-    def _hear(self, caption: str) -> None:
+    def _caption(self, caption: str) -> None:
         for word in (caption or "…").split():
             self._content(inputTranscription={"text": f" {word}"})
 

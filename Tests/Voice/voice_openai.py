@@ -155,17 +155,19 @@ class OpenAISession(Session):
         self._item_bytes[place["item_id"]] = self._item_bytes.get(place["item_id"], 0) + size
         self._event("response.output_audio.delta", is_validated, delta=base64, **place)
 
-    def _hear(self, caption: str) -> None:
-        item = self.provider.new_id("item")
+    def _hear(self) -> None:
+        item = self._heard_item = self.provider.new_id("item")
         if not self.is_push:
             self._interrupt()
             self._is_hearing = False
             self._event("input_audio_buffer.speech_stopped", audio_end_ms=0, item_id=item)
             self._event("input_audio_buffer.committed", item_id=item)
             self._begin()
+
+    def _caption(self, caption: str) -> None:
         self._event(
             "conversation.item.input_audio_transcription.completed",
-            item_id=item,
+            item_id=self._heard_item,
             content_index=0,
             transcript=caption or "…",
             usage={"type": "duration", "seconds": 1.0},

@@ -88,7 +88,7 @@ class Session(asyncio.Protocol):
 
     # What a test can do
 
-    def hear(self, caption: str = "", millis: int = 200) -> bytes:
+    def hear(self, caption: str | None = "", millis: int = 200) -> bytes:
         """Waits for the release of the button, or without push-to-talk for so much more audio. Returns that audio."""
         with self.provider.changed:
             if self.is_push:
@@ -97,8 +97,15 @@ class Session(asyncio.Protocol):
             else:
                 self.wait("audio", lambda: len(self.audio) - self._heard >= millis * self.input_rate // 500)
             audio, self._heard = bytes(self.audio[self._heard :]), len(self.audio)
-            self._hear(caption)
+            self._hear()
+            if caption is not None:
+                self.caption(caption)
             return audio
+
+    def caption(self, text: str) -> None:
+        """Follows `hear(None)`, at any time: no provider promises a caption before the turn that answers it."""
+        with self.provider.changed:
+            self._caption(text)
 
     def read(self, part: str = "") -> str:
         """Waits for typed text or a note that contains `part`."""
@@ -195,7 +202,10 @@ class Session(asyncio.Protocol):
     def _play(self, base64: str, is_validated: bool = True) -> None:
         raise NotImplementedError
 
-    def _hear(self, caption: str) -> None:
+    def _hear(self) -> None:
+        """Only OpenAI reports speech apart from its caption."""
+
+    def _caption(self, caption: str) -> None:
         raise NotImplementedError
 
     def _say(self, text: str, audio: bytes) -> None:

@@ -1,5 +1,6 @@
 import Testing
-import Voice
+
+@testable import Voice
 
 struct GeminiTests {
   private static func says(_ millis: Int) -> String {
@@ -19,6 +20,13 @@ struct GeminiTests {
   private static let completes = #"< {"serverContent":{"turnComplete":true}}"#
   private static let accepts = #"< {"setupComplete":{}}"#
   private static let reconnects = "disconnect\nreconnecting\nconnect"
+
+  @Test(arguments: [
+    ("gemini-live-2.5-flash", false), ("gemini-3.8-live", true), ("gemini-3.10-live", true), ("m", false),
+  ])
+  func toolsOnVertexBlockFromGemini38(model: String, blocks: Bool) throws {
+    #expect(try VoiceEndpoint(provider: .vertex, model: model).supportsBlockingTools == blocks)
+  }
 
   private static let turns = [
     Dialogue(
@@ -41,6 +49,30 @@ struct GeminiTests {
       < not JSON
       < {"somethingNew":{}}
       + 59000
+      """#),
+    Dialogue(
+      "a caption after its turn says how much the agent has spoken since", .gemini,
+      #"""
+      > audio 6
+      {"realtimeInput":…
+      \#(says(10))
+      audio 480
+      \#(completes)
+      turnEnded
+      < {"serverContent":{"inputTranscription":{"text":"that is"}}}
+      guestSpokeEarlier(audioBytesAgo: 480)
+      guest: that is
+      > audio 640
+      {"realtimeInput":…
+      < {"serverContent":{"inputTranscription":{"text":" all"}}}
+      guest: that is all
+      """#),
+    Dialogue(
+      "a muted microphone ends the turn with silence", .gemini,
+      #"""
+      > release
+      {"realtimeInput":{"audio":…AAAA…
+      {"realtimeInput":{"audioStreamEnd":true}}
       """#),
     Dialogue(
       "a late caption is not an answer to what the agent is saying", .gemini,
@@ -281,7 +313,7 @@ struct GeminiTests {
       disconnect
       ended key_refused: closed with 1007: API key not valid.
       """),
-    Dialogue("on Vertex tools have no behavior", .vertex, "unopened\n^ …[{\"name\":\"add\"}]…"),
+    Dialogue("on Vertex the tools of Gemini 3.8 block", .vertex, "unopened\n^ …BLOCKING…"),
     Dialogue(
       "tools block unless the model refuses that", .gemini,
       #"""

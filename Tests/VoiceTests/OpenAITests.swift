@@ -27,7 +27,27 @@ struct OpenAITests {
   private static let creates = #"{"type":"response.create",…"#
   private static let spoken = "\(created)\n\(says(100))\naudio 4800\n\(done())\nturnEnded"
 
+  private static func limited(_ wait: String) -> String {
+    #"< {"type":"response.done","response":{"status":"failed","status_details":{"error":"#
+      + #"{"code":"rate_limit_exceeded","message":"Please try again in \#(wait)."}}}}"#
+  }
+
   private static let ofAudio = [
+    Dialogue(
+      "a rate limit is waited for in the same session, unless the waits of a turn are too long", .openai,
+      """
+      \(created)
+      \(limited("8.5s"))
+      + 8499
+      + 1
+      \(creates)
+      \(limited("350ms"))
+      + 1000
+      \(creates)
+      \(limited("0m11s"))
+      disconnect
+      ended rate_limited: …
+      """),
     Dialogue(
       "the session has the guest's language and the dishes as hints", .openai, isPushToTalk: true,
       #"""

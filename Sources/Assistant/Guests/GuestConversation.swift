@@ -26,8 +26,8 @@ package final class GuestConversation: Sendable {
 
   private struct State {
     var bucket: TokenBucket
-    /// The last summary, and whether the guest has said something since.
-    var summary: (token: String, call: String?, isAnswered: Bool)?
+    /// The last summary, how much the agent has said since, and whether the guest has spoken after some of that.
+    var summary: (token: String, call: String?, audioBytes: Int, isAnswered: Bool)?
     /// Calls of which it is not known whether they took effect. Only additions outlast the next call: another change
     /// may be wanted anew.
     var unsettled: [(fingerprint: String, id: String?, isAddition: Bool)] = []
@@ -78,8 +78,17 @@ package final class GuestConversation: Sendable {
     assistant.registry.declarations(dialect, isBlocking: true)
   }
 
-  /// Notes that the guest has said or typed something. Captions do not count, because they come late.
-  package func guestSpoke() { state.withLock { $0.summary?.isAnswered = true } }
+  package func agentSpoke(audioBytes: Int) { state.withLock { $0.summary?.audioBytes += audioBytes } }
+
+  /// Who types or taps has the summary on their screen.
+  package func guestTyped() { state.withLock { $0.summary?.isAnswered = true } }
+
+  /// Notes that the guest has said something. It answers a summary only if the agent had begun to read that.
+  ///
+  /// - Parameter audioBytesAgo: how much the agent has said since, if the news comes late.
+  package func guestSpoke(audioBytesAgo: Int = 0) {
+    state.withLock { if $0.summary?.audioBytes ?? 0 > audioBytesAgo { $0.summary?.isAnswered = true } }
+  }
 
   /// Runs a call, once for each id. Errors are results, too.
   package func run(_ request: Assistant.Request) async -> (result: ToolResult, display: Display?) {
@@ -105,7 +114,7 @@ package final class GuestConversation: Sendable {
       state.unsettled = state.unsettled.suffix(Self.callBurst)
       if result.isRetryable { state.unsettled.append((fingerprint, id, request.tool == Tool.addItem.name)) }
       if let token = fields["confirmationToken"]?.text, token != state.summary?.token {
-        state.summary = (token, request.id, false)
+        state.summary = (token, request.id, 0, false)
       }
       guard let room = fields["sessionId"]?.text, room != state.room else { return nil }
       state.room = room
@@ -175,7 +184,7 @@ extension Assistant.Request {
 }
 
 extension ToolResult {
-  fileprivate static let notAnswered = ToolResult(
+  package static let notAnswered = ToolResult(
     ToolFailure(
       "confirmation_missing",
       "Nothing is finalized: the guest has not answered yet. Read the summary aloud, ask whether it is right, and wait "

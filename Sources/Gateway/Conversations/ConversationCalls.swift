@@ -24,6 +24,8 @@ final class ConversationCalls {
   /// The last attempt may wait for the room, too. The provider's side gives a call up after 40 s.
   private static let repeatFor = TimeAmount.seconds(25)
   private static let repeatAfter = TimeAmount.milliseconds(500)
+  /// The caption of a yes may come after the call that it has caused.
+  private static let captionTimeout = TimeAmount.seconds(1)
 
   let tools: GuestConversation
   private let conversations: Conversations
@@ -48,6 +50,10 @@ final class ConversationCalls {
     waiting.append(.call(call, since: .now()))
     goOn()
   }
+
+  /// Words after a call has arrived are not its yes: they may be "no, wait".
+  func guestSpoke() { if !isBusy { tools.guestSpoke() } }
+  func guestTyped() { if !isBusy { tools.guestTyped() } }
 
   func cancel(_ ids: [String]) {
     var begun = ids
@@ -112,7 +118,10 @@ final class ConversationCalls {
       await tools.run(Assistant.Request(id: call.id, tool: call.name, arguments: call.arguments))
     } then: { answer in
       let (result, took) = (answer.result, NIODeadline.now() - since)
-      if result.isRetryable, result.status != ToolResult.tooManyCalls.status, took < Self.repeatFor, self.tell != nil {
+      let awaitsCaption = result.status == ToolResult.notAnswered.status && took < Self.captionTimeout
+      let isTransient = result.isRetryable && result.status != ToolResult.tooManyCalls.status && took < Self.repeatFor
+      if awaitsCaption || isTransient, self.tell != nil {
+        if isTransient { self.conversations.metrics.repeatedCalls.increment() }
         return self.repeatUnlessCancelled(call, since: since)
       }
       self.conversations.metrics.calling.recordNanoseconds(took.nanoseconds)
@@ -130,7 +139,6 @@ final class ConversationCalls {
         self.answer(call, with: .cancelled(mayHaveRun: true))
         return self.finishStep()
       }
-      self.conversations.metrics.repeatedCalls.increment()
       self.attempt(call, since: since)
     }
   }

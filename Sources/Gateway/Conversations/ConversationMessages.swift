@@ -29,7 +29,13 @@ enum ConversationEnding: String, Error, Sendable, CaseIterable {
       }
   }
 
-  init(_ failure: VoiceFailure) { self = failure.kind == .unavailable ? .providerUnavailable : .providerRefused }
+  init(_ failure: VoiceFailure) {
+    switch failure.kind {
+    case .unavailable: self = .providerUnavailable
+    case .rateLimited: self = .busy
+    case .keyRefused, .quotaExceeded, .setupRefused: self = .providerRefused
+    }
+  }
 }
 
 /// To the client.

@@ -143,6 +143,7 @@ final class ConversationSession: WebSocketApplication, Watched {
     case .text(let text):
       guard pace.takeText(at: now) else { throw .tooManyTexts }
       askedAt = now
+      running?.calls.guestTyped()
       send(.text(text))
     }
     pace.noteActivity(at: now)
@@ -167,6 +168,7 @@ final class ConversationSession: WebSocketApplication, Watched {
       say(.ready(inputRate: inputRate, outputRate: outputRate, secondsLeft: max(0, left)))
     case .audio(let samples):
       noteAnswer(in: metrics.answering, at: now)
+      calls.tools.agentSpoke(audioBytes: samples.readableBytes)
       if let rates { pace.play(bytes: samples.readableBytes, rate: rates.output, at: now) }
       let frame = samples.withUnsafeReadableBytes { Frames.frame(.binary, $0, allocator: connection.allocator) }
       show(frame, isAudio: true)
@@ -175,7 +177,8 @@ final class ConversationSession: WebSocketApplication, Watched {
       say(.caption(who, text: text, isFinal: isFinal))
     case .guestSpoke:
       pace.noteActivity(at: now)
-      calls.tools.guestSpoke()
+      calls.guestSpoke()
+    case .guestSpokeEarlier(let bytes): calls.tools.guestSpoke(audioBytesAgo: bytes)
     case .interrupted:
       pace.stopPlaying(at: now)
       backlog.dropAudio()

@@ -101,3 +101,11 @@ package struct VoiceEndpoint: Sendable {
     return "projects/\(project)/locations/\(location)/\(published)"
   }
 }
+
+extension VoiceEndpoint {
+  var supportsBlockingTools: Bool {
+    guard provider == .vertex else { return provider == .gemini }
+    guard let version = model.firstMatch(of: /gemini-(?:live-)?([0-9]+)\.?([0-9]*)/) else { return false }
+    return (Int(version.1) ?? 0, Int(version.2) ?? 0) >= (3, 8)
+  }
+}

@@ -31,6 +31,9 @@ struct GeminiAdapter: VoiceAdapter {
   private var isGuestSpeaking = false
   /// A note interrupts the model, so notes wait for the end of its turn.
   private var notes: [String] = []
+  private var captions = CaptionMatcher()
+
+  private var isInTurn: Bool { turn == .running || turn == .muted }
 
   init(model: String, voice: String?, declarations: JSONTree, isPushToTalk: Bool) {
     (self.model, self.voice, self.declarations, self.isPushToTalk) = (model, voice, declarations, isPushToTalk)
@@ -75,9 +78,8 @@ struct GeminiAdapter: VoiceAdapter {
   mutating func send(_ command: AdapterCommand, _ output: inout AdapterOutput) {
     switch command {
     case .audio(let audio):
-      output.send(
-        audio: audio, after: #"{"realtimeInput":{"audio":{"mimeType":"audio/pcm;rate=16000","data":""#,
-        before: #""}}}"#)
+      captions.guestAudio(audio, isInTurn: isInTurn)
+      send(audio, &output)
     case .speechBegan:
       sendNotes(&output)
       isGuestSpeaking = true
@@ -86,7 +88,10 @@ struct GeminiAdapter: VoiceAdapter {
       (isGuestSpeaking, isAsked) = (false, true)
       output.send { $0.object("realtimeInput") { $0.object("activityEnd") { _ in } } }
       output.signals.append(.guestSpoke)
-    case .speechEnded: output.send { $0.object("realtimeInput") { $0.field("audioStreamEnd", true) } }
+    case .speechEnded:
+      // Gemini 3.8 notices the end of speech only by the silence after it.
+      send(ByteBuffer(repeating: 0, count: 2 * inputRate), &output)
+      output.send { $0.object("realtimeInput") { $0.field("audioStreamEnd", true) } }
     case .text(let text, wantsAnswer: true):
       sendNotes(&output)
       isAsked = true
@@ -96,7 +101,7 @@ struct GeminiAdapter: VoiceAdapter {
       sendNotesIfQuiet(&output)
     // A turn without audio may go on with the answer to what the guest says now.
     case .stop: if turn == .running, hasSpoken { turn = .muted }
-    case .heard: break
+    case .heard, .retry: break
     case .results(let results, let wantsAnswer):
       output.send(FunctionResult.geminiMessage(results))
       guard wantsAnswer else { return }
@@ -105,8 +110,13 @@ struct GeminiAdapter: VoiceAdapter {
     }
   }
 
+  private func send(_ audio: ByteBuffer, _ output: inout AdapterOutput) {
+    output.send(
+      audio: audio, after: #"{"realtimeInput":{"audio":{"mimeType":"audio/pcm;rate=16000","data":""#, before: #""}}}"#)
+  }
+
   private mutating func sendNotesIfQuiet(_ output: inout AdapterOutput) {
-    if turn == .none || turn == .cut, !isAsked, !isGuestSpeaking { sendNotes(&output) }
+    if !isInTurn, !isAsked, !isGuestSpeaking { sendNotes(&output) }
   }
 
   private mutating func sendNotes(_ output: inout AdapterOutput) {
@@ -150,10 +160,10 @@ struct GeminiAdapter: VoiceAdapter {
       turn = .cut
     }
     if let heard = content["inputTranscription"] {
-      if let text = heard["text"]?.text, !text.allSatisfy(\.isWhitespace), !isPushToTalk, turn == .none || turn == .cut
+      if let text = heard["text"]?.text, !text.allSatisfy(\.isWhitespace), !isPushToTalk,
+        let signal = captions.words(isInTurn: isInTurn)
       {
-        // Words during the model's turn are the late caption of what it answers, and must not count as a yes.
-        output.signals.append(.guestSpoke)
+        output.signals.append(signal)
       }
       read(transcription: heard, of: .guest, &output)
     }
@@ -163,7 +173,7 @@ struct GeminiAdapter: VoiceAdapter {
       let type = data["mimeType"]?.text ?? "audio/pcm"
       if type == "audio/pcm" || type == "audio/pcm;rate=\(outputRate)" {
         hasSpoken = true
-        output.play(base64: data["data"]?.text)
+        captions.agentAudio(bytes: output.play(base64: data["data"]?.text))
       } else {
         output.signals.append(.complaint("data of the type \(type.prefix(40))"))
       }
@@ -188,6 +198,7 @@ struct GeminiAdapter: VoiceAdapter {
     guard turn != .muted else { return }
     if turn != .running {
       hasSpoken = false
+      captions.turnBegan(isPrompted: isAsked)
       output.signals += [.utterance(.guest, nil), .answering]
     }
     (turn, isAsked) = (.running, false)

@@ -36,6 +36,7 @@ struct OpenAIAdapter: VoiceAdapter {
   /// A response is requested as soon as none runs, all calls have results, and the guest is silent.
   private var wantsResponse = false
   private var awaitsResults = false
+  private var isRateLimited = false
   private var isGuestSpeaking = false
   private var uncommittedBytes = 0
   /// The rest of the present response is dropped.
@@ -123,6 +124,7 @@ struct OpenAIAdapter: VoiceAdapter {
       if response != .none, !isMuted { output.send { $0.field("type", word: "response.cancel") } }
       wantsResponse = false
       cutTurn()
+    case .retry: isRateLimited = false
     case .heard(let millis): truncate(at: millis, &output)
     case .results(let results, let wantsAnswer):
       for result in results { output.send(result.openAIMessage) }
@@ -132,7 +134,7 @@ struct OpenAIAdapter: VoiceAdapter {
   }
 
   private mutating func requestResponse(_ output: inout AdapterOutput) {
-    guard wantsResponse, response == .none, !awaitsResults, !isGuestSpeaking else { return }
+    guard wantsResponse, response == .none, !awaitsResults, !isGuestSpeaking, !isRateLimited else { return }
     requests += 1
     let id = "create_\(requests)"
     (wantsResponse, response) = (false, .requested(id))
@@ -217,7 +219,10 @@ struct OpenAIAdapter: VoiceAdapter {
     let wasMuted = isMuted
     (response, isMuted) = (.none, false)
     if done?["status"]?.text == "failed" {
-      return output.signals.append(.failed(ProviderFault(error: done?["status_details"]?["error"])))
+      let error = done?["status_details"]?["error"]
+      guard Self.isRateLimit(error) else { return output.signals.append(.failed(ProviderFault(error: error))) }
+      (isRateLimited, wantsResponse) = (true, wantsResponse || !wasMuted)
+      return output.signals.append(.rateLimited(ProviderFault(error: error)))
     }
     let calls = (done?["output"]?.elements ?? []).compactMap { FunctionCall(openAI: $0, in: done) }
     if !calls.isEmpty {
@@ -229,8 +234,15 @@ struct OpenAIAdapter: VoiceAdapter {
     output.signals.append(.turnEnded)
   }
 
+  private static func isRateLimit(_ error: JSONTree?) -> Bool { error?["code"]?.text?.contains("rate_limit") == true }
+
   private mutating func read(error: JSONTree?, _ output: inout AdapterOutput) {
     let fault = ProviderFault(error: error)
+    if isReady, Self.isRateLimit(error) {
+      if case .requested = response { (response, wantsResponse, isMuted) = (.none, wantsResponse || !isMuted, false) }
+      isRateLimited = true
+      return output.signals.append(.rateLimited(fault))
+    }
     guard isReady, fault.kind != .keyRefused, fault.kind != .quotaExceeded else {
       return output.signals.append(.failed(fault))
     }

@@ -1,4 +1,5 @@
 import JSONText
+import NIOCore
 
 /// Why one connection to a provider has failed.
 ///
@@ -53,6 +54,14 @@ struct ProviderFault: Error, Equatable {
     self.init(
       words: "\(error?["code"]?.text ?? type ?? "error"): \(error?["message"]?.text ?? "no message")",
       otherwise: type == "invalid_request_error" ? .setupRefused : .unavailable)
+  }
+
+  /// The wait in OpenAI's `Please try again in 1m26.4s`.
+  var retryAfter: TimeAmount? {
+    guard let wait = detail.firstMatch(of: /try again in ([0-9.hms]+)/)?.1 else { return nil }
+    let millis: [Substring: Double] = ["ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000]
+    let parts = wait.matches(of: /([0-9]{1,5}(?:\.[0-9]+)?)(ms|s|m|h)/).prefix(3)
+    return .milliseconds(parts.reduce(0) { $0 + Int64(((Double($1.1) ?? 0) * (millis[$1.2] ?? 0)).rounded(.up)) })
   }
 
   private static func line(_ text: String) -> String {

@@ -24,7 +24,7 @@ struct SetupOptions: Equatable {
   /// Names the session to resume.
   var handle: String?
   /// Whether tools keep their `behavior`. Not after a refused setup, as thinking models refuse tools that block, and not on
-  /// Vertex, where the field is reported to break calls.
+  /// Vertex before Gemini 3.8, where the field is reported to break calls.
   var mayBlock = true
 }
 
@@ -39,6 +39,8 @@ enum AdapterCommand: Equatable {
   case heard(millis: Int)
   /// For all calls that wait.
   case results([FunctionResult], wantsAnswer: Bool)
+  /// The wait for a rate limit is over.
+  case retry
 }
 
 enum AdapterSignal: Equatable {
@@ -51,6 +53,7 @@ enum AdapterSignal: Equatable {
   /// The provider waits for the guest to finish.
   case listening
   case guestSpoke
+  case guestSpokeEarlier(audioBytesAgo: Int)
   /// The model works on an answer.
   case answering
   case interrupted
@@ -61,6 +64,8 @@ enum AdapterSignal: Equatable {
   case goAway(within: TimeAmount)
   /// Something was wrong, but the connection goes on.
   case complaint(String)
+  /// The response has failed, but the session lives on. It is requested again at `retry`.
+  case rateLimited(ProviderFault)
   case failed(ProviderFault)
 }
 
@@ -84,7 +89,6 @@ struct AdapterOutput {
   }
 
   /// - Returns: the number of bytes.
-  @discardableResult
   mutating func play(base64 text: String?) -> Int {
     guard let data = text.flatMap({ Data(base64Encoded: $0) }) else {
       signals.append(.complaint("audio that is not base64"))

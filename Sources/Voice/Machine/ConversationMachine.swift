@@ -47,6 +47,9 @@ struct ConversationMachine {
   private var isPaused = false
   /// When to leave after `goAway`.
   private var leavesAt: NIODeadline?
+  /// When the wait for a rate limit ends, and the sum of such waits in this turn.
+  private var retryAt: NIODeadline?
+  private var rateLimitWait = TimeAmount.zero
 
   private var isGuestSpeaking = false
   /// The guest's present utterance has been told with `guestSpoke`.
@@ -73,7 +76,7 @@ struct ConversationMachine {
         isPushToTalk: setup.isPushToTalk)
     }
     adapter = unused
-    options.mayBlock = endpoint.provider == .gemini
+    options.mayBlock = endpoint.supportsBlockingTools
     isPushToTalk = setup.isPushToTalk
     held = HeldInput(rate: unused.inputRate)
   }
@@ -99,12 +102,12 @@ struct ConversationMachine {
     case .ready where isPaused: return nil
     case .ready:
       let silence = heardAt + (isPinged ? VoiceLimits.silence : VoiceLimits.ping)
-      return min(silence, answerDue ?? silence, calls.deadline ?? silence, leavesAt ?? silence)
+      return min(silence, answerDue ?? silence, calls.deadline ?? silence, leavesAt ?? silence, retryAt ?? silence)
     }
   }
 
   private var answerDue: NIODeadline? {
-    guard let owedSince, !isGuestSpeaking, !calls.isBusy else { return nil }
+    guard let owedSince, !isGuestSpeaking, !calls.isBusy, retryAt == nil else { return nil }
     // Gemini completes a turn only when its audio would have been played.
     return max(owedSince, playedAt ?? owedSince) + VoiceLimits.answer
   }
@@ -129,6 +132,11 @@ struct ConversationMachine {
       if !isPinged, heardAt + VoiceLimits.ping <= now {
         isPinged = true
         directives.append(.ping)
+      }
+      if let due = retryAt, due <= now {
+        retryAt = nil
+        if owedSince != nil { owedSince = now }
+        command(.retry, now: now)
       }
       let wasBusy = calls.isBusy
       calls.expire(now: now)
@@ -209,7 +217,7 @@ struct ConversationMachine {
       tell(.reconnecting)
     }
     if !isPushToTalk, isGuestSpeaking { (isGuestSpeaking, owedSince) = (false, now) }
-    (isAgentSpeaking, leavesAt, oddByte) = (false, nil, nil)
+    (isAgentSpeaking, leavesAt, retryAt, oddByte) = (false, nil, nil, nil)
     calls.connectionEnded()
     phase = .waiting(until: now + pause)
     tick(now: now)
@@ -343,13 +351,15 @@ struct ConversationMachine {
     case .guestSpoke:
       if !isPushToTalk { isGuestSpeaking = false }
       guestSpoke(now: now)
+    case .guestSpokeEarlier(let bytes): tell(.guestSpokeEarlier(audioBytesAgo: bytes))
+    case .rateLimited(let fault): waitForRateLimit(fault, now: now)
     case .answering: (owedSince, isSpeechTold) = (now, false)
     case .interrupted: interrupted(now: now)
     case .turnEnded:
       finishCaption(of: .agent)
       if isAgentSpeaking || !calls.isBusy { tell(.turnEnded) }
       (isAgentSpeaking, isSpeechTold, oddByte) = (false, false, nil)
-      if !calls.isBusy { (owedSince, failures) = (nil, 0) }
+      if !calls.isBusy { (owedSince, failures, rateLimitWait) = (nil, 0, .zero) }
     case .calls(let arrived):
       guard let new = calls.receive(arrived, now: now) else {
         return end(VoiceFailure(.unavailable, "more than \(VoiceLimits.openCalls) calls at once"))
@@ -367,6 +377,14 @@ struct ConversationMachine {
     case .goAway(let time): leavesAt = min(leavesAt ?? .distantFuture, now + max(time - VoiceLimits.leaving, .zero))
     case .complaint(let text): directives.append(.log(text))
     }
+  }
+
+  private mutating func waitForRateLimit(_ fault: ProviderFault, now: NIODeadline) {
+    let (start, wait) = (retryAt ?? now, max(fault.retryAfter ?? .zero, VoiceLimits.minRateLimitWait))
+    retryAt = now + wait
+    rateLimitWait += now + wait - start
+    guard rateLimitWait <= VoiceLimits.maxRateLimitWait else { return end(VoiceFailure(.rateLimited, fault.detail)) }
+    directives.append(.log("waiting for the rate limit: \(fault.detail)"))
   }
 
   private mutating func guestSpoke(now: NIODeadline) {

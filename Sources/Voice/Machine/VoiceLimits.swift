@@ -14,6 +14,10 @@ enum VoiceLimits {
   static let silence = TimeAmount.seconds(60)
   /// The pauses before the attempts to reconnect. After the last one the conversation ends.
   static let pauses: [TimeAmount] = [.zero, .milliseconds(500), .seconds(2)]
+  /// The waits for a rate limit in one turn, together.
+  static let maxRateLimitWait = TimeAmount.seconds(20)
+  /// Each of them, also if the provider names less or nothing.
+  static let minRateLimitWait = TimeAmount.seconds(1)
   /// A connection that lasts so long, or completes a turn, begins these pauses anew.
   static let healthy = TimeAmount.seconds(60)
   /// How long before the end that `goAway` names a busy connection is left.
