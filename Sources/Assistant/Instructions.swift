@@ -21,11 +21,17 @@ enum Instructions {
     - Before inviting somebody, read their phone number back digit-by-digit
     - Start or join the circle's order before adding dishes, and name dishes as the menu does
     - Put wishes such as "less spicy" into customization, not into the dish's name
+    \(allergies)
     - When asked who pays what, use preview_split; change the split only if the customer wants it changed
 
     \(finishing)
     """
   }
+
+  static let allergies = """
+    - When an allergy or a diet is mentioned, call set_dietary_note with their own words. Never say that a dish is safe or \
+    free of something, also if it lists no allergens: only the staff can. Never offer meat for something vegetarian
+    """
 
   static func collecting(_ rule: PhoneRule, withEmail: Bool) -> String {
     """

@@ -87,7 +87,7 @@ package struct ToolRegistry: Sendable {
     .captureCustomerInfo, .getMyCircles, .createCircle, .inviteToCircle, .getCircleMembers, .startCollaborativeOrder,
     .joinCollaborativeOrder, .addItem, .removeItem, .updateQuantity, .updateSplit, .getOrder, .previewSplit,
     .finalizeCollaborativeOrder, .getOrderHistory, .reorder, .getMenu, .getCustomerLink, .showDish, .startOrder,
-    .updateItem, .setReady, .setTip, .setFulfilment, .getOrderTimes, .getTableBill, .requestBill,
+    .updateItem, .setDietaryNote, .setReady, .setTip, .setFulfilment, .getOrderTimes, .getTableBill, .requestBill,
   ]
 
   init(tools: [Tool], instructions: String) {

@@ -56,6 +56,8 @@ public struct CollaborativeOrder: Sendable, Equatable {
   public var leftOut: [OrderItem] = []
   /// Nil until the host has chosen.
   public var fulfilment: Fulfilment?
+  /// Allergies and diets, in each person's own words. Those of somebody who has left stay with their items.
+  public var dietaryNotes: [ParticipantID: String] = [:]
 }
 
 public enum OrderStatus: String, Sendable {

@@ -56,6 +56,9 @@ extension OrderCommand: RoomCommand {
     case .lock: hasher.combine("lock")
     case .unlock: hasher.combine("unlock")
     case .cancel: hasher.combine("cancel")
+    case .setDietaryNote(let note):
+      hasher.combine("set_dietary_note")
+      hasher.combine(note)
     case .ready(let isReady):
       hasher.combine("ready")
       hasher.combine(isReady)

@@ -14,6 +14,7 @@ extension OrderCommand {
         (item.id?.utf8.count ?? 0) + item.dishName.utf8.count + (item.customization?.utf8.count ?? 0)
           + (item.choice?.sizeBytes ?? 0)
       case .removeItem(let id), .updateQuantity(let id, _): id.utf8.count
+      case .setDietaryNote(let note): note.utf8.count
       case .updateItem(let id, let change):
         id.utf8.count + (change.dishName?.utf8.count ?? 0) + (change.customization?.utf8.count ?? 0)
           + (change.choice?.sizeBytes ?? 0)

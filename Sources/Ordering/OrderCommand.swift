@@ -20,6 +20,8 @@ public enum OrderCommand: Sendable, Equatable {
   case unlock
   case cancel
   case ready(Bool)
+  /// The sender's allergies and diet. An empty text removes them.
+  case setDietaryNote(String)
   case removeParticipant(ParticipantID, removeItems: Bool)
   /// The records withdraw the sender's access, even if they have left already. Clients cannot send this.
   case dismiss

@@ -17,6 +17,7 @@ public enum OrderEvent: Sendable, Equatable {
   case itemUpdated(OrderItem)
   case splitUpdated(Split, payers: [ParticipantID: ParticipantID] = [:])
   case readyChanged(ParticipantID, isReady: Bool)
+  case dietaryNoteSet(ParticipantID, String?)
   case locked
   case unlocked
   case cancelled

@@ -316,5 +316,6 @@ package enum DirectorySchema {
     ConversationSchema.voice,
     SetupSchema.migration,
     PictureSchema.migration,
+    RecordMigration(number: 27, sql: "ALTER TABLE orders ADD COLUMN table_name text;"),
   ]
 }

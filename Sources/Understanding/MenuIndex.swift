@@ -18,7 +18,7 @@ package struct MenuIndex: Sendable {
 
   package init(_ menu: Menu) {
     self.menu = menu
-    names = MenuNames(menu)
+    names = MenuNames(menu.dishes)
     places = Dictionary(menu.dishes.enumerated().map { ($1.name, $0) }) { first, _ in first }
   }
 
@@ -34,6 +34,21 @@ package struct MenuIndex: Sendable {
     return Proposal(Sentence(words, of: scalars, names: names), menu: menu).order
   }
 
+  /// What a customization says about the allergies and the diet of the person who has written it.
+  package static func dietaryNotes(in customization: String) -> [String] {
+    customization.split(whereSeparator: \.isNewline).flatMap { line -> [String] in
+      let scalars = Array(line.unicodeScalars)
+      if NoteMarker(line: line) == .dietary {
+        return [String(String.UnicodeScalarView(scalars.dropFirst(NoteMarker.dietary.rawValue.unicodeScalars.count)))]
+      }
+      var sentence = Sentence(Word.all(in: scalars), of: scalars, names: noNames)
+      sentence.findPhrases()
+      return sentence.setAsideDietaryStatements().filter(\.isExplicit).map { sentence.note(of: $0.words) }
+    }
+  }
+
+  private static let noNames = MenuNames([])
+
   /// The dishes whose names or aliases have all these words, the best first, also those that are sold out. The last
   /// word may be unfinished.
   package func dishes(matching text: String, limit: Int) -> [Menu.Dish] {
@@ -45,7 +60,8 @@ package struct MenuIndex: Sendable {
     if let dish = menu.dish(named: name) { return .one(dish) }
     let sentence = sentence(name)
     guard let match = names.dishes.match(sentence.heard[...]) else {
-      return .candidates(names.dishes(resembling: sentence.words).map { menu.dishes[$0] })
+      let similar = names.dishes(resembling: sentence.words).map { menu.dishes[$0] }
+      return .candidates(sentence.suggestsVegetarian(sentence.words.indices) ? similar.filter { !$0.hasMeat } : similar)
     }
     return meaning(match.owners.map { menu.dishes[$0] }, isSure: match.isSure)
   }

@@ -9,6 +9,8 @@ package struct SpokenOrder: Equatable, Sendable {
   /// In the order in which they were said.
   package var lines: [Line]
   package var unclear: [Unclear]
+  /// What the guest has said about allergies and diets, word for word. Each line's customization ends with it.
+  package var dietaryNote: String?
 
   package init(lines: [Line] = [], unclear: [Unclear] = []) {
     self.lines = lines
@@ -23,7 +25,7 @@ package struct SpokenOrder: Equatable, Sendable {
     package var size: String?
     /// Those of a group name it.
     package var options: [DishChoice.Option]
-    /// Wishes that are no option, such as `no onion`.
+    /// The guest's own words: wishes such as `no onion`, and what was not understood.
     package var customization: String?
     /// Of one piece, with size and options, as the room charges it.
     package var price: Money

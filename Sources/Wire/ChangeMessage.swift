@@ -162,6 +162,9 @@ extension JSONWriter {
     case .readyChanged(let participant, let isReady):
       field("participantId", participant.value)
       field("ready", isReady)
+    case .dietaryNoteSet(let participant, let note):
+      field("participantId", participant.value)
+      field("dietaryNote", note)
     case .locked, .unlocked, .cancelled, .unchanged: break
     case .expired(let expiry): field("reason", expiry.rawValue)
     case .finalized(let shares, _): self.shares(shares, currency)

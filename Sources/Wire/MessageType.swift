@@ -17,6 +17,7 @@ package enum MessageType: String, CaseIterable, FieldValue {
   case unlock
   case cancel
   case ready
+  case setDietaryNote = "set_dietary_note"
   case removeParticipant = "remove_participant"
   case transferOwnership = "transfer_ownership"
   case takeOver = "take_over"
@@ -42,7 +43,7 @@ package enum MessageType: String, CaseIterable, FieldValue {
     case .setLimits: .invalidLimit
     case .setCharges: .invalidCharge
     case .leave, .finalize, .lock, .unlock, .cancel, .ready, .payFor, .removeParticipant, .transferOwnership, .takeOver,
-      .undo, .speaking:
+      .undo, .speaking, .setDietaryNote:
       .invalidMessage
     }
   }
@@ -61,6 +62,7 @@ package enum MessageType: String, CaseIterable, FieldValue {
     case .ready: .operation(.ready(true))
     case .speaking: .speaking(true)
     case .addItem, .removeItem, .updateQuantity, .updateItem, .updateSplit, .payFor, .removeParticipant,
+      .setDietaryNote,
       .transferOwnership, .setDeadline, .setLimits, .setCharges:
       throw WireError(code, "data is missing")
     }
@@ -108,6 +110,7 @@ package enum MessageType: String, CaseIterable, FieldValue {
       let guest: ParticipantID = try data.required("participantId")
       return .operation(.payFor(guest, isPaying: try data.optional("paying") ?? true))
     case .ready: return .operation(.ready(try data.optional("ready") ?? true))
+    case .setDietaryNote: return .operation(.setDietaryNote(try data.required("dietaryNote")))
     case .speaking: return .speaking(try data.optional("speaking") ?? true)
     case .removeParticipant:
       let participant: ParticipantID = try data.required("participantId")

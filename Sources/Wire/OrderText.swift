@@ -34,6 +34,7 @@ extension JSONWriter {
       endObject()
     }
     endArray()
+    if !order.dietaryNotes.isEmpty { field("dietaryNotes", order.dietaryNotes) }
     key("items")
     beginArray()
     for index in order.items.indices { item(order.items[index], currency) }

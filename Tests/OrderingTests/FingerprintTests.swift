@@ -35,7 +35,7 @@ import Testing
       .setLimits(.init(maxPerPerson: 1)), .setLimits(.init(atDeadline: .finalize)),
       .setCharges(.init()), .setCharges(.init(tax: .init(amount: 1))), .setCharges(.init(tip: .init(amount: 1))),
       .setCharges(.init(tip: .init(amount: 1, allocation: .equal))), .setCharges(.init(discount: .init(amount: 1))),
-      .setCharges(.init(delivery: .init(amount: 1))), .undo, .takeOver,
+      .setCharges(.init(delivery: .init(amount: 1))), .undo, .takeOver, .setDietaryNote(""), .setDietaryNote("vegan"),
       .setFulfilment(Fulfilment(type: .delivery), delivery: Charge(amount: rupees(1), allocation: .equal)),
       .setFulfilment(Fulfilment(type: .delivery), delivery: Charge(amount: .zero, allocation: .proportional)),
     ]

@@ -181,7 +181,7 @@ extension RandomRun {
     "unchanged", "settled", "retry", "invalid_join", "invalid_item", "invalid_quantity", "invalid_price",
     "invalid_split", "invalid_charge", "invalid_limit", "invalid_deadline", "item_not_found", "participant_not_found",
     "not_joined", "not_owner", "not_your_item", "empty_order", "nothing_to_undo", "order_locked", "order_finalized",
-    "order_cancelled", "order_expired", "wrong_tenant", "limit_exceeded", "taxed", "fulfilmentSet",
+    "order_cancelled", "order_expired", "wrong_tenant", "limit_exceeded", "taxed", "fulfilmentSet", "dietaryNoteSet",
   ]
 
   private static func kind(of event: OrderEvent) -> String {
@@ -197,6 +197,7 @@ extension RandomRun {
     case .itemUpdated: "itemUpdated"
     case .splitUpdated: "splitUpdated"
     case .readyChanged: "readyChanged"
+    case .dietaryNoteSet: "dietaryNoteSet"
     case .locked: "locked"
     case .unlocked: "unlocked"
     case .cancelled: "cancelled"

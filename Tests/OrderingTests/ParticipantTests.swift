@@ -185,6 +185,17 @@ import Testing
     #expect(scene.refusal(.lock, by: ana) == .notOwner)
   }
 
+  @Test(arguments: [true, false]) func aDietaryNoteStaysAsLongAsItsItems(removesItems: Bool) throws {
+    let scene = Scene(ana, ben)
+    try scene.play(.adding("a"), by: ben)
+    try scene.play(.lock, by: ana)
+    #expect(try scene.play(.setDietaryNote("no nuts"), by: ben) == [.dietaryNoteSet(ben, "no nuts")])
+    #expect(scene.refusal(.setDietaryNote(String(repeating: "x", count: 501)), by: ben) == .invalidItem)
+    try scene.play(.unlock, by: ana)
+    try scene.play(.leave(removeItems: removesItems), by: ben)
+    #expect(scene.order.dietaryNotes == (removesItems ? [:] : [ben: "no nuts"]))
+  }
+
   @Test func readyIsForOneself() throws {
     let scene = Scene(ana, ben)
     #expect(try scene.play(.ready(true), by: ben) == [.readyChanged(ben, isReady: true)])

@@ -41,6 +41,7 @@ struct RandomCommands {
     case ..<67: return generator.chance(1, in: 5) ? .cancel : .finalize()
     case ..<70: return .lock
     case ..<75: return .unlock
+    case ..<76: return .setDietaryNote(generator.chance(1, in: 2) ? "" : "no nuts")
     case ..<78: return .ready(generator.chance(1, in: 2))
     case ..<81: return .leave(removeItems: generator.chance(1, in: 2))
     case ..<83: return .removeParticipant(participant(in: order), removeItems: generator.chance(1, in: 2))

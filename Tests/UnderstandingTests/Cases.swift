@@ -1,7 +1,7 @@
 /// Orders at `Restaurant`, each with its `summary` in the next line. A language model wrote and labelled them: they
 /// are model-labelled, and no guest has said them.
 enum Cases {
-  static let withoutCorrections = read(quantities, names, hindi, wishes, parts, questions)
+  static let withoutCorrections = read(quantities, names, hindi, wishes, parts, questions, refusals, dietary, remarks)
   static let all = withoutCorrections + read(corrections)
 
   private static func read(_ tables: String...) -> [(text: String, summary: String)] {
@@ -87,9 +87,9 @@ enum Cases {
     butter naan do, dal tadka ek, samose chaar
       2 Butter Naan; 1 Dal Tadka; 4 Samosa (2 pcs)
     ek dal tadka mirchi kam aur ek palak paneer pyaaz aur lehsun mat daalna
-      1 Dal Tadka (mirchi kam); 1 Palak Paneer (no pyaaz, no lehsun)
+      1 Dal Tadka (mirchi kam); 1 Palak Paneer (pyaaz aur lehsun mat daalna)
     do raita aur bina pyaaz ka ek masala dosa
-      2 Raita; 1 Masala Dosa (bina pyaaz)
+      2 Raita; 1 Masala Dosa (bina pyaaz ka)
     aadha butter chicken kam teekha aur ek aur chaas
       1 Half Butter Chicken (kam teekha); 1 Buttermilk
     do do butter naan aur garlic naan
@@ -99,7 +99,7 @@ enum Cases {
     तीन चिली कुलचे
       3 Chilli Kulcha
     ek pudine ki chutney pack kar do
-      1 Mint Chutney (pack)
+      1 Mint Chutney (pack kar do)
     """
 
   private static let wishes = """
@@ -110,13 +110,13 @@ enum Cases {
     a biryani without raita
       1 Half Chicken Biryani (without raita)
     a biryani with two boiled eggs
-      1 Half Chicken Biryani +Boiled Egg (2 Boiled Egg)
+      1 Half Chicken Biryani +Boiled Egg (two boiled eggs)
     two dosas with double cheese
-      1 Masala Dosa +Cheese (double Cheese); 1 Masala Dosa +Cheese (double Cheese)
+      1 Masala Dosa +Cheese (double cheese); 1 Masala Dosa +Cheese (double cheese)
     a dosa, hold the cheese and ghee
-      1 Masala Dosa (no cheese, no ghee)
+      1 Masala Dosa (» hold the cheese and ghee)
     a dosa, I don't want any onion or garlic but add a little ghee
-      1 Masala Dosa +Ghee (no onion, no garlic, a little Ghee)
+      1 Masala Dosa +Ghee (don't want any onion or garlic but add a little ghee)
     a dosa without chutney and a dosa with chutney
       1 Masala Dosa +No Chutney; 1 Masala Dosa (with chutney)
     a medium margherita no mushrooms and extra cheese
@@ -130,7 +130,7 @@ enum Cases {
     a dal tadka and a palak paneer, both less oil
       1 Dal Tadka (less oil); 1 Palak Paneer (less oil)
     a pizza with a little cheese and lots of mushrooms
-      1 Small Margherita +Mushrooms (a little cheese, lots of Mushrooms)
+      1 Small Margherita +Mushrooms (a little cheese and lots of mushrooms)
     the dosa with cheese and the dosa with ghee
       1 Masala Dosa +Cheese; 1 Masala Dosa +Ghee
     a dosa and a coke, and put cheese on the dosa
@@ -145,9 +145,128 @@ enum Cases {
       1 Small Margherita (medium spicy)
     """
 
+  private static let refusals = """
+    dal tadka no onion, garlic
+      1 Dal Tadka (no onion, garlic)
+    a dosa without ghee, cheese or chicken
+      1 Masala Dosa (» without ghee, cheese or chicken)
+    dal tadka paneer, aloo mat daalna
+      1 Dal Tadka (paneer, aloo mat daalna)
+    एक रायता न प्याज न टमाटर
+      1 Raita (न प्याज न टमाटर)
+    a dal tadka but don't make it sweet
+      1 Dal Tadka (don't make it sweet)
+    omit the cream from the dal makhani
+      1 Dal Makhani (omit the cream from)
+    ek raita normal chicken se pet kharab hota hai
+      1 Raita (⚠ chicken se pet kharab hota hai)
+    घर में पूजा है प्याज वर्जित है तीन रायता
+      3 Raita (घर में पूजा है प्याज वर्जित है); unknown “घर”; unknown “पूजा”; unknown “प्याज वर्जित”
+    dosa cheese bilkul nahi
+      1 Masala Dosa (» cheese bilkul nahi); unknown “cheese”
+    dosa, cheese: no
+      1 Masala Dosa (cheese: no)
+    a dosa with ghee but keep the cheese away
+      1 Masala Dosa +Ghee (⚠ keep the cheese away)
+    two rotis do not brush them with butter
+      2 Tandoori Roti (» do not brush them with butter)
+    a dosa. Cheese is a no go
+      1 Masala Dosa (» Cheese is a no go); unknown “Cheese” [1 Cheese Kulcha | 1 Cheese Chilli Kulcha]
+    a dosa with zero ghee
+      1 Masala Dosa (zero ghee)
+    ek dosa ghee rehne do
+      1 Masala Dosa (» ghee rehne do)
+    butter chicken, no chicken skin
+      1 Half Butter Chicken (no chicken skin)
+    dal tadka avoid spinach and kale onion salad
+      1 Dal Tadka (avoid spinach and kale); 1 Onion Salad
+    """
+
+  private static let dietary = """
+    dal tadka, allergic to milk, nuts
+      1 Dal Tadka (⚠ allergic to milk, nuts)
+    I'm allergic to corn, mint and chicken. one raita
+      1 Raita (⚠ I'm allergic to corn, mint and chicken)
+    a dosa with ghee my son has a cheese allergy and two rotis
+      1 Masala Dosa +Ghee (⚠ my son has a cheese allergy); 2 Tandoori Roti (⚠ my son has a cheese allergy)
+    mujhe paneer se allergy hai, ek jeera rice
+      1 Jeera Rice (⚠ mujhe paneer se allergy hai)
+    एक मसाला डोसा घी से रिएक्शन होता है
+      1 Masala Dosa (⚠ घी से रिएक्शन होता है)
+    a raita and a dal tadka. no nuts in anything
+      1 Raita (⚠ no nuts in anything); 1 Dal Tadka (⚠ no nuts in anything)
+    I have allergies. Corn, chicken. Two raitas please
+      2 Raita (⚠ I have allergies. Corn, chicken)
+    does the dosa have nuts? I'm allergic. one raita
+      1 Raita (⚠ does the dosa have nuts? I'm allergic)
+    mushrooms make my throat tight a small pizza
+      1 Small Margherita (⚠ mushrooms make my throat tight)
+    a pizza, I'm coeliac, make it large
+      1 Large Margherita (⚠ I'm coeliac)
+    one jain dal tadka and a butter chicken
+      1 Dal Tadka (jain); 1 Half Butter Chicken
+    twins are allergic 2 chicken 2 jeera rice
+      2 Jeera Rice (⚠ twins are allergic 2 chicken)
+    we have a guest with corn, milk and soya allergies she wants jeera rice
+      1 Jeera Rice (⚠ we have a guest with corn, milk and soya allergies she wants)
+    prawns and crab make me really ill so the dal tadka for me
+      1 Dal Tadka (⚠ prawns and crab make me really ill)
+    jeera rice less oil no rice flour
+      1 Jeera Rice (less oil no rice flour)
+    raita x4 cashew allergy
+      4 Raita (⚠ cashew allergy)
+    veg biryani
+      unknown “veg biryani” [1 Veg Fried Rice]
+    I'm vegetarian, one biryani
+      unknown “one biryani”; unknown “I'm vegetarian”
+    a vegan butter chicken
+      unknown “a vegan butter chicken”
+    """
+
+  private static let remarks = """
+    dosa ghee ka use mat karna
+      1 Masala Dosa (» ghee ka use mat karna); unknown “ghee”
+    a pizza, careful with mushrooms
+      1 Small Margherita (» careful with mushrooms); unknown “careful”; unknown “mushrooms”
+    a pizza -mushrooms
+      1 Small Margherita (» -mushrooms); unknown “mushrooms”
+    a dal tadka, allergic to nuts, raita
+      1 Dal Tadka (⚠ allergic to nuts, raita); ambiguous “raita” [1 Raita (⚠ allergic to nuts, raita)]
+    a raita, last time the butter chicken sent me to hospital
+      1 Raita (⚠ last time the butter chicken sent me to hospital)
+    two samosas no peanuts, no rush
+      2 Samosa (2 pcs) (⚠ no peanuts, no rush)
+    no rush, two samosas and a raita
+      2 Samosa (2 pcs) (no rush); 1 Raita (no rush)
+    kya do samosa milenge
+      2 Samosa (2 pcs)
+    vegetarian version of the chicken biryani
+      unknown “vegetarian version” [1 Veg Fried Rice (version of the chicken biryani)]; unknown “chicken biryani”
+    non veg nahi khata, ek biryani
+      unknown “ek biryani”; unknown “non veg nahi khata”
+    jeera rice at 8:30
+      1 Jeera Rice (at 8:30); unknown “8:30”
+    table 5 jeera rice
+      1 Jeera Rice (table 5); unknown “table 5” [1 Thali +Roti]
+    1. raita 2. jeera rice 3) 4 rotis
+      1 Raita; 1 Jeera Rice; 4 Tandoori Roti
+    is the dal tadka spicy?
+      unknown “is the dal tadka spicy”
+    can I have a raita?
+      1 Raita
+    we're still waiting on the raita
+      unknown “we're still waiting on the raita”
+    a dosa, is there cheese in it?
+      1 Masala Dosa (» is there cheese in it?); unknown “is there cheese in it”
+    dal tadka with a garlic naan instead of jeera rice
+      1 Dal Tadka (with a garlic naan instead of jeera rice); unknown “with a garlic naan instead of jeera rice”
+    a raita, please cut the dosa in half
+      1 Raita; 1 Masala Dosa (cut the dosa in half); unknown “cut”; unknown “half”
+    """
+
   private static let parts = """
     two dosas, one with cheese and one without
-      1 Masala Dosa +Cheese; 1 Masala Dosa (no cheese)
+      1 Masala Dosa +Cheese; 1 Masala Dosa (without cheese)
     two rotis one with and one without butter
       1 Tandoori Roti +Butter; 1 Tandoori Roti (without butter)
     three biryanis, one of them full
@@ -164,8 +283,18 @@ enum Cases {
       1 Half Butter Chicken; 2 Full Butter Chicken
     a large margherita with mushrooms and another with jalapenos
       1 Large Margherita +Mushrooms; 1 Large Margherita +Jalapeños
+    chicken biryani do full
+      2 Full Chicken Biryani
+    jeera rice do plate dal dana nahi daalna
+      2 Jeera Rice (dal dana nahi daalna)
+    three sweet lassi, no sugar in one of them
+      3 Sweet Lassi (no sugar in one of them); unknown “one”
+    a masala dosa meal with cheese
+      1 Masala Dosa +Cheese (meal with cheese); unknown “meal”
+    til se allergy hai, ghee wala masala dosa
+      1 Masala Dosa +Ghee (⚠ til se allergy hai)
     do dosa ek cheese wala aur ek bina
-      1 Masala Dosa +Cheese; 1 Masala Dosa (no cheese)
+      1 Masala Dosa +Cheese; 1 Masala Dosa (bina cheese)
     """
 
   private static let corrections = """
@@ -215,13 +344,13 @@ enum Cases {
     a raita and three mojitos with lemon
       1 Raita; unknown “three mojitos with lemon”
     one prawn biryani
-      unknown “one prawn biryani” [1 Half Chicken Biryani]
+      unknown “one prawn biryani” [1 Half Chicken Biryani (prawn)]
     a raita for table 5
-      1 Raita; unknown “table 5”
+      1 Raita (for table 5); unknown “table 5”
     four masala aloo parathas for 2 people
-      4 Aloo Paratha; unknown “masala”; unknown “2 people”
+      4 Aloo Paratha (masala, for 2 people); unknown “masala”; unknown “2 people”
     two by three hot and sour soup
-      2 Hot & Sour Soup; unknown “by three”
+      2 Hot & Sour Soup (two by three); unknown “by three”
     do dosa aur ek ek chai
       2 Masala Dosa; quantity “ek ek chai” [2 Masala Chai | 1 Masala Chai]
     hello
@@ -245,7 +374,7 @@ enum Cases {
     two dosas with a chai each
       2 Masala Dosa; quantity “a chai each” [2 Masala Chai | 1 Masala Chai]
     two biryanis with 2 extra raita, less oil
-      quantity “two biryanis with 2 extra raita, less oil” [2 Half Chicken Biryani +Extra Raita (less oil)]
+      quantity “two biryanis with 2 extra raita, less oil” [2 Half Chicken Biryani +Extra Raita (» 2 extra raita, less oil)]
     raita do
       quantity “raita do” [1 Raita | 2 Raita]
     to butter naan

@@ -53,7 +53,8 @@ enum Restaurant {
     groups: [Menu.OptionGroup] = [], isAvailable: Bool = true, aliases: [String] = []
   ) -> Menu.Dish {
     Menu.Dish(
-      id: name, name: name, type: .veg, price: rupees(price), options: options, isAvailable: isAvailable,
+      id: name, name: name, type: name.contains("Chicken") ? .nonVeg : .veg, price: rupees(price), options: options,
+      isAvailable: isAvailable,
       section: section, sizes: sizes, groups: groups, aliases: aliases)
   }
 }
@@ -72,6 +73,7 @@ extension SpokenOrder {
 extension SpokenOrder.Line {
   var summary: String {
     let parts: [String?] = [String(quantity), size, dish.name] + options.map { "+\($0.name)" }
-    return (parts + [customization.map { "(\($0))" }]).compactMap { $0 }.joined(separator: " ")
+    return (parts + [customization.map { "(\($0.replacing("\n", with: " ")))" }]).compactMap { $0 }.joined(
+      separator: " ")
   }
 }

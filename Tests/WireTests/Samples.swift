@@ -149,6 +149,8 @@ let sampleEvents: [(name: String, event: OrderEvent)] = [
   ),
   ("fulfilment_set", .fulfilmentSet(laterDelivery)),
   ("fulfilment_set", .fulfilmentSet(Fulfilment(type: .takeaway, isComplete: false))),
+  ("dietary_note_set", .dietaryNoteSet(asha, "allergic to nuts")),
+  ("dietary_note_set", .dietaryNoteSet(asha, nil)),
   ("undone", .undone(asha)),
   ("unchanged", .unchanged),
 ]

@@ -71,7 +71,8 @@ import Testing
   @Test func aMissingFieldIsNamed() throws {
     let optional: Set = [
       "customization", "deadline", "maxTotalMinor", "phoneEnding", "ready", "order", "charges", "finalizedAt", "shares",
-      "undoable", "forMembers", "unreported", "revokesTokens", "leftOut", "orders", "maxItems", "maxParticipants",
+      "undoable", "forMembers", "unreported", "revokesTokens", "note", "dietaryNotes", "leftOut", "orders", "maxItems",
+      "maxParticipants",
       "tax", "delivery", "tip",
       "discount", "payers", "fulfilment",
     ]

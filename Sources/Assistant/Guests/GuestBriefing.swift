@@ -19,7 +19,8 @@ struct GuestBriefing {
   /// The tools that need nothing of a customer's records.
   private static let everywhere: [Tool] = [
     .captureCustomerInfo, .getMenu, .showDish, .addItem, .removeItem, .updateQuantity, .updateItem, .getOrder,
-    .setReady, .previewSplit, .updateSplit, .payFor, .setTip, .lockOrder, .setDeadline, .setLimits, .takeOver,
+    .setDietaryNote, .setReady, .previewSplit, .updateSplit, .payFor, .setTip, .lockOrder, .setDeadline, .setLimits,
+    .takeOver,
     .finalizeCollaborativeOrder,
   ]
 
@@ -37,6 +38,7 @@ struct GuestBriefing {
     let menu = try await services.directory.menuIndex(seat.tenant)?.menu
     let (settings, rule) = (tenant?.settings ?? .none, services.context.phoneRule)
     let name = order?.name(of: seat.participant) ?? name
+    let table = try await services.directory.tableName(of: seat.room, tenant: seat.tenant)
     let facts = JSONWriter.object { writer in
       writer.object("restaurant") { writer in
         writer.field("name", tenant?.name ?? Tenant.nameWithoutRecord(seat.tenant))
@@ -44,7 +46,7 @@ struct GuestBriefing {
         writer.field("phone", settings.phone)
         writer.service(settings, atTable: seat.room.table != nil, now: services.now())
       }
-      writer.field("table", seat.room.table)
+      writer.field("table", table)
       writer.field("guestName", name)
       writer.field("isHost", order.map { $0.owner == seat.participant } ?? true)
       writer.field("otherGuests", order?.participants.count { $0.id != seat.participant } ?? 0)
@@ -65,7 +67,7 @@ struct GuestBriefing {
     let more: [Tool] =
       atTable ? [nextRound, .getTableBill, .requestBill, .splitTableBill] : [.setFulfilment, .getOrderTimes]
     return (everywhere + more).map { tool in
-      guard tool.name == Tool.addItem.name else { return tool.without(withheld) }
+      guard [Tool.addItem.name, Tool.setDietaryNote.name].contains(tool.name) else { return tool.without(withheld) }
       var adding = tool.without(hasMenu ? withheld.union(["price", "dishType"]) : withheld)
       adding.parameters.append(ToolCall.guestName)
       return adding
@@ -90,7 +92,7 @@ struct GuestBriefing {
       You take a guest's order by voice on a restaurant's order page. The guest sees the cart on their screen, and so do the \
       others in the same order. Speak in short sentences, ask for one thing at a time, and never invent dishes, prices, \
       ingredients, names or numbers: whatever you say about them comes from the facts below or from the tools. Speak only \
-      about this restaurant and this order. For allergies, send the guest to the staff.
+      about this restaurant and this order.
 
       Speak \(spoken(language)), unless the guest speaks another language. Tools answer in English: say it in the guest's \
       language. Give the tools the names of dishes as the menu writes them.
@@ -98,6 +100,7 @@ struct GuestBriefing {
       **Ordering:**
       - Call add_item for each dish that the guest asks for. If several dishes or sizes may be meant, ask; never guess
       - Put wishes such as "less spicy" into customization, not into the dish's name
+      \(Instructions.allergies)
       - Call show_dish when you recommend or describe a dish
       - Others change the cart, too, and so does the guest on the screen. Call get_order before you say what is in it
       - If the facts have no guestName, and have a table or otherGuests, ask for the guest's first name before the first \

@@ -27,14 +27,15 @@ extension Tool {
     }
     // A guest's page has its own token, and a model needs none.
     let url = call.services.guest == nil ? try await call.services.roomURL(view.order, seat.participant) : nil
-    let what = seat.room.table.map { "Round \(seat.room.round) at table \($0)" } ?? "The order"
+    let table = try await call.services.directory.tableName(of: seat.room, tenant: seat.tenant)
+    let what = table.map { "Round \(seat.room.round) at table \($0)" } ?? "The order"
     return ToolOutcome(
       .done("open", "\(what) is open. What would you like to add?") { writer in
         writer.field("orderId", view.order.id)
         writer.field("sessionId", seat.room.name)
         writer.field("participantId", seat.participant.value)
         writer.field("orderStatus", view.state.status.rawValue)
-        writer.field("table", seat.room.table)
+        writer.field("table", table)
         if seat.room.table != nil { writer.field("round", seat.room.round) }
         writer.field("roomUrl", url)
       }, .order(OrderState.OrderNote(view, as: seat.participant)))

@@ -75,6 +75,7 @@ extension JSONWriter {
     field("name", dish.name)
     field("dishType", dish.type.rawValue)
     if dish.isUnmarked { field("unmarked", true) }
+    if !dish.allergens.isEmpty { array("allergens", dish.allergens) { $0.string($1) } }
     money("price", dish.price, currency)
     prices("sizes", dish.sizes.map { ($0.name, $0.price) }, currency)
     prices("options", dish.options.filter(\.isAvailable).map { ($0.name, $0.price) }, currency)

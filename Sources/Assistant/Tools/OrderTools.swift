@@ -328,7 +328,11 @@ extension CollaborativeOrder {
     guard !items.isEmpty else { return "The order is empty." + state }
     let dishes = items.prefix(20).map { $0.spokenWithWishes + (isOfOneGuest ? "" : " by \($0.addedByName)") }
     let more = items.count > 20 ? ["\(items.count - 20) more"] : []
-    return "In the order there are \(enumeration(dishes + more)). The total is \(currency.text(of: total)).\(state)"
+    let notes = participants.compactMap { person in
+      dietaryNotes[person.id].map { " Allergy or diet\(isOfOneGuest ? "" : " of \(person.name)"): \($0)." }
+    }.prefix(10).joined()
+    return
+      "In the order there are \(enumeration(dishes + more)).\(notes) The total is \(currency.text(of: total)).\(state)"
   }
 }
 
@@ -346,6 +350,7 @@ extension JSONWriter {
         writer.field("name", participant.name)
         writer.field("role", word: participant.id == order.owner ? "owner" : "member")
         writer.field("ready", participant.isReady)
+        writer.field("dietaryNote", order.dietaryNotes[participant.id])
       }
       writer.objects("items", order.items) { writer, item in writer.item(item, order.currency) }
       writer.money("total", order.total, order.currency)

@@ -49,6 +49,7 @@ extension OrderCommand {
     case dismiss = 24
     case setFulfilment = 25
     case takeOver = 26
+    case setDietaryNote = 27
   }
 
   private var kind: Kind {
@@ -66,6 +67,7 @@ extension OrderCommand {
     case .unlock: .unlock
     case .cancel: .cancel
     case .ready: .ready
+    case .setDietaryNote: .setDietaryNote
     case .removeParticipant: .removeParticipant
     case .transferOwnership: .transferOwnership
     case .setDeadline: .setDeadline
@@ -113,6 +115,7 @@ extension OrderCommand {
     case .payFor(let guest, let isPaying):
       writer.write(guest.value)
       writer.write(isPaying)
+    case .setDietaryNote(let note): writer.write(note)
     case .ready(let isReady): writer.write(isReady)
     case .removeParticipant(let participant, let removeItems):
       writer.write(participant.value)
@@ -179,6 +182,7 @@ extension OrderCommand {
     case .lock: return .lock
     case .unlock: return .unlock
     case .cancel: return .cancel
+    case .setDietaryNote: return .setDietaryNote(try reader.text())
     case .ready: return .ready(try reader.flag())
     case .removeParticipant:
       return try .removeParticipant(ParticipantID(reader.text()), removeItems: reader.flag())

@@ -52,6 +52,7 @@ extension CollaborativeOrder {
     case .readyChanged(let id, let isReady):
       guard let index = participants.firstIndex(where: { $0.id == id }) else { return }
       participants[index].isReady = isReady
+    case .dietaryNoteSet(let id, let note): dietaryNotes[id] = note
     case .deadlineSet(let deadline): self.deadline = deadline
     case .limitsSet(let limits, let editing):
       self.limits = limits
@@ -80,6 +81,10 @@ extension CollaborativeOrder {
   private mutating func removeParticipant(_ id: ParticipantID, by actor: ParticipantID?) {
     participants.removeAll { $0.id == id }
     payers = payers.filter { $0.key != id && $0.value != id }
+    if !dietaryNotes.isEmpty {
+      let present = Set(participants.map(\.id) + items.map(\.addedBy))
+      dietaryNotes = dietaryNotes.filter { present.contains($0.key) }
+    }
     split.movePart(of: id, to: owner)
     undoable[id] = nil
     // Items that the owner removed with a participant are not restored one by one.

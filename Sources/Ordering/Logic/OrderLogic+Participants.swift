@@ -148,6 +148,13 @@ extension Decision {
     isReady == actor.isReady ? [.unchanged] : [.readyChanged(actor.id, isReady: isReady)]
   }
 
+  /// Also in a locked order, because it changes no price.
+  func setDietaryNote(_ text: String) throws(OrderRejection) -> [OrderEvent] {
+    let note = text.isBlank ? nil : text
+    if let note { try TextRule.note.require(note, "data.dietaryNote", else: .invalidItem) }
+    return note == order.dietaryNotes[actor.id] ? [.unchanged] : [.dietaryNoteSet(actor.id, note)]
+  }
+
   func participant(_ id: ParticipantID) throws(OrderRejection) -> Participant {
     guard let participant = order.participant(id) else {
       throw OrderRejection(.participantNotFound, "data.participantId is not a participant of this order")

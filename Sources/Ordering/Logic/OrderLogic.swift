@@ -46,6 +46,7 @@ public enum OrderLogic: RoomLogic {
     case .updateSplit(let request): return try running().updateSplit(request)
     case .payFor(let guest, let isPaying): return try running().pay(for: guest, isPaying)
     case .ready(let isReady): return try running().setReady(isReady)
+    case .setDietaryNote(let note): return try running().setDietaryNote(note)
     case .finalize(let kitchenOrders, let seen):
       // The owner's second click is accepted, and nothing is announced again.
       if let order = state.order, order.status == .finalized, order.owner == participant { return [] }

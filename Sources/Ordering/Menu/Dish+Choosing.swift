@@ -52,7 +52,7 @@ extension Menu.Dish {
     let all = self.offers
     let offers = picked + all.filter(\.option.isAvailable) + all.filter { !$0.option.isAvailable }
     var wishes: [(offer: Offer, count: Int)] = []
-    for (index, count) in Wishes(customization).asked(among: offers.map(\.option)) {
+    for (index, count) in Wishes(customization: customization).asked(among: offers.map(\.option)) {
       let option = offers[index].option
       try option.requireAvailable()
       // For two pieces, `2 extra raita` may mean one each.
@@ -70,7 +70,7 @@ extension Menu.Dish {
   /// The options that a customization asks for.
   package func options(in customization: String) -> [Menu.Option] {
     let all = allOptions
-    return Wishes(customization).asked(among: all).map { all[$0.index] }
+    return Wishes(customization: customization).asked(among: all).map { all[$0.index] }
   }
 
   /// The size of this name, however it is typed.

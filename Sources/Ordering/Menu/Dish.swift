@@ -22,6 +22,8 @@ extension Menu {
     public var groups: [OptionGroup]
     /// What else people call it. Only for understanding them: an order has the name.
     public var aliases: [String]
+    /// In the restaurant's words. An empty list does not say that the dish has none.
+    public var allergens: [String] = []
 
     public init(
       id: String, name: String, type: DishType, price: Money, options: [Option] = [], isAvailable: Bool = true,

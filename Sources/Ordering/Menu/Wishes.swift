@@ -26,6 +26,13 @@ struct Wishes {
     for line in text.split(whereSeparator: \.isNewline) { read(String(line).folded) }
   }
 
+  /// Skips the lines that have a `NoteMarker`.
+  init(customization: String) {
+    for line in customization.split(whereSeparator: \.isNewline) where NoteMarker(line: line) == nil {
+      read(String(line).folded)
+    }
+  }
+
   private mutating func read(_ line: String) {
     // The only abbreviation with a slash.
     let line = line.utf8.contains(UInt8(ascii: "/")) ? line.replacing(#/\bw/o\b/#, with: "without") : line

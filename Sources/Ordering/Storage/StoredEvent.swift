@@ -16,6 +16,7 @@ extension OrderEvent: StorableObject {
     case .itemUpdated: "item_updated"
     case .splitUpdated: "split_updated"
     case .readyChanged: "ready_changed"
+    case .dietaryNoteSet: "dietary_note_set"
     case .locked: "order_locked"
     case .unlocked: "order_unlocked"
     case .cancelled: "order_cancelled"
@@ -69,6 +70,9 @@ extension OrderEvent: StorableObject {
     case .readyChanged(let participant, let isReady):
       writer.field("id", participant)
       writer.field("ready", isReady)
+    case .dietaryNoteSet(let participant, let note):
+      writer.field("id", participant)
+      writer.field("note", note)
     case .locked, .unlocked, .cancelled, .unchanged: break
     case .expired(let expiry): writer.field("reason", expiry.rawValue)
     case .finalized(let shares, let kitchenOrders):
@@ -111,6 +115,7 @@ extension OrderEvent: StorableObject {
     case "item_updated": return .itemUpdated(try event.required("item"))
     case "split_updated": return .splitUpdated(try event.required("split"), payers: try event.optional("payers") ?? [:])
     case "ready_changed": return .readyChanged(try event.required("id"), isReady: try event.required("ready"))
+    case "dietary_note_set": return .dietaryNoteSet(try event.required("id"), try event.optional("note"))
     case "order_locked": return .locked
     case "order_unlocked": return .unlocked
     case "order_cancelled": return .cancelled

@@ -18,11 +18,12 @@ extension Menu.Dish: StorableObject {
     if isSpicy { writer.field("isSpicy", true) }
     if !sizes.isEmpty { writer.field("sizes", sizes) }
     if !groups.isEmpty { writer.field("groups", groups) }
+    if !allergens.isEmpty { writer.field("allergens", allergens) }
     if !aliases.isEmpty { writer.field("aliases", aliases) }
   }
 
   public static func read(from object: inout StoredObject) throws(JSONError) -> Menu.Dish {
-    try Menu.Dish(
+    var dish = try Menu.Dish(
       id: object.required("id"), name: object.required("name"), type: object.required("type"),
       price: object.required("price"), options: object.optional("options") ?? [],
       isAvailable: object.optional("isAvailable") ?? true, section: object.optional("section"),
@@ -30,6 +31,8 @@ extension Menu.Dish: StorableObject {
       isUnmarked: object.optional("isUnmarked") ?? false, isSpicy: object.optional("isSpicy") ?? false,
       sizes: object.optional("sizes") ?? [], groups: object.optional("groups") ?? [],
       aliases: object.optional("aliases") ?? [])
+    dish.allergens = try object.optional("allergens") ?? []
+    return dish
   }
 }
 

@@ -47,6 +47,7 @@ extension CollaborativeOrder: StorableObject {
     if !removals.isEmpty { writer.field("removals", removals) }
     if !leftOut.isEmpty { writer.field("leftOut", leftOut) }
     if let fulfilment { writer.field("fulfilment", fulfilment) }
+    if !dietaryNotes.isEmpty { writer.field("dietaryNotes", dietaryNotes) }
   }
 
   public static func read(from object: inout StoredObject) throws(JSONError) -> CollaborativeOrder {
@@ -64,7 +65,7 @@ extension CollaborativeOrder: StorableObject {
       finalizedAt: object.optional("finalizedAt"), kitchenOrders: object.optional("orders") ?? .group,
       shares: object.optional("shares"), undoable: object.undoable(),
       removals: object.optional("removals") ?? [:], leftOut: object.optional("leftOut") ?? [],
-      fulfilment: object.optional("fulfilment"))
+      fulfilment: object.optional("fulfilment"), dietaryNotes: object.optional("dietaryNotes") ?? [:])
     guard order.canBeAddedUp else { throw object.failure("an order costs more than any order may") }
     return order
   }

@@ -28,7 +28,8 @@ package struct DishRequest: RecordRequest, Equatable {
     item = OrderCommand.NewItem(
       id: try body.optional("id", .invalidItem, emptyIsAbsent: true), dishName: dishName, dishType: dishType,
       quantity: quantity ?? 1, price: try body.optional("price", .invalidPrice),
-      customization: try ItemNote.read(from: &body), choice: try DishChoice(from: &body))
+      // A note may name an option that the sender's price does not include.
+      customization: try ItemNote.read(from: &body, marker: .quote), choice: try DishChoice(from: &body))
   }
 }
 

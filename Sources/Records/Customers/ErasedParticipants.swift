@@ -85,6 +85,8 @@ extension RecordTransaction {
       redaction.names.formUnion(names)
       var erased = order
       erased.state = try state.erasing(redaction, keepsNotes: redaction.openOrders.contains(order.id))
+      // The placed orders have their allergies for as long as the kitchen needs them.
+      if !isWaiting { for id in redaction.participants { erased.state?.dietaryNotes[id] = nil } }
       erased.reason = order.reason.map { redaction.words($0) }
       try update(erased)
     }
@@ -185,6 +187,8 @@ extension CollaborativeOrder {
     }
     for (index, item) in items.enumerated() { state.items[index].customization = note(item, isNeeded: keepsNotes) }
     for (index, item) in leftOut.enumerated() { state.leftOut[index].customization = note(item, isNeeded: false) }
+    state.dietaryNotes = dietaryNotes.filter { keepsNotes || !redaction.participants.contains($0.key) }
+      .mapValues(redaction.words)
     // Ids may contain the number, and are in many places.
     return try CollaborativeOrder(storedText: redaction.withoutNumbers(in: state.storedText))
   }

@@ -39,8 +39,12 @@ struct Redaction: Sendable {
     return redact(root, inTheirOrder: false, keepsNotes: keepsNotes).json
   }
 
-  /// A tool's result, in which any text may be a sentence with their name.
-  func result(_ json: String) throws(StoreError) -> String { try VerbatimJSON(json).changingTexts(words).json }
+  /// A tool's result, in which any text may be a sentence with their name or their allergy.
+  func result(_ json: String) throws(StoreError) -> String {
+    let root = try VerbatimJSON(json)
+    let notes = root.objects.filter { $0["name"].map(names.contains) == true }.compactMap { $0["dietaryNote"] }
+    return root.changingTexts { words(notes.reduce($0) { $0.replacing(word: $1, with: "") }) }.json
+  }
 
   /// Any JSON, without the number in its texts and keys.
   func withoutNumbers(in json: String) throws(StoreError) -> String {
@@ -65,6 +69,10 @@ struct Redaction: Sendable {
       var redacted: [(key: String, value: VerbatimJSON)] = []
       for (key, value) in fields {
         if key == "contact", isTheirOrder || value["phone"].map({ isTheirs($0) }) == true { continue }
+        if key == "dietaryNotes", case .object(let notes) = value {
+          redacted.append((key, VerbatimJSON.object(notes.filter { !isTheirs($0.key) }).changingTexts(words)))
+          continue
+        }
         guard case .text(let text) = value else {
           redacted.append((key, redact(value, inTheirOrder: isTheirOrder, keepsNotes: keepsNotes)))
           continue
@@ -133,6 +141,15 @@ private enum VerbatimJSON {
       return nil
     }
     return text
+  }
+
+  /// All objects in it, at any depth.
+  var objects: [Self] {
+    switch self {
+    case .other, .text: []
+    case .list(let elements): elements.flatMap(\.objects)
+    case .object(let fields): [self] + fields.flatMap(\.value.objects)
+    }
   }
 
   func changingTexts(_ change: (String) -> String, andKeys: Bool = false) -> Self {

@@ -75,6 +75,7 @@ extension Menu.Dish {
       image: try dish.optional("image", emptyIsAbsent: true), diet: try dish.optional("diet", emptyIsAbsent: true),
       isSpicy: try dish.optional("spicy") ?? false, sizes: sizes ?? [], groups: groups ?? [],
       aliases: try dish.aliases() ?? [])
+    allergens = try Allergens.read(from: &dish)
     // A program that does not know the field sends it back beside the mark that it has set.
     isUnmarked = (try dish.optional("unmarked") ?? false) && type == .nonVeg && diet == nil
   }
@@ -148,6 +149,7 @@ extension JSONWriter {
     field("diet", dish.diet?.rawValue)
     if dish.isUnmarked { field("unmarked", true) }
     if dish.isSpicy { field("spicy", true) }
+    if !dish.allergens.isEmpty { field("allergens", dish.allergens) }
     aliases(dish.aliases)
     if !dish.sizes.isEmpty {
       objects("sizes", dish.sizes) { writer, size in

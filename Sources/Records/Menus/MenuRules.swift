@@ -42,6 +42,7 @@ extension Menu.Dish {
         .invalidField, "\(field).diet is \(diet.rawValue), which is not possible for type \(type.rawValue)")
     }
     try aliases.checkAsAliases("\(field).aliases")
+    try Allergens.check(allergens, "\(field).allergens")
     try requireSizes("\(field).sizes", currency)
     try options.check("\(field).options", currency)
     try requireGroups("\(field).optionGroups", currency)

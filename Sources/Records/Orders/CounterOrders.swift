@@ -133,7 +133,7 @@ extension RecordTransaction {
         KnownParticipant(order: id, tenant: tenant, phone: phone, id: guest.id, name: guest.name, joinedAt: now))
     }
     guard try !addRound(order, state, byStaff: true, at: now) else { return }
-    try placeOrders(of: order, state, at: now)
+    try placeOrders(of: order, state, at: now, table: asked.table)
     guard try !paymentSettings(of: tenant).ways.isEmpty,
       var bill = OrderBill(
         of: order, state.shares ?? [], in: state.currency, host: guest.id, terms: PaymentTerms(), at: now)
@@ -186,8 +186,8 @@ extension PlacedOrder {
       line.quantity == wanted.quantity && line.customization == wanted.customization
         && line.dishName == menu.dish(named: wanted.dishName)?.name ?? line.dishName
     }
-    return kind == asked.type && table == asked.table.flatMap { RoomID(table: $0, id: "any").table }
-      && wantedAt == asked.wantedAt
+    let wantedTable = tableName != nil ? asked.table : asked.table.flatMap { RoomID(table: $0, id: "any").table }
+    return kind == asked.type && table == wantedTable && wantedAt == asked.wantedAt
       && self.contact?.phone == contact.phone && (hasLines || !changes.isEmpty)
   }
 }

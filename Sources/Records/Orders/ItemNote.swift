@@ -9,17 +9,19 @@ import Wire
 /// customization.
 enum ItemNote {
   /// All texts, each on its own line.
-  static func read(from item: inout InputObject) throws(WireError) -> String? {
+  ///
+  /// - Parameter marker: for the lines of `note` and `notes`.
+  static func read(from item: inout InputObject, marker: NoteMarker? = nil) throws(WireError) -> String? {
     var text: String? = try item.optional("customization", .invalidItem, emptyIsAbsent: true)
     if NoteFallback.current?.ignoresNotes == true { return text }
     for field in ["note", "notes"] as [StaticString] {
-      try item.value(field) { reader throws(WireError) in try append(field, from: &reader, to: &text) }
+      try item.value(field) { reader throws(WireError) in try append(field, marker, from: &reader, to: &text) }
     }
     return text
   }
 
   private static func append(
-    _ field: StaticString, from reader: inout JSONReader, to text: inout String?
+    _ field: StaticString, _ marker: NoteMarker?, from reader: inout JSONReader, to text: inout String?
   ) throws(WireError) {
     guard case .string = try reader.kind(), let note = try String.read(.string, from: &reader) else {
       try reader.strictly { reader throws(JSONError) in try reader.skip() }
@@ -27,7 +29,7 @@ enum ItemNote {
       return
     }
     guard !note.trimmed.isEmpty, note != text else { return }
-    let joined = text.map { "\($0)\n\(note)" } ?? note
+    let joined = [text, marker?.mark(note) ?? note].compactMap(\.self).joined(separator: "\n")
     do throws(OrderRejection) {
       try TextRule.note.require(joined, "with the customization", else: .invalidItem)
       text = joined

@@ -105,6 +105,7 @@ extension RecordTransaction {
   func updateStatus(of order: PlacedOrder) throws {
     // The notes of an erased customer go when the order ends.
     let isErased = if case .erased = order.orderer { true } else { false }
-    try update(order, by: isErased ? nil : PlacedOrder.statusUpdate)
+    let hasErasedGuest = (order.items + order.changes.map(\.before)).contains(where: \.isOfErasedGuest)
+    try update(order, by: isErased || hasErasedGuest ? nil : PlacedOrder.statusUpdate)
   }
 }

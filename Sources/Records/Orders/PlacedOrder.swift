@@ -86,8 +86,10 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
   }
   /// The voice session or room in which it was ordered.
   package internal(set) var session: String?
-  /// The table at which it was ordered, as the room's name has it: `table-12.…`.
-  package var table: String? { session.flatMap { RoomID($0) }?.table }
+  /// Nil without a table, and for orders of a version that did not store it.
+  var tableName: String?
+  /// The table at which it was ordered.
+  package var table: String? { tableName ?? session.flatMap { RoomID($0) }?.table }
   /// The sitting that it is a round of, if any.
   package internal(set) var sitting: String?
   /// The collaborative order that placed it, if any.
@@ -195,7 +197,9 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
     self.reason = next == .cancelled ? reason : nil
     touch(at: now)
     timeline.append(Moment(status: next, at: updatedAt))
-    if case .erased = orderer, next.isEnd { dropWords() }
+    guard next.isEnd else { return }
+    if case .erased = orderer { dropWords() }
+    rewriteLines { if $0.isOfErasedGuest { $0.customization = nil } }
   }
 
   // MARK: Erasing
@@ -310,6 +314,8 @@ extension Menu {
 
 extension PlacedOrder.Item {
   var total: Money { Money(minorUnits: price.minorUnits * Int64(quantity)) }
+
+  var isOfErasedGuest: Bool { addedBy.flatMap { Pseudonym(stored: $0) } != nil }
 
   fileprivate var unticked: Self {
     var item = self

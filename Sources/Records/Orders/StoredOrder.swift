@@ -7,7 +7,7 @@ extension PlacedOrder: StoredRecord {
   enum Column: Int, TableColumn {
     case id, tenant, number, phone, currency, items, charges, total, status, timeline, repeats, version, customerName
     case sessionID, collaborativeOrder, orderType, statusUpdatedAt, createdAt, updatedAt
-    case sitting, includedTaxes, changes, contact, wantedAt, startAt, expectedAt, reason
+    case sitting, includedTaxes, changes, contact, wantedAt, startAt, expectedAt, reason, tableName
   }
 
   static let table = Table<Column>("orders", key: [.id], fixed: [.tenant, .collaborativeOrder, .createdAt])
@@ -42,13 +42,14 @@ extension PlacedOrder: StoredRecord {
     case .startAt: startAt
     case .expectedAt: expectedAt
     case .reason: reason
+    case .tableName: tableName
     }
   }
 
   init(_ row: Row<Column>) throws {
     try self.init(
       id: row[.id], tenant: row[.tenant], number: row[.number], orderer: row[.phone], customerName: row[.customerName],
-      session: row[.sessionID], sitting: row[.sitting],
+      session: row[.sessionID], tableName: row[.tableName], sitting: row[.sitting],
       collaborativeOrder: row[.collaborativeOrder], repeats: row[.repeats],
       kind: row[.orderType], currency: row[.currency], items: row[.items], charges: row[.charges], total: row[.total],
       includedTaxes: row[.includedTaxes], changes: row[.changes], contact: row[.contact], wantedAt: row[.wantedAt],

@@ -31,6 +31,7 @@ extension JSONWriter {
     field("orderId", bill.id)
     field("tenantId", bill.tenant)
     field("sessionId", bill.room.name)
+    field("table", shown.table)
     field("status", bill.status.rawValue)
     field("currency", currency.code)
     field("hostId", bill.host.value)

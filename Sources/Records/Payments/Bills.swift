@@ -13,6 +13,7 @@ package struct ShownBill: Sendable {
   var rounds: [PlacedRound] = []
   /// When its sitting ends unless something happens.
   var endsAt: Timestamp?
+  var table: String?
 }
 
 extension Directory {
@@ -282,7 +283,8 @@ extension RecordTransaction {
     }
     return ShownBill(
       bill: bill, order: order, ways: try paymentSettings(of: bill.tenant).ways, rounds: rounds,
-      endsAt: bill.status == .open ? sitting?.endsAt : nil)
+      endsAt: bill.status == .open ? sitting?.endsAt : nil,
+      table: try sitting?.table ?? tableName(of: bill.room, tenant: bill.tenant))
   }
 }
 

@@ -37,7 +37,7 @@ extension RecordTransaction {
     sitting.add(Sitting.Round(order: order.id, isTakenByStaff: byStaff), at: now)
     if state.total > .zero, try !paymentSettings(of: order.tenant).ways.isEmpty { sitting.hasBill = true }
     try takeOverCustomers(of: earlier, into: order, state)
-    try placeOrders(of: order, state, at: now, sitting: sitting.id.name)
+    try placeOrders(of: order, state, at: now, sitting: sitting.id.name, after: earlier, table: sitting.table)
     let shown = try divide(sitting, at: now)
     if !shown.sitting.isOpen { try invoice(shown, at: now) }
     return true

@@ -195,14 +195,3 @@ extension RecordTransaction {
     return !party.contains(Entry(tenant: sitting.tenant, room: sitting.id, key: key).participant)
   }
 }
-
-extension RoomID {
-  /// A new room at a table. The kitchen sees the table's name in it.
-  init(table: String, id: String) {
-    let name = table.unicodeScalars.map {
-      $0.isASCII && $0.properties.isAlphabetic || ("0"..."9").contains($0) ? "\($0)" : "-"
-    }
-    guard let room = RoomID("table-\(name.joined()).\(id)") else { preconditionFailure("'\(id)' is not a room's name") }
-    self = room
-  }
-}

@@ -7,10 +7,7 @@ extension Draft {
     var doubt = doubt
     var base = self
     base.options.removeAll { dish.option($0)?.isAvailable == false }
-    if base.options.count < options.count {
-      doubt = .soldOut
-      base.notes.removeAll { $0.option.map { options.contains($0) && !base.options.contains($0) } ?? false }
-    }
+    if base.options.count < options.count { doubt = .soldOut }
     var ways = [base]
     for alternatives in open {
       let available = alternatives.filter { dish.option($0)?.isAvailable != false }
@@ -25,16 +22,17 @@ extension Draft {
       ways = Array(ways.lazy.flatMap { $0.ways(toObey: group, atMost: limit) }.prefix(limit))
     }
     let lines = ways.compactMap { $0.line(quantity: quantity) }
-    guard lines.isEmpty, !notes.isEmpty else { return (lines, lines.isEmpty ? doubt ?? .notOffered : doubt) }
+    guard lines.isEmpty, !amounts.isEmpty else { return (lines, lines.isEmpty ? doubt ?? .notOffered : doubt) }
     // The room objects to the note. For several pieces `double cheese` is not clear to it; for one it is.
     if doubt == nil, !hasHelpings, (2...Self.mostSingleLines).contains(quantity), let line = base.line(quantity: 1) {
       return (Array(repeating: line, count: quantity), nil)
     }
-    let withoutCounts = ways.compactMap { $0.keepingNotes { $0.option == nil }.line(quantity: quantity) }
-    let choices =
-      withoutCounts.isEmpty
-      ? ways.compactMap { $0.keepingNotes { _ in false }.line(quantity: quantity) } : withoutCounts
-    return (choices, doubt ?? (hasHelpings ? .quantity : .notOffered))
+    let choices = ways.compactMap { way in
+      var single = way
+      single.amounts = []
+      return way.line(quantity: quantity, statesAmounts: true) ?? single.line(quantity: quantity)
+    }
+    return (choices, doubt ?? .quantity)
   }
 
   private static let mostSingleLines = 10
@@ -44,12 +42,6 @@ extension Draft {
     for detail in details where !draft.options.contains(detail) {
       if case .size(let size) = detail { draft.size = size } else { draft.options.append(detail) }
     }
-    return draft
-  }
-
-  private func keepingNotes(where isKept: ((text: String, option: Detail?)) -> Bool) -> Draft {
-    var draft = self
-    draft.notes = notes.filter(isKept)
     return draft
   }
 
@@ -74,28 +66,41 @@ extension Draft {
       count = rule.least - chosen.count
     } else {
       base.options.removeAll(where: chosen.contains)
-      base.notes.removeAll { $0.option.map(chosen.contains) ?? false }
     }
     return pool.indices.dropLast(max(0, count - 1)).prefix(limit).map { base.adding(pool[$0..<$0 + count]) }
   }
 
   /// Nil if the room would refuse it.
-  private func line(quantity: Int) -> SpokenOrder.Line? {
+  ///
+  /// - Parameter statesAmounts: whether the note may begin with `amounts`. Only a guest's tap adds words to it.
+  private func line(quantity: Int, statesAmounts: Bool = false) -> SpokenOrder.Line? {
     let named = options.compactMap { detail -> DishChoice.Option? in
       guard case .option(let group, _) = detail, let option = dish.option(detail) else { return nil }
       return DishChoice.Option(group: group.map { dish.groups[$0].name }, name: option.name)
     }
     var line = SpokenOrder.Line(
       dish: dish, quantity: quantity, size: dish.sizes.isEmpty ? nil : dish.sizes[size ?? 0].name, options: named,
-      customization: notes.isEmpty ? nil : notes.map(\.text).joined(separator: ", "), price: .zero)
+      price: .zero)
+    let amounts = amounts.filter { options.contains($0.option) }.map(\.text).joined(separator: ", ")
+    guard let price = price(of: line, with: amounts) else { return nil }
+    line.price = price
+    // A note that would buy something else is quoted.
+    let quoted = NoteMarker.quote.mark(note)
+    for parts in statesAmounts ? [[amounts, quoted]] : [[note], [quoted]] {
+      let text = (parts + [NoteMarker.dietary.mark(dietaryNote ?? "")]).filter { !$0.isEmpty }.joined(separator: "\n")
+      line.customization = text.isEmpty ? nil : text
+      if text == amounts || self.price(of: line, with: text) == price { return line }
+    }
+    return nil
+  }
+
+  /// Nil if the room would refuse the note, or take a further option from it.
+  private func price(of line: SpokenOrder.Line, with note: String) -> Money? {
     do throws(OrderRejection) {
       try line.choice?.check()
-      if let note = line.customization { try TextRule.note.require(note, "customization", else: .invalidItem) }
-      let (price, _, noted) = try dish.chosen(line.choice, with: line.customization, quantity: quantity)
-      line.price = price
-      // A note must not buy what the guest has declined.
-      let declined = notes.compactMap { $0.option.flatMap(dish.option)?.name }
-      return noted.contains(where: declined.contains) ? nil : line
+      if !note.isEmpty { try TextRule.note.require(note, "customization", else: .invalidItem) }
+      let (price, _, noted) = try dish.chosen(line.choice, with: note, quantity: line.quantity)
+      return noted.isEmpty ? price : nil
     } catch {
       return nil
     }

@@ -5,8 +5,12 @@ struct Draft {
   let dish: Menu.Dish
   var size: Int?
   var options: [Detail] = []
-  /// For the kitchen, each with the option that it is about.
-  var notes: [(text: String, option: Detail?)] = []
+  /// The guest's own words about this item.
+  private(set) var note = ""
+  /// The guest's own words about themselves.
+  let dietaryNote: String?
+  /// How much is wanted of options, in words that a room understands. The note must cost the same.
+  var amounts: [(text: String, option: Detail)] = []
   /// What the guest must decide: each entry has the alternatives for one wish.
   var open: [[Detail]] = []
   /// Why the guest must be asked, if the room would not object by itself.
@@ -15,14 +19,36 @@ struct Draft {
   var hasHelpings = false
   /// Words that the line does not cover.
   var leftovers: [(words: Range<Int>, reason: SpokenOrder.Reason)] = []
+  /// The words of wishes, each with the option that it asks for.
+  private var wishes: [(words: Range<Int>, option: Detail?)] = []
+  private var needsWholeClause: Set<Int> = []
+  private var chosenWords: Set<Int> = []
+  private var declined: Set<Detail> = []
+  /// A neighbour's words that complete a bare `without`.
+  private var borrowed: [Int] = []
 
-  init(_ item: Item, as place: Int, of menu: Menu, in sentence: Sentence) {
-    dish = menu.dishes[place]
+  init(_ item: Item, as place: Int, of menu: Menu, in sentence: Sentence, dietaryNote: String?) {
+    (dish, self.dietaryNote) = (menu.dishes[place], dietaryNote)
     let details = sentence.names.details(of: place)
     for description in item.descriptions { read(description, with: details, in: sentence) }
     // `an olive pizza with black olives`
     open.removeAll { $0.contains(where: options.contains) }
     if !open.isEmpty, doubt == nil { doubt = .ambiguous }
+    note = cutNote(of: item, as: place, from: sentence)
+  }
+
+  private func cutNote(of item: Item, as place: Int, from sentence: Sentence) -> String {
+    var unknown = needsWholeClause.union(leftovers.filter { $0.reason == .unknown }.flatMap(\.words))
+    // A suggestion replaces the misspelt name.
+    if item.dish == nil, unknown.count == 1,
+      sentence.names.dishes(resembling: unknown.map { sentence.words[$0] }).contains(place)
+    {
+      unknown = []
+    }
+    let kept = item.descriptions.filter { $0.use == .asSaid }.flatMap {
+      sentence.noteWords(in: $0.phrases, wishes: Set(wishes.flatMap(\.words)), unknown: unknown, chosen: chosenWords)
+    }
+    return [kept + item.remarks.joined(), borrowed].filter { !$0.isEmpty }.map(sentence.note).joined(separator: " ")
   }
 
   /// A Paneer or Veg Pakora has its kinds as sizes, so `veg pakora` names both the dish and its size.
@@ -65,13 +91,15 @@ struct Draft {
       case .asSaid: break
       case .sizeOnly: continue
       case .wanted: (wish.attitude, wish.cue) = (.wanted, nil)
-      case .declined: (wish.attitude, wish.cue) = (.declined, nil)
+      case .declined:
+        (wish.attitude, wish.cue) = (.declined, nil)
+        borrowed += wish.words
       }
       if let last, last.words.upperBound == wish.words.lowerBound,
         sentence.words[wish.words.lowerBound].border == .none,
         wish.detail?.isWhole != true
       {
-        if last.detail != nil, sentence.all(wish.words, areIn: FoodWords.kinds) { continue }
+        if last.detail != nil, last.cue == nil, sentence.all(wish.words, areIn: FoodWords.kinds) { continue }
         // `goat cheese` is not the blue cheese.
         if last.detail == nil, wish.detail?.hasHead == true, !sentence.all(last.words, areIn: FoodWords.sizes) {
           meant = []
@@ -79,15 +107,24 @@ struct Draft {
       }
       // `with cheese, sorry, ghee`
       if last == nil, wish.attitude == .mentioned, !meant.isEmpty, isSlip, let slip = options.popLast() {
-        notes.removeAll { $0.option == slip }
+        forget([slip])
       }
-      if meant.isEmpty { readWords(wish, in: sentence) } else { readOption(wish, meant, in: sentence) }
+      if meant.isEmpty {
+        readWords(wish, in: sentence)
+      } else if description.use == .asSaid, wish.attitude != .declined,
+        sentence.isContested(wish, in: description.phrases)
+      {
+        leftovers.append((wish.words, .unknown))
+      } else {
+        readOption(wish, meant, in: sentence)
+      }
     }
   }
 
   private mutating func readSize(_ wish: Wish, _ meant: [Detail], isSecond: Bool, in sentence: Sentence) {
     let (before, isUsual) = (size.map(Detail.size), sentence.all(wish.words, areIn: FoodWords.usualSizes))
-    if wish.attitude == .declined {
+    // `cut in half`
+    if wish.attitude == .declined || meant.isEmpty && wish.attitude == .wanted && dish.sizes.isEmpty && !isUsual {
       leftovers.append((wish.words, .unknown))
     } else if isUsual, isSecond || meant.isEmpty {
       // In `a large latte with regular milk` it is no size.
@@ -95,6 +132,7 @@ struct Draft {
     } else if case .size(let index) = meant.first {
       open.removeAll { $0[0].isSize }
       (size, doubt) = (index, nil)
+      chosenWords.formUnion(wish.words)
       if meant.count > 1 { open.append(meant) }
       if isSecond, let before, !meant.contains(before) { open.append([before] + meant) }
     } else if dish.sizes.count > 1, size == nil {
@@ -109,19 +147,25 @@ struct Draft {
     // Who wants a little cheese does not want the extra cheese.
     let isExtra = wish.detail?.isWhole == false && dish.option(meant[0])?.name.folded.hasPrefix("extra ") == true
     if wish.attitude == .declined || wish.attitude == .graded(.less) || wish.attitude == .graded(.little) && isExtra {
-      if wish.attitude == .declined { options.removeAll(where: meant.contains) }
-      notes.removeAll { $0.option.map(meant.contains) ?? false }
-      return note(wish, about: meant[0], in: sentence)
+      if wish.attitude == .declined {
+        options.removeAll(where: meant.contains)
+        declined.formUnion(meant)
+      }
+      forget(meant)
+      return keep(wish)
     }
+    chosenWords.formUnion(wish.words)
+    // `no cheese, or rather with cheese` must not end at the comma.
+    if meant.contains(where: declined.contains) { needsWholeClause.formUnion(wish.words) }
+    forget(meant)
+    if wish.cue != nil || wish.helpings?.count ?? 1 != 1 { keep(wish, option: meant[0]) }
     guard meant.count == 1, let option = dish.option(meant[0]) else { return open.append(meant) }
     if !options.contains(meant[0]) { options.append(meant[0]) }
-    // The room charges an option as often as the note says, and takes a second mention for a doubt.
-    notes.removeAll { $0.option == meant[0] }
     if let helpings = wish.helpings, helpings.count != 1 {
       hasHelpings = true
-      notes.append(("\(helpings.count) \(option.name)", meant[0]))
+      amounts.append(("\(helpings.count) \(option.name)", meant[0]))
     } else if let cue = wish.cue {
-      notes.append(("\(sentence.note(of: cue)) \(option.name)", meant[0]))
+      amounts.append(("\(sentence.note(of: cue)) \(option.name)", meant[0]))
     }
   }
 
@@ -135,9 +179,12 @@ struct Draft {
       case .declined, .graded(.less): true
       case .graded: !isOption
       case .wanted: isFood && !isOption
-      case .mentioned: isTaste
+      case .mentioned: isTaste || sentence.all(wish.words.suffix(1), areIn: DietaryWords.dietsAndFree)
       }
-    if isNote, wish.helpings == nil { return note(wish, about: nil, in: sentence) }
+    if isNote, wish.helpings == nil {
+      if wish.attitude == .wanted { needsWholeClause.formUnion(wish.words) }
+      return keep(wish)
+    }
     let start = min(wish.words.lowerBound, (wish.helpings?.words ?? wish.cue ?? wish.words).lowerBound)
     if !isOption, let last = leftovers.last, last.reason == .unknown, last.words.upperBound == start {
       leftovers[leftovers.count - 1].words = last.words.lowerBound..<wish.words.upperBound
@@ -146,23 +193,13 @@ struct Draft {
     }
   }
 
-  /// Each declined thing gets its own `no`, so that the kitchen and the room read it alike.
-  private mutating func note(_ wish: Wish, about option: Detail?, in sentence: Sentence) {
-    let (thing, cue) = (sentence.note(of: wish.words), wish.cue.map(sentence.note))
-    let isBehind = wish.cue.map { $0.lowerBound >= wish.words.upperBound } ?? false
-    let text =
-      switch (wish.attitude, cue) {
-      case (.declined, let cue?) where Self.refusals[cue.lowercased()] == isBehind, (.graded, let cue?):
-        isBehind ? "\(thing) \(cue)" : "\(cue) \(thing)"
-      case (.declined, _): "no \(thing)"
-      case (.wanted, _) where !sentence.all(wish.words, areIn: FoodWords.tastes): "with \(thing)"
-      default: thing
-      }
-    if !notes.contains(where: { $0.text == text }) { notes.append((text, option)) }
+  private mutating func keep(_ wish: Wish, option: Detail? = nil) {
+    wishes += [wish.words, wish.cue, wish.helpings?.words].compactMap { $0.map { ($0, option) } }
   }
 
-  /// Those that the room knows, too, and whether they stand behind the thing.
-  private static let refusals = [
-    "no": false, "not": false, "without": false, "bina": false, "बिना": false, "nahi": true, "nahin": true, "नहीं": true,
-  ]
+  /// Forgets how much of these options was asked for, because the guest has changed their mind.
+  private mutating func forget(_ options: [Detail]) {
+    wishes.removeAll { $0.option.map(options.contains) ?? false }
+    amounts.removeAll { options.contains($0.option) }
+  }
 }

@@ -21,6 +21,8 @@ struct Item {
   var descriptions: [Description]
   /// Several if the guest must be asked; none means one.
   var quantities: [Int]
+  /// Words beside it that give no line, and stay in its note.
+  var remarks: [Range<Int>] = []
 
   var quantity: Int { quantities.first ?? 1 }
 }
@@ -43,6 +45,48 @@ struct Items {
     if let opening { add(opening, dish: impliedDish(of: opening)) }
     // All pieces of these were described one by one.
     all.removeAll { $0.quantities == [Self.noneLeft] }
+    // What is said before the first dish, and not understood, may be about all.
+    guard let first = clauses.first, first.dish == nil,
+      first.phrases.count(where: { sentence.isUnknown($0) || sentence.isNegation($0) }) > 1,
+      first.counter == nil
+    else { return }
+    let words = sentence.descriptionRuns(in: first.phrases).map { sentence.words(in: sentence.trimmed($0)) }
+    for place in all.indices { all[place].remarks += words }
+  }
+
+  /// Puts words into the note of the dish before them, or of the first one.
+  mutating func keep(_ remark: Range<Int>) {
+    let sure = all.indices.filter { all[$0].dish?.isSure == true }
+    let before = sure.last { sentence.words(in: all[$0].clause.phrases).lowerBound < remark.lowerBound }
+    if let place = before ?? sure.first { all[place].remarks.append(remark) }
+  }
+
+  /// Keeps the words of items without a sure dish, unless they only ask for one that the menu lacks: `three mojitos`.
+  mutating func keepUnknownItems() {
+    for item in all where item.dish?.isSure != true {
+      for phrases in item.descriptions.filter({ $0.use == .asSaid }).map(\.phrases) {
+        let isUnknown =
+          phrases.contains(where: sentence.isUnknown)
+          && !(phrases == item.clause.phrases && asksForMissingDish(item.clause))
+        guard isUnknown || phrases.contains(where: sentence.isNegation) else { continue }
+        for segment in sentence.segments(of: phrases) { keep(sentence.words(in: sentence.trimmed(segment))) }
+      }
+    }
+  }
+
+  private func asksForMissingDish(_ clause: Clause) -> Bool {
+    let unknown = clause.phrases.filter(sentence.isUnknown)
+    let isApart =
+      follows(.and, clause) || sentence.index(before: clause.phrases.lowerBound, skipping: sentence.isIdle) == nil
+    guard clause.counter != nil, isApart, unknown.count <= 3, let first = sentence.segments(of: clause.phrases).first
+    else { return false }
+    // No name goes on like `a lergic to corn`.
+    let goesOn = unknown.contains {
+      sentence.cue($0 + 1) == .filler && sentence.continues(at: $0 + 2) && first.contains($0 + 2)
+        && sentence.plain($0 + 1) != "of"
+    }
+    return !goesOn && unknown.allSatisfy(first.contains)
+      && !clause.phrases.contains { sentence.has($0, DietaryWords.personal) }
   }
 
   private enum Correction {
@@ -266,8 +310,11 @@ struct Items {
       add(clause, dish: sentence.phrases[name].dish)
     } else if let place = all.indices.suffix(4).last(where: { fits(clause, all[$0].dish) }) {
       let base = all[place]
-      if clause.counter.flatMap(sentence.cue) == .article, !follows(.and, clause), !hasSize(base.clause) {
-        // `a pizza, a large one`
+      let completes =
+        clause.counter.flatMap(sentence.cue) == .article
+        || hasSize(clause) && base.clause.counter == nil && base.quantities.isEmpty
+      if completes, !follows(.and, clause), !hasSize(base.clause) {
+        // `a pizza, a large one`; `paneer tikka do full`
         return amend(place, by: clause)
       }
       let isCopy = isBare && descriptions(in: clause).isEmpty

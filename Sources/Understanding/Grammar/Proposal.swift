@@ -5,6 +5,8 @@ struct Proposal {
   private(set) var order = SpokenOrder()
   private let menu: Menu
   private let sentence: Sentence
+  /// Whether the guest has said so of themselves.
+  private let isVegetarian: Bool
   /// Items share descriptions, but their words are shown once.
   private var shown: Set<Range<Int>> = []
   /// Looking for similar dishes takes longer than all the rest.
@@ -18,14 +20,26 @@ struct Proposal {
 
   init(_ sentence: Sentence, menu: Menu) {
     var sentence = sentence
-    let names = sentence.names
-    sentence.phrases = sentence.divide(sentence.words.indices, dishes: names.dishes, details: names.anyDetail)
+    sentence.findPhrases()
+    let dietary = sentence.setAsideDietaryStatements()
+    let statements = dietary.map(\.words)
+    if !statements.isEmpty { order.dietaryNote = statements.map(sentence.note).joined(separator: "\n") }
+    isVegetarian = statements.contains(where: sentence.asksForVegetarian)
+    var remarks = sentence.questions().map { sentence.setAside($0) }
+    remarks += sentence.substitutions().map { sentence.setAside($0) }
     sentence.settleCues()
     sentence.findDishes()
     let clauses = sentence.clauses()
     (self.menu, self.sentence) = (menu, sentence)
+    var items = Items(clauses, of: sentence)
+    items.keepUnknownItems()
+    for remark in remarks {
+      items.keep(remark)
+      ask(remark, .unknown)
+    }
+    for name in dietary.flatMap(\.names) { ask(name.words, .ambiguous, Array(suggestions(for: name.words).prefix(1))) }
     var work = 0
-    for item in Items(clauses, of: sentence).all {
+    for item in items.all {
       let ways = min((item.dish?.owners.count ?? 0) * max(1, item.quantities.count), SpokenOrder.Unclear.maxChoices)
       work += ways * item.descriptions.reduce(Self.workOfLine) { $0 + $1.phrases.count }
       guard work <= Self.mostWork else {
@@ -35,16 +49,21 @@ struct Proposal {
       if let dish = item.dish, !dish.owners.isEmpty { propose(item, dish) } else { refuse(item, .unknown) }
     }
     // `hello` and `two` are no orders, and the guest should see that they were heard.
-    if order == SpokenOrder(), !sentence.words.isEmpty, !clauses.contains(where: { $0.dish != nil }) {
+    if order.lines.isEmpty, order.unclear.isEmpty, !sentence.words.isEmpty, !clauses.contains(where: { $0.dish != nil })
+    {
       ask(sentence.words.indices, .unknown)
+    } else if order.lines.isEmpty, order.unclear.allSatisfy(\.choices.isEmpty) {
+      for statement in statements { ask(statement, .unknown) }
     }
   }
 
   private mutating func propose(_ item: Item, _ dish: Match) {
     let said = words(of: item.clause.phrases) ?? sentence.phrases[item.clause.phrases.lowerBound].words
-    let available = dish.owners.filter { menu.dishes[$0].isAvailable }.prefix(SpokenOrder.Unclear.maxChoices)
+    let owners = allowed(dish.owners, for: item, saying: said)
+    guard !owners.isEmpty else { return refuse(item, .unknown) }
+    let available = owners.filter { menu.dishes[$0].isAvailable }.prefix(SpokenOrder.Unclear.maxChoices)
     guard !available.isEmpty else { return refuse(item, dish.isSure ? .soldOut : .unknown) }
-    let drafts = available.map { Draft(item, as: $0, of: menu, in: sentence) }.enumerated()
+    let drafts = available.map { draft(item, as: $0) }.enumerated()
       .sorted { ($0.element.leftovers.count, $0.offset) < ($1.element.leftovers.count, $1.offset) }.map(\.element)
     let quantities = (item.quantities.isEmpty ? [1] : item.quantities).filter { quantityRange.contains(Int64($0)) }
     guard !quantities.isEmpty else { return refuse(item, .quantity) }
@@ -71,6 +90,15 @@ struct Proposal {
     }
   }
 
+  private func draft(_ item: Item, as place: Int) -> Draft {
+    Draft(item, as: place, of: menu, in: sentence, dietaryNote: order.dietaryNote)
+  }
+
+  private func allowed(_ dishes: [Int], for item: Item, saying said: Range<Int>) -> [Int] {
+    sentence.excludesMeat(item, saying: said, isVegetarian: isVegetarian)
+      ? dishes.filter { !menu.dishes[$0].hasMeat } : dishes
+  }
+
   /// Shows all words of an item that gives no line.
   private mutating func refuse(_ item: Item, _ reason: SpokenOrder.Reason) {
     let others = item.descriptions.map(\.phrases).filter { !$0.overlaps(item.clause.phrases) }
@@ -86,8 +114,10 @@ struct Proposal {
     guard suggestionsLeft > 0 else { return [] }
     suggestionsLeft -= 1
     let item = item ?? Item(clause: Clause(phrases: 0..<0), descriptions: [], quantities: [])
-    return sentence.names.dishes(resembling: sentence.words[words]).filter { menu.dishes[$0].isAvailable }.prefix(3)
-      .flatMap { Draft(item, as: $0, of: menu, in: sentence).lines(quantity: item.quantity, atMost: 1).lines }
+    return allowed(sentence.names.dishes(resembling: sentence.words[words]), for: item, saying: words).filter {
+      menu.dishes[$0].isAvailable
+    }.prefix(3)
+      .flatMap { draft(item, as: $0).lines(quantity: item.quantity, atMost: 1).lines }
   }
 
   /// The words of these phrases without politeness at both ends; nil if nothing else is there.
@@ -95,7 +125,7 @@ struct Proposal {
     let meant = sentence.phrases[phrases].filter { phrase in
       guard let cue = phrase.cue else { return true }
       if cue == .filler { return phrase.words.count == 1 && sentence.words[phrase.words.lowerBound].number != nil }
-      return !cue.joins && !cue.corrects && cue != .the && cue != .with && cue != .undo
+      return !cue.joins && !cue.corrects && cue != .the && cue != .with && cue != .undo && cue != .setAside
     }
     guard let first = meant.first, let last = meant.last else { return nil }
     return first.words.lowerBound..<last.words.upperBound

@@ -87,7 +87,11 @@ extension Sentence {
         let fitsBefore = offer(of: index, by: before) != nil
         // Right after the dish before, a size may be that one's: `dal half naan`.
         let isOwnSize = isSize(index) && (hasBorder(before: index) || cue(index - 1) != nil)
-        if offer(of: index, by: match) == nil, isShared || fitsBefore && !isOwnSize { break scan }
+        if offer(of: index, by: match) == nil,
+          isShared || (fitsBefore || placeInAvoidedList(index) != nil) && !isOwnSize
+        {
+          break scan
+        }
         let isWish = cue(index - 1).map { $0.declines || $0.grades || $0 == .with } == true
         if isOwnSize || !isShared && (isSize(index) || index + 1 == start && index > floor && !fitsBefore && !isWish) {
           start = index
@@ -105,7 +109,9 @@ extension Sentence {
       return word
     }
     if cue(start - 1) == .or, cue(start - 2)?.number != nil { return start - 2 }
-    let isLinked = cue(start - 1) == .link || cue(start) == .the && (cue(start - 1) == .on || plain(start - 1) == "to")
+    let isLinked =
+      cue(start - 1) == .link
+      || cue(start) == .the && (cue(start - 1) == .on || plain(start - 1) == "to" || isUnknown(start - 1))
     var index = start
     while index > floor, !hasBorder(before: index), cue(index - 1) != .and {
       index -= 1

@@ -3,6 +3,16 @@ extension Sentence {
   mutating func settleCues() {
     for index in phrases.indices {
       switch phrases[index].cue {
+      case .no where isAnswer(index): phrases[index].cue = .noBehind
+      // `chutney rehne do` takes no dish back.
+      case .undo where !hasBorder(before: index) && mayBeDeclined(index - 1) && has(index, FoodWords.twoOrGive):
+        phrases[index].cue = .noBehind
+      // `न प्याज़ न टमाटर`
+      case .noBehind where plain(index) == "न" && continues(at: index + 1) && namesFood(index + 1):
+        phrases[index].cue = .no
+      // `don't make it sweet`
+      case .correction where index > 0 && ["dont", "do"].contains(plain(index - 1)) && isNegation(index - 1):
+        phrases[index].cue = .filler
       case .no, .noBehind:
         if isCorrection(index) {
           phrases[index].cue = .hesitation
@@ -13,15 +23,12 @@ extension Sentence {
       case .article where cue(index + 1)?.number != nil && phrases[index + 1].detail == nil:
         // `a dozen`
         phrases[index].cue = .filler
-      case .number where isPronoun(index) || plain(index) == "do" && cue(index + 1) == .article:
+      case .number where isPronoun(index) || plain(index) == "do" && isVerb(index):
         phrases[index].cue = .filler
       case .number where phrases[index].detail != nil && cue(index - 1)?.counts == true:
         // `two 12 pizzas`
         phrases[index].cue = nil
       case .number where isRepeatedNumber(index): phrases[index].cue = .each
-      case .number where index > 1 && plain(index - 1) == "by" && cue(index - 2)?.number != nil:
-        // `two by three` are two soups in three bowls.
-        phrases[index].cue = nil
       case nil where gradesHeat(index): phrases[index] = Phrase(words: phrases[index].words, cue: .little)
       case .and where isOneMore(index): phrases[index].cue = .also
       default: break
@@ -37,11 +44,31 @@ extension Sentence {
 
   func isNo(_ index: Int) -> Bool { ["no", "nahi", "nahin", "nhi", "नहीं", "नही"].contains(plain(index)) }
 
+  /// Whether a phrase is something in a dish, and neither a dish nor a size.
+  private func mayBeDeclined(_ index: Int) -> Bool {
+    index >= 0 && cue(index) == nil && !isSize(index)
+      && (phrases[index].dish?.hasHead != true || namesFood(index) && phrases[..<index].contains { $0.dish != nil })
+  }
+
+  /// English `do`: `going to do the dosa`.
+  private func isVerb(_ index: Int) -> Bool {
+    cue(index + 1) == .article
+      || index > 0 && plain(index - 1) == "to" && !continues(at: index + 1) && cue(index + 1) != .unit
+  }
+
+  /// `onions no,` and `cheese: no`
+  private func isAnswer(_ index: Int) -> Bool {
+    guard hasBorder(before: index + 1), mayBeDeclined(index - 1) else { return false }
+    return index + 1 == phrases.count || scalars(around: phrases[index - 1].words.upperBound - 1).after != ","
+  }
+
   /// Whether a `no` takes back what was said, instead of declining something.
   private func isCorrection(_ index: Int) -> Bool {
     guard isNo(index), index + 1 < phrases.count else { return false }
     let next = cue(index + 1)
     let goesOn = next?.number != nil || next?.corrects == true
+    // `pyaaz daalna nahi, ek lassi`
+    if cue(index) == .noBehind, !hasBorder(before: index), isIdle(index - 1), !goesOn { return false }
     guard cue(index) == .noBehind, !hasBorder(before: index), cue(index - 1) == nil else {
       return goesOn || next == cue(index) || next == .article || hasBorder(before: index + 1) || isSize(index + 1)
         || cue(index - 1) == .hesitation && phrases[index + 1].dish?.isWhole == true && cue(index) == .noBehind
@@ -49,7 +76,7 @@ extension Sentence {
     // `do naan nahi teen`, but not `pyaaz nahi, ek lassi`.
     let before = phrases[index - 1]
     let isDish =
-      before.dish?.hasHead == true && before.detail == nil && !all(before.words, areIn: FoodWords.ingredients)
+      before.dish?.hasHead == true && before.detail == nil && !namesFood(index - 1)
     return goesOn && isDish
   }
 
@@ -61,7 +88,7 @@ extension Sentence {
 
   /// In `medium spicy` the first word is no size.
   private func gradesHeat(_ index: Int) -> Bool {
-    all(phrases[index].words, areIn: FoodWords.medium) && continues(at: index + 1) && !continues(at: index + 2)
+    all(phrases[index].words, areIn: FoodWords.medium) && !hasBorder(before: index + 1) && !continues(at: index + 2)
       && all(phrases[index + 1].words, areIn: FoodWords.heat) && phrases[index + 1].detail?.isWhole != true
   }
 

@@ -11,7 +11,9 @@ extension Sentence {
     var found: [Int] = []
     for index in phrases.indices where phrases[index].cue == nil {
       let lead = lead(of: index)
-      if lead == .counted || lead == .none { completeName(at: index, after: found.last, isCounted: lead == .counted) }
+      if lead == .counted || lead == .none && !isInDeclinedList(index) {
+        completeName(at: index, after: found.last, isCounted: lead == .counted)
+      }
       if lead == .wanted, let last = found.last { narrow(last, by: index) }
       guard phrases[index].dish != nil else { continue }
       if isDish(index, lead: lead, after: found) { found.append(index) } else { phrases[index].dish = nil }
@@ -59,7 +61,23 @@ extension Sentence {
     }
     let offer = variants.contains(index) ? nil : offer(of: index, by: found.last.flatMap { phrases[$0].dish })
     let isIngredient = all(range, areIn: FoodWords.ingredients)
-    if isDeclined(index) { return offer == nil && !isIngredient && isTakenBack(index, after: found) }
+    if isDeclined(index) {
+      let isFood = isIngredient || namesFood(index) && cue(index - 1) != .the
+      return offer == nil && !isFood && isTakenBack(index, after: found)
+    }
+    // In `rice do plate curry patta nahi` the number is the rice's.
+    let followsCountOfLast =
+      found.last.map { counter(of: $0) == nil && counter(of: index) == $0 + 1 && !hasBorder(before: $0 + 1) } ?? false
+    if followsCountOfLast, match.owners.count > 1, continues(at: index + 1), isUnknown(index + 1),
+      isInRemark(index, after: found.last)
+    {
+      return false
+    }
+    if lead != .counted || namesFood(index) && isSubject(index),
+      isInDeclinedList(index) || isOnlyMentioned(index) || isInRemark(index, after: found.last)
+    {
+      return false
+    }
     if match.isWhole {
       if lead == .counted || cue(index + 1) == .aside { return true }
       // `with butter` is a wish, but `with mint chutney` and `with ice cream` have their prices.
@@ -95,6 +113,8 @@ extension Sentence {
   private func isTakenBack(_ index: Int, after found: [Int]) -> Bool {
     guard let match = phrases[index].dish else { return false }
     guard let last = found.last else { return match.isWhole || match.hasHead }
+    // `egg curry, no curry leaves`
+    if !match.isWhole, continues(at: index + 1), isUnknown(index + 1) || namesFood(index + 1) { return false }
     let isOrdered = found.contains { phrases[$0].dish?.owners.contains(where: match.owners.contains) == true }
     guard let word = self.index(before: index, skipping: { cue($0)?.declines != true }), lead(of: index) == .declined
     else { return isOrdered }

@@ -81,14 +81,18 @@ private struct WishReader {
   }
 
   private mutating func endRefusal() {
-    if hasDeclined { (attitude, refusal, hasDeclined) = (.wanted, nil, false) }
+    if hasDeclined { (attitude, refusal, hasDeclined) = (.mentioned, nil, false) }
+  }
+
+  /// `don't brush it with butter`
+  private var declinesVerb: Bool {
+    guard let refusal, let last = wishes.last, last.detail == nil, !sentence.isFood(last.words) else { return false }
+    return ["dont", "not", "never", "shouldnt", "mustnt"].contains(sentence.words[refusal.upperBound - 1].plain)
   }
 
   mutating func read(_ index: Int) {
     let phrase = phrases[index]
     if border(index) == .stop { endScope() }
-    // `no onion, tomato or pickles` goes on, `no onion, cheese` does not.
-    if border(index) == .comma, phrases[index...].first(where: { $0.cue != nil })?.cue != .or { endRefusal() }
     switch phrase.cue {
     case nil: if phrase.dish == nil { readThing(index) } else { endScope() }
     case .no, .without, .remove:
@@ -99,11 +103,16 @@ private struct WishReader {
     case .noBehind: declineLast(index)
     case .more, .little, .less: readGrade(index)
     case .with, .on:
-      endRefusal()
+      if !declinesVerb || sentence.words[phrase.words.lowerBound].plain == "but" || border(index) != .none {
+        endRefusal()
+      }
       if attitude == .mentioned { attitude = .wanted }
     case .number(let count):
       if let helpings { wishes.append(Wish(words: helpings.words)) }
       helpings = (count, phrase.words)
+    // `no onion on it or cheese`
+    case .or where wishes.last?.attitude == .declined:
+      (attitude, refusal, hasDeclined) = (.declined, wishes.last?.cue, true)
     case .and, .or, .the, .unit, .also: break
     case .correction, .hesitation: endScope()
     default:
@@ -111,7 +120,7 @@ private struct WishReader {
       if let earlier = grade, sentence.words[phrase.words.lowerBound].plain == "of" {
         grade?.words = earlier.words.lowerBound..<phrase.words.upperBound
       }
-      endRefusal()
+      if !declinesVerb || border(index) != .none { endRefusal() }
     }
   }
 
@@ -131,7 +140,11 @@ private struct WishReader {
       let wasWanted = wishes[place].attitude == .wanted
       (wishes[place].attitude, wishes[place].cue) = (.declined, phrases[index].words)
       while before >= 0, phrases[before].words.lowerBound >= wishes[place].words.lowerBound { before -= 1 }
-      guard !wasWanted, before >= 0, phrases[before].cue?.joins == true else { break }
+      let isListed =
+        before >= 0
+        && (phrases[before].cue?.joins
+          ?? (border(before + 1) == .comma && place > 0 && wishes[place - 1].attitude == .mentioned))
+      guard !wasWanted, isListed else { break }
     }
   }
 
@@ -155,7 +168,9 @@ private struct WishReader {
   }
 
   private func isSize(_ wish: Wish) -> Bool {
-    wish.detail.map { $0.owners.contains { details.all[$0].isSize } }
+    wish.detail.map {
+      $0.owners.contains { details.all[$0].isSize } && !sentence.all(wish.words, areIn: DietaryWords.foods)
+    }
       ?? sentence.all(wish.words, areIn: FoodWords.sizes)
   }
 

@@ -14,7 +14,7 @@ struct Phrase {
 /// A text, divided into phrases. The steps of the grammar are its extensions.
 struct Sentence {
   let names: MenuNames
-  let words: [Word]
+  var words: [Word]
   let heard: [NameTable.Heard]
   var phrases: [Phrase] = []
   /// The phrases that name a kind of the dish before them: `sweet` in `two lassis, one sweet`.
@@ -38,6 +38,11 @@ struct Sentence {
       return .init(readings: read[index].readings, role: role, isAfterBorder: words[index].border != .none)
     }
     (self.words, self.cues) = (words, cues)
+  }
+
+  mutating func findPhrases() {
+    phrases = divide(words.indices, dishes: names.dishes, details: names.anyDetail)
+    ignoreLabels()
   }
 
   /// The division with the highest `Score`.
@@ -81,14 +86,16 @@ struct Sentence {
     return String(String.UnicodeScalarView(scalars[span]))
   }
 
-  /// The words for the kitchen: as they were written, but with nothing but blanks between them.
-  func note(of range: Range<Int>) -> String {
-    range.filter { $0 == range.lowerBound || words[$0].span != words[$0 - 1].span }.map { index in
-      let written = scalars[words[index].span]
-      let isClean = written.allSatisfy { $0.value >= 0x20 && $0 != "/" && !(0x7F...0x9F).contains($0.value) }
-      return isClean && !written.contains { (0x2028...0x2069).contains($0.value) }
-        ? String(String.UnicodeScalarView(written)) : words[index].plain
-    }.joined(separator: " ")
+  /// What stands right before and after a word.
+  func scalars(around word: Int) -> (before: Unicode.Scalar?, after: Unicode.Scalar?) {
+    (scalars[..<words[word].span.lowerBound].last, scalars[words[word].span.upperBound...].first)
+  }
+
+  /// `-onions`
+  func hasMinus(_ word: Int) -> Bool { scalars[..<words[word].span.lowerBound].suffix(2) == [" ", "-"] }
+
+  func words(in range: Range<Int>) -> Range<Int> {
+    range.isEmpty ? 0..<0 : phrases[range.lowerBound].words.lowerBound..<phrases[range.upperBound - 1].words.upperBound
   }
 
   func isFood(_ range: Range<Int>) -> Bool {
@@ -125,6 +132,46 @@ extension Sentence {
 
   func plain(_ index: Int) -> String { words[phrases[index].words.lowerBound].plain }
 
+  func has(_ index: Int, _ list: Set<String>) -> Bool {
+    words[phrases[index].words].contains { list.contains($0.plain) }
+  }
+
+  func isNegation(_ index: Int) -> Bool { cue(index).map { $0.declines || $0 == .noBehind } ?? false }
+
+  /// Whether a phrase asks for what follows. `but` and `only` may lead to anything.
+  func isWith(_ index: Int) -> Bool { cue(index) == .with && !has(index, Self.contrasts) }
+
+  private static let contrasts = wordSet("but, only, just, lekin, par, magar, sirf, लेकिन, पर, मगर, सिर्फ")
+
+  /// The runs of phrases between punctuation, without those that are set aside.
+  func segments(of range: Range<Int>) -> [Range<Int>] {
+    runs(of: range.filter { cue($0) != .setAside }) { !hasBorder(before: $0) }
+  }
+
+  /// Like `segments`, but dishes are left out, and a list goes on over its commas.
+  func descriptionRuns(in range: Range<Int>) -> [Range<Int>] {
+    runs(of: range.filter { cue($0) != .setAside && phrases[$0].dish == nil }) {
+      !hasBorder(before: $0) || continuesList($0)
+    }
+  }
+
+  private func runs(of indices: [Int], continues: (Int) -> Bool) -> [Range<Int>] {
+    var runs: [Range<Int>] = []
+    for index in indices {
+      let start = runs.last?.upperBound == index && continues(index) ? runs.removeLast().lowerBound : index
+      runs.append(start..<index + 1)
+    }
+    return runs
+  }
+
+  /// `cheese` in `sick from ghee, cheese`.
+  private func continuesList(_ index: Int) -> Bool {
+    guard words[phrases[index].words.lowerBound].border == .comma,
+      [index - 1, index].allSatisfy({ cue($0) == nil && !isSize($0) })
+    else { return false }
+    return !isUnknown(index) || namesFood(index) || isSubject(index) || hasBorder(before: index + 1)
+  }
+
   /// The nearest phrase before this one that is not skipped; nil if punctuation comes first.
   func index(before index: Int, skipping isSkipped: (Int) -> Bool) -> Int? {
     var index = index
@@ -151,7 +198,8 @@ extension Sentence {
   /// Whether a phrase is a size, on this menu or on others.
   func isSize(_ index: Int) -> Bool {
     let phrase = phrases[index]
-    guard phrase.cue == nil else { return false }
+    // A dish may come in the sizes Egg and Chicken, but mostly these words are about something else.
+    guard phrase.cue == nil, !all(phrase.words, areIn: DietaryWords.foods) else { return false }
     return phrase.detail.map { $0.isWhole && names.isSize($0) } == true || all(phrase.words, areIn: FoodWords.sizes)
   }
 

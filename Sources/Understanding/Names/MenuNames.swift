@@ -29,7 +29,7 @@ struct MenuNames {
   private let details: [Details]
   private let detailsOfDish: [Int]
 
-  init(_ menu: Menu) {
+  init(_ menu: [Menu.Dish]) {
     var vocabulary = Vocabulary()
     var known: [String: Name] = [:]
     func name(_ text: String) -> Name {
@@ -38,7 +38,7 @@ struct MenuNames {
       return name
     }
     dishes = NameTable(
-      menu.dishes.map { dish in
+      menu.map { dish in
         var names = ([dish.name] + dish.aliases).map(name)
         let section = dish.section.map(name).flatMap { $0.words.count == 1 ? $0.head : nil }
         for kind in names.compactMap(\.head) + [section].compactMap({ $0 }) {
@@ -52,7 +52,7 @@ struct MenuNames {
     var (details, detailsOfDish) = ([Details](), [Int]())
     var (anyNames, uses) = ([[Name]](), [(isSize: Bool, details: [Int])]())
     var (places, owners) = ([[Spelled]: Int](), [[String]: Int]())
-    for (index, dish) in menu.dishes.enumerated() {
+    for (index, dish) in menu.enumerated() {
       let spelled = Spelled.all(of: dish)
       let place = places[spelled] ?? details.count
       if place == details.count {

@@ -93,6 +93,10 @@ struct Vocabulary {
     if let number = word.number, number > 0 { add(ids[String(number)].map { [$0] }, .synonym) }
     guard !isCue, !FoodWords.sizes.contains(word.plain), let sound = spelling.sounds.first else { return found }
 
+    // `प्याज़` is an onion, and no slip for `pizza`.
+    if spelling.isDevanagari, FoodWords.synonyms[word.plain] != nil, FoodWords.ingredients.contains(word.plain) {
+      return found
+    }
     // Hindi's plural: `samose`.
     if !isOnMenu, sound.count > 4, sound.last == UInt8(ascii: "e") { add(bySound[sound.dropLast() + [0x61]], .sound) }
     let slip: Distance =
@@ -172,7 +176,8 @@ struct Vocabulary {
     word.span = first.word.span.lowerBound..<second.word.span.upperBound
     word.plain += second.word.plain
     let readings = readings(of: word)
-    guard let distance = readings.first?.distance else { return nil }
+    // `ghee is` is no plural of ghee.
+    guard let distance = readings.first?.distance, distance == .same || !Cue.isOne(second.word) else { return nil }
     // The more the two words mean by themselves, the nearer their sum must be.
     let isNear =
       switch [first, second].count(where: { !$0.readings.isEmpty }) {

@@ -47,6 +47,8 @@ enum Cue: Equatable {
   case instead
   /// `scratch that`
   case undo
+  /// No word has this meaning: it marks a phrase that the grammar must not read.
+  case setAside
 
   var number: Int? { if case .number(let number) = self { number } else { nil } }
   var counts: Bool { number != nil || self == .article || self == .another || self == .rest }

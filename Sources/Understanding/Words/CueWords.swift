@@ -14,10 +14,10 @@ extension Cue {
       good morning, good afternoon, good evening, today, tonight, now, right now, sir, madam, maybe, absolutely, fine
       great, good, nice, alright, possible, appreciate, help, start, first, last, begin, see, trying, wanting, size, sized, item, topping, toppings
       filling, fillings, inside, on top, on it, on that, on them, on there, in it, in that, with it, with that, come
-      can i, can we, can you, do you, do i, do we, i do, we do, you do, i'll do, we'll do, let's do, will do, to do
+      can i, can we, can you, do you, do i, do we, i do, we do, you do, i'll do, we'll do, let's do, will do
       to order, i order, we order, my order, the order, put in, go with, to go with, in the mood for, feel like, to try
       to drink, for drinks, for a drink, for my drink, for the drink, as a drink, for my side, for dessert, to eat
-      that's all, that's it, that is all, that will be all, that'll be all, that will be it, nothing else, no thanks
+      that's all, that's it, that is all, that will be all, that'll be all, that will be it, nothing else
       don't forget, do not forget, how are you, for lunch, for dinner, i would, which, comes, be great, go ahead and
       mujhe, muje, mere, hame, hamein, humein, humko, hamare, liye, main, hum, aap, chahiye, chahie, chaiye, dena, de
       dijiye, dijie, dedo, de do, kar do, kardo, karo, karna, kar, kijiye, la do, lao, lana, laana, le, aao, aana, bhej
@@ -27,6 +27,7 @@ extension Cue {
       कीजिए, ला दो, लाओ, लाना, ले, आओ, आना, भेज, भेजो, भेज दो, भेजना, लगा दो, बना दो, बनाओ, रखो, रखना, डालो, डालना, डाल दो
       है, हैं, हो, जी, भाई, भैया, यार, ज़रा, बस, हाँ, अच्छा, ठीक, नमस्ते, धन्यवाद, शुक्रिया, कृपया, प्लीज़, से, ऑर्डर, को, ko
       laga, lagana, aaiye, aaiyega, pehle, लगा, लगाना, लगाओ, बनाना, बना, डाल, आइए, आइये, पहले, ही
+      kya, milega, milegi, milenge, क्या, मिलेगा, मिलेगी, मिलेंगे
       for starters, for the table, main course, starter mein, starters mein, dessert mein, meethe mein, मीठे में
       """
     ),
@@ -57,24 +58,27 @@ extension Cue {
     (
       .with,
       """
-      with, add, added, adding, put, include, including, includes, topped, top, covered, filled, loaded, dressed, throw
+      with, w, add, added, adding, put, include, including, includes, topped, top, covered, filled, loaded, dressed, throw
       sprinkled, served, use, but, only, just, nothing but, lekin, par, magar, sirf, लेकिन, पर, मगर, सिर्फ, विद, ऐड
       """
     ),
     (.on, "on, in, onto"),
     (.link, "ka, ki, ke, wala, wali, wale, waala, waali, waale, का, की, के, वाला, वाली, वाले"),
-    (.filler, "mein, mai, usme, usmein, isme, saath, sath, ke saath, ke sath, में, उसमें, इसमें, साथ, के साथ"),
+    (.filler, "mein, mai, pe, पे, hona, होना, usme, usmein, isme, saath, sath, ke saath, ke sath, में, उसमें, इसमें, साथ, के साथ"),
     (.aside, "on the side, as a side, separately, alag se, अलग से"),
     (
       .no,
-      "no, not, don't, dont want, do not, doesn't, does not, won't, wouldn't, can't, cannot, never, non, none, neither, नो"
+      """
+      no, not, don't, dont want, do not, doesn't, does not, won't, wouldn't, can't, cannot, never, non, none, neither, नो
+      nothing, isn't, aren't, shouldn't, mustn't, didn't
+      """
     ),
     (
       .without,
       """
       without, with no, with out, hold, hold on, hold back, hold off on, avoid, minus, except, exclude, excluding, omit
-      hate, dislike, allergic, leave, leave off, leave out, keep off, free of, not in the mood for, bina, bagair, बिना, बगैर
-      विदाउट
+      hate, dislike, leave, leave off, leave out, keep off, free of, not in the mood for, bina, bagair, बिना, बगैर
+      विदाउट, sans, lose, nix, ditch, hates, avoids, avoiding, witout, withot, wthout, whithout, binaa, bager, baghair
       """
     ),
     (.remove, "remove, cancel, skip, drop, delete, forget, scratch, take off, take out, instead of, rather than"),
@@ -83,6 +87,7 @@ extension Cue {
       """
       nahi, nahin, nai, nhi, mat, ke bina, ke bagair, hatao, hata do, hata dena, cancel karo, cancel kar do, ki jagah
       ke badle, नहीं, नही, मत, के बिना, के बगैर, हटाओ, हटा दो, कैंसल, कैंसिल, की जगह, के बदले
+      rehne dena, रहने देना, not wanted, not needed, not required, no thanks, no thank you, nahee, nahii, na ho, na dalna, na daalein, chhod ke, chhodkar, न, ना हो, ना डालें, छोड़कर, छोड़ के
       """
     ),
     (

@@ -121,3 +121,5 @@ extension Unicode.Scalar {
 func entries(_ list: String) -> [[String]] {
   list.split { $0 == "," || $0 == "\n" }.map { Word.all(in: String($0)).map(\.plain) }.filter { !$0.isEmpty }
 }
+
+func wordSet(_ list: String) -> Set<String> { Set(entries(list).joined()) }

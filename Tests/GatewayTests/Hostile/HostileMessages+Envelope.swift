@@ -80,7 +80,7 @@ extension HostileMessage {
 
   private static let types =
     "type must be one of 'join', 'leave', 'add_item', 'remove_item', 'update_quantity', 'update_item', 'update_split', 'pay_for', "
-    + "'finalize', 'lock', 'unlock', 'cancel', 'ready', 'remove_participant', 'transfer_ownership', 'take_over', "
+    + "'finalize', 'lock', 'unlock', 'cancel', 'ready', 'set_dietary_note', 'remove_participant', 'transfer_ownership', 'take_over', "
     + "'set_deadline', 'set_limits', 'set_charges', 'undo', 'speaking'"
 
   private static let misnamed: [HostileMessage] =

@@ -83,7 +83,7 @@ struct AssistantRouteTests {
       let connection = try await RawConnection.open(server.port)
       let gemini = try JSON(parsing: try await connection.ask("GET \(Self.base)/assistant/tools").body)
       let tools = gemini["tools"][0]["functionDeclarations"].elements
-      #expect(tools.count == 27 && tools[0]["name"] == "capture_customer_info")
+      #expect(tools.count == 28 && tools[0]["name"] == "capture_customer_info")
       let openAI = try JSON(parsing: try await connection.ask("GET \(Self.base)/assistant/tools?dialect=openai").body)
       #expect(openAI["session"]["tools"].elements.map { $0["name"] } == tools.map { $0["name"] })
       let mcp = try JSON(parsing: try await connection.ask("GET \(Self.base)/assistant/tools?dialect=mcp").body)

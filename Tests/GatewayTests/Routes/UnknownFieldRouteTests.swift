@@ -25,7 +25,7 @@ struct UnknownFieldRouteTests {
     }
   }
 
-  @Test("a note that would change the sender's price is ignored, and the dish is added once")
+  @Test("a note does not change the sender's price, and the dish is added once")
   func noteWithOption() async throws {
     try await withServer { server async throws in
       let call = Caller(connection: try await RawConnection.open(server.port))
@@ -37,12 +37,13 @@ struct UnknownFieldRouteTests {
       let order = try await call(
         "POST \(Self.base)/circles/\(circle)/collaborative-orders", #"{"phone":"9876543210"}"#, status: 201)
       let path = "\(Self.base)/collaborative-orders/\(try #require(order["id"].string))"
-      for (note, ignored) in [("mild", nil), ("ghee", "notes"), ("ghee", "notes")] {
+      for note in ["mild", "ghee", "ghee"] {
         let item = #"{"phone":"9876543210","dishName":"Dal","dishType":"veg","price":90,"notes":"\#(note)"}"#
         let response = try await call.connection.call("POST \(path)/items", item, headers: ["Idempotency-Key: \(note)"])
-        #expect(response.status == 200 && response.header(Self.header) == ignored, "\(response.body)")
+        #expect(response.status == 200 && response.header(Self.header) == nil, "\(response.body)")
       }
-      #expect(try await call("GET \(path)")["items"].elements.map { $0["customization"].string } == ["mild", nil])
+      #expect(
+        try await call("GET \(path)")["items"].elements.map { $0["customization"].string } == ["» mild", "» ghee"])
     }
   }
 }

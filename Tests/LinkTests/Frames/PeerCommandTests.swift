@@ -29,7 +29,7 @@ struct PeerCommandTests {
         return
       }
     }
-    #expect(kinds == Set(1...26))
+    #expect(kinds == Set(1...27))
   }
 
   @Test("truncated commands and those with extra bytes are errors")
@@ -87,7 +87,7 @@ struct PeerCommandTests {
 extension SplitMix64 {
   /// Any value of a command, plausible or not.
   mutating func command() -> OrderCommand {
-    switch below(22) {
+    switch below(23) {
     case 0:
       .join(
         .init(
@@ -140,6 +140,7 @@ extension SplitMix64 {
           minimum: Money(minorUnits: pick([0, .min, .max])), contact: optional { $0.text() }, isComplete: once(in: 2)),
         delivery: Charge(amount: Money(minorUnits: pick([0, -1, .max])), allocation: pick([.proportional, .equal])))
     case 20: .takeOver
+    case 21: .setDietaryNote(text())
     default: .undo
     }
   }

@@ -96,7 +96,7 @@ struct ErasureSearchTests {
         let (room, him) = (host.order.room, try await orders.join("t", host.order.id, by: zeb).participant.id)
         _ = try await day.scene.subscribe(.participant(him, in: room), "/his-browser/\(room.name)")
         _ = try await day.scene.subscribe(.participant(host.participant.id, in: room), "/her-browser")
-        try await day.act(him, in: room, Self.dish("coeliac"))
+        try await day.act(him, in: room, Self.dish("coeliac"), Self.dish(), .setDietaryNote("coeliac, strictly"))
         try await day.act(host.participant.id, in: room, Self.dish("mild, as for Zebulon"), .finalize(kitchenOrders))
         try await day.catchUp()
         for placed in try await directory.orders("t", placedBy: host.order.id) { try await day.serve(placed) }
@@ -105,7 +105,8 @@ struct ErasureSearchTests {
       for (room, him) in [(table, try await day.enter(table)), (own, ParticipantID(customer.id))] {
         _ = try await day.scene.subscribe(.participant(him, in: room), "/his-browser/\(room.name)")
         try await day.act(ParticipantID("host"), in: room, Self.join("Meera"))
-        try await day.act(him, in: room, Self.join("Zorro"), Self.dish("coeliac"))
+        try await day.act(
+          him, in: room, Self.join("Zorro"), Self.dish("coeliac"), Self.dish(), .setDietaryNote("coeliac, strictly"))
         try await day.act(ParticipantID("host"), in: room, .finalize())
       }
       try await day.catchUp()

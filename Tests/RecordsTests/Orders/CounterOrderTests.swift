@@ -68,7 +68,7 @@ struct CounterOrderTests {
       let body = #"{"orderType":"dine-in","table":"Patio 4",\#(dal)}"#
       let (first, second) = (try await scene.counter(body), try await scene.counter(body, id: "second"))
       let id = try #require(first.order.sitting)
-      #expect(second.order.sitting == id && second.bill == id && second.order.table == "Patio-4")
+      #expect(second.order.sitting == id && second.bill == id && second.order.table == "Patio 4")
       #expect(try await scene.counter(body, id: "second") == second)
       try await scene.change(second.order.id, 0, #""quantity":1"#)
       #expect(try await scene.bill(id).owed.minorUnits == 315_00)

@@ -46,7 +46,12 @@ struct CollaborativeOrderRoutes: Sendable {
   private func running(_ router: RouteGroup) {
     router.answer(.get, "collaborative-orders", staff: .till) { call in
       let page = try await orders.running(call.tenant, size: try call.pageSize(), after: try call.pageToken())
+      var tables: [String: String] = [:]
+      for (order, _) in page.entries {
+        tables[order.id] = try await directory.tableName(of: order.room, tenant: call.tenant)
+      }
       return .list("collaborativeOrders", page) { writer, entry in
+        writer.field("table", tables[entry.order.id])
         writer.collaborativeOrder(entry.order, entry.view?.state ?? entry.order.state, at: entry.view?.sequence)
       }
     }
@@ -106,7 +111,7 @@ struct CollaborativeOrderRoutes: Sendable {
       item.id = try item.id ?? call.repeatable("item").map { "item_\($0)" }
       return try await perform(.addItem(item), call, by: .phone(request.phone))
     } retryWithoutNotesIf: { error in
-      // A note may name an option that the sender's price does not include.
+      // A version that ignored the notes may have taken this idempotency key. Any other refusal only comes again.
       (error as? RefusalNotice)?.isRetryable == false
     }
   }

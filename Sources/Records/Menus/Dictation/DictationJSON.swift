@@ -19,6 +19,7 @@ package struct UnderstandRequest: RecordRequest {
 extension JSONWriter {
   package mutating func spokenOrder(_ order: SpokenOrder, in currency: Currency) {
     lines("lines", order.lines, currency)
+    field("dietaryNote", order.dietaryNote)
     objects("unclear", order.unclear) { writer, unclear in
       writer.field("text", unclear.text)
       writer.field("reason", unclear.reason.rawValue)

@@ -40,8 +40,9 @@ extension LineRequest {
     guard quantity != 0 else { return nil }
     var new = line
     new.quantity = quantity ?? line.quantity
-    if let customization { new.customization = customization.isEmpty ? nil : customization }
-    if let note = new.customization, note != line.customization { try TextRule.note.require(note, "customization") }
+    if let customization, customization != line.customization {
+      new.customization = try line.note(replacedBy: customization)
+    }
     if dishName != nil || choice != nil {
       (new.dishName, new.choice) = (dishName ?? line.dishName, choice)
       if dishName != nil { new.dishType = nil }
@@ -58,6 +59,18 @@ extension LineRequest {
     reduced.quantity = min(line.quantity, new.quantity)
     new.isDone = line.isDone && new == reduced
     return new
+  }
+}
+
+extension PlacedOrder.Item {
+  /// The guest's allergies stay, because they are not about this dish.
+  fileprivate func note(replacedBy text: String) throws(RecordRejection) -> String? {
+    let dietary = (customization ?? "").split(separator: "\n").filter { NoteMarker(line: $0) == .dietary }
+    let own = text.split(separator: "\n", omittingEmptySubsequences: false).filter { !dietary.contains($0) }.joined(
+      separator: "\n")
+    if !own.isEmpty { try TextRule.note.require(own, "customization") }
+    let note = ([own[...]] + dietary).filter { !$0.isEmpty }.joined(separator: "\n")
+    return note.isEmpty ? nil : note
   }
 }
 

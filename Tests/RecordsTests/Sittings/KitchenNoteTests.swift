@@ -1,0 +1,63 @@
+import JSONText
+import Ordering
+import RoomCore
+import StoreTesting
+import Testing
+
+@testable import Records
+
+@Suite("What the kitchen learns of a table and its guests", .timeLimit(.minutes(10)))
+struct KitchenNoteTests {
+  @Test("an allergy is on all lines of its person, also in later rounds, and on nobody else's")
+  func allergies() async throws {
+    try await TableScene.with { scene in
+      let room = try await scene.scan("asha")
+      try await scene.fill(room, [("asha", 1), ("ravi", 2), ("mina", 3)])
+      try await scene.send(.setDietaryNote("kiwi"), as: "asha", in: room)
+      for (name, note) in [("ravi", "less oil, peanut allergy"), ("mina", "no onion")] {
+        let dish = OrderCommand.NewItem(dishName: "Dal", dishType: .veg, quantity: 1, price: 4, customization: note)
+        try await scene.send(.addItem(dish), as: name, in: room)
+      }
+      try await scene.place(room, as: "asha")
+      try await scene.round(("asha", 1), ("ravi", 2), ("mina", 3))
+      let notes = try await scene.sitting(room).rounds.flatMap(\.placed).map { $0.items.map { $0.customization ?? "" } }
+      let marked = ["⚠ kiwi", "⚠ peanut allergy", ""]
+      #expect(notes == [marked + ["less oil, peanut allergy", "no onion"], marked])
+    }
+  }
+
+  @Test("staff who change a line's note leave the allergy")
+  func changedNote() throws {
+    let line = PlacedOrder.Item(dishName: "Dal", quantity: 1, price: .zero, customization: "mild\n⚠ kiwi")
+    #expect(
+      try LineRequest(reason: "asked", customization: "hot").applied(to: line, menu: nil)?.customization
+        == "hot\n⚠ kiwi")
+  }
+
+  @Test("an erasure takes an allergy out of what other people's agents were told")
+  func erasedFromResults() throws {
+    let redaction = Redaction(
+      tenant: "t", numbers: [], pseudonym: try #require(Pseudonym(stored: "erased_x")), names: ["Asha"])
+    #expect(
+      try !redaction.result(#"{"message":"Of Asha: kiwi.","people":[{"name":"Asha","dietaryNote":"kiwi"}]}"#).contains(
+        "kiwi"))
+  }
+
+  @Test("a table keeps its name in any script", arguments: Engine.allCases, ["atEnd", "eachRound"])
+  func tableName(engine: Engine, tablesPay: String) async throws {
+    try await TableScene.with(engine, payments: nil, service: #"{"tablesPay": "\#(tablesPay)"}"#) { scene in
+      try await scene.offer([1])
+      let code = try await scene.directory.inviteToTable("t", "छत 1").invitation.code
+      let room = try await scene.guests.enter(code, key: "asha", name: nil).entry.room
+      try await scene.fill(room, [("asha", 1)])
+      try await scene.place(room, as: "asha")
+      let body = #"{"orderType": "dine-in", "table": "घर 1", "items": [{"dishName": "Dish 1"}]}"#
+      for _ in 1...2 {
+        _ = try await scene.directory.placeAtCounter(
+          "t", try CounterRequest(Array(body.utf8)), rule: .tenDigits, id: "once")
+      }
+      let tables = try await scene.directory.orders("t", in: .pending).entries.compactMap(\.table)
+      #expect(tables.sorted() == ["घर 1", "छत 1"])
+    }
+  }
+}
