@@ -140,7 +140,7 @@ struct MenuLayoutTests {
     try expect("Item,Price,Sold out? / Dal,90,no / Rice,60,yes", "Dal 90; Rice 60 sold out", "")
     try expect(
       "Item,Price,Today / Dal,90, / Rice,60,sold out / Soda (out of stock),30",
-      "Dal 90; Rice 60 sold out; Soda 30 sold out", "")
+      "Dal 90; Rice 60 sold out; Soda 30 sold out", "availability")
     try expect(
       "Item,Price,Available / Dal,90,lunch / Rice,60,N/A", "Dal 90; Rice 60", "availability Dal; availability Rice")
     try expect("Item,Price,Available / Dal,90,✓ / Rice,60,", "Dal 90; Rice 60", "availability Rice")

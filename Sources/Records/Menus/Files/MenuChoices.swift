@@ -20,6 +20,8 @@ package enum ColumnRole: String, CaseIterable, Sendable {
   case spicy
   case options
   case aliases
+  /// A list, or yes for the one that the heading names.
+  case allergens
   case id
   case ignore
 }

@@ -18,8 +18,10 @@ struct MenuDraft {
     let sections = Set(present?.dishes.compactMap(\.section) ?? [])
     for table in tables.read {
       let isOneOfSeveral = tables.read.count > 1
-      warnings += table.columns.warnings.map { warning in
-        isOneOfSeveral ? MenuWarning(warning.code, "sheet \(table.sheet.name.excerpt): \(warning.message)") : warning
+      let before = rows.count
+      leftOut += (table.till?.leftOut ?? []).map {
+        MenuFile.LeftOut(
+          MenuPlace(sheet: isOneOfSeveral ? table.sheet.name : nil, row: $0.index + 1, name: $0.name), $0.reason)
       }
       for block in table.columns.blocks {
         let read = MenuRows(table, block, isOneOfSeveral: isOneOfSeveral, sections: sections, currency)
@@ -27,6 +29,11 @@ struct MenuDraft {
         leftOut += read.leftOut
         warnings += read.warnings
         try requireFewRows()
+      }
+      let sparse = Plausibility.warning(for: table, dishRows: rows.count - before)
+      let prefix = isOneOfSeveral ? "sheet \(table.sheet.name.excerpt): " : ""
+      for warning in table.columns.warnings + (table.till?.warnings ?? []) + [sparse].compactMap(\.self) {
+        warnings.append(MenuWarning(warning.code, prefix + warning.message, at: warning.place))
       }
     }
     if !choices.ignoresCurrency { checkCurrencies() }
@@ -141,6 +148,10 @@ struct MenuDraft {
         continue
       }
       dish.prices += row.prices
+      // A dish has the allergens of all its sizes.
+      if let more = row.allergens, case let known = dish.allergens ?? [], known.count <= Allergens.maxCount {
+        dish.allergens = known + more.filter { !known.contains($0) }
+      }
       dish.warnings += row.warnings
     }
     return dish

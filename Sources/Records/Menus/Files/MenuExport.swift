@@ -28,10 +28,13 @@ package struct MenuExport {
       throw RecordRejection(
         .limitExceeded, "the menu has \(sizes.count) different sizes, and a table has at most \(Self.mostSizes)")
     }
-    let hasAliases = menu.dishes.contains { !$0.aliases.isEmpty }
+    let allLists: [(heading: String, of: (Menu.Dish) -> [String])] = [
+      ("Aliases", { $0.aliases }), ("Allergens", { $0.allergens }),
+    ]
+    let lists = allLists.filter { list in menu.dishes.contains { !list.of($0).isEmpty } }
     let headings: [String] =
       ["Section", "Name", "Type", "Price"] + sizes.map { MenuColumns.sizePrefix + $0 }
-      + ["Description", "Available", "Spicy", "Options", MenuColumns.idHeading] + (hasAliases ? ["Aliases"] : [])
+      + ["Description", "Available", "Spicy", "Options", MenuColumns.idHeading] + lists.map(\.heading)
     let hasSections = menu.dishes.contains { $0.section != nil }
     rows =
       [headings.map { .text($0) }]
@@ -44,14 +47,14 @@ package struct MenuExport {
         for size in sizes {
           prices.append(price(rest.first?.name == size ? rest.removeFirst().price : nil))
         }
-        let aliases: [TableCell] = hasAliases ? [.text(dish.aliases.joined(separator: ", "))] : []
+        let listed: [TableCell] = lists.map { .text($0.of(dish).joined(separator: ", ")) }
         return [
           .text(dish.section ?? (hasSections ? MenuColumns.noSection : "")), .text(dish.name),
           .text(dish.mark.rawValue), price(dish.sizes.isEmpty ? dish.price : nil),
         ] + prices + [
           .text(dish.description ?? ""), .text(dish.isAvailable ? "yes" : "no"), .text(dish.isSpicy ? "yes" : "no"),
           .text(OptionList.text(of: dish.options, in: menu.currency)), .text(dish.id),
-        ] + aliases
+        ] + listed
       }
   }
 

@@ -37,7 +37,7 @@ package struct MenuFile: Sendable {
   private let presentDishes: [String: Menu.Dish]
 
   /// - Parameter present: the present menu. Its dishes keep what the file does not say: ids, marks, pictures, options,
-  ///   aliases.
+  ///   aliases, allergens.
   /// - Throws: if the file has no table.
   package init(
     _ file: [UInt8], present: Menu?, currency: Currency, choices: MenuChoices = MenuChoices()
@@ -105,7 +105,10 @@ package struct MenuFile: Sendable {
     if let isAvailable = row.isAvailable { dish.isAvailable = isAvailable }
     if let isSpicy = row.isSpicy { dish.isSpicy = isSpicy }
     if let options = row.options { dish.options = options }
-    if let aliases = row.aliases, aliases != dish.aliases.flatMap(\.listedAliases) { dish.aliases = aliases }
+    if let aliases = row.aliases, aliases != dish.aliases.flatMap(\.listEntries) { dish.aliases = aliases }
+    if let allergens = row.allergens, allergens != dish.allergens.flatMap(\.listEntries) {
+      dish.allergens = allergens
+    }
     if let old { dish.keepAliases(ofChoicesIn: old) }
     return dish
   }
@@ -144,6 +147,7 @@ package struct MenuFile: Sendable {
     where !tables.main.columns.all.contains(where: { $0.role == role }) {
       warnings.append(MenuWarning(.columns, "no column seems to have \(what): choose one"))
     }
+    warnings += Plausibility.warnings(for: dishes, present: present, currency)
     if sheets.count > 1, choices.sheets.isEmpty {
       warnings.append(
         MenuWarning(.sheets, "the dishes are from the sheets \(sheets.map(\.excerpt).joined(separator: ", "))"))

@@ -69,7 +69,7 @@ extension String {
   }
 
   /// What commas, semicolons, bars or lines separate. `nan` may be an alias, but `-` is none.
-  var listedAliases: [String] {
+  var listEntries: [String] {
     split { ",;|".contains($0) || $0.isNewline }.map { String($0).singleSpaced }
       .filter { !$0.isBlank && ($0.hasLetter || !$0.isPlaceholder) }
   }

@@ -1,4 +1,5 @@
 package import Ordering
+import Understanding
 
 /// Whether a dish is vegetarian, as menus mark it: `(V)`, `Non Veg`, `egg`.
 ///

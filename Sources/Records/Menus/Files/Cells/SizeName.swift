@@ -7,6 +7,7 @@ enum SizeName {
     half full quarter qtr small medium med large regular reg standard single double triple mini jumbo family big personal
     s m l r h f xl xxl tall grande venti cup cone glass bottle pitcher jug pint peg slice whole
     dry gravy steam steamed fried hot cold iced हाफ फुल आधा पूरा छोटा बड़ा
+    normal normale maxi midi piccola klein mittel groß petite moyenne pequeña mediana familiar
     """)
   private static let units = wordSet(
     """

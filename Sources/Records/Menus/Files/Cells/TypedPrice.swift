@@ -33,7 +33,7 @@ enum TypedPrice: Equatable {
       // `.50` is not 50, but `Rs.50` is.
       !before.hasSuffix(".") || before.dropLast().last?.isLetter == true,
       digits.allSatisfy({ $0.isASCII && $0.isNumber || ".,' ".contains($0) }),
-      let units = Self.number(digits, minorDigits: currency.minorDigits)?.scaled(byDigits: currency.minorDigits)
+      let units = Self.number(digits, in: currency)?.scaled(byDigits: currency.minorDigits)
     else { return }
     self = .amount(Money(minorUnits: units))
   }
@@ -48,15 +48,19 @@ enum TypedPrice: Equatable {
     return text.split(separator: ".").dropFirst().first?.count == 3 ? text + "0" : text
   }
 
+  /// In these currencies `3.500` is how thousands are written, and a usual price.
+  private static let groupedByPoints: Set = ["ARS", "CLP", "COP", "IDR", "TRY", "VND"]
+
   /// - Parameter text: digits, separated by commas, points, apostrophes or blanks.
-  private static func number(_ text: Substring, minorDigits: Int) -> DecimalNumber? {
+  private static func number(_ text: Substring, in currency: Currency) -> DecimalNumber? {
+    let minorDigits = currency.minorDigits
     var groups = text.split(omittingEmptySubsequences: false) { !$0.isNumber }
     let marks = text.filter { !$0.isNumber }
     var fraction: Substring = ""
     if let last = marks.last, ",.".contains(last), marks.count(where: { $0 == last }) == 1 {
       // Where amounts have three decimals, `1.250` is how every price is written.
       let isSingle = marks.count == 1 && groups.last?.count == 3 && !(last == "." && minorDigits == 3)
-      if isSingle, last == "." || minorDigits == 3 { return nil }
+      if isSingle, last == "." && !groupedByPoints.contains(currency.code) || minorDigits == 3 { return nil }
       if !isSingle { fraction = groups.removeLast() }
     }
     // Thousands, or as in India: 1,00,000.

@@ -1,4 +1,5 @@
 import Ordering
+import Understanding
 
 /// Decides a dish's mark. In this order count: the owner's choice for the dish and for its section, what the file says
 /// of the dish, its mark on the present menu, what its name or section says, and the owner's choice for the rest.
@@ -55,7 +56,9 @@ extension MenuRow {
 
   private var meatInName: String? { ([name] + prices.compactMap(\.size)).lazy.compactMap(Meat.named).first }
 
-  private var meat: String? { meatInName ?? ([description ?? ""] + otherTexts).lazy.compactMap(Meat.named).first }
+  private var meat: String? {
+    meatInName ?? ([description ?? ""] + otherTexts + (allergens ?? [])).lazy.compactMap(Meat.named).first
+  }
 
   private mutating func refuseVeg(_ why: String) -> DishMark {
     warn(.meat, "it has no mark, although \(why), because it names \(meat ?? "meat")")

@@ -1,5 +1,6 @@
 import Ordering
 import Spreadsheets
+import Understanding
 
 /// A dish as a file's row has it.
 struct MenuRow {
@@ -25,6 +26,7 @@ struct MenuRow {
   var isSpicy: Bool?
   var options: [Menu.Option]?
   var aliases: [String]?
+  var allergens: [String]?
   var prices: [SizedPrice] = []
   /// Whether the row is for one size, and others of the dish may follow.
   var isOneSize = false
@@ -63,16 +65,17 @@ extension MenuRow {
     id = line[.id]
     isExported = context.table.columns.isExported
     hasDescriptionColumn = context.block.contains { $0.role == .description }
-    describe(line[.description])
+    describe(isExported ? line[.description] : (line[.description]?.withoutHTML).flatMap { $0.isEmpty ? nil : $0 })
     otherTexts = line.texts(.ignore).prefix(10).filter { !$0.column.isChosen && $0.text.isShort }.map(\.text)
     try readPrices(line, size: size ?? line[.size], context)
     readMark(line)
+    readAllergens(line, context.block)
     readAvailability(line, context.block)
     if context.block.contains(where: { $0.role == .spicy }) {
       isSpicy = line[.spicy].map { TypedAnswer($0) != .flag(false) } ?? false
     }
     if context.block.contains(where: { $0.role == .aliases }) {
-      aliases = (line[.aliases] ?? "").listedAliases
+      aliases = (line[.aliases] ?? "").listEntries
     }
     guard context.block.contains(where: { $0.role == .options }) else { return }
     do throws(OptionList.Unclear) {
@@ -192,11 +195,23 @@ extension MenuRow {
         warn(.mark, "\(text.excerpt) in \(column.title) is neither veg nor non-veg")
       }
     }
+    let hasEgg = line.texts(.allergens).contains {
+      $0.column.heading.markOfYes == .egg && TypedAnswer($0.text) != .flag(false)
+    }
+    if hasEgg, marks.contains(where: \.isVeg) { marks.append(.egg) }
     guard let first = marks.first else { return }
+    if !marks.contains(.vegan), !isExported { warnOfAmbiguousVegan(line) }
     mark = marks.reduce(first) { $0?.joined(with: $1) }
     guard mark == nil || isMarkUnclear && mark?.isVeg == true else { return }
     if mark == nil { warn(.mark, "the file marks it as \(marks.map(\.rawValue).joined(separator: " and as "))") }
     (mark, isMarkUnclear) = (nil, true)
+  }
+
+  /// `VG` means vegan on some menus, and vegetarian on others.
+  private mutating func warnOfAmbiguousVegan(_ line: MenuLine) {
+    let words = ([writtenName] + line.texts(.type).map(\.text)).flatMap(\.foldedWords)
+    guard let sign = words.first(where: ["vg", "ve"].contains) else { return }
+    warn(.mark, "\(sign.uppercased()) was read as vegetarian: mark the dish as vegan if that is meant")
   }
 
   /// A column of descriptions or sections may be mostly marks, and have "Snacks" between them.

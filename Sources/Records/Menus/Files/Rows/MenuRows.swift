@@ -1,6 +1,7 @@
 import Foundation
 import Ordering
 import Spreadsheets
+import Understanding
 
 /// Reads the rows of one list of dishes, from the top. Rows without a price give the dishes below them their section
 /// and the names of their sizes.
@@ -91,7 +92,7 @@ struct MenuRows {
     } else if text.unicodeScalars.count > TextRule.name.maxLength {
       section = MenuSection()
       warnings.append(MenuWarning(.section, "it is too long for a section", at: place(index, text.excerpt)))
-    } else if context.table.columns.isExported || knownSections.contains(text) {
+    } else if context.table.columns.isExported || context.table.till != nil || knownSections.contains(text) {
       section = MenuSection(text)
     } else if text.hasLetter || text.hasDigit {
       // `--- STARTERS: ---` is `Starters`.

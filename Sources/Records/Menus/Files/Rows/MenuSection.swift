@@ -1,3 +1,5 @@
+import Understanding
+
 /// A section, with what its title says of its dishes.
 struct MenuSection: Equatable {
   var name: String?

@@ -75,6 +75,8 @@ struct ColumnContents {
   /// Whether some texts are marks, or all are letters that may be.
   var mayHaveMarks: Bool { marks > 0 || averageLength <= 2 }
   var hasFlags: Bool { examined > 0 && flags * 10 >= examined * 9 }
+  /// `yes` or `x`, with a few such as `traces`.
+  var hasTicks: Bool { flags > 0 || averageLength <= 2 || hasRepeats }
   var hasOnlyYes: Bool { examined > 0 && yeses == examined }
   var hasAvailabilities: Bool { isMost(availabilities) }
   var hasSizes: Bool { isMost(sizes) }

@@ -39,7 +39,8 @@ struct ColumnHeading {
   private(set) var isInMinorUnits = false
 
   private static let prices = wordSet(
-    "price prices pricing rate rates precio prix preis prezzo preço harga цена कीमत मूल्य दाम दर रेट")
+    "price prices pricing rate rates precio prix preis prezzo preço prijs pris cena cijena fiyat giá harga цена कीमत मूल्य दाम दर रेट"
+  )
   private static let amounts = wordSet("amount amt mrp")
   /// Alone, they name what guests pay: `Cost, Sell`.
   private static let sales = wordSet("sell selling retail")
@@ -54,16 +55,30 @@ struct ColumnHeading {
     """
     id ids no nr num number sno sr sl serial code sku hsn barcode slug key order sort rank position index image images
     img photo picture url link calories kcal cal protein fat carbs rating ratings reviews votes popularity time date
-    year tax gst vat discount profit margin count phone allergens allergen spice spicy level
+    year tax gst vat discount profit margin count phone spice spicy level track tracking tracked manage alert alerts
+    threshold reorder
     """)
-  private static let names = wordSet("name names dish dishes item items product products particulars title नाम व्यंजन आइटम")
+  private static let names = wordSet(
+    """
+    name names dish dishes item items product products particulars title नाम व्यंजन आइटम nombre nome nom naam nama producto produto
+    """)
   private static let aroundNames = wordSet("menu food of the en english list")
   /// Without blanks. The desk says `Also called`.
   private static let aliases = wordSet("alias aliases alsocalled alsoknownas othernames दूसरेनाम")
   private static let roles: [(role: ColumnRole, words: Set<String>)] = [
-    (.description, wordSet("description descriptions desc details ingredients notes note about विवरण")),
-    (.section, wordSet("section sections category categories catagory cat subcategory sub course group heading श्रेणी")),
-    (.soldOut, wordSet("soldout unavailable oos inactive disabled hidden hide discontinued")),
+    (
+      .description,
+      wordSet("description descriptions desc details ingredients notes note about descripción descrição विवरण")
+    ),
+    (
+      .section,
+      wordSet(
+        """
+        section sections category categories catagory cat subcategory sub course group heading श्रेणी categoria categoría catégorie
+        kategorie kategori
+        """)
+    ),
+    (.soldOut, wordSet("soldout unavailable oos inactive disabled hidden hide discontinued archived")),
     (.available, wordSet("available availability avail stock instock active enabled visible status उपलब्ध")),
     (.size, wordSet("size sizes portion variant variants variation")),
     (.type, wordSet("type diet dietary veg nonveg vegnonveg vegetarian vegan egg nv प्रकार शाकाहारी")),
@@ -141,6 +156,10 @@ struct ColumnHeading {
     let words = words.contains("yes") ? words.filter { $0 != "yes" && $0 != "no" } : words
     if words.contains("currency") { return .currency }
     if words.first == "aliases" || aliases.contains(words.joined()) { return .role(.aliases) }
+    if listsAllergens(words) { return .role(.allergens) }
+    if words.contains("stock"), words.contains(where: ["low", "min", "minimum", "max", "optimal"].contains) {
+      return .other
+    }
     if words.contains(where: others.contains) { return .other }
     if ["soldout", "outofstock", "notavailable"].contains(where: { words.joined().contains($0) }) {
       return .role(.soldOut)

@@ -1,4 +1,5 @@
 import Ordering
+import Understanding
 
 /// A heading proposes what a column has, and the contents must agree. Without a heading that says it, the contents
 /// decide, and a warning tells the owner. Columns are named by their places in `all`.
@@ -22,6 +23,7 @@ extension MenuColumns {
 
   mutating func find(in range: Range<Int>) {
     findPrices(in: range)
+    findAllergens(in: range)
     findMarks(in: range)
     findName(in: range)
     findDetails(in: range)
@@ -65,6 +67,12 @@ extension MenuColumns {
       if best.1 == .notForGuests { assume(best.0, is: .price, "prices") } else { all[best.0].role = .price }
     }
     if !hasSizes, filled.isEmpty { findPricesByContents(in: range) }
+    // `Variant` above prices. Beside a column of plain prices its numbers are inches or grams.
+    if filled.isEmpty, hasSizes || first(.price, in: range) == nil {
+      for place in free(in: range, where: { $0.heading.meaning == .role(.size) && $0.contents.hasPrices }) {
+        assume(place, is: .price, "prices")
+      }
+    }
     guard !isExported else { return }
     // A second size often has its heading further down, or none.
     for place in free(in: range, where: \.contents.hasPricesOrSizes) where place > range.lowerBound {
@@ -108,6 +116,16 @@ extension MenuColumns {
   }
 
   // MARK: Texts
+
+  private mutating func findAllergens(in range: Range<Int>) {
+    guard !isChosen(.allergens, in: range) else { return }
+    let ticked = free(in: range) { $0.heading.namesAllergen && !$0.contents.hasPrices && $0.contents.hasTicks }
+    // By itself, `Contains egg` is a mark.
+    let places = ticked.contains { all[$0].heading.meaning != .role(.type) } ? ticked : []
+    for place in places + free(in: range, where: { $0.heading.meaning == .role(.allergens) }) {
+      all[place].role = .allergens
+    }
+  }
 
   private mutating func findMarks(in range: Range<Int>) {
     guard !isChosen(.type, .veg, in: range) else { return }

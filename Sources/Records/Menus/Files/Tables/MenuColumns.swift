@@ -85,7 +85,9 @@ struct MenuColumns {
     // `Final rate` is no size, unless the owner has chosen it beside another price. Nor is the number of `Price 2`.
     let hasSeveral = all.count(where: { $0.role == .price && $0.heading.priceKind != nil }) > 1
     for column in all
-    where column.role == .price && column.size == nil && (column.heading.priceKind == nil || hasSeveral) {
+    where column.role == .price && column.size == nil && column.heading.meaning != .role(.size)
+      && (column.heading.priceKind == nil || hasSeveral)
+    {
       column.size = column.heading.label.flatMap { $0.count == 1 && $0.hasDigit ? nil : $0 }
     }
   }

@@ -10,11 +10,18 @@ struct MenuTable {
   let start: Int
   let headings: [String]
   let columns: MenuColumns
+  /// Nil unless a known till has written it. Then `sheet` is rewritten.
+  let till: TillExport?
+  let original: Sheet
 
-  init(_ sheet: Sheet, _ choices: MenuChoices, _ currency: Currency) {
-    self.sheet = sheet
-    let top = TableTop(sheet.rows, currency)
-    headingRow = choices.headings.map { $0 > 0 ? $0 - 1 : nil } ?? top.headingRow
+  init(_ original: Sheet, _ choices: MenuChoices, _ currency: Currency) {
+    let till = TillExport(original).flatMap {
+      choices.headings == nil || choices.headings == $0.headingRow + 1 ? $0 : nil
+    }
+    let (sheet, choices) = (till?.sheet ?? original, till?.completing(choices, currency) ?? choices)
+    (self.sheet, self.till, self.original) = (sheet, till, original)
+    headingRow =
+      choices.headings.map { $0 > 0 ? $0 - 1 : nil } ?? (till?.headingRow ?? TableTop(sheet.rows, currency).headingRow)
     var headings = headingRow.map { sheet.cells(inRow: $0) } ?? []
     var start = headingRow.map { $0 + 1 } ?? 0
     if let both = Self.joined(headings, sheet.cells(inRow: start), currency) {

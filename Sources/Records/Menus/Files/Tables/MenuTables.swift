@@ -68,7 +68,7 @@ struct MenuTables {
     let chosen = Set(wanted.isEmpty ? Self.parts(of: tables, with: best) : candidates)
     let hasChoices = choices.headings != nil || !choices.columns.isEmpty
     func corrected(_ table: MenuTable) -> MenuTable {
-      hasChoices && table.headings == tables[best].headings ? MenuTable(table.sheet, choices, currency) : table
+      hasChoices && table.headings == tables[best].headings ? MenuTable(table.original, choices, currency) : table
     }
     main = corrected(tables[best])
     otherSheets = unread

@@ -1,0 +1,5 @@
+import Understanding
+
+extension Meat {
+  static func named(in text: String) -> String? { named(among: text.foldedWords) }
+}
