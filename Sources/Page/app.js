@@ -26,6 +26,22 @@ const isOwn = !room && location.pathname.endsWith("/me");
 const secret = () => location.hash.match(/^#(.{20,}?|(?=.*\d)[a-z\d]{10,})[).,!]*$/)?.[1];
 const code = secret();
 
+// Room for a small order. compat/storage.js asks the same.
+const hasStorage = readStorage(() => {
+  localStorage.setItem("stonepot:", " ".repeat(4500));
+  return delete localStorage["stonepot:"] && sessionStorage;
+});
+const features = [
+  hasStorage,
+  Map.groupBy,
+  Promise.withResolvers,
+  URL.canParse,
+  [].toSorted,
+  AbortSignal.timeout,
+  CSS.supports("color", "light-dark(red, color(from red xyz calc(x / y) y z))"),
+];
+if (!features.every(Boolean)) await import("./compat/polyfills.js");
+
 if (room || code) loadOrder();
 else addEventListener("pointerdown", loadOrder, { once: true });
 
@@ -73,10 +89,10 @@ async function showOwnRecords() {
   (await pending(import("./me/me.js"))).open(restaurant, code, wanted);
 }
 
-/** A file could not be loaded. Browsers only try again after a reload. @param {unknown} error @returns {never} */
+/** A script could not be loaded, or has failed. Browsers only try again after a reload. @param {unknown} error @returns {never} */
 function cutOff(error) {
   const again = button(words.tryAgain, () => location.reload());
-  document.body.append(make("p.state", { role: "alert" }, words.offline, again));
+  document.body.append(make("p.state", { role: "alert" }, navigator.onLine ? words.pageFailed : words.offline, again));
   throw error;
 }
 
@@ -216,8 +232,12 @@ async function offerConversation(opening) {
   offer(menu.ways, conversation, plan, session, (wish) => begin(wish, running));
 }
 
-if (isOwn) showOwnRecords();
-else showMenu();
+try {
+  if (isOwn) showOwnRecords().catch(cutOff);
+  else showMenu();
+} catch (error) {
+  cutOff(error);
+}
 
 // Service workers need HTTPS or localhost.
 navigator.serviceWorker?.register(new URL("worker.js", import.meta.url), { scope: "/" });

@@ -12,6 +12,7 @@ const prepared = [
   "conversation/microphone.js",
   "conversation/talk.js",
   "desk/desk.js",
+  "desk/orders/awake.js",
   "invite/invite.js",
   "notices/offer.js",
   "notices/push.js",

@@ -156,8 +156,10 @@ struct PageRoutes: Sendable {
   private var policy: String {
     let server = settings.publicURL.map { " \($0)" } ?? ""
     let frames = settings.allowedOrigins.sorted().map { " \($0)" }.joined()
+    // Firefox 115 loads the icons of <use> under default-src alone.
     return """
-      default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' https: data: blob:; font-src 'self'; \
+      default-src 'self'; object-src 'none'; frame-src 'none'; media-src 'none'; \
+      script-src 'self'; style-src 'self'; img-src 'self' https: data: blob:; font-src 'self'; \
       connect-src 'self'\(server); manifest-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none'; \
       frame-ancestors 'self'\(frames)
       """

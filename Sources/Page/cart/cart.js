@@ -43,6 +43,7 @@ export class OrderCart extends HTMLElement {
     async () => (await import("../split/split.js")).divide(/** @type {Session} */ (this.#session)),
     "quiet",
   );
+  #updateDietaryNote = () => {};
   #short = make("p.warning");
   #costs = make("div.costs");
   #paying = make("p.hint", null, words.payHere);
@@ -52,6 +53,8 @@ export class OrderCart extends HTMLElement {
   /** @param {Session} session */
   open(session) {
     this.#session = session;
+    const dietary = session.dietaryNote.button();
+    this.#updateDietaryNote = dietary.update;
     this.append(
       make(
         "header",
@@ -66,6 +69,7 @@ export class OrderCart extends HTMLElement {
       ),
       this.#empty,
       this.#plates,
+      dietary.element,
       this.#short,
       this.#costs,
       this.#share,
@@ -87,6 +91,7 @@ export class OrderCart extends HTMLElement {
     const talking = talkers(session).map(({ name }) => name);
     this.#talkers.hidden = talking.length === 0;
     if (talking.length > 0) write(this.#talkers.lastChild, words.areTalking(names(talking), talking.length));
+    this.#updateDietaryNote();
     this.#empty.hidden = !isEmpty;
     this.#costs.hidden = isEmpty;
     this.#share.hidden = isEmpty || !session.hasSplit;

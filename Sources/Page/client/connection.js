@@ -216,7 +216,7 @@ async function reason(door) {
   url.protocol = url.protocol.replace("ws", "http");
   try {
     const headers = door.token ? { authorization: `Bearer ${door.token}` } : undefined;
-    const response = await fetch(url, { headers, signal: AbortSignal.timeout(times.answer) });
+    const response = await fetch(url, { headers, signal: AbortSignal.timeout?.(times.answer) });
     const problem = response.ok ? undefined : await response.json();
     if (!problem?.code || problem.code === "room_not_found") return undefined;
     const pause = Number(response.headers.get("retry-after") ?? 0) * 1000;

@@ -49,7 +49,7 @@ export const longestText = 500;
 /**
  * @param {Send} send
  * @param {string} text
- * @returns {Promise<{ lines: ProposedLine[], unclear: Unclear[] }>}
+ * @returns {Promise<{ lines: ProposedLine[], unclear: Unclear[], dietaryNote?: string }>}
  */
 export const understand = (send, text) => send("/menu/understand", { body: { text } });
 

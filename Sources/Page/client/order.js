@@ -94,6 +94,12 @@ const changes = {
     participants: order.participants.filter(({ id }) => id !== participantId),
     payers: someOf(order.payers?.filter((one) => one.participantId !== participantId && one.payerId !== participantId)),
     ...withPartMoved(order, participantId, order.ownerId),
+    ...order.dietaryNotes && withNotes(
+      order.dietaryNotes,
+      (id) =>
+        id !== participantId && order.participants.some((one) => one.id === id) ||
+        order.items.some(({ addedBy }) => addedBy === id),
+    ),
   }),
   ownership_transferred: (order, { participantId }) => ({
     ownerId: participantId,
@@ -107,10 +113,14 @@ const changes = {
       : withPartMoved(order, order.ownerId, participantId)),
   }),
   presence: (order, { participantId, isOnline }) => withParticipant(order, participantId, { isOnline }),
+  dietary_note_set: (order, { participantId, dietaryNote }) =>
+    withNotes({ ...order.dietaryNotes, [participantId]: dietaryNote }, (id) => id !== participantId || dietaryNote),
   ready_changed: (order, { participantId, ready }) => withParticipant(order, participantId, { ready }),
 
   item_added: (order, { item, index }) =>
-    order.items.some(({ id }) => id === item.id) ? {} : { items: order.items.toSpliced(index, 0, item) },
+    order.items.some(({ id }) => id === item.id)
+      ? {}
+      : { items: [...order.items.slice(0, index), item, ...order.items.slice(index)] },
   item_removed: (order, { itemId, leftOut }) => ({
     items: order.items.filter(({ id }) => id !== itemId),
     ...(leftOut && { leftOut: [...order.leftOut ?? [], ...order.items.filter(({ id }) => id === itemId)] }),
@@ -198,4 +208,10 @@ function withPartMoved(order, leaver, heir) {
     splitDetails: [...order.splitDetails.filter((other) => other !== part && other !== own), merged]
       .sort((a, b) => a.participantId < b.participantId ? -1 : 1),
   };
+}
+
+/** @param {Record<string, string>} notes @param {(participantId: string) => unknown} isKept */
+function withNotes(notes, isKept) {
+  const kept = Object.entries(notes).filter(([id]) => isKept(id));
+  return { dietaryNotes: kept.length > 0 ? Object.fromEntries(kept) : undefined };
 }

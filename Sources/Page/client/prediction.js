@@ -47,6 +47,10 @@ const messages = {
     const after = { ...item, ...change };
     return { type: "item_updated", data: { item: { ...after, itemTotal: after.price * after.quantity } } };
   },
+  set_dietary_note: (_, { dietaryNote }, { participantId }) => ({
+    type: "dietary_note_set",
+    data: { participantId, dietaryNote },
+  }),
   ready: (_, { ready = true }, { participantId }) => ({ type: "ready_changed", data: { participantId, ready } }),
   set_charges: (order, data) => {
     const none = { amount: 0 };

@@ -100,6 +100,8 @@ export interface Order {
   splitDetails?: SplitPart[];
   /** Who pays for whom; missing if everybody pays for themselves. */
   payers?: { participantId: string; payerId: string }[];
+  /** Allergies and diets, by participant. */
+  dietaryNotes?: Record<string, string>;
   /** Only in a finalized order. */
   shares?: { participantId: string; participantName: string; amount: number }[];
   status: "active" | "locked" | "finalized" | "cancelled" | "expired";
@@ -252,6 +254,8 @@ export class Room {
   finalize(data?: { orders?: "group" | "individual" }): Promise<number>;
   /** Makes this participant the host. Refused with `host_present` before `hostAway.takeOverAt`. */
   takeOver(): Promise<number>;
+  /** Allergies and diet, for the kitchen. An empty text removes them. */
+  setDietaryNote(dietaryNote: string): Promise<number>;
   /** Sends any operation of the client protocol. */
   do(type: string, data?: object): Promise<number>;
   /** Tells other clients whether the participant is speaking. It is repeated until `speak(false)`. */

@@ -246,6 +246,11 @@ export class Room {
     return this.do("finalize", { ...data, seen: this.#position?.seq });
   }
 
+  /** Allergies and diet, for the kitchen. An empty text removes them. @param {string} dietaryNote */
+  setDietaryNote(dietaryNote) {
+    return this.do("set_dietary_note", { dietaryNote });
+  }
+
   /** Makes this participant the host. Refused with `host_present` before `hostAway.takeOverAt`. */
   takeOver() {
     return this.do("take_over");

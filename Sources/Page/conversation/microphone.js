@@ -1,3 +1,5 @@
+import { allowMicrophone } from "../shared/microphone/audio-session.js";
+
 /** Why this page cannot have a microphone; undefined if it can. */
 export function obstacle() {
   if (!isSecureContext) return "insecure";
@@ -13,6 +15,8 @@ export function obstacle() {
  * @returns {Promise<MediaStreamTrack>}
  */
 export async function openMicrophone(context, signal, hear) {
+  signal.throwIfAborted();
+  signal.addEventListener("abort", allowMicrophone());
   const stream = await navigator.mediaDevices.getUserMedia({
     audio: { channelCount: 1, echoCancellation: true, noiseSuppression: true, autoGainControl: true },
   });

@@ -12,7 +12,7 @@ order-talk {
   display: flex;
   flex-direction: column;
   gap: .625rem;
-  max-height: calc(100dvh - var(--bar) - 4.5rem);
+  max-height: calc(100vh - var(--bar) - 4.5rem);
   padding: .75rem 1rem;
   border-radius: 1.25rem 1.25rem 0 0;
   background: var(--card);
@@ -68,7 +68,6 @@ order-talk .orb {
   border-radius: 50%;
   background: var(--accent-soft);
   color: var(--accent);
-  --halo: color-mix(in oklab, var(--accent) 28%, transparent);
 }
 order-talk:is([data-state="listening"], [data-state="speaking"]) .orb {
   background: var(--accent);
@@ -90,7 +89,7 @@ order-talk .captions {
   flex-direction: column;
   gap: .375rem;
   min-height: 2.25rem;
-  max-height: min(9rem, 21dvh);
+  max-height: min(9rem, 21vh);
   padding-top: .5rem;
   margin-top: -.5rem;
   overflow-y: auto;
@@ -164,7 +163,7 @@ order-talk .read-back {
   gap: .5rem;
 }
 order-talk .lines {
-  max-height: 24dvh;
+  max-height: 24vh;
   overflow-y: auto;
   overflow-wrap: anywhere;
 }
@@ -227,8 +226,8 @@ order-talk :is(.hold, .mute) {
 order-talk .hold {
   min-height: 3.25rem;
   touch-action: none;
-  user-select: none;
   -webkit-user-select: none;
+  user-select: none;
   -webkit-touch-callout: none;
 }
 order-talk[data-state="listening"] .hold {
@@ -236,12 +235,12 @@ order-talk[data-state="listening"] .hold {
 }
 order-talk[data-state="deaf"] .mute {
   border-color: var(--warn);
-  background: color-mix(in oklab, var(--warn) 16%, var(--card));
+  background: var(--warn-soft);
 }
 order-talk [aria-disabled="true"] {
   opacity: .5;
 }
-@media (width < 60rem) {
+@media (max-width: 59.99rem) {
   .in-talk.cart-open order-cart {
     padding-bottom: calc(var(--talk) + 1rem);
   }
@@ -249,7 +248,7 @@ order-talk [aria-disabled="true"] {
     display: none;
   }
 }
-@media (width >= 60rem) {
+@media (min-width: 60rem) {
   order-talk {
     inset: auto calc(max(1rem, (100vw - 74rem) / 2) + 26rem) 1rem auto;
     width: 30rem;

@@ -2,6 +2,7 @@ import { Conversation } from "../client/conversation.js";
 import { hasEnded } from "../client/stonepot.js";
 import { token } from "../shared/entry.js";
 import { VoiceActivity } from "../shared/microphone/activity.js";
+import { playInSilentMode } from "../shared/microphone/audio-session.js";
 import { troubleOf } from "../shared/microphone/troubles.js";
 import { openMicrophone } from "./microphone.js";
 import { Player } from "./player.js";
@@ -171,6 +172,7 @@ export class Talk {
     );
     // Opening a microphone suspends the context on iOS. Without sound there are still captions.
     this.#context.resume().catch(() => {});
+    playInSilentMode();
     this.#keepScreenOn();
   }
 

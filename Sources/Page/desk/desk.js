@@ -4,6 +4,7 @@
  * @module
  */
 
+import "../compat/polyfills.js";
 import { keepTimeOf } from "../shared/days.js";
 import { button, icon, make, pending, write } from "../shared/dom.js";
 import { languageSwitch } from "../shared/languages.js";
@@ -18,6 +19,7 @@ import { forgetOrders, open, Orders } from "./data/orders.js";
 import { doubtSettings } from "./data/settings.js";
 import { Sittings } from "./data/sittings.js";
 import { speakDesk, words } from "./data/words.js";
+import { keepAwake } from "./orders/awake.js";
 import { Bell } from "./orders/bell.js";
 import { Board } from "./orders/board.js";
 import { lostOrders } from "./orders/lost.js";
@@ -67,10 +69,7 @@ const away = make("p.warning.away", { role: "status" });
 new ResizeObserver(() => document.body.style.setProperty("--away-height", `${away.offsetHeight}px`)).observe(away);
 const sound = make("button.sound", {
   type: "button",
-  onclick: () => {
-    bell.mute(bell.isAwake && !bell.isMuted);
-    bell.wake();
-  },
+  onclick: () => bell.mute(bell.isAwake && !bell.isMuted),
 });
 const bell = new Bell(showSound);
 const bills = new Bills();
@@ -120,11 +119,14 @@ document.body.prepend(top);
 // What sticks below the header must know its height, which depends on language and type size.
 new ResizeObserver(() => main.style.setProperty("--top", `${top.offsetHeight}px`)).observe(top);
 main.replaceChildren(away, lostOrders(orders.losses), calls.element, soldOut.element, reminder);
+// Below the view, so that nothing moves. An idle desk shows it, and only that one locks.
+main.after(keepAwake());
 showSound();
 
 /** Whether new orders are heard. The first tap anywhere wakes the sound, so nothing may move then. */
 function showSound() {
   const isHeard = bell.isAwake && !bell.isMuted;
+  if (sound.ariaPressed === `${isHeard}`) return;
   sound.setAttribute("aria-pressed", `${isHeard}`);
   sound.replaceChildren(icon(isHeard ? "bell" : "silent"), isHeard ? words.soundOn : words.soundOff);
 }

@@ -1,7 +1,7 @@
 import { begin } from "../order/begin.js";
 import { addWords } from "../shared/all-words.js";
 import { button, make } from "../shared/dom.js";
-import { ownCode, tableOf } from "../shared/entry.js";
+import { entryTo, ownCode, tableOf } from "../shared/entry.js";
 import { names, words } from "../shared/text.js";
 import { isUnderWay, ownVisits } from "../visits/browser.js";
 import { savedCircle } from "./saved.js";
@@ -69,7 +69,9 @@ function lastOrder(restaurant, visit, mayOrder) {
   const mine = items.filter(({ addedBy }) => addedBy === participantId);
   const again = mine.length > 0 ? mine : items;
   // Until the table has paid, there are more rounds and a bill.
-  const table = Date.now() < visit.order.updatedAt + sittingMillis ? tableOf(sessionId) : undefined;
+  const table = Date.now() < visit.order.updatedAt + sittingMillis
+    ? entryTo(sessionId, restaurant.tenant).invitation?.table ?? tableOf(sessionId)
+    : undefined;
   const href = `${restaurant.path}order/${sessionId}`;
   return make(
     "li",

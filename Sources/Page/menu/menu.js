@@ -1,4 +1,4 @@
-import { countOf, dietMark, dishStepper, folded, hasChoices, thumbnail } from "../shared/dishes.js";
+import { allergenLine, countOf, dietMark, dishStepper, folded, hasChoices, thumbnail } from "../shared/dishes.js";
 import { icon, make, pending, searchField } from "../shared/dom.js";
 import { money, words } from "../shared/text.js";
 
@@ -216,6 +216,7 @@ export class OrderMenu extends HTMLElement {
         ),
         make("p.price", null, dish.sizes?.length ? words.from(cost) : cost),
         dish.description && make("p.description", null, dish.description),
+        allergenLine(dish),
       ),
       make(
         "div.side",

@@ -7,6 +7,7 @@
 import { speech } from "../client/dictation.js";
 import { addWords, words } from "../shared/all-words.js";
 import { countOf, Dictation } from "../shared/dictation/dictation.js";
+import { DietaryNote } from "../shared/dietary.js";
 import { button } from "../shared/dom.js";
 import { ofRoom } from "../shared/entry.js";
 import { ofRestaurant, WiderSearch } from "../shared/search.js";
@@ -62,6 +63,7 @@ class MenuDictation {
       speech: () => place?.speech() ?? speech(send),
       talk: (isTalking) => session?.room.me && session.room.speak(isTalking),
       menu: () => restaurant.menu,
+      addDietaryNote: (text) => (session?.dietaryNote ?? new DietaryNote(restaurant.tenant)).add(text),
       add: (offers) => this.#add(offers),
     });
     this.#watch(menu, send);

@@ -25,6 +25,7 @@ export const orderFiles = [
   "people/absence",
   "people/people",
   "shared/all-words",
+  "shared/dietary",
   "shared/entry",
   "shared/lines",
   "shared/session",

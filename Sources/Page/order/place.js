@@ -80,6 +80,7 @@ async function review(session, plan) {
     return [
       warnings,
       dishes,
+      session.dietaryNote.button().element,
       new OrderPlan(plan),
       tipField(session, draw),
       costs,

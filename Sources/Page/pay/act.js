@@ -53,6 +53,6 @@ export function keepFocus(watch, title) {
   watch.addEventListener("change", () => {
     const { activeElement } = document;
     // After the other listeners.
-    queueMicrotask(() => activeElement?.checkVisibility() === false && title.focus());
+    queueMicrotask(() => activeElement?.getClientRects().length === 0 && title.focus());
   });
 }

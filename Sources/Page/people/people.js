@@ -29,7 +29,7 @@ function colour(/** @type {string} */ id) {
  * @param {{ id: string, name: string }} person
  */
 export function face({ id, name }) {
-  const [letter = "?"] = new Intl.Segmenter().segment(name)[Symbol.iterator]().next().value?.segment ?? "?";
+  const [letter = "?"] = name;
   const element = make("span.face", { "aria-hidden": "true" }, letter.toLocaleUpperCase());
   element.style.setProperty("--hue", `${colour(id) * 30 + 15}`);
   return element;

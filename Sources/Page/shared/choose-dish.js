@@ -1,5 +1,5 @@
 import { addWords } from "./all-words.js";
-import { pictureAt, price, thumbnailOf } from "./dishes.js";
+import { allergenLine, pictureAt, price, thumbnailOf } from "./dishes.js";
 import { make, stepper, write } from "./dom.js";
 import { say, sheet } from "./sheet.js";
 import { money, names, words } from "./text.js";
@@ -39,6 +39,17 @@ export function chooseAgain(dish, { quantity, size, options = [], customization 
 }
 
 /**
+ * The size and options of an earlier line that `chooseAgain` has not found on the menu.
+ *
+ * @param {{ size?: string, options?: { name: string }[] }} line
+ * @param {Choice} choice
+ */
+export const missingChoices = ({ size, options = [] }, choice) => [
+  ...size && size !== choice.size ? [size] : [],
+  ...options.map(({ name }) => name).filter((name) => !choice.options.some((option) => option.name === name)),
+];
+
+/**
  * The first group that needs another choice.
  *
  * @param {Dish} dish
@@ -67,6 +78,7 @@ export const showDish = (dish) =>
   sheet(dish.name, () => [
     largePicture(dish),
     dish.description && make("p.hint", null, dish.description),
+    allergenLine(dish),
     !dish.available && make("p.warning", null, words.soldOut),
   ]);
 
@@ -140,6 +152,7 @@ export function askChoice(shop, dish, before, { warning, label, picture } = {}) 
         },
       },
       dish.description && make("p.hint", null, dish.description),
+      allergenLine(dish),
       dish.sizes?.length && group(
         {
           name: words.size,
@@ -250,8 +263,9 @@ export async function orderAgain(again, shop, find) {
   for (const { item, dish } of dishes) {
     if (!dish) continue;
     const choice = chooseAgain(dish, item);
-    // A chosen option is not available any more, so they must choose again.
-    if (openGroup(dish, choice)) await chooseDish(shop, dish, choice);
+    const missing = missingChoices(item, choice);
+    if (missing.length > 0) await chooseDish(shop, dish, choice, words.gone(names(missing)));
+    else if (openGroup(dish, choice)) await chooseDish(shop, dish, choice);
     else shop.add(dish, choice);
   }
   const gone = dishes.filter(({ dish }) => !dish).map(({ item }) => item.dishName);

@@ -30,6 +30,7 @@ import { words } from "./text.js";
  * @property {number} price
  * @property {string} [section]
  * @property {string} [description]
+ * @property {string[]} [allergens] As the restaurant states them.
  * @property {string} [image]
  * @property {{ name: string, price: number }[]} [sizes]
  * @property {Option[]} [options]
@@ -59,6 +60,10 @@ export function dietMark(/** @type {Marked} */ dish) {
     ? make("span.no-diet")
     : make(`span.diet.${kind}`, { role: "img", "aria-label": words[kind] });
 }
+
+/** Nothing is shown without any, because that does not say that there are none. @param {Dish} dish */
+export const allergenLine = ({ allergens }) =>
+  allergens && make("p.allergens", null, `${words.allergens}: ${allergens.join(", ")}`);
 
 /** Pictures that could not be loaded. Each search draws the rows anew, and they must not jump each time. */
 const failed = new Set();

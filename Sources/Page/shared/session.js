@@ -1,5 +1,6 @@
 import { speech } from "../client/dictation.js";
 import { hasEnded, Room } from "../client/stonepot.js";
+import { DietaryNote } from "./dietary.js";
 import { itemOf } from "./dishes.js";
 import { pending } from "./dom.js";
 import { introduce, ofRoom, ownName, tableOf, token } from "./entry.js";
@@ -67,6 +68,7 @@ export class Session {
     const url = new URL(entry.roomUrl, location.href);
     url.search = "";
     this.room = new PageRoom(url, { participant: this.me, token: () => token(entry) });
+    this.dietaryNote = new DietaryNote(restaurant.tenant, this.room);
     pending(this.#hear());
     this.room.on("refused", ({ operation, error }) => {
       // The host's own dialog asks again.
@@ -218,6 +220,7 @@ export class Session {
   async add(dish, choice) {
     hush();
     if (!await this.enter()) return false;
+    choice = { ...choice, note: this.dietaryNote.takeFrom(choice.note) };
     const answer = await this.room.addItem(itemOf(dish, choice)).then(() => true, ({ code }) => code);
     if (!choice.note || !["invalid_price", "invalid_item", "dish_unavailable"].includes(answer)) return answer;
     await this.renewMenu();

@@ -117,12 +117,43 @@ def test_no_allergy_is_missed_in_a_rush(hill, staff):
     page.get_by_role("button", name=re.compile(r"\d+ more Allergy")).click()
     wish = card(page, 21).get_by_text(note)
     expect(wish).to_be_in_viewport(ratio=1)
-    expect(page.locator(".card .allergy:visible")).to_have_text(["Allergy"])
+    expect(page.locator(".card .allergy:visible")).to_have_text(["Allergy/diet"])
     card(page, 21).get_by_role("checkbox").check()
     expect(wish).to_have_css("background-color", "rgb(196, 16, 26)")
     expect(wish).to_have_css("text-decoration-line", "none")
     assert wish.evaluate("one => one.scrollHeight <= one.clientHeight && one.scrollWidth <= one.clientWidth")
     check(page)
+
+
+def test_an_earlier_rounds_allergy_is_on_ticket_and_labels(hill, staff):
+    hill.take("7", (DAL, 1, "peanut allergy"))
+    hill.take("7", (NAAN, 1))
+    page = hill.sign_in(staff, "kitchen")
+    page.evaluate("() => { window.print = () => {}; }")
+    card(page, 2).get_by_role("button", name="More").click()
+    for kind in ["ticket", "label"]:
+        page.get_by_role("button", name=kind).click()
+        expect(page.locator(f".paper .{kind}")).to_contain_text("peanut allergy")
+
+
+def test_the_desk_rings_or_says_that_it_cannot(hill, staff):
+    staff.context.add_init_script(
+        """navigator.audioSession = {};
+        navigator.wakeLock.request = async () => window.lock = Object.assign(new EventTarget(), { released: false });
+        window.AudioContext = class extends AudioContext {
+          resume() { window.audio = this; return window.isInterrupted ? Promise.reject() : super.resume(); }
+        };"""
+    )
+    page = hill.sign_in(staff, "kitchen")
+    assert page.evaluate("navigator.audioSession.type") == "playback"
+    page.evaluate("isInterrupted = lock.released = true, lock.dispatchEvent(new Event('release')), audio.suspend()")
+    expect(page.locator(".sound")).to_have_text("Sound is off")
+    expect(page.get_by_text("This screen may lock")).to_be_visible()
+    page.evaluate("isInterrupted = false, document.dispatchEvent(new Event('visibilitychange'))")
+    expect(page.locator(".sound")).to_have_text("Sound is on")
+    expect(page.locator(".awake")).to_be_hidden()
+    hill.take("takeaway", (DAL, 1))
+    staff.wait(f"tones.includes({NEW_ORDER})")
 
 
 def test_ticks_reach_all_devices_and_leave_the_count(hill, staff, person):

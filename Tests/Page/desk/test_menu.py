@@ -215,6 +215,8 @@ def test_the_owner_corrects_a_file_and_guests_see_no_sign_where_nobody_gave_one(
     choose(page, "july.csv", "\n".join([*rows, "Drinks,Eggnog,$4"]))
     sheet = page.get_by_role("dialog")
     expect(sheet).to_contain_text("4 dishes have no mark")
+    press(page, "Mark them")
+    expect(page.get_by_label("Food type · Lemon Rice")).to_be_in_viewport()
     press(page, "All veg · Rice & more")
     expect(sheet).to_contain_text("because it names prawn")
     expect(page.get_by_role("button", name="All veg · Rice & more")).to_be_focused()

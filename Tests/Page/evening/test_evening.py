@@ -241,7 +241,7 @@ class Evening:
         if below.is_visible():
             below.click()
         expect(note).to_be_in_viewport(ratio=1)
-        expect(hill.kitchen.locator(".card .allergy:visible")).to_have_text(["Allergy"])
+        expect(hill.kitchen.locator(".card .allergy:visible")).to_have_text(["Allergy/diet"])
         check(hill.kitchen)
 
     def a_hosts_phone_dies(self) -> None:

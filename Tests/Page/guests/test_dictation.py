@@ -35,12 +35,15 @@ RECOGNITION = """
 window.SpeechRecognition = class {
   start() {
     const { text, error } = window.recognized;
+    if (!text && !error) return;
     setTimeout(() => {
       if (error) this.onerror({ error });
       else this.onresult({ results: [[{ transcript: text }]] });
       this.onend();
     });
   }
+  stop() {}
+  abort() {}
 };
 """
 
@@ -119,6 +122,11 @@ def test_a_line_that_the_room_refuses_comes_back_and_the_others_are_added_once(s
         page.evaluate("error => window.recognized = { error }", error)
         press(page, "Start dictation")
         expect(page.get_by_role("alert")).to_contain_text(help_)
+    # On an iPhone's installed page it never says anything.
+    page.evaluate("window.recognized = {}")
+    press(page, "Start dictation")
+    page.locator(".spoken .round").first.click()
+    expect(page.get_by_role("alert")).to_contain_text("could not be turned into text")
     page.evaluate("window.recognized = { text: 'do butter naan aur ek sweet lassi' }")
     press(page, "Start dictation")
     expect(proposed(page)).to_have_count(2)

@@ -1,13 +1,14 @@
 /**
  * Which of the guests' notes the kitchen must take for an allergy. A false alarm costs a second look, so a note that
- * asks to leave out a common allergen counts, too. English, Hindi, and Hindi in Latin letters.
+ * asks to leave out a common allergen counts, too, and so does one that the server has marked.
+ * English, Hindi, and Hindi in Latin letters.
  *
  * @module
  */
 
 /** @import { Placed } from "../../client/placed.js" */
 
-const illness = /\b[ae]l+[ae]r[gj]|allerg|anaph[yi]la|epi.?pen|intoleran|co?eliac|(ल|ले)(र्|र)ज|सीलिएक/;
+const illness = /⚠|\b[ae]l+[ae]r[gj]|allerg|anaph[yi]la|epi.?pen|intoleran|co?eliac|(ल|ले)(र्|र)ज|सीलिएक/;
 
 const allergen = new RegExp(
   [
@@ -26,6 +27,9 @@ export function isAllergy(note = "") {
   return illness.test(text) || allergen.test(text) && refusal.test(text);
 }
 
+/** What is said about the dish, and each note about the person. @param {string} note */
+const partsOf = (note) => note.split(/\n(?=⚠ )/);
+
 /**
  * Allergies that hold for an order, but stand on none of its lines: they were told with a dish that has been replaced,
  * to the rider, or in another round at the table.
@@ -35,10 +39,10 @@ export function isAllergy(note = "") {
  * @returns {{ note: string, name?: string }[]}
  */
 export function otherAllergies(order, rounds) {
-  const known = new Set(order.items.map(({ customization }) => customization));
+  const known = new Set(order.items.flatMap(({ customization = "" }) => partsOf(customization)));
   return [order, ...rounds]
     .flatMap(({ items, changes = [] }) => [...items, ...changes.map(({ before }) => before)])
-    .map(({ customization = "", addedBy }) => ({ note: customization, name: addedBy }))
+    .flatMap(({ customization = "", addedBy }) => partsOf(customization).map((note) => ({ note, name: addedBy })))
     .concat({ note: order.contact?.note ?? "", name: undefined })
-    .filter(({ note }) => isAllergy(note) && !known.has(note) && known.add(note));
+    .filter(({ note }) => isAllergy(note) && !known.has(note) && !known.has(`⚠ ${note}`) && known.add(note));
 }

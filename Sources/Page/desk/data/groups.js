@@ -30,8 +30,8 @@ const minute = 60_000;
 /** When a group may need help, in minutes. */
 const limits = { /** Until its deadline. */ end: 10, /** Without a change. */ quiet: 10 };
 
-/** The table's name; undefined for a circle's order. @param {Pick<Group, "sessionId">} group */
-export const tableOf = ({ sessionId }) => /^table-(.+)\.[^.]*$/.exec(sessionId)?.[1];
+/** The table's name; undefined for a circle's order. @param {{ sessionId: string, table?: string }} group */
+export const tableOf = ({ sessionId, table }) => table ?? /^table-(.+)\.[^.]*$/.exec(sessionId)?.[1];
 
 /** @param {Group} group */
 export const hostOf = ({ participants, ownerId }) => participants.find(({ id }) => id === ownerId)?.name ?? "";

@@ -9,15 +9,24 @@ import { words } from "../data/words.js";
 
 /** Only the desk gets aliases with the menu. @typedef {{ name: string, aliases?: string[] }} Aliased */
 
-/** The server's limits. */
-const [most, longest] = [50, 120];
+/** The server's limit for an entry. */
+const longest = 120;
 
 /**
  * @param {Aliased | undefined} thing
  * @param {string} [label]
  */
-export function aliasesField(thing, label = words.alsoCalled) {
-  const before = thing?.aliases?.join(", ") ?? "";
+export const aliasesField = (thing, label = words.alsoCalled) => listField(thing?.aliases, label, 50);
+
+/**
+ * Entries that commas separate.
+ *
+ * @param {string[] | undefined} entries
+ * @param {string} label
+ * @param {number} most
+ */
+export function listField(entries, label, most) {
+  const before = entries?.join(", ") ?? "";
   const list = () => input.value.split(",").map((alias) => alias.trim()).filter(Boolean);
   const check = () => {
     const isTooMuch = list().length > most || list().some((alias) => [...alias].length > longest);
@@ -29,6 +38,6 @@ export function aliasesField(thing, label = words.alsoCalled) {
     input,
     element: make("label.aliases", null, make("span", null, label), input),
     /** Undefined for none, as the server leaves them out. */
-    read: () => input.value === before ? thing?.aliases : list().length > 0 ? list() : undefined,
+    read: () => input.value === before ? entries : list().length > 0 ? list() : undefined,
   };
 }

@@ -13,7 +13,7 @@ import { said } from "../data/dishes.js";
 import { words } from "../data/words.js";
 import { confirm } from "../parts/confirm.js";
 import { sendForm } from "../parts/form.js";
-import { aliasesField } from "./aliases.js";
+import { aliasesField, listField } from "./aliases.js";
 import { choicesField } from "./groups.js";
 import { labelled, limits, nameInput } from "./inputs.js";
 import { nameKey } from "./merge.js";
@@ -69,10 +69,19 @@ export function dishForm(dishes, dish, close, firstSection = "") {
   const prices = sizesField(dish, currency);
   const picture = pictureField(dish?.image);
   const choices = choicesField(dish, known.filter(({ id }) => id !== dish?.id), currency);
+  const allergens = listField(dish?.allergens, words.allergensField, 30);
   const aliases = aliasesField(dish);
   const aliasesHint = make("p.hint", { id: `aliases-${randomName()}` }, words.aliasesHint);
   aliases.input.setAttribute("aria-describedby", aliasesHint.id);
-  for (const [field, input] of Object.entries({ name, section, description, aliases: aliases.input })) {
+  for (
+    const [field, input] of Object.entries({
+      name,
+      section,
+      description,
+      allergens: allergens.input,
+      aliases: aliases.input,
+    })
+  ) {
     input.dataset.field = field;
   }
 
@@ -98,6 +107,7 @@ export function dishForm(dishes, dish, close, firstSection = "") {
       ...kinds[/** @type {keyof typeof kinds} */ (radios.find(({ checked }) => checked).value)],
       spicy: spicy.checked,
       ...prices.read(),
+      allergens: allergens.read(),
       aliases: aliases.read(),
       ...choices.read(),
     };
@@ -153,6 +163,7 @@ export function dishForm(dishes, dish, close, firstSection = "") {
     labelled(words.description, description),
     picture.element,
     ...choices.elements,
+    allergens.element,
     make("div", null, aliases.element, aliasesHint),
   ];
   const form = sendForm("form.dish-form", content, dish ? words.save : words.addDish, send, explain);

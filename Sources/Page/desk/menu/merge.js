@@ -46,6 +46,7 @@ const plain = (dish) => ({
   image: dish.image,
   kind: [dish.type, dish.diet, dish.unmarked],
   spicy: dish.spicy || undefined,
+  allergens: dish.allergens,
   aliases: dish.aliases,
   prices: (dish.sizes?.length ? dish.sizes : [{ name: "", price: dish.price }]).map(plainOption),
   options: (dish.options ?? []).map(plainOption),

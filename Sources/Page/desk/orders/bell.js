@@ -4,6 +4,7 @@
  * @module
  */
 
+import { playInSilentMode } from "../../shared/microphone/audio-session.js";
 import { readStorage } from "../../shared/text.js";
 
 const pause = 4000;
@@ -20,24 +21,47 @@ export class Bell {
   #audio;
   /** @type {ReturnType<typeof setInterval> | undefined} */
   #timer;
+  /** After an interruption Safari may call a context running whose clock stands still. */
+  #isStalled = false;
+  #lastTime = -1;
   isMuted = readStorage(() => localStorage.getItem(key)) === "1";
 
   /** @param {() => void} changed Called when the sound may or may not be heard now. */
   constructor(changed) {
     this.changed = changed;
     // Browsers only play sounds after the first tap. The hint above the view may go only when the tap is over.
-    addEventListener("click", () => this.wake(), { once: true });
-    addEventListener("keydown", () => this.wake(), { once: true });
+    for (const type of ["click", "keydown"]) addEventListener(type, () => this.wake());
+    document.addEventListener("visibilitychange", () => this.#resume());
+    setInterval(() => this.#watch(), pause);
   }
 
   /** Whether a ring would be heard. */
   get isAwake() {
-    return this.#audio?.state === "running";
+    return this.#audio?.state === "running" && !this.#isStalled;
   }
 
-  async wake() {
-    this.#audio ??= new AudioContext();
-    await this.#audio.resume();
+  /** Must be called during a tap. */
+  wake() {
+    if (this.isAwake) return;
+    playInSilentMode();
+    if (this.#isStalled) this.#audio?.close();
+    if (this.#isStalled || !this.#audio || this.#audio.state === "closed") {
+      [this.#audio, this.#isStalled, this.#lastTime] = [new AudioContext(), false, -1];
+      this.#audio.onstatechange = this.changed;
+    }
+    this.#resume();
+  }
+
+  /** A locked screen, a call or another app interrupts the sound. If resuming is refused, `changed` shows that. */
+  #resume() {
+    this.#audio?.resume().then(this.changed, this.changed);
+  }
+
+  #watch() {
+    if (!this.#audio) return;
+    const { state, currentTime } = this.#audio;
+    [this.#isStalled, this.#lastTime] = [state === "running" && currentTime === this.#lastTime, currentTime];
+    if (state !== "running") this.#resume();
     this.changed();
   }
 

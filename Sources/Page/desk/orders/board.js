@@ -106,7 +106,9 @@ export class Board {
     const now = Date.now();
     const all = [...this.orders.all.values()].sort((a, b) => startOf(a) - startOf(b));
     const surprises = all.flatMap((order) => this.#surprise(order, now) ?? []);
-    const { open = [], later = [], ended = [] } = Object.groupBy(all, (order) => this.#pileOf(order, now));
+    const { open = [], later = [], ended = [] } = Object.fromEntries(
+      Map.groupBy(all, (order) => this.#pileOf(order, now)),
+    );
     ended.sort((a, b) => movedAt(b) - movedAt(a));
     const isRinging = open.some((order) => isCalling(order, now));
     this.#bell.ring("order", isRinging);

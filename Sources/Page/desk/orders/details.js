@@ -49,7 +49,12 @@ export async function show(order, board) {
   let endWaiting = () => {};
   /** @param {"ticket" | "labels" | "bill"} kind */
   const print = async (kind) =>
-    (await pending(import("../parts/paper.js"))).print(kind, board.orders.present(order), board.bills.of(order));
+    (await pending(import("../parts/paper.js"))).print(
+      kind,
+      board.orders.present(order),
+      board.bills.of(order),
+      order.sittingId ? board.orders.of(order.sittingId) : [],
+    );
   const facts = [
     placeOf(order),
     order.round && words.roundNumber(order.round),

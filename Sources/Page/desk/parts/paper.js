@@ -10,6 +10,7 @@ import { make } from "../../shared/dom.js";
 import { amountRow, balance, invoiceSheet, recipientOf } from "../../shared/invoice.js";
 import { attempt } from "../../shared/sheet.js";
 import { dayAndTime, locale, wishes } from "../../shared/text.js";
+import { otherAllergies } from "../data/allergies.js";
 import { ask } from "../data/api.js";
 import { overpaid, paid } from "../data/bill-facts.js";
 import { addressOf, pathOf } from "../data/customers.js";
@@ -96,8 +97,14 @@ function changes({ changes = [] }) {
   return rows.length > 0 && make("div.amended", null, make("h2", null, words.paper.changed), rows);
 }
 
-/** For the kitchen: large, without prices. @param {PlacedOrder} order @param {Recipient} to */
-const ticket = (order, to) =>
+/** Those that stand on none of these lines. @param {OrderItem[]} items @param {PlacedOrder[]} rounds */
+const allergies = (items, rounds) =>
+  otherAllergies({ items }, rounds).map(({ note, name }) =>
+    make("strong.remark", null, `${[words.allergy, name].filter(Boolean).join(" · ")}: ${note}`)
+  );
+
+/** For the kitchen: large, without prices. @param {PlacedOrder} order @param {Recipient} to @param {PlacedOrder[]} rounds */
+const ticket = (order, to, rounds) =>
   make(
     "section.ticket",
     null,
@@ -111,6 +118,7 @@ const ticket = (order, to) =>
       reach(order, to),
       make("time", null, dayAndTime(order.createdAt)),
     ),
+    allergies(order.items, rounds),
     changes(order),
     bags(order).flatMap(([name, items], _, { length }) => [
       length > 1 && make("h2", null, name ?? words.forAll),
@@ -118,8 +126,8 @@ const ticket = (order, to) =>
     ]),
   );
 
-/** One for each person's bag. @param {PlacedOrder} order @param {Recipient} to */
-const labels = (order, to) =>
+/** One for each person's bag. @param {PlacedOrder} order @param {Recipient} to @param {PlacedOrder[]} rounds */
+const labels = (order, to, rounds) =>
   bags(order).map(([name, items], index, { length }) =>
     make(
       "section.label",
@@ -132,6 +140,7 @@ const labels = (order, to) =>
         whereAndWhen(order),
         reach(order, to),
       ),
+      allergies(items, rounds),
       make("ul", null, items.map(dish)),
     )
   );
@@ -173,11 +182,13 @@ async function invoicePages(invoices, order, bill) {
  * @param {"ticket" | "labels" | "bill"} kind
  * @param {PlacedOrder} order
  * @param {Bill} [bill] What is paid already.
+ * @param {PlacedOrder[]} [rounds] Those of the order's sitting.
  */
-export async function print(kind, order, bill) {
+export async function print(kind, order, bill, rounds = []) {
   if (kind === "bill") return printPages(await invoicePages(await issueInvoice(ask, order.id), order, bill));
   const to = await recipient(order);
-  return printPages(kind === "ticket" ? [ticket(order, to)] : labels(order, to));
+  const all = [order, ...rounds];
+  return printPages(kind === "ticket" ? [ticket(order, to, all)] : labels(order, to, all));
 }
 
 /** Opens the browser's print dialog with one invoice or credit note. @param {Invoice} invoice */
@@ -198,16 +209,15 @@ export async function printPages(pages, kind) {
   document.body.append(paper);
   const pictures = [...paper.querySelectorAll("img")];
   await Promise.allSettled(pictures.map((picture) => picture.decode()));
-  const size = new CSSStyleSheet();
+  const [sheet] = document.styleSheets;
   if (!kind) {
     // Printers cut the paper after each page, so a page is as long as the longest part.
     const length = Math.max(...pages.map((page) => page.getBoundingClientRect().height)) * 25.4 / 96;
-    size.replaceSync(`@page { size: 80mm ${Math.ceil(Math.max(length, 40)) + 2}mm }`);
+    sheet.insertRule(`@page { size: 80mm ${Math.ceil(Math.max(length, 40)) + 2}mm }`, sheet.cssRules.length);
   }
-  document.adoptedStyleSheets.push(size);
   addEventListener("afterprint", () => {
     paper.remove();
-    document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== size);
+    if (!kind) sheet.deleteRule(sheet.cssRules.length - 1);
   }, { once: true });
   globalThis.print();
 }

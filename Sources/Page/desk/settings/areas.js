@@ -12,7 +12,7 @@ const texts = words.serviceSettings;
  * @param {string} text
  */
 const codesIn = (text) =>
-  text.split(/[,;\n]|(?<=\d{4})\s+(?=\d{4})/).map((code) => code.trim()).filter((code) => code !== "");
+  text.replace(/(\d{4})\s+(?=\d{4})/g, "$1,").split(/[,;\n]/).map((code) => code.trim()).filter((code) => code !== "");
 
 /** @param {DeliveryArea} area @param {() => void} remove @param {string} currency */
 function row(area, remove, currency) {

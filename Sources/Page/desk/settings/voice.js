@@ -26,17 +26,24 @@ export function voiceForm() {
     read: () => ask("/voice-settings"),
   });
   const about = make("p.hint");
+  const terms = make("p.warning", null, texts.geminiTerms);
   const used = make("p");
   const meter = make("meter", { "aria-label": texts.today });
   const more = make("div", null, section(texts.limits, make("p.hint", null, texts.limitsHint), ...limits));
   const today = section(texts.today, used, meter);
-  const parts = make("div.parts.voice", null, make("div", null, section(texts.heading, about, isOn, key), today), more);
+  const parts = make(
+    "div.parts.voice",
+    null,
+    make("div", null, section(texts.heading, about, isOn, key, terms), today),
+    more,
+  );
   return new RecordForm([record], parts, {
     load: () => record.load(),
     changed: () => {
       const isAbsent = !provider.get();
       write(about, isAbsent ? texts.noProvider : texts.about(host.get()));
       for (const element of [isOn.element, key.element, today, more]) element.hidden = isAbsent;
+      terms.hidden = provider.get() !== "gemini";
       key.show(provider.get(), keyHint.get(), !isAbsent && isOn.get() && needsKey.get());
       const [minutes, most] = [minutesUsed.get() ?? 0, limits[0].get() || 1];
       write(used, texts.used(minutes, most, conversations.get() ?? 0));

@@ -1,7 +1,7 @@
 import { understand } from "../../client/dictation.js";
 import { sum } from "../../client/money.js";
 import { words } from "../all-words.js";
-import { askChoice, chooseAgain, openGroup } from "../choose-dish.js";
+import { askChoice, chooseAgain, missingChoices, openGroup } from "../choose-dish.js";
 import { dishStepper, price } from "../dishes.js";
 import { button, icon, list, make, write } from "../dom.js";
 import { money, wishes } from "../text.js";
@@ -19,6 +19,7 @@ import { SpokenField } from "./field.js";
  * @typedef {object} Cart
  * @property {() => { currency: string, dishes: Dish[] }} menu
  * @property {(confirmed: Offer[]) => unknown} add Calls `take` for those that it adds. Others stay proposed.
+ * @property {(text: string) => boolean} [addDietaryNote] For an allergy that comes without a dish. Returns whether it is kept.
  */
 
 /** A line as it is shown. @typedef {{ key: string, line: ProposedLine, dish: Dish, choice: Choice }} Offer */
@@ -27,6 +28,8 @@ import { SpokenField } from "./field.js";
 
 /** The largest quantity that a stepper reaches. */
 const most = 99;
+
+const counted = /^(\d+|an?|one|two|three|four|ek|do|teen|एक|दो|तीन) /i;
 
 /** An order that is said or typed: its field, the lines that it proposes, and what is unclear. Its page adds its texts. */
 export class Dictation {
@@ -125,7 +128,18 @@ export class Dictation {
 
   /** @param {string} text @returns {Promise<string | undefined>} Why the text must be changed. */
   async #understand(text) {
-    const { lines, unclear } = await understand(this.#cart.send, text);
+    const { lines, unclear, dietaryNote } = await understand(this.#cart.send, text);
+    // With a line, the guest confirms it when they add that.
+    const isNoted = lines.length === 0 && dietaryNote && this.#cart.addDietaryNote?.(dietaryNote);
+    if (isNoted) {
+      this.tell(words.dietaryNoteIs(dietaryNote));
+      return void this.#propose(
+        [],
+        unclear.filter((one) =>
+          one.choices.length > 0 || !one.text.includes(dietaryNote) && !dietaryNote.includes(one.text)
+        ),
+      );
+    }
     if (lines.length === 0 && unclear.every(({ choices }) => choices.length === 0)) {
       const isUnknown = unclear.every(({ reason }) => reason === "unknown");
       return isUnknown ? words.nothingUnderstood : unclear.map(sentence).join(" · ");
@@ -140,7 +154,11 @@ export class Dictation {
   /** @param {ProposedLine[]} lines @param {Unclear[]} [unclear] */
   #propose(lines, unclear = []) {
     for (const line of lines) this.#lines.set(`${this.#count++}`, { line });
-    for (const one of unclear) this.#unclear.set(`${this.#count++}`, one);
+    // Words that are in a line's note are shown there. With a quantity they may be a dish that is not coming.
+    const isInNote = (/** @type {Unclear} */ { text, reason, choices }) =>
+      reason === "unknown" && choices.length === 0 && !counted.test(text) &&
+      lines.some(({ customization }) => customization?.includes(text));
+    for (const one of unclear) if (!isInNote(one)) this.#unclear.set(`${this.#count++}`, one);
     this.#draw();
   }
 
@@ -172,8 +190,11 @@ export class Dictation {
     const dish = this.#cart.menu().dishes.find(({ id }) => id === line.dishId);
     if (!dish?.available) return { problem: words.gone(line.dishName) };
     const choice = chooseAgain(dish, line);
-    const isSame = (!line.size || choice.size === line.size) && choice.options.length === line.options.length;
-    return { dish, choice, problem: isSame && !openGroup(dish, choice) ? undefined : words.choicesChanged };
+    return {
+      dish,
+      choice,
+      problem: missingChoices(line, choice).length === 0 && !openGroup(dish, choice) ? undefined : words.choicesChanged,
+    };
   }
 
   /** @param {string} key */

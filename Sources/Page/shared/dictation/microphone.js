@@ -7,6 +7,7 @@
 import { transcribe } from "../../client/dictation.js";
 import { language, words } from "../all-words.js";
 import { VoiceActivity } from "../microphone/activity.js";
+import { allowMicrophone } from "../microphone/audio-session.js";
 import { troubleOf } from "../microphone/troubles.js";
 import { endingOf, waits } from "./ending.js";
 
@@ -52,7 +53,7 @@ export function microphone({ transcription }, send) {
   if (transcription && navigator.mediaDevices && browser.MediaRecorder) {
     /** @param {Listener} listener */
     const listen = async (listener) => {
-      const audio = await record(listener);
+      const audio = await withMicrophone(() => record(listener));
       listener.enter("transcribing");
       return transcribe(send, audio, language());
     };
@@ -60,8 +61,20 @@ export function microphone({ transcription }, send) {
   }
   const Recognition = browser.SpeechRecognition ?? browser.webkitSpeechRecognition;
   if (!Recognition) return { notice: words.dictationTroubles.unsupported };
-  return { notice: words.audioGoesToBrowser, listen: (listener) => recognize(new Recognition(), listener) };
+  return {
+    notice: words.audioGoesToBrowser,
+    listen: (listener) => withMicrophone(() => recognize(new Recognition(), listener)),
+  };
 }
+
+/** @template Result @param {() => Promise<Result>} listen */
+function withMicrophone(listen) {
+  const release = allowMicrophone();
+  return listen().finally(release);
+}
+
+/** How long recognition may take to end, in milliseconds. On an iPhone's installed page it may never say anything. */
+const stopTimeout = 3000;
 
 /** A muted microphone stays below this level. Transcription invents words for silence. */
 const muted = 0.001;
@@ -126,7 +139,24 @@ const recognize = (recognition, listener) =>
     let text = "";
     /** @type {Trouble | undefined} */
     let trouble;
-    const limit = setTimeout(() => recognition.stop(), waits.longest);
+    const end = () => {
+      clearTimeout(limit);
+      if (trouble && !text) reject(new NotHeard(trouble));
+      else resolve(text);
+    };
+    const abort = () => {
+      recognition.abort();
+      end();
+    };
+    const stop = () => {
+      clearTimeout(limit);
+      limit = setTimeout(() => {
+        trouble ??= "failed";
+        abort();
+      }, stopTimeout);
+      recognition.stop();
+    };
+    let limit = setTimeout(stop, waits.longest);
     Object.assign(recognition, {
       lang: document.documentElement.lang,
       interimResults: true,
@@ -138,13 +168,9 @@ const recognize = (recognition, listener) =>
       },
       /** @param {{ error: string }} event */
       onerror: ({ error }) => trouble = troubleOf(error, error === "no-speech" ? "no_speech" : "failed"),
-      onend: () => {
-        clearTimeout(limit);
-        if (trouble && !text) reject(new NotHeard(trouble));
-        else resolve(text);
-      },
+      onend: end,
     });
-    listener.finish.addEventListener("abort", () => recognition.stop());
-    listener.cancel.addEventListener("abort", () => recognition.abort());
+    listener.finish.addEventListener("abort", stop);
+    listener.cancel.addEventListener("abort", abort);
     recognition.start();
   });

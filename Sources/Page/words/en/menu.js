@@ -35,6 +35,7 @@ export default {
   egg: "Contains egg",
   vegan: "Vegan",
   spicy: "Spicy",
+  allergens: "Allergens",
   fewer: "One less",
   more: "One more",
   close: "Close",
@@ -84,6 +85,7 @@ export default {
 
   // Connection
   offline: "You are offline",
+  pageFailed: "This page could not be loaded",
   notReached: "You are offline, or the server cannot be reached.",
   noReply: "No reply from the server, so this may not have gone through. Please check and try again.",
   tryAgain: "Try again",

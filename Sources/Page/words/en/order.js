@@ -4,6 +4,15 @@ export default {
   size: "Size",
   note: "Add a cooking request",
   notePlaceholder: "Less spicy, no onions …",
+  dietaryNote: "Allergies and diet",
+  addDietaryNote: "Any allergies, or a diet?",
+  /** @param {string} text */
+  dietaryNoteIs: (text) => `⚠ On all your dishes: ${text}`,
+  dietaryLabel: "What must the kitchen know?",
+  dietaryExample: "Allergic to peanuts",
+  dietaryHint:
+    "The kitchen reads this with each of your dishes, and this phone remembers it. Only the staff can tell you whether a dish is suitable.",
+  saveDietaryNote: "Save",
   pickOne: "Select 1",
   /** @param {number} least @param {number} most */
   pick: (least, most) => least === 0 ? `Select up to ${most}` : `Select ${least}${least < most ? ` to ${most}` : ""}`,

@@ -3,6 +3,14 @@ export default {
   size: "कितना",
   note: "रसोई से कुछ कहना है?",
   notePlaceholder: "कम तीखा, बिना प्याज़ …",
+  dietaryNote: "एलर्जी और परहेज़",
+  addDietaryNote: "कोई एलर्जी या परहेज़?",
+  dietaryNoteIs: (text) => `⚠ आपकी हर डिश पर: ${text}`,
+  dietaryLabel: "किचन को क्या पता होना चाहिए?",
+  dietaryExample: "मूंगफली से एलर्जी",
+  dietaryHint:
+    "किचन इसे आपकी हर डिश के साथ पढ़ेगा, और यह फ़ोन इसे याद रखेगा। कोई डिश आपके लिए ठीक है या नहीं, यह सिर्फ़ स्टाफ़ बता सकता है।",
+  saveDietaryNote: "सेव करें",
   pickOne: "एक चुनें",
   pick: (least, most) =>
     least === 0 ? `ज़्यादा से ज़्यादा ${most}` : least === most ? `${most} चुनें` : `${least} से ${most} चुनें`,

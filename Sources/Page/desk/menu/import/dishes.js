@@ -4,7 +4,7 @@
  * @module
  */
 
-import { dietMark } from "../../../shared/dishes.js";
+import { allergenLine, dietMark } from "../../../shared/dishes.js";
 import { make } from "../../../shared/dom.js";
 import { sentence } from "../../data/dishes.js";
 import { words } from "../../data/words.js";
@@ -125,9 +125,27 @@ export function warningLists({ warnings, dishes }, choose) {
   };
   return Object.entries(words.warningTitles).map(([code, title]) => {
     const some = warnings.filter((warning) => warning.code === code);
-    const isOpen = code === "meat" || some.length <= few / 2;
+    const isOpen = code === "meat" || some.some(({ row }) => !row) || some.length <= few / 2;
     return some.length > 0 && fold(`warning ${code}`, title, some.length, isOpen, make("ul", null, ...some.map(line)));
   });
+}
+
+/** Asks for the marks that are missing, and leads to them. @param {Understood} understood @param {HTMLElement} preview */
+export function marksQuestion({ dishes }, preview) {
+  const count = dishes.filter(({ unmarked }) => unmarked).length;
+  const onclick = () => {
+    const list = /** @type {HTMLDetailsElement} */ (preview.querySelector('[data-key="dishes"]'));
+    list.open = true;
+    list.querySelector("input")?.focus();
+    list.scrollIntoView();
+  };
+  return count > 0 &&
+    make(
+      "p.warning.ask-marks",
+      null,
+      words.askMarks(count),
+      make("button", { type: "button", onclick }, words.markDishes),
+    );
 }
 
 /**
@@ -149,6 +167,7 @@ export function dishList({ dishes, currency }, choices, choose) {
       null,
       make("b", null, dietMark(dish), dish.name),
       make("small", null, pricesOf(dish, currency), !dish.available && ` · ${words.soldOut}`),
+      allergenLine(dish),
       markChoice(dish, "dish", choose),
     );
   return dishes.length > 0 && fold(

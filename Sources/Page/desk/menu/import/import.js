@@ -12,7 +12,7 @@ import { said } from "../../data/dishes.js";
 import { words } from "../../data/words.js";
 import { saveFile } from "../../parts/save-file.js";
 import { longestQuery, noChoices, queryOf } from "./choices.js";
-import { currencyChoice, dishList, sizeChoices, warningLists } from "./dishes.js";
+import { currencyChoice, dishList, marksQuestion, sizeChoices, warningLists } from "./dishes.js";
 import { comparison, fold } from "./preview.js";
 import { fileTable, sheetChoice } from "./table.js";
 
@@ -167,6 +167,7 @@ class TakeOver {
       make(
         "div.end",
         null,
+        canApply && marksQuestion(understood, this.element),
         // Beside the button that waits for it.
         currencyChoice(understood, choices, choose),
         button(canApply ? words.leaveIt : words.close, this.close),

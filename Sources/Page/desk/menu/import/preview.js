@@ -49,6 +49,7 @@ function differences(before, after, currency) {
   const pairs = [
     [pricesOf(before, currency), pricesOf(after, currency)],
     [before.name, after.name],
+    [before, after].map(({ allergens }) => `${words.allergens}: ${allergens?.join(", ") ?? "–"}`),
     [words[kindOf(before)], words[kindOf(after)]],
     [before.section ?? words.noSection, after.section ?? words.noSection],
     [before.available ? words.available : words.soldOut, after.available ? words.available : words.soldOut],

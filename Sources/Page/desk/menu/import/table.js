@@ -24,6 +24,7 @@ const roles = [
   "available",
   "sold-out",
   "aliases",
+  "allergens",
   "ignore",
 ];
 /** A dish has one of each. */

@@ -1,6 +1,6 @@
 import { speech } from "../../../client/dictation.js";
 import { sum } from "../../../client/money.js";
-import { askChoice, chooseAgain } from "../../../shared/choose-dish.js";
+import { askChoice, chooseAgain, missingChoices } from "../../../shared/choose-dish.js";
 import { Dictation } from "../../../shared/dictation/dictation.js";
 import { folded, itemOf, price } from "../../../shared/dishes.js";
 import { button, icon, list, make, stepper, write } from "../../../shared/dom.js";
@@ -58,8 +58,10 @@ export class Tray {
     const gone = [];
     for (const line of lines) {
       const dish = this.menu.dishes.find(({ name }) => folded(name) === folded(line.dishName));
-      if (dish?.available) this.#put(dish, chooseAgain(dish, line));
-      else gone.push(line.dishName);
+      const choice = dish?.available && chooseAgain(dish, line);
+      const missing = choice ? missingChoices(line, choice) : [];
+      if (choice && missing.length === 0) this.#put(dish, choice);
+      else gone.push(choice ? `${line.dishName} (${missing.join(", ")})` : line.dishName);
     }
     write(this.#gone, gone.length > 0 ? words.gone(names(gone)) : "");
     this.#add.focus();

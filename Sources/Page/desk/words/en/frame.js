@@ -25,4 +25,7 @@ export default {
   tapLost: "That did not go through. Tap again.",
   soundOff: "Sound is off",
   soundOn: "Sound is on",
+  hideWarning: "Hide this warning",
+  screenMayLock: "This screen may lock, and then nothing rings. Switch auto-lock off.",
+  silentModeMutes: "In silent mode this device does not ring.",
 };

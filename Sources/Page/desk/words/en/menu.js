@@ -23,6 +23,7 @@ export default {
   alsoCalled: "Also called",
   sizeAlsoCalled: "This size is also called",
   aliasesHint: "What guests may say or type instead, separated by commas: kaali daal, black dal",
+  allergensField: "Allergens, separated by commas",
   /** @param {number} most @param {number} longest */
   tooManyAliases: (most, longest) => `At most ${most}, each of up to ${longest} characters`,
   size: "Size",
@@ -71,6 +72,7 @@ export default {
     spicy: "Spicy?",
     options: "Extras",
     aliases: "Also called",
+    allergens: "Allergens",
     id: "Dish id",
     ignore: "Not used",
   },
@@ -93,7 +95,7 @@ export default {
     sizes: "Check the sizes",
     section: "Check the section",
     name: "Duplicate names",
-    description: "Shortened descriptions",
+    description: "Check the description",
     id: "Check the dish id",
     picture: "Pictures that will be removed",
   },
@@ -105,6 +107,9 @@ export default {
       count === 1 ? "1 dish has" : `${count} dishes have`
     } no mark. Guests see no sign, and “Veg only” hides such dishes.`,
   restIsVeg: "Dishes without a mark are vegetarian",
+  /** @param {number} count */
+  askMarks: (count) => `Which dishes are vegetarian? ${count} without a mark`,
+  markDishes: "Mark them",
   allVeg: "All veg",
   allNonVeg: "All non-veg",
   /** @param {number} count */

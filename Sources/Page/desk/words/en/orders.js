@@ -47,7 +47,7 @@ export default {
   moreMinutes: (minutes) => `${minutes < 0 ? "−" : "+"}${Math.abs(minutes)} min`,
   /** @param {string} number @param {string} time */
   guestsExpect: (number, time) => `${number} · Guests now see ${time}`,
-  allergy: "Allergy",
+  allergy: "Allergy/diet",
   orderChanged: "Changed",
   lineRemoved: "Removed",
   gotIt: "Got it",

@@ -28,6 +28,9 @@ export default {
     isOn: "Guests can talk to the assistant",
     isOnHint: "The order page then has a button “Talk”.",
     key: "API key",
+    geminiTerms:
+      "Google's terms: use a paid key. With an unpaid one Google may use and read what guests say, such as their name and address. " +
+      "With any key, Gemini is not allowed on a site that people under 18 are likely to use.",
     accountKey: "Text of the service account's JSON file",
     /** @param {string} end */
     keyIsStored: (end) => `Your key ${end} is stored. Nobody can see it again.`,

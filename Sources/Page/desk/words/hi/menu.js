@@ -19,6 +19,7 @@ export default {
   alsoCalled: "दूसरे नाम",
   sizeAlsoCalled: "इस साइज़ के दूसरे नाम",
   aliasesHint: "मेहमान इसके बदले जो बोल या लिख सकते हैं, कॉमा लगाकर लिखें: काली दाल, black dal",
+  allergensField: "एलर्जी वाली चीज़ें, कॉमा लगाकर",
   /** @param {number} most @param {number} longest */
   tooManyAliases: (most, longest) => `ज़्यादा से ज़्यादा ${most} नाम, हर एक ${longest} अक्षरों तक`,
   size: "साइज़",
@@ -62,6 +63,7 @@ export default {
     spicy: "तीखा?",
     options: "एक्स्ट्रा",
     aliases: "दूसरे नाम",
+    allergens: "एलर्जी वाली चीज़ें",
     id: "डिश आईडी",
     ignore: "नहीं चाहिए",
   },
@@ -81,7 +83,7 @@ export default {
     sizes: "साइज़ जाँचें",
     section: "हिस्सा जाँचें",
     name: "दो बार आए नाम",
-    description: "छोटी की गई जानकारी",
+    description: "जानकारी जाँचें",
     id: "डिश आईडी जाँचें",
     picture: "ये तस्वीरें हट जाएँगी",
   },
@@ -90,6 +92,8 @@ export default {
   unmarkedDishes: (count) =>
     `${count} डिश पर निशान नहीं है। कस्टमर को कोई निशान नहीं दिखेगा, और “सिर्फ़ शाकाहारी” चुनने पर ये नहीं दिखेंगी।`,
   restIsVeg: "बिना निशान वाली डिश वेज हैं",
+  askMarks: (count) => `कौन-सी डिश वेज हैं? ${count} पर निशान नहीं है`,
+  markDishes: "निशान लगाएँ",
   allVeg: "सब वेज",
   allNonVeg: "सब नॉन-वेज",
   dishesInFile: (count) => `इस फ़ाइल में ${count} डिश`,

@@ -36,7 +36,7 @@ export default {
   expected: "अनुमानित समय",
   moreMinutes: (minutes) => `${minutes < 0 ? "−" : "+"}${Math.abs(minutes)} मिनट`,
   guestsExpect: (number, time) => `${number} · कस्टमर को अब ${time} दिखेगा`,
-  allergy: "एलर्जी",
+  allergy: "एलर्जी/परहेज़",
   orderChanged: "बदला है",
   lineRemoved: "हटा दिया",
   gotIt: "देख लिया",

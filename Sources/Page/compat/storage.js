@@ -1,0 +1,54 @@
+/**
+ * Replaces storage that is blocked or full. An order goes from page to page, so the replacement is kept in the tab's name.
+ * Chrome shows that name to a site that a link leads to, so staff's sessions stay in memory.
+ *
+ * @module
+ */
+
+import { readStorage } from "../shared/text.js";
+
+const prefix = "stonepot:";
+const isKept = !location.pathname.endsWith("/desk");
+/** @type {Record<string, Record<string, string>>} */
+const kept = isKept && self.name.startsWith(prefix) && readStorage(() => JSON.parse(self.name.slice(prefix.length))) ||
+  {};
+const save = () => isKept && (self.name = prefix + JSON.stringify(kept));
+
+/** The entries are own properties, as in a real one. @type {Storage} */
+const methods = {
+  get length() {
+    return Object.keys(this).length;
+  },
+  key(index) {
+    return Object.keys(this)[index] ?? null;
+  },
+  getItem(key) {
+    return this[key] ?? null;
+  },
+  setItem(key, value) {
+    this[key] = `${value}`;
+    save();
+  },
+  removeItem(key) {
+    delete this[key];
+    save();
+  },
+  clear() {
+    Object.keys(this).forEach(this.removeItem, this);
+  },
+};
+
+for (const name of /** @type {const} */ (["localStorage", "sessionStorage"])) {
+  let storage;
+  try {
+    storage = window[name];
+    storage.setItem(prefix, " ".repeat(4500));
+    storage.removeItem(prefix);
+  } catch {
+    const readable = Object.entries(storage ?? {}).filter(([key]) =>
+      !isKept || /^stonepot:(guest|name|entry)/.test(key)
+    );
+    kept[name] = Object.assign(Object.create(methods), kept[name] ?? Object.fromEntries(readable));
+    Object.defineProperty(window, name, { value: kept[name] });
+  }
+}
