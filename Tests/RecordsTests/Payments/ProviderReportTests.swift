@@ -12,6 +12,12 @@ struct ProviderReportTests {
     try ProviderReport(Array(text.utf8), of: provider).lines
   }
 
+  @Test("a note with a longer key is not the payment's mark", arguments: ["stonepot_payments", "stonepot_payment_old"])
+  func longerKey(key: String) throws {
+    let report = "id,amount,currency,notes\npay_1,1,INR,\(key)=2 stonepot_payment=payment-1"
+    #expect(try lines(report).map(\.mark) == ["payment-1"])
+  }
+
   @Test("a workbook is read like a text")
   func workbook() throws {
     let rows: [[TableCell]] = [

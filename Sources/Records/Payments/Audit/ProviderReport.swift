@@ -158,10 +158,10 @@ private struct ReportRow {
       let cell = cells[index]
       // A regex would be compiled for each cell.
       func isOfMark(_ sign: Character) -> Bool { sign.isASCII && (sign.isLetter || sign.isNumber || sign == "-") }
-      let noted = cell.firstRange(of: "stonepot_payment").map {
-        cell[$0.upperBound...].drop { !$0.isLetter && !$0.isNumber && $0 != "_" }.prefix(while: isOfMark)
+      for key in cell.ranges(of: "stonepot_payment") {
+        let value = cell[key.upperBound...].drop { !$0.isLetter && !$0.isNumber && $0 != "_" }.prefix(while: isOfMark)
+        if value.startIndex > key.upperBound, !value.isEmpty { return String(value) }
       }
-      if let noted, !noted.isEmpty { return String(noted) }
       if (10...40).contains(cell.count), cell.allSatisfy(isOfMark) { return cell }
     }
     return nil
