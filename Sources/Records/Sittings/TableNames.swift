@@ -9,6 +9,8 @@ extension RoomID {
     guard let room = RoomID(name) else { preconditionFailure("'\(id)' is not a room's name") }
     self = room
   }
+
+  fileprivate var needsTableLookup: Bool { table?.contains("-") == true }
 }
 
 extension String {
@@ -19,21 +21,36 @@ extension String {
   fileprivate var digest: String { String(shortDigest(self).prefix(8)) }
 }
 
-extension RecordTransaction {
+/// The names of a tenant's tables that have a code.
+package struct TableNames: Sendable {
+  fileprivate var names: [String] = []
+
   /// The name of a room's table, as long as that has a code; nil if the room is not at one.
-  func tableName(of room: RoomID, tenant: TenantID) throws -> String? {
-    guard let first = room.sitting, let slug = room.table, slug.contains("-") else { return room.table }
-    let names = try values(
-      String.self,
-      "SELECT table_name FROM invitations WHERE tenant = $1 AND table_name IS NOT NULL AND withdrawn_at IS NULL", tenant
-    )
+  package subscript(room: RoomID) -> String? {
+    guard room.needsTableLookup, let first = room.sitting, let slug = room.table else { return room.table }
     return names.first { $0.slug == slug && first.hasSuffix($0.digest) } ?? slug
+  }
+}
+
+extension RecordTransaction {
+  func tableName(of room: RoomID, tenant: TenantID) throws -> String? {
+    try room.needsTableLookup ? tableNames(of: tenant)[room] : room.table
+  }
+
+  fileprivate func tableNames(of tenant: TenantID) throws -> TableNames {
+    let sql = "SELECT table_name FROM invitations WHERE tenant = $1 AND table_name IS NOT NULL AND withdrawn_at IS NULL"
+    return TableNames(names: try values(String.self, sql, tenant))
   }
 }
 
 extension Directory {
   package func tableName(of room: RoomID, tenant: TenantID) async throws -> String? {
-    guard room.table?.contains("-") == true else { return room.table }
-    return try await store.readRecords { try $0.tableName(of: room, tenant: tenant) }
+    try await tableNames(for: [room], tenant: tenant)[room]
+  }
+
+  /// Reads the store only if one of these rooms needs it.
+  package func tableNames(for rooms: [RoomID], tenant: TenantID) async throws -> TableNames {
+    guard rooms.contains(where: \.needsTableLookup) else { return TableNames() }
+    return try await store.readRecords { try $0.tableNames(of: tenant) }
   }
 }

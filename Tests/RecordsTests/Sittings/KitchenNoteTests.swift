@@ -49,6 +49,9 @@ struct KitchenNoteTests {
       try await scene.offer([1])
       let code = try await scene.directory.inviteToTable("t", "छत 1").invitation.code
       let room = try await scene.guests.enter(code, key: "asha", name: nil).entry.room
+      let plain = RoomID(table: "4", id: "a")
+      let names = try await scene.directory.tableNames(for: [plain, room], tenant: "t")
+      #expect(names[plain] == "4" && names[room] == "छत 1")
       try await scene.fill(room, [("asha", 1)])
       try await scene.place(room, as: "asha")
       let body = #"{"orderType": "dine-in", "table": "घर 1", "items": [{"dishName": "Dish 1"}]}"#

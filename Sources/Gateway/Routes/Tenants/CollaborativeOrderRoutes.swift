@@ -46,12 +46,9 @@ struct CollaborativeOrderRoutes: Sendable {
   private func running(_ router: RouteGroup) {
     router.answer(.get, "collaborative-orders", staff: .till) { call in
       let page = try await orders.running(call.tenant, size: try call.pageSize(), after: try call.pageToken())
-      var tables: [String: String] = [:]
-      for (order, _) in page.entries {
-        tables[order.id] = try await directory.tableName(of: order.room, tenant: call.tenant)
-      }
+      let tables = try await directory.tableNames(for: page.entries.map(\.order.room), tenant: call.tenant)
       return .list("collaborativeOrders", page) { writer, entry in
-        writer.field("table", tables[entry.order.id])
+        writer.field("table", tables[entry.order.room])
         writer.collaborativeOrder(entry.order, entry.view?.state ?? entry.order.state, at: entry.view?.sequence)
       }
     }
