@@ -45,8 +45,9 @@ struct Draft {
     {
       unknown = []
     }
+    let wished = Set(wishes.flatMap(\.words))
     let kept = item.descriptions.filter { $0.use == .asSaid }.flatMap {
-      sentence.noteWords(in: $0.phrases, wishes: Set(wishes.flatMap(\.words)), unknown: unknown, chosen: chosenWords)
+      sentence.noteWords(in: $0.phrases, wishes: wished, unknown: unknown, chosen: chosenWords)
     }
     return [kept + item.remarks.joined(), borrowed].filter { !$0.isEmpty }.map(sentence.note).joined(separator: " ")
   }

@@ -67,7 +67,7 @@ extension Sentence {
       if hasBorder(before: index) {
         if !isShared || before == nil { start = index }
         isShared = true
-        guard isListed, words[phrases[index].words.lowerBound].border == .comma, cue(index - 1) == nil else { break }
+        guard isListed, border(before: index) == .comma, cue(index - 1) == nil else { break }
       }
       index -= 1
       switch cue(index) {

@@ -38,7 +38,8 @@ extension Sentence {
       let whole = run[run.startIndex].lowerBound..<run[run.endIndex - 1].upperBound
       let isImplied =
         run.contains { self.isImplied($0, beside: neighbours) } || last == nil && next != nil && isPreamble(whole)
-      return isImplied || isExplicit(whole) ? (trimmed(whole), isExplicit(whole)) : nil
+      let isExplicit = self.isExplicit(whole)
+      return isImplied || isExplicit ? (trimmed(whole), isExplicit) : nil
     }
   }
 

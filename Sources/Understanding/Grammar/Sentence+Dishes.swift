@@ -135,7 +135,7 @@ extension Sentence {
   private func describesNextDish(_ index: Int, isFirst: Bool) -> Bool {
     guard let match = phrases[index].dish else { return false }
     for next in phrases.indices[(index + 1)...].prefix(12) {
-      if words[phrases[next].words.lowerBound].border == .stop { return false }
+      if border(before: next) == .stop { return false }
       if let dish = phrases[next].dish, dish.isWhole || dish.hasHead || next == index + 1 && isSize(index),
         let offer = offer(of: index, by: dish)
       {

@@ -107,7 +107,7 @@ extension Sentence {
   /// Whether something is said about it, or about its list: `soy is a no go`, `ghee aur cheese se`.
   func isSubject(_ index: Int) -> Bool {
     let next = phrases.indices[(index + 1)...].first { other in
-      let isListed = cue(other - 1)?.joins == true || words[phrases[other].words.lowerBound].border == .comma
+      let isListed = cue(other - 1)?.joins == true || border(before: other) == .comma
       return cue(other)?.joins != true && !(isListed && namesFood(index) && cue(other) == nil)
     }
     return next.map {
@@ -133,7 +133,7 @@ extension Sentence {
   func placeInAvoidedList(_ index: Int, after dish: Int? = nil) -> Int? {
     var place = 0
     for before in ((dish ?? -1) + 1..<index).reversed() {
-      let (border, isJoined) = (words[phrases[before + 1].words.lowerBound].border, cue(before + 1)?.joins == true)
+      let (border, isJoined) = (border(before: before + 1), cue(before + 1)?.joins == true)
       if isAboutHealth(before) {
         if plain(before + 1) == "to" { return place }
         return border != .none && hasBorder(before: before) ? place + 1 : nil

@@ -15,7 +15,7 @@ extension Sentence {
   private static let beforeLabel = wordSet(
     "at, by, before, after, till, until, table, seat, room, flat, floor, gate, level, type, number, टेबल, नंबर")
 
-  /// Times and the numbers of tables become unknown words, and those of a list's entries fillers.
+  /// Times, tables' numbers and counts that limit a wish become unknown words. A list's numbers are set aside.
   mutating func ignoreLabels() {
     var entry = 1
     for index in phrases.indices {

@@ -122,9 +122,11 @@ extension Sentence {
   /// Nil also beyond the ends.
   func cue(_ index: Int) -> Cue? { phrases.indices.contains(index) ? phrases[index].cue : nil }
 
+  func border(before index: Int) -> Word.Border { words[phrases[index].words.lowerBound].border }
+
   /// Whether punctuation or an end of the text is before this phrase.
   func hasBorder(before index: Int) -> Bool {
-    index <= 0 || index >= phrases.count || words[phrases[index].words.lowerBound].border != .none
+    index <= 0 || index >= phrases.count || border(before: index) != .none
   }
 
   /// Whether this phrase exists, is no cue, and follows the one before without punctuation.
@@ -166,7 +168,7 @@ extension Sentence {
 
   /// `cheese` in `sick from ghee, cheese`.
   private func continuesList(_ index: Int) -> Bool {
-    guard words[phrases[index].words.lowerBound].border == .comma,
+    guard border(before: index) == .comma,
       [index - 1, index].allSatisfy({ cue($0) == nil && !isSize($0) })
     else { return false }
     return !isUnknown(index) || namesFood(index) || isSubject(index) || hasBorder(before: index + 1)
