@@ -23,13 +23,13 @@ extension Menu {
     /// What else people call it. Only for understanding them: an order has the name.
     public var aliases: [String]
     /// In the restaurant's words. An empty list does not say that the dish has none.
-    public var allergens: [String] = []
+    public var allergens: [String]
 
     public init(
       id: String, name: String, type: DishType, price: Money, options: [Option] = [], isAvailable: Bool = true,
       section: String? = nil, description: String? = nil, image: String? = nil, diet: Diet? = nil,
       isUnmarked: Bool = false, isSpicy: Bool = false, sizes: [Size] = [], groups: [OptionGroup] = [],
-      aliases: [String] = []
+      aliases: [String] = [], allergens: [String] = []
     ) {
       self.id = id
       self.name = name
@@ -46,6 +46,7 @@ extension Menu {
       self.sizes = sizes
       self.groups = groups
       self.aliases = aliases
+      self.allergens = allergens
     }
   }
 

@@ -23,16 +23,14 @@ extension Menu.Dish: StorableObject {
   }
 
   public static func read(from object: inout StoredObject) throws(JSONError) -> Menu.Dish {
-    var dish = try Menu.Dish(
+    try Menu.Dish(
       id: object.required("id"), name: object.required("name"), type: object.required("type"),
       price: object.required("price"), options: object.optional("options") ?? [],
       isAvailable: object.optional("isAvailable") ?? true, section: object.optional("section"),
       description: object.optional("description"), image: object.optional("image"), diet: object.optional("diet"),
       isUnmarked: object.optional("isUnmarked") ?? false, isSpicy: object.optional("isSpicy") ?? false,
       sizes: object.optional("sizes") ?? [], groups: object.optional("groups") ?? [],
-      aliases: object.optional("aliases") ?? [])
-    dish.allergens = try object.optional("allergens") ?? []
-    return dish
+      aliases: object.optional("aliases") ?? [], allergens: object.optional("allergens") ?? [])
   }
 }
 

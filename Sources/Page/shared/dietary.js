@@ -5,6 +5,7 @@
  * @module
  */
 
+import { hasEnded } from "../client/order.js";
 import { button, make, write } from "./dom.js";
 import { sheet } from "./sheet.js";
 import { words } from "./text.js";
@@ -39,7 +40,7 @@ export class DietaryNote {
 
   /** The guest, while they take part in a running order. */
   get #me() {
-    return ["active", "locked"].includes(`${this.#room?.order?.status}`) ? this.#room?.me : undefined;
+    return this.#room?.order && !hasEnded(this.#room.order) ? this.#room.me : undefined;
   }
 
   get text() {

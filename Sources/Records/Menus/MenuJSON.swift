@@ -74,8 +74,7 @@ extension Menu.Dish {
       description: try dish.optional("description", emptyIsAbsent: true),
       image: try dish.optional("image", emptyIsAbsent: true), diet: try dish.optional("diet", emptyIsAbsent: true),
       isSpicy: try dish.optional("spicy") ?? false, sizes: sizes ?? [], groups: groups ?? [],
-      aliases: try dish.aliases() ?? [])
-    allergens = try Allergens.read(from: &dish)
+      aliases: try dish.aliases() ?? [], allergens: try Allergens.read(from: &dish))
     // A program that does not know the field sends it back beside the mark that it has set.
     isUnmarked = (try dish.optional("unmarked") ?? false) && type == .nonVeg && diet == nil
   }

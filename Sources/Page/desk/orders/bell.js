@@ -30,7 +30,7 @@ export class Bell {
   constructor(changed) {
     this.changed = changed;
     // Browsers only play sounds after the first tap. The hint above the view may go only when the tap is over.
-    for (const type of ["click", "keydown"]) addEventListener(type, () => this.wake());
+    for (const type of ["click", "keydown"]) addEventListener(type, () => this.#wake());
     document.addEventListener("visibilitychange", () => this.#resume());
     setInterval(() => this.#watch(), pause);
   }
@@ -41,7 +41,7 @@ export class Bell {
   }
 
   /** Must be called during a tap. */
-  wake() {
+  #wake() {
     if (this.isAwake) return;
     playInSilentMode();
     if (this.#isStalled) this.#audio?.close();
