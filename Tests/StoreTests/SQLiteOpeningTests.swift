@@ -57,15 +57,27 @@ struct SQLiteOpeningTests {
     try await open().close()
   }
 
-  @Test(
-    arguments: [
-      (3_040_001, true), (3_044_006, false), (3_045_000, true), (3_050_006, true), (3_050_007, false),
-      (3_051_002, true), (3_051_003, false), (3_052_000, false),
-      (4_000_000, false),
-    ])
-  func librariesThatMayDamageASharedFileAreKnown(version: Int, hasBug: Bool) throws {
-    #expect(SQLiteStore.hasWALResetBug(version) == hasBug)
-    #expect(try RawDatabase(path).query("SELECT sqlite_version()") == [SQLiteStore.libraryVersion])
+  @Test func nobodyWritesASharedFileWhileAnotherMayCheckpoint() async throws {
+    let other = try await open(.shared) { $0.busyTimeout = .milliseconds(20) }
+    let (isHeld, hold) = AsyncStream<Void>.makeStream()
+    let release = DispatchSemaphore(value: 0)
+    // SQLite checkpoints inside COMMIT, after it has released its own write lock.
+    let checkpointer = try await open(.shared) {
+      $0.commitFault = { commit in
+        let code = commit()
+        hold.finish()
+        release.wait()
+        return code
+      }
+    }
+    async let write: Void = checkpointer.checkHealth()
+    for await _ in isHeld {}
+    await #expect(throws: StoreError.self) { try await other.checkHealth() }
+    release.signal()
+    try await write
+    await checkpointer.close()
+    try await other.checkHealth()
+    await other.close()
   }
 
   @Test func textIsReadableWithTheShell() async throws {

@@ -10,10 +10,14 @@ package final class FileLock: Sendable {
   enum Kind { case exclusive, shared }
 
   private static let noteBytes = 4096
+  /// `F_OFD_SETLK`, which Glibc's module does not export. These locks and those of `flock` do not see each other.
+  private static let setRecordLock: Int32 = 37
 
   private let descriptor: Mutex<Int32>
+  private let kind: Kind
 
   init(path: String, kind: Kind) throws(StoreError) {
+    self.kind = kind
     // Root may take the lock in a folder where the server's user can plant a link to any file.
     let descriptor = open(path, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0o644)
     guard descriptor >= 0 else {
@@ -36,6 +40,31 @@ package final class FileLock: Sendable {
       guard case .refused = error else { throw error }
       return nil
     }
+  }
+
+  /// Runs `body` while no other holder of a shared lock does. Everything that may write or checkpoint must run here:
+  /// SQLite before 3.51.3 can damage a file if one connection commits while another checkpoints
+  /// (https://www.sqlite.org/wal.html#walresetbug), and its own locks allow that.
+  ///
+  /// - Returns: nil after the timeout; `body` has then not run.
+  func withWriteAccess<Value, Failure>(
+    timeout: Duration, _ body: () throws(Failure) -> Value
+  ) throws(Failure) -> Value? {
+    guard kind == .shared else { return try body() }
+    let wait = BusyWait(timeout)
+    var tries = 0
+    while !setRecordLock(F_WRLCK) {
+      guard wait.nap(after: tries) else { return nil }
+      tries += 1
+    }
+    defer { _ = setRecordLock(F_UNLCK) }
+    return try body()
+  }
+
+  private func setRecordLock(_ type: Int32) -> Bool {
+    var request = flock()
+    request.l_type = Int16(type)
+    return descriptor.withLock { fcntl($0, Self.setRecordLock, &request) == 0 }
   }
 
   package func release() {

@@ -4,11 +4,7 @@ public struct SQLiteConfiguration: Sendable {
   public enum Mode: Sendable {
     /// Only this process writes. Another writer is refused.
     case exclusive
-    /// Several processes of a cluster on one machine write.
-    ///
-    /// SQLite before 3.51.3 may damage a file if two connections write or checkpoint at the same moment
-    /// (https://www.sqlite.org/wal.html#walresetbug). The other modes have a single writing connection, so only this
-    /// one needs a newer library.
+    /// Several processes of a cluster on one machine write, one at a time (`FileLock.withWriteAccess`).
     case shared
     /// Only reads, even while a server runs: takes no lock and never writes.
     case readOnly

@@ -1,4 +1,3 @@
-internal import CSQLite
 internal import Dispatch
 public import RoomCore
 internal import Synchronization
@@ -57,24 +56,6 @@ public final class SQLiteStore: RoomStore {
     let readers = SQLiteReaders(configuration)
     readers.start()
     return SQLiteStore(identity: try identity.get(), access: .readOnly(readers))
-  }
-
-  /// The version of the loaded SQLite library.
-  public static var libraryVersion: String { String(cString: sqlite3_libversion()) }
-
-  /// Whether the library may damage a file if two connections write or checkpoint at the same moment, which several
-  /// processes do.
-  ///
-  /// Source: https://www.sqlite.org/wal.html#walresetbug
-  public static var mayDamageSharedFiles: Bool { hasWALResetBug(Int(sqlite3_libversion_number())) }
-
-  /// - Parameter version: in SQLite's numbering: 3051003 is 3.51.3, the first version without the bug. Two older series
-  ///   were fixed, too.
-  public static func hasWALResetBug(_ version: Int) -> Bool {
-    switch version {
-    case 3_044_006..<3_045_000, 3_050_007..<3_051_000: false
-    default: version < 3_051_003
-    }
   }
 
   public var statistics: StoreStatistics {

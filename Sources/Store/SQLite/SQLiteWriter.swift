@@ -58,17 +58,11 @@ final class SQLiteWriter: Sendable {
         let opened = Result { () throws(StoreError) in
           let lock = try FileLock(
             path: settings.path + ".lock", kind: settings.mode == .exclusive ? .exclusive : .shared)
-          try LogCheck.run(settings.path)
-          let isNew = !FileManager.default.fileExists(atPath: settings.path)
-          let connection = try SQLiteFile.open(settings)
-          do {
-            let identity = try SQLiteFile.migrate(connection.pointer, settings)
-            if settings.mode == .exclusive { SQLiteFile.mark(settings, isNew: isNew) }
-            let loop = try Loop(SQLiteWriter(settings, lock: lock), identity, connection)
-            return (loop, identity)
-          } catch {
-            throw StoreError(error)
+          let opened = try lock.withWriteAccess(timeout: settings.busyTimeout) { () throws(StoreError) in
+            try openFile(settings, lock: lock)
           }
+          guard let opened else { throw .unavailable("\(settings.path): \(lockTimeout.message)") }
+          return opened
         }
         switch opened {
         case .failure(let error):
@@ -82,6 +76,23 @@ final class SQLiteWriter: Sendable {
       thread.start()
     }
   }
+
+  private static func openFile(
+    _ settings: SQLiteConfiguration, lock: FileLock
+  ) throws(StoreError) -> (Loop, StoreIdentity) {
+    try LogCheck.run(settings.path)
+    let isNew = !FileManager.default.fileExists(atPath: settings.path)
+    let connection = try SQLiteFile.open(settings)
+    do {
+      let identity = try SQLiteFile.migrate(connection.pointer, settings)
+      if settings.mode == .exclusive { SQLiteFile.mark(settings, isNew: isNew) }
+      return (try Loop(SQLiteWriter(settings, lock: lock), identity, connection), identity)
+    } catch {
+      throw StoreError(error)
+    }
+  }
+
+  private static let lockTimeout = SQLiteFailure(code: SQLITE_BUSY, message: "database is locked")
 
   var isClosing: Bool { queue.isClosing }
 
@@ -145,14 +156,22 @@ final class SQLiteWriter: Sendable {
       var pace = CommitPace()
       while let work = writer.queue.next() {
         let began = clock.now
-        perform(work, began: began)
+        if !withWriteAccess({ perform(work, began: began) }) { fail(work, without: [:], after: lockTimeout) }
         guard let next = pace.next(afterTransactionOf: work.compactMap(\.slot), began: began) else { continue }
         let micros = (next - clock.now).clampedNanoseconds / 1000
         if micros > 0 { usleep(UInt32(micros)) }
       }
-      shutDown(checkpoint: writer.settings.mode == .exclusive ? "TRUNCATE" : "PASSIVE")
+      // Before the lock is taken, because this waits for reads.
+      writer.readers.close()
+      let checkpoint = writer.settings.mode == .exclusive ? "TRUNCATE" : "PASSIVE"
+      if !withWriteAccess({ shutDown(checkpoint: checkpoint) }) { shutDown(checkpoint: nil) }
       writer.lock.release()
       writer.queue.closed()
+    }
+
+    /// - Returns: false if `body` has not run.
+    private func withWriteAccess(_ body: () -> Void) -> Bool {
+      writer.lock.withWriteAccess(timeout: writer.settings.busyTimeout, body) != nil
     }
 
     // MARK: One transaction
@@ -189,11 +208,7 @@ final class SQLiteWriter: Sendable {
         finish(work, without: refused, outcomes: outcomes, error: nil)
       case .failed(let failure, _, let isSound):
         if failure.spoilsConnection || !isSound { disconnect() }
-        var error = failure.storeError.blamingNobody
-        if failure.primaryCode == SQLITE_BUSY, let pid = WriteLockHolder.pid(of: writer.settings.path) {
-          error = .unavailable("the process \(pid) holds the file's write lock (\(failure.message))")
-        }
-        finish(work, without: refused, allFailed: .failed(error), error: error)
+        fail(work, without: refused, after: failure)
       case .unknown(let failure):
         disconnect()
         let error = failure.storeError.blamingNobody
@@ -237,6 +252,14 @@ final class SQLiteWriter: Sendable {
     }
 
     // MARK: Telling
+
+    private func fail(_ work: [Work], without refused: [Int: StoreError], after failure: SQLiteFailure) {
+      var error = failure.storeError.blamingNobody
+      if failure.primaryCode == SQLITE_BUSY, let pid = WriteLockHolder.pid(of: writer.settings.path) {
+        error = .unavailable("the process \(pid) holds the file's write lock (\(failure.message))")
+      }
+      finish(work, without: refused, allFailed: .failed(error), error: error)
+    }
 
     private func finish(
       _ work: [Work], without refused: [Int: StoreError], allFailed outcome: CommitOutcome, error: StoreError

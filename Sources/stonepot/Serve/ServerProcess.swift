@@ -42,7 +42,6 @@ struct ServerProcess {
 
   func run() async throws {
     let beginning = try await begin()
-    warnOfSharing()
     let histories = StoreHistories()
     let store: any RoomStore & RecordStore
     do {
@@ -276,18 +275,6 @@ struct ServerProcess {
         use --auth token for anything else
         """)
     }
-  }
-
-  /// A server alone with its file has only one writing connection.
-  private func warnOfSharing() {
-    guard settings.peers != nil, SQLiteStore.mayDamageSharedFiles, case .sqlite(let path) = settings.store else {
-      return
-    }
-    logger.warning(
-      """
-      SQLite \(SQLiteStore.libraryVersion) may damage a file that several processes share: upgrade the library to \
-      3.51.3 or newer, or use PostgreSQL, for anything but trying out. See https://www.sqlite.org/wal.html#walresetbug
-      """, metadata: ["file": "\(path)"])
   }
 
   private func loadPeerCredentials() throws -> PeerCredentials {

@@ -155,23 +155,6 @@ struct ClusterTests {
     }
   }
 
-  @Test(
-    "a process that shares its database file warns if this SQLite version may damage it", arguments: [true, false])
-  func oldSQLite(isShared: Bool) async throws {
-    try await withPrograms { directory async throws in
-      let file = directory.file("rooms.sqlite")
-      let port = try await FreePorts.find(1)[0]
-      let server = try ChildProcess(
-        ChildProcess.stonepot,
-        ["serve", "--listen", "127.0.0.1:0", "--store", "sqlite:\(file)"]
-          + (isShared ? ["--peer-listen", "127.0.0.1:\(port)"] : []))
-      try await eventually("the file") { FileManager.default.fileExists(atPath: file) }
-      server.kill(SIGKILL)
-      let warned = try await server.result().errors.contains("may damage a file")
-      #expect(warned == (isShared && SQLiteStore.mayDamageSharedFiles))
-    }
-  }
-
   @Test("a process started as node serves its rooms to gateways, probes and operators, but not to clients")
   func node() async throws {
     try await withPrograms { directory async throws in
