@@ -64,10 +64,12 @@ enum StoreAddress: CustomStringConvertible {
   ///   - mode: who else may have the file open. For a database it only says whether to write.
   ///   - records: the records' schema, to which a writer upgrades.
   ///   - takesLong: whether a transaction may wait for a file or a pipe.
+  ///   - connections: the writer's included; nil for the engine's default.
   ///   - historyChanged: as in `PostgresConfiguration`.
   func open(
     cluster: String, mode: SQLiteConfiguration.Mode, records: [RecordMigration] = DirectorySchema.migrations,
-    takesLong: Bool = false, historyChanged: (@Sendable (StoreIdentity) -> Void)? = nil
+    takesLong: Bool = false, connections: Int? = nil,
+    historyChanged: (@Sendable (StoreIdentity) -> Void)? = nil
   ) async throws -> any RoomStore & RecordStore {
     let isWriter = mode != .readOnly
     switch self {
@@ -75,6 +77,7 @@ enum StoreAddress: CustomStringConvertible {
       if isWriter { try Self.makeFolder(of: path) }
       var configuration = SQLiteConfiguration(path: path, cluster: cluster, history: randomName(), mode: mode)
       configuration.records = records
+      if let connections { configuration.readers = connections - 1 }
       return try await SQLiteStore.open(configuration)
     case .postgres(let url):
       var configuration = PostgresConfiguration(url: url, cluster: cluster, history: randomName())
@@ -83,6 +86,7 @@ enum StoreAddress: CustomStringConvertible {
       configuration.historyChanged = historyChanged
       if historyChanged != nil { configuration.markInterval = .milliseconds(750) }
       if takesLong { configuration.answerTimeout = .seconds(3600) }
+      if let connections { configuration.sessions = connections - 1 }
       return try await PostgresStore.open(configuration)
     }
   }

@@ -4,6 +4,7 @@ import Ordering
 import Records
 import RoomCore
 import Rooms
+import Store
 
 /// Who asks about a room over HTTP, without a key: a participant, with the room's token.
 struct RoomCaller: Sendable {
@@ -82,7 +83,9 @@ struct RoomAccess: Sendable {
       if case .success((let room, let identity?)) = seat { guest = "\(room) \(identity.participant.value)" }
       return try await authority.answerGuest(request, context, guest: guest, readsBody: readsBody) { bytes in
         let (room, identity) = try seat.get()
-        return try await body(try await caller(request, context, in: room, identity), bytes)
+        let caller = try await caller(request, context, in: room, identity)
+        let workload = (caller.order?.tenant ?? caller.tenant).map(StoreWorkload.requests) ?? .shared
+        return try await StoreWorkload.$current.withValue(workload) { try await body(caller, bytes) }
       }
     }
   }

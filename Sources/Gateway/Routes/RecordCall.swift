@@ -5,6 +5,7 @@ import NIOCore
 import Ordering
 import Records
 import RoomCore
+import Store
 
 /// The routes below a path.
 typealias RouteGroup = RouterGroup<GatewayContext>
@@ -25,7 +26,7 @@ extension RouterMethods<GatewayContext> {
     on(path, method: method) { request, context in
       try await Problem.translating {
         let call = try RecordCall(request, context, staff: staff)
-        let response = try await body(call)
+        let response = try await StoreWorkload.$current.withValue(.requests(call.tenant)) { try await body(call) }
         // Writes have checked their conditions in the transaction.
         return [.get, .head].contains(request.method) ? try call.condition.apply(to: response) : response
       }

@@ -158,7 +158,7 @@ extension Problem {
   var response: Response {
     var headers: HTTPFields = [.contentType: "application/problem+json"]
     if status == 401 { headers[.wwwAuthenticate] = "Bearer" }
-    if code == "store_unavailable" { headers[.retryAfter] = "1" }
+    if code == "store_unavailable" || code == "overloaded" { headers[.retryAfter] = "1" }
     if status == 415 { (headers[.accept], headers[.acceptEncoding]) = ("application/json", "identity") }
     return Response(
       status: .init(code: Int(status)), headers: headers, body: ResponseBody(byteBuffer: ByteBuffer(bytes: json)))

@@ -41,7 +41,8 @@ enum PostgresDatabase {
         "the server is a hot standby, which takes no writes and may lag behind; name the primary, or promote it")
     }
     // A claim must see the commits that it waited for, so it needs a new snapshot per statement. Plans are made once
-    // and must use the indexes, because tables that are empty then will grow.
+    // and must use the indexes, because tables that are empty then will grow. The server does not notice that a connection
+    // was closed, so it needs a timeout of its own; that does not apply to a commit's wait for a standby.
     try connection.run(
       """
       SET search_path = \(PostgresSchema.name);
@@ -50,7 +51,7 @@ enum PostgresDatabase {
       SET plan_cache_mode = force_generic_plan;
       SET enable_seqscan = off;
       SET jit = off;
-      SET statement_timeout = 0;
+      SET statement_timeout = \((settings.answerTimeout * 2).clampedMillis);
       SET idle_in_transaction_session_timeout = \(settings.answerTimeout.clampedMillis);
       SET lock_timeout = \(settings.lockTimeout.clampedMillis)
       """)

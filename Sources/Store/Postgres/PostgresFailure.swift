@@ -46,6 +46,7 @@ struct PostgresFailure: Error {
     switch state {
     case "53100": return .unavailable("the server's disk is full (\(message)); free some space")
     case "55P03": return .unavailable("a lock timed out (\(message))")
+    case "57014": return .unavailable("a statement was cancelled (\(message))")
     case "25006": return .unavailable("the server does not accept writes (\(message))")
     case "42501": return .refused("the role lacks a right: \(message)")
     case "": return .unavailable(message)

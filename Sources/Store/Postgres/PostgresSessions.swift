@@ -1,12 +1,13 @@
 internal import DequeModule
 internal import Dispatch
 internal import Foundation
+internal import RoomCore
 internal import Synchronization
 
 /// The threads for everything except commits. Each has a connection and runs one call at a time.
 ///
 /// If a call finds that the server is gone, all waiting calls fail. Otherwise each would have to fail to connect by
-/// itself. If the server is full, the threads that have a connection do all the work.
+/// itself. If the server or its pooler is full, the threads that have a connection do all the work.
 final class PostgresSessions: Sendable {
   enum Kind: Sendable {
     /// Claims, heartbeats and similar: few and small, and the cluster waits for them.
@@ -24,6 +25,7 @@ final class PostgresSessions: Sendable {
 
   private struct Job: Sendable {
     let kind: Kind
+    let workload: StoreWorkload
     let run: @Sendable (PostgresConnection) -> JobEnd
     let fail: @Sendable (StoreError) -> Void
   }
@@ -36,10 +38,8 @@ final class PostgresSessions: Sendable {
 
   private struct State {
     var urgent = Deque<Job>()
-    var waiting = Deque<Job>()
+    var waiting: FairQueue<Job>
     var underWay = 0
-    /// Running calls that are not urgent.
-    var unhurried = 0
     var journalsUnderWay = 0
     var sleepers = 0
     /// Threads that have a connection.
@@ -47,6 +47,13 @@ final class PostgresSessions: Sendable {
     var isClosing = false
     var running: Int
     var closers: [UnsafeContinuation<Void, Never>] = []
+
+    /// - Returns: whether there is work for a sleeping thread. The caller must then wake one.
+    mutating func takeSleeper() -> Bool {
+      guard sleepers > 0, !urgent.isEmpty || waiting.hasRunnable else { return false }
+      sleepers -= 1
+      return true
+    }
   }
 
   private let settings: PostgresConfiguration
@@ -59,7 +66,8 @@ final class PostgresSessions: Sendable {
     self.settings = settings
     self.history = history
     self.counters = counters
-    state = Mutex(State(running: settings.sessions))
+    // One thread is reserved for urgent calls, because others may wait for locks.
+    state = Mutex(State(waiting: FairQueue(connections: settings.sessions - 1), running: settings.sessions))
     for number in 0..<settings.sessions {
       let thread = Thread { [self] in work() }
       thread.name = "store-session-\(number)"
@@ -74,10 +82,11 @@ final class PostgresSessions: Sendable {
 
   /// Runs `body` on one of the connections, without blocking the caller's thread.
   func call<Value: Sendable>(
-    _ kind: Kind, _ body: @escaping @Sendable (PostgresConnection) throws -> Value
+    _ kind: Kind, for workload: StoreWorkload = .shared,
+    _ body: @escaping @Sendable (PostgresConnection) throws -> Value
   ) async throws(StoreError) -> Value {
     let result: Result<Value, StoreError> = await withUnsafeContinuation { continuation in
-      let job = Job(kind: kind) { [counters] connection in
+      let job = Job(kind: kind, workload: workload) { [counters] connection in
         do {
           if !kind.isRead { try PostgresStandby.admitWrite(on: connection) }
           connection.callBeganAt = connection.clock.now
@@ -106,6 +115,7 @@ final class PostgresSessions: Sendable {
       guard !state.isClosing else { return (.closed, false) }
       if !job.kind.isUrgent {
         guard state.underWay < settings.callQueue else { return (Self.full(state.underWay), false) }
+        if let refusal = state.waiting.refusal(of: job.workload, now: .now) { return (refusal, false) }
       }
       if job.kind == .journal {
         guard state.journalsUnderWay < settings.journalReadQueue else {
@@ -114,10 +124,8 @@ final class PostgresSessions: Sendable {
         state.journalsUnderWay += 1
       }
       state.underWay += 1
-      if job.kind.isUrgent { state.urgent.append(job) } else { state.waiting.append(job) }
-      guard state.sleepers > 0 else { return (nil, false) }
-      state.sleepers -= 1
-      return (nil, true)
+      if job.kind.isUrgent { state.urgent.append(job) } else { state.waiting.append(job, of: job.workload, now: .now) }
+      return (nil, state.takeSleeper())
     }
     // After the lock was released, or the thread would wait for it.
     if wakes { wake.signal() }
@@ -161,50 +169,49 @@ final class PostgresSessions: Sendable {
 
   /// The next job; nil when closed.
   ///
-  /// - Parameter last: the kind of the thread's previous job.
-  private func next(after last: Kind?) -> Job? {
-    if let last, !last.isUrgent { state.withLock { $0.unhurried -= 1 } }
+  /// - Parameter last: the workload of the thread's previous job, unless that was urgent.
+  private func next(after last: StoreWorkload?) -> Job? {
+    if let last { state.withLock { $0.waiting.finish(last) } }
     while true {
-      let (job, isEnd) = state.withLock { state -> (Job?, Bool) in
-        if let job = take(from: &state) { return (job, false) }
-        if state.isClosing { return (nil, true) }
-        state.sleepers += 1
-        return (nil, false)
+      let (job, wakes, isEnd) = state.withLock { state -> (Job?, Bool, Bool) in
+        if let job = state.urgent.popFirst() ?? state.waiting.take() { return (job, state.takeSleeper(), false) }
+        if !state.isClosing { state.sleepers += 1 }
+        return (nil, false, state.isClosing)
       }
+      if wakes { wake.signal() }
       if let job { return job }
       if isEnd { return nil }
       wake.wait()
     }
   }
 
-  private func take(from state: inout State) -> Job? {
-    if let job = state.urgent.popFirst() { return job }
-    // One thread is reserved for urgent calls, because others may wait for locks.
-    guard !state.waiting.isEmpty, state.unhurried < max(1, settings.sessions - 1) else { return nil }
-    state.unhurried += 1
-    return state.waiting.popFirst()
-  }
-
   private func work() {
     var connection: PostgresConnection? {
       didSet { state.withLock { $0.connected += (connection == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) } }
     }
-    var last: Kind?
+    var last: StoreWorkload?
     while let job = next(after: last) {
-      last = job.kind
+      last = job.kind.isUrgent ? nil : job.workload
       if connection?.isSound != true || connection?.timeline != history.timeline {
         connection = nil
-        let started = ContinuousClock.now
+        state.withLock { $0.waiting.connections -= 1 }
+        defer {
+          state.withLock { state in
+            state.waiting.connections += 1
+            if state.takeSleeper() { wake.signal() }
+          }
+        }
+        // A full server refuses, and a full pooler lets connections wait. Neither must delay the job.
+        var isPassedOn = passOn(job)
         do throws(StoreError) {
           connection = try connect()
         } catch {
-          // A full server refuses at once. libpq does not tell the error's code, and its text may be in any language.
-          if started.duration(to: .now) < settings.connectTimeout / 2, passOn(job) {
-            last = nil
-            Thread.sleep(forTimeInterval: 1)
-          } else {
-            failAll(after: job, error.blamingNobody)
-          }
+          // Another thread may have connected meanwhile.
+          isPassedOn = isPassedOn || passOn(job)
+          if isPassedOn { Thread.sleep(forTimeInterval: 1) } else { failAll(after: job, error.blamingNobody) }
+        }
+        if isPassedOn {
+          last = nil
           continue
         }
       }
@@ -244,7 +251,9 @@ final class PostgresSessions: Sendable {
     try history.look(at: greeting, on: connection)
     do {
       // Reads of records need plans for their values, for example for a page of rooms.
-      try connection.run("SET plan_cache_mode = auto; SET enable_seqscan = on")
+      // The server cancels a slow statement just before this side gives up, so the connection stays usable.
+      let timeout = (settings.answerTimeout * 0.98).clampedMillis
+      try connection.run("SET plan_cache_mode = auto; SET enable_seqscan = on; SET statement_timeout = \(timeout)")
     } catch {
       throw StoreError(postgres: error)
     }
@@ -260,21 +269,18 @@ final class PostgresSessions: Sendable {
       if job.kind.isUrgent {
         state.urgent.prepend(job)
       } else {
-        state.waiting.prepend(job)
-        state.unhurried -= 1
+        state.waiting.finish(job.workload)
+        state.waiting.append(job, of: job.workload, now: .now)
       }
-      if state.sleepers > 0 {
-        state.sleepers -= 1
-        wake.signal()
-      }
+      if state.takeSleeper() { wake.signal() }
       return true
     }
   }
 
   private func failAll(after job: Job, _ error: StoreError) {
     let others = state.withLock { state in
-      defer { (state.urgent, state.waiting) = ([], []) }
-      return state.urgent + state.waiting
+      defer { state.urgent = [] }
+      return Array(state.urgent) + state.waiting.removeWaiting()
     }
     for job in [job] + others { job.fail(error) }
   }

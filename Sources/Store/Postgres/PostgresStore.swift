@@ -64,10 +64,11 @@ public final class PostgresStore: RoomStore {
 
   /// Runs `body` on a connection from the pool.
   func records<Value: Sendable>(
-    _ kind: PostgresSessions.Kind, _ body: @escaping @Sendable (PostgresConnection, PostgresHistory) throws -> Value
+    _ kind: PostgresSessions.Kind, for workload: StoreWorkload = .shared,
+    _ body: @escaping @Sendable (PostgresConnection, PostgresHistory) throws -> Value
   ) async throws(StoreError) -> Value {
     let history = writer.history
-    return try await sessions.call(kind) { try body($0, history) }
+    return try await sessions.call(kind, for: workload) { try body($0, history) }
   }
 
   // MARK: Ownership

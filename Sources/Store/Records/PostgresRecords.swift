@@ -41,9 +41,10 @@ extension PostgresStore: RecordStore {
     _ begin: PostgresBeginning?
   ) async throws -> Value {
     let (body, start) = (RecordBody(body), ContinuousClock.now)
+    let workload: StoreWorkload = begin?.isTurn == true ? .shared : .current
     do {
       while true {
-        let result: Value? = try await records(kind) { connection, history in
+        let result: Value? = try await records(kind, for: workload) { connection, history in
           do {
             return try Self.repeating(body, kind, begin, on: connection, history)
           } catch let failure as PostgresFailure where failure.isLockTimeout && begin?.isTurn == true {

@@ -4,7 +4,7 @@ extension SQLiteStore: RecordStore {
   ) async throws -> Value {
     let body = RecordBody(body)
     do {
-      return try await read { database in
+      return try await read(for: .current) { database in
         try body.run(SQLiteRecords(database: database)) { $0 is SQLiteFailure }
       }
     } catch {

@@ -1,4 +1,3 @@
-internal import DequeModule
 internal import Dispatch
 internal import Foundation
 internal import Synchronization
@@ -12,6 +11,7 @@ final class SQLiteReaders: Sendable {
 
   private struct Job: Sendable {
     let kind: Kind
+    let workload: StoreWorkload
     /// Gets the thread's connection, or why there is none.
     let run: @Sendable (Result<SQLiteConnection, StoreError>) -> Void
   }
@@ -19,7 +19,7 @@ final class SQLiteReaders: Sendable {
   private struct State {
     /// False when closed, and while the file is being opened again.
     var isOpen = false
-    var waiting: Deque<Job> = []
+    var waiting: FairQueue<Job>
     var underWay = 0
     var journalsUnderWay = 0
     var threads = 0
@@ -41,10 +41,13 @@ final class SQLiteReaders: Sendable {
   }
 
   private let settings: SQLiteConfiguration
-  private let state = Mutex(State())
+  private let state: Mutex<State>
   private let threads = DispatchGroup()
 
-  init(_ settings: SQLiteConfiguration) { self.settings = settings }
+  init(_ settings: SQLiteConfiguration) {
+    self.settings = settings
+    state = Mutex(State(waiting: FairQueue(connections: settings.readers)))
+  }
 
   /// Running and waiting reads.
   var depth: Int { state.withLock { $0.underWay } }
@@ -73,10 +76,10 @@ final class SQLiteReaders: Sendable {
   ///
   /// - Returns: nil if the store is closed, or its connection is being replaced.
   func read<Value: Sendable>(
-    _ kind: Kind, _ body: @escaping @Sendable (SQLiteConnection) throws -> Value
+    _ kind: Kind, for workload: StoreWorkload, _ body: @escaping @Sendable (SQLiteConnection) throws -> Value
   ) async -> Result<Value, StoreError>? {
     await withUnsafeContinuation { continuation in
-      let job = Job(kind: kind) { [self] connection in
+      let job = Job(kind: kind, workload: workload) { [self] connection in
         let result = Result { () throws(StoreError) in
           do {
             settings.beforeRead?()
@@ -85,7 +88,7 @@ final class SQLiteReaders: Sendable {
             throw StoreError(error)
           }
         }
-        leave(kind)
+        leave(kind, workload)
         continuation.resume(returning: result)
       }
       switch admit(job) {
@@ -102,12 +105,13 @@ final class SQLiteReaders: Sendable {
     state.withLock { state in
       guard state.isOpen else { return .refused(because: nil) }
       guard state.underWay < settings.readQueue else { return .tooMany(state.underWay) }
+      if let refusal = state.waiting.refusal(of: job.workload, now: .now) { return .refused(because: refusal) }
       if job.kind == .journal {
         guard state.journalsUnderWay < settings.journalReadQueue else { return .tooMany(state.journalsUnderWay) }
         state.journalsUnderWay += 1
       }
       state.underWay += 1
-      state.waiting.append(job)
+      state.waiting.append(job, of: job.workload, now: .now)
       if let thread = state.idle.popLast() { return .taken(by: thread) }
       guard state.threads < settings.readers else { return .waits }
       state.threads += 1
@@ -117,8 +121,9 @@ final class SQLiteReaders: Sendable {
     }
   }
 
-  private func leave(_ kind: Kind) {
+  private func leave(_ kind: Kind, _ workload: StoreWorkload) {
     state.withLock { state in
+      state.waiting.finish(workload)
       state.underWay -= 1
       if kind == .journal { state.journalsUnderWay -= 1 }
     }
@@ -153,7 +158,11 @@ final class SQLiteReaders: Sendable {
   private func next(_ wake: DispatchSemaphore) -> Job? {
     while true {
       let (job, isEnd) = state.withLock { state -> (Job?, Bool) in
-        if let job = state.waiting.popFirst() { return (job, false) }
+        if let job = state.waiting.take() {
+          // The end of one read may allow two.
+          if state.waiting.hasRunnable { state.idle.popLast()?.signal() }
+          return (job, false)
+        }
         if !state.isOpen { return (nil, true) }
         state.idle.append(wake)
         return (nil, false)

@@ -273,17 +273,18 @@ public final class SQLiteStore: RoomStore {
   }
 
   func read<Value: Sendable>(
-    _ kind: SQLiteReaders.Kind = .load, _ body: @escaping @Sendable (SQLiteConnection) throws -> Value
+    _ kind: SQLiteReaders.Kind = .load, for workload: StoreWorkload = .shared,
+    _ body: @escaping @Sendable (SQLiteConnection) throws -> Value
   ) async throws(StoreError) -> Value {
     switch access {
     case .readOnly(let readers):
-      guard let result = await readers.read(kind, body) else { throw .closed }
+      guard let result = await readers.read(kind, for: workload, body) else { throw .closed }
       return try result.get()
     case .writer(let writer):
-      if let result = await writer.readers.read(kind, body) { return try result.get() }
+      if let result = await writer.readers.read(kind, for: workload, body) { return try result.get() }
       // Any write makes the writer reconnect, or reports why it cannot.
       try await writer.write { _ in }
-      guard let result = await writer.readers.read(kind, body) else {
+      guard let result = await writer.readers.read(kind, for: workload, body) else {
         throw writer.isClosing ? .closed : .unavailable("the connection is being opened again")
       }
       return try result.get()

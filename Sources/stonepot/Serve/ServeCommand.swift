@@ -217,6 +217,9 @@ struct ServeCommand: AsyncParsableCommand {
       valueName: "origins"))
   var origins: String?
 
+  @Option(help: ArgumentHelp("Connections to the store, which tenants share fairly (default: 5).", valueName: "n"))
+  var storeConnections: Int?
+
   @Option(help: ArgumentHelp("Event loops (default: half the processors, at least one).", valueName: "n"))
   var loops: Int?
 

@@ -296,7 +296,8 @@ struct ServerProcess {
       while true {
         do {
           let store = try await settings.store.open(
-            cluster: settings.cluster, mode: settings.peers == nil ? .exclusive : .shared
+            cluster: settings.cluster, mode: settings.peers == nil ? .exclusive : .shared,
+            connections: settings.storeConnections
           ) { histories.tell($0.history) }
           // A store that can only be read, for example because the disk is full, would fail a moment later.
           do {

@@ -31,6 +31,7 @@ struct ServeSettings {
   var store: StoreAddress
   /// Whether the store is set explicitly. Only then a gateway serves records.
   var isStoreGiven: Bool
+  var storeConnections: Int
   /// The folder for daily backups of an SQLite store; nil if there are none.
   var backups: String?
   var cluster: String
@@ -103,6 +104,7 @@ struct ServeSettings {
       sources.name(
         "store", options.store, default: "sqlite:data/stonepot.sqlite", shownAs: StoreAddress.masking))
     isStoreGiven = sources.isGiven("store", options.store)
+    storeConnections = try sources.int("store.connections", options.storeConnections, default: 5, in: 3...256)
     cluster = sources.name("cluster", options.cluster, default: "stonepot")
     backups = try Self.backups(&sources, options, of: store)
 
