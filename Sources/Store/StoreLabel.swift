@@ -10,6 +10,8 @@ struct SchemaStep: Sendable {
 struct StoreLabel {
   /// What this program's events, columns and frames require. Raise it when all nodes can follow.
   private static let featureLevel = 1
+  /// Present in `meta` while a migration is partly done.
+  static let progressKey: StaticString = "migration_progress"
 
   /// The store's name for error messages.
   let place: String
@@ -26,14 +28,14 @@ struct StoreLabel {
   /// A number in `meta`, such as `schema_version`; 0 if it is missing.
   func number(_ key: StaticString) throws -> Int { try read(key).flatMap { Int($0) } ?? 0 }
 
-  /// Runs the next step of the schema, or else of the records' schema, in the caller's transaction.
+  /// Runs the next step of the rooms' schema, in the caller's transaction.
   ///
   /// - Parameter begin: runs before the first step of a new store.
   /// - Returns: false if there is none.
-  func upgrade(begin: () throws -> Void) throws -> Bool {
+  func migrateRooms(begin: () throws -> Void) throws -> Bool {
     let version = try number("schema_version")
     if version > 0 { try check() }
-    guard let next = steps.first(where: { $0.number == version + 1 }) else { return try upgradeRecords() }
+    guard let next = steps.first(where: { $0.number == version + 1 }) else { return false }
     if version == 0 { try begin() }
     try execute(next.sql)
     if version == 0 {
@@ -47,18 +49,18 @@ struct StoreLabel {
     return true
   }
 
-  private func upgradeRecords() throws -> Bool {
+  func markApplied(_ migration: RecordMigration) throws { try write("records_version", "\(migration.number)") }
+
+  /// - Throws: `StoreError.refused` if the records are a newer program's.
+  func nextRecordMigration() throws -> RecordMigration? {
     let version = try number("records_version")
     // A program without records ignores them.
-    guard let newest = records.last?.number else { return false }
+    guard let newest = records.last?.number else { return nil }
     guard version <= newest else {
       throw StoreError.refused(
         "\(place) has records of version \(version), but this program only supports up to \(newest)")
     }
-    guard let next = records.first(where: { $0.number == version + 1 }) else { return false }
-    try execute(next.sql)
-    try write("records_version", "\(next.number)")
-    return true
+    return records.first { $0.number == version + 1 }
   }
 
   /// - Throws: `StoreError.refused` if this program cannot use the store.

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Foundation
 import Link
+import Logging
 import Records
 import Store
 
@@ -68,7 +69,7 @@ enum StoreAddress: CustomStringConvertible {
   ///   - historyChanged: as in `PostgresConfiguration`.
   func open(
     cluster: String, mode: SQLiteConfiguration.Mode, records: [RecordMigration] = DirectorySchema.migrations,
-    takesLong: Bool = false, connections: Int? = nil,
+    takesLong: Bool = false, connections: Int? = nil, logger: Logger? = nil,
     historyChanged: (@Sendable (StoreIdentity) -> Void)? = nil
   ) async throws -> any RoomStore & RecordStore {
     let isWriter = mode != .readOnly
@@ -77,12 +78,14 @@ enum StoreAddress: CustomStringConvertible {
       if isWriter { try Self.makeFolder(of: path) }
       var configuration = SQLiteConfiguration(path: path, cluster: cluster, history: randomName(), mode: mode)
       configuration.records = records
+      configuration.logger = logger
       if let connections { configuration.readers = connections - 1 }
       return try await SQLiteStore.open(configuration)
     case .postgres(let url):
       var configuration = PostgresConfiguration(url: url, cluster: cluster, history: randomName())
       configuration.migrates = isWriter
       configuration.records = records
+      configuration.logger = logger
       configuration.historyChanged = historyChanged
       if historyChanged != nil { configuration.markInterval = .milliseconds(750) }
       if takesLong { configuration.answerTimeout = .seconds(3600) }

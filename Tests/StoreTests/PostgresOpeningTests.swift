@@ -115,6 +115,36 @@ struct PostgresOpeningTests {
     await store.close()
   }
 
+  @Test func aRoleNeedsOnlyItsSchema() async throws {
+    try RawPostgres(url).query(
+      """
+      CREATE ROLE managed LOGIN; CREATE SCHEMA stonepot AUTHORIZATION managed;
+      REVOKE EXECUTE ON FUNCTION pg_current_wal_lsn, pg_control_system, pg_stat_get_wal_senders FROM PUBLIC
+      """)
+    for history in ["first", "second"] {
+      let store = try await open(url.replacing("user=stonepot", with: "user=managed")) { $0.history = history }
+      let limitation = try await store.records(.urgentWrite) { connection, history in
+        try history.mark(on: connection)
+        return connection.server.limitation
+      }
+      #expect(store.identity.history == "first" && limitation?.contains("cannot be detected") == true)
+      await store.close()
+    }
+  }
+
+  @Test func aStatementThatTimesOutEndsInTheServerToo() async throws {
+    let store = try await open { $0.answerTimeout = .seconds(5) }
+    await #expect(throws: StoreError.self) {
+      try await store.writeWithOneStatement { try $0.run("SELECT 1 FROM pg_sleep(3000)") }
+    }
+    try await eventually("its end") {
+      try RawPostgres(url).query(
+        "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'PgSleep'"
+      ).isEmpty
+    }
+    await store.close()
+  }
+
   @Test func aServerThatAnyRoleMayAskSaysWhichItIs() async throws {
     let raw = try RawPostgres(url)
     try raw.query("CREATE ROLE guest LOGIN")

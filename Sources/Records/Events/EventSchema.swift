@@ -5,17 +5,37 @@ import Store
 /// Released programs write events without one, and give them a `number` among those of all tenants when a stream reads
 /// them. They may still run during an upgrade, so that column and its indexes stay.
 enum EventSchema {
-  /// If events have been deleted, positions begin with 2, which says that there were earlier ones.
   static let migration = RecordMigration(
     number: 21,
     sql: """
-      ALTER TABLE events ADD COLUMN position int8;
-      UPDATE events SET position = new.place
-        + (SELECT CASE WHEN min(number) > 1 THEN 1 ELSE 0 END FROM events WHERE number IS NOT NULL)
+      \(column);
+      UPDATE events SET position = new.place + \(offset)
       FROM (
         SELECT id AS event, row_number() OVER (PARTITION BY tenant ORDER BY number IS NULL, number, at, id) AS place
         FROM events) AS new
       WHERE events.id = new.event;
-      CREATE UNIQUE INDEX events_by_position ON events (tenant, position);
-      """)
+      \(index);
+      """,
+    online: [
+      .sql(column), .sql(index),
+      .backfill(Backfill("events", by: "number", where: "number IS NOT NULL", update: appendPositions)),
+      .backfill(Backfill("events", by: "at", where: "number IS NULL", update: appendPositions)),
+    ])
+
+  private static let column = "ALTER TABLE events ADD COLUMN position int8"
+  private static let index = "CREATE UNIQUE INDEX events_by_position ON events (tenant, position)"
+  /// If events have been deleted, positions begin with 2, which says that there were earlier ones.
+  private static let offset =
+    "(SELECT CASE WHEN min(number) > 1 THEN 1 ELSE 0 END FROM events WHERE number IS NOT NULL)"
+
+  /// The sort computes all places before the first update, so that `max` need not skip this statement's own rows.
+  private static func appendPositions(of batch: String) -> String {
+    """
+    WITH new AS MATERIALIZED (
+      SELECT id AS event, row_number() OVER (PARTITION BY tenant ORDER BY number, at, id)
+        + coalesce((SELECT max(position) FROM events e WHERE e.tenant = events.tenant), \(offset)) AS place
+      FROM events WHERE \(batch) ORDER BY id)
+    UPDATE events SET position = new.place FROM new WHERE events.id = new.event
+    """
+  }
 }

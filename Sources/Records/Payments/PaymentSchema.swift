@@ -98,16 +98,22 @@ enum PaymentSchema {
   /// - `refunds.reference`: the provider's id; `failures`: attempts in a row that have not reached it.
   /// - Bills in which somebody has got more back than they have paid need staff.
   static let incidents = RecordMigration(
-    number: 11,
-    sql: """
-      ALTER TABLE bills ADD COLUMN incidents text;
-      ALTER TABLE payments ADD COLUMN is_test int8;
-      ALTER TABLE refunds ADD COLUMN reference text;
-      ALTER TABLE refunds ADD COLUMN failures int8;
+    number: 11, sql: incidentColumns + markOverRefunded("true"),
+    online: [.sql(incidentColumns), .backfill(Backfill("ledger", by: "bill", update: markOverRefunded))])
 
-      UPDATE bills SET needs_staff = 1 WHERE id IN (
-        SELECT bill FROM ledger WHERE account LIKE 'person/%' AND kind IN ('payment', 'refund')
-        GROUP BY bill, account HAVING sum(amount) > 0
-      );
-      """)
+  private static let incidentColumns = """
+    ALTER TABLE bills ADD COLUMN incidents text;
+    ALTER TABLE payments ADD COLUMN is_test int8;
+    ALTER TABLE refunds ADD COLUMN reference text;
+    ALTER TABLE refunds ADD COLUMN failures int8;
+    """
+
+  private static func markOverRefunded(_ batch: String) -> String {
+    """
+    UPDATE bills SET needs_staff = 1 WHERE id IN (
+      SELECT bill FROM ledger WHERE \(batch) AND account LIKE 'person/%' AND kind IN ('payment', 'refund')
+      GROUP BY bill, account HAVING sum(amount) > 0
+    );
+    """
+  }
 }

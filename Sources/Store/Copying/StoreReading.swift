@@ -26,6 +26,9 @@ extension RecordStore {
       guard !hasBegun.exchange(true, ordering: .relaxed) else {
         throw StoreError.unavailable("the connection was lost while the store was being read")
       }
+      guard try records.run("SELECT 1 FROM meta WHERE key = '\(StoreLabel.progressKey)'").isEmpty else {
+        throw StoreError.refused("a migration is partly done: finish it with stonepot store migrate")
+      }
       try version(try records.version())
       try records.readRooms(entry)
       for table in try records.tables() where CopiedSchema.isCopied(table) { try records.readRows(of: table, entry) }

@@ -1,3 +1,5 @@
+public import Logging
+
 /// How a PostgreSQL store is opened.
 public struct PostgresConfiguration: Sendable {
   /// A URL for libpq: `postgres://user@host:port/database?…`, or `postgres:///database?host=/directory` for a socket.
@@ -41,6 +43,10 @@ public struct PostgresConfiguration: Sendable {
   public var journalReadQueue = 1024
 
   public var records: [RecordMigration] = []
+  /// Rows in one transaction of a backfill, 1000 by default. More: faster. Fewer: writers wait less for those rows.
+  public var backfillRows = 1000
+  /// For the progress of migrations, and for what the server does not support.
+  public var logger: Logger?
   /// Additional schema steps for tests.
   public var extraMigrations: [(number: Int, sql: String)] = []
 

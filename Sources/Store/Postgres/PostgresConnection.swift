@@ -16,6 +16,7 @@ final class PostgresConnection {
   var answerTimeout: Duration
   /// The server's timeline when the connection was opened.
   var timeline = PostgresTimeline()
+  var server = PostgresServerInfo()
   /// Set by `PostgresStandby`.
   var mayWrite = false
   /// When the present call was given this connection.

@@ -1,3 +1,4 @@
+internal import Logging
 internal import RoomCore
 
 /// Opens the database and checks that it is the right one.
@@ -25,6 +26,8 @@ enum PostgresDatabase {
       let connection = try PostgresConnection(settings)
       try setUp(connection, settings)
       if isFirst { try PostgresPooler.check(connection, settings) }
+      connection.server = try PostgresServerInfo(connection)
+      if isFirst, let limitation = connection.server.limitation { settings.logger?.warning("\(limitation)") }
       if isFirst, settings.migrates { try migrate(connection, settings) }
       let greeting = try greeting(connection, settings)
       connection.timeline = greeting.timeline
@@ -60,49 +63,31 @@ enum PostgresDatabase {
   // MARK: Schema
 
   private static func migrate(_ connection: PostgresConnection, _ settings: PostgresConfiguration) throws {
-    if try isCurrent(connection, settings) { return }
-    try PostgresStandby.admitWrite(on: connection)
-    // Several nodes may start at once. One upgrades, the others wait for as long as it takes.
-    let answerTimeout = connection.answerTimeout
-    connection.answerTimeout = max(answerTimeout, .seconds(60))
-    defer { connection.answerTimeout = answerTimeout }
-    try connection.run("SET lock_timeout = 0")
-    var isDone = false
-    while !isDone {
-      isDone = try connection.transaction { try step(connection, settings) }
-    }
-    try connection.run("SET lock_timeout = \(settings.lockTimeout.clampedMillis)")
+    let migrator = PostgresMigrator(connection, settings)
+    guard try migrator.isDue else { return }
+    try migrator.run()
+    try setUp(connection, settings)
   }
 
-  private static func isCurrent(_ connection: PostgresConnection, _ settings: PostgresConfiguration) throws -> Bool {
-    guard try connection.run("SELECT to_regclass('\(PostgresSchema.name).meta')").asText(0) != nil else {
-      return false
-    }
-    let label = label(connection, settings)
-    return try label.number("schema_version") == settings.migrations.last?.number
-      && settings.records.last.map { try label.number("records_version") == $0.number } ?? true
+  static func hasStore(_ connection: PostgresConnection) throws -> Bool {
+    try connection.run("SELECT to_regclass('\(PostgresSchema.name).meta')").asText(0) != nil
   }
 
-  /// - Returns: whether the schema is up to date.
-  private static func step(_ connection: PostgresConnection, _ settings: PostgresConfiguration) throws -> Bool {
-    try connection.run("SELECT pg_advisory_xact_lock(\(PostgresSchema.lock))")
-    try connection.run("CREATE SCHEMA IF NOT EXISTS \(PostgresSchema.name); \(PostgresSchema.meta)")
-    return try !label(connection, settings).upgrade {
-      try checkEncoding(connection)
-      let timeline = try timeline(connection)
-      try setMeta("timeline", "\(timeline.number)", on: connection)
-      try setMeta("origin", try origin(timeline, connection), on: connection)
-    }
+  /// Runs in the transaction of the first migration.
+  static func prepareNewStore(_ connection: PostgresConnection) throws {
+    try checkEncoding(connection)
+    try setMeta("timeline", "\(connection.server.timeline ?? 0)", on: connection)
+    try setMeta("origin", try origin(connection), on: connection)
   }
 
   static func greeting(_ connection: PostgresConnection, _ settings: PostgresConfiguration) throws -> Greeting {
-    guard try connection.run("SELECT to_regclass('\(PostgresSchema.name).meta')").asText(0) != nil else {
+    guard try hasStore(connection) else {
       throw StoreError.refused("the database has no Stonepot store")
     }
     let identity = try label(connection, settings).identity()
-    let timeline = try timeline(connection)
     let noted = (try meta("timeline", on: connection).flatMap { Int64($0) } ?? 0, try meta("origin", on: connection))
-    return Greeting(identity: identity, timeline: timeline, origin: try origin(timeline, connection), noted: noted)
+    let timeline = PostgresTimeline(system: connection.server.system, number: connection.server.timeline ?? noted.0)
+    return Greeting(identity: identity, timeline: timeline, origin: try origin(connection), noted: noted)
   }
 
   /// Only for new stores: an existing one has already refused what it cannot encode.
@@ -117,10 +102,10 @@ enum PostgresDatabase {
     }
   }
 
-  private static func label(_ connection: PostgresConnection, _ settings: PostgresConfiguration) -> StoreLabel {
+  static func label(_ connection: PostgresConnection, _ settings: PostgresConfiguration) -> StoreLabel {
     StoreLabel(
       place: "the store", cluster: settings.cluster, history: settings.history, steps: settings.migrations,
-      records: settings.records.map { RecordMigration(number: $0.number, sql: $0.sql + $0.postgres) },
+      records: settings.records,
       execute: { _ = try connection.run($0) },
       read: { try meta($0, on: connection) }, write: { try setMeta($0, $1, on: connection) })
   }
@@ -149,17 +134,9 @@ enum PostgresDatabase {
     }
   }
 
-  private static func timeline(_ connection: PostgresConnection) throws -> PostgresTimeline {
-    // From the name of the current WAL segment, which every role may read.
-    let name = try connection.run("SELECT pg_walfile_name(pg_current_wal_lsn())").asText(0) ?? ""
-    let mayAsk = try connection.run("SELECT has_function_privilege('pg_control_system()', 'execute')::int").asText(0)
-    let system = mayAsk == "1" ? try connection.run("SELECT system_identifier FROM pg_control_system()").asText(0) : nil
-    return PostgresTimeline(system: system ?? "", number: Int64(name.prefix(8), radix: 16) ?? 0)
-  }
-
-  private static func origin(_ timeline: PostgresTimeline, _ connection: PostgresConnection) throws -> String {
+  private static func origin(_ connection: PostgresConnection) throws -> String {
     let table = try connection.run("SELECT '\(PostgresSchema.name).meta'::regclass::oid").asText(0) ?? ""
-    return "\(timeline.system)/\(table)"
+    return "\(connection.server.system)/\(table)"
   }
 
   // MARK: Small reads and writes
@@ -174,13 +151,6 @@ enum PostgresDatabase {
 
   private static func setMeta(_ key: StaticString, _ value: String, on connection: PostgresConnection) throws {
     _ = try connection.run(setMeta, PostgresParameters([.text("\(key)"), .text(value)]))
-  }
-}
-
-extension PostgresResult {
-  /// A column of the first row, from a result in text format.
-  fileprivate func asText(_ column: Int32) -> String? {
-    count > 0 && !isNull(0, column) ? string(0, column) : nil
   }
 }
 

@@ -34,6 +34,9 @@ struct PostgresFailure: Error {
   /// Whether the transaction was aborted because of another one. A retry may succeed.
   var isConflict: Bool { state == "40001" || state == "40P01" }
 
+  /// Whether a function is missing, forbidden or switched off.
+  var isUnsupported: Bool { !isConnectionLost && (["0A", "42"].contains(errorClass) || state == "55000") }
+
   var isLockTimeout: Bool { state == "55P03" }
 
   /// Whether another transaction has inserted the same key. A retry will see it.

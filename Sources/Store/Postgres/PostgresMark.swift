@@ -18,20 +18,27 @@ struct PostgresMark: Sendable {
   // MARK: Writing
 
   private static let now = PostgresSchema.micros("clock_timestamp()")
-  private static let write = PostgresStatement(
-    "mark",
-    """
-    INSERT INTO meta (key, value) VALUES ($1, \(now)::text) ON CONFLICT (key) DO UPDATE SET value = excluded.value
-    RETURNING value::int8, (current_setting('synchronous_standby_names') <> '')::int4,
-      (SELECT count(*) FROM pg_stat_get_wal_senders()), (SELECT value FROM meta WHERE key = 'history')
-    """)
+  private static let write = writing(
+    "(current_setting('synchronous_standby_names') <> '')::int4, (SELECT count(*) FROM pg_stat_get_wal_senders())")
+  /// Assumes the worst case, an asynchronous standby.
+  private static let writeWithoutReplication = writing("0, 1")
+
+  private static func writing(_ replication: String) -> PostgresStatement {
+    PostgresStatement(
+      "mark",
+      """
+      INSERT INTO meta (key, value) VALUES ($1, \(now)::text) ON CONFLICT (key) DO UPDATE SET value = excluded.value
+      RETURNING value::int8, \(replication), (SELECT value FROM meta WHERE key = 'history')
+      """)
+  }
 
   /// - Returns: also the store's history id.
   static func write(
     of process: String, on connection: PostgresConnection
   ) throws(PostgresFailure) -> (mark: PostgresMark, history: String) {
     let sentAt = connection.clock.now
-    let result = try connection.run(write, PostgresParameters([.text(CopiedSchema.markPrefix + process)]))
+    let statement = connection.server.showsReplication ? write : writeWithoutReplication
+    let result = try connection.run(statement, PostgresParameters([.text(CopiedSchema.markPrefix + process)]))
     let mark = PostgresMark(
       sentAt: sentAt, confirmedAt: connection.clock.now, writtenAt: result.int64(0, 0),
       isSynchronous: result.bool(0, 1), standbys: result.int(0, 2))

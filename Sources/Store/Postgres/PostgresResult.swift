@@ -51,3 +51,10 @@ final class PostgresResult {
     UnsafeRawBufferPointer(start: PQgetvalue(pointer, row, column), count: Int(PQgetlength(pointer, row, column)))
   }
 }
+
+extension PostgresResult {
+  /// A column of the first row, from a result in text format.
+  func asText(_ column: Int32) -> String? {
+    count > 0 && !isNull(0, column) ? string(0, column) : nil
+  }
+}

@@ -98,20 +98,6 @@ extension RecordTransaction {
   ) throws -> Value? { try run(sql, with: parameters).first.flatMap { try $0.only() as Value? } }
 }
 
-/// A step of the records' schema for both engines, numbered from 1. Released steps are never changed; add a new one.
-public struct RecordMigration: Sendable {
-  public let number: Int
-  public let sql: String
-  /// Follows `sql` in PostgreSQL. It may change how rows are stored, but not what statements see.
-  public let postgres: String
-
-  public init(number: Int, sql: String, postgres: String = "") {
-    self.number = number
-    self.sql = sql
-    self.postgres = postgres
-  }
-}
-
 /// Keeps an error of the caller's body, because the engines only pass on errors of the store. It counts only if the
 /// call ends with it, as the transaction may have been repeated.
 final class RecordBody<Value: Sendable>: Sendable {

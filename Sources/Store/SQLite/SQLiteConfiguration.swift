@@ -1,3 +1,5 @@
+public import Logging
+
 /// How a SQLite store is opened.
 public struct SQLiteConfiguration: Sendable {
   /// Who else may have the file open.
@@ -17,6 +19,8 @@ public struct SQLiteConfiguration: Sendable {
   public var history: String
   public var mode: Mode
   public var records: [RecordMigration] = []
+  /// For the progress of migrations.
+  public var logger: Logger?
 
   public var bounds = GroupBounds()
   /// The maximum size of a commit or snapshot, 64 MiB by default.

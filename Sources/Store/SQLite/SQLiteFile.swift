@@ -1,5 +1,6 @@
 internal import CSQLite
 internal import Foundation
+internal import Logging
 internal import RoomCore
 
 /// Opens the file and checks that it is the right one.
@@ -153,15 +154,21 @@ enum SQLiteFile {
 
   /// Upgrades the schema, each step in its own transaction.
   static func migrate(_ connection: OpaquePointer, _ settings: SQLiteConfiguration) throws -> StoreIdentity {
+    let label = label(connection, settings)
+    let logger = try hasMeta(connection) ? settings.logger : nil
     while true {
       try executeSQL("BEGIN IMMEDIATE", on: connection)
       do {
         // Read within the transaction, because another process may be doing the same.
         try executeSQL(SQLiteSchema.meta, on: connection)
-        let isStep = try label(connection, settings).upgrade {
+        let isStep = try label.migrateRooms {
           try executeSQL("PRAGMA application_id = \(SQLiteSchema.applicationID)", on: connection)
         }
-        guard isStep else {
+        if !isStep, let next = try label.nextRecordMigration() {
+          logger?.notice("migration \(next.number) of \(settings.records.count)")
+          try executeSQL(next.sql, on: connection)
+          try label.markApplied(next)
+        } else if !isStep {
           let identity = try identity(connection, settings)
           try executeSQL("ROLLBACK", on: connection)
           return identity

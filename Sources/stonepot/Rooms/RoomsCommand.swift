@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Logging
 import Ordering
 import Records
 import RoomCore
@@ -22,19 +23,16 @@ struct StoreOption: ParsableArguments {
   @Option(help: ArgumentHelp("The cluster's name.", valueName: "name"))
   var cluster = "stonepot"
 
-  /// Opens the store, runs the body and closes the store.
-  ///
-  /// - Parameter isWriter: whether the body writes; then no server may be using the store. The others are as in
-  ///   `StoreAddress.open`.
+  /// Opens the store, runs the body and closes the store. The parameters are those of `StoreAddress.open`.
   func withStore(
-    forWriting isWriter: Bool = false, records: [RecordMigration] = DirectorySchema.migrations,
-    takesLong: Bool = false, _ body: (any RoomStore & RecordStore) async throws -> Void
+    mode: SQLiteConfiguration.Mode = .readOnly, records: [RecordMigration] = DirectorySchema.migrations,
+    takesLong: Bool = false, logger: Logger? = nil, _ body: (any RoomStore & RecordStore) async throws -> Void
   ) async throws {
     do {
       let address = try StoreAddress(store)
       let store = try await address.open(
-        cluster: cluster, mode: isWriter ? .exclusive : .readOnly, records: records, takesLong: takesLong)
-      if isWriter, case .sqlite(let path) = address { StoreFiles(path: path).giveToOwnerOfFolder() }
+        cluster: cluster, mode: mode, records: records, takesLong: takesLong, logger: logger)
+      if mode != .readOnly, case .sqlite(let path) = address { StoreFiles(path: path).giveToOwnerOfFolder() }
       do {
         try await body(store)
       } catch {
@@ -194,7 +192,7 @@ private struct ImportRooms: AsyncParsableCommand {
   func run() async throws {
     var lines = try LineReader(file)
     var count = 0
-    try await store.withStore(forWriting: true) { store in
+    try await store.withStore(mode: .exclusive) { store in
       while let line = try lines.next() {
         let (room, stored, _) = try RoomExport.read(line)
         // A room that cannot be replayed is refused before anything is written.

@@ -297,7 +297,7 @@ struct ServerProcess {
         do {
           let store = try await settings.store.open(
             cluster: settings.cluster, mode: settings.peers == nil ? .exclusive : .shared,
-            connections: settings.storeConnections
+            connections: settings.storeConnections, logger: logger
           ) { histories.tell($0.history) }
           // A store that can only be read, for example because the disk is full, would fail a moment later.
           do {

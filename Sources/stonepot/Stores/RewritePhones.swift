@@ -1,6 +1,7 @@
 import ArgumentParser
 import Ordering
 import Records
+import Store
 
 struct RewritePhones: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
@@ -29,7 +30,7 @@ struct RewritePhones: AsyncParsableCommand {
 
   func run() async throws {
     guard let rule = PhoneRule(option: to) else { preconditionFailure("\(to) was validated") }
-    try await store.withStore(forWriting: true, takesLong: true) { store in
+    try await store.withStore(mode: .exclusive, takesLong: true) { store in
       let directory = Directory(store: store, now: { WallClock().now() }, makeID: randomName)
       let count = try await directory.rewritePhones(to: rule, countryCode: countryCode)
       print("customers whose number has the form \(to): \(count.found)")

@@ -8,10 +8,11 @@ struct StoreCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "store",
     abstract:
-      "Export, import, check and restore a store, or convert phone numbers.",
+      "Export, import, check, migrate and restore a store, or convert phone numbers.",
     discussion: "Example: stonepot store export --store sqlite:data/stonepot.sqlite > store.jsonl",
     subcommands: [
-      ExportStore.self, ImportStore.self, CheckStore.self, RestoreStore.self, NewHistory.self, RewritePhones.self,
+      ExportStore.self, ImportStore.self, CheckStore.self, MigrateStore.self, RestoreStore.self, NewHistory.self,
+      RewritePhones.self,
     ])
 }
 
@@ -91,10 +92,10 @@ private struct ImportStore: AsyncParsableCommand {
         message: "\(file) has records of version \(version), but this program only supports up to \(known.count)")
     }
     // Uses the export's own schema version first. Later steps then upgrade the data like that of any store.
-    try await store.withStore(forWriting: true, records: Array(known.prefix(version)), takesLong: true) { store in
+    try await store.withStore(mode: .exclusive, records: Array(known.prefix(version)), takesLong: true) { store in
       try await store.fill(input.next)
     }
-    try await store.withStore(forWriting: true) { _ in }
+    try await store.withStore(mode: .exclusive) { _ in }
     print("\(input.count.rooms) rooms and \(input.count.rows) rows of records imported")
   }
 }
@@ -117,7 +118,7 @@ private struct NewHistory: AsyncParsableCommand {
     }
     try await requireStore()
     let name = randomName()
-    try await store.withStore(forWriting: true) { try await $0.renewHistory(name) }
+    try await store.withStore(mode: .exclusive) { try await $0.renewHistory(name) }
     print("the store has the new history \(name)")
   }
 
