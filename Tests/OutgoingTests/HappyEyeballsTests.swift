@@ -16,7 +16,6 @@ struct HappyEyeballsTests {
     let client = try OutgoingClient(settings: OutgoingSettings(), group: group) { _, _ in
       [closed, closed, closed, address]
     }
-    defer { client.stop() }
     let prepared = Mutex<[SocketAddress?]>([])
     try await client.connect(to: try OutgoingURL(parsing: "http://both.test/"), allowsLocal: true, on: group.next()) {
       channel in

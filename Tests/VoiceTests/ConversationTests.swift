@@ -87,12 +87,10 @@ struct ConversationTests {
       }
       .bind(host: "127.0.0.1", port: 0).get()
     var settings = OutgoingSettings()
-    settings.lookupThreads = 1
     settings.authority = tls?.file
     let outgoing = try OutgoingClient(settings: settings, group: loop) { _, port in
       [try SocketAddress(ipAddress: "127.0.0.1", port: port)]
     }
-    defer { outgoing.stop() }
     let url = (tls.map { "wss://\($0.host)" } ?? "ws://127.0.0.1") + ":\(try #require(server.localAddress?.port))"
     let client = VoiceClient(endpoint: try VoiceEndpoint(provider: .openai, url: url), outgoing: outgoing) {
       Timestamp(millis: 0)

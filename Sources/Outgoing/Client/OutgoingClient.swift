@@ -1,7 +1,6 @@
 import Foundation
 package import NIOCore
 import NIOHTTP1
-import NIOPosix
 import NIOSSL
 import RoomCore
 import Synchronization
@@ -25,8 +24,6 @@ package final class OutgoingClient: Sendable {
 
   private let settings: OutgoingSettings
   private let group: any EventLoopGroup
-  /// Lookups may block for longer than an attempt may take, so they have their own threads.
-  private let lookups: NIOThreadPool
   /// Requests to one server share the lookup that is under way, so a name that hangs takes one thread.
   private let underWay = Mutex<[Server: EventLoopFuture<([SocketAddress], NIOSSLContext?)>]>([:])
   private let lookUp: LookUp
@@ -43,8 +40,6 @@ package final class OutgoingClient: Sendable {
     self.settings = settings
     self.group = group
     self.lookUp = lookUp
-    lookups = NIOThreadPool(numberOfThreads: settings.lookupThreads)
-    lookups.start()
   }
 
   private static func makeTLS(authority: String?) throws -> NIOSSLContext {
@@ -64,9 +59,6 @@ package final class OutgoingClient: Sendable {
       return made
     }
   }
-
-  /// Must be called once, after the last request. Hanging lookups are not waited for.
-  package func stop() { lookups.shutdownGracefully { _ in } }
 
   /// - Parameter isTrusted: whether the operator has chosen the server. Then it may be in a private network and without TLS.
   package func send(
@@ -136,15 +128,23 @@ package final class OutgoingClient: Sendable {
       }
   }
 
+  /// Each lookup has its own thread, because one that hangs cannot be cancelled, and would block a pool.
   private func find(_ server: Server, on loop: any EventLoop) -> EventLoopFuture<([SocketAddress], NIOSSLContext?)> {
     underWay.withLock { underWay in
       if let shared = underWay[server] { return shared }
-      let found = lookups.runIfActive(eventLoop: loop) {
-        defer { self.underWay.withLock { $0[server] = nil } }
-        return (try self.lookUp(server.host, server.port), server.isSecure ? try self.tlsContext() : nil)
+      guard underWay.count < settings.maxLookups else {
+        return loop.makeFailedFuture(AttemptFailure.unresolved("too many DNS lookups are under way"))
       }
-      underWay[server] = found
-      return found
+      let found = loop.makePromise(of: ([SocketAddress], NIOSSLContext?).self)
+      Thread.detachNewThread {
+        let result = Result {
+          (try self.lookUp(server.host, server.port), server.isSecure ? try self.tlsContext() : nil)
+        }
+        self.underWay.withLock { $0[server] = nil }
+        found.completeWith(result)
+      }
+      underWay[server] = found.futureResult
+      return found.futureResult
     }.hop(to: loop)
   }
 

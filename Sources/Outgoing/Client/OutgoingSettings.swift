@@ -3,8 +3,9 @@ package struct OutgoingSettings: Sendable {
   /// Whether the servers that tenants and browsers name may be in the operator's own network and use plain HTTP. Then
   /// whoever can create webhooks can make this process send requests to anything in it.
   package var allowsPrivateAddresses = false
-  /// The number of names that can be looked up at once. Less: fewer names that hang are enough to delay the others.
-  package var lookupThreads = 32
+  /// The number of names that can be looked up at once, each on a thread. Far more than the attempts that can time out
+  /// while one lookup hangs.
+  package var maxLookups = 1024
   /// The timeout of a request, from the lookup to the end of the answer. Less: slow receivers get events twice. More:
   /// hanging ones block others for longer.
   package var attemptLimit: Duration = .seconds(15)

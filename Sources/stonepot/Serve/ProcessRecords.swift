@@ -18,8 +18,8 @@ struct ProcessRecords: Sendable {
   let feed: EventFeed
   let webhooks: Webhooks
   let payments: Payments
-  /// Sends requests to payment providers and the transcription server, until `stop` is called.
-  let client: OutgoingClient
+  /// Sends requests to payment providers and the transcription server.
+  private let client: OutgoingClient
   let notices: Notices
   private let voice: VoiceAccounts
   private let voiceClient: VoiceClient?
@@ -47,10 +47,7 @@ struct ProcessRecords: Sendable {
     projector = Projector(directory: directory, logger: logger)
     menuCache = MenuCache(directory: directory, base: settings.tenant, logger: logger)
     webhooks = Webhooks(directory, allowsPrivateAddresses: settings.outgoing.allowsPrivateAddresses)
-    var requests = settings.outgoing
-    // Payment providers get few requests, and guests wait for them.
-    requests.lookupThreads = 8
-    client = try .make(requests, group)
+    client = try .make(settings.outgoing, group)
     transcriber = settings.transcription.map { [directory, client] server in
       Transcriber(directory, server: server, logger: logger) { await client.send($0, isTrusted: true) }
     }

@@ -155,7 +155,6 @@ struct ServerProcess {
     ]
     let services = senders + cluster + own + backups.services
     try await run(gateway, rooms.member, services, rooms.succession(in: settings.store), beginning)
-    records.client.stop()
     // Results are delivered to the event loops until the store is closed.
     await store.close()
     try await group.shutdownGracefully()
@@ -209,7 +208,6 @@ struct ServerProcess {
       records: try records?.services(link: member.agent.link))
     let own: [any Service] = [DrainService(gateway: gateway), ClusterStatsService(stats: stats, gateway: gateway)]
     try await run(gateway, member, own, SuccessionService(member: member), beginning)
-    records?.client.stop()
     await store?.close()
     await member.agent.leave()
     taking.cancel()

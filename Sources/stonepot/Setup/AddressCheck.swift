@@ -53,14 +53,13 @@ struct AddressCheck {
   /// - Parameter directly: ask this machine's Caddy, wherever the name leads.
   func probe(directly: Bool) async throws -> AddressFindings.Answer {
     var settings = OutgoingSettings()
-    (settings.lookupThreads, settings.attemptLimit) = (1, .seconds(12))
+    settings.attemptLimit = .seconds(12)
     // Caddy creates its authority when it first needs it.
     if let authority, access(authority, R_OK) == 0 { settings.authority = authority }
     let client = try OutgoingClient(settings: settings, group: MultiThreadedEventLoopGroup.singleton) { host, port in
       if directly { return [try SocketAddress(ipAddress: "127.0.0.1", port: port)] }
       return try HostLookup.addresses(of: host, port: port)
     }
-    defer { client.stop() }
     let request = OutgoingRequest(.get, try OutgoingURL(parsing: url + ProcessAnswer.path), headers: [])
     switch await client.send(request, isTrusted: true) {
     case .success(let answer):

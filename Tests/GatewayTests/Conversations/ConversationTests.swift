@@ -50,7 +50,6 @@ struct ConversationTests {
     let outgoing = try OutgoingClient(settings: OutgoingSettings(), group: MultiThreadedEventLoopGroup.singleton)
     defer {
       listener.close(promise: nil)
-      outgoing.stop()
     }
     let endpoint = try VoiceEndpoint(provider: .gemini, url: "ws://127.0.0.1:\(listener.localAddress?.port ?? 0)/")
     let token = try AdminToken(Self.operators)

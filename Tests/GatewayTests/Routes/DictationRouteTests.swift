@@ -75,9 +75,8 @@ struct DictationRouteTests {
   func recordings() async throws {
     let (provider, path) = (try await Receiver.start(), "/v1/audio/transcriptions")
     var outgoing = OutgoingSettings()
-    (outgoing.lookupThreads, outgoing.attemptLimit) = (1, patience)
+    outgoing.attemptLimit = patience
     let client = try OutgoingClient(settings: outgoing, group: MultiThreadedEventLoopGroup.singleton)
-    defer { client.stop() }
     let url = try OutgoingURL(parsing: provider.url(path))
     let named = TranscriptionServer(url: url, model: "small", key: "sk-1", recordingsPerDay: 12)
     try await withServer {

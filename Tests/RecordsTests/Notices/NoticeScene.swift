@@ -82,7 +82,6 @@ final class NoticeScene: Sendable {
   func withWorker(_ body: () async throws -> Void) async throws {
     let settings = WebhookScene.settings.forPushes
     let client = try OutgoingClient(settings: settings.requests, group: WebhookScene.loops)
-    defer { client.stop() }
     try await WebhookScene.running(WebhookScene.worker(for: notices, client, settings, clock), body)
   }
 

@@ -54,7 +54,6 @@ struct StandInTests {
     var settings = OutgoingSettings()
     settings.allowsPrivateAddresses = true
     let client = try OutgoingClient(settings: settings, group: MultiThreadedEventLoopGroup.singleton)
-    defer { client.stop() }
     let provider = try PaymentProviders.make(name, keys: keys, url: standIn.url) { await client.send($0) }
     try await provider.check()
 

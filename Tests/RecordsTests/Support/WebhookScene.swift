@@ -133,7 +133,6 @@ final class WebhookScene: Sendable {
       } else {
         try OutgoingClient(settings: settings.requests, group: Self.loops)
       }
-    defer { client.stop() }
     try await Self.running(worker(client, settings), body)
   }
 

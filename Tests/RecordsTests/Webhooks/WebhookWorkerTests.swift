@@ -318,7 +318,6 @@ struct WebhookWorkerTests {
       try await eventually("the first attempt") { receiver.stalledCount == 1 }
       dying.cancel()
       await dying.value
-      client.stop()
       receiver.at("/hook", .answer(200))
       try await scene.withWorker {
         scene.clock.advance(by: .milliseconds(59_999))
@@ -567,7 +566,6 @@ struct WebhookWorkerTests {
         let next = try await scene.happen()[0]
         receiver.answerStalled(answers ? 200 : nil)
         await running
-        client.stop()
         #expect(try await scene.delivery(endpoint, event).status == (answers ? .delivered : .waiting))
         #expect(try await scene.delivery(endpoint, event).attempts.count == (answers ? 1 : 0))
         #expect(try await scene.delivery(endpoint, next).attemptCount == 0)

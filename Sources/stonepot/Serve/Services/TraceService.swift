@@ -10,8 +10,8 @@ import Traces
 /// Exports the process's spans each second, and once more when it stops.
 struct TraceService: Service {
   private let exporter: SpanExporter
-  private let client: OutgoingClient
-  /// Its own, so that a collector's TLS never delays a room.
+  /// Its own, so that a collector's TLS never delays a room. It ends with the process, because an abandoned lookup may
+  /// still answer on it.
   private let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
 
   /// How long a collector may delay the stop.
@@ -24,10 +24,8 @@ struct TraceService: Service {
   ///   - instance: its name.
   init(_ settings: TraceSettings, service: String, instance: String, logger: Logger) throws {
     var requests = OutgoingSettings()
-    requests.lookupThreads = 2
     requests.attemptLimit = .seconds(10)
     let client = try OutgoingClient.make(requests, group)
-    self.client = client
     let resource = ["service.name": service, "service.instance.id": instance, "service.version": serverVersion]
     exporter = SpanExporter(resource: resource, logger: logger) { body in
       let headers = settings.headers + [("Content-Type", "application/json")]
@@ -52,7 +50,5 @@ struct TraceService: Service {
     _ = await Task { await flushed.wait(atMost: Self.lastFlushLimit, on: clock) }.value
     flushing.cancel()
     await flushing.value
-    // The event loop ends with the process, because an abandoned lookup may still answer on it.
-    client.stop()
   }
 }
