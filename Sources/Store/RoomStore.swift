@@ -160,12 +160,15 @@ public struct NodeRecord: Sendable, Equatable {
   public let pid: Int32
   /// Since the last heartbeat, measured by the store's clock. Never negative.
   public let age: Duration
+  /// In microseconds since 1970, by the store's clock. For a punctual heartbeat it may be that of an earlier one.
+  public let writtenAt: Int64
 
-  public init(node: NodeID, address: String, pid: Int32, age: Duration) {
+  public init(node: NodeID, address: String, pid: Int32, age: Duration, writtenAt: Int64) {
     self.node = node
     self.address = address
     self.pid = pid
     self.age = age
+    self.writtenAt = writtenAt
   }
 }
 

@@ -15,6 +15,8 @@ final class ModelStore: @unchecked Sendable {
     var lostAnswerPercent = 0
     /// Processes that cannot reach the store.
     var unreachable: Set<String> = []
+    /// Processes for which each way takes this much longer.
+    var distance: [String: Int64] = [:]
   }
 
   struct Room {
@@ -38,6 +40,8 @@ final class ModelStore: @unchecked Sendable {
   private(set) var rooms: [RoomID: Room] = [:]
   private var heartbeats: [NodeID: (address: String, pid: Int32, at: Int64)] = [:]
   private var chance: SplitMix64
+  /// The store whose heartbeats a copy uses, with `Mutant.copyPassesAsLive`.
+  private var original: ModelStore?
 
   /// Commits that were refused because their epoch was outdated.
   private(set) var fenced = 0
@@ -53,7 +57,18 @@ final class ModelStore: @unchecked Sendable {
     self.scheduler = scheduler
   }
 
-  func delay() -> Int64 { Int64.random(in: weather.delay, using: &chance) }
+  /// A backup, with the same history. Nobody checks its rules.
+  func copy() -> ModelStore {
+    let copy = ModelStore(seed: chance.next(), scheduler: scheduler)
+    (copy.slots, copy.rooms, copy.heartbeats) = (slots, rooms, heartbeats)
+    copy.original = mutant == .copyPassesAsLive ? self : original
+    return copy
+  }
+
+  func delay(for life: Life) -> Int64 {
+    Int64.random(in: weather.delay, using: &chance) + weather.distance[life.name, default: 0]
+  }
+
   func happens(_ percent: Int) -> Bool { percent > 0 && chance.chance(percent, in: 100) }
 
   // MARK: - Ownership
@@ -86,15 +101,20 @@ final class ModelStore: @unchecked Sendable {
 
   // MARK: - Heartbeats
 
-  func beat(_ node: NodeID, address: String, pid: Int32) { heartbeats[node] = (address, pid, scheduler.now) }
+  func beat(_ node: NodeID, address: String, pid: Int32) {
+    (original ?? self).heartbeats[node] = (address, pid, scheduler.now)
+  }
   func forget(_ node: NodeID) { heartbeats[node] = nil }
 
   /// As imprecise as a store may be.
   func nodes(punctualWithin limit: Duration) -> [NodeRecord] {
+    if let original { return original.nodes(punctualWithin: limit) }
     let ages = heartbeats.mapValues { Duration.nanoseconds(scheduler.now - $0.at) }
     let oldestPunctual = ages.values.filter { $0 < limit }.max() ?? .zero
     return heartbeats.sorted { $0.key.name < $1.key.name }.map { node, beat in
-      NodeRecord(node: node, address: beat.address, pid: beat.pid, age: max(ages[node] ?? .zero, oldestPunctual))
+      NodeRecord(
+        node: node, address: beat.address, pid: beat.pid, age: max(ages[node] ?? .zero, oldestPunctual),
+        writtenAt: beat.at / 1000)
     }
   }
 
@@ -237,7 +257,7 @@ final class StoreClient: RoomStore, @unchecked Sendable {
     let result = await withUnsafeContinuation {
       (continuation: UnsafeContinuation<Boxed<Result<Answer, StoreError>>, Never>) in
       let fails = isCutOff || store.happens(store.weather.failurePercent)
-      let (there, back) = (store.delay(), store.delay())
+      let (there, back) = (store.delay(for: life), store.delay(for: life))
       scheduler.after(fails ? Self.timeout : there) { [self] in
         let answer: Result<Answer, StoreError>
         let isLost = !fails && (isCutOff || store.happens(store.weather.lostAnswerPercent))
@@ -262,7 +282,7 @@ final class StoreClient: RoomStore, @unchecked Sendable {
 
   func commit(_ commit: RoomCommit, completion: @escaping @Sendable (CommitOutcome) -> Void) {
     let fails = isCutOff || store.happens(store.weather.failurePercent)
-    arrivesAt = max(arrivesAt, scheduler.now + (fails ? Self.timeout : store.delay()))
+    arrivesAt = max(arrivesAt, scheduler.now + (fails ? Self.timeout : store.delay(for: life)))
     if store.mutant == .ackBeforeCommit { commit.lane.post { completion(.committed) } }
     scheduler.after(arrivesAt - scheduler.now) { [self] in
       let isLost = !fails && (isCutOff || store.happens(store.weather.lostAnswerPercent))
@@ -281,7 +301,9 @@ final class StoreClient: RoomStore, @unchecked Sendable {
           .unknown(.unavailable("its answer was lost"))
         }
       guard store.mutant != .ackBeforeCommit else { return }
-      scheduler.after(isLost ? Self.timeout : store.delay(), as: life) { commit.lane.post { completion(told) } }
+      scheduler.after(isLost ? Self.timeout : store.delay(for: life), as: life) {
+        commit.lane.post { completion(told) }
+      }
     }
   }
 

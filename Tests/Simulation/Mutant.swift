@@ -6,6 +6,8 @@ enum Mutant: String, CaseIterable {
   case ackBeforeCommit = "ack-before-commit"
   /// The store accepts writes with any epoch.
   case epochNotChecked = "epoch-not-checked"
+  /// Heartbeats do not tell a copy of the store from the live one.
+  case copyPassesAsLive = "copy-passes-as-live"
   /// The store changes the owner of a slot without raising the epoch.
   case claimWithoutBump = "claim-without-bump"
   /// The next owner of a room does not know which operations were already applied.

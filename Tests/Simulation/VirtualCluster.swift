@@ -18,6 +18,9 @@ final class VirtualCluster: @unchecked Sendable {
   private(set) var nodes: [VirtualProcess] = []
   private(set) var gateways: [VirtualProcess] = []
   private(set) var clients: [VirtualClient] = []
+  /// The store as it was before the first fault.
+  private var backup: ModelStore?
+  private var hasStray = false
   private let roomNames: [RoomID]
   private(set) var isFinishing = false
 
@@ -44,6 +47,7 @@ final class VirtualCluster: @unchecked Sendable {
 
   private static let nodeNames = ["n1", "n2", "n3"]
   private static let gatewayNames = ["g1", "g2"]
+  private static let gatewayWithoutStore = "g2"
   private static let second: Int64 = 1_000_000_000
   /// An older answer is stale. This is the time for which an owner may serve reads, plus the difference of clocks.
   private static let staleness = 1_100_000_000 as Int64
@@ -85,7 +89,10 @@ final class VirtualCluster: @unchecked Sendable {
     for client in clients { scheduler.after(scheduler.random(0...2 * Self.second)) { client.start() } }
     read()
     let chaos = 2 * Self.second...16 * Self.second
-    scheduler.after(chaos.lowerBound) { self.disturb(until: chaos.upperBound) }
+    scheduler.after(chaos.lowerBound) {
+      self.backup = self.store.copy()
+      self.disturb(until: chaos.upperBound)
+    }
     let isWrong = { self.violation != nil }
     scheduler.run(until: chaos.upperBound, orUntil: isWrong)
     heal()
@@ -142,9 +149,36 @@ final class VirtualCluster: @unchecked Sendable {
     let seed = chance.next()
     note("\(name) starts")
     scheduler.onLoop(of: life) { [self] in
-      let process = VirtualProcess(life, weight: weight, seeds: Self.nodeNames, seed: seed, cluster: self)
+      let process = VirtualProcess(
+        life, name: name, weight: weight, on: name == Self.gatewayWithoutStore ? nil : store, seeds: Self.nodeNames,
+        seed: seed, cluster: self)
       if weight == nil { gateways.append(process) } else { nodes.append(process) }
       process.start(in: network)
+    }
+  }
+
+  /// Runs a node on a restored backup: as a fourth one, under a running node's name, or at its address after a crash.
+  private func startStray(beside node: VirtualProcess, for time: Int64) {
+    // A gateway without a store must have met the cluster to know it again.
+    guard !hasStray, !node.life.isPaused, gateways.count(where: \.reachesOwners) == 2 else { return }
+    let (host, name) = chance.pick([("stray", "stray"), ("stray", node.life.name), (node.life.name, node.life.name)])
+    if host == node.life.name { crash(node) }
+    hasStray = true
+    note("a node named \(name) starts at \(host) on a copy of the store, for \(time / 1_000_000) ms")
+    let (life, seed) = (Life(host, driftPPM: 0, wallOffsetMillis: 0, in: scheduler), chance.next())
+    scheduler.onLoop(of: life) { [self] in
+      let stray = VirtualProcess(
+        life, name: name, weight: 100, on: backup?.copy(), seeds: Self.nodeNames + Self.gatewayNames, seed: seed,
+        cluster: self)
+      stray.start(in: network)
+      scheduler.after(time) { [self] in
+        if let fooled = (nodes + gateways).first(where: { $0.hasMember(stray.node) }) {
+          violate(.safety, "\(fooled.life.name) has taken a node of another store for a member")
+        }
+        crash(stray)
+        hasStray = false
+        if host == node.life.name { start(host, weight: 100) }
+      }
     }
   }
 
@@ -175,7 +209,7 @@ final class VirtualCluster: @unchecked Sendable {
     case crash, pause, drain, crashGateway
     case isolate, island, oneWay, cutOffStore, cutOffBoth, cutOffGateway
     case badGossip, slowNetwork, brokenStreams
-    case slowStore, failingStore, lostAnswers
+    case slowStore, failingStore, lostAnswers, distantStore, stray
     case leavingClient, slowClient, clockStep
 
     /// Faults that often lead to two owners of a room are more frequent.
@@ -183,7 +217,7 @@ final class VirtualCluster: @unchecked Sendable {
       .crash, .crash, .pause, .pause, .pause, .pause, .drain, .crashGateway, .isolate, .isolate, .island, .island,
       .oneWay,
       .cutOffStore, .cutOffBoth, .cutOffBoth, .cutOffGateway, .badGossip, .slowNetwork, .brokenStreams, .slowStore,
-      .failingStore, .lostAnswers, .leavingClient, .slowClient, .clockStep,
+      .failingStore, .lostAnswers, .leavingClient, .slowClient, .clockStep, .distantStore, .stray, .stray,
     ]
   }
 
@@ -218,8 +252,17 @@ final class VirtualCluster: @unchecked Sendable {
         crash(node)
         start(node.life.name, weight: 100)
       }
+    case .stray: if let node { startStray(beside: node, for: time) }
+    case .distantStore:
+      guard let name = node?.life.name else { return }
+      let distance = Int64(100 + chance.below(700)) * 1_000_000
+      change("\(name) is \(distance / 1_000_000) ms from the store", for: 2 * time) {
+        $0.store.weather.distance[name] = distance
+      } back: {
+        $0.store.weather.distance[name] = nil
+      }
     case .crashGateway:
-      guard gateways.count == 2 else { return }
+      guard gateways.count == 2, !hasStray else { return }
       let gateway = chance.pick(gateways)
       crash(gateway)
       scheduler.after(time) { self.start(gateway.life.name, weight: nil) }

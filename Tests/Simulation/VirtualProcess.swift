@@ -5,6 +5,7 @@ import Ordering
 import RoomCore
 import Rooms
 import Store
+import Synchronization
 import TestSupport
 import Wire
 
@@ -34,13 +35,19 @@ final class VirtualProcess: @unchecked Sendable {
 
   /// Called on the process's event loop.
   ///
-  /// - Parameter weight: nil for a gateway.
-  init(_ life: Life, weight: Int?, seeds: [String], seed: UInt64, cluster: VirtualCluster) {
+  /// - Parameters:
+  ///   - life: its name is the host's.
+  ///   - weight: nil for a gateway.
+  ///   - model: nil for a gateway without a store.
+  init(
+    _ life: Life, name: String, weight: Int?, on model: ModelStore?, seeds: [String], seed: UInt64,
+    cluster: VirtualCluster
+  ) {
     self.life = life
     isNode = weight != nil
     scheduler = cluster.scheduler
     var chance = SplitMix64(seed: seed)
-    node = NodeID(life.name, life: String(chance.next() | 1 << 63, radix: 36))
+    node = NodeID(name, life: String(chance.next() | 1 << 63, radix: 36))
     let loop = VirtualLoop(of: life, in: cluster.scheduler)
     let lane = EventLoopLane(loop)
     let clock: @Sendable () -> MonotonicTime = { MonotonicTime(nanoseconds: life.steadyNanoseconds) }
@@ -51,9 +58,8 @@ final class VirtualProcess: @unchecked Sendable {
 
     var witness: StoreWitness?
     var local: (any RoomNode)?
-    var store: StoreClient?
-    if weight != nil {
-      let client = StoreClient(cluster.store, for: node, life: life)
+    let store = model.map { [node] in StoreClient($0, for: node, life: life) }
+    if weight != nil, let client = store {
       let storeWitness = StoreWitness(store: client, clock: clock)
       let tenant = TenantContext()
       let registry = OrderRegistry(
@@ -63,7 +69,7 @@ final class VirtualProcess: @unchecked Sendable {
         contexts: TenantContexts { tenant })
       self.registry = registry
       local = LocalNode(registry)
-      (witness, store) = (storeWitness, client)
+      witness = storeWitness
     } else {
       registry = nil
     }
@@ -76,13 +82,14 @@ final class VirtualProcess: @unchecked Sendable {
         server: RoomServer(registry: registry, numbers: numbers) { table.owner(of: $0) })
     }
     agent = ClusterAgent(
-      own: Member(node: node, name: life.name, address: address, kind: weight.map { .node(weight: $0) } ?? .gateway),
+      own: Member(node: node, name: name, address: address, kind: weight.map { .node(weight: $0) } ?? .gateway),
       seeds: seeds.filter { $0 != life.name }.map { PeerAddress(host: $0, port: Self.peerPort) },
       incarnation: UInt64(life.wallMillis), seed: chance.next(), table: table, link: link, rooms: serving,
-      witness: witness, clock: clock, alarm: VirtualClock(scheduler: cluster.scheduler, life: life), logger: logger)
+      store: store, witness: witness, clock: clock, alarm: VirtualClock(scheduler: cluster.scheduler, life: life),
+      logger: logger)
     let identity = PeerHello(
-      cluster: "simulation", node: node, name: life.name, kind: weight == nil ? .gateway : .node,
-      address: "\(address)", features: [StoreHistory.feature("simulated")])
+      cluster: "simulation", node: node, name: name, kind: weight == nil ? .gateway : .node,
+      address: "\(address)", features: [StoreHistory.feature("simulated"), PeerHello.storeVerification])
     peers = VirtualPeers(identity, life: life, seed: chance.next(), in: cluster.network)
     router = PeerRouter(for: agent)
     peers.delegate = router
@@ -106,6 +113,10 @@ final class VirtualProcess: @unchecked Sendable {
       Task { await registry.runHousekeeping(clock: VirtualClock(scheduler: scheduler, life: life)) }
     }
   }
+
+  var reachesOwners: Bool { agent.reachesOwners }
+
+  func hasMember(_ node: NodeID) -> Bool { agent.state.withLock { $0.swim.knows(node) } }
 
   /// Stops as after SIGTERM.
   func stop(then: @escaping @Sendable () -> Void) {

@@ -1,7 +1,7 @@
 package import FoundationEssentials
 import JSONText
 import JWTKit
-import Link
+package import Link
 import Ordering
 package import RoomCore
 
@@ -79,6 +79,16 @@ package struct RoomTokens: Sendable {
   }
 
   package var hasFile: Bool { keyFile != nil }
+
+  package var sharedSettings: [SharedSetting] {
+    let file = keyFile?.value
+    return [
+      SharedSetting(
+        "--token-secret or --token-keys", key: (file?.signer ?? secrets.first?.key)?.identity,
+        accepting: ((file?.keys ?? []) + secrets.map(\.key)).map(\.identity)),
+      SharedSetting("--token-audience", key: Array((audience ?? "").utf8)),
+    ]
+  }
 
   /// The public keys as a JSON Web Key Set.
   var publicKeys: [UInt8] { (keyFile?.value ?? TokenKeySet()).publicText }

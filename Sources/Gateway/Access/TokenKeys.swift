@@ -61,6 +61,15 @@ package struct TokenKey: Sendable {
 
   package var canSign: Bool { if case .verifying = material { false } else { !isRetired } }
 
+  /// What is equal in two keys that verify the same tokens.
+  var identity: [UInt8] {
+    switch material {
+    case .signing(let key): Array(name.utf8) + key.publicKey.rawRepresentation
+    case .verifying(let key): Array(name.utf8) + key.rawRepresentation
+    case .secret(let bytes): Array(name.utf8) + bytes
+    }
+  }
+
   /// This key alone, for JWTKit.
   func collection() async -> JWTKeyCollection {
     let keys = JWTKeyCollection()

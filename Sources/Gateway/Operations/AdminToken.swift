@@ -1,4 +1,5 @@
 import Crypto
+package import Link
 import Records
 package import RoomCore
 
@@ -23,6 +24,8 @@ package struct AdminToken: Sendable {
     digest = SHA256.hash(data: Array(token.utf8))
     signer = Signer(secret: token, purpose: "operator")
   }
+
+  package var sharedSetting: SharedSetting { SharedSetting("--admin-token", key: Array(digest)) }
 
   /// A code that is accepted in place of the token until `end`, so that nobody types the token into a browser:
   /// `spo_`, the end in seconds since 1970, `_`, and a signature.

@@ -9,7 +9,8 @@ extension ClusterAgent {
     do throws(BinaryError) {
       guard let message = try GossipMessage.decode(bytes[...]) else { return }
       let now = clock()
-      let directives = state.withLock { state in
+      let directives = state.withLock { state -> [SwimDirective] in
+        guard let message = state.trust.filter(message, from: connection, state.swim) else { return [] }
         state.heardAt[message.sender.node] = now
         return state.swim.receive(message, now: now)
       }
@@ -55,7 +56,7 @@ extension ClusterAgent {
     guard let network = network.withLock({ $0 }) else { return }
     let connection = node.flatMap { network.line(to: $0) } ?? network.line(to: address)
     if let connection {
-      connection.send(.gossip(message.encode()))
+      if trusts(connection) { connection.send(.gossip(message.encode())) }
     } else {
       dial(address, network)
     }

@@ -101,7 +101,7 @@ extension ClusterAgent {
       guard !state.isLeaving else { throw .isLeaving }
       state.governor?.endDrain()
       drained.reset()
-      return state.swim.setWeight(weight, now: now)
+      return state.swim.setWeight(state.latency.isYielding ? 0 : weight, now: now)
     }
     logger.notice("an operator has ended the drain; this node claims slots again")
     carryOut(directives)

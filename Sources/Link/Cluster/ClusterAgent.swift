@@ -1,4 +1,4 @@
-import Foundation
+import CoreMetrics
 package import Logging
 package import Membership
 package import RoomCore
@@ -8,7 +8,7 @@ import Synchronization
 
 /// A process's part in its cluster: it exchanges gossip, claims and hands off slots, and updates the routing table.
 ///
-/// The rules are values, `Swim` and `SlotGovernor`, and this class carries out their directives. They are protected by
+/// The rules are values, such as `Swim` and `SlotGovernor`, and this class carries out their directives. They are protected by
 /// one lock and called from any thread. Directives are carried out after the lock is released, so messages may overtake
 /// each other, as they may on the network.
 package final class ClusterAgent: Sendable {
@@ -28,6 +28,13 @@ package final class ClusterAgent: Sendable {
   struct State {
     var swim: Swim
     var governor: SlotGovernor?
+    var trust: PeerTrust
+    var isReadingHeartbeats = false
+    /// Nil while no task responds to them.
+    var heartbeatRequests: [(line: any PeerLine, time: MonotonicTime)]?
+    var latency = StoreLatencyMonitor()
+    var settings = SettingsExchange()
+    var warnings: [String] = []
     var lastDecision = MonotonicTime.zero
     /// Owners have changed since the last decision. Many such changes arrive together, so they are handled together.
     var isDecisionDue = false
@@ -35,11 +42,15 @@ package final class ClusterAgent: Sendable {
     /// When each member was last heard from directly.
     var heardAt: [NodeID: MonotonicTime] = [:]
     var addresses: [PeerAddress: NodeID] = [:]
+
+    var trustedLines: [any PeerLine] { trust.lines.filter { trust.trusts($0, swim) } }
   }
 
   package let table: RoutingTable
   package let link: ClusterLink
   let rooms: Rooms?
+  let store: (any RoomStore)?
+  private let settings: @Sendable () -> [SharedSetting]
   let clock: @Sendable () -> MonotonicTime
   let alarm: any Clock<Duration>
   let logger: Logger
@@ -60,16 +71,21 @@ package final class ClusterAgent: Sendable {
   /// - Parameters:
   ///   - incarnation: the wall clock, in milliseconds.
   ///   - seed: for all random choices in gossip and claims.
+  ///   - store: against which peers are verified; nil for a gateway without one.
+  ///   - settings: returns the current ones, because keys can be reloaded.
   ///   - clock: must also run while the process is stopped.
   ///   - alarm: used for sleeping.
   package init(
     own: Member, seeds: [PeerAddress], incarnation: UInt64, seed: UInt64, deadlines: Deadlines = Deadlines(),
-    table: RoutingTable, link: ClusterLink, rooms: Rooms?, witness: StoreWitness?,
+    table: RoutingTable, link: ClusterLink, rooms: Rooms?, store: (any RoomStore)?, witness: StoreWitness?,
+    settings: @escaping @Sendable () -> [SharedSetting] = { [] },
     clock: @escaping @Sendable () -> MonotonicTime, alarm: any Clock<Duration> = ContinuousClock(), logger: Logger
   ) {
     self.table = table
     self.link = link
     self.rooms = rooms
+    self.store = store
+    self.settings = settings
     self.witness = witness
     self.clock = clock
     self.alarm = alarm
@@ -79,7 +95,7 @@ package final class ClusterAgent: Sendable {
     let swim = Swim(own: own, incarnation: incarnation, seeds: seeds, deadlines: deadlines, seed: seed)
     let governor =
       rooms == nil ? nil : SlotGovernor(me: own.node, name: own.name, deadlines: deadlines, seed: seed &+ 1)
-    state = Mutex(State(swim: swim, governor: governor))
+    state = Mutex(State(swim: swim, governor: governor, trust: PeerTrust(hasStore: store != nil, deadlines: deadlines)))
   }
 
   /// Runs until the task is cancelled. The network must be listening, with this agent's `PeerRouter` as its delegate.
@@ -88,6 +104,7 @@ package final class ClusterAgent: Sendable {
     carryOut(state.withLock { $0.swim.start(now: clock()) })
     await withTaskGroup { group in
       group.addTask { await self.alarm.repeatEvery(.milliseconds(10)) { self.tick() } }
+      group.addTask { await self.alarm.repeatEvery(self.deadlines.verificationInterval) { self.compareWithPeers() } }
       if let rooms {
         group.addTask { await self.alarm.repeatEvery(self.deadlines.readingInterval) { await self.readStore(rooms) } }
         group.addTask { await self.alarm.repeatEvery(self.deadlines.heartbeatInterval) { await self.beat(rooms) } }
@@ -101,7 +118,16 @@ package final class ClusterAgent: Sendable {
       state.swim.nextWake <= now ? state.swim.tick(now: now) : []
     }
     carryOut(directives)
+    verifyPeers(now: now)
     decide(isDue: false)
+  }
+
+  private func compareWithPeers() {
+    let own = settings()
+    share(own)
+    compareLatency()
+    updateWarnings(own)
+    metrics.unreachableSlots.set(table.unreachableSlots)
   }
 
   /// Waits until a node has been connected.
@@ -110,18 +136,10 @@ package final class ClusterAgent: Sendable {
   /// The registry has restarted its rooms because the store has a new history. This process's sessions open again.
   package func roomsBeganAnew() {
     if let local = table.local { link.lost(local) }
+    updateRoutes()
   }
 
   // MARK: - The store
-
-  private func beat(_ rooms: Rooms) async {
-    let address = state.withLock { "\($0.swim.ownRecord.member.address)" }
-    do throws(StoreError) {
-      try await rooms.store.beat(me, address: address, pid: ProcessInfo.processInfo.processIdentifier)
-    } catch {
-      logger.warning("the heartbeat cannot be written", metadata: ["reason": "\(error.message)"])
-    }
-  }
 
   private func readStore(_ rooms: Rooms) async {
     do throws(StoreError) {
@@ -154,8 +172,8 @@ package final class ClusterAgent: Sendable {
 
   // MARK: - What it knows
 
-  /// Whether the owner of any slot is known.
-  package var knowsOwners: Bool { table.slotCounts.contains { $0.key != nil && $0.value > 0 } }
+  /// Whether the owner of any slot is known and connected.
+  package var reachesOwners: Bool { table.unreachableSlots < Slot.count }
 
   package var me: NodeID { state.withLock { $0.swim.me } }
 
@@ -180,7 +198,7 @@ package final class ClusterAgent: Sendable {
             slots: slots[entry.record.node] ?? 0, heardAgo: state.heardAt[entry.record.node].map { now - $0 },
             wroteAgo: state.governor?.heartbeatAge(of: entry.record.node, now: now))
         },
-        unowned: slots[nil] ?? 0, claimsMade: state.governor?.claimsMade ?? 0)
+        unowned: table.unreachableSlots, claimsMade: state.governor?.claimsMade ?? 0)
     }
   }
 

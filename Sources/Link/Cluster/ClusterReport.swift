@@ -45,7 +45,7 @@ package struct ClusterReport: Sendable {
   /// Nil for a gateway.
   package let node: Node?
   package let members: [Member]
-  /// The number of slots without an owner.
+  /// The number of slots without an owner that this process reaches.
   package let unowned: Int
   package let claimsMade: Int
 }
@@ -105,6 +105,10 @@ package enum OperatorRefusal: Error, Sendable, Equatable {
 
 struct ClusterMetrics: Sendable {
   let owned = Meter(label: "stonepot_slots")
+  let unreachableSlots = Meter(label: "stonepot_slots_unreachable")
+  let foreignPeers = Meter(label: "stonepot_foreign_peers")
+  let differingSettings = Meter(label: "stonepot_settings_differing")
+  let yielding = Meter(label: "stonepot_slow_node")
   let claims = Counter(label: "stonepot_slots_claimed_total")
   let handOffs = Counter(label: "stonepot_slots_handed_off_total")
   let lost = Counter(label: "stonepot_slots_lost_total")

@@ -13,26 +13,13 @@ package final class PeerRouter: PeerDelegate {
   }
 
   package func connected(_ connection: any PeerLine) {
-    switch connection.direction {
-    case .incoming: server?.connected(connection)
-    case .outgoing:
-      guard connection.peer.kind == .node else { return }
-      if let replaced = agent.table.add(RemoteNode(connection)) { lost(replaced) }
-      agent.metNode.open()
-      agent.link.ownersChanged()
-    }
+    if connection.direction == .incoming { server?.connected(connection) }
+    agent.connected(connection)
   }
 
   package func disconnected(_ connection: any PeerLine, _ reason: PeerDisconnection) {
-    switch connection.direction {
-    case .incoming: server?.disconnected(connection)
-    case .outgoing: if let remote = agent.table.remove(connection) { lost(remote) }
-    }
-  }
-
-  private func lost(_ remote: RemoteNode) {
-    remote.lost()
-    agent.link.lost(remote)
+    if connection.direction == .incoming { server?.disconnected(connection) }
+    agent.disconnected(connection)
   }
 
   package func isInUse(_ connection: any PeerLine) -> Bool {
@@ -53,8 +40,11 @@ package final class PeerRouter: PeerDelegate {
     case .ask(let number, let room, let question): server?.ask(question, of: room, number: number, on: connection)
     case .read(let number, let room): server?.read(room, number: number, on: connection)
     case .gossip(let bytes): agent.received(gossip: bytes, on: connection)
-    case .move(let slot, let node): agent.received(move: slot, to: node)
-    case .drain(let isDraining): agent.received(drain: isDraining)
+    case .move(let slot, let node): if agent.trusts(connection) { agent.received(move: slot, to: node) }
+    case .drain(let isDraining): if agent.trusts(connection) { agent.received(drain: isDraining) }
+    case .heartbeatRequest(let time): agent.received(heartbeatRequestAt: time, on: connection)
+    case .heartbeatResponse(let response): agent.received(response, from: connection.peer.node)
+    case .settings(let settings): agent.received(settings, on: connection)
     case .news(let told): news.receive(told)
     case .output, .full, .reply, .reading, .notOwner: receivedAnswer(frame, on: connection)
     case .hello, .authenticate, .refused, .ping, .pong, .goodbye: break
@@ -62,8 +52,8 @@ package final class PeerRouter: PeerDelegate {
   }
 
   private func receivedAnswer(_ frame: PeerFrame, on connection: any PeerLine) {
-    if case .notOwner(let room, let owner) = frame { agent.heard(owner, of: room) }
     guard let remote = agent.table.remote(over: connection) else { return }
+    if case .notOwner(let room, let owner) = frame { agent.heard(owner, of: room) }
     switch frame {
     case .output(let room, let output): remote.received(output, of: room)
     case .full(let room, let session, let ordinal): remote.full(session, ordinal, in: room)

@@ -8,6 +8,7 @@ package final class RoutingTable: RoomRouting {
   private struct State {
     var records: [SlotRecord?] = Array(repeating: nil, count: Slot.count)
     var remotes: [NodeID: RemoteNode] = [:]
+    var slotCounts: [NodeID?: Int] = [nil: Slot.count]
     /// Slots that were not at their supposed owner: the epoch, and until when nobody is sent there.
     var doubts: [Slot: (epoch: Epoch, until: MonotonicTime)] = [:]
     /// Members that are considered dead.
@@ -77,9 +78,12 @@ package final class RoutingTable: RoomRouting {
     state.withLock { state in
       var isNew = false
       for record in records where state.records[record.slot.number] != record {
+        state.slotCounts[state.records[record.slot.number]?.owner, default: 0] -= 1
+        state.slotCounts[record.owner, default: 0] += 1
         state.records[record.slot.number] = record
         isNew = true
       }
+      if isNew { state.slotCounts = state.slotCounts.filter { $0.value > 0 } }
       return isNew
     }
   }
@@ -111,8 +115,18 @@ package final class RoutingTable: RoomRouting {
     }
   }
 
-  /// The number of slots of each node; nil is the key for slots without an owner.
-  package var slotCounts: [NodeID?: Int] {
-    state.withLock { state in state.records.reduce(into: [:]) { $0[$1?.owner, default: 0] += 1 } }
+  /// The number of slots without an owner that lives and is connected.
+  var unreachableSlots: Int {
+    state.withLock { state in
+      state.slotCounts.reduce(0) { sum, entry in
+        guard let owner = entry.key, !state.gone.contains(owner), owner == me || state.remotes[owner] != nil else {
+          return sum + entry.value
+        }
+        return sum
+      }
+    }
   }
+
+  /// The number of slots of each node; nil is the key for slots without an owner.
+  package var slotCounts: [NodeID?: Int] { state.withLock { $0.slotCounts } }
 }

@@ -1,4 +1,5 @@
 import JSONText
+import Membership
 import Ordering
 import RoomCore
 import Rooms
@@ -36,6 +37,12 @@ extension PeerFrame {
       var news = try TenantNews(tenant: TenantID(reader.name()), topics: TenantNews.Topics(rawValue: reader.byte()))
       for _ in 0..<(try reader.int(in: 0...TenantNews.mostRooms)) { news.rooms.append(try reader.room()) }
       return .news(news)
+    case .heartbeatRequest: return .heartbeatRequest(at: MonotonicTime(nanoseconds: try reader.signed()))
+    case .heartbeatResponse: return .heartbeatResponse(try HeartbeatResponse(from: &reader))
+    case .settings:
+      var settings: [SharedSetting] = []
+      for _ in 0..<(try reader.count(atMost: PeerLimits.maxItems)) { settings.append(try SharedSetting(from: &reader)) }
+      return .settings(settings)
     case .open: return try .request(room: reader.room(), .open(SessionOpening(from: &reader)))
     case .operation:
       let room = try reader.room()
@@ -73,7 +80,7 @@ extension PeerFrame {
 }
 
 extension BinaryReader {
-  fileprivate mutating func name() throws(BinaryError) -> String { try text(maxBytes: PeerLimits.maxNameBytes) }
+  mutating func name() throws(BinaryError) -> String { try text(maxBytes: PeerLimits.maxNameBytes) }
 
   fileprivate mutating func optionalName() throws(BinaryError) -> String? {
     try optional { (reader) throws(BinaryError) in try reader.name() }

@@ -1,4 +1,5 @@
 import JSONText
+import Membership
 import Ordering
 import RoomCore
 import Rooms
@@ -15,6 +16,9 @@ enum PeerFrameType: UInt8, CaseIterable {
   case move = 8
   case drain = 9
   case news = 10
+  case heartbeatRequest = 11
+  case heartbeatResponse = 12
+  case settings = 13
 
   case open = 16
   case operation = 17
@@ -120,6 +124,16 @@ extension PeerFrame {
       bounds.check(news.rooms.count, atMost: TenantNews.mostRooms, "news of rooms")
       writer.write(UInt64(news.rooms.count))
       for room in news.rooms { writer.write(room.name) }
+    case .heartbeatRequest(let time):
+      writer.write(type: .heartbeatRequest)
+      writer.write(signed: time.nanoseconds)
+    case .heartbeatResponse(let response):
+      writer.write(type: .heartbeatResponse)
+      response.write(to: &writer, &bounds)
+    case .settings(let settings):
+      writer.write(type: .settings)
+      writer.write(count: settings.count, &bounds)
+      for setting in settings { setting.write(to: &writer, &bounds) }
     case .request(let room, let request, let ordinal): request.write(to: &writer, room, ordinal, &bounds)
     case .read(let number, let room):
       writer.write(type: .read)
@@ -174,7 +188,7 @@ struct PeerBounds {
 extension BinaryWriter {
   fileprivate mutating func write(type: PeerFrameType) { write(byte: type.rawValue) }
 
-  fileprivate mutating func write(name: String, _ bounds: inout PeerBounds) {
+  mutating func write(name: String, _ bounds: inout PeerBounds) {
     bounds.check(name.utf8.count, atMost: PeerLimits.maxNameBytes, "a name")
     write(name)
   }

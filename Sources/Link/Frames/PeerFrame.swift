@@ -1,3 +1,4 @@
+package import Membership
 package import Ordering
 package import RoomCore
 package import Rooms
@@ -28,6 +29,11 @@ package enum PeerFrame: Sendable, Equatable {
   case drain(Bool)
   /// The store has something new for a tenant.
   case news(TenantNews)
+  /// Asks a node to write its heartbeat and to read all. The response repeats the time.
+  case heartbeatRequest(at: MonotonicTime)
+  case heartbeatResponse(HeartbeatResponse)
+  /// The sender's settings that must agree with the receiver's.
+  case settings([SharedSetting])
 
   /// From a session at the dialer to a room at the acceptor. Sessions are numbered per connection.
   ///

@@ -7,7 +7,7 @@ package enum PeerLimits {
   /// Names of clusters, nodes, participants and operations, addresses, and messages for people.
   package static let maxNameBytes = 1024
   package static let maxFeatures = 64
-  /// Items in one output.
+  /// Items in one output, and entries of other lists.
   package static let maxItems = 1 << 16
   /// Texts in one history.
   package static let maxTexts = 1 << 16

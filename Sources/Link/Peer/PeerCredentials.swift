@@ -70,6 +70,11 @@ package final class PeerCredentials: Sendable {
 
   var now: Current { current.withLock { $0 } }
 
+  package var sharedSetting: SharedSetting {
+    let secrets = now.secrets
+    return SharedSetting("--peer-secret", key: secrets.first, accepting: secrets)
+  }
+
   /// Whether peers are authenticated, so that connections may leave the machine.
   package var protect: Bool { current.withLock { $0.tls != nil || !$0.secrets.isEmpty } }
 }

@@ -72,6 +72,8 @@ public struct SlotGovernor: Sendable {
   public internal(set) var isDraining = false
   var hasSaidDrained = false
   var isSuperseded = false
+  /// Set while this node leaves all slots to faster ones.
+  var yieldedAt: MonotonicTime?
   /// The number of slots in all claims so far.
   public internal(set) var claimsMade = 0
 
@@ -138,7 +140,7 @@ public struct SlotGovernor: Sendable {
   public mutating func claimEnded(won: [Slot: Epoch], now: MonotonicTime) -> [SlotDirective] {
     let claimed = claiming
     claiming = []
-    let mayHold = !hasSteppedDown && !isSuperseded && !isDraining
+    let mayHold = !hasSteppedDown && !isSuperseded && !isDraining && yieldedAt == nil
     var unwanted: [SlotRecord] = []
     for intent in claimed {
       guard let epoch = won[intent.slot] else {
@@ -200,6 +202,16 @@ public struct SlotGovernor: Sendable {
     if node == me { pins.insert(slot) } else { pins.remove(slot) }
   }
 
+  /// Gives up all slots at once, because a hand-off would take many slow writes, or ends that. Tell other members with
+  /// `Swim.setWeight`.
+  public mutating func setYielding(_ isYielding: Bool, now: MonotonicTime) -> [SlotDirective] {
+    yieldedAt = isYielding ? now : nil
+    guard isYielding else { return [] }
+    placement = Placement(over: [])
+    forgetMoves()
+    return [.stepDown(.slowStore, giveUpAll())]
+  }
+
   /// A later run of this node exists, according to `Swim`.
   public mutating func supersede() -> [SlotDirective] {
     isSuperseded = true
@@ -213,7 +225,10 @@ public struct SlotGovernor: Sendable {
   public mutating func decide(view: ClusterView, ownership: OwnershipTable, now: MonotonicTime) -> [SlotDirective] {
     guard !isSuperseded, let reading else { return [] }
     var directives = losses(ownership, reading: reading, now: now)
-    if isFreshReading(now: now) {
+    if let yieldedAt {
+      // The release may have failed, and a slow node's readings are never fresh.
+      if reading.startedAt - yieldedAt > deadlines.heartbeatDead { directives += strays(ownership, now: now) }
+    } else if isFreshReading(now: now) {
       directives += judgeMajority(view, reading: reading, now: now)
       computePlacement(view, reading: reading, now: now)
       if !reservations.isEmpty { reservations = reservations.filter { now < $0.value.until } }

@@ -39,6 +39,8 @@ public enum StepDownReason: Sendable, Equatable {
   case minority(reached: Int, fresh: Int)
   /// A later process runs under this node's name.
   case superseded
+  /// Its writes take much longer than its peers'.
+  case slowStore
 }
 
 /// What a `SlotGovernor` asks its caller to do.

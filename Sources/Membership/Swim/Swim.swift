@@ -118,6 +118,22 @@ public struct Swim: Sendable {
     return tick(now: now)
   }
 
+  /// Exchanges states with a process that was found by other means than gossip.
+  public mutating func join(_ node: NodeID, at address: PeerAddress) -> [SwimDirective] {
+    guard isRunning, !knows(node) else { return [] }
+    var directives: [SwimDirective] = []
+    sendState(.pushPull, to: address, node: node, &directives)
+    return directives
+  }
+
+  /// Forgets all members and owners, and joins through the seeds again.
+  public mutating func restart(now: MonotonicTime) -> [SwimDirective] {
+    guard isRunning else { return [] }
+    self = Swim(
+      own: own.member, incarnation: own.incarnation + 1, seeds: seeds, deadlines: deadlines, seed: generator.next())
+    return [.ownershipChanged(Array(Slot.all))] + start(now: now)
+  }
+
   /// Must be called at `nextWake` or earlier.
   public mutating func tick(now: MonotonicTime) -> [SwimDirective] {
     guard isRunning else { return [] }
@@ -246,6 +262,9 @@ public struct Swim: Sendable {
     members.insert(ClusterView.Entry(record: own, since: .zero, isGone: false), at: position)
     return ClusterView(me: me, members: members)
   }
+
+  /// Whether it is or was a member.
+  public func knows(_ node: NodeID) -> Bool { node == me || index(of: node) != nil }
 
   /// When `tick` must be called at the latest.
   public var nextWake: MonotonicTime {

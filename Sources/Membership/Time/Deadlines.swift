@@ -150,6 +150,17 @@ public struct Deadlines: Sendable, Equatable {
   /// alone stand still for longer.
   public var heartbeatDead: Duration = .seconds(4)
 
+  /// How often a process checks that its peers still write to its store. Default 1 s.
+  ///
+  /// With `heartbeatPunctual` well below `heartbeatDead`, so that a node on another store is ignored before it claims
+  /// slots there. Less: more reads.
+  public var verificationInterval: Duration = .seconds(1)
+
+  /// How long a gateway without a store waits for its own store's nodes before it follows another store. Default 10 s.
+  ///
+  /// Less: a stray node gets its clients during a short outage. More: it serves later after a restore.
+  public var storeSwitchDelay: Duration = .seconds(10)
+
   // MARK: Ownership
 
   /// How long a node may be without a majority before it steps down. Default 2.5 s.

@@ -9,6 +9,7 @@ public struct MonotonicTime: Hashable, Sendable, Comparable, CustomStringConvert
   public init(nanoseconds: Int64) { self.nanoseconds = nanoseconds }
 
   public static let zero = MonotonicTime(nanoseconds: 0)
+  public static let distantPast = MonotonicTime(nanoseconds: .min)
   /// Later than any event.
   public static let distantFuture = MonotonicTime(nanoseconds: .max)
 

@@ -17,6 +17,7 @@ import { Refused } from "../shared/http.js";
  * @property {number} operationsPerSecond
  * @property {number} [p50Millis]
  * @property {number} [p99Millis]
+ * @property {string[]} [warnings]
  * @property {Backups} [backups] Only with an SQLite store.
  */
 

@@ -137,6 +137,10 @@ export function backups(processes) {
   return { level: seconds === Infinity ? "warn" : seconds > backupPatienceSeconds ? "bad" : "good", text: newest };
 }
 
+/** What running processes say is wrong. @param {readonly Process[]} processes */
+export const warnings = (processes) =>
+  processes.flatMap(({ name, goneAt, figures }) => goneAt ? [] : (figures?.warnings ?? []).map((text) => `${name}: ${text}`));
+
 /**
  * The cluster's state in a few words.
  *
@@ -152,6 +156,7 @@ export function state({ unownedSlots }, processes) {
   if (unownedSlots > 0) return { level: "bad", text: `${unownedSlots} slots without a node` };
   if ((totals(processes).store ?? 0) > storePatience) return { level: "bad", text: "The store does not answer" };
   if (dead) return { level: "warn", text: `Gone: ${dead}` };
+  if (warnings(processes).length > 0) return { level: "warn", text: "Needs attention" };
   if (draining) return { level: "warn", text: `Draining: ${draining}` };
   if (backups(processes)?.level === "bad") return { level: "warn", text: "A backup is overdue" };
   return { level: "good", text: "All is well" };

@@ -8,7 +8,7 @@ import "../shared/all-words.js";
 import { button, make, write } from "../shared/dom.js";
 import { Refused } from "../shared/http.js";
 import { ask, reason } from "./api.js";
-import { backups, processesAfter, state, storePatience, totals, visible } from "./cluster.js";
+import { backups, processesAfter, state, storePatience, totals, visible, warnings } from "./cluster.js";
 import { Processes } from "./processes.js";
 import { Ring } from "./ring.js";
 import { Rooms } from "./rooms.js";
@@ -33,6 +33,7 @@ let heardAt = Date.now();
 const headline = make("h1", { "aria-live": "polite" }, "…");
 const heard = make("p.heard", { hidden: true });
 const backupNote = make("p.backups", { hidden: true });
+const warningNote = make("p.warnings", { hidden: true });
 const ring = new Ring();
 const cards = new Processes();
 const rooms = new Rooms(() => processes);
@@ -53,6 +54,7 @@ document.body.prepend(make("header.top", null, headline, heard, adding, rooms.el
 /** @type {HTMLElement} */ (document.querySelector("main")).append(
   ring.element,
   make("dl.tiles", null, ...Object.values(tiles).map(({ element }) => element)),
+  warningNote,
   backupNote,
   cards.element,
 );
@@ -94,6 +96,9 @@ function draw(cluster) {
   write(tiles.store.value, all.store === undefined || isStoreAway ? duration(all.store) : "none");
   write(tiles.webhooks.value, count(cluster.webhooksWaiting));
   tiles.store.element.classList.toggle("bad", isStoreAway);
+  const warned = warnings(processes);
+  warningNote.hidden = warned.length === 0;
+  write(warningNote, warned.join("\n"));
   const note = backups(processes);
   backupNote.hidden = !note;
   backupNote.dataset.level = note?.level ?? "";

@@ -16,8 +16,6 @@ final class PostgresRoster: Sendable {
 
   private struct Heartbeat {
     let record: NodeRecord
-    /// In microseconds since 1970, by the server's clock.
-    let writtenAt: Int64
     let isPunctual: Bool
     let hash: Int64
   }
@@ -79,9 +77,10 @@ final class PostgresRoster: Sendable {
       let sum = try connection.run(Self.beatSum, parameters)
       if sum.int64(0, 0) == known.reduce(0, { $0 &+ $1.hash }) {
         return known.map { beat in
-          let age = sum.int64(0, 2) - (beat.isPunctual ? sum.int64(0, 1) : beat.writtenAt)
+          let age = sum.int64(0, 2) - (beat.isPunctual ? sum.int64(0, 1) : beat.record.writtenAt)
           return NodeRecord(
-            node: beat.record.node, address: beat.record.address, pid: beat.record.pid, age: .microseconds(max(0, age)))
+            node: beat.record.node, address: beat.record.address, pid: beat.record.pid, age: .microseconds(max(0, age)),
+            writtenAt: beat.record.writtenAt)
         }
       }
     }
@@ -91,8 +90,8 @@ final class PostgresRoster: Sendable {
         record: NodeRecord(
           node: NodeID(result.string(row, 0)), address: result.string(row, 1),
           pid: Int32(truncatingIfNeeded: result.int64(row, 2)),
-          age: .microseconds(max(0, result.int64(row, 6) - result.int64(row, 3)))),
-        writtenAt: result.int64(row, 3), isPunctual: result.bool(row, 4), hash: result.int64(row, 5))
+          age: .microseconds(max(0, result.int64(row, 6) - result.int64(row, 3))), writtenAt: result.int64(row, 3)),
+        isPunctual: result.bool(row, 4), hash: result.int64(row, 5))
     }
     heartbeats.withLock { $0 = read }
     return read.map(\.record)

@@ -185,11 +185,12 @@ enum SQLiteReads {
   static func nodes(from database: SQLiteConnection) throws -> [NodeRecord] {
     // All ages are measured at the same moment. Without a subquery, SQLite would read the clock for each row.
     let statement = try database.cached(
-      "SELECT node, address, pid, max(0, (SELECT \(SQLiteSchema.now)) - heartbeat) FROM nodes ORDER BY node")
+      "SELECT node, address, pid, max(0, (SELECT \(SQLiteSchema.now)) - heartbeat), heartbeat FROM nodes ORDER BY node")
     return try statement.rows {
       NodeRecord(
         node: NodeID(statement.string(0)), address: statement.string(1),
-        pid: Int32(truncatingIfNeeded: statement.int64(2)), age: .milliseconds(statement.int64(3)))
+        pid: Int32(truncatingIfNeeded: statement.int64(2)), age: .milliseconds(statement.int64(3)),
+        writtenAt: statement.int64(4) * 1000)
     }
   }
 

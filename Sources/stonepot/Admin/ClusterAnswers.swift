@@ -10,6 +10,11 @@ struct ClusterAnswer: Decodable {
     let slots: Int
     let heardMillisAgo: Int?
     let wroteMillisAgo: Int?
+    let figures: Figures?
+  }
+
+  struct Figures: Decodable {
+    let warnings: [String]?
   }
 
   let node: String
@@ -45,7 +50,10 @@ struct ClusterAnswer: Decodable {
     if let storeReadMillisAgo { words.append("store read \(Self.ago(storeReadMillisAgo)) ago") }
     if fresh == false { words.append("serves no reads") }
     if draining == true { words.append("draining") }
-    return table.lines + ["slots without an owner: \(unownedSlots)", words.joined(separator: ", ")]
+    let warnings = members.filter { $0.status == "alive" }.flatMap { member in
+      (member.figures?.warnings ?? []).map { "warning of \(member.name): \($0)" }
+    }
+    return table.lines + ["slots without an owner: \(unownedSlots)", words.joined(separator: ", ")] + warnings
   }
 
   private static func ago(_ millis: Int?) -> String {

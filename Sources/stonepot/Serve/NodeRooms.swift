@@ -38,9 +38,8 @@ struct NodeRooms: Sendable {
     claims = SoleClaims(in: store, as: NodeID(SoleControl.name, life: randomName()))
     if let peers = settings.peers {
       member = ClusterMember(
-        peers, cluster: settings.cluster, rooms: (registry, store, numbers, witness as? StoreWitness),
-        history: store.identity.history, news: records.directory.news, takesClients: settings.gateway.takesClients,
-        credentials: credentials, lane: lanes[0], group: group, logger: logger)
+        peers, settings, rooms: (registry, numbers, witness as? StoreWitness),
+        store: store, records: records, credentials: credentials, lane: lanes[0], group: group, logger: logger)
     } else {
       member = nil
       ownership.gain(try await claims.claimAll())

@@ -1,4 +1,5 @@
 import Foundation
+import Link
 import Logging
 import Records
 import Synchronization
@@ -9,6 +10,8 @@ import SystemPackage
 /// For an SQLite store it is beside the database and created when a tenant stores the first key. Processes that share a
 /// database need the same secret, so it or its file must be in the settings.
 final class PaymentKeyFile: Sendable {
+  /// Nil while the file is still to be created.
+  let sharedSetting: SharedSetting?
   private let path: String?
   private let logger: Logger
   private let box = Mutex<KeyBox?>(nil)
@@ -31,6 +34,10 @@ final class PaymentKeyFile: Sendable {
       throw StartFailure(message: "--payment-secret must have at least 32 characters")
     }
     if let path, given != nil || FileManager.default.fileExists(atPath: path) { secrets += try Self.read(path) }
+    let keys = secrets.map { Array($0.utf8) }
+    sharedSetting =
+      keys.isEmpty && path != nil
+      ? nil : SharedSetting("--payment-secret or --payment-key-file", key: keys.first, accepting: keys)
     let box = KeyBox(secrets: secrets)
     self.box.withLock { $0 = box }
   }

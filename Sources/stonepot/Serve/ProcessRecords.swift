@@ -27,18 +27,18 @@ struct ProcessRecords: Sendable {
   let projector: Projector
   let menuCache: MenuCache
   private let transcriber: Transcriber?
+  let sharedSettings: [SharedSetting]
   let logger: Logger
   private let tenant: TenantContext
   private let time: WallClock
 
   init(
-    in store: any RoomStore & RecordStore, _ histories: StoreHistories, _ news: NewsExchange, _ settings: ServeSettings,
+    in store: any RoomStore & RecordStore, _ histories: StoreHistories, _ settings: ServeSettings,
     group: any EventLoopGroup, time: WallClock,
     logger: Logger
   ) async throws {
     var directory = Directory(
-      store: store, now: { time.now() }, makeID: randomName, sampleMenu: (settings.gateway.page ?? .own).sample,
-      news: news)
+      store: store, now: { time.now() }, makeID: randomName, sampleMenu: (settings.gateway.page ?? .own).sample)
     try await directory.loadDefaults(guestQuotas: settings.hasGuestQuotas)
     self.directory = directory
     try await directory.requireReach(of: settings.tenant.phoneRule, in: settings.store, logger: logger)
@@ -55,6 +55,10 @@ struct ProcessRecords: Sendable {
       try PaymentKeyFile(settings.paymentKeyFile, secret: settings.paymentSecret, settings.store, logger: logger),
       settings.paymentServers
     )
+    sharedSettings = [
+      SharedSetting("--currency", value: "\(settings.tenant.currency.code)/\(settings.tenant.currency.minorDigits)"),
+      SharedSetting("--phone", value: settings.tenant.phoneRule.option), keys.sharedSetting,
+    ].compactMap(\.self)
     payments = Payments(
       directory, box: { try keys.keys() }, currency: settings.tenant.currency, servers: servers,
       send: { [client] request in

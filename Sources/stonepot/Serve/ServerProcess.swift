@@ -42,15 +42,16 @@ struct ServerProcess {
 
   func run() async throws {
     let beginning = try await begin()
-    let histories = StoreHistories()
+    let (histories, group) = (StoreHistories(), makeLoops())
     let store: any RoomStore & RecordStore
+    let records: ProcessRecords
     do {
-      store = try await openStore(telling: histories, beginning)
+      (store, records) = try await openStore(telling: histories, group, beginning)
     } catch is StartWait.Stopped {
       return logger.notice("stopped")
     }
     do {
-      try await serve(from: store, histories, beginning)
+      try await serve(from: store, records, histories, group, beginning)
     } catch {
       await store.close()
       guard let error = error as? StoreError else { throw error }
@@ -126,12 +127,10 @@ struct ServerProcess {
     MultiThreadedEventLoopGroup(numberOfThreads: settings.loops ?? max(1, System.coreCount / 2))
   }
 
-  private func serve(from store: any RoomStore & RecordStore, _ histories: StoreHistories, _ beginning: Beginning)
-    async throws
-  {
-    let group = makeLoops()
-    let records = try await ProcessRecords(
-      in: store, histories, NewsExchange(), settings, group: group, time: time, logger: logger)
+  private func serve(
+    from store: any RoomStore & RecordStore, _ records: ProcessRecords, _ histories: StoreHistories,
+    _ group: MultiThreadedEventLoopGroup, _ beginning: Beginning
+  ) async throws {
     let rooms = try await NodeRooms(
       in: store, settings, records: records, credentials: beginning.peers, group: group, time: time, logger: logger)
     rooms.follow(histories, logger)
@@ -140,12 +139,13 @@ struct ServerProcess {
     let stats = ClusterStats(
       name: settings.peers?.name ?? SoleControl.name, node: rooms.member?.agent.me ?? rooms.claims.node,
       metrics: beginning.metrics, records: records, startedAt: time.now(),
-      roomCount: { rooms.registry.warmCount }, backups: backups.figures)
+      roomCount: { rooms.registry.warmCount }, backups: backups.figures, agent: rooms.member?.agent)
     let readiness = Readiness(of: store, for: .writes, logger: logger)
     let gateway = try await Gateway(
       settings: gatewaySettings(beginning, records), link: rooms.link, group: group, numbers: rooms.numbers,
       operationSeed: randomName(), time: time, metrics: beginning.metrics, logger: logger,
-      hindrance: { await readiness.hindrance() }, cluster: rooms.control(stats, address: settings.gateway.address),
+      hindrance: { await readiness.hindrance() ?? rooms.member?.hindrance },
+      cluster: rooms.control(stats, address: settings.gateway.address),
       store: store, records: try records.services(link: rooms.link))
     let cluster: [any Service] = rooms.member.map { [ClusterService(member: $0)] } ?? []
     let own: [any Service] = [
@@ -181,29 +181,24 @@ struct ServerProcess {
     guard let peers = settings.peers else { throw StartFailure(message: "a gateway needs --peer-listen and --join") }
     let beginning = try await begin()
     let group = makeLoops()
-    let lane = EventLoopLane(group.next())
-    let (news, histories) = (NewsExchange(), StoreHistories())
+    // Records are accessed here, and rooms at their owners. Nodes are verified against the store, so it comes first.
+    let opened = settings.isStoreGiven ? try await openStore(telling: StoreHistories(), group, beginning) : nil
+    let (store, records) = (opened?.store, opened?.records)
     let member = ClusterMember(
-      peers, cluster: settings.cluster, rooms: nil, history: nil, news: news, takesClients: true,
-      credentials: beginning.peers, lane: lane,
-      group: group, logger: logger)
+      peers, settings, rooms: nil, store: store, records: records, credentials: beginning.peers,
+      lane: EventLoopLane(group.next()), group: group, logger: logger)
     try await member.listen()
     let taking = Task { await member.agent.run(on: member.network) }
     logger.notice("looking for a node")
     try await beginning.wait.value(saying: "waiting for a node") { _ in await member.agent.meetNode() }
-    // Records are accessed here, and rooms at their owners.
-    let store = settings.isStoreGiven ? try await openStore(telling: histories, beginning) : nil
-    var records: ProcessRecords?
-    if let store {
-      records = try await ProcessRecords(in: store, histories, news, settings, group: group, time: time, logger: logger)
-    }
     let stats = ClusterStats(
-      name: peers.name, node: member.agent.me, metrics: beginning.metrics, records: records, startedAt: time.now())
+      name: peers.name, node: member.agent.me, metrics: beginning.metrics, records: records, startedAt: time.now(),
+      agent: member.agent)
     let readiness = store.map { Readiness(of: $0, for: .answers, logger: logger) }
     let gateway = try await Gateway(
       settings: gatewaySettings(beginning, records), link: member.agent.link, group: group, operationSeed: randomName(),
       time: time, metrics: beginning.metrics, logger: logger,
-      hindrance: { member.agent.knowsOwners ? await readiness?.hindrance() : "no slot has an owner" },
+      hindrance: { await readiness?.hindrance() ?? member.hindrance },
       cluster: MemberControl(agent: member.agent, stats: stats), store: store,
       records: try records?.services(link: member.agent.link))
     let own: [any Service] = [DrainService(gateway: gateway), ClusterStatsService(stats: stats, gateway: gateway)]
@@ -287,8 +282,8 @@ struct ServerProcess {
 
   /// Waits for an unavailable store, and fails on permanent errors.
   private func openStore(
-    telling histories: StoreHistories, _ beginning: Beginning
-  ) async throws -> any RoomStore & RecordStore {
+    telling histories: StoreHistories, _ group: any EventLoopGroup, _ beginning: Beginning
+  ) async throws -> (store: any RoomStore & RecordStore, records: ProcessRecords) {
     try await beginning.wait.value(saying: "waiting for the store") { takesLong in
       var lastReason: String?
       while true {
@@ -300,11 +295,13 @@ struct ServerProcess {
           // A store that can only be read, for example because the disk is full, would fail a moment later.
           do {
             try await store.checkHealth()
+            return (
+              store, try await ProcessRecords(in: store, histories, settings, group: group, time: time, logger: logger)
+            )
           } catch {
             await store.close()
             throw error
           }
-          return store
         } catch let error as StoreError {
           guard await settings.store.mayComeBack(after: error) else {
             let remedy = settings.store.remedy.map { "; \($0)" } ?? ""

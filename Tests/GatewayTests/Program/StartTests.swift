@@ -50,17 +50,25 @@ struct StartTests {
     let database = try await PostgresServer()
     let url = try database.makeDatabase()
     try await withPrograms { directory async throws in
-      // The node has a store of its own, so that only the gateway is cut off.
+      // The gateway has a role of its own, so that it can be cut off alone.
+      try RawPostgres(url).query("CREATE ROLE gateway LOGIN SUPERUSER")
+      let own = url.replacing("user=stonepot", with: "user=gateway")
       let ports = try await FreePorts.find(2).map { "127.0.0.1:\($0)" }
-      let node = try await ServingProcess.start(directory.file("rooms.sqlite"), ["--peer-listen", ports[0]])
+      let node = try await ServingProcess(
+        ChildProcess(
+          ChildProcess.stonepot, ["node", "--listen", "127.0.0.1:0", "--store", url, "--peer-listen", ports[0]]))
       defer { node.child.kill(SIGKILL) }
-      let arguments = ["--listen", "127.0.0.1:0", "--store", url, "--peer-listen", ports[1], "--join", ports[0]]
+      let arguments = ["--listen", "127.0.0.1:0", "--store", own, "--peer-listen", ports[1], "--join", ports[0]]
       let gateway = try await ServingProcess(try ChildProcess(ChildProcess.stonepot, ["gateway"] + arguments))
       let probe = try await RawConnection.open(gateway.port)
       try await eventually("the gateway to be ready") { try await probe.get("/readyz").status == 200 }
       let asha = try await RoomClient.joined(gateway.port, as: "asha")
 
-      await database.stop()
+      try RawPostgres(url).query("ALTER ROLE gateway NOLOGIN")
+      try await eventually("its connections to end") {
+        try RawPostgres(url).query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'gateway'")
+          .isEmpty
+      }
       let readiness = try await probe.get("/readyz")
       #expect(readiness.status == 503 && readiness.body == "the store does not answer\n")
       #expect(try await probe.get("/healthz").status == 200)
@@ -71,7 +79,7 @@ struct StartTests {
       asha.add("Dal", as: "asha")
       _ = try await asha.next("item_added")
 
-      try await database.start()
+      try RawPostgres(url).query("ALTER ROLE gateway LOGIN")
       try await eventually("the gateway to be ready again") { try await probe.get("/readyz").status == 200 }
     }
     await database.stop()

@@ -25,7 +25,7 @@ final class ProcessCluster: Sendable {
   private let command: String
   private let arguments: [String]
 
-  private static let secret = "a secret of the tests"
+  static let secret = "a secret of the tests"
 
   /// - Parameters:
   ///   - command: the command that runs the nodes.

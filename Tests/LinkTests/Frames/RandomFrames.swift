@@ -1,3 +1,4 @@
+import Membership
 import Ordering
 import RoomCore
 import Rooms
@@ -10,7 +11,7 @@ struct RandomFrames {
   var generator: SplitMix64
 
   /// The number of kinds that `frame` makes.
-  static let kinds = 22
+  static let kinds = 25
 
   mutating func frame() -> PeerFrame { frame(of: generator.below(Self.kinds)) }
 
@@ -49,8 +50,20 @@ struct RandomFrames {
         TenantNews(
           tenant: TenantID(generator.text()), topics: .init(rawValue: UInt8(generator.below(256))),
           rooms: (0..<generator.below(3)).map { _ in room() }))
+    case 22: .heartbeatRequest(at: MonotonicTime(nanoseconds: position().number))
+    case 23: .heartbeatResponse(heartbeatResponse())
+    case 24: .settings([SharedSetting(generator.text(), key: nil, accepting: [text(), text()])])
     default: .output(room: room(), RoomOutput(epoch: Epoch(position().number), items: []))
     }
+  }
+
+  private mutating func heartbeatResponse() -> HeartbeatResponse {
+    let row = HeartbeatTable.Row(
+      address: generator.text(), writtenAt: position().number, age: .milliseconds(generator.below(9000)))
+    return HeartbeatResponse(
+      requestedAt: MonotonicTime(nanoseconds: position().number),
+      table: HeartbeatTable(history: generator.text(), rows: [NodeID(generator.text()): row]),
+      latency: .microseconds(generator.below(9000)), isOnCopy: generator.once(in: 2))
   }
 
   private mutating func hello() -> PeerHello {

@@ -5,6 +5,7 @@ import Link
 import Logging
 import Membership
 import NIOCore
+import Records
 import RoomCore
 import Rooms
 import ServiceLifecycle
@@ -30,11 +31,11 @@ struct ClusterMember: Sendable {
 
   /// - Parameters:
   ///   - rooms: nil for a gateway.
-  ///   - history: the store's; nil for a gateway.
+  ///   - store: nil for a gateway without one, like `records`.
   init(
-    _ peers: ServeSettings.Peers, cluster: String,
-    rooms: (registry: OrderRegistry, store: any RoomStore, numbers: SessionNumbers, witness: StoreWitness?)?,
-    history: String?, news: NewsExchange, takesClients: Bool, credentials: PeerCredentials, lane: EventLoopLane,
+    _ peers: ServeSettings.Peers, _ settings: ServeSettings,
+    rooms: (registry: OrderRegistry, numbers: SessionNumbers, witness: StoreWitness?)?,
+    store: (any RoomStore)?, records: ProcessRecords?, credentials: PeerCredentials, lane: EventLoopLane,
     group: any EventLoopGroup, logger: Logger
   ) {
     let clock: @Sendable () -> MonotonicTime = { SteadyClock.now }
@@ -42,27 +43,41 @@ struct ClusterMember: Sendable {
     let table = RoutingTable(me: me, local: rooms.map { LocalNode($0.registry) }, clock: clock)
     let own = Member(
       node: me, name: peers.name, address: peers.address, kind: rooms == nil ? .gateway : .node(weight: peers.weight))
-    let serving = rooms.map { rooms in
-      ClusterAgent.Rooms(
-        registry: rooms.registry, store: rooms.store,
+    var serving: ClusterAgent.Rooms?
+    var history: [String] = []
+    if let rooms, let store {
+      history = [StoreHistory.feature(store.identity.history)]
+      serving = ClusterAgent.Rooms(
+        registry: rooms.registry, store: store,
         server: RoomServer(registry: rooms.registry, numbers: rooms.numbers) { table.owner(of: $0) })
     }
     agent = ClusterAgent(
       own: own, seeds: peers.seeds, incarnation: UInt64(Date().timeIntervalSince1970 * 1000),
       seed: .random(in: .min ... .max), table: table, link: ClusterLink(routing: table, scheduler: lane),
       rooms: serving,
-      witness: rooms?.witness, clock: clock, logger: logger)
-    features = NewsExchange.features(takesClients: takesClients)
+      store: store, witness: rooms?.witness,
+      settings: { [gateway = settings.gateway] in
+        gateway.sharedSettings + (records?.sharedSettings ?? []) + [credentials.sharedSetting]
+      },
+      clock: clock, logger: logger)
+    features = NewsExchange.features(takesClients: settings.gateway.takesClients) + [PeerHello.storeVerification]
+    let news = records?.directory.news ?? NewsExchange()
     let identity = PeerHello(
-      cluster: cluster, node: me, name: peers.name, kind: rooms == nil ? .gateway : .node,
+      cluster: settings.cluster, node: me, name: peers.name, kind: rooms == nil ? .gateway : .node,
       address: peers.address.description,
-      features: features + (history.map { [StoreHistory.feature($0)] } ?? []))
+      features: features + history)
     network = PeerNetwork(
       identity,
       credentials: credentials, group: group,
       random: SystemRandomNumberGenerator(), delegate: PeerRouter(for: agent, news: news), logger: logger)
     news.join(table, network)
     listening = peers.listen
+  }
+
+  /// Why the process is not ready because of its cluster; nil if it is.
+  var hindrance: String? {
+    if agent.isOnCopy { return "the store is a copy of the one that the cluster uses" }
+    return network.identity.kind == .gateway && !agent.reachesOwners ? "no slot has an owner" : nil
   }
 
   func listen() async throws {
@@ -77,6 +92,15 @@ struct ClusterMember: Sendable {
   func historyChanged(to history: String) {
     network.replaceFeatures(features + [StoreHistory.feature(history)], reason: "the store has a new history")
     agent.roomsBeganAnew()
+  }
+}
+
+extension GatewaySettings {
+  fileprivate var sharedSettings: [SharedSetting] {
+    guard takesClients else { return [] }
+    return [SharedSetting("--auth", value: tokens == nil ? "open" : "token"), adminToken?.sharedSetting].compactMap(
+      \.self)
+      + (tokens?.sharedSettings ?? [])
   }
 }
 

@@ -44,12 +44,14 @@ final class ClusterStats: Sendable {
   private let records: ProcessRecords?
   private let roomCount: @Sendable () -> Int
   private let backups: @Sendable () -> BackupFigures?
+  /// Nil for a server alone.
+  private let agent: ClusterAgent?
   private let state: Mutex<State>
 
   init(
     name: String, node: NodeID, metrics: PrometheusRegistry, records: ProcessRecords?,
     startedAt: Timestamp, roomCount: @escaping @Sendable () -> Int = { 0 },
-    backups: @escaping @Sendable () -> BackupFigures? = { nil }
+    backups: @escaping @Sendable () -> BackupFigures? = { nil }, agent: ClusterAgent?
   ) {
     self.name = name
     self.node = node
@@ -57,6 +59,7 @@ final class ClusterStats: Sendable {
     self.records = records
     self.roomCount = roomCount
     self.backups = backups
+    self.agent = agent
     state = Mutex(State(own: OwnStats(startedAt: startedAt)))
   }
 
@@ -101,6 +104,7 @@ final class ClusterStats: Sendable {
       state.own.rooms = roomCount()
       state.own.sessions = sessions
       state.own.backups = backups()
+      state.own.warnings = agent?.warnings ?? []
       if let counts {
         state.samples.append(Sample(at: now, operations: counts))
         if state.samples.count > Self.span + 1 { state.samples.removeFirst() }

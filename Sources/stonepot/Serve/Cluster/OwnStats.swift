@@ -17,6 +17,7 @@ struct OwnStats {
   var p99Micros: Int64?
   /// Nil for a gateway, and with PostgreSQL.
   var backups: BackupFigures?
+  var warnings: [String] = []
 
   /// A JSON object.
   var text: String {
@@ -33,6 +34,7 @@ struct OwnStats {
         writer.key(name)
         writer.decimal(units: micros, digits: 3)
       }
+      if !warnings.isEmpty { writer.array("warnings", warnings) { $0.string($1) } }
       if let backups {
         writer.key("backups")
         backups.write(to: &writer)

@@ -1,0 +1,83 @@
+import Foundation
+import Logging
+import Membership
+import RoomCore
+import Store
+import Synchronization
+
+/// Writes this node's heartbeats, regularly and on request, and yields its slots if that is slow.
+extension ClusterAgent {
+  func beat(_ rooms: Rooms) async {
+    let startedAt = clock()
+    do throws(StoreError) {
+      try await writeHeartbeat(rooms)
+    } catch {
+      logger.warning("the heartbeat cannot be written", metadata: ["reason": "\(error.message)"])
+    }
+    state.withLock { $0.latency.recordWrite(startedAt: startedAt, now: clock()) }
+  }
+
+  private func writeHeartbeat(_ rooms: Rooms) async throws(StoreError) {
+    let address = state.withLock { "\($0.swim.ownRecord.member.address)" }
+    try await rooms.store.beat(me, address: address, pid: ProcessInfo.processInfo.processIdentifier)
+  }
+
+  // MARK: - Requests
+
+  /// Requests that wait share one write.
+  func received(heartbeatRequestAt time: MonotonicTime, on line: any PeerLine) {
+    guard let rooms else { return }
+    let isFirst = state.withLock { state in
+      // A write would bring back the heartbeat that the node deletes.
+      guard !state.isLeaving else { return false }
+      let waiting = state.heartbeatRequests
+      state.heartbeatRequests = (waiting ?? []).filter { $0.line !== line } + [(line, time)]
+      return waiting == nil
+    }
+    if isFirst { Task { await respondToHeartbeatRequests(rooms) } }
+  }
+
+  private func respondToHeartbeatRequests(_ rooms: Rooms) async {
+    while true {
+      let requests = state.withLock { state in
+        let requests = state.heartbeatRequests ?? []
+        state.heartbeatRequests = requests.isEmpty ? nil : []
+        return requests
+      }
+      if requests.isEmpty { return }
+      do throws(StoreError) {
+        let startedAt = clock()
+        try await writeHeartbeat(rooms)
+        let latency = max(clock() - startedAt, state.withLock { $0.latency.maxLatency })
+        let (table, isOnCopy) = (try await rooms.store.heartbeats(punctualWithin: .zero), isOnCopy)
+        for (line, time) in requests {
+          line.send(.heartbeatResponse(.init(requestedAt: time, table: table, latency: latency, isOnCopy: isOnCopy)))
+        }
+      } catch {
+        logger.warning("the heartbeat cannot be written", metadata: ["reason": "\(error.message)"])
+      }
+    }
+  }
+
+  // MARK: - A slow store connection
+
+  func compareLatency() {
+    let peers = state.withLock { $0.latency.isComparing ? $0.swim.view.live.filter { $0.member.weight > 0 } : [] }
+    requestHeartbeats(from: peers.map(\.node))
+    decideYielding()
+  }
+
+  func decideYielding() {
+    let now = clock()
+    let (news, directives) = state.withLock { state -> ([SwimDirective], [SlotDirective]) in
+      guard state.latency.isComparing, state.latency.decide(view: state.swim.view, now: now) else { return ([], []) }
+      let isYielding = state.latency.isYielding
+      let takesSlots = !isYielding && state.governor?.isDraining == false
+      return (
+        state.swim.setWeight(takesSlots ? weight : 0, now: now), state.governor?.setYielding(isYielding, now: now) ?? []
+      )
+    }
+    carryOut(news)
+    carryOut(directives)
+  }
+}

@@ -1,0 +1,44 @@
+public import RoomCore
+
+/// The heartbeats in one store at one moment.
+public struct HeartbeatTable: Sendable, Equatable {
+  public struct Row: Sendable, Equatable {
+    /// Where peers reach the node.
+    public let address: String
+    /// In microseconds since 1970, by the store's clock.
+    public let writtenAt: Int64
+    public let age: Duration
+
+    public init(address: String, writtenAt: Int64, age: Duration) {
+      self.address = address
+      self.writtenAt = writtenAt
+      self.age = age
+    }
+  }
+
+  public let history: String
+  public let rows: [NodeID: Row]
+
+  public init(history: String, rows: [NodeID: Row]) {
+    self.history = history
+    self.rows = rows
+  }
+}
+
+/// A node's response to a heartbeat request. After the request it has written its heartbeat, and then read all.
+public struct HeartbeatResponse: Sendable, Equatable {
+  /// From the request, by the requester's clock.
+  public let requestedAt: MonotonicTime
+  public let table: HeartbeatTable
+  /// The longest of the node's recent heartbeat writes.
+  public let latency: Duration
+  /// The node's `StoreVerifier.isOnCopy`.
+  public let isOnCopy: Bool
+
+  public init(requestedAt: MonotonicTime, table: HeartbeatTable, latency: Duration, isOnCopy: Bool) {
+    self.requestedAt = requestedAt
+    self.table = table
+    self.latency = latency
+    self.isOnCopy = isOnCopy
+  }
+}

@@ -1,0 +1,64 @@
+public import RoomCore
+
+/// Decides whether a node is so much further from the store than its peers that they should serve its rooms.
+///
+/// It compares the node's fastest recent heartbeat write with their slowest. So a single slow write means nothing, and
+/// neither does a store that is slow for all. At least half of the nodes must be fast, so yielding cannot cascade.
+public struct StoreLatencyMonitor: Sendable {
+  private static let slowLatency = Duration.milliseconds(200)
+  private static let slowFactor = 4
+  /// The writes that count cover this time, and are at least two.
+  private static let window = Duration.seconds(2)
+  /// The time without slots doubles with each relapse within the upper bound.
+  private static let backoffRange = Duration.seconds(10)...Duration.seconds(600)
+
+  private var writes: [(startedAt: MonotonicTime, latency: Duration)] = []
+  private var peers: [NodeID: (latency: Duration, requestedAt: MonotonicTime)] = [:]
+  private var changedAt = MonotonicTime.distantPast
+  private var backoff = Duration.zero
+  public private(set) var isYielding = false
+
+  public init() {}
+
+  public var maxLatency: Duration { writes.map(\.latency).max() ?? .zero }
+
+  private var minLatency: Duration { writes.count < 2 ? .zero : writes.map(\.latency).min() ?? .zero }
+
+  /// Whether the peers' latencies are needed.
+  public var isComparing: Bool { isYielding || minLatency > Self.slowLatency }
+
+  public mutating func recordWrite(startedAt: MonotonicTime, now: MonotonicTime) {
+    writes.append((startedAt, now - startedAt))
+    while writes.count > 2, now - writes[1].startedAt >= Self.window { writes.removeFirst() }
+  }
+
+  public mutating func receive(_ response: HeartbeatResponse, from node: NodeID) {
+    if isComparing { peers[node] = (response.latency, response.requestedAt) }
+  }
+
+  /// - Returns: whether `isYielding` has changed.
+  public mutating func decide(view: ClusterView, now: MonotonicTime) -> Bool {
+    peers = peers.filter { now - $0.value.requestedAt <= Self.window * 2 }
+    let nodes = view.live.filter(\.member.isNode)
+    let takers = nodes.filter { $0.node != view.me && $0.member.weight > 0 }
+    func count(fasterThan limit: Duration) -> Int {
+      takers.count { peers[$0.node].map { $0.latency < limit } ?? false }
+    }
+    if isYielding {
+      // Half the thresholds, so that a node near them does not flap.
+      let isSlow = maxLatency > Self.slowLatency / 2 && count(fasterThan: maxLatency * 2 / Self.slowFactor) > 0
+      // A slow node is better than none that can write.
+      guard !takers.contains(where: { peers[$0.node] != nil }) || (!isSlow && now - changedAt >= backoff) else {
+        return false
+      }
+    } else {
+      let faster = count(fasterThan: minLatency / Self.slowFactor)
+      guard isComparing, faster > 0, faster * 2 >= nodes.count else { return false }
+      let isRelapse = now - changedAt < Self.backoffRange.upperBound
+      backoff = isRelapse ? min(backoff * 2, Self.backoffRange.upperBound) : Self.backoffRange.lowerBound
+    }
+    isYielding.toggle()
+    changedAt = now
+    return true
+  }
+}

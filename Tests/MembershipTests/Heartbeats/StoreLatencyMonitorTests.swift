@@ -1,0 +1,47 @@
+import Membership
+import RoomCore
+import Testing
+
+@Suite("A node that is far from the store")
+struct StoreLatencyMonitorTests {
+  /// The seconds at which the node yields or returns.
+  ///
+  /// - Parameters:
+  ///   - peers: their latencies in milliseconds; a negative one for a node that has yielded.
+  ///   - latency: the node's own, at a second.
+  private func changes(peers: [Int], seconds: Int = 60, latency: (Int) -> Int) -> [Int] {
+    let records = peers.enumerated().map { Scene.record("peer-\($0)", weight: $1 < 0 ? 0 : 100) }
+    var (monitor, millis, changes) = (StoreLatencyMonitor(), 0, [Int]())
+    while millis < seconds * 1000 {
+      let start = Scene.at(millis)
+      millis += latency(millis / 1000)
+      let (now, table) = (Scene.at(millis), HeartbeatTable(history: "", rows: [:]))
+      monitor.recordWrite(startedAt: start, now: now)
+      for (record, peer) in zip(records, peers) {
+        monitor.receive(
+          .init(requestedAt: now, table: table, latency: .milliseconds(abs(peer)), isOnCopy: false), from: record.node)
+      }
+      if monitor.decide(view: Scene.view(records + [Scene.record("a")]), now: now) { changes.append(millis / 1000) }
+      millis += 750
+    }
+    return changes
+  }
+
+  @Test(arguments: [
+    (1500, [2, 2], true), (300, [2], true), (150, [1, 1], false), (1500, [1400, 500], false), (1500, [], false),
+    (1500, [2, -1], false),
+  ])
+  func itYieldsOnlyIfHalfOfTheNodesAreMuchFaster(own: Int, peers: [Int], yields: Bool) {
+    #expect(changes(peers: peers) { _ in own }.count == (yields ? 1 : 0))
+  }
+
+  @Test func oneLongWriteMeansNothing() { #expect(changes(peers: [2, 2]) { $0 == 10 ? 9000 : 2 } == []) }
+
+  @Test func itReturnsWhenItIsFastAgain() {
+    #expect(changes(peers: [2, 2]) { (10..<40).contains($0) ? 1500 : 2 } == [14, 44])
+  }
+
+  @Test func aLinkThatFlapsMovesSlotsEverMoreRarely() {
+    #expect(changes(peers: [2, 2], seconds: 600) { $0 % 16 < 8 ? 1500 : 2 }.count <= 12)
+  }
+}
