@@ -8,8 +8,7 @@ struct SchemaStep: Sendable {
 
 /// What a store's table `meta` says about it: whose it is, and which programs can use it.
 struct StoreLabel {
-  /// What this program's events, columns and frames require. Raise it when all nodes can follow.
-  private static let featureLevel = 1
+  private static let featureLevel = FeatureLevel.current.rawValue
   /// Present in `meta` while a migration is partly done.
   static let progressKey: StaticString = "migration_progress"
 

@@ -31,6 +31,7 @@ struct ProcessRecords: Sendable {
   let logger: Logger
   private let tenant: TenantContext
   private let time: WallClock
+  private let upgrade: UpgradeWatch
 
   init(
     in store: any RoomStore & RecordStore, _ histories: StoreHistories, _ settings: ServeSettings,
@@ -79,6 +80,8 @@ struct ProcessRecords: Sendable {
     self.logger = logger
     tenant = settings.tenant
     self.time = time
+    let isAlone = if case .sqlite = settings.store { settings.peers == nil } else { false }
+    upgrade = UpgradeWatch(directory, isAlone: isAlone)
     for (currency, count) in try await directory.menus(inOthersThan: tenant.currency) {
       logger.notice(
         "menus keep the currency that they were put in; --currency is that of tenants without a menu",
@@ -116,6 +119,7 @@ struct ProcessRecords: Sendable {
       group.addTask { await projector.run(clock: clock) }
       group.addTask { await menuCache.run(clock: clock) }
       group.addTask { await deleteOldRecords(clock: clock) }
+      group.addTask { await upgrade.run(clock: clock, logger: logger) }
       group.addTask { await notices.run(clock: clock, logger: logger) }
       group.addTask { await PaymentWorker(payments, logger: logger).run(clock: clock) }
       group.addTask { await orders(link: link).watchSittings(clock: clock, logger: logger) }

@@ -1,6 +1,7 @@
 import Gateway
 import JSONText
 import RoomCore
+import Store
 
 /// What a process tells about itself every two seconds.
 struct OwnStats {
@@ -23,6 +24,7 @@ struct OwnStats {
   var text: String {
     let bytes = JSONWriter.object { writer in
       writer.field("version", serverVersion)
+      writer.field("featureLevel", FeatureLevel.current.rawValue)
       writer.field("startedAt", startedAt.millis)
       writer.field("rooms", rooms)
       writer.field("sessions", sessions)
