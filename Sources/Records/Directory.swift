@@ -22,6 +22,7 @@ package struct Directory: Sendable {
   /// False until `loadDefaults` has run.
   package internal(set) var hasLegacyDefaults = false
   let menuIndexes = MenuIndexes()
+  let rollupLocks = TenantLocks()
   private let turns: TenantTurns
 
   /// - Parameter makeSecret: returns 32 unpredictable bytes.
@@ -36,7 +37,7 @@ package struct Directory: Sendable {
     self.makeSecret = makeSecret
     self.sampleMenu = sampleMenu
     self.news = news
-    turns = TenantTurns(store: store, news: news)
+    turns = TenantTurns(store: store, news: news, now: now)
   }
 
   /// From the system's random number generator.
@@ -65,6 +66,11 @@ extension Directory {
   ) async throws -> Value {
     let now = now()
     return try await write(tenant) { try body($0, now) }
+  }
+
+  /// Runs reads whose cost grows with the tenant's history. Other calls of the store go first.
+  func asReport<Value>(of tenant: TenantID, _ body: () async throws -> Value) async rethrows -> Value {
+    try await StoreWorkload.$current.withValue(.reports(tenant), operation: body)
   }
 
   /// Repeats a change in separate transactions until it finds fewer than `partSize` rows.

@@ -317,5 +317,6 @@ package enum DirectorySchema {
     SetupSchema.migration,
     PictureSchema.migration,
     RecordMigration(number: 27, sql: "ALTER TABLE orders ADD COLUMN table_name text;"),
+    SalesRollups.migration,
   ]
 }

@@ -81,6 +81,8 @@ private struct Watched: RecordTransaction {
     "count(*) FROM orders WHERE collaborative_order IS NOT NULL",
     // A tenant has a limited number of pictures, which are counted for a new one, and looked at once an hour.
     "AS bytes FROM pictures WHERE tenant = $1", "FROM pictures WHERE tenant = $1 AND needed_at < $2",
+    // The days of one order or bill.
+    "DELETE FROM sales_rollups",
     // Once an hour.
     "DELETE FROM staff_sessions WHERE ended_at < $1", "DELETE FROM erased_participants WHERE erased_at < $1",
   ]

@@ -152,6 +152,16 @@ extension RecordTransaction {
     try select(PlacedOrder.self, "WHERE tenant = $1 AND id = $2", tenant, id).first
   }
 
+  /// Nil if the tenant has no orders.
+  func firstOrderTime(of tenant: TenantID) throws -> Timestamp? {
+    func read(_ records: any RecordTransaction) throws -> [Timestamp] {
+      let sql = "SELECT created_at FROM orders WHERE tenant = $1 AND status = $2 ORDER BY created_at LIMIT 1"
+      return try PlacedOrder.Status.allCases.compactMap { try records.first(Timestamp.self, sql, tenant, $0) }
+    }
+    try expect { _ = try read($0) }
+    return try read(self).min()
+  }
+
   func requireOrder(_ tenant: TenantID, _ id: String) throws -> PlacedOrder {
     guard let order = try order(tenant, id) else {
       throw RecordRejection(.orderNotFound, "there is no such order")

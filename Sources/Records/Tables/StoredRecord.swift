@@ -11,6 +11,8 @@ protocol StoredRecord: Sendable {
   static var table: Table<Column> { get }
   func value(of column: Column) -> any ColumnValue
   init(_ row: Row<Column>) throws
+  /// The days whose `SalesRollups` a write of this record outdates.
+  var salesDays: ClosedRange<Int64>? { get }
 }
 
 /// An enumeration of columns: `sessionID` is the column `session_id`.
@@ -37,6 +39,8 @@ struct Row<Column: TableColumn> {
 }
 
 extension StoredRecord {
+  var salesDays: ClosedRange<Int64>? { nil }
+
   /// - Parameter row: begins with `table.columns`.
   init(row: RecordRow) throws {
     assert(row.names.starts(with: Self.table.names), "\(row.names) does not begin with the columns of \(Self.self)")
@@ -105,11 +109,13 @@ extension RecordTransaction {
     let table = Record.table
     let sql = conflict == .fail ? table.insert : conflict == .ignore ? table.insertOrIgnore : table.insertOrUpdate
     _ = try execute(sql, Record.Column.allCases.map { record.value(of: $0).stored })
+    if let days = record.salesDays { turn?.changedSalesDays.insert(days) }
   }
 
   /// - Parameter update: nil for all columns that may change.
   func update<Record: StoredRecord>(_ record: Record, by update: Table<Record.Column>.Update? = nil) throws {
     let update = update ?? Record.table.whole
     _ = try execute(update.sql, update.parameters.map { record.value(of: $0).stored })
+    if let days = record.salesDays { turn?.changedSalesDays.insert(days) }
   }
 }

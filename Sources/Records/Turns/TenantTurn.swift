@@ -10,6 +10,7 @@ final class TenantTurn: RecordTransaction {
   fileprivate(set) var topics: TenantNews.Topics = []
   /// Whether a change that throws now leaves something behind: it has written, or a statement has failed.
   var isSpoiled = false
+  var changedSalesDays: Set<ClosedRange<Int64>> = []
   private var lastPosition: Int64?
   private var lastOrderNumber: Int64?
 
@@ -77,7 +78,8 @@ final class TenantTurn: RecordTransaction {
     return number
   }
 
-  func finish() throws {
+  func finish(now: () -> Timestamp) throws {
+    if !changedSalesDays.isEmpty { try deleteSalesRollups(of: tenant, changedSalesDays, at: now()) }
     guard let lastOrderNumber else { return }
     try run(
       "INSERT INTO order_numbers (tenant, last) VALUES ($1, $2) ON CONFLICT (tenant) DO UPDATE SET last = excluded.last",

@@ -30,12 +30,14 @@ final class TenantTurns: Sendable {
 
   private let store: any RecordStore
   private let news: NewsExchange
+  private let now: @Sendable () -> Timestamp
   /// A tenant has an entry while a task works for it.
   private let waiting = Mutex<[TenantID: ArraySlice<Change>]>([:])
 
-  init(store: any RecordStore, news: NewsExchange) {
+  init(store: any RecordStore, news: NewsExchange, now: @escaping @Sendable () -> Timestamp) {
     self.store = store
     self.news = news
+    self.now = now
   }
 
   func write<Value: Sendable>(
@@ -98,7 +100,7 @@ final class TenantTurns: Sendable {
           group.last.store(results.count, ordering: .relaxed)
           results.append(try Self.run(change, in: turn))
         }
-        try turn.finish()
+        try turn.finish(now: self.now)
         return (results, turn.topics)
       }
       if !topics.isEmpty { news.tell(TenantNews(tenant: tenant, topics: topics)) }

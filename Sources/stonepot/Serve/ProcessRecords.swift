@@ -128,8 +128,8 @@ struct ProcessRecords: Sendable {
     }
   }
 
-  /// Deletes conversations that were not used for a month, and other records that nobody needs any more. One node does it,
-  /// when it gets the task and then each hour.
+  /// Deletes conversations that were not used for a month, and other records that nobody needs any more, and maintains
+  /// tenants. One node does it, when it gets the task and then each hour.
   private func deleteOldRecords(clock: some Clock<Duration>) async {
     var next = clock.now
     await clock.repeatEvery(.seconds(10)) {
@@ -146,6 +146,7 @@ struct ProcessRecords: Sendable {
         try await directory.deleteUnusedContacts()
         try await directory.deletePlaces()
         try await directory.deleteUnusedPictures()
+        try await directory.maintainTenants(currency: tenant.currency, logger: logger)
       } catch {
         logger.warning("old records cannot be deleted now", metadata: ["reason": "\(error)"])
       }

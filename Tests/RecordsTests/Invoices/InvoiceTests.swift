@@ -308,6 +308,53 @@ struct InvoiceTests {
     try await scene.end()
   }
 
+  @Test("reports from rollups equal those from the records, also after old sales change", arguments: Engine.allCases)
+  func rollups(engine: Engine) async throws {
+    let scene = try await Scene(engine, takesPayments: true)
+    let (directory, hour) = (scene.directory, Int64(3_600_000))
+    var (orders, bills) = ([String](), [String]())
+    for number in 1...6 {
+      orders.append(try await scene.order(number, of: "Dish \(number % 3)"))
+      bills.append(try await scene.groupOrder())
+      scene.clock.millis.withLock { $0 += 13 * hour }
+      try await scene.pay(bills[number - 1])
+    }
+    func reports(at level: FeatureLevel) async throws -> [String] {
+      _ = try await directory.store.writeRecords {
+        try $0.run("UPDATE meta SET value = $1 WHERE key = 'feature_level'", "\(level.rawValue)")
+      }
+      var (random, reports) = (SplitMix64(seed: 1), [String]())
+      for hours in [2000, 2000, 2000, 60, 60, 30] as [Int64] {
+        let from = Scene.start.millis + (reports.isEmpty ? -48 * hour : Int64(random.below(40 * Int(hour))))
+        let sales = try await directory.sales(
+          of: "t", from: Timestamp(millis: from), to: Timestamp(millis: from + hours * hour),
+          stepMillis: hours * hour / 61, in: .inr)
+        reports.append(String(decoding: JSONWriter.object { $0.sales(sales) }, as: UTF8.self))
+      }
+      return reports
+    }
+    func rollupCount() async throws -> Int {
+      try await DirectoryHarness.everything(in: scene.place.open(), engine).count { $0.table == "sales_rollups" }
+    }
+    var previous = try await reports(at: .initial)
+    #expect(try await rollupCount() == 0)
+    scene.clock.millis.withLock { $0 += 40 * 24 * hour }
+    #expect(try await reports(at: .salesRollups) == previous)
+    #expect(try await rollupCount() > 40)
+    let changes: [() async throws -> Void] = [
+      { try await scene.move(orders[1], to: .cancelled) }, { try await scene.giveBack(5000, of: bills[2]) },
+      { _ = try await directory.issueInvoice("t", for: orders[4]) },
+    ]
+    for change in changes {
+      try await change()
+      let expected = try await reports(at: .initial)
+      #expect(expected != previous)
+      #expect(try await reports(at: .salesRollups) == expected)
+      previous = expected
+    }
+    try await scene.end()
+  }
+
   @Test("the accountant's file has a column for each tax, negative credit notes, and no formula")
   func file() async throws {
     let scene = try await Scene()

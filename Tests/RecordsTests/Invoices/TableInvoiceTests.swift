@@ -66,7 +66,7 @@ struct TableInvoiceTests {
       }
       let (first, second) = (try await figures(ofHour: 0), try await figures(ofHour: 1))
       #expect(first.steps.map(\.total) == [paid] && first.steps.map(\.refunded) == [Money(minorUnits: 35000) - paid])
-      #expect(first.received.values.allSatisfy { $0 == .zero } && second.received[.card] == paid)
+      #expect(first.received.values.allSatisfy { $0 == .zero } && second.received[.card, default: .zero] == paid)
     }
   }
 
