@@ -6,7 +6,10 @@ package enum TableCell: Equatable, Sendable {
 
 extension TableText {
   /// A CSV file (RFC 4180). It begins with a byte order mark, without which Excel does not read it as UTF-8.
-  package static func file(of rows: [[TableCell]]) -> [UInt8] {
+  package static func file(of rows: [[TableCell]]) -> [UInt8] { Array("\u{FEFF}".utf8) + lines(of: rows) }
+
+  /// Rows that continue a file.
+  package static func lines(of rows: [[TableCell]]) -> [UInt8] {
     let lines = rows.map { row in
       row.map { cell in
         switch cell {
@@ -17,7 +20,7 @@ extension TableText {
         }
       }.joined(separator: ",") + "\r\n"
     }
-    return Array("\u{FEFF}\(lines.joined())".utf8)
+    return Array(lines.joined().utf8)
   }
 
   private static func quoted(_ text: String) -> String {

@@ -28,12 +28,16 @@ extension Response {
   }
 
   static func download(_ file: [UInt8], _ format: MenuExport.Format, name: String) -> Response {
+    download(ResponseBody(byteBuffer: ByteBuffer(bytes: file)), format, name: name)
+  }
+
+  static func download(_ body: ResponseBody, _ format: MenuExport.Format, name: String) -> Response {
     Response(
       status: .ok,
       headers: [
         .contentType: format.contentType, .cacheControl: "no-store",
         .contentDisposition: "attachment; filename=\"\(name).\(format.rawValue)\"",
       ],
-      body: ResponseBody(byteBuffer: ByteBuffer(bytes: file)))
+      body: body)
   }
 }

@@ -27,8 +27,10 @@ private struct Series: Hashable, Sendable {
 extension Directory {
   /// Reads in parts, so a server may go on issuing.
   ///
-  /// - Parameter tenant: nil for all.
-  package func auditInvoices(of tenant: TenantID?) async throws -> InvoiceAudit {
+  /// - Parameters:
+  ///   - tenant: nil for all.
+  ///   - period: in which they were issued. Numbers that are missing at its ends are not found.
+  package func auditInvoices(of tenant: TenantID?, in period: Range<Timestamp> = .always) async throws -> InvoiceAudit {
     let counters = try await store.readRecords { records in
       try records.run("SELECT tenant, series, last FROM invoice_numbers ORDER BY tenant, series").map { row in
         try (series: Series(tenant: row["tenant"], name: row["series"]), last: row["last"] as Int64)
@@ -40,34 +42,35 @@ extension Directory {
     var place = (series: Series(tenant: tenant ?? TenantID(""), name: ""), serial: Int64(0))
     while true {
       let (series, serial) = place
-      let page = try await store.readRecords { try $0.auditedInvoices(of: tenant, after: series, serial) }
+      let page = try await store.readRecords { try $0.auditedInvoices(of: tenant, in: period, after: series, serial) }
       if page.isEmpty { break }
       for (invoice, faults) in page {
         place = (Series(tenant: invoice.tenant, name: invoice.number.series), invoice.number.serial)
-        audit.faults += place.series.gap(min(seen[place.series, default: 0] + 1, place.serial)..<place.serial)
+        let previous = seen[place.series] ?? (period == .always ? 0 : place.serial - 1)
+        audit.faults += place.series.gap(min(previous + 1, place.serial)..<place.serial)
         audit.faults += faults.map { "invoice \(invoice.number.text) of \(invoice.tenant): \($0)" }
         if invoice.kind == .invoice { audit.invoices += 1 } else { audit.creditNotes += 1 }
         seen[place.series] = place.serial
         firstIssues[invoice.tenant] = min(firstIssues[invoice.tenant] ?? invoice.issuedAt, invoice.issuedAt)
       }
     }
-    for (series, last) in counters where tenant == nil || tenant == series.tenant {
+    for (series, last) in counters where period == .always && (tenant == nil || tenant == series.tenant) {
       audit.faults += series.gap(min(seen[series, default: 0], last) + 1..<last + 1)
     }
     for (tenant, start) in firstIssues.sorted(by: { $0.key.value < $1.key.value }) {
-      audit.faults += try await servedWithoutInvoice(tenant, since: start).map {
+      audit.faults += try await servedWithoutInvoice(tenant, in: start..<period.upperBound).map {
         "order \($0): it is served, and has no invoice"
       }
     }
     return audit
   }
 
-  /// - Parameter start: the tenant's first invoice. Earlier orders may be from a version without invoices.
-  private func servedWithoutInvoice(_ tenant: TenantID, since start: Timestamp) async throws -> [String] {
-    var (orders, token): ([String], PageToken?) = ([], nil)
+  /// - Parameter period: begins with the tenant's first invoice. Earlier orders may be from a version without invoices.
+  private func servedWithoutInvoice(_ tenant: TenantID, in period: Range<Timestamp>) async throws -> [String] {
+    var (orders, token): ([String], PageToken?) = ([], PageToken(time: period.upperBound.millis, id: ""))
     repeat {
       let page = try await store.readRecords { [token] in
-        try $0.page(Self.served, tenant, start, size: Self.partSize, after: token)
+        try $0.page(Self.served, tenant, period.lowerBound, size: Self.partSize, after: token)
       }
       orders += page.entries.compactMap(\.self)
       token = page.next
@@ -93,11 +96,13 @@ extension Directory {
 extension RecordTransaction {
   /// The next invoices by tenant, series and serial, each with its faults.
   fileprivate func auditedInvoices(
-    of tenant: TenantID?, after series: Series, _ serial: Int64
+    of tenant: TenantID?, in period: Range<Timestamp>, after series: Series, _ serial: Int64
   ) throws -> [(invoice: Invoice, faults: [String])] {
     let rows = try run(
-      "\(Invoice.table.select) WHERE (tenant, series, serial) > ($1, $2, $3) ORDER BY tenant, series, serial LIMIT 100",
-      series.tenant, series.name, serial)
+      """
+      \(Invoice.table.select) WHERE (tenant, series, serial) > ($1, $2, $3) AND issued_at >= $4 AND issued_at < $5
+      ORDER BY tenant, series, serial LIMIT 100
+      """, series.tenant, series.name, serial, period.lowerBound, period.upperBound)
     return try rows.compactMap { row in
       let (invoice, total) = try (Invoice(row: row), row["total"] as Money)
       guard tenant == nil || tenant == invoice.tenant else { return nil }

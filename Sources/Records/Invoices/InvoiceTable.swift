@@ -1,45 +1,66 @@
 import JSONText
 import Ordering
-import RoomCore
+package import RoomCore
 import Spreadsheets
+import Store
 
 /// Invoices and credit notes as a table for an accountant: a row for each, and a column for each tax. A credit note's amounts
 /// are negative, so that the columns can be summed.
+///
+/// The headings need all taxes, so invoices are read twice. Only their keys stay in memory.
 package struct InvoiceTable: Sendable {
-  private struct Entry: Sendable {
-    let issuedAt: Timestamp
-    let serial: Int64
-    let before: [TableCell]
-    /// By heading.
-    let taxes: [String: Money]
-    let after: [TableCell]
-    let currency: Currency
-  }
+  private typealias Key = (issuedAt: Timestamp, serial: Int64, id: String)
 
-  private static let mostRows = 50_000
-  private static let mostTaxes = 100
+  private static let maxRows = 1_000_000
+  private static let maxTaxes = 100
 
+  private let directory: Directory
+  private let tenant: TenantID
   private let calendar: BusinessCalendar
-  private var entries: [Entry] = []
-  private var taxes: Set<String> = []
-
-  init(_ calendar: BusinessCalendar) { self.calendar = calendar }
+  private let keys: [Key]
+  private let taxes: [String]
 
   /// - Throws: `limit_exceeded`.
-  mutating func add(_ invoices: [Invoice]) throws(RecordRejection) {
-    for invoice in invoices {
-      let entry = entry(of: invoice)
-      entries.append(entry)
-      taxes.formUnion(entry.taxes.keys)
-    }
-    guard entries.count <= Self.mostRows, taxes.count <= Self.mostTaxes else {
-      throw RecordRejection(
-        .limitExceeded,
-        "a file has at most \(Self.mostRows) invoices with \(Self.mostTaxes) different taxes: choose a shorter time")
+  package init(of tenant: TenantID, _ selection: InvoiceSelection, in directory: Directory) async throws {
+    var (keys, taxes, token): ([Key], Set<String>, PageToken?) = ([], [], nil)
+    repeat {
+      let page = try await directory.asReport(of: tenant) {
+        try await directory.invoices(tenant, selection, size: Directory.partSize, after: token)
+      }
+      keys += page.entries.map { ($0.issuedAt, $0.number.serial, $0.id) }
+      taxes.formUnion(page.entries.flatMap(\.effect.taxes).map { Self.heading(of: $0.rate) })
+      guard keys.count <= Self.maxRows, taxes.count <= Self.maxTaxes else {
+        throw RecordRejection(
+          .limitExceeded,
+          "a file must have at most \(Self.maxRows) invoices with \(Self.maxTaxes) different taxes: choose a shorter time"
+        )
+      }
+      token = page.next
+    } while token != nil
+    (self.directory, self.tenant, self.keys, self.taxes) = (directory, tenant, keys.sorted(by: <), taxes.sorted())
+    calendar = try await directory.calendar(of: tenant)
+  }
+
+  /// Writes a CSV file in parts, oldest first.
+  package func write(to output: ([UInt8]) async throws -> Void) async throws {
+    try await output(TableText.file(of: [headings.map { .text($0) }]))
+    for start in stride(from: 0, to: keys.count, by: Directory.partSize) {
+      let ids = RowList(keys[start...].prefix(Directory.partSize).map { [$0.id] })
+      let lines = try await directory.asReport(of: tenant) {
+        try await directory.store.readWithOneStatement { records in
+          let invoices = try records.select(
+            Invoice.self, "WHERE id IN (\(RowList.select("$1", "wanted text")))", ids.text)
+          let sorted = invoices.sorted {
+            ($0.issuedAt, $0.number.serial, $0.id) < ($1.issuedAt, $1.number.serial, $1.id)
+          }
+          return TableText.lines(of: sorted.map(row))
+        }
+      }
+      try await output(lines)
     }
   }
 
-  private func entry(of invoice: Invoice) -> Entry {
+  private func row(of invoice: Invoice) -> [TableCell] {
     let (effect, currency) = (invoice.effect, invoice.currency)
     let issued = calendar.in(zone: invoice.seller.timeZone).dateAndTime(at: invoice.issuedAt)
     let texts: [String] = [
@@ -48,12 +69,10 @@ package struct InvoiceTable: Sendable {
       invoice.orders.compactMap { $0.number.map { "#\($0)" } }.joined(separator: " "), invoice.orderType.rawValue,
       invoice.table ?? "", invoice.seller.taxNumber ?? "", currency.code,
     ]
-    let amounts = [effect.itemsTotal, effect.discount, effect.adjustment, effect.taxableValue]
-    return Entry(
-      issuedAt: invoice.issuedAt, serial: invoice.number.serial,
-      before: texts.map { .text($0) } + amounts.map { TableCell($0, currency) },
-      taxes: Dictionary(effect.taxes.map { (Self.heading(of: $0.rate), $0.amount) }, uniquingKeysWith: +),
-      after: [effect.delivery, effect.tip, effect.total].map { TableCell($0, currency) }, currency: currency)
+    let byHeading = Dictionary(effect.taxes.map { (Self.heading(of: $0.rate), $0.amount) }, uniquingKeysWith: +)
+    var amounts = [effect.itemsTotal, effect.discount, effect.adjustment, effect.taxableValue]
+    amounts += taxes.map { byHeading[$0] ?? .zero } + [effect.delivery, effect.tip, effect.total]
+    return texts.map { .text($0) } + amounts.map { TableCell($0, currency) }
   }
 
   private static func heading(of rate: TaxRate?) -> String {
@@ -61,19 +80,11 @@ package struct InvoiceTable: Sendable {
     return "\(rate.name) \(JSONWriter.text { $0.decimal(units: rate.milliPercent, digits: 3) })%"
   }
 
-  /// A CSV file, oldest first.
-  package var file: [UInt8] {
-    let taxes = taxes.sorted()
-    let headings: [String] =
-      [
-        "Type", "Number", "Date", "Time", "Business day", "Corrects", "Orders", "Order type", "Table", "Tax number",
-        "Currency", "Items", "Discount", "Adjustment", "Taxable value",
-      ] + taxes + ["Delivery", "Tip", "Total"]
-    let sorted = entries.sorted { ($0.issuedAt, $0.serial) < ($1.issuedAt, $1.serial) }
-    let rows = sorted.map { entry -> [TableCell] in
-      entry.before + taxes.map { TableCell(entry.taxes[$0] ?? .zero, entry.currency) } + entry.after
-    }
-    return TableText.file(of: [headings.map { TableCell.text($0) }] + rows)
+  private var headings: [String] {
+    [
+      "Type", "Number", "Date", "Time", "Business day", "Corrects", "Orders", "Order type", "Table", "Tax number",
+      "Currency", "Items", "Discount", "Adjustment", "Taxable value",
+    ] + taxes + ["Delivery", "Tip", "Total"]
   }
 }
 

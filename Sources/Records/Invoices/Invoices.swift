@@ -77,18 +77,6 @@ extension Directory {
     }
   }
 
-  /// - Throws: `limit_exceeded`.
-  package func invoiceTable(_ tenant: TenantID, _ selection: InvoiceSelection) async throws -> InvoiceTable {
-    var table = InvoiceTable(try await calendar(of: tenant))
-    var token: PageToken?
-    repeat {
-      let page = try await invoices(tenant, selection, size: Self.partSize, after: token)
-      try table.add(page.entries)
-      token = page.next
-    } while token != nil
-    return table
-  }
-
   package func calendar(of tenant: TenantID) async throws -> BusinessCalendar {
     BusinessCalendar(try await tenantIfAny(tenant)?.settings ?? .none)
   }

@@ -24,6 +24,14 @@ struct AuditMoney: AsyncParsableCommand {
   var tenant: String?
 
   @Option(
+    help: ArgumentHelp("Only bills and invoices from this day on, in UTC.", valueName: "yyyy-mm-dd"),
+    transform: startOfDay)
+  var from: Timestamp?
+
+  @Option(help: ArgumentHelp("Only those up to the end of this day.", valueName: "yyyy-mm-dd"), transform: startOfDay)
+  var to: Timestamp?
+
+  @Option(
     help: ArgumentHelp("A report from Stripe. For several, repeat the option.", valueName: "file"), completion: .file())
   var stripeReport: [String] = []
 
@@ -32,23 +40,37 @@ struct AuditMoney: AsyncParsableCommand {
     completion: .file())
   var razorpayReport: [String] = []
 
+  func validate() throws {
+    if let from, let to, to < from { throw ValidationError("--to must not be before --from") }
+  }
+
   func run() async throws {
+    let period = (from ?? Range.always.lowerBound)..<(to?.advanced(by: .seconds(86400)) ?? Range.always.upperBound)
     try await endWithFindings {
       var audit = MoneyCheck()
       try audit.add(stripeReport, of: .stripe)
       try audit.add(razorpayReport, of: .razorpay)
-      try await store.withStore { store in
+      try await store.withStore(takesLong: true) { store in
         guard try await store.recordsVersion() == DirectorySchema.migrations.last?.number else {
           throw StartFailure(
             message: "the store has no records yet, or an earlier program's: start a server on it once to upgrade it")
         }
         try await audit.run(
-          Directory(store: store, now: WallClock().now, makeID: randomName), tenant.map { TenantID($0) })
+          Directory(store: store, now: WallClock().now, makeID: randomName), tenant.map { TenantID($0) }, in: period)
       }
       for line in audit.summary { print(line) }
       return audit.findings
     }
   }
+}
+
+private func startOfDay(_ text: String) throws -> Timestamp {
+  let format = Date.ISO8601FormatStyle().year().month().day()
+  // The parser takes 30 February for a day in March.
+  guard let date = try? format.parse(text), format.format(date) == text, date.timeIntervalSince1970 >= 0 else {
+    throw ValidationError("a day must be written like 2026-12-31")
+  }
+  return Timestamp(millis: Int64(date.timeIntervalSince1970) * 1000)
 }
 
 /// What is found in all bills and invoices.
@@ -76,18 +98,18 @@ private struct MoneyCheck {
     comparisons.append((method, ReportComparison(reports, of: method)))
   }
 
-  mutating func run(_ directory: Directory, _ tenant: TenantID?) async throws {
+  mutating func run(_ directory: Directory, _ tenant: TenantID?, in period: Range<Timestamp>) async throws {
     var last = ""
     while true {
-      let page = try await directory.billsToAudit(of: tenant, after: last)
+      let page = try await directory.billsToAudit(of: tenant, in: period, after: last)
       guard let end = page.last else { break }
       for audited in page { check(audited) }
       last = end.bill.id
     }
-    let invoices = try await directory.auditInvoices(of: tenant)
+    let invoices = try await directory.auditInvoices(of: tenant, in: period)
     papers = (invoices.invoices, invoices.creditNotes)
     for line in invoices.faults { find(line) }
-    if let tenant, bills == 0, papers == (0, 0), findings == 0 {
+    if let tenant, period == .always, bills == 0, papers == (0, 0), findings == 0 {
       throw StartFailure(message: "there are no bills of a tenant \(tenant)")
     }
     for line in comparisons.flatMap(\.reports.missing) { find(line) }

@@ -143,6 +143,14 @@ enum HTTPText {
       length = 0
     } else if let header = response.header("content-length").flatMap({ Int($0) }) {
       length = header
+    } else if response.header("transfer-encoding") == "chunked", text.hasSuffix("\r\n0\r\n\r\n") {
+      buffer.moveReaderIndex(forwardBy: headBytes)
+      while let line = buffer.readString(length: buffer.readableBytesView.prefix { $0 != 13 }.count + 2) {
+        guard let size = Int(line.dropLast(), radix: 16) else { throw Malformed(text: text) }
+        response.body += buffer.readString(length: size) ?? ""
+        buffer.moveReaderIndex(forwardBy: 2)
+      }
+      return response
     } else if isEnded {
       length = buffer.readableBytes - headBytes
     } else {

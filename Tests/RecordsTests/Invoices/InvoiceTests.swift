@@ -308,6 +308,20 @@ struct InvoiceTests {
     try await scene.end()
   }
 
+  @Test("an audit of a period reads only its bills and invoices, and misses no others", arguments: Engine.allCases)
+  func auditPeriod(engine: Engine) async throws {
+    let scene = try await Scene(engine, takesPayments: true)
+    for _ in 1...3 {
+      try await scene.pay(try await scene.groupOrder())
+      scene.clock.millis.withLock { $0 += 60_000 }
+    }
+    let period = Scene.start.advanced(by: .seconds(60))..<Scene.start.advanced(by: .seconds(120))
+    let audit = try await scene.directory.auditInvoices(of: nil, in: period)
+    #expect(audit.invoices == 1 && audit.faults == [])
+    #expect(try await scene.directory.billsToAudit(of: "t", in: period, after: "").count == 1)
+    try await scene.end()
+  }
+
   @Test("reports from rollups equal those from the records, also after old sales change", arguments: Engine.allCases)
   func rollups(engine: Engine) async throws {
     let scene = try await Scene(engine, takesPayments: true)
@@ -355,9 +369,11 @@ struct InvoiceTests {
     try await scene.end()
   }
 
-  @Test("the accountant's file has a column for each tax, negative credit notes, and no formula")
-  func file() async throws {
-    let scene = try await Scene()
+  @Test(
+    "the accountant's file has a column for each tax, negative credit notes, and no formula", arguments: Engine.allCases
+  )
+  func file(engine: Engine) async throws {
+    let scene = try await Scene(engine)
     try await scene.set(#"{"taxNumber":"=1+1","invoices":{"dayEndsAt":"04:00"}}"#)
     scene.clock.millis.withLock { $0 += 270 * 60_000 }
     let order = try await scene.order()
@@ -366,7 +382,8 @@ struct InvoiceTests {
     try await scene.move(order, to: .cancelled)
     let day = try await scene.directory.calendar(of: "t").period(ofBusinessDay: "2027-03-31")
     func lines(by time: InvoiceSelection.Time) async throws -> [Substring] {
-      let file = try await scene.directory.invoiceTable("t", InvoiceSelection(day, by: time)).file
+      var file: [UInt8] = []
+      try await InvoiceTable(of: "t", InvoiceSelection(day, by: time), in: scene.directory).write { file += $0 }
       return String(decoding: file, as: UTF8.self).split(separator: "\r\n")
     }
     let all = try await lines(by: .ordered)

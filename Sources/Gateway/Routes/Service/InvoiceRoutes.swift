@@ -1,5 +1,6 @@
 import Hummingbird
 import JSONText
+import NIOCore
 import Ordering
 import Records
 import RoomCore
@@ -44,8 +45,15 @@ struct InvoiceRoutes: Sendable {
     router.answer(.get, "invoices/export", staff: .manager) { call in
       let selection = try await selection(of: call)
       let place = try queue.place(for: call.tenant)
-      let table = try await directory.invoiceTable(call.tenant, selection)
-      return .download(try await place.run { table.file }, .csv, name: "\(call.tenant)-invoices")
+      call.allowLongResponse()
+      let table = try await InvoiceTable(of: call.tenant, selection, in: directory)
+      let body = ResponseBody { writer in
+        // The download counts for the tenant until it ends.
+        defer { withExtendedLifetime(place) {} }
+        try await table.write { try await writer.write(ByteBuffer(bytes: $0)) }
+        try await writer.finish(nil)
+      }
+      return .download(body, .csv, name: "\(call.tenant)-invoices")
     }
     router.answer(.get, "figures", staff: .manager) { call in
       let currency = try await directory.currency(of: call.tenant) ?? services.tenant.currency
