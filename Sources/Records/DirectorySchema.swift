@@ -318,5 +318,6 @@ package enum DirectorySchema {
     PictureSchema.migration,
     RecordMigration(number: 27, sql: "ALTER TABLE orders ADD COLUMN table_name text;"),
     SalesRollups.migration,
+    CustomerSchema.recentCarts,
   ]
 }

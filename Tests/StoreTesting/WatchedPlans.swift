@@ -74,23 +74,21 @@ private struct Watched: RecordTransaction {
     // Staff search customers by any part of a name or number.
     "lower(name) LIKE $2",
     // Erasing a customer, or changing their number, finds it in the texts of others.
-    "phone LIKE $2 LIMIT 2", "items LIKE $3", "state LIKE $3", "order_state LIKE $4", "data LIKE $4", "result LIKE $3",
-    "UNION SELECT room FROM outbox", "FROM push_subscriptions WHERE participant = $1",
+    "phone LIKE $2 LIMIT 2", "UNION SELECT room FROM outbox",
     // Commands of operators, and checks at the start: no request causes them.
     "AS found FROM customers", "FROM customers AS other",
     "count(*) FROM orders WHERE collaborative_order IS NOT NULL",
     // A tenant has a limited number of pictures, which are counted for a new one, and looked at once an hour.
     "AS bytes FROM pictures WHERE tenant = $1", "FROM pictures WHERE tenant = $1 AND needed_at < $2",
-    // The days of one order or bill.
-    "DELETE FROM sales_rollups",
     // Once an hour.
-    "DELETE FROM staff_sessions WHERE ended_at < $1", "DELETE FROM erased_participants WHERE erased_at < $1",
+    "DELETE FROM staff_sessions WHERE ended_at < $1",
   ]
 
   /// They have a row for each tenant or process, a few for each tenant, or only work that waits.
   private static let shortTables: Set = [
     "tenants", "menus", "payment_settings", "payment_keys", "order_numbers", "webhook_endpoints", "staff", "processes",
     "secrets", "notices", "invoice_numbers", "voice_settings", "voice_conversations", "checklists",
+    "erased_participants",
   ]
 
   /// Other indexes with a condition have only what is running or waiting.
@@ -129,6 +127,8 @@ private struct Watched: RecordTransaction {
     if source == "json_each" { return false }
     if step.contains("AUTOMATIC") { return true }
     if step.matches(of: #/(\w+)=\?/#).contains(where: { !Self.wideColumns.contains($0.1) }) { return false }
+    // A period. Pages also have a limit.
+    if step.contains(#/(\w*at|day)>\? AND \1<\?/#), !sql.contains("ORDER BY") { return false }
     // The first entries of an index, in its order.
     let stopsEarly =
       (sql.contains("LIMIT") || sql.contains("SELECT max(")) && !sql.contains("LIKE")

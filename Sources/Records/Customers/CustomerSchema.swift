@@ -2,7 +2,8 @@ import Store
 
 /// What revoking a customer's links and erasing a customer leave in the records.
 ///
-/// `erased_participants` names those whom a running order's room still knows, by a digest of their id.
+/// `erased_participants` names those whom a running order's room still knows, by a digest of their id. While the kitchen
+/// still needs their notes, it has them under the id of the collaborative order.
 enum CustomerSchema {
   static let migration = RecordMigration(
     number: 12,
@@ -18,4 +19,8 @@ enum CustomerSchema {
       );
       CREATE INDEX erased_participants_by_age ON erased_participants (erased_at);
       """)
+
+  /// Lets an erasure read only the carts that have changed since its search.
+  static let recentCarts = RecordMigration(
+    number: 29, sql: "CREATE INDEX collaborative_orders_by_update ON collaborative_orders (tenant, updated_at);")
 }

@@ -89,6 +89,9 @@ extension RecordTransaction {
       if !isWaiting { for id in redaction.participants { erased.state?.dietaryNotes[id] = nil } }
       erased.reason = order.reason.map { redaction.words($0) }
       try update(erased)
+      if order.status == .finalized, redaction.openOrders.contains(order.id) {
+        try deferErasure(in: order.id, redaction, at: order.updatedAt)
+      }
     }
     for number in redaction.numbers {
       try run(
@@ -120,7 +123,7 @@ extension RecordTransaction {
       """, tenant)
   }
 
-  private func noteErased(_ id: ParticipantID, in room: String, as pseudonym: Pseudonym, at now: Timestamp) throws {
+  func noteErased(_ id: ParticipantID, in room: String, as pseudonym: Pseudonym, at now: Timestamp) throws {
     try run(
       """
       INSERT INTO erased_participants (room, digest, pseudonym, erased_at) VALUES ($1, $2, $3, $4)
@@ -148,6 +151,9 @@ extension RecordTransaction {
         tenant: reported.tenant, numbers: inID + numbers, pseudonym: pseudonym, names: reported.names(of: [id]),
         participants: [id])
       state = try state.erasing(redaction, keepsNotes: !state.status.isTerminal || state.status == .finalized)
+      if state.status == .finalized {
+        try deferErasure(in: CollaborativeOrderRecord(room: room, state).id, redaction, at: state.updatedAt)
+      }
     }
     return state
   }
@@ -160,7 +166,7 @@ extension RecordTransaction {
 }
 
 extension ParticipantID {
-  fileprivate func digest(in room: String) -> String { shortDigest("erased\n\(room)\n\(value)") }
+  func digest(in room: String) -> String { shortDigest("erased\n\(room)\n\(value)") }
 }
 
 extension String {
@@ -179,7 +185,7 @@ extension CollaborativeOrder {
   }
 
   /// - Parameter keepsNotes: whether the kitchen still needs the notes on their dishes.
-  fileprivate func erasing(_ redaction: Redaction, keepsNotes: Bool) throws -> CollaborativeOrder {
+  func erasing(_ redaction: Redaction, keepsNotes: Bool) throws -> CollaborativeOrder {
     var state = self
     state.redact { redaction.participants.contains($0) }
     func note(_ item: OrderItem, isNeeded: Bool) -> String? {

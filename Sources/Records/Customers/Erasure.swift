@@ -62,21 +62,19 @@ extension Directory {
     _ tenant: TenantID, _ phone: PhoneNumber, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws {
     let (now, pseudonym) = (now(), Pseudonym(makeID()))
-    // The slow search runs before the write transaction, which then only looks at newer records.
-    let (forms, earlier) = try await store.readRecords { records in
-      let customer = try records.requireCustomer(tenant, phone)
-      let forms = try records.formsOnceWritten(tenant, of: phone)
-      return (forms, try records.search(for: customer, forms, since: Timestamp(millis: 0)))
+    let (forms, names) = try await store.readRecords { records in
+      try (records.formsOnceWritten(tenant, of: phone), records.names(of: records.requireCustomer(tenant, phone)))
     }
-    let since = now.advanced(by: .zero - Self.clockSkew)
+    let (earlier, recent) = try await searchHistory(of: tenant, at: now) { try $0.search(tenant, forms, names, in: $1) }
     try await write(tenant) { records in
       let customer = try records.requireCustomer(tenant, phone)
       try condition.check(customer.version)
-      var findings = try records.search(for: customer, [phone], since: since)
-      findings.traces = earlier.traces + findings.traces
-      findings.calls += earlier.calls
-      let redaction = Redaction(
-        tenant: tenant, numbers: forms.map(\.text), pseudonym: pseudonym, names: try records.names(of: customer))
+      let names = try records.names(of: customer)
+      let all = earlier + [try records.search(tenant, [phone], names, in: recent)]
+      // The longest form first, because it contains the other.
+      let traces = all.flatMap(\.traces).sorted { $0.form.text.count > $1.form.text.count }
+      let findings = Findings(traces: traces, calls: all.flatMap(\.calls))
+      let redaction = Redaction(tenant: tenant, numbers: forms.map(\.text), pseudonym: pseudonym, names: names)
       try records.erase(customer, findings, with: redaction, at: now)
       try records.log(StaffAction(.customerErased), by: staff, at: now)
     }
@@ -96,10 +94,12 @@ extension RecordTransaction {
     return Set(used.compactMap(\.self) + [customer.name]).subtracting([Redaction.guest])
   }
 
-  fileprivate func search(for customer: Customer, _ forms: [PhoneNumber], since: Timestamp) throws -> Findings {
+  fileprivate func search(_ tenant: TenantID, _ forms: [PhoneNumber], _ names: Set<String>, in period: Range<Timestamp>)
+    throws -> Findings
+  {
     Findings(
-      traces: try forms.map { (form: $0, found: try traces(customer.tenant, of: $0, since: since)) },
-      calls: try calls(customer.tenant, naming: try names(of: customer), since: since))
+      traces: try forms.map { (form: $0, found: try traces(tenant, of: $0, in: period)) },
+      calls: try calls(tenant, naming: names, in: period))
   }
 
   fileprivate func erase(
@@ -136,12 +136,12 @@ extension RecordTransaction {
       try redact(found.copies, with: redaction)
       for session in found.sessions { try deleteSession(session) }
       try delete(found.calls + found.links)
+      for browser in found.browsers { try forget(browser: browser) }
     }
     try redact(findings.calls, with: redaction)
     // So that desks forget the name.
     for order in open { try publish(RecordEvent(.orderStatusUpdated, of: order), toWebhooks: false) }
     try forgetBrowsers("tenant = $1 AND phone = $2 AND phone <> ''", tenant, phone)
-    for number in redaction.numbers { try forgetBrowsers("participant = $1", "\(tenant)_\(number)") }
     for sql in Erasure.renaming { try run(sql, tenant, phone, pseudonym.text) }
     for sql in Erasure.deleting { try run(sql, tenant, phone) }
     try deleteErasedParticipants(at: now)

@@ -13,9 +13,7 @@ extension Directory {
   ) async throws -> Customer {
     guard old != new else { throw RecordRejection(.invalidField, "the customer has this number already") }
     let now = now()
-    // The slow search runs before the write transaction, which then only looks at newer records.
-    let earlier = try await store.readRecords { try $0.traces(tenant, of: old, since: Timestamp(millis: 0)) }
-    let since = now.advanced(by: .zero - Self.clockSkew)
+    let (earlier, recent) = try await searchHistory(of: tenant, at: now) { try $0.traces(tenant, of: old, in: $1) }
     return try await write(tenant) { records in
       let before = try records.requireCustomer(tenant, old)
       try condition.check(before.version)
@@ -32,7 +30,7 @@ extension Directory {
       for sql in NumberChange.statements {
         try records.run(sql, tenant, old, new)
       }
-      for traces in [earlier, try records.traces(tenant, of: old, since: since)] {
+      for traces in earlier + [try records.traces(tenant, of: old, in: recent)] {
         try records.rewrite(traces, from: old, to: new)
       }
       try records.log(StaffAction(.customerMerged), by: staff, at: now)

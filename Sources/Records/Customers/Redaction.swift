@@ -16,6 +16,10 @@ struct Redaction: Sendable {
   var participants: Set<ParticipantID> = []
   /// The placed and collaborative orders whose notes the kitchen still needs, because they may be about allergies.
   var openOrders: Set<String> = []
+  /// For events from after the erasure, which no longer name the customer: their placed orders, and what their lines are
+  /// signed with.
+  var ownOrders: Set<String> = []
+  var aliases: Set<String> = []
 
   /// What an erased participant is called in an order.
   static let guest = "Guest"
@@ -36,7 +40,7 @@ struct Redaction: Sendable {
   func event(_ json: String) throws(StoreError) -> String {
     let root = try VerbatimJSON(json)
     let keepsNotes = root["id"].map { openOrders.contains($0) } ?? false
-    return redact(root, inTheirOrder: false, keepsNotes: keepsNotes).json
+    return redact(root, inTheirOrder: root["id"].map(ownOrders.contains) ?? false, keepsNotes: keepsNotes).json
   }
 
   /// A tool's result, in which any text may be a sentence with their name or their allergy.
@@ -65,7 +69,8 @@ struct Redaction: Sendable {
       let isAboutThem = Self.idFields.contains { key in json[key].map { isTheirs($0) } ?? false }
       let isTheirOrder = inTheirOrder || isAboutThem && json["customerId"] != nil
       // Placed orders know participants only by name.
-      let isTheirDish = json["addedByName"] == nil && json["addedBy"].map { names.contains($0) } == true
+      let isTheirDish =
+        json["addedByName"] == nil && json["addedBy"].map { names.contains($0) || aliases.contains($0) } == true
       var redacted: [(key: String, value: VerbatimJSON)] = []
       for (key, value) in fields {
         if key == "contact", isTheirOrder || value["phone"].map({ isTheirs($0) }) == true { continue }

@@ -92,6 +92,7 @@ extension RecordTransaction {
     let issues = order.status == .delivered && order.sitting == nil
     if issues || changesSales { try reconcileInvoices(of: order, issuing: issues, at: now) }
     if changesSales { try notify(order.status == .cancelled ? .cancelled : .placed, of: order, at: now) }
+    try finishErasure(after: order)
   }
 
   /// Cancels an order of which nothing is left, also one that is ready or delivered.

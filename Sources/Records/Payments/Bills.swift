@@ -97,6 +97,7 @@ extension Directory {
         try records.updateStatus(of: placed[index])
         try records.publish(RecordEvent(.orderStatusUpdated, of: placed[index]))
         try records.notify(.cancelled, of: placed[index], at: now)
+        try records.finishErasure(after: placed[index])
       }
       if old.placedAt == nil, old.status != .cancelled { try records.refused(old, because: reason, at: now) }
       try records.log(StaffAction(.billCancelled, id), by: staff, at: now)

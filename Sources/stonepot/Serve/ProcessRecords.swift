@@ -146,6 +146,7 @@ struct ProcessRecords: Sendable {
         try await directory.deleteUnusedContacts()
         try await directory.deletePlaces()
         try await directory.deleteUnusedPictures()
+        try await directory.finishErasures()
         try await directory.maintainTenants(currency: tenant.currency, logger: logger)
       } catch {
         logger.warning("old records cannot be deleted now", metadata: ["reason": "\(error)"])
