@@ -337,6 +337,8 @@
 #include "file.inc"
 #define FILE "../Page/desk/settings/restaurant.js"
 #include "file.inc"
+#define FILE "../Page/desk/settings/retention.js"
+#include "file.inc"
 #define FILE "../Page/desk/settings/service.js"
 #include "file.inc"
 #define FILE "../Page/desk/settings/settings.js"

@@ -319,5 +319,6 @@ package enum DirectorySchema {
     RecordMigration(number: 27, sql: "ALTER TABLE orders ADD COLUMN table_name text;"),
     SalesRollups.migration,
     CustomerSchema.recentCarts,
+    Retention.migration,
   ]
 }

@@ -14,6 +14,7 @@ package struct SettingsRequest: RecordRequest, Equatable {
   private let openingHours: [TenantSettings.OpeningHours]?
   private let service: ServiceSettings?
   let invoices: InvoiceSettings?
+  private let retention: RetentionSettings?
 
   package init(from body: inout InputObject) throws(WireError) {
     name = try body.optional("name", emptyIsAbsent: true)
@@ -27,6 +28,7 @@ package struct SettingsRequest: RecordRequest, Equatable {
     timeZone = try body.optional("timeZone")
     service = try body.optional("service")
     invoices = try body.optional("invoices")
+    retention = try body.optional("retention")
     openingHours = try body.objects("openingHours", atMost: 50, title: "opens") { hours throws(WireError) in
       let days: WordList<TenantSettings.Day> = try hours.required("days")
       return TenantSettings.OpeningHours(
@@ -47,6 +49,7 @@ package struct SettingsRequest: RecordRequest, Equatable {
     if let openingHours { settings.openingHours = openingHours }
     if let service { settings.service = service }
     if let invoices { settings.invoices = invoices }
+    if let retention { settings.retention = retention }
   }
 }
 

@@ -13,6 +13,7 @@ extension Directory {
     }
     for tenant in tenants where !Task.isCancelled {
       do {
+        try await applyRetention(of: tenant)
         try await buildSalesRollups(of: tenant, orIn: currency)
       } catch let error as StoreError where error.concernsContent {
         logger.error(

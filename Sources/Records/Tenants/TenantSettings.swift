@@ -20,6 +20,7 @@ package struct TenantSettings: Equatable, Sendable {
   package var openingHours: [OpeningHours] = []
   package var service = ServiceSettings()
   package var invoices = InvoiceSettings()
+  package var retention = RetentionSettings()
   /// Until when orders are paused. It may be past.
   package var pausedUntil: Timestamp?
 
@@ -49,6 +50,7 @@ package struct TenantSettings: Equatable, Sendable {
     var settings = self
     settings.taxNumber = nil
     settings.invoices = InvoiceSettings()
+    settings.retention = RetentionSettings()
     return settings
   }
 
@@ -60,6 +62,7 @@ package struct TenantSettings: Equatable, Sendable {
     if let phone { try TextRule.identifier.require(phone, "phone") }
     if let taxNumber { try TextRule.identifier.require(taxNumber, "taxNumber") }
     try invoices.check()
+    try retention.check()
     if let logo, !Self.isPicture(logo) {
       throw RecordRejection(
         .invalidField, "logo must be an https URL, or a PNG, JPEG, WebP or SVG picture as a data URL of at most 128 KiB"
@@ -116,6 +119,7 @@ extension TenantSettings: StorableObject {
     if !openingHours.isEmpty { writer.field("openingHours", openingHours) }
     if service != ServiceSettings() { writer.field("service", service) }
     if invoices != InvoiceSettings() { writer.field("invoices", invoices) }
+    if retention != RetentionSettings() { writer.field("retention", retention) }
     writer.field("pausedUntil", pausedUntil)
   }
 
@@ -124,7 +128,8 @@ extension TenantSettings: StorableObject {
       address: object.optional("address"), phone: object.optional("phone"), taxNumber: object.optional("taxNumber"),
       logo: object.optional("logo"), colour: object.optional("colour"), timeZone: object.optional("timeZone"),
       openingHours: object.optional("openingHours") ?? [], service: object.optional("service") ?? ServiceSettings(),
-      invoices: object.optional("invoices") ?? InvoiceSettings(), pausedUntil: object.optional("pausedUntil"))
+      invoices: object.optional("invoices") ?? InvoiceSettings(),
+      retention: object.optional("retention") ?? RetentionSettings(), pausedUntil: object.optional("pausedUntil"))
   }
 }
 

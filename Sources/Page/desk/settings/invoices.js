@@ -19,7 +19,7 @@ const clean = ({ dayEndsAt = "", yearBeginsIn = 4, prefix = "", footer = "" } = 
 const text = (wall, options) => new Intl.DateTimeFormat(locale, { timeZone: "UTC", ...options }).format(wall);
 
 /** @param {string} name @param {HTMLElement} input @param {string} [hint] */
-const labelled = (name, input, hint) =>
+export const labelled = (name, input, hint) =>
   make("div", null, make("label", null, make("span", null, name), input), hint && make("small.hint", null, hint));
 
 /** When the business day ends, and how invoices are numbered and end. @returns {Field} */

@@ -10,6 +10,7 @@ import { chargesRecord } from "./charges.js";
 import { hoursField, refusingField } from "./hours.js";
 import { invoicesField } from "./invoices.js";
 import { colourField, logoField, Preview } from "./look.js";
+import { retentionField } from "./retention.js";
 import { proposeZone, zoneField } from "./zone.js";
 
 /**
@@ -54,8 +55,8 @@ export function restaurantForm(member) {
   const [logo, colour, preview] = [logoField(), colourField(), new Preview()];
   const { hours, refusing, zone, update } = openingFields();
   const guests = guestsField(member);
-  const [currency, invoices] = [ownCurrencyField(), invoicesField()];
-  const fields = [name, address, phone, taxNumber, currency, invoices, logo, colour, hours, refusing, zone, guests];
+  const [currency, invoices, retention] = [ownCurrencyField(), invoicesField(), retentionField()];
+  const fields = [name, address, phone, taxNumber, currency, invoices, logo, colour, hours, refusing, zone, guests, retention];
   const settings = new SharedRecord(fields, { path: "/settings", method: "PATCH", read: () => ask("/settings") });
   const charges = chargesRecord();
   const noCharges = make("p.hint", { hidden: true });
@@ -94,6 +95,7 @@ export function restaurantForm(member) {
       section(words.look, logo, colour, preview.element),
       section(words.charges, noCharges, amounts),
       make("section", null, guests.element),
+      section(retention.label, retention),
     ),
   );
   return new RecordForm([settings, charges], parts, {

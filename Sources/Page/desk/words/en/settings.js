@@ -117,6 +117,15 @@ export default {
   addTax: "Add a tax",
   removeTax: "Remove this tax",
   taxIncluded: "Menu prices include these taxes",
+  retention: {
+    title: "Deleting old data",
+    carts: "Delete carts that were never ordered",
+    addresses: "Delete where guests had food delivered",
+    never: "Never",
+    /** @param {number} days */
+    after: (days) => days === 1 ? "After 1 day" : `After ${days} days`,
+    hint: "What is older is deleted within an hour, for good. Orders, bills and invoices stay.",
+  },
   invoiceSettings: {
     dayEndsAt: "Business day ends at",
     afterClosing: "Midnight, or after a later closing",

@@ -1,0 +1,38 @@
+import Ordering
+import RecordsTesting
+import RoomCore
+import StoreTesting
+import Testing
+
+@testable import Records
+
+@Suite("Deleting old carts and addresses", .timeLimit(.minutes(10)))
+struct RetentionTests {
+  @Test("nothing goes until the owner asks for it, and then only what is older", arguments: Engine.allCases)
+  func optIn(engine: Engine) async throws {
+    let scene = try await FulfilmentScene(engine)
+    let (delivered, abandoned) = (try await scene.begin("delivered"), try await scene.begin("abandoned"))
+    let contact = try await scene.choose(.delivery, in: delivered).contact
+    let order = try #require(try await scene.finalize(delivered).first)
+    var change = CustomerChange(name: "Meera")
+    change.deliveryAddress = contact?.address
+    _ = try await scene.directory.upsertCustomer("t", try #require(contact?.phone), change)
+    try await scene.act(in: abandoned, .cancel)
+    try await scene.node.orders.update(abandoned)
+    await scene.go(to: "2027-01-26T12:00:00Z")
+    func holders(after retention: String) async throws -> Set<String> {
+      try await scene.change(#"{"retention":{\#(retention)}}"#)
+      try await scene.directory.applyRetention(of: "t")
+      return try await scene.tables(with: "Lake Road").union(scene.tables(with: "abandoned~")).subtracting(["events"])
+    }
+    let addresses: Set = ["customers", "orders", "order_contacts"]
+    for retention in ["", #""abandonedCartDays":31,"addressDays":31"#] {
+      #expect(try await holders(after: retention) == addresses.union(["collaborative_orders"]))
+    }
+    #expect(try await holders(after: #""abandonedCartDays":30"#) == addresses)
+    #expect(try await holders(after: #""addressDays":30"#) == [])
+    #expect(try await scene.directory.orders("t", placedBy: scene.id(delivered)).map(\.items) == [order.items])
+    await #expect(throws: RecordRejection.self) { try await holders(after: #""addressDays":0"#) }
+    await scene.node.stop()
+  }
+}
