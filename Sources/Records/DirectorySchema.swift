@@ -320,5 +320,15 @@ package enum DirectorySchema {
     SalesRollups.migration,
     CustomerSchema.recentCarts,
     Retention.migration,
+    // Who holds a time slot or a conversation, as digests.
+    RecordMigration(
+      number: 31,
+      sql: """
+        ALTER TABLE quarter_places ADD COLUMN holder text;
+        CREATE INDEX quarter_places_by_holder ON quarter_places (holder) WHERE holder IS NOT NULL;
+        ALTER TABLE voice_conversations ADD COLUMN guest text;
+        ALTER TABLE voice_conversations ADD COLUMN address text;
+        ALTER TABLE voice_conversations ADD COLUMN is_evicted int8 NOT NULL DEFAULT 0;
+        """),
   ]
 }

@@ -105,6 +105,26 @@ struct VoiceAccountTests {
     #expect(try await scene.secondsUsed == 30)
   }
 
+  /// Each word is a guest and their address. The last one finds all places taken.
+  @Test(
+    "a newcomer evicts only those who have more than their share",
+    arguments: [
+      ("a1 a1 a1 b1", true), ("a1 b1 c2 d3", true), ("a1 a1 a1 a1", false), ("a1 b1 c1 d1", false),
+      ("a1 b2 c3 d4", false),
+    ])
+  func shares(guests: String, isAdmitted: Bool) async throws {
+    let scene = try await Scene(.sqlite)
+    try await scene.change(#""isOn":true,"key":"\#(Self.key)","maxConversations":3"#)
+    var (leases, extended) = ([VoiceLease](), 0)
+    for word in guests.split(separator: " ") {
+      do { leases.append(try await scene.begin("\(word.prefix(1))", from: "\(word.suffix(1))")) } catch VoiceRefusal
+        .busy
+      {}
+    }
+    for lease in leases where (try? await scene.accounts().extend(lease)) != nil { extended += 1 }
+    #expect(leases.count == (isAdmitted ? 4 : 3) && extended == 3)
+  }
+
   @Test("conversations that begin together keep the limit, and a dead one frees its place", arguments: Engine.allCases)
   func atOnce(engine: Engine) async throws {
     let scene = try await Scene(engine)

@@ -33,6 +33,10 @@ package struct VoiceLease: Sendable {
   fileprivate var day = ""
   fileprivate var secondsOfDay = 0
 
+  fileprivate var holder: ConversationHolder {
+    ConversationHolder(guest: shortDigest(guest), address: address.map { shortDigest("\(tenant)\n\($0)") })
+  }
+
   fileprivate func allowances(in settings: VoiceSettings) -> [(allowance: Allowance, refusal: VoiceRefusal)] {
     var all: [(allowance: Allowance, refusal: VoiceRefusal)] = [(settings.tenantSeconds(on: day), .tenantMinutes)]
     all.append((.seconds(tenant, of: "guest \(guest)", on: day, minutes: settings.guestMinutes), .guestMinutes))
@@ -80,9 +84,9 @@ extension VoiceAccounts {
         guard left >= (isFirst ? VoiceLease.minSeconds : 1) else { throw refusal }
       }
       if isFirst {
-        let count = try records.conversationCount(of: tenant, at: now)
-        guard count < settings.maxConversations else { throw VoiceRefusal.busy }
-        try records.run("DELETE FROM voice_conversations WHERE tenant = $1 AND paid_until <= $2", tenant, now)
+        try records.admitConversation(of: lease.holder, settings, at: now)
+      } else if try records.isEvicted(tenant, conversation: lease.id) {
+        throw VoiceRefusal.busy
       }
       let part = min(left, VoiceLease.partSeconds)
       for (allowance, _) in allowances { _ = try records.count(allowance, times: part, at: now) }
@@ -91,9 +95,10 @@ extension VoiceAccounts {
       lease.spareSeconds = left - part
       try records.run(
         """
-        INSERT INTO voice_conversations (tenant, id, paid_until) VALUES ($1, $2, $3)
+        INSERT INTO voice_conversations (tenant, id, paid_until, guest, address) VALUES ($1, $2, $3, $4, $5)
         ON CONFLICT (tenant, id) DO UPDATE SET paid_until = excluded.paid_until
-        """, tenant, lease.id, lease.beganAt.advanced(by: .seconds(lease.seconds)))
+        """, tenant, lease.id, lease.beganAt.advanced(by: .seconds(lease.seconds)), lease.holder.guest,
+        lease.holder.address)
       return lease
     }
   }

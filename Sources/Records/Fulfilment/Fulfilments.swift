@@ -106,11 +106,13 @@ extension Directory {
 
   /// Checks that an order can be placed now, and keeps its place for a few minutes.
   ///
+  /// - Parameter address: the host's key for limits by address; nil if it is not known.
   /// - Returns: when the guests can expect their food.
   /// - Throws: `time_full`, `time_unavailable`, `restaurant_closed`, `orders_paused`, `type_not_offered`,
   ///   `contact_missing`, `order_ended`.
-  package func holdTime(in room: RoomID, _ state: CollaborativeOrder, by host: ParticipantID) async throws -> Timestamp
-  {
+  package func holdTime(
+    in room: RoomID, _ state: CollaborativeOrder, by host: ParticipantID, from address: String? = nil
+  ) async throws -> Timestamp {
     try state.requireRunning(hostedBy: host)
     return try await writeNow(state.tenant) { records, now in
       let fulfilment = try records.fulfilment(in: room, state)
@@ -125,7 +127,7 @@ extension Directory {
         throw OrderRejection(.contactMissing, "the order's contact was erased: enter it again")
       }
       try booking.schedule.require(booking.wantedAt, for: booking.type, at: now)
-      try records.hold(booking)
+      try records.hold(booking, for: address, isEmpty: state.items.isEmpty)
       return booking.expectedAt
     }
   }

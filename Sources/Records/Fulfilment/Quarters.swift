@@ -26,6 +26,8 @@ private enum PlaceQueries {
 
   static let held = "SELECT quarter FROM quarter_places WHERE id = $2 AND \(isHeld)"
 
+  static let ofHolder = "SELECT count(*) FROM quarter_places WHERE holder = $2 AND id <> $3 AND \(isHeld)"
+
   static let ofOthers = """
     SELECT count(*) FROM quarter_places WHERE tenant = $2 AND quarter = $3 AND id <> $4 AND \(counts)
     """
@@ -40,8 +42,8 @@ private enum PlaceQueries {
     """
 
   static let take = """
-    INSERT INTO quarter_places (id, tenant, quarter, held_until) VALUES ($1, $2, $3, $4)
-    ON CONFLICT (id) DO UPDATE SET quarter = excluded.quarter, held_until = excluded.held_until
+    INSERT INTO quarter_places (id, tenant, quarter, held_until, holder) VALUES ($1, $2, $3, $4, $5)
+    ON CONFLICT (id) DO UPDATE SET quarter = excluded.quarter, held_until = excluded.held_until, holder = excluded.holder
     """
 }
 
@@ -68,14 +70,20 @@ extension RecordTransaction {
 
   /// Keeps a place for an order that is about to be placed.
   ///
+  /// An address holds at most the places of two quarters, and an empty cart none. Orders without a hold can be placed all
+  /// the same.
+  ///
   /// - Throws: `time_full`.
-  func hold(_ booking: Booking) throws {
-    guard booking.limit != nil else { return }
+  func hold(_ booking: Booking, for address: String?, isEmpty: Bool) throws {
+    guard let limit = booking.limit else { return }
     let quarter = Quarter(until: booking.wantedAt ?? booking.expectedAt)
     guard try hasRoom(quarter, for: booking) else {
       throw RecordRejection(.timeFull, "the kitchen has all the orders that it can take for this quarter of an hour")
     }
-    try take(quarter, for: booking, until: booking.now.advanced(by: Self.holdTime))
+    let holder = address.map { shortDigest("hold\n\(booking.tenant)\n\($0)") }
+    let held = try holder.flatMap { try first(Int.self, PlaceQueries.ofHolder, booking.now, $0, booking.order) }
+    guard !isEmpty, held ?? 0 < 2 * limit else { return }
+    try take(quarter, for: booking, until: booking.now.advanced(by: Self.holdTime), holder: holder)
   }
 
   /// Gives an order that is being placed the place that it holds, or else the next free one.
@@ -111,8 +119,8 @@ extension RecordTransaction {
   }
 
   /// - Parameter end: of a hold; nil for an order that is placed.
-  private func take(_ quarter: Quarter, for booking: Booking, until end: Timestamp?) throws {
-    try run(PlaceQueries.take, booking.order, booking.tenant, quarter.end, end)
+  private func take(_ quarter: Quarter, for booking: Booking, until end: Timestamp?, holder: String? = nil) throws {
+    try run(PlaceQueries.take, booking.order, booking.tenant, quarter.end, end, holder)
     try run(PlaceQueries.deleteEndedHolds, booking.now, booking.tenant, quarter.end)
   }
 }

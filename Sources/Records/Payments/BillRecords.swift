@@ -60,7 +60,9 @@ extension RecordTransaction {
   /// - Parameter old: the stored one; nil if it is new.
   func write(_ bill: OrderBill, insteadOf old: OrderBill?) throws {
     try insert(bill, onConflict: .update)
-    for (number, entry) in bill.entries.enumerated().dropFirst(old?.entries.count ?? 0) {
+    let isCompacted = old.map(bill.isCompaction) ?? false
+    if isCompacted { try run("DELETE FROM ledger WHERE bill = $1", bill.id) }
+    for (number, entry) in bill.entries.enumerated().dropFirst(isCompacted ? 0 : old?.entries.count ?? 0) {
       try insert(LedgerRow(bill: bill.id, number: number, entry: entry))
     }
     for payment in bill.payments where old?.payments.contains(payment) != true { try write(payment, of: bill) }

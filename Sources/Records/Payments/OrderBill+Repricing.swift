@@ -14,6 +14,28 @@ extension OrderBill {
     beforeWriteOff(at: now) { $0.changeDues(by: differences, cause: cause, at: now) }
   }
 
+  /// Replaces a long ledger in which no money has moved with each person's net due and cover. Otherwise each change of a
+  /// large table's split would make all later ones slower.
+  mutating func compactLedger(at now: Timestamp) {
+    guard entries.count > Self.maxUncompactedEntries, !hasMovedMoney else { return }
+    let (old, cause) = (self, "\(id)/compacted/\(version)")
+    entries = []
+    for person in old.people {
+      postSigned(.due, "\(cause)/due/\(person)", old.due(of: person), from: .sales, to: .person(person), at: now)
+    }
+    for person in old.people {
+      let cover = old.share(of: person) - old.due(of: person)
+      postSigned(.cover, "\(cause)/cover/\(person)", cover, from: .person(host), to: .person(person), at: now)
+    }
+  }
+
+  /// Whether this bill's ledger replaces that of `old`, instead of continuing it.
+  func isCompaction(of old: OrderBill) -> Bool { !old.hasMovedMoney && !entries.starts(with: old.entries.prefix(1)) }
+
+  private var hasMovedMoney: Bool { entries.contains { $0.kind != .due && $0.kind != .cover } }
+
+  private static let maxUncompactedEntries = 300
+
   private mutating func changeDues(by differences: [ParticipantID: Money], cause: String, at now: Timestamp) {
     let changed = differences.sorted { $0.key < $1.key }
     for (person, difference) in changed {

@@ -2,7 +2,7 @@ import Store
 
 /// The tables of payments. Amounts are in minor units of the bill's currency.
 enum PaymentSchema {
-  /// - `ledger`: two rows for each cause, which add up to 0. They are never changed.
+  /// - `ledger`: two rows for each cause, which add up to 0. They are never changed once money has moved.
   /// - `payment_keys`: providers' keys, encrypted with a key that is not in the store.
   /// - `bills.due_at`, `payments.ask_at` and `refunds.send_at` are null if there is nothing to do.
   static let migration = RecordMigration(

@@ -52,8 +52,12 @@ extension RecordTransaction {
   }
 
   /// Stores a sitting, and makes its bill ask for the present shares.
+  ///
+  /// - Parameter isResplit: whether only the split has changed.
   @discardableResult
-  func divide(_ changed: Sitting, at now: Timestamp, refundDelay: Duration = .zero) throws -> ShownSitting {
+  func divide(_ changed: Sitting, at now: Timestamp, refundDelay: Duration = .zero, isResplit: Bool = false) throws
+    -> ShownSitting
+  {
     var sitting = changed
     let before = try shown(sitting)
     if !before.isSplitFixed { sitting.division.divide(before.rounds) }
@@ -68,6 +72,7 @@ extension RecordTransaction {
       guard difference != .zero else { continue }
       bill.reprice(by: [person: difference], cause: "\(bill.id)/divided/\(bill.entries.count)", at: now)
     }
+    if isResplit { bill.compactLedger(at: now) }
     // A bill that changes stores its sitting again, and may end it.
     try update(sitting)
     bill = try settle(

@@ -130,7 +130,7 @@ extension Directory {
         try records.use(.changes(ofBill: id, by: guest), at: now)
       case .staff(let member): try records.log(StaffAction(.splitChanged, id), by: member, at: now)
       }
-      return try records.divide(sitting, at: now)
+      return try records.divide(sitting, at: now, isResplit: true)
     }
   }
 }

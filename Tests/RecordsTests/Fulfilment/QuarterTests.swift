@@ -41,6 +41,22 @@ struct QuarterTests {
     return rooms
   }
 
+  @Test("one address holds at most two quarters, and can still order", arguments: Engine.allCases)
+  func share(engine: Engine) async throws {
+    let scene = try await Scene(engine, #""ordersPerQuarter":1"#)
+    var rooms: [RoomID] = []
+    for (time, address, isHeld) in [
+      ("19:30", "a", true), ("19:45", "a", true), ("20:00", "a", false), ("20:15", "b", true),
+    ] {
+      let room = try await scene.takeaway("room-\(rooms.count)", at: time)
+      rooms.append(room)
+      _ = try await scene.directory.holdTime(in: room, try await scene.state(room), by: Scene.host, from: address)
+      #expect(try await scene.isFull(time) == isHeld)
+    }
+    #expect(try await scene.finalize(rooms[2]).map(\.wantedAt) == [Scene.time("20:00")])
+    await scene.node.stop()
+  }
+
   @Test("of fifty orders that are placed at once on several nodes, three get each quarter", arguments: Engine.allCases)
   func fifty(engine: Engine) async throws {
     let scene = try await Scene(engine, #""ordersPerQuarter":3"#)

@@ -351,4 +351,18 @@ struct SittingTests {
       #expect(try await scene.refusal { _ = try await scene.directory.openTable("t", "5") } == "invitation_not_found")
     }
   }
+
+  @Test("changing the split again and again does not grow the ledger", arguments: Engine.allCases)
+  func manySplits(engine: Engine) async throws {
+    try await TableScene.with(engine) { scene in
+      let room = try await scene.round(("asha", 100), ("ravi", 200), ("mina", 400), ("dev", 500))
+      let dev = scene.id("dev", in: room)
+      try await scene.split(room, .equal)
+      _ = try await scene.directory.changeBill("t", room.sitting ?? "") { $0.cover(dev, at: $1) }
+      for number in 0...40 { try await scene.split(room, number % 2 == 0 ? .itemized : .equal) }
+      #expect(try #require(try await scene.sitting(room).bill).entries.count < 100)
+      #expect(try await scene.owed(room, "asha", "ravi", "mina", "dev") == [400, 200, 400, 200])
+      #expect(try await scene.faults() == [])
+    }
+  }
 }

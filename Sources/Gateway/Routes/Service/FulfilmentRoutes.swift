@@ -48,7 +48,8 @@ struct FulfilmentRoutes: Sendable {
     }
     rooms.answer(.post, "fulfilment/hold", in: router) { caller, _ in
       let expected = try await directory.holdTime(
-        in: caller.room, try caller.requireOrder(), by: try caller.requireParticipant())
+        in: caller.room, try caller.requireOrder(), by: try caller.requireParticipant(),
+        from: rooms.urls.settings.knowsAddresses ? caller.context.rateLimitKey : nil)
       return .object { $0.field("expectedAt", expected.millis) }
     }
   }

@@ -29,7 +29,8 @@ export function voiceForm() {
   const terms = make("p.warning", null, texts.geminiTerms);
   const used = make("p");
   const meter = make("meter", { "aria-label": texts.today });
-  const more = make("div", null, section(texts.limits, make("p.hint", null, texts.limitsHint), ...limits));
+  const unshared = make("p.warning", null, texts.oneNetwork);
+  const more = make("div", null, section(texts.limits, make("p.hint", null, texts.limitsHint), ...limits, unshared));
   const today = section(texts.today, used, meter);
   const parts = make(
     "div.parts.voice",
@@ -46,6 +47,7 @@ export function voiceForm() {
       terms.hidden = provider.get() !== "gemini";
       key.show(provider.get(), keyHint.get(), !isAbsent && isOn.get() && needsKey.get());
       const [minutes, most] = [minutesUsed.get() ?? 0, limits[0].get() || 1];
+      unshared.hidden = limits[2].get() <= most / 2;
       write(used, texts.used(minutes, most, conversations.get() ?? 0));
       Object.assign(meter, { max: most, high: 0.8 * most, optimum: 0, value: minutes });
     },

@@ -43,6 +43,7 @@ export default {
       `${minutes} of ${most} minutes · ${running === 1 ? "1 conversation" : `${running} conversations`} now`,
     limits: "Limits",
     limitsHint: "Providers charge for talking time. When a limit is reached, guests order from the menu.",
+    oneNetwork: "One visitor could use most of the day's minutes. Give one network at most half of them.",
     limitNames: {
       tenantMinutes: "Per day, for the restaurant",
       guestMinutes: "For one guest in one order",
