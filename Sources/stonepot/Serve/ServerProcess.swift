@@ -21,6 +21,7 @@ struct ServerProcess {
   let settings: ServeSettings
   /// Created when the log settings are known.
   let logger: Logger
+  private let repeatedLogs = RepeatedLogs()
   private let time = WallClock()
   /// The kind of process, as traces name it.
   private let service: String
@@ -31,11 +32,13 @@ struct ServerProcess {
   ) async throws {
     self.service = service
     let settings = try await ServeSettings(options: options, takesClients: takesClients, environment: environment)
-    LoggingSystem.bootstrap { label in
+    LoggingSystem.bootstrap { [repeatedLogs] label in
       var handler = StreamLogHandler.standardError(label: label)
       handler.logLevel = settings.logLevel
-      return handler
+      return repeatedLogs.wrapping(handler)
     }
+    // Ends with the process.
+    Task { [repeatedLogs] in await ContinuousClock().repeatEvery(RepeatedLogs.flushInterval) { repeatedLogs.flush() } }
     logger = Logger(label: "stonepot")
     self.settings = settings
   }
@@ -236,6 +239,7 @@ struct ServerProcess {
     var configuration = ServiceGroupConfiguration(services: services, logger: logger)
     // A client that does not read must not keep the node from stopping.
     configuration.maximumGracefulShutdownDuration = Deadlines().endLimit
+    defer { repeatedLogs.flush() }
     do {
       try await ServiceGroup(configuration: configuration).run()
     } catch let error as Superseded {
@@ -285,7 +289,6 @@ struct ServerProcess {
     telling histories: StoreHistories, _ group: any EventLoopGroup, _ beginning: Beginning
   ) async throws -> (store: any RoomStore & RecordStore, records: ProcessRecords) {
     try await beginning.wait.value(saying: "waiting for the store") { takesLong in
-      var lastReason: String?
       while true {
         do {
           let store = try await settings.store.open(
@@ -307,11 +310,8 @@ struct ServerProcess {
             let remedy = settings.store.remedy.map { "; \($0)" } ?? ""
             throw StartFailure(message: "the store \(settings.store) cannot be opened: \(error.message)\(remedy)")
           }
-          if error.message != lastReason {
-            logger.warning("waiting for the store \(settings.store)", metadata: ["reason": "\(error.message)"])
-          }
+          logger.warning("waiting for the store \(settings.store)", metadata: ["reason": "\(error.message)"])
           takesLong()
-          lastReason = error.message
         }
         try await Task.sleep(for: .seconds(1))
       }
