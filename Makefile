@@ -101,6 +101,8 @@ bench-scale: setup-scale build ## how cost grows
 	benchmarks/scale $(CURVES)
 bench-orders: setup-scale setup-tools build ## whole orders on a cluster
 	$(PYTHON) benchmarks/orders $(PARTS)
+bench-aged: setup-scale server ## each route in a store with two years of orders
+	benchmarks/aged
 bench-voice: setup-bench build ## conversations and spoken orders
 	benchmarks/voice $(PARTS)
 bench-page: setup-page server ## the order page on a simulated phone
