@@ -318,7 +318,7 @@ package enum DirectorySchema {
     PictureSchema.migration,
     RecordMigration(number: 27, sql: "ALTER TABLE orders ADD COLUMN table_name text;"),
     SalesRollups.migration,
-    CustomerSchema.recentCarts,
+    CustomerSchema.erasures,
     Retention.migration,
     // Who holds a time slot or a conversation, as digests.
     RecordMigration(

@@ -81,20 +81,20 @@ private struct Watched: RecordTransaction {
     // A tenant has a limited number of pictures, which are counted for a new one, and looked at once an hour.
     "AS bytes FROM pictures WHERE tenant = $1", "FROM pictures WHERE tenant = $1 AND needed_at < $2",
     // Once an hour.
-    "DELETE FROM staff_sessions WHERE ended_at < $1",
+    "DELETE FROM staff_sessions WHERE ended_at < $1", "DELETE FROM erased_participants WHERE erased_at < $1",
   ]
 
   /// They have a row for each tenant or process, a few for each tenant, or only work that waits.
   private static let shortTables: Set = [
     "tenants", "menus", "payment_settings", "payment_keys", "order_numbers", "webhook_endpoints", "staff", "processes",
     "secrets", "notices", "invoice_numbers", "voice_settings", "voice_conversations", "checklists",
-    "erased_participants",
+    "deferred_erasures",
   ]
 
   /// Other indexes with a condition have only what is running or waiting.
   private static let longIndexes: Set = [
     "orders_by_collaborative_order", "events_by_number", "events_by_tenant", "payments_by_checkout",
-    "payments_by_reference", "invitations_by_age", "webhook_deliveries_by_end",
+    "payments_by_reference", "invitations_by_age", "webhook_deliveries_by_end", "collaborative_orders_by_update",
   ]
 
   /// Very many rows can have the same value in them.

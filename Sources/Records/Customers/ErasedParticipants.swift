@@ -90,7 +90,7 @@ extension RecordTransaction {
       erased.reason = order.reason.map { redaction.words($0) }
       try update(erased)
       if order.status == .finalized, redaction.openOrders.contains(order.id) {
-        try deferErasure(in: order.id, redaction, at: order.updatedAt)
+        try deferErasure(in: order.id, redaction)
       }
     }
     for number in redaction.numbers {
@@ -123,7 +123,7 @@ extension RecordTransaction {
       """, tenant)
   }
 
-  func noteErased(_ id: ParticipantID, in room: String, as pseudonym: Pseudonym, at now: Timestamp) throws {
+  private func noteErased(_ id: ParticipantID, in room: String, as pseudonym: Pseudonym, at now: Timestamp) throws {
     try run(
       """
       INSERT INTO erased_participants (room, digest, pseudonym, erased_at) VALUES ($1, $2, $3, $4)
@@ -152,7 +152,7 @@ extension RecordTransaction {
         participants: [id])
       state = try state.erasing(redaction, keepsNotes: !state.status.isTerminal || state.status == .finalized)
       if state.status == .finalized {
-        try deferErasure(in: CollaborativeOrderRecord(room: room, state).id, redaction, at: state.updatedAt)
+        try deferErasure(in: CollaborativeOrderRecord(room: room, state).id, redaction)
       }
     }
     return state
@@ -166,7 +166,7 @@ extension RecordTransaction {
 }
 
 extension ParticipantID {
-  func digest(in room: String) -> String { shortDigest("erased\n\(room)\n\(value)") }
+  fileprivate func digest(in room: String) -> String { shortDigest("erased\n\(room)\n\(value)") }
 }
 
 extension String {

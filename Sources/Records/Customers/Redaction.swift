@@ -16,10 +16,10 @@ struct Redaction: Sendable {
   var participants: Set<ParticipantID> = []
   /// The placed and collaborative orders whose notes the kitchen still needs, because they may be about allergies.
   var openOrders: Set<String> = []
-  /// For events from after the erasure, which no longer name the customer: their placed orders, and what their lines are
-  /// signed with.
+  /// Events from after the erasure no longer name the customer. They are found by the ids of the customer's own orders,
+  /// and by what their lines are signed with in each order or sitting.
   var ownOrders: Set<String> = []
-  var aliases: Set<String> = []
+  var signatures: [String: Set<String>] = [:]
 
   /// What an erased participant is called in an order.
   static let guest = "Guest"
@@ -40,7 +40,10 @@ struct Redaction: Sendable {
   func event(_ json: String) throws(StoreError) -> String {
     let root = try VerbatimJSON(json)
     let keepsNotes = root["id"].map { openOrders.contains($0) } ?? false
-    return redact(root, inTheirOrder: root["id"].map(ownOrders.contains) ?? false, keepsNotes: keepsNotes).json
+    let signed = names.union(root["id"].flatMap { signatures[$0] } ?? [])
+    return redact(
+      root, inTheirOrder: root["id"].map(ownOrders.contains) ?? false, keepsNotes: keepsNotes, signed: signed
+    ).json
   }
 
   /// A tool's result, in which any text may be a sentence with their name or their allergy.
@@ -59,18 +62,18 @@ struct Redaction: Sendable {
     participants.contains(ParticipantID(id)) || numbers.contains { id == $0 || id == "\(tenant)_\($0)" }
   }
 
-  private func redact(_ json: VerbatimJSON, inTheirOrder: Bool, keepsNotes: Bool) -> VerbatimJSON {
+  private func redact(_ json: VerbatimJSON, inTheirOrder: Bool, keepsNotes: Bool, signed: Set<String>) -> VerbatimJSON {
     switch json {
     case .other: return json
     case .text(let text): return .text(withoutNumber(text))
     case .list(let elements):
-      return .list(elements.map { redact($0, inTheirOrder: inTheirOrder, keepsNotes: keepsNotes) })
+      return .list(elements.map { redact($0, inTheirOrder: inTheirOrder, keepsNotes: keepsNotes, signed: signed) })
     case .object(let fields):
       let isAboutThem = Self.idFields.contains { key in json[key].map { isTheirs($0) } ?? false }
       let isTheirOrder = inTheirOrder || isAboutThem && json["customerId"] != nil
       // Placed orders know participants only by name.
       let isTheirDish =
-        json["addedByName"] == nil && json["addedBy"].map { names.contains($0) || aliases.contains($0) } == true
+        json["addedByName"] == nil && json["addedBy"].map(signed.contains) == true
       var redacted: [(key: String, value: VerbatimJSON)] = []
       for (key, value) in fields {
         if key == "contact", isTheirOrder || value["phone"].map({ isTheirs($0) }) == true { continue }
@@ -79,7 +82,7 @@ struct Redaction: Sendable {
           continue
         }
         guard case .text(let text) = value else {
-          redacted.append((key, redact(value, inTheirOrder: isTheirOrder, keepsNotes: keepsNotes)))
+          redacted.append((key, redact(value, inTheirOrder: isTheirOrder, keepsNotes: keepsNotes, signed: signed)))
           continue
         }
         let new: String?

@@ -75,7 +75,7 @@ extension RecordTransaction {
     traces.collaborativeOrders = try values(
       String.self,
       """
-      SELECT id FROM collaborative_orders WHERE tenant = $1 AND updated_at >= $2 AND updated_at < $4
+      SELECT id FROM collaborative_orders WHERE tenant = $1 AND updated_at >= $2 AND updated_at < $4 AND updated_at >= 0
         AND (initiated_by LIKE $3 OR state LIKE $3 OR reason LIKE $3)
       """, tenant, since, pattern, until)
     traces.copies = try copies(tenant, saying: phone.text, from: since, to: until)

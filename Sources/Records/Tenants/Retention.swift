@@ -3,7 +3,7 @@ import Store
 
 /// Deletes what a tenant's `RetentionSettings` no longer keep.
 enum Retention {
-  /// These have only the rows that can still be deleted.
+  /// Partial indexes of the rows that retention can still delete.
   static let migration = RecordMigration(
     number: 30,
     sql: """
@@ -23,7 +23,7 @@ enum Retention {
   fileprivate static let deleteContacts = """
     UPDATE orders SET contact = NULL, version = version + 1 WHERE id IN (
       SELECT id FROM orders WHERE tenant = $1 AND order_type = 'delivery' AND contact IS NOT NULL AND created_at < $2
-        AND coalesce(wanted_at, 0) < $2 ORDER BY created_at LIMIT $3)
+        AND status_updated_at < $2 AND status || '' IN ('delivered', 'cancelled') ORDER BY created_at LIMIT $3)
     RETURNING collaborative_order
     """
 

@@ -4,21 +4,24 @@ import RoomCore
 import Store
 
 extension Directory {
-  /// Does each tenant's hourly work, one tenant after the other. One tenant's damaged record does not stop the others.
+  /// Does each tenant's hourly work, one tenant after the other. One tenant's failure does not stop the others.
   ///
   /// - Parameter currency: that of tenants without one.
   package func maintainTenants(currency: Currency, logger: Logger) async throws {
     let tenants = try await store.readWithOneStatement {
       try $0.values(TenantID.self, "SELECT id FROM tenants UNION SELECT tenant FROM order_numbers")
     }
-    for tenant in tenants where !Task.isCancelled {
-      do {
-        try await applyRetention(of: tenant)
-        try await buildSalesRollups(of: tenant, orIn: currency)
-      } catch let error as StoreError where error.concernsContent {
-        logger.error(
-          "a tenant's records cannot be maintained", metadata: ["tenant": "\(tenant)", "reason": "\(error)"])
+    func forEachTenant(_ task: String, _ work: (TenantID) async throws -> Void) async {
+      for tenant in tenants where !Task.isCancelled {
+        do {
+          try await work(tenant)
+        } catch {
+          logger.warning("\(task) has failed", metadata: ["tenant": "\(tenant)", "reason": "\(error)"])
+        }
       }
     }
+    await forEachTenant("finishing erasures", finishErasures)
+    await forEachTenant("retention", applyRetention)
+    await forEachTenant("building sales rollups") { try await buildSalesRollups(of: $0, orIn: currency) }
   }
 }

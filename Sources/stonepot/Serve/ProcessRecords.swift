@@ -118,7 +118,7 @@ struct ProcessRecords: Sendable {
     await withTaskGroup { group in
       group.addTask { await projector.run(clock: clock) }
       group.addTask { await menuCache.run(clock: clock) }
-      group.addTask { await deleteOldRecords(clock: clock) }
+      group.addTask { await runMaintenance(clock: clock) }
       group.addTask { await upgrade.run(clock: clock, logger: logger) }
       group.addTask { await notices.run(clock: clock, logger: logger) }
       group.addTask { await PaymentWorker(payments, logger: logger).run(clock: clock) }
@@ -130,7 +130,7 @@ struct ProcessRecords: Sendable {
 
   /// Deletes conversations that were not used for a month, and other records that nobody needs any more, and maintains
   /// tenants. One node does it, when it gets the task and then each hour.
-  private func deleteOldRecords(clock: some Clock<Duration>) async {
+  private func runMaintenance(clock: some Clock<Duration>) async {
     var next = clock.now
     await clock.repeatEvery(.seconds(10)) {
       guard next <= clock.now, directory.doesChores else { return }
@@ -146,7 +146,6 @@ struct ProcessRecords: Sendable {
         try await directory.deleteUnusedContacts()
         try await directory.deletePlaces()
         try await directory.deleteUnusedPictures()
-        try await directory.finishErasures()
         try await directory.maintainTenants(currency: tenant.currency, logger: logger)
       } catch {
         logger.warning("old records cannot be deleted now", metadata: ["reason": "\(error)"])

@@ -24,7 +24,7 @@ struct DeferredErasureTests {
     let order = try #require(try await scene.finalize(room).first)
     if isPlacedFirst { try await directory.eraseCustomer("t", phone) }
     for status in [PlacedOrder.Status.confirmed, .preparing, .ready, .delivered] {
-      try await directory.finishErasures()
+      try await directory.finishErasures(of: "t")
       #expect(try await directory.order("t", order.id).items.contains { $0.customization == dish.customization })
       _ = try await directory.updateOrderStatus("t", order.id, to: status)
     }

@@ -14,6 +14,10 @@ struct RetentionTests {
     let (delivered, abandoned) = (try await scene.begin("delivered"), try await scene.begin("abandoned"))
     let contact = try await scene.choose(.delivery, in: delivered).contact
     let order = try #require(try await scene.finalize(delivered).first)
+    _ = try await scene.directory.updateOrderStatus("t", order.id, to: .cancelled)
+    let open = try await scene.begin("open")
+    try await scene.choose(.delivery, contact: FulfilmentScene.meera.replacing("Lake", with: "Hill"), in: open)
+    try await scene.finalize(open)
     var change = CustomerChange(name: "Meera")
     change.deliveryAddress = contact?.address
     _ = try await scene.directory.upsertCustomer("t", try #require(contact?.phone), change)
@@ -32,6 +36,7 @@ struct RetentionTests {
     #expect(try await holders(after: #""abandonedCartDays":30"#) == addresses)
     #expect(try await holders(after: #""addressDays":30"#) == [])
     #expect(try await scene.directory.orders("t", placedBy: scene.id(delivered)).map(\.items) == [order.items])
+    #expect(try await scene.tables(with: "Hill Road").contains("orders"))
     await #expect(throws: RecordRejection.self) { try await holders(after: #""addressDays":0"#) }
     await scene.node.stop()
   }
