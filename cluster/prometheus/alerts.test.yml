@@ -172,3 +172,19 @@ tests:
         exp_samples:
           - {labels: '{alertname="StonepotBackupOverdue", instance="old"}', value: 1}
           - {labels: '{alertname="StonepotBackupOverdue", instance="never"}', value: 1}
+
+  - name: mistakes and a slow node
+    interval: 15s
+    input_series:
+      - {series: 'stonepot_slots_unreachable{job="stonepot", instance="node-1"}', values: 1x60}
+      - {series: 'stonepot_foreign_peers{job="stonepot", instance="node-1"}', values: 1x60}
+      - {series: 'stonepot_settings_differing{job="stonepot", instance="node-1"}', values: 1x60}
+      - {series: 'stonepot_slow_node{job="stonepot", instance="node-1"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="StonepotSlotsUnreachable"}', value: 1}
+          - {labels: '{alertname="StonepotForeignPeer"}', value: 1}
+          - {labels: '{alertname="StonepotSettingsDiffer"}', value: 1}
+          - {labels: '{alertname="StonepotNodeSlow"}', value: 1}

@@ -33,6 +33,42 @@ groups:
           action: "Restart it with the same name. If it does not start, the last line of its log has the reason."
           runbook: docs/troubleshooting.md#a-node-died
 
+      - alert: StonepotSlotsUnreachable
+        expr: stonepot_slots_unreachable > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} reaches no owner of some slots."
+          action: "Run `stonepot admin members` there. Start missing nodes, and check the network."
+          runbook: docs/troubleshooting.md#rooms-are-given-up
+
+      - alert: StonepotForeignPeer
+        expr: stonepot_foreign_peers > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} has a peer that writes to another database."
+          action: "Its log names the peer. Stop a stray process; if two databases accept writes, stop one of them."
+          runbook: docs/troubleshooting.md#a-peer-uses-another-store
+
+      - alert: StonepotSettingsDiffer
+        expr: stonepot_settings_differing > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has another key, secret or setting than a peer."
+          action: "Run `stonepot admin members` to see which, and restart the process that is wrong."
+          runbook: docs/troubleshooting.md#settings-differ
+
+      - alert: StonepotNodeSlow
+        expr: stonepot_slow_node > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} is slow to reach the store, and serves no rooms."
+          action: "Check its network and processors."
+          runbook: docs/troubleshooting.md#a-node-is-slow-to-reach-the-store
+
       # Each process has two connections with each other one. Those that do not answer have an alert of their own.
       - alert: StonepotMemberCutOff
         expr: >

@@ -139,7 +139,9 @@ export function backups(processes) {
 
 /** What running processes say is wrong. @param {readonly Process[]} processes */
 export const warnings = (processes) =>
-  processes.flatMap(({ name, goneAt, figures }) => goneAt ? [] : (figures?.warnings ?? []).map((text) => `${name}: ${text}`));
+  processes.flatMap(({ name, goneAt, figures }) =>
+    goneAt ? [] : (figures?.warnings ?? []).map((text) => `${name}: ${text}`)
+  );
 
 /**
  * The cluster's state in a few words.

@@ -57,6 +57,8 @@ Deno.test("the worst comes first", () => {
   same(state(cluster, all).level, "good");
   same(state(cluster, processesAfter(all, [node("a")], now)).text, "Gone: b");
   same(state(cluster, processesAfter([], [node("a"), node("b", { weight: 0 })], now)).text, "Draining: b");
+  const figures = { ...all[0].figures, warnings: ["--phone differs"] };
+  same(state(cluster, [{ ...all[0], figures }]).text, "Needs attention");
   same(state({ ...cluster, unownedSlots: 3 }, all).level, "bad");
   same(totals(all).p99, undefined);
   same(totals(all).sessions, undefined);

@@ -73,7 +73,9 @@ def copy_day(store: str, days: int) -> None:
     """No server may be using an SQLite store."""
     is_file = store.startswith("sqlite:")
     for table in TABLES:
-        source = f"pragma_table_info('{table}')" if is_file else f"information_schema.columns WHERE table_name = '{table}'"
+        source = (
+            f"pragma_table_info('{table}')" if is_file else f"information_schema.columns WHERE table_name = '{table}'"
+        )
         columns = sql(store, f"SELECT {'name' if is_file else 'column_name'} FROM {source}")
         own = f"tenant = '{TENANT}'"
         if table == "ledger":

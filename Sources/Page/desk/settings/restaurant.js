@@ -56,7 +56,21 @@ export function restaurantForm(member) {
   const { hours, refusing, zone, update } = openingFields();
   const guests = guestsField(member);
   const [currency, invoices, retention] = [ownCurrencyField(), invoicesField(), retentionField()];
-  const fields = [name, address, phone, taxNumber, currency, invoices, logo, colour, hours, refusing, zone, guests, retention];
+  const fields = [
+    name,
+    address,
+    phone,
+    taxNumber,
+    currency,
+    invoices,
+    logo,
+    colour,
+    hours,
+    refusing,
+    zone,
+    guests,
+    retention,
+  ];
   const settings = new SharedRecord(fields, { path: "/settings", method: "PATCH", read: () => ask("/settings") });
   const charges = chargesRecord();
   const noCharges = make("p.hint", { hidden: true });
