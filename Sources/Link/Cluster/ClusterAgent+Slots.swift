@@ -32,7 +32,7 @@ extension ClusterAgent {
         rooms.registry.depose(slot, epoch)
       case .stepDown(let reason, let records):
         logger.error("this node has stopped serving rooms: \(reason)", metadata: ["slots": "\(records.count)"])
-        metrics.stepDowns.increment()
+        if reason != .slowStore { metrics.stepDowns.increment() }
         Task { await stepDown(records, rooms) }
       case .drained:
         // An operator may have ended the drain meanwhile.
