@@ -1,7 +1,7 @@
 import { backups, heirs, places, processesAfter, state, totals, visible } from "./cluster.js";
 import { same } from "../shared/tests/testing.js";
 
-/** @import { Backups, Member } from "./api.js" */
+/** @import { Backups, Figures, Member } from "./api.js" */
 
 /** @param {string} name @param {Partial<Member>} [more] @returns {Member} */
 const node = (name, more) => ({
@@ -57,7 +57,7 @@ Deno.test("the worst comes first", () => {
   same(state(cluster, all).level, "good");
   same(state(cluster, processesAfter(all, [node("a")], now)).text, "Gone: b");
   same(state(cluster, processesAfter([], [node("a"), node("b", { weight: 0 })], now)).text, "Draining: b");
-  const figures = { ...all[0].figures, warnings: ["--phone differs"] };
+  const figures = /** @type {Figures} */ ({ warnings: ["--phone differs"] });
   same(state(cluster, [{ ...all[0], figures }]).text, "Needs attention");
   same(state({ ...cluster, unownedSlots: 3 }, all).level, "bad");
   same(totals(all).p99, undefined);

@@ -37,6 +37,8 @@ struct SalesFacts: Sendable {
     if value != 0 { measures[measure, default: Series()].append(value, at: time.millis) }
   }
 
+  // `Series` is not a `Sequence`.
+  // swift-format-ignore: ReplaceForEachWithForLoop
   /// Not for facts that were read from the store, whose series cannot be continued.
   mutating func add(_ other: SalesFacts) {
     for (key, series) in other.measures { series.forEach { measures[key, default: Series()].append($1, at: $0) } }

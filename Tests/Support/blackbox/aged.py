@@ -17,8 +17,18 @@ DISHES = [{"name": f"Dish {number}", "type": "veg", "price": 60 + 10 * number} f
 ADDRESS = {"street": "12 Hill Road", "city": "Pune", "pincode": "411001"}
 # The newest copy. A period that begins yesterday has none.
 FIRST_DAY = 3
-TABLES = "customers orders collaborative_orders order_contacts sittings bills payments invoices ledger".split()
-IDS = "id collaborative_order session_id sitting room bill cause subject series".split()
+TABLES = [
+    "customers",
+    "orders",
+    "collaborative_orders",
+    "order_contacts",
+    "sittings",
+    "bills",
+    "payments",
+    "invoices",
+    "ledger",
+]
+IDS = ["id", "collaborative_order", "session_id", "sitting", "room", "bill", "cause", "subject", "series"]
 
 
 def open_restaurant(client: Client, tenant: str) -> None:
