@@ -241,6 +241,8 @@ struct PostgresOpeningTests {
   }
 
   /// Changes the stored timeline, so that the store sees a new one, as after the promotion of a standby.
+  ///
+  /// The store must have one session: another that is still connecting would store the real timeline again.
   private func failOver(_ raw: RawPostgres) throws {
     try raw.query("UPDATE meta SET value = '0' WHERE key = 'timeline'")
     try raw.query(
@@ -259,7 +261,7 @@ struct PostgresOpeningTests {
   }
 
   @Test func aMarkIsAWitnessOfAllThatWasToldBeforeIt() async throws {
-    let store = try await open()
+    let store = try await open { $0.sessions = 1 }
     let a = room("a")
     let raw = try RawPostgres(url)
     func historyAfterFailover() async throws -> String {
@@ -314,10 +316,12 @@ struct PostgresOpeningTests {
     let stores = try await [
       open {
         $0.history = "second"
+        $0.sessions = 1
         $0.historyChanged = { identity in heard.withLock { $0[0].append(identity.history) } }
       },
       open {
         $0.history = "third"
+        $0.sessions = 1
         $0.historyChanged = { identity in heard.withLock { $0[1].append(identity.history) } }
       },
     ]
@@ -344,7 +348,10 @@ struct PostgresOpeningTests {
 
   @Test func theProcessThatMadeTheStoreGivesItNewHistoriesAsWell() async throws {
     let heard = Mutex<[String]>([])
-    let store = try await open { $0.historyChanged = { identity in heard.withLock { $0.append(identity.history) } } }
+    let store = try await open {
+      $0.sessions = 1
+      $0.historyChanged = { identity in heard.withLock { $0.append(identity.history) } }
+    }
     let a = room("a")
     var writer = Writer(store)
     let raw = try RawPostgres(url)

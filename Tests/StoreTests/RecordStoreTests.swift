@@ -142,7 +142,8 @@ struct RecordStoreTests {
     await #expect(throws: StoreError.self) { _ = try await place.open([Self.things, more, broken]) }
     let store = try await place.open([Self.things, more])
     #expect(try await store.readRecords { try $0.run("SELECT extra FROM things") }.isEmpty)
-    await #expect(throws: StoreError.self) { try await store.readRecords { try $0.run("SELECT 1 FROM half") } }
+    let half = try? await store.readRecords { try $0.run("SELECT 1 FROM half") }
+    #expect((half != nil) == (engine == .postgres), "only PostgreSQL commits each step")
     await store.close()
     await #expect {
       _ = try await place.open([Self.things])
@@ -152,6 +153,10 @@ struct RecordStoreTests {
     }
     // A program without records leaves them unchanged.
     try await place.open([]).close()
+    let mended = RecordMigration(number: 3, sql: "CREATE TABLE half (id int8); INSERT INTO half VALUES (7)")
+    let resumed = try await place.open([Self.things, more, mended])
+    #expect(try await resumed.readRecords { try $0.values(Int.self, "SELECT id FROM half") } == [7])
+    await resumed.close()
   }
 
   @Test("if the closure throws and the disk fails as well, the error is the disk's")
