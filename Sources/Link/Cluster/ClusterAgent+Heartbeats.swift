@@ -8,13 +8,13 @@ import Synchronization
 /// Writes this node's heartbeats, regularly and on request, and yields its slots if that is slow.
 extension ClusterAgent {
   func beat(_ rooms: Rooms) async {
-    let startedAt = clock()
+    state.withLock { $0.latency.beginWrite(now: clock()) }
     do throws(StoreError) {
       try await writeHeartbeat(rooms)
     } catch {
       logger.warning("the heartbeat cannot be written", metadata: ["reason": "\(error.message)"])
     }
-    state.withLock { $0.latency.recordWrite(startedAt: startedAt, now: clock()) }
+    state.withLock { $0.latency.endWrite(now: clock()) }
   }
 
   private func writeHeartbeat(_ rooms: Rooms) async throws(StoreError) {
@@ -62,7 +62,10 @@ extension ClusterAgent {
   // MARK: - A slow store connection
 
   func compareLatency() {
-    let peers = state.withLock { $0.latency.isComparing ? $0.swim.view.live.filter { $0.member.weight > 0 } : [] }
+    let peers = state.withLock { state in
+      state.latency.tick(now: clock())
+      return state.latency.isComparing ? state.swim.view.live.filter { $0.member.weight > 0 } : []
+    }
     requestHeartbeats(from: peers.map(\.node))
     decideYielding()
   }

@@ -33,7 +33,7 @@ extension ClusterAgent {
       case .stepDown(let reason, let records):
         logger.error("this node has stopped serving rooms: \(reason)", metadata: ["slots": "\(records.count)"])
         if reason != .slowStore { metrics.stepDowns.increment() }
-        Task { await stepDown(records, rooms) }
+        Task { await stepDown(reason, records, rooms) }
       case .drained:
         // An operator may have ended the drain meanwhile.
         state.withLock { if $0.governor?.isDraining == true { drained.open() } }
@@ -99,16 +99,21 @@ extension ClusterAgent {
     _ = await rooms.registry.handOff(Set(records.map(\.slot)))
     do throws(StoreError) {
       try await rooms.store.release(Dictionary(uniqueKeysWithValues: records.map { ($0.slot, $0.epoch) }))
-      let now = clock()
-      let released = records.map { SlotRecord(slot: $0.slot, epoch: $0.epoch, owner: nil) }
-      carryOut(state.withLock { $0.swim.announce(released, now: now) })
+      announceRelease(of: records)
     } catch {
       logger.warning("slots cannot be released", metadata: ["reason": "\(error.message)"])
     }
   }
 
-  private func stepDown(_ records: [SlotRecord], _ rooms: Rooms) async {
+  private func announceRelease(of records: [SlotRecord]) {
+    let released = records.map { SlotRecord(slot: $0.slot, epoch: $0.epoch, owner: nil) }
+    carryOut(state.withLock { $0.swim.announce(released, now: clock()) })
+  }
+
+  private func stepDown(_ reason: StepDownReason, _ records: [SlotRecord], _ rooms: Rooms) async {
     for record in records { rooms.registry.depose(record.slot, record.epoch) }
+    // A claim only compares epochs, so peers need not wait for the slow write.
+    if reason == .slowStore { announceRelease(of: records) }
     await release(records, rooms)
   }
 }

@@ -13,6 +13,7 @@ public struct StoreLatencyMonitor: Sendable {
   private static let backoffRange = Duration.seconds(10)...Duration.seconds(600)
 
   private var writes: [(startedAt: MonotonicTime, latency: Duration)] = []
+  private var pendingSince: MonotonicTime?
   private var peers: [NodeID: (latency: Duration, requestedAt: MonotonicTime)] = [:]
   private var changedAt = MonotonicTime.distantPast
   private var backoff = Duration.zero
@@ -27,8 +28,19 @@ public struct StoreLatencyMonitor: Sendable {
   /// Whether the peers' latencies are needed.
   public var isComparing: Bool { isYielding || minLatency > Self.slowLatency }
 
-  public mutating func recordWrite(startedAt: MonotonicTime, now: MonotonicTime) {
-    writes.append((startedAt, now - startedAt))
+  public mutating func beginWrite(now: MonotonicTime) { pendingSince = now }
+
+  public mutating func endWrite(now: MonotonicTime) {
+    if let startedAt = pendingSince.take() { record(startedAt: startedAt, now: now) }
+  }
+
+  /// Counts a pending write that is already slow. On a busy node it also waits for other slow statements.
+  public mutating func tick(now: MonotonicTime) {
+    if let pendingSince, now - pendingSince > Self.slowLatency { record(startedAt: pendingSince, now: now) }
+  }
+
+  private mutating func record(startedAt: MonotonicTime, now: MonotonicTime) {
+    writes = writes.filter { $0.startedAt != startedAt } + [(startedAt, now - startedAt)]
     while writes.count > 2, now - writes[1].startedAt >= Self.window { writes.removeFirst() }
   }
 

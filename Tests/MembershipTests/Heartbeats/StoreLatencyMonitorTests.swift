@@ -13,10 +13,10 @@ struct StoreLatencyMonitorTests {
     let records = peers.enumerated().map { Scene.record("peer-\($0)", weight: $1 < 0 ? 0 : 100) }
     var (monitor, millis, changes) = (StoreLatencyMonitor(), 0, [Int]())
     while millis < seconds * 1000 {
-      let start = Scene.at(millis)
+      monitor.beginWrite(now: Scene.at(millis))
       millis += latency(millis / 1000)
       let (now, table) = (Scene.at(millis), HeartbeatTable(history: "", rows: [:]))
-      monitor.recordWrite(startedAt: start, now: now)
+      monitor.endWrite(now: now)
       for (record, peer) in zip(records, peers) {
         monitor.receive(
           .init(requestedAt: now, table: table, latency: .milliseconds(abs(peer)), isOnCopy: false), from: record.node)
@@ -36,6 +36,17 @@ struct StoreLatencyMonitorTests {
   }
 
   @Test func oneLongWriteMeansNothing() { #expect(changes(peers: [2, 2]) { $0 == 10 ? 9000 : 2 } == []) }
+
+  @Test func theSecondSlowWriteCountsBeforeItEnds() {
+    var monitor = StoreLatencyMonitor()
+    monitor.beginWrite(now: Scene.at(0))
+    monitor.tick(now: Scene.at(1000))
+    monitor.endWrite(now: Scene.at(4000))
+    #expect(!monitor.isComparing)
+    monitor.beginWrite(now: Scene.at(4750))
+    monitor.tick(now: Scene.at(5000))
+    #expect(monitor.isComparing)
+  }
 
   @Test func itReturnsWhenItIsFastAgain() {
     #expect(changes(peers: [2, 2]) { (10..<40).contains($0) ? 1500 : 2 } == [14, 44])
