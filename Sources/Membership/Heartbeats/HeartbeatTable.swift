@@ -23,6 +23,22 @@ public struct HeartbeatTable: Sendable, Equatable {
     self.history = history
     self.rows = rows
   }
+
+  func freshRows(_ deadlines: Deadlines) -> [NodeID: Row] { rows.filter { $0.value.age <= deadlines.heartbeatFresh } }
+
+  /// The nodes that have written since `earlier` was read.
+  func writers(since earlier: HeartbeatTable) -> [NodeID] {
+    rows.filter { earlier.rows[$0.key]?.writtenAt != $0.value.writtenAt }.map(\.key)
+  }
+
+  /// Whether this may be a later state of the store that had `earlier`.
+  func continues(_ earlier: HeartbeatTable) -> Bool {
+    // A row that `earlier` lacks is new, give or take a slow commit. An old one is from before a backup.
+    let slowCommitMicros: Int64 = 5_000_000
+    let newest = earlier.rows.values.map(\.writtenAt).reduce(0, max) - slowCommitMicros
+    return history == earlier.history
+      && rows.allSatisfy { $0.value.writtenAt >= earlier.rows[$0.key]?.writtenAt ?? newest }
+  }
 }
 
 /// A node's response to a heartbeat request. After the request it has written its heartbeat, and then read all.

@@ -7,6 +7,7 @@ public import RoomCore
 public struct StoreProxy: Sendable {
   private struct Candidate {
     var response: HeartbeatResponse
+    let firstTable: HeartbeatTable
     let since: MonotonicTime
   }
 
@@ -39,55 +40,58 @@ public struct StoreProxy: Sendable {
   public mutating func receive(
     _ response: HeartbeatResponse, from node: NodeID, _ verifier: inout StoreVerifier, now: MonotonicTime
   ) -> [StoreVerifier.Directive] {
-    var directives: [StoreVerifier.Directive] = []
-    if current?.node == node, response.isOnCopy {
+    if response.isOnCopy {
+      candidates[node] = nil
+      guard current?.node == node else { return [] }
       current = nil
       verifier.reset()
       return [.forgetCluster]
     }
     if current?.node == node, response.table.history != verifier.table?.history { current = nil }
-    if current == nil, peers.contains(node) {
-      candidates[node, default: Candidate(response: response, since: now)].response = response
-      if response.isOnCopy { candidates[node] = nil }
-      guard isAcceptable(node, verifier, now: now) else { return [] }
-      if let known = verifier.table, !response.table.continues(known) || verifier.isForeign(node) {
-        if !verifier.isVerified(node) { directives.append(.forgetCluster) }
-        verifier.reset()
-      }
-      candidates = [:]
-      verifier.markVerified(node)
-    } else if current?.node != node {
-      return []
-    }
+    let directives = current == nil ? consider(node, with: response, &verifier, now: now) : []
+    guard current?.node == node else { return [] }
     current = (node, now)
     return directives + verifier.take(response.table, startedAt: response.requestedAt, now: now)
   }
 
+  // MARK: Choosing a node
+
+  /// Makes the node the current one if it is acceptable.
+  private mutating func consider(
+    _ node: NodeID, with response: HeartbeatResponse, _ verifier: inout StoreVerifier, now: MonotonicTime
+  ) -> [StoreVerifier.Directive] {
+    guard peers.contains(node) else { return [] }
+    candidates[node, default: Candidate(response: response, firstTable: response.table, since: now)].response = response
+    guard isAcceptable(node, verifier, now: now) else { return [] }
+    let isOtherStore = verifier.table.map { !response.table.continues($0) || verifier.isForeign(node) } ?? false
+    let isOtherCluster = isOtherStore && !verifier.isVerified(node)
+    if isOtherStore { verifier.reset() }
+    verifier.markVerified(node)
+    (current, candidates) = ((node, now), [:])
+    return isOtherCluster ? [.forgetCluster] : []
+  }
+
   private func isAcceptable(_ node: NodeID, _ verifier: StoreVerifier, now: MonotonicTime) -> Bool {
     guard let candidate = candidates[node] else { return false }
+    let (table, waited) = (candidate.response.table, now - candidate.since)
+    let recent = candidates.values.map(\.response).filter { now - $0.requestedAt <= deadlines.heartbeatFresh }
     // Better candidates get the time to respond.
-    let hasWaited = now - candidate.since >= deadlines.pingTimeout
-    let recent = candidates.values.filter { now - $0.response.requestedAt <= deadlines.heartbeatFresh }
-    let isBest = hasWaited && recent.allSatisfy { nodeCount($0) <= nodeCount(candidate) }
+    let isBest =
+      waited >= deadlines.pingTimeout
+      && recent.allSatisfy { $0.table.freshRows(deadlines).count <= table.freshRows(deadlines).count }
     guard let known = verifier.table else { return isBest }
-    let isContinuation = candidate.response.table.continues(known)
-    if verifier.isVerified(node) { return isContinuation || isBest }
-    if isContinuation, !verifier.isForeign(node) { return hasWaited }
+    if verifier.isVerified(node) { return table.continues(known) || isBest }
+    let isOverdue = waited >= deadlines.storeSwitchDelay
+    if table.continues(known), !verifier.isForeign(node) { return isOverdue || hasQuorum(candidate, of: known) }
     // Connected nodes that do not respond may only be waiting for their database.
-    return isBest && !peers.contains(where: verifier.isVerified) && now - candidate.since >= deadlines.storeSwitchDelay
+    return isOverdue && isBest && !peers.contains(where: verifier.isVerified)
   }
 
-  private func nodeCount(_ candidate: Candidate) -> Int {
-    candidate.response.table.rows.values.count { $0.age <= deadlines.heartbeatFresh }
-  }
-}
-
-extension HeartbeatTable {
-  /// Whether this may be a later state of the store that had `earlier`.
-  fileprivate func continues(_ earlier: HeartbeatTable) -> Bool {
-    // A row that `earlier` lacks is new, give or take a slow commit. An old one is from before a backup.
-    let newest = earlier.rows.values.map(\.writtenAt).reduce(0, max) - 5_000_000
-    return history == earlier.history
-      && rows.allSatisfy { $0.value.writtenAt >= earlier.rows[$0.key]?.writtenAt ?? newest }
+  /// A recent copy continues the known table too, but most of the cluster does not write to it.
+  private func hasQuorum(_ candidate: Candidate, of known: HeartbeatTable) -> Bool {
+    let table = candidate.response.table
+    // A node that stops deletes its row. One that restarts may have two.
+    let expected = Set(known.freshRows(deadlines).keys.compactMap { table.rows[$0]?.address })
+    return table.writers(since: candidate.firstTable).count * 2 > expected.count
   }
 }

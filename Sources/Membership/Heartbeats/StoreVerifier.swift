@@ -53,9 +53,7 @@ public struct StoreVerifier: Sendable {
     freshRows.filter { isVerified($0.key) }.map { ($0.key, $0.value.address) }.sorted { $0.node < $1.node }
   }
 
-  private var freshRows: [NodeID: HeartbeatTable.Row] {
-    table?.rows.filter { $0.value.age <= deadlines.heartbeatFresh } ?? [:]
-  }
+  private var freshRows: [NodeID: HeartbeatTable.Row] { table?.freshRows(deadlines) ?? [:] }
 
   private func isInDoubt(_ node: NodeID) -> Bool {
     guard isVerified(node), let row = table?.rows[node] else { return !isForeign(node) }
@@ -83,7 +81,7 @@ public struct StoreVerifier: Sendable {
   public mutating func take(_ new: HeartbeatTable, startedAt: MonotonicTime, now: MonotonicTime) -> [Directive] {
     guard startedAt >= tableReadAt else { return [] }
     evidence = evidence.filter { peers[$0.key] != nil || new.rows[$0.key] != nil }
-    for (node, row) in new.rows where table?.rows[node]?.writtenAt != row.writtenAt {
+    for node in table.map(new.writers) ?? Array(new.rows.keys) {
       evidence[node, default: Evidence()].changedAt = now
       if table != nil { markVerified(node) }
     }

@@ -106,14 +106,25 @@ struct StoreVerifierTests {
     #expect(world.verified == "bc")
   }
 
-  @Test(arguments: [("live", "x"), ("copy", "")])
+  @Test(arguments: [("live", "xy"), ("copy", "")])
   func itFollowsARestartAtOnceAndARestoreAfterADelay(store: String, atOnce: String) {
     var world = runningWorld(hasStore: false)
-    world.nodes = ["x": store]
+    world.nodes = ["x": store, "y": store]
     world.run(seconds: 1)
     #expect(world.verified == atOnce)
     world.run(seconds: 11)
-    #expect(world.verified == "x" && world.restarts == (store == "copy" ? 1 : 0))
+    #expect(world.verified == "xy" && world.restarts == (store == "copy" ? 1 : 0))
+  }
+
+  @Test func itDoesNotFollowAStrayOnARecentCopyDuringAShortPartition() {
+    var world = runningWorld(hasStore: false)
+    world.stores["copy"] = world.stores["live"]
+    world.nodes = ["x": "copy"]
+    world.run(seconds: 8)
+    #expect(world.verified == "")
+    world.nodes["a"] = "live"
+    world.run(seconds: 20)
+    #expect(world.verified == "a" && world.foreign == "x")
   }
 
   @Test(arguments: ["copy", "old copy"]) func itDoesNotFollowAStrayWhileItsOwnDatabaseIsAway(store: String) {
