@@ -126,9 +126,8 @@ final class PostgresHistory: Sendable {
   /// - Throws: as for commits.
   func mark(on connection: PostgresConnection) throws(PostgresFailure) {
     let (mark, history) = try PostgresMark.write(of: settings.history, on: connection)
-    // Known are the present one, and one that another connection has replaced since it was read.
     let known = state.withLock { $0 }
-    if connection.timeline == known.timeline, !known.known.contains(history) {
+    if connection.timeline == known.timeline {
       adopt(StoreIdentity(cluster: known.identity.cluster, history: history))
     }
     try told(on: connection) { $0.mark = mark }
@@ -206,11 +205,10 @@ final class PostgresHistory: Sendable {
   /// - Parameter verified: the timeline that was checked or has a new history; nil if none was.
   private func adopt(_ identity: StoreIdentity, verified timeline: PostgresTimeline? = nil) {
     let isNew = state.withLock { state in
-      let isNew = state.identity != identity
-      if isNew { state.last = Confirmed() }
-      state.identity = identity
+      // Another connection may have replaced this history since it was read.
+      let isNew = state.known.insert(identity.history).inserted
+      if isNew { (state.identity, state.last) = (identity, Confirmed()) }
       if let timeline, timeline.mayFollow(state.verified) { state.verified = timeline }
-      state.known.insert(identity.history)
       return isNew
     }
     if isNew { settings.historyChanged?(identity) }

@@ -218,23 +218,7 @@ final class PostgresSessions: Sendable {
       guard let sound = connection, case .lost(let failure) = job.run(sound) else { continue }
       connection = nil
       // The statement may have been executed.
-      let error = failure.storeError.blamingNobody
-      guard job.kind.isRead else {
-        job.fail(error)
-        continue
-      }
-      do throws(StoreError) {
-        let again = try connect()
-        connection = again
-        if case .lost(let failure) = job.run(again) {
-          connection = nil
-          job.fail(failure.storeError.blamingNobody)
-        }
-      } catch {
-        // The server may only be full.
-        let hasOthers = state.withLock { $0.connected > 0 }
-        if hasOthers { job.fail(error.blamingNobody) } else { failAll(after: job, error.blamingNobody) }
-      }
+      if job.kind.isRead { connection = retry(job) } else { job.fail(failure.storeError.blamingNobody) }
     }
     let closers = state.withLock { state in
       state.running -= 1
@@ -244,6 +228,22 @@ final class PostgresSessions: Sendable {
     }
     connection = nil
     for closer in closers { closer.resume() }
+  }
+
+  /// Runs a read once more, on a new connection.
+  ///
+  /// - Returns: that connection, unless it has failed too.
+  private func retry(_ job: Job) -> PostgresConnection? {
+    do throws(StoreError) {
+      let connection = try connect()
+      guard case .lost(let failure) = job.run(connection) else { return connection }
+      job.fail(failure.storeError.blamingNobody)
+    } catch {
+      // The server may only be full.
+      let hasOthers = state.withLock { $0.connected > 0 }
+      if hasOthers { job.fail(error.blamingNobody) } else { failAll(after: job, error.blamingNobody) }
+    }
+    return nil
   }
 
   private func connect() throws(StoreError) -> PostgresConnection {
