@@ -127,7 +127,7 @@ extension Directory {
         throw OrderRejection(.contactMissing, "the order's contact was erased: enter it again")
       }
       try booking.schedule.require(booking.wantedAt, for: booking.type, at: now)
-      try records.hold(booking, for: address, isEmpty: state.items.isEmpty)
+      try records.hold(booking, by: state.items.isEmpty ? "empty carts" : address)
       return booking.expectedAt
     }
   }

@@ -70,19 +70,18 @@ extension RecordTransaction {
 
   /// Keeps a place for an order that is about to be placed.
   ///
-  /// An address holds at most the places of two quarters, and an empty cart none. Orders without a hold can be placed all
-  /// the same.
+  /// A holder gets at most the places of two quarters. Orders without a hold can be placed all the same.
   ///
   /// - Throws: `time_full`.
-  func hold(_ booking: Booking, for address: String?, isEmpty: Bool) throws {
+  func hold(_ booking: Booking, by holder: String?) throws {
     guard let limit = booking.limit else { return }
     let quarter = Quarter(until: booking.wantedAt ?? booking.expectedAt)
     guard try hasRoom(quarter, for: booking) else {
       throw RecordRejection(.timeFull, "the kitchen has all the orders that it can take for this quarter of an hour")
     }
-    let holder = address.map { shortDigest("hold\n\(booking.tenant)\n\($0)") }
+    let holder = holder.map { shortDigest("hold\n\(booking.tenant)\n\($0)") }
     let held = try holder.flatMap { try first(Int.self, PlaceQueries.ofHolder, booking.now, $0, booking.order) }
-    guard !isEmpty, held ?? 0 < 2 * limit else { return }
+    guard held ?? 0 < 2 * limit else { return }
     try take(quarter, for: booking, until: booking.now.advanced(by: Self.holdTime), holder: holder)
   }
 

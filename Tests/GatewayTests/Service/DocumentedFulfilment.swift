@@ -37,8 +37,6 @@ struct DocumentedFulfilment {
     let heard = "\(try await brother.client.soFar(as: brother.id))"
     #expect(heard.contains("delivery") && !heard.contains("Lake Road") && !heard.contains("9876543210"))
 
-    host.client.add("Dal", as: host.id)
-    _ = try await host.client.next("item_added")
     try await caller.call("holdTime", 403, room, headers: brother.headers)
     #expect(try await caller.call("holdTime", 200, room, headers: host.headers)["expectedAt"].int == time)
     let rival = try await caller.enter("Tara", #""tenantId":"hill""#, of: "hill", port: port)
@@ -46,6 +44,7 @@ struct DocumentedFulfilment {
     #expect(try await caller.call("holdTime", 409, rival.room, headers: rival.headers)["code"] == "time_full")
     try await pause(&caller, rival)
 
+    host.client.add("Dal", as: host.id)
     host.client.send("finalize", as: host.id)
     _ = try await host.client.next("order_finalized")
     // Reading its bill makes the records hear of the order.

@@ -57,6 +57,19 @@ struct QuarterTests {
     await scene.node.stop()
   }
 
+  @Test("empty carts hold at most two quarters, from any number of addresses", arguments: Engine.allCases)
+  func emptyCarts(engine: Engine) async throws {
+    let scene = try await Scene(engine, #""ordersPerQuarter":1"#)
+    for (name, time, isHeld) in [("a", "19:30", true), ("b", "19:45", true), ("c", "20:00", false)] {
+      let room = try #require(RoomID(name))
+      try await scene.act(in: room, .join(.init(name: "Hostess", tenant: "t", circle: name)))
+      try await scene.choose(.takeaway, at: time, in: room)
+      _ = try await scene.directory.holdTime(in: room, try await scene.state(room), by: Scene.host, from: name)
+      #expect(try await scene.isFull(time) == isHeld)
+    }
+    await scene.node.stop()
+  }
+
   @Test("of fifty orders that are placed at once on several nodes, three get each quarter", arguments: Engine.allCases)
   func fifty(engine: Engine) async throws {
     let scene = try await Scene(engine, #""ordersPerQuarter":3"#)
