@@ -29,10 +29,11 @@ struct RepeatedLogTests {
       for room in 1...rooms { logger.warning(message, metadata: ["room": "\(room)", "reason": "\(reason)"]) }
     }
     fail("outage", rooms: 1000, "the store is unavailable: refused")
+    fail("another task", rooms: 1, #"unavailable("refused")"#)
     fail("damage", rooms: 2, "the store is damaged")
     logs.flush()
     logs.flush()
     fail("outage", rooms: 1, "the store is unavailable: refused")
-    #expect(lines.all.withLock { $0 } == ["outage -", "damage -", "damage -", "outage 999", "outage -"])
+    #expect(lines.all.withLock { $0 } == ["outage -", "damage -", "damage -", "outage 1000", "outage -"])
   }
 }
