@@ -72,8 +72,7 @@ struct Redaction: Sendable {
       let isAboutThem = Self.idFields.contains { key in json[key].map { isTheirs($0) } ?? false }
       let isTheirOrder = inTheirOrder || isAboutThem && json["customerId"] != nil
       // Placed orders know participants only by name.
-      let isTheirDish =
-        json["addedByName"] == nil && json["addedBy"].map(signed.contains) == true
+      let isTheirDish = json["addedByName"] == nil && json["addedBy"].map(signed.contains) == true
       var redacted: [(key: String, value: VerbatimJSON)] = []
       for (key, value) in fields {
         if key == "contact", isTheirOrder || value["phone"].map({ isTheirs($0) }) == true { continue }

@@ -9,7 +9,7 @@ import Store
 ///
 /// The headings need all taxes, so invoices are read twice. Only their keys stay in memory.
 package struct InvoiceTable: Sendable {
-  private typealias Key = (issuedAt: Timestamp, serial: Int64, id: String)
+  fileprivate typealias Key = (issuedAt: Timestamp, serial: Int64, id: String)
 
   private static let maxRows = 1_000_000
   private static let maxTaxes = 100
@@ -27,7 +27,7 @@ package struct InvoiceTable: Sendable {
       let page = try await directory.asReport(of: tenant) {
         try await directory.invoices(tenant, selection, size: Directory.partSize, after: token)
       }
-      keys += page.entries.map { ($0.issuedAt, $0.number.serial, $0.id) }
+      keys += page.entries.map(\.sortKey)
       taxes.formUnion(page.entries.flatMap(\.effect.taxes).map { Self.heading(of: $0.rate) })
       guard keys.count <= Self.maxRows, taxes.count <= Self.maxTaxes else {
         throw RecordRejection(
@@ -50,10 +50,7 @@ package struct InvoiceTable: Sendable {
         try await directory.store.readWithOneStatement { records in
           let invoices = try records.select(
             Invoice.self, "WHERE id IN (\(RowList.select("$1", "wanted text")))", ids.text)
-          let sorted = invoices.sorted {
-            ($0.issuedAt, $0.number.serial, $0.id) < ($1.issuedAt, $1.number.serial, $1.id)
-          }
-          return TableText.lines(of: sorted.map(row))
+          return TableText.lines(of: invoices.sorted { $0.sortKey < $1.sortKey }.map(row))
         }
       }
       try await output(lines)
@@ -92,4 +89,8 @@ extension TableCell {
   fileprivate init(_ amount: Money, _ currency: Currency) {
     self = .number(JSONWriter.text { $0.decimal(units: amount.minorUnits, digits: currency.minorDigits) })
   }
+}
+
+extension Invoice {
+  fileprivate var sortKey: InvoiceTable.Key { (issuedAt, number.serial, id) }
 }

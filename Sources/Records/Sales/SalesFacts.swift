@@ -12,15 +12,22 @@ enum SalesMeasure: String, Sendable {
 struct SalesFacts: Sendable {
   struct Series: Sendable {
     /// Pairs of the milliseconds since the previous value, which may be negative, and the value.
-    fileprivate var numbers: [Int64] = []
-    private var lastMillis: Int64 = 0
+    private(set) var numbers: [Int64]
+    private var lastMillis: Int64
+
+    init(_ numbers: [Int64] = []) {
+      self.numbers = numbers
+      lastMillis = stride(from: 0, to: numbers.count, by: 2).reduce(0) { $0 + numbers[$1] }
+    }
+
+    mutating func append(contentsOf other: Series) { other.forEach(in: .min ..< .max) { append($1, at: $0) } }
 
     mutating func append(_ value: Int64, at millis: Int64) {
       numbers += [millis - lastMillis, value]
       lastMillis = millis
     }
 
-    func forEach(in period: Range<Int64> = .min ..< .max, _ body: (_ millis: Int64, _ value: Int64) -> Void) {
+    func forEach(in period: Range<Int64>, _ body: (_ millis: Int64, _ value: Int64) -> Void) {
       var millis: Int64 = 0
       for index in stride(from: 1, to: numbers.count, by: 2) {
         millis += numbers[index - 1]
@@ -37,12 +44,9 @@ struct SalesFacts: Sendable {
     if value != 0 { measures[measure, default: Series()].append(value, at: time.millis) }
   }
 
-  // `Series` is not a `Sequence`.
-  // swift-format-ignore: ReplaceForEachWithForLoop
-  /// Not for facts that were read from the store, whose series cannot be continued.
   mutating func add(_ other: SalesFacts) {
-    for (key, series) in other.measures { series.forEach { measures[key, default: Series()].append($1, at: $0) } }
-    for (key, series) in other.received { series.forEach { received[key, default: Series()].append($1, at: $0) } }
+    for (key, series) in other.measures { measures[key, default: Series()].append(contentsOf: series) }
+    for (key, series) in other.received { received[key, default: Series()].append(contentsOf: series) }
     for dish in other.dishes.values { dishes.add(dish) }
   }
 }
@@ -74,8 +78,8 @@ extension SalesFacts: StorableObject, JSONColumn {
       try (entry.required("name"), entry.required("numbers"))
     }
     for (name, numbers) in series {
-      if let measure = SalesMeasure(rawValue: name) { facts.measures[measure, default: Series()].numbers = numbers }
-      if let method = PaymentMethod(rawValue: name) { facts.received[method, default: Series()].numbers = numbers }
+      if let measure = SalesMeasure(rawValue: name) { facts.measures[measure] = Series(numbers) }
+      if let method = PaymentMethod(rawValue: name) { facts.received[method] = Series(numbers) }
     }
     let dishes = try object.elements("dishes") { dish throws(JSONError) in
       try Sales.Dish(

@@ -14,6 +14,10 @@ import { words } from "../data/words.js";
 /** Tells the form that a button has changed something. @param {Element} element */
 export const changed = (element) => element.dispatchEvent(new Event("input", { bubbles: true }));
 
+/** @param {string} name @param {HTMLElement} input @param {string} [hint] */
+export const labelled = (name, input, hint) =>
+  make("div", null, make("label", null, make("span", null, name), input), hint && make("small.hint", null, hint));
+
 /**
  * @param {string} name
  * @param {string} label

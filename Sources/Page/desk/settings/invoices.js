@@ -3,6 +3,7 @@ import { make } from "../../shared/dom.js";
 import { locale } from "../../shared/text.js";
 import { latestDayEnd } from "../data/sales.js";
 import { words } from "../data/words.js";
+import { labelled } from "../parts/fields.js";
 
 /** @import { Field } from "../data/shared-record.js" */
 /** @typedef {{ dayEndsAt: string, yearBeginsIn: number, prefix: string, footer: string }} InvoiceSettings */
@@ -17,10 +18,6 @@ const clean = ({ dayEndsAt = "", yearBeginsIn = 4, prefix = "", footer = "" } = 
 
 /** @param {number} wall @param {Intl.DateTimeFormatOptions} options */
 const text = (wall, options) => new Intl.DateTimeFormat(locale, { timeZone: "UTC", ...options }).format(wall);
-
-/** @param {string} name @param {HTMLElement} input @param {string} [hint] */
-export const labelled = (name, input, hint) =>
-  make("div", null, make("label", null, make("span", null, name), input), hint && make("small.hint", null, hint));
 
 /** When the business day ends, and how invoices are numbered and end. @returns {Field} */
 export function invoicesField() {

@@ -1,6 +1,6 @@
 import { make } from "../../shared/dom.js";
 import { words } from "../data/words.js";
-import { labelled } from "./invoices.js";
+import { labelled } from "../parts/fields.js";
 
 /** @import { Field } from "../data/shared-record.js" */
 /** @typedef {{ abandonedCartDays: number | null, addressDays: number | null }} RetentionSettings */

@@ -98,9 +98,8 @@ struct ClusterMember: Sendable {
 extension GatewaySettings {
   fileprivate var sharedSettings: [SharedSetting] {
     guard takesClients else { return [] }
-    return [SharedSetting("--auth", value: tokens == nil ? "open" : "token"), adminToken?.sharedSetting].compactMap(
-      \.self)
-      + (tokens?.sharedSettings ?? [])
+    let mode = SharedSetting("--auth", value: tokens == nil ? "open" : "token")
+    return [mode, adminToken?.sharedSetting].compactMap(\.self) + (tokens?.sharedSettings ?? [])
   }
 }
 
