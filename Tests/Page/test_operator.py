@@ -85,6 +85,16 @@ def test_a_node_is_drained_and_a_room_followed(cluster, person):
     expect(page.locator(".journal")).to_contain_text("Dal Makhani")
 
 
+def test_a_setting_that_differs_is_shown(cluster, serve, person, tmp_path):
+    peer = f"127.0.0.1:{free_port()}"
+    options = ["--store", f"sqlite:{tmp_path}/rooms.sqlite", "--join", peer, "--peer-listen", peer]
+    serve(*options, "--admin-token", OPERATOR, "--name", "node-3", "--currency", "EUR/2", command="node")
+    page = person("Mina", **WALL).page
+    page.goto(link(cluster[1]))
+    expect(page.get_by_text("node-1: --currency differs from that of node-3")).to_be_visible()
+    expect(page.get_by_role("heading", name="Needs attention")).to_be_visible()
+
+
 def test_a_restaurant_is_added(serve, person):
     server = serve("--admin-token", OPERATOR)
     page = person("Mina").page

@@ -53,6 +53,18 @@ def noise(side: int) -> bytes:
     return b"\x89PNG\r\n\x1a\n" + part(b"IHDR", header) + part(b"IDAT", zlib.compress(rows, 1)) + part(b"IEND", b"")
 
 
+def test_retention_is_switched_on_and_off(desk, manager):
+    desk.ask("PATCH", SETTINGS, {"retention": {"addressDays": 45}})
+    manager.reload()
+    addresses = manager.get_by_label("Delete where guests had food delivered")
+    expect(addresses).to_have_value("45")
+    addresses.select_option(label="Never")
+    manager.get_by_label("Delete carts that were never ordered").select_option(label="After 30 days")
+    save(manager)
+    expect(manager.get_by_text("Saved: Deleting old data")).to_be_visible()
+    assert desk.ask("GET", SETTINGS)["retention"] == {"abandonedCartDays": 30}
+
+
 def test_everything_is_saved_at_once(desk, manager):
     manager.get_by_label("Address").fill("12 MG Road\nBengaluru")
     manager.get_by_label("Phone").fill("")
