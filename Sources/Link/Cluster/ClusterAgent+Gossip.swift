@@ -54,12 +54,15 @@ extension ClusterAgent {
 
   private func send(_ message: GossipMessage, to address: PeerAddress, _ node: NodeID?) {
     guard let network = network.withLock({ $0 }) else { return }
-    let connection = node.flatMap { network.line(to: $0) } ?? network.line(to: address)
-    if let connection {
-      if trusts(connection) { connection.send(.gossip(message.encode())) }
-    } else {
+    var connection = node.flatMap { network.line(to: $0) } ?? network.line(to: address)
+    if connection == nil {
       dial(address, network)
+      // A process that joins gets the owners over its own connection. Its clients would wait for the next exchange.
+      if case .pushPullReply = message.body {
+        connection = state.withLock { $0.trust.lines.last { $0.peer.node == node } }
+      }
     }
+    if let connection, trusts(connection) { connection.send(.gossip(message.encode())) }
   }
 
   private func dial(_ address: PeerAddress, _ network: any PeerLines) {
