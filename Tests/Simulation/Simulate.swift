@@ -89,11 +89,12 @@ struct Simulate {
       if let violation = cluster.violation {
         say("seed \(seed): \(violation.kind.rawValue): \(violation.what)")
         if violation.kind == .safety { safety += 1 } else { liveness += 1 }
-        if let mutant = options.mutant {
+        // A bug of safety may only stall some seeds.
+        if let mutant = options.mutant, violation.kind == .safety || mutant.breaks == .liveness {
           say("\(mutant.rawValue): found by seed number \(number + 1), which breaks \(violation.kind.rawValue)")
           if violation.kind == mutant.breaks { return 0 }
           say("it should break \(mutant.breaks.rawValue)")
-          return violation.kind == .safety ? 2 : 3
+          return 2
         }
       } else {
         say("seed \(seed): \(cluster.counts) \(String(cluster.fingerprint.finish(), radix: 16))")
