@@ -124,7 +124,8 @@ struct StoreFaultTests {
       try await site.begin(.fullDisk, for: server)
       #expect(try await asha.ask("During", server.port) == .refused(code: "store_unavailable"))
       server.child.kill(SIGTERM)
-      _ = try await server.child.errorLine { $0.contains("snapshot not saved") }
+      // The snapshot fails for the same reason as the commit.
+      _ = try await server.child.errorLine { $0.contains("the disk is full") && $0.contains("repeats=") }
       #expect(await server.child.exit == .code(0))
 
       // The next server logs what it waits for.
