@@ -7,9 +7,9 @@ import Testing
 /// simulate-mutants` all planted bugs.
 @Suite("Clusters in virtual time", .timeLimit(.minutes(20)))
 struct SimulationTests {
-  @Test("no guarantee is broken, and writes of deposed owners are refused", arguments: 0..<2)
-  func seeds(part: Int) async throws {
-    let (exit, output) = try await simulate(["--seeds", "\(4 * rounds)", "--first", "\(part * 4 * rounds + 1)"])
+  @Test("no guarantee is broken, and writes of deposed owners are refused")
+  func seeds() async throws {
+    let (exit, output) = try await simulate(["--seeds", "\(12 * rounds)"])
     #expect(exit == .code(0), "\(output.suffix(4000))")
     print(lastLine(of: output))
   }
