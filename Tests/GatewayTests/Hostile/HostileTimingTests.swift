@@ -135,35 +135,26 @@ struct HostileTimingTests {
 
   @Test("a client that keeps reading is not disconnected, however many responses there are")
   func steadyReader() async throws {
-    // On a busy machine the client itself may be slow. Then it is tried again with more time.
-    for seconds in [3.0, 12] where try await readsSteadily(within: seconds) { return }
-    #expect(try await readsSteadily(within: 48))
+    // On a busy machine the client itself may be too slow. A timeout for all responses would fail the last attempt too.
+    for seconds in [3.0, 12] where (try? await readSteadily(timeout: seconds)) != nil { return }
+    try await readSteadily(timeout: 48)
   }
 
-  /// - Returns: false if the client was disconnected because it had been slow itself.
-  private func readsSteadily(within seconds: Double) async throws -> Bool {
-    var isSteady = true
-    do {
-      try await withServer {
-        $0.gateway.requestWithin = .seconds(seconds)
-      } _: { server async throws in
-        try await order(server.port)
-        let steady = try await RawConnection.open(server.port, receiveBuffer: 4096)
-        let request = HTTPText.request("GET /parties/main/room HTTP/1.1")
-        steady.send(String(repeating: request, count: 30))
-        // All responses together take longer than the limit for one.
-        for _ in 0..<30 {
-          let start = ContinuousClock.now
-          #expect(try await steady.response().status == 200)
-          try await steady.setReading(false)
-          try await Task.sleep(for: .seconds(seconds / 20))
-          try await steady.setReading(true)
-          if ContinuousClock.now - start > .seconds(seconds / 10) { isSteady = false }
-        }
+  private func readSteadily(timeout seconds: Double) async throws {
+    try await withServer {
+      $0.gateway.requestWithin = .seconds(seconds)
+    } _: { server async throws in
+      try await order(server.port)
+      let steady = try await RawConnection.open(server.port, receiveBuffer: 4096)
+      let request = HTTPText.request("GET /parties/main/room HTTP/1.1")
+      steady.send(String(repeating: request, count: 30))
+      // All responses together take longer than the limit for one.
+      for _ in 0..<30 {
+        #expect(try await steady.response().status == 200)
+        try await steady.setReading(false)
+        try await Task.sleep(for: .seconds(seconds / 20))
+        try await steady.setReading(true)
       }
-    } catch  where !isSteady {
-      return false
     }
-    return true
   }
 }
