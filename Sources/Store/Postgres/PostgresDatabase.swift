@@ -84,9 +84,12 @@ enum PostgresDatabase {
     guard try hasStore(connection) else {
       throw StoreError.refused("the database has no Stonepot store")
     }
-    // In this order, so that a history from before a concurrent check does not count as checked.
-    let noted = (try meta("timeline", on: connection).flatMap { Int64($0) } ?? 0, try meta("origin", on: connection))
     let identity = try label(connection, settings).identity()
+    let noted = (try meta("timeline", on: connection).flatMap { Int64($0) } ?? 0, try meta("origin", on: connection))
+    // Another connection may have started a history between these reads.
+    guard try meta("history", on: connection) ?? "" == identity.history else {
+      return try greeting(connection, settings)
+    }
     let timeline = PostgresTimeline(system: connection.server.system, number: connection.server.timeline ?? noted.0)
     return Greeting(identity: identity, timeline: timeline, origin: try origin(connection), noted: noted)
   }

@@ -211,6 +211,12 @@ final class PostgresHistory: Sendable {
       if let timeline, timeline.mayFollow(state.verified) { state.verified = timeline }
       return isNew
     }
-    if isNew { settings.historyChanged?(identity) }
+    guard isNew else { return }
+    // The last call must name the current history, even if another thread has adopted one meanwhile.
+    var reported: StoreIdentity
+    repeat {
+      reported = self.identity
+      settings.historyChanged?(reported)
+    } while reported != self.identity
   }
 }

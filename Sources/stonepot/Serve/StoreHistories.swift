@@ -11,11 +11,11 @@ final class StoreHistories: Sendable {
 
   /// Called on a thread of the store.
   func tell(_ history: String) {
-    let listeners = state.withLock { state in
-      state.latest = history
-      return state.listeners
+    state.withLock { state in
+      guard exchange(&state.latest, with: history) != history else { return }
+      // Under the lock, so that a later history cannot overtake this one.
+      for listener in state.listeners { listener(history) }
     }
-    for listener in listeners { listener(history) }
   }
 
   func listen(_ body: @escaping @Sendable (String) -> Void) {
