@@ -9,6 +9,7 @@ import Rooms
 import Store
 import StoreTesting
 import Synchronization
+import TestSupport
 import Testing
 import Wire
 
@@ -174,8 +175,7 @@ extension JSONTree {
   var number: Int64? { if case .number(let number) = self { number.integer } else { nil } }
 }
 
-/// The messages of a conversation, compared with a file in `Golden/`. After an intended change, run the tests with
-/// STONEPOT_REWRITE_GOLDEN=1 and review the difference.
+/// The messages of a conversation, compared with a file in `Golden/`.
 struct Transcript {
   private var text = ""
 
@@ -184,13 +184,6 @@ struct Transcript {
   }
 
   func compare(with file: String) throws {
-    let url = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Golden/\(file).txt")
-    if ProcessInfo.processInfo.environment["STONEPOT_REWRITE_GOLDEN"] == "1" {
-      try Data(text.utf8).write(to: url)
-    }
-    let golden = try String(contentsOf: url, encoding: .utf8).split(separator: "\n", omittingEmptySubsequences: false)
-    let found = text.split(separator: "\n", omittingEmptySubsequences: false)
-    #expect(found.count == golden.count, "Golden/\(file).txt")
-    for (found, golden) in zip(found, golden) { #expect(found == golden, "Golden/\(file).txt") }
+    try GoldenFile("Golden/\(file).txt").compare(text)
   }
 }

@@ -18,8 +18,7 @@ import Wire
 
   // MARK: - Transcripts
 
-  /// Compares messages with the transcripts in `Golden/`, which show each one as it is sent. After an intended change,
-  /// run the tests with STONEPOT_REWRITE_GOLDEN=1 and read the diff.
+  /// Compares messages with the transcripts in `Golden/`, which show each one as it is sent.
   ///
   /// - Parameter sync: a message whose `data` is written out only once. Where another message has the same, the file
   ///   says so.
@@ -38,14 +37,7 @@ import Wire
         transcript += "(nothing)\n\n"
       }
     }
-    let url = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Golden/\(file).txt")
-    if ProcessInfo.processInfo.environment["STONEPOT_REWRITE_GOLDEN"] == "1" {
-      try Data(transcript.utf8).write(to: url)
-    }
-    let golden = try String(contentsOf: url, encoding: .utf8).split(separator: "\n", omittingEmptySubsequences: false)
-    let found = transcript.split(separator: "\n", omittingEmptySubsequences: false)
-    #expect(found.count == golden.count)
-    for (found, golden) in zip(found, golden) { #expect(found == golden, "Golden/\(file).txt") }
+    try GoldenFile("Golden/\(file).txt").compare(transcript)
   }
 
   @Test func fullTranscript() throws {

@@ -10,7 +10,7 @@ import Testing
 
 @Suite("Sittings to which anything happens in any order", .timeLimit(.minutes(10)))
 struct RandomSittingTests {
-  private struct Evening {
+  struct Evening {
     let scene: TableScene
     var random: SplitMix64
     /// Filled and not placed yet. Their sitting may end meanwhile.

@@ -6,6 +6,7 @@ import RoomCore
 import Rooms
 import Store
 import StoreTesting
+import Synchronization
 import TestSupport
 import Testing
 
@@ -31,8 +32,10 @@ struct TableScene: Sendable {
     _ body: (TableScene) async throws -> Void
   ) async throws {
     let clock = VirtualClock()
+    let ids = Mutex(1000)
     let node = try await TestNode(
-      try await RecordPlace(engine, records: DirectorySchema.migrations), projects: false, time: Time(clock: clock))
+      try await RecordPlace(engine, records: DirectorySchema.migrations), projects: false, time: Time(clock: clock),
+      makeID: { "id\(ids.withLock { exchange(&$0, with: $0 + 1) })" })
     do {
       let scene = TableScene(
         clock: clock, node: node, guests: GuestAccess(node.orders, rule: .invited),

@@ -56,7 +56,7 @@ struct DirectoryHarness: Sendable {
     }
   }
 
-  private static func text(of value: RecordValue) -> String {
+  static func text(of value: RecordValue) -> String {
     switch value {
     case .null: "null"
     case .integer(let number): String(number)
