@@ -84,12 +84,12 @@ enum PostgresDatabase {
     guard try hasStore(connection) else {
       throw StoreError.refused("the database has no Stonepot store")
     }
-    let identity = try label(connection, settings).identity()
-    let noted = (try meta("timeline", on: connection).flatMap { Int64($0) } ?? 0, try meta("origin", on: connection))
-    // Another connection may have started a history between these reads.
-    guard try meta("history", on: connection) ?? "" == identity.history else {
-      return try greeting(connection, settings)
-    }
+    let cluster = try label(connection, settings).identity().cluster
+    // One statement, because another connection may start a history at any time.
+    let columns = ["history", "timeline", "origin"].map { "max(value) FILTER (WHERE key = '\($0)')" }
+    let row = try connection.run("SELECT \(columns.joined(separator: ", ")) FROM \(PostgresSchema.name).meta")
+    let identity = StoreIdentity(cluster: cluster, history: row.asText(0) ?? "")
+    let noted = (row.asText(1).flatMap { Int64($0) } ?? 0, row.asText(2))
     let timeline = PostgresTimeline(system: connection.server.system, number: connection.server.timeline ?? noted.0)
     return Greeting(identity: identity, timeline: timeline, origin: try origin(connection), noted: noted)
   }

@@ -48,6 +48,8 @@ final class PostgresHistory: Sendable {
 
   private let settings: PostgresConfiguration
   private let state: Mutex<State>
+  /// Held while a history is adopted and reported, so that a later one cannot overtake it. Listeners may read `state`.
+  private let adoption = Mutex(())
 
   /// Checks the database when this process opens it.
   init(
@@ -204,19 +206,15 @@ final class PostgresHistory: Sendable {
 
   /// - Parameter verified: the timeline that was checked or has a new history; nil if none was.
   private func adopt(_ identity: StoreIdentity, verified timeline: PostgresTimeline? = nil) {
-    let isNew = state.withLock { state in
-      // Another connection may have replaced this history since it was read.
-      let isNew = state.known.insert(identity.history).inserted
-      if isNew { (state.identity, state.last) = (identity, Confirmed()) }
-      if let timeline, timeline.mayFollow(state.verified) { state.verified = timeline }
-      return isNew
+    adoption.withLock { _ in
+      let isNew = state.withLock { state in
+        // Another connection may have replaced this history since it was read.
+        let isNew = state.known.insert(identity.history).inserted
+        if isNew { (state.identity, state.last) = (identity, Confirmed()) }
+        if let timeline, timeline.mayFollow(state.verified) { state.verified = timeline }
+        return isNew
+      }
+      if isNew { settings.historyChanged?(identity) }
     }
-    guard isNew else { return }
-    // The last call must name the current history, even if another thread has adopted one meanwhile.
-    var reported: StoreIdentity
-    repeat {
-      reported = self.identity
-      settings.historyChanged?(reported)
-    } while reported != self.identity
   }
 }

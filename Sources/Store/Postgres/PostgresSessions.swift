@@ -218,7 +218,7 @@ final class PostgresSessions: Sendable {
       guard let sound = connection, case .lost(let failure) = job.run(sound) else { continue }
       connection = nil
       // The statement may have been executed.
-      if job.kind.isRead { connection = retry(job) } else { job.fail(failure.storeError.blamingNobody) }
+      if job.kind.isRead { retry(job) { connection = $0 } } else { job.fail(failure.storeError.blamingNobody) }
     }
     let closers = state.withLock { state in
       state.running -= 1
@@ -232,18 +232,19 @@ final class PostgresSessions: Sendable {
 
   /// Runs a read once more, on a new connection.
   ///
-  /// - Returns: that connection, unless it has failed too.
-  private func retry(_ job: Job) -> PostgresConnection? {
+  /// - Parameter setConnection: gets that connection before the read, so that it is counted, and nil if it fails too.
+  private func retry(_ job: Job, setConnection: (PostgresConnection?) -> Void) {
     do throws(StoreError) {
       let connection = try connect()
-      guard case .lost(let failure) = job.run(connection) else { return connection }
+      setConnection(connection)
+      guard case .lost(let failure) = job.run(connection) else { return }
+      setConnection(nil)
       job.fail(failure.storeError.blamingNobody)
     } catch {
       // The server may only be full.
       let hasOthers = state.withLock { $0.connected > 0 }
       if hasOthers { job.fail(error.blamingNobody) } else { failAll(after: job, error.blamingNobody) }
     }
-    return nil
   }
 
   private func connect() throws(StoreError) -> PostgresConnection {

@@ -12,17 +12,16 @@ final class StoreHistories: Sendable {
   /// Called on a thread of the store.
   func tell(_ history: String) {
     state.withLock { state in
-      guard exchange(&state.latest, with: history) != history else { return }
-      // Under the lock, so that a later history cannot overtake this one.
+      state.latest = history
       for listener in state.listeners { listener(history) }
     }
   }
 
   func listen(_ body: @escaping @Sendable (String) -> Void) {
-    let latest = state.withLock { state in
+    state.withLock { state in
       state.listeners.append(body)
-      return state.latest
+      // Under the lock, so that a later history cannot overtake this one.
+      if let latest = state.latest { body(latest) }
     }
-    if let latest { body(latest) }
   }
 }
