@@ -310,7 +310,7 @@ public struct RoomSummary: Sendable, Equatable {
   }
 }
 
-public enum StoreError: Error, Sendable, Equatable {
+public enum StoreError: Error, Sendable, Equatable, CustomStringConvertible {
   /// The store cannot work now: disk full, read-only, locked, connection refused. A retry may succeed.
   case unavailable(String)
   /// Stored data is damaged.
@@ -327,6 +327,8 @@ public enum StoreError: Error, Sendable, Equatable {
     case .closed: "the store is closed"
     }
   }
+
+  public var description: String { message }
 
   /// Whether the error is about the data to be stored, and not about the store.
   public var concernsContent: Bool {

@@ -47,9 +47,9 @@ final class RepeatedLogs: Sendable {
   /// An unavailable store is one cause, whichever task, room or tenant has noticed it. Other lines must be equal.
   private static func key(of event: LogEvent, _ context: Logger.Metadata) -> String {
     let fields = context.merging(event.metadata ?? [:]) { $1 }
-    // Letters only: counts vary, and `StoreError` is logged both as its message and as its description.
     if let reason = fields["reason"]?.description, let label = reason.firstRange(of: "unavailable") {
-      return "\(event.level) \(reason[label.lowerBound...].filter(\.isLetter))"
+      // Counts and durations in the reason vary.
+      return "\(event.level) \(reason[label.lowerBound...].filter { !$0.isNumber })"
     }
     return "\(event.message) \(fields.map { "\($0)=\($1)" }.sorted())"
   }

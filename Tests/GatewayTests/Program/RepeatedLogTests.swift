@@ -29,7 +29,7 @@ struct RepeatedLogTests {
       for room in 1...rooms { logger.warning(message, metadata: ["room": "\(room)", "reason": "\(reason)"]) }
     }
     fail("outage", rooms: 1000, "the store is unavailable: refused")
-    fail("another task", rooms: 1, #"unavailable("refused")"#)
+    fail("another task", rooms: 1, "a read has failed: the store is unavailable: refused")
     fail("damage", rooms: 2, "the store is damaged")
     logs.flush()
     logs.flush()
