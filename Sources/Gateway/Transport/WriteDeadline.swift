@@ -25,7 +25,7 @@ final class WriteDeadline: ChannelOutboundHandler, RemovableChannelHandler {
 
   func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
     let promise = promise ?? context.eventLoop.makePromise()
-    deadlines.append(.now() + within)
+    deadlines.append(context.eventLoop.now + within)
     promise.futureResult.assumeIsolated().whenComplete { _ in self.deadlines.removeFirst() }
     if timeout == nil { look(context) }
     context.write(data, promise: promise)
@@ -36,7 +36,7 @@ final class WriteDeadline: ChannelOutboundHandler, RemovableChannelHandler {
       timeout = nil
       return
     }
-    guard NIODeadline.now() < deadline else {
+    guard context.eventLoop.now < deadline else {
       metrics.slowClients.increment()
       return context.close(promise: nil)
     }

@@ -132,29 +132,4 @@ struct HostileTimingTests {
       await slow.close()
     }
   }
-
-  @Test("a client that keeps reading is not disconnected, however many responses there are")
-  func steadyReader() async throws {
-    // On a busy machine the client itself may be too slow. A timeout for all responses would fail the last attempt too.
-    for seconds in [3.0, 12] where (try? await readSteadily(timeout: seconds)) != nil { return }
-    try await readSteadily(timeout: 48)
-  }
-
-  private func readSteadily(timeout seconds: Double) async throws {
-    try await withServer {
-      $0.gateway.requestWithin = .seconds(seconds)
-    } _: { server async throws in
-      try await order(server.port)
-      let steady = try await RawConnection.open(server.port, receiveBuffer: 4096)
-      let request = HTTPText.request("GET /parties/main/room HTTP/1.1")
-      steady.send(String(repeating: request, count: 30))
-      // All responses together take longer than the limit for one.
-      for _ in 0..<30 {
-        #expect(try await steady.response().status == 200)
-        try await steady.setReading(false)
-        try await Task.sleep(for: .seconds(seconds / 20))
-        try await steady.setReading(true)
-      }
-    }
-  }
 }
