@@ -1,7 +1,5 @@
-import Link
 import Logging
 import Store
-import Synchronization
 
 /// Asks the store for each readiness probe.
 ///
@@ -16,13 +14,12 @@ final class Readiness: Sendable {
     case answers
   }
 
-  private static let patience = Duration.seconds(2)
+  private static let timeout = Duration.seconds(2)
 
   private let store: any RoomStore
   private let need: Need
   private let logger: Logger
-  /// The answer to the present question; nil if there is none.
-  private let answer = Mutex<Latch<Bool>?>(nil)
+  private let probe = SingleFlight<Bool>(timeout: Readiness.timeout)
 
   init(of store: any RoomStore, for need: Need, logger: Logger) {
     self.store = store
@@ -37,37 +34,23 @@ final class Readiness: Sendable {
   }
 
   private func isReady() async -> Bool {
-    let (present, isNew) = answer.withLock { answer -> (Latch<Bool>, Bool) in
-      if let answer { return (answer, false) }
-      let new = Latch<Bool>()
-      answer = new
-      return (new, true)
-    }
-    if isNew { begin(present) }
-    return await present.wait() ?? false
+    if let isReady = await probe.run({ await self.check() }) { return isReady }
+    guard !Task.isCancelled else { return false }
+    let call = need == .writes ? "write" : "read"
+    logger.warning("not ready", metadata: ["reason": "the store has not finished a \(call) for \(Self.timeout)"])
+    return false
   }
 
-  private func begin(_ present: Latch<Bool>) {
-    let timer = Task {
-      // Cancelled if the write ends first.
-      guard (try? await Task.sleep(for: Self.patience)) != nil, present.open(false) else { return }
-      let call = need == .writes ? "write" : "read"
-      logger.warning("not ready", metadata: ["reason": "the store has not finished a \(call) for \(Self.patience)"])
-    }
-    Task {
-      var isReady = true
-      do throws(StoreError) {
-        switch need {
-        case .writes: try await store.checkHealth()
-        case .answers: try await store.checkConnection()
-        }
-      } catch {
-        logger.warning("not ready", metadata: ["reason": "\(error.message)"])
-        isReady = false
+  private func check() async -> Bool {
+    do throws(StoreError) {
+      switch need {
+      case .writes: try await store.checkHealth()
+      case .answers: try await store.checkConnection()
       }
-      timer.cancel()
-      answer.withLock { $0 = nil }
-      present.open(isReady)
+      return true
+    } catch {
+      logger.warning("not ready", metadata: ["reason": "\(error)"])
+      return false
     }
   }
 }

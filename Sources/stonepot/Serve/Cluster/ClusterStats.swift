@@ -15,8 +15,6 @@ final class ClusterStats: Sendable {
   static let interval: Duration = .seconds(2)
   /// Rates and times are those of the last moments, long enough to be steady.
   private static let span = 3
-  /// How long a report waits for the store.
-  private static let patience = Duration.milliseconds(250)
 
   private struct Sample {
     let at: MonotonicTime
@@ -31,8 +29,6 @@ final class ClusterStats: Sendable {
     var others: [NodeID: (stats: ProcessStats, seenAt: MonotonicTime)] = [:]
     /// When the last successful read of `others` began.
     var readAt: MonotonicTime?
-    /// Opens when the present read has ended; nil if there is none.
-    var reading: Latch<Void>?
     /// Deliveries of all processes.
     var webhooksWaiting: Int?
   }
@@ -47,6 +43,7 @@ final class ClusterStats: Sendable {
   /// Nil for a server alone.
   private let agent: ClusterAgent?
   private let state: Mutex<State>
+  private let read = SingleFlight<Void>(timeout: .milliseconds(250))
 
   init(
     name: String, node: NodeID, metrics: PrometheusRegistry, records: ProcessRecords?,
@@ -74,27 +71,15 @@ final class ClusterStats: Sendable {
 
   /// Reads the others' stats, unless that was done a moment ago. Concurrent calls share one read.
   func refresh() async {
-    let now = SteadyClock.now
-    let (reading, isNew) = state.withLock { state -> (Latch<Void>?, Bool) in
-      let isRecent = state.readAt.map { now - $0 < Self.interval / 2 } ?? false
-      guard state.reading == nil, !isRecent else { return (state.reading, false) }
-      state.reading = Latch()
-      return (state.reading, true)
-    }
-    guard let reading else { return }
-    if isNew {
-      Task {
-        await reachStore { records in
-          let written = try await records.directory.processStats()
-          take(written, readAt: now, timeOfDay: WallClock().now())
-          let waiting = try await records.webhooks.backlog().waiting
-          state.withLock { $0.webhooksWaiting = waiting }
-        }
-        state.withLock { $0.reading = nil }
-        reading.open()
+    await read.run { [self] in
+      let now = SteadyClock.now
+      if let last = state.withLock({ $0.readAt }), now - last < Self.interval / 2 { return }
+      await reachStore { records in
+        take(try await records.directory.processStats(), readAt: now, timeOfDay: WallClock().now())
+        let waiting = try await records.webhooks.backlog().waiting
+        state.withLock { $0.webhooksWaiting = waiting }
       }
     }
-    _ = await reading.wait(atMost: Self.patience, on: .continuous)
   }
 
   private func measure(sessions: Int) -> OwnStats {
