@@ -112,7 +112,7 @@ let package = Package(
     .systemLibrary(name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
     .target(
       name: "Store",
-      dependencies: ["RoomCore", "CPostgres", "CSQLite", collections, logging],
+      dependencies: ["RoomCore", "JSONText", "CPostgres", "CSQLite", collections, logging],
       swiftSettings: quick),
     // Floor 3: rooms that run.
     .target(

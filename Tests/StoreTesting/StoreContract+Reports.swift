@@ -21,7 +21,7 @@ extension StoreContract {
       // The same commit again, as if the sender had missed the answer. It is written once.
       for _ in 0..<2 { #expect(await store.commit(commit) == .committed) }
       #expect(await store.commit(writer.makeCommit(second, 1, reports: [report(1, "{}")])) == .committed)
-      let waiting = try await records.readRecords { try $0.reports(of: first, limit: 10) }
+      let waiting = try await records.readRecords { try $0.reports(of: [first], limit: 10) }
       #expect(waiting.map(\.sequence.number) == [1, 3])
       #expect(waiting.map(\.text) == commit.reports.map(\.text) && waiting.allSatisfy { $0.at == commit.at })
       #expect(
@@ -34,7 +34,7 @@ extension StoreContract {
         for report in waiting { try records.remove(report) }
       }
       #expect(await store.commit(commit) == .committed)
-      #expect(try await records.readRecords { try $0.reports(of: first, limit: 10) } == [])
+      #expect(try await records.readRecords { try $0.reports(of: [first], limit: 10) } == [])
       await store.close()
     },
     Sentence("a refused commit stores no reports, and another commit of its transaction does") { harness in

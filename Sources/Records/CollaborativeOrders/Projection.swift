@@ -14,34 +14,31 @@ extension Directory {
   /// - Returns: the number of reports, and whether the rooms may have more.
   func project(_ rooms: [RoomID], of tenant: TenantID) async throws -> (count: Int, hasMore: Bool) {
     let (count, hasMore, spans) = try await write(tenant) { records in
-      var (count, hasMore, spans) = (0, false, [TraceSpan]())
-      for start in stride(from: 0, to: rooms.count, by: StoredReport.mostRooms) {
-        let reports = try records.reports(of: rooms[start...].prefix(StoredReport.mostRooms), limit: Self.mostReports)
-        // The name of a deleted room can be used again, by any tenant.
-        var others: Set<RoomID> = []
-        for stored in reports where !others.contains(stored.room) {
-          let report = try Report(stored)
-          if report.state.tenant == tenant {
-            if let span = report.beginSpan() {
-              spans.append(span)
-              try span.enter { try records.project(report) }
-            } else {
-              try records.project(report)
-            }
-            count += 1
+      var (count, spans) = (0, [TraceSpan]())
+      let reports = try records.reports(of: rooms, limit: Self.maxReports)
+      // The name of a deleted room can be used again, by any tenant.
+      var others: Set<RoomID> = []
+      for stored in reports where !others.contains(stored.room) {
+        let report = try Report(stored)
+        if report.state.tenant == tenant {
+          if let span = report.beginSpan() {
+            spans.append(span)
+            try span.enter { try records.project(report) }
           } else {
-            others.insert(stored.room)
+            try records.project(report)
           }
+          count += 1
+        } else {
+          others.insert(stored.room)
         }
-        hasMore = hasMore || reports.count == Self.mostReports
       }
-      return (count, hasMore, spans)
+      return (count, reports.count == Self.maxReports, spans)
     }
     for span in spans { span.end() }
     return (count, hasMore)
   }
 
-  private static let mostReports = 100
+  private static let maxReports = 500
 
   /// Processes a room's reports. The records are up to date when this returns.
   ///
@@ -55,7 +52,7 @@ extension Directory {
 
   /// The tenant of a room's first report; nil if it has none.
   func tenant(reportingIn room: RoomID) async throws -> TenantID? {
-    try await store.readWithOneStatement { try $0.reports(of: room, limit: 1) }.first.map { try Report($0) }?.state
+    try await store.readWithOneStatement { try $0.reports(of: [room], limit: 1) }.first.map { try Report($0) }?.state
       .tenant
   }
 

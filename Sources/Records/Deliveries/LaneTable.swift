@@ -68,7 +68,8 @@ struct LaneTable: Sendable {
   ) async throws -> [RecordRow] {
     precondition(shares.count <= DeliveryLimits.lanes, "a claim of \(shares.count) lanes")
     guard !shares.isEmpty else { return [] }
-    // Each connection prepares each statement, so there are few sizes.
+    // No `RowList`: a limit for each lane would need LATERAL, which SQLite lacks. Each connection prepares each
+    // statement, so there are few sizes.
     let size = [1, 4, 16].first { $0 >= shares.count } ?? DeliveryLimits.lanes
     let firsts = (0..<size).map { place in
       """

@@ -9,12 +9,10 @@ public struct StoredReport: Sendable, Equatable {
   public let at: Timestamp
   public let text: [UInt8]
 
-  /// How many rooms' reports can be read at once.
-  public static let mostRooms = 20
-
-  fileprivate static let select = "SELECT id, room, sequence, at, text FROM outbox"
+  /// `+ 0` keeps the planner from scanning the whole backlog in the order of ids.
   fileprivate static let ofRooms = """
-    \(select) WHERE room IN (\((2...mostRooms + 1).map { "$\($0)" }.joined(separator: ", "))) ORDER BY room, id LIMIT $1
+    SELECT id, room, sequence, at, text FROM outbox WHERE room IN (\(RowList.select("$1", "name text")))
+    ORDER BY id + 0 LIMIT $2
     """
 
   fileprivate init(_ row: RecordRow) throws {
@@ -24,15 +22,9 @@ public struct StoredReport: Sendable, Equatable {
 }
 
 extension RecordTransaction {
-  /// A room's reports, in order.
-  public func reports(of room: RoomID, limit: Int) throws -> [StoredReport] {
-    try run("\(StoredReport.select) WHERE room = $1 ORDER BY id LIMIT $2", room, limit).map(StoredReport.init)
-  }
-
-  /// The reports of up to `StoredReport.mostRooms` rooms, in order. The limit leaves out later reports of some rooms.
-  public func reports(of rooms: some Collection<RoomID>, limit: Int) throws -> [StoredReport] {
-    let names = rooms.map(\.name) + repeatElement("", count: StoredReport.mostRooms - rooms.count)
-    return try run(StoredReport.ofRooms, with: [limit] + names).map(StoredReport.init).sorted { $0.number < $1.number }
+  /// The oldest reports of some rooms, in order.
+  public func reports(of rooms: [RoomID], limit: Int) throws -> [StoredReport] {
+    try run(StoredReport.ofRooms, RowList(rooms.map { [$0] }).text, limit).map(StoredReport.init)
   }
 
   /// Removes a report. Call this in the transaction that processes it, so that it takes effect once.

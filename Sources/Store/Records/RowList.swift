@@ -1,14 +1,13 @@
 import JSONText
-import Store
 
 /// Many rows as one parameter, so that one prepared statement does for any number of them.
 ///
 ///     try records.run("INSERT INTO pairs \(RowList.select("$1", "name text", "count int8"))", RowList([["a", 1]]).text)
-struct RowList: Sendable {
+package struct RowList: Sendable {
   /// JSON with an array for each row. It is an object, because PostgreSQL's `json_each` takes nothing else.
-  let text: String
+  package let text: String
 
-  init(_ rows: [[any ColumnValue]]) {
+  package init(_ rows: [[any ColumnValue]]) {
     text = JSONWriter.text { writer in
       writer.beginObject()
       for (place, row) in rows.enumerated() {
@@ -28,7 +27,7 @@ struct RowList: Sendable {
   }
 
   /// A query for the rows in `parameter`. Each column is a name and a type.
-  static func select(_ parameter: String, _ columns: String...) -> String {
+  package static func select(_ parameter: String, _ columns: String...) -> String {
     let values = columns.enumerated().map { place, column in
       let words = column.split(separator: " ")
       return "CAST(value ->> \(place) AS \(words[1])) AS \(words[0])"
