@@ -1,5 +1,7 @@
-/// A rate limit per key.
-public struct TokenBuckets: Sendable {
+import Synchronization
+
+/// A rate limit per key. It may be used from any thread.
+public final class TokenBuckets: Sendable {
   /// The maximum number of keys. Further keys are not limited, which protects memory.
   public static let maxKeys = 100_000
 
@@ -9,19 +11,21 @@ public struct TokenBuckets: Sendable {
     public let remaining: Int
   }
 
-  private let burst: Int
+  public let burst: Int
   private let perSecond: Double
-  private var buckets: [String: TokenBucket] = [:]
+  private let buckets = Mutex<[String: TokenBucket]>([:])
 
   public init(burst: Int, perSecond: Double) {
     self.burst = burst
     self.perSecond = perSecond
   }
 
+  public convenience init(perHour: Int) { self.init(burst: perHour, perSecond: Double(perHour) / 3600) }
+
   /// - Returns: nil if the key is not limited.
-  public mutating func take(_ key: String, now: UInt64) -> Reading? {
-    if buckets[key] == nil {
-      if buckets.count >= Self.maxKeys {
+  public func take(_ key: String, now: UInt64) -> Reading? {
+    buckets.withLock { buckets in
+      if buckets.count >= Self.maxKeys, buckets[key] == nil {
         // A full bucket can be removed.
         buckets = buckets.compactMapValues { bucket in
           var bucket = bucket
@@ -29,16 +33,22 @@ public struct TokenBuckets: Sendable {
         }
         if buckets.count >= Self.maxKeys { return nil }
       }
-      buckets[key] = TokenBucket(burst: burst, perSecond: perSecond, now: now)
+      var bucket = buckets[key] ?? TokenBucket(burst: burst, perSecond: perSecond, now: now)
+      defer { buckets[key] = bucket }
+      return Reading(isAdmitted: bucket.take(now: now), remaining: bucket.available(now: now))
     }
-    guard let isAdmitted = buckets[key]?.take(now: now), let left = buckets[key]?.available(now: now) else {
-      return nil
-    }
-    return Reading(isAdmitted: isAdmitted, remaining: left)
   }
 
-  /// Returns a token that was not needed.
-  public mutating func giveBack(_ key: String) { buckets[key]?.giveBack() }
+  /// Takes a token, and returns false if the key has none left.
+  public func admit(_ key: String, at now: Timestamp) -> Bool { take(key, now: now.nanoseconds)?.isAdmitted != false }
 
-  public var count: Int { buckets.count }
+  /// Returns a token that was not needed.
+  public func giveBack(_ key: String) { buckets.withLock { $0[key]?.giveBack() } }
+
+  public var count: Int { buckets.withLock { $0.count } }
+}
+
+extension Timestamp {
+  /// Since 1970, for token buckets.
+  public var nanoseconds: UInt64 { UInt64(clamping: millis) &* 1_000_000 }
 }

@@ -12,56 +12,33 @@ final class CreationLimits: Sendable {
     var tenant: TenantID?
   }
 
-  private struct State {
-    /// Nil: no limit.
-    var byAddress: TokenBuckets?
-    var byTenant: TokenBuckets?
-    /// Limits how often refusals are logged, as strangers cause them.
-    var news: TokenBucket?
-  }
-
-  private let state: Mutex<State>
+  /// Nil: no limit.
+  private let byAddress, byTenant: TokenBuckets?
+  /// Limits how often refusals are logged, as anonymous callers cause them.
+  private let logLimit = Mutex(TokenBucket.onceAMinute(now: 0))
 
   init(perAddressAndHour: Int?, perTenantAndHour: Int?) {
-    state = Mutex(
-      State(
-        byAddress: perAddressAndHour.map { TokenBuckets(burst: $0, perSecond: Double($0) / 3600) },
-        byTenant: perTenantAndHour.map { TokenBuckets(burst: $0, perSecond: Double($0) / 3600) }))
+    byAddress = perAddressAndHour.map(TokenBuckets.init(perHour:))
+    byTenant = perTenantAndHour.map(TokenBuckets.init(perHour:))
   }
 
   /// Counts a new room.
   ///
   /// - Returns: the limit that it would exceed; then nothing is counted.
   func admit(_ creator: Creator, at now: Timestamp) -> RoomLimit? {
-    let now = UInt64(max(0, now.millis)) * 1_000_000
-    return state.withLock { state in
-      if let address = creator.address, state.byAddress?.take(address, now: now)?.isAdmitted == false {
-        return .address
-      }
-      if let tenant = creator.tenant, state.byTenant?.take(tenant.value, now: now)?.isAdmitted == false {
-        if let address = creator.address { state.byAddress?.giveBack(address) }
-        return .tenant
-      }
-      return nil
-    }
+    if let address = creator.address, byAddress?.admit(address, at: now) == false { return .address }
+    guard let tenant = creator.tenant, byTenant?.admit(tenant.value, at: now) == false else { return nil }
+    if let address = creator.address { byAddress?.giveBack(address) }
+    return .tenant
   }
 
   /// Whether to log a refusal: at most once a minute.
-  func isNews(at now: Timestamp) -> Bool {
-    let now = UInt64(max(0, now.millis)) * 1_000_000
-    return state.withLock { state in
-      var news = state.news ?? .onceAMinute(now: now)
-      defer { state.news = news }
-      return news.take(now: now)
-    }
-  }
+  func isNews(at now: Timestamp) -> Bool { logLimit.withLock { $0.take(now: now.nanoseconds) } }
 
   /// The room did not begin.
   func giveBack(_ creator: Creator) {
-    state.withLock { state in
-      if let address = creator.address { state.byAddress?.giveBack(address) }
-      if let tenant = creator.tenant { state.byTenant?.giveBack(tenant.value) }
-    }
+    if let address = creator.address { byAddress?.giveBack(address) }
+    if let tenant = creator.tenant { byTenant?.giveBack(tenant.value) }
   }
 }
 

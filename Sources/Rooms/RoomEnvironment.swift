@@ -96,7 +96,7 @@ final class RoomEnvironment<Encoder: RoomEncoder>: Sendable {
 
   func noteUnreported(_ room: RoomID, of tenant: TenantID?, at now: Timestamp) {
     metrics.unreported.increment()
-    guard unreportedNews.withLock({ $0.take(now: UInt64(clamping: now.millis) &* 1_000_000) }) else { return }
+    guard unreportedNews.withLock({ $0.take(now: now.nanoseconds) }) else { return }
     logger.warning(
       "an order will not reach its kitchen: it was begun with a room token without the claim tenant",
       metadata: ["room": "\(room)", "tenant": "\(tenant?.value ?? "")"])

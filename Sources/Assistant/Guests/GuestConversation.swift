@@ -66,7 +66,7 @@ package final class GuestConversation: Sendable {
     tenant = seat.tenant
     session = try await assistant.begin(seat.tenant).record.id
     let bucket = TokenBucket(
-      burst: Self.callBurst, perSecond: Self.callsPerSecond, now: Self.nanoseconds(assistant.services.now()))
+      burst: Self.callBurst, perSecond: Self.callsPerSecond, now: assistant.services.now().nanoseconds)
     state = Mutex(State(bucket: bucket, room: seat.room.name))
   }
 
@@ -92,7 +92,7 @@ package final class GuestConversation: Sendable {
 
   /// Runs a call, once for each id. Errors are results, too.
   package func run(_ request: Assistant.Request) async -> (result: ToolResult, display: Display?) {
-    let (now, fingerprint) = (Self.nanoseconds(assistant.services.now()), request.fingerprint)
+    let (now, fingerprint) = (assistant.services.now().nanoseconds, request.fingerprint)
     let (refusal, id) = state.withLock { state -> (ToolResult?, String?) in
       guard state.bucket.take(now: now) else { return (.tooManyCalls, nil) }
       if request.confirmsOrder, state.summary?.isAnswered != true { return (.notAnswered, nil) }
@@ -156,8 +156,6 @@ package final class GuestConversation: Sendable {
 
   /// Forgets what the guest has said. What is in the order stays. Without this, that happens after thirty days.
   package func end() async { await assistant.forget(tenant, session: session) }
-
-  private static func nanoseconds(_ time: Timestamp) -> UInt64 { UInt64(clamping: time.millis) &* 1_000_000 }
 }
 
 extension GuestConversation.Display {

@@ -49,7 +49,7 @@ actor PictureCache {
   private var reads: [Key: Task<File?, any Error>] = [:]
   private var lastRead: Task<File?, any Error>?
   private var readsOfClients: [String: Int] = [:]
-  private var misses: TokenBuckets
+  private let misses: TokenBuckets
 
   init(
     limits: Limits = Limits(), now: @escaping @Sendable () -> Timestamp,
@@ -75,7 +75,7 @@ actor PictureCache {
         status: 503, code: "overloaded", title: "Too many pictures are being read", detail: "ask again in a moment")
     }
     // Counted first, so that many at once do not pass, and given back unless there is no such picture.
-    guard misses.take(client, now: UInt64(clamping: now().millis) &* 1_000_000)?.isAdmitted != false else {
+    guard misses.admit(client, at: now()) else {
       throw Problem(
         status: 503, code: "overloaded", title: "Too many pictures are being read",
         detail: "too many unknown pictures were asked for from this network address: ask again later")

@@ -3,22 +3,20 @@ import Hummingbird
 import Records
 import RoomCore
 import Rooms
-import Synchronization
 
 /// Limits how many unknown codes of set-up links an address tries on this gateway, whatever `--key-rate` says.
-final class SetupTries: Sendable {
+struct SetupTries: Sendable {
   static let burst = 20
   private static let secondsPerTry = 3
 
   private let time: any TimeSource
-  private let buckets = Mutex(TokenBuckets(burst: burst, perSecond: 1 / Double(secondsPerTry)))
+  private let buckets = TokenBuckets(burst: burst, perSecond: 1 / Double(secondsPerTry))
 
   init(time: any TimeSource) { self.time = time }
 
   /// A try is counted first, so that many at once do not pass, and given back unless its code is unknown.
   func counting(_ address: String, _ body: () async throws -> Response) async throws -> Response {
-    let now = UInt64(clamping: time.now().millis) &* 1_000_000
-    guard buckets.withLock({ $0.take(address, now: now) })?.isAdmitted != false else {
+    guard buckets.admit(address, at: time.now()) else {
       var response = Problem(
         status: 429, code: "rate_limited", title: "Too many requests",
         detail: "too many unknown set-up links were tried from this network address: try again later"
@@ -27,7 +25,7 @@ final class SetupTries: Sendable {
       return response
     }
     var isUnknown = false
-    defer { if !isUnknown { buckets.withLock { $0.giveBack(address) } } }
+    defer { if !isUnknown { buckets.giveBack(address) } }
     do {
       return try await body()
     } catch let rejection as RecordRejection {
