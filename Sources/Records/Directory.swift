@@ -55,14 +55,14 @@ extension Directory {
   ///
   /// - Throws: `StoreError`, or an error of `body`. After `.unavailable` it is unknown whether the change was made.
   package func write<Value: Sendable>(
-    _ tenant: TenantID, _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+    _ tenant: TenantID, _ body: @escaping @Sendable (TenantTurn) throws -> Value
   ) async throws -> Value {
     try await turns.write(tenant, body)
   }
 
   /// The same with the time, which stays the same if `body` is repeated.
   func writeNow<Value: Sendable>(
-    _ tenant: TenantID, _ body: @escaping @Sendable (any RecordTransaction, _ now: Timestamp) throws -> Value
+    _ tenant: TenantID, _ body: @escaping @Sendable (TenantTurn, _ now: Timestamp) throws -> Value
   ) async throws -> Value {
     let now = now()
     return try await write(tenant) { try body($0, now) }

@@ -174,19 +174,19 @@ struct RecordTests {
       .cancelled: [.cancelled],
     ]
     var order = try order()
-    for status in try #require(way[from]) { #expect(try order.become(status, at: start)) }
+    for status in try #require(way[from]) { #expect(try order.transition(to: status, at: start)) }
     let allowed: Set<[PlacedOrder.Status]> = [
       [.pending, .confirmed], [.confirmed, .preparing], [.preparing, .ready], [.ready, .delivered],
       [.pending, .cancelled], [.confirmed, .cancelled], [.preparing, .cancelled],
     ]
     let before = order
     if from == to {
-      #expect(try !order.become(to, at: start))
+      #expect(try !order.transition(to: to, at: start))
     } else if allowed.contains([from, to]) {
-      #expect(try order.become(to, at: start))
+      #expect(try order.transition(to: to, at: start))
       #expect(order.timeline.last?.status == to && order.version == before.version + 1)
     } else {
-      #expect(refusal { _ = try order.become(to, at: start) } == .invalidTransition)
+      #expect(refusal { _ = try order.transition(to: to, at: start) } == .invalidTransition)
       #expect(order == before)
     }
   }
@@ -253,9 +253,9 @@ struct RecordTests {
       order.items[0].customization
         == "erased_x, no nuts. Asharam, Natasha and asha are others; erased_x is hers (erased_x)")
     #expect(order.items[0].addedBy == "t_erased_x" && order.items[0].dishName == "Asha's Dal")
-    #expect(try order.become(.confirmed, at: start))
+    #expect(try order.transition(to: .confirmed, at: start))
     #expect(order.items[0].customization != nil)
-    #expect(try order.become(.cancelled, at: start))
+    #expect(try order.transition(to: .cancelled, at: start))
     #expect(order.items[0].customization == nil && order.items[0].addedBy == nil && order.items[0].quantity == 2)
   }
 

@@ -137,7 +137,7 @@ extension ToolCall {
   }
 
   /// - Throws: `no_table`, `sitting_not_found`.
-  fileprivate func sitting() async throws -> (shown: ShownSitting, person: ParticipantID) {
+  fileprivate func sitting() async throws -> (shown: SittingView, person: ParticipantID) {
     guard let seat, seat.room.table != nil else {
       throw unknown("no_table", "The customer is not at a table. If they are, call start_order with its name first.")
     }
@@ -159,7 +159,7 @@ extension Invitation {
   fileprivate var table: String? { if case .table(let name) = place { name } else { nil } }
 }
 
-extension ShownSitting {
+extension SittingView {
   fileprivate func bill(of person: ParticipantID, _ status: String, _ opening: String) -> ToolResult {
     guard roundCount > 0 else { return .done("nothing_found", "Nothing has been ordered at this table yet.") }
     let (share, owed) = part(of: person)

@@ -25,6 +25,9 @@ package struct CollaborativeOrderRecord: Versioned, Equatable, Sendable {
   /// Why the restaurant has cancelled it before the kitchen got it.
   var reason: String?
 
+  /// Whether staff have taken it, so that no room and no page belongs to it.
+  var isOfCounter: Bool { !isForMembers && !id.hasPrefix("\(room)~") }
+
   /// Takes over a reported state.
   package mutating func become(_ state: CollaborativeOrder) {
     status = state.status

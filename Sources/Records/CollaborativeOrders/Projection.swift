@@ -84,7 +84,7 @@ private struct Report {
   }
 }
 
-extension RecordTransaction {
+extension TenantTurn {
   /// Everything that an order without a table needs is read with one statement.
   private func expectReads(of report: Report) throws {
     let order = CollaborativeOrderRecord(room: report.stored.room, report.state)
@@ -94,7 +94,7 @@ extension RecordTransaction {
       guard case .finalized = report.event else { return }
       _ = try (records.paymentSettings(of: order.tenant), records.hasBill(order.id), records.contact(of: report.state))
     }
-    if case .finalized = report.event { try turn?.expectOrders() } else { try turn?.expectEvents() }
+    if case .finalized = report.event { try expectOrders() } else { try expectEvents() }
   }
 
   fileprivate func project(_ report: Report) throws {
@@ -132,13 +132,14 @@ extension RecordTransaction {
     _ order: CollaborativeOrderRecord, _ state: CollaborativeOrder, at now: Timestamp
   ) throws -> Bool {
     if try addRound(order, state, at: now) { return true }
-    if try beginBill(of: order, state, at: now) { return false }
-    try placeOrders(of: order, state, at: now)
-    return true
-  }
-
-  private func hasGuests(in room: RoomID) throws -> Bool {
-    try !run("SELECT 1 FROM order_participants WHERE collaborative_order = $1 LIMIT 1", room).isEmpty
+    let settings = try paymentSettings(of: tenant)
+    let terms = try settings.ways.isEmpty || hasBill(order.id) ? nil : settings.terms
+    var sale = Sale(finalizing: order, terms: terms, at: now)
+    try save(&sale, at: now)
+    guard let bill = sale.bill else { return true }
+    let owing = state.participantsWhoDidNotPlaceIt.filter { bill.owed(by: $0) > .zero }
+    try notify(.due, of: order, to: owing, at: order.updatedAt)
+    return bill.placedAt != nil
   }
 
   /// Guests who are customers were noted under the room's name, because the order had no record yet.
@@ -152,6 +153,12 @@ extension RecordTransaction {
       ON CONFLICT (collaborative_order, phone) DO NOTHING
       """, order.id, room, order.tenant)
     try run("DELETE FROM order_participants WHERE collaborative_order = $1 AND tenant || '' = $2", room, order.tenant)
+  }
+}
+
+extension RecordTransaction {
+  fileprivate func hasGuests(in room: RoomID) throws -> Bool {
+    try !run("SELECT 1 FROM order_participants WHERE collaborative_order = $1 LIMIT 1", room).isEmpty
   }
 
   /// The customers among the participants: confirmed ones, and in open mode those who joined under a customer's id.

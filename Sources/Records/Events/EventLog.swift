@@ -101,7 +101,7 @@ extension Directory {
     }
     if isComplete { return (last, resumed) }
     return try await write(tenant) { records in
-      try records.turn?.positionEvents()
+      try records.positionEvents()
       return try (records.lastEvent(of: tenant), id.flatMap { try records.mark(after: $0, of: tenant) })
     }
   }
@@ -117,7 +117,7 @@ extension Directory {
   }
 
   func positionEvents(of tenant: TenantID) async throws {
-    _ = try await write(tenant) { try $0.turn?.positionEvents() }
+    _ = try await write(tenant) { try $0.positionEvents() }
   }
 
   /// Deletes old events. Of a tenant's last one the id and the position stay, so that streams can continue after it.

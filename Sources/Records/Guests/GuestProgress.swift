@@ -18,9 +18,9 @@ package struct RoomRecords: Equatable, Sendable {
 /// What the routes for a room's orders, bill and sitting would answer at one moment, for all who may ask.
 package struct GuestProgress: Sendable {
   fileprivate var outcome: OrderOutcome?
-  fileprivate var ownBill: ShownBill?
+  fileprivate var ownBill: BillView?
   fileprivate var sitting: GuestSitting?
-  fileprivate var billOfSitting: ShownBill?
+  fileprivate var billOfSitting: BillView?
 }
 
 extension CollaborativeOrders {
@@ -64,13 +64,13 @@ extension RecordTransaction {
         _ = try (records.paymentSettings(of: known.tenant), known.contact.map { try records.contact(withID: $0) })
       }
       progress.outcome = try outcome(known.tenant, id)
-      progress.ownBill = try bill(known.tenant, id).map { try shown($0) }
+      progress.ownBill = try bill(known.tenant, id).map { try view(of: $0) }
     }
     guard let sitting = try sitting(of: room), sitting.tenant == known.tenant else { return (progress, nil) }
     try expect { _ = try ($0.presentRoom(of: sitting), $0.paymentSettings(of: known.tenant)) }
-    let table = try shown(sitting)
+    let table = try view(of: sitting)
     progress.sitting = GuestSitting(shown: table, next: nil)
-    progress.billOfSitting = try table.bill.map { try shown($0, rounds: table.rounds) }
+    progress.billOfSitting = try table.bill.map { try view(of: $0, in: table) }
     return (progress, try presentRoom(of: sitting))
   }
 }

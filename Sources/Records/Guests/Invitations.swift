@@ -237,7 +237,9 @@ extension RecordTransaction {
     }
     return invitation
   }
+}
 
+extension TenantTurn {
   fileprivate func withdraw(_ invitation: Invitation, at now: Timestamp) throws {
     if case .table(let table) = invitation.place { try clear(invitation.tenant, table: table, at: now) }
     try run("UPDATE invitations SET withdrawn_at = $1 WHERE id = $2", now, invitation.id)

@@ -25,7 +25,9 @@ extension Directory {
   {
     try await writeNow(tenant) { records, now in
       let order = try records.requireOrder(tenant, id)
-      if let new = try records.reconcileInvoices(of: order, issuing: true, at: now) {
+      var sale = try records.sale(of: order)
+      sale.requestInvoice()
+      if let new = try records.save(&sale, at: now) {
         try records.log(StaffAction(.invoiceIssued, order.id, new.number.text), by: staff, at: now)
       }
       let all = try records.invoices(tenant, of: order.invoiceSubject)

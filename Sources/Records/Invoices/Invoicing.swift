@@ -1,28 +1,24 @@
-import JSONText
 import Ordering
 import RoomCore
 import Store
 
 /// Nothing here knows what has happened to an order. It compares what is sold now with what was invoiced, and issues the
 /// difference. So a cancellation, a changed line and a refund need no rule of their own, and a second call does nothing.
-extension RecordTransaction {
-  /// Issues the difference between what was sold and what was invoiced. Call it when orders and bill are stored.
+extension TenantTurn {
+  /// For a change that may issue an invoice.
+  func expectInvoice(of subject: String) throws {
+    try expect { _ = try ($0.invoices(tenant, of: subject), $0.settings(of: tenant), $0.name(ofTenant: tenant)) }
+  }
+
+  /// Stores the difference between what was sold and what was invoiced.
   ///
-  /// - Parameter issuing: false to correct only what has an invoice.
   /// - Returns: the new invoice or credit note, if there is one.
-  @discardableResult
-  func reconcileInvoices(of order: PlacedOrder, issuing: Bool, at now: Timestamp) throws -> Invoice? {
-    let (tenant, subject) = (order.tenant, order.invoiceSubject)
-    if issuing {
-      try expect { records in
-        _ = try (records.ordersInvoiced(with: order), records.salesEntries(of: subject))
-        _ = try (records.settings(of: tenant), records.name(ofTenant: tenant))
-      }
-    }
+  func reconcileInvoices(of sale: Sale, at now: Timestamp) throws -> Invoice? {
+    let (subject, orders) = (sale.id, sale.orders.oldestFirst)
+    guard sale.invoicing != .skip, let first = orders.first else { return nil }
+    try expectInvoice(of: subject)
     let earlier = try invoices(tenant, of: subject)
-    guard issuing || !earlier.isEmpty else { return nil }
-    let orders = try ordersInvoiced(with: order)
-    guard let (kind, supply) = earlier.next(toReach: try sold(orders).supply), let first = orders.first else {
+    guard sale.invoicing == .issue || !earlier.isEmpty, let (kind, supply) = earlier.next(toReach: sale.supply) else {
       return nil
     }
     let settings = try settings(of: tenant)
@@ -39,8 +35,6 @@ extension RecordTransaction {
       corrects: earlier.standing.map { Invoice.Reference(number: $0.number.text, issuedAt: $0.issuedAt) },
       currency: first.currency, supply: supply)
     try insert(invoice)
-    let data = JSONWriter.object { $0.invoice(invoice) }
-    try publish(RecordEvent(.invoiceIssued, tenant: tenant, key: invoice.id, at: issuedAt, data: data))
     return invoice
   }
 
@@ -60,7 +54,9 @@ extension RecordTransaction {
     guard let row = rows.first else { throw StoreError.corrupt("the series \(series) of invoices has no counter") }
     return try (Invoice.Number(series: series, serial: row["last"], prefix: settings.invoices.prefix), row["last_at"])
   }
+}
 
+extension RecordTransaction {
   /// Oldest first.
   func invoices(_ tenant: TenantID, of subject: String) throws -> [Invoice] {
     try select(Invoice.self, "WHERE subject = $1 AND tenant = $2 ORDER BY place", subject, tenant)
@@ -70,21 +66,14 @@ extension RecordTransaction {
   func ordersInvoiced(with order: PlacedOrder) throws -> [PlacedOrder] {
     let column = order.sitting != nil ? "sitting" : order.collaborativeOrder != nil ? "collaborative_order" : "id"
     return try select(PlacedOrder.self, "WHERE \(column) = $1", order.invoiceSubject)
-      .filter { $0.tenant == order.tenant && $0.invoiceSubject == order.invoiceSubject }
-      .sorted { ($0.createdAt, $0.id) < ($1.createdAt, $1.id) }
+      .filter { $0.tenant == order.tenant && $0.invoiceSubject == order.invoiceSubject }.oldestFirst
   }
 
   /// What is left of the orders that share an invoice, after all that was taken off their bill.
   func sold(_ orders: [PlacedOrder]) throws -> [SoldCart] {
     guard let first = orders.first else { return [] }
-    let entries = try salesEntries(of: first.invoiceSubject)
-    let isReduced = entries.contains { $0.kind != .due }
-    return SoldCart.all(of: orders, earned: isReduced ? entries.reduce(Money.zero) { $0 - $1.amount } : nil)
-  }
-
-  private func salesEntries(of bill: String) throws -> [(kind: LedgerEntry.Kind, amount: Money)] {
-    try run("SELECT kind, amount FROM ledger WHERE bill = $1 AND account = 'sales'", bill)
-      .map { try ($0["kind"], $0["amount"]) }
+    let rows = try run("SELECT kind, amount FROM ledger WHERE bill = $1 AND account = 'sales'", first.invoiceSubject)
+    return SoldCart.all(of: orders, salesEntries: try rows.map { try ($0["kind"], $0["amount"]) })
   }
 
   /// Replaces a customer's number in the names of dishes, the only place where an invoice can have it.
@@ -97,8 +86,4 @@ extension RecordTransaction {
       if invoice != old { try update(invoice) }
     }
   }
-}
-
-extension [SoldCart] {
-  var supply: Supply { reduce(.zero) { $0 + $1.supply } }
 }

@@ -1,4 +1,5 @@
 package import Ordering
+import RoomCore
 
 /// What was sold, as an invoice shows it. Supplies can be added and subtracted, so any amount may be negative.
 package struct Supply: Equatable, Sendable {
@@ -140,11 +141,12 @@ struct SoldCart: Sendable {
 
   /// - Parameters:
   ///   - orders: all that share an invoice, oldest first.
-  ///   - earned: what their bill has earned; nil if nothing was taken off it. The last carts bear what is missing.
-  static func all(of orders: [PlacedOrder], earned: Money?) -> [SoldCart] {
+  ///   - salesEntries: those of their bill's account `sales`. The last carts bear what was taken off the bill.
+  static func all(of orders: [PlacedOrder], salesEntries: [(kind: LedgerEntry.Kind, amount: Money)]) -> [SoldCart] {
     let standing = orders.filter { $0.status != .cancelled }
     let carts = Dictionary(grouping: standing) { $0.collaborativeOrder ?? $0.id }
-    var left = earned.map { max(.zero, $0) }
+    let isReduced = salesEntries.contains { $0.kind != .due }
+    var left = isReduced ? max(.zero, salesEntries.reduce(Money.zero) { $0 - $1.amount }) : nil
     return standing.compactMap { first in
       guard let parts = carts[first.collaborativeOrder ?? first.id], parts.first?.id == first.id else { return nil }
       var charges = first.charges ?? Charges()
@@ -161,4 +163,12 @@ struct SoldCart: Sendable {
       return SoldCart(order: first.id, ordered: ordered, supply: supply)
     }
   }
+}
+
+extension [SoldCart] {
+  var supply: Supply { reduce(.zero) { $0 + $1.supply } }
+}
+
+extension [PlacedOrder] {
+  var oldestFirst: [PlacedOrder] { sorted { ($0.createdAt, $0.id) < ($1.createdAt, $1.id) } }
 }

@@ -98,12 +98,11 @@ extension Directory {
   }
 }
 
-extension RecordTransaction {
+extension TenantTurn {
   /// - Parameter sitting: the id for one, if the order begins it.
   fileprivate func take(
     _ asked: CounterRequest, for contact: Contact, from menu: Menu, id: String, sitting: String, at now: Timestamp
   ) throws {
-    let tenant = menu.tenant
     let name = try requireComplete(contact, for: asked, of: tenant, at: now)
     // Callers are apart on a table's bill, and all that staff add for nobody in particular is one share.
     let guest = Participant(
@@ -132,14 +131,10 @@ extension RecordTransaction {
       try insert(
         KnownParticipant(order: id, tenant: tenant, phone: phone, id: guest.id, name: guest.name, joinedAt: now))
     }
-    guard try !addRound(order, state, byStaff: true, at: now) else { return }
-    try placeOrders(of: order, state, at: now, table: asked.table)
-    guard try !paymentSettings(of: tenant).ways.isEmpty,
-      var bill = OrderBill(
-        of: order, state.shares ?? [], in: state.currency, host: guest.id, terms: PaymentTerms(), at: now)
-    else { return }
-    bill.dueAt = nil
-    try settle(bill, insteadOf: nil, at: now, placesOrders: false)
+    guard try !addRound(order, state, at: now) else { return }
+    let terms = try paymentSettings(of: tenant).ways.isEmpty ? nil : PaymentTerms()
+    var sale = Sale(finalizing: order, terms: terms, table: asked.table, at: now)
+    try save(&sale, at: now)
   }
 
   /// - Returns: the name to call out, if there is one.
@@ -172,11 +167,6 @@ extension RecordTransaction {
     guard let room = RoomID("counter.\(id)") else { preconditionFailure("'\(id)' is not a room's name") }
     return room
   }
-}
-
-extension CollaborativeOrderRecord {
-  /// Whether staff have taken it, so that no room and no page belongs to it.
-  var isOfCounter: Bool { !isForMembers && !id.hasPrefix("\(room)~") }
 }
 
 extension PlacedOrder {

@@ -15,12 +15,12 @@ extension Directory {
   ) async throws -> PlacedOrder {
     if let reason, status == .cancelled { try TextRule.reason.require(reason, "reason") }
     return try await writeNow(tenant) { records, now in
-      try records.turn?.expectEvents()
+      try records.expectEvents()
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
-      let before = order.status
-      if try takesBack ? order.goBack(to: status, at: now) : order.become(status, because: reason, at: now) {
-        try records.statusChanged(of: order, from: before, by: staff, at: now)
+      let old = order
+      if try takesBack ? order.goBack(to: status, at: now) : order.transition(to: status, because: reason, at: now) {
+        try records.changeStatus(from: old, to: order, by: staff, at: now)
         if order.status == .ready, !takesBack { try records.notify(.ready, of: order, at: now) }
       }
       return order
@@ -34,7 +34,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, _ index: Int, _ asked: TickRequest, if condition: Precondition = .none
   ) async throws -> PlacedOrder {
     try await writeNow(tenant) { records, now in
-      try records.turn?.expectEvents()
+      try records.expectEvents()
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
       if let seen = asked.changes, seen != order.changes.count {
@@ -42,7 +42,8 @@ extension Directory {
       }
       guard try order.line(index).isDone != asked.isDone else { return order }
       order.items[index].isDone = asked.isDone
-      try records.store(&order, at: now)
+      order.touch(at: now)
+      try records.publish(records.write(.details, of: order))
       return order
     }
   }
@@ -55,7 +56,7 @@ extension Directory {
   ) async throws -> PlacedOrder {
     let time = Timestamp(millis: asked.millis)
     return try await writeNow(tenant) { records, now in
-      try records.turn?.expectEvents()
+      try records.expectEvents()
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
       guard !order.status.isEnd else {
@@ -69,44 +70,39 @@ extension Directory {
       }
       guard time != order.expectedAt else { return order }
       order.expectedAt = time
-      try records.store(&order, at: now)
+      order.touch(at: now)
+      try records.publish(records.write(.details, of: order))
       return order
     }
   }
 }
 
-extension RecordTransaction {
-  /// Stores an order's new status, with what follows for its bill, its invoice and its guests.
+extension TenantTurn {
+  /// Stores an order's new status. Most steps in the kitchen concern no money, and do not load the sale.
   ///
   /// - Throws: `forbidden`.
-  func statusChanged(
-    of order: PlacedOrder, from before: PlacedOrder.Status, by staff: StaffMember?, at now: Timestamp
-  ) throws {
-    let changesSales = order.status == .cancelled || before == .cancelled
-    if changesSales { try requireMayChangeBill(of: order, by: staff, to: "cancel it, or take that back") }
-    try updateStatus(of: order)
-    try placedOrderChanged(order, from: before, at: now)
+  func changeStatus(from old: PlacedOrder, to order: PlacedOrder, by staff: StaffMember?, at now: Timestamp) throws {
+    if Sale.isAffected(by: order, from: old.status) {
+      try expectInvoice(of: order.invoiceSubject)
+      var sale = try sale(of: old)
+      if order.status == .cancelled || old.status == .cancelled {
+        try staff?.requireMayChange(sale, to: "cancel it, or take that back")
+      }
+      sale.changeStatus(of: order, at: now)
+      try save(&sale, at: now)
+    } else {
+      try publish(write(.status, of: order))
+      try finishErasure(after: order)
+    }
     try log(StaffAction(.orderStatus, order.id, order.status.rawValue), by: staff, at: now)
-    try publish(RecordEvent(.orderStatusUpdated, of: order))
-    // A sitting gets its invoice when it ends.
-    let issues = order.status == .delivered && order.sitting == nil
-    if issues || changesSales { try reconcileInvoices(of: order, issuing: issues, at: now) }
-    if changesSales { try notify(order.status == .cancelled ? .cancelled : .placed, of: order, at: now) }
-    try finishErasure(after: order)
   }
 
-  /// Cancels an order of which nothing is left, also one that is ready or delivered.
-  func withdraw(_ order: PlacedOrder, because reason: String, by staff: StaffMember?, at now: Timestamp) throws {
-    var cancelled = order
-    cancelled.withdraw(because: reason, at: now)
-    try statusChanged(of: cancelled, from: order.status, by: staff, at: now)
-  }
-
-  /// Stores an order's new status.
-  func updateStatus(of order: PlacedOrder) throws {
+  /// - Returns: the event to publish.
+  func write(_ change: Sale.OrderChange, of order: PlacedOrder) throws -> RecordEvent {
     // The notes of an erased customer go when the order ends.
     let isErased = if case .erased = order.orderer { true } else { false }
     let hasErasedGuest = (order.items + order.changes.map(\.before)).contains(where: \.isOfErasedGuest)
-    try update(order, by: isErased || hasErasedGuest ? nil : PlacedOrder.statusUpdate)
+    try update(order, by: change == .status && !isErased && !hasErasedGuest ? PlacedOrder.statusUpdate : nil)
+    return RecordEvent(change == .status ? .orderStatusUpdated : .orderUpdated, of: order)
   }
 }

@@ -13,7 +13,7 @@ extension Directory {
   ) async throws -> PlacedOrder {
     let (number, now) = (id ?? makeID(), now())
     return try await write(tenant) { records in
-      try records.turn?.expectOrders()
+      try records.expectOrders()
       try records.expect { _ = try $0.customer(tenant, phone) }
       let menu = try records.menu(tenant, withDishes: false)
       var order = try PlacedOrder.place(

@@ -160,8 +160,8 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
 
   /// - Parameter reason: kept if the order is cancelled.
   /// - Returns: whether the status has changed.
-  package mutating func become(
-    _ next: Status, because reason: String? = nil, at now: Timestamp
+  package mutating func transition(
+    to next: Status, because reason: String? = nil, at now: Timestamp
   ) throws(RecordRejection) -> Bool {
     guard next != status else { return false }
     guard status.next.contains(next) else {

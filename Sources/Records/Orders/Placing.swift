@@ -4,44 +4,53 @@ import Store
 import Traces
 
 /// How orders reach the kitchen.
-extension RecordTransaction {
-  /// - Parameters:
-  ///   - sitting: the id of the order's sitting.
-  ///   - earlier: the sitting's rounds before this one.
-  ///   - table: the table's name, if the caller knows it.
-  func placeOrders(
-    of order: CollaborativeOrderRecord, _ state: CollaborativeOrder, at now: Timestamp, sitting: String? = nil,
-    after earlier: [PlacedRound] = [], table: String? = nil
-  ) throws {
+extension TenantTurn {
+  /// For a change that will place orders.
+  func expectOrders() throws {
+    try expectEvents()
+    try expectOrderNumber()
+    try expect { _ = try ($0.settings(of: tenant), $0.menu(tenant, withDishes: false)) }
+  }
+
+  /// Stores the kitchen's orders for a sale's last cart.
+  func placeOrders(of sale: Sale, at now: Timestamp) throws -> [PlacedOrder] {
+    guard let cart = sale.carts.last, let state = cart.state else {
+      throw StoreError.corrupt("the order of bill \(sale.id) is missing")
+    }
     let span = TraceParent.current.map { TraceSpan("place orders", parent: $0) }
-    let people = try people(of: state, in: order)
+    let people = try people(of: state, in: cart)
     // Staff order for several people under one name. The desk shows such notes above the whole order.
     let marked =
-      order.isOfCounter ? state : DietaryNotes(of: [state] + earlier.reversed().map(\.state)).applied(to: state)
-    let table = try table ?? tableName(of: order.room, tenant: order.tenant)
-    let orders = PlacedOrder.placed(of: order, marked, at: now) { people[$0].map { .customer($0) } ?? .unknown }
-    let menu = try menu(order.tenant, withDishes: false)
-    for var placed in try fulfilled(orders, of: order, state, at: now) {
-      (placed.sitting, placed.tableName) = (sitting, table)
-      try place(placed, from: menu)
+      cart.isOfCounter ? state : DietaryNotes(of: sale.carts.reversed().compactMap(\.state)).applied(to: state)
+    let table = try sale.sitting?.table ?? sale.pending.table ?? tableName(of: cart.room, tenant: tenant)
+    let orders = PlacedOrder.placed(of: cart, marked, at: now) { people[$0].map { .customer($0) } ?? .unknown }
+    let menu = try menu(tenant, withDishes: false)
+    let placed = try fulfilled(orders, of: cart, state, at: now).map { order in
+      var order = order
+      (order.sitting, order.tableName) = (sale.sitting?.id.name, table)
+      return try insertNumbered(order, from: menu)
     }
     span?.set("stonepot.orders", orders.count)
     span?.end()
+    return placed
   }
 
-  /// Gives an order its number, and stores and publishes it.
+  /// Stores and publishes an order that has neither a cart nor a bill.
   ///
   /// - Parameter menu: the tenant's; it needs no dishes.
   /// - Returns: the order with its number.
-  @discardableResult
   func place(_ order: PlacedOrder, from menu: Menu?) throws -> PlacedOrder {
+    let placed = try insertNumbered(order, from: menu)
+    try publish(RecordEvent(.orderCreated, of: placed))
+    return placed
+  }
+
+  private func insertNumbered(_ order: PlacedOrder, from menu: Menu?) throws -> PlacedOrder {
     var order = order
     let isChargedTax = order.charges?.tax.isNone == false
     order.includedTaxes = isChargedTax ? [] : menu?.includedTaxes ?? []
-    guard let turn else { preconditionFailure("an order is placed outside of its tenant's turn") }
-    order.number = try turn.takeOrderNumber()
+    order.number = try takeOrderNumber(max: PlacedOrder.maxNumber)
     try insert(order, onConflict: .ignore)
-    try publish(RecordEvent(.orderCreated, of: order))
     return order
   }
 }

@@ -6,14 +6,6 @@ import Store
 ///
 /// Callers who are no members of staff have the tenant's rights.
 extension RecordTransaction {
-  /// Cancelling or changing an order with a bill pays money back, or asks for more. That is for the till.
-  ///
-  /// - Throws: `forbidden`.
-  func requireMayChangeBill(of order: PlacedOrder, by staff: StaffMember?, to deed: String) throws {
-    guard let staff, staff.role < .till, let id = order.billID, try bill(order.tenant, id) != nil else { return }
-    throw RecordRejection(.forbidden, "this order has a bill: only the till or a manager may \(deed)")
-  }
-
   /// - Parameter sample: the menu of its tenant until that has its own.
   func menu(_ tenant: TenantID, or sample: Menu?) throws -> Menu? {
     try menu(tenant) ?? (sample?.tenant == tenant ? sample : nil)
@@ -33,5 +25,15 @@ extension RecordTransaction {
         "items[\(index)].price must be \(menu.currency.text(of: listed.price)), which is what \(listed.dishName) costs: "
           + "only a manager may set prices")
     }
+  }
+}
+
+extension StaffMember {
+  /// Cancelling or changing an order with a bill pays money back, or asks for more. That is for the till.
+  ///
+  /// - Throws: `forbidden`.
+  func requireMayChange(_ sale: Sale, to action: String) throws(RecordRejection) {
+    guard role < .till, sale.bill != nil else { return }
+    throw RecordRejection(.forbidden, "this order has a bill: only the till or a manager may \(action)")
   }
 }

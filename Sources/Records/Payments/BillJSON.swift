@@ -26,7 +26,7 @@ package enum BillReader: Sendable, Equatable {
 
 extension JSONWriter {
   /// - Parameter qr: returns the picture of a QR code; nil: pictures are left out.
-  package mutating func bill(_ shown: ShownBill, for reader: BillReader, qr: ((String) -> String?)? = nil) {
+  package mutating func bill(_ shown: BillView, for reader: BillReader, qr: ((String) -> String?)? = nil) {
     let (bill, currency) = (shown.bill, shown.bill.currency)
     field("orderId", bill.id)
     field("tenantId", bill.tenant)
@@ -126,7 +126,7 @@ extension JSONWriter {
   }
 }
 
-extension ShownBill {
+extension BillView {
   func name(of person: ParticipantID) -> String? {
     for round in rounds.reversed() {
       if let guest = round.state.participants.first(where: { $0.id == person }) { return guest.name }

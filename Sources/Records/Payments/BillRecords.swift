@@ -11,27 +11,14 @@ extension RecordTransaction {
 
   func hasBill(_ id: String) throws -> Bool { try !run("SELECT 1 FROM bills WHERE id = $1", id).isEmpty }
 
-  /// For `shown`.
-  func expectShownBill(_ tenant: TenantID, _ id: String) throws {
-    try expect { _ = try ($0.collaborativeOrder(tenant, id), $0.paymentSettings(of: tenant)) }
-  }
-
   /// - Parameter id: the bill's, or that of one of its rounds.
   /// - Throws: `bill_not_found`.
   func requireBill(_ tenant: TenantID, _ id: String) throws -> OrderBill {
-    try expectShownBill(tenant, id)
-    try turn?.expectEvents()
+    try expectBillView(tenant, id)
     guard let bill = try bill(tenant, id) ?? sitting(ofRound: id).flatMap({ try bill(tenant, $0.id.name) }) else {
       throw RecordRejection.noBill
     }
     return bill
-  }
-
-  /// The orders in the kitchen that a bill is for.
-  func placedOrders(_ tenant: TenantID, ofBill id: String) throws -> [PlacedOrder] {
-    let own = try ordersPlaced(tenant, by: id)
-    guard own.isEmpty, let sitting = try sitting(tenant, id) else { return own }
-    return try sitting.rounds.flatMap { try ordersPlaced(tenant, by: $0.order) }
   }
 
   /// The id of the bill to which a row of another table belongs.
@@ -112,9 +99,4 @@ extension PlacedOrder {
 extension OrderBill {
   static let inStatus = pages(where: "tenant = $1 AND status = $2")
   static let forStaff = pages(where: "tenant = $1 AND needs_staff = 1")
-}
-
-extension RecordRejection {
-  static let noBill = RecordRejection(
-    .billNotFound, "there is no bill: the order is not final, or nothing is paid here")
 }

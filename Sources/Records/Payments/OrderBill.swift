@@ -3,7 +3,7 @@ package import RoomCore
 
 /// The money of a final order: what each participant owes and has paid, and what goes back.
 ///
-/// Methods only change this value. `Directory.changeBill` calls `settle` after each change and stores what is new.
+/// Methods only change this value. `Sale.changeBill` calls `settle` after each change.
 package struct OrderBill: Versioned, Equatable, Sendable {
   package enum Status: String, Sendable, CaseIterable {
     case open
@@ -90,6 +90,9 @@ extension OrderBill {
   package func share(of person: ParticipantID) -> Money {
     sum { $0.account == .person(person) && [.due, .cover, .correction].contains($0.kind) }
   }
+
+  /// A participant's share by the order, before covers and corrections.
+  func due(of person: ParticipantID) -> Money { sum { $0.kind == .due && $0.account == .person(person) } }
 
   /// What a participant has paid and not got back.
   package func paid(by person: ParticipantID) -> Money {

@@ -138,13 +138,15 @@ extension Payments {
       let id = try await directory.store.readRecords({ try $0.bill(tenant, ofFact: fact, from: name) })
     else { return .unknown }
     return try await directory.writeNow(tenant) { records, now in
-      let old = try records.requireBill(tenant, id)
-      guard let fact = fact.converted(to: old.currency) else {
-        try records.change(old, at: now) { try $0.learn(inOtherCurrency: fact, at: now) }
-        return .otherCurrency
+      var sale = try records.sale(ofBill: id)
+      let converted = fact.converted(to: try sale.requireBill().currency)
+      try sale.changeBill(at: now) { bill in
+        guard let converted else { return try bill.learn(inOtherCurrency: fact, at: now) }
+        try bill.learn(converted, isAnswer: isAnswer, at: now)
       }
-      let new = try records.change(old, at: now) { try $0.learn(fact, isAnswer: isAnswer, at: now) }
-      return old == new ? .repeated : .applied
+      let outcome: Outcome = converted == nil ? .otherCurrency : sale.isBillChanged ? .applied : .repeated
+      try records.save(&sale, at: now)
+      return outcome
     }
   }
 }

@@ -9,8 +9,8 @@ extension Payments {
   ///   - returnURL: where the guest continues afterwards.
   /// - Throws: `bill_not_found`, `nothing_owed`, `provider_refused`, `provider_unavailable`.
   package func begin(
-    _ bill: ShownBill, _ way: PaymentWay, by person: ParticipantID, title: String, returnURL: String
-  ) async throws -> (bill: ShownBill, payment: Payment) {
+    _ bill: BillView, _ way: PaymentWay, by person: ParticipantID, title: String, returnURL: String
+  ) async throws -> (bill: BillView, payment: Payment) {
     guard bill.ways.contains(way) else {
       throw RecordRejection(.invalidField, "way must be one of \(bill.ways.map(\.rawValue).joined(separator: ", "))")
     }

@@ -61,7 +61,7 @@ struct SalesSource: Sendable {
   private func addInvoices(
     from start: Timestamp, _ records: any RecordTransaction, _ token: PageToken, _ days: inout Days
   ) throws -> PageToken? {
-    let page = try records.page(Self.invoices, tenant, currency, start, size: Sale.pageSize, after: token)
+    let page = try records.page(Self.invoices, tenant, currency, start, size: SoldOrder.pageSize, after: token)
     for (at, kind, total) in page.entries {
       days[at.utcDay, default: SalesFacts()].add(total, to: kind == .invoice ? .invoiced : .credited, at: at)
     }
@@ -87,7 +87,7 @@ struct SalesSource: Sendable {
     _ token: PageToken, _ days: inout Days
   ) throws -> PageToken? {
     let page = try records.page(
-      Self.bills, tenant, currency, status, start, changedSince, size: Sale.pageSize, after: token)
+      Self.bills, tenant, currency, status, start, changedSince, size: SoldOrder.pageSize, after: token)
     guard !page.entries.isEmpty else { return nil }
     for (_, at, paidBack) in page.entries {
       days[at.utcDay, default: SalesFacts()].add(paidBack, to: .paidBack, at: at)
@@ -102,7 +102,7 @@ struct SalesSource: Sendable {
 }
 
 extension SalesFacts {
-  fileprivate mutating func add(_ sale: Sale, isCancelled: Bool) {
+  fileprivate mutating func add(_ sale: SoldOrder, isCancelled: Bool) {
     add(1, to: isCancelled ? .cancelled : .orders, at: sale.at)
     guard !isCancelled else { return }
     for item in sale.items {
@@ -119,7 +119,7 @@ extension SalesFacts {
 }
 
 /// What the sums need of an order.
-private struct Sale: Sendable {
+private struct SoldOrder: Sendable {
   let at: Timestamp
   let currency: Currency
   let items: [PlacedOrder.Item]
@@ -145,7 +145,7 @@ extension RecordTransaction {
   /// Newest first.
   fileprivate func sales(
     of tenant: TenantID, in status: PlacedOrder.Status, from start: Timestamp, before token: PageToken
-  ) throws -> Page<Sale> {
+  ) throws -> Page<SoldOrder> {
     // By the id of each order whose invoice has been worked out.
     var known: [String: [SoldCart]] = [:]
     func cart(_ row: RecordRow, _ items: [PlacedOrder.Item]) throws -> SoldCart? {
@@ -163,9 +163,9 @@ extension RecordTransaction {
       }
       return known[id]?.first { $0.order == id }
     }
-    return try page(Sale.query, tenant, status, start, size: Sale.pageSize, after: token).map { row in
+    return try page(SoldOrder.query, tenant, status, start, size: SoldOrder.pageSize, after: token).map { row in
       let items: [PlacedOrder.Item] = try row["items"]
-      return try Sale(
+      return try SoldOrder(
         at: row["created_at"], currency: row["currency"], items: items,
         cart: status == .cancelled ? nil : cart(row, items))
     }

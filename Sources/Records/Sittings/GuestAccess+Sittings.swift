@@ -5,7 +5,7 @@ import Store
 
 /// A sitting as its guests see it.
 package struct GuestSitting: Sendable {
-  package let shown: ShownSitting
+  package let shown: SittingView
   /// The round that somebody has begun, and that is not placed yet.
   let next: (room: RoomID, order: CollaborativeOrder)?
 }
@@ -96,6 +96,6 @@ extension CollaborativeOrders {
   }
 }
 
-extension ShownSitting {
+extension SittingView {
   func hasRound(in room: RoomID) -> Bool { rounds.contains { $0.order.room == room } }
 }

@@ -5,10 +5,11 @@ import RoomCore
 struct PlacedRound: Sendable {
   let order: CollaborativeOrderRecord
   let state: CollaborativeOrder
+  /// Empty until the sale that has added the round is saved.
   let placed: [PlacedOrder]
   var isTakenByStaff = false
 
-  var isCancelled: Bool { placed.allSatisfy { $0.status == .cancelled } }
+  var isCancelled: Bool { !placed.isEmpty && placed.allSatisfy { $0.status == .cancelled } }
 
   /// Who has a share that is not cancelled, with that share.
   var shares: [ParticipantID: Money] {

@@ -71,9 +71,10 @@ extension Directory {
       if let present, found != .over, found != .empty || !beginsSitting { return present }
       if present != nil, let perHour { try records.use(.orders(atTable: invitation, perHour: perHour), at: now) }
       var room = new
-      if var open = sitting, open.hasRounds {
-        room = try open.nextRoom()
-        try records.store(open, at: now)
+      if let open = sitting, open.hasRounds {
+        var sale = try records.sale(of: open)
+        try sale.changeSitting { room = try $0.nextRoom() }
+        try records.save(&sale, at: now)
       } else if beginsSitting {
         try records.open(new, tenant, table, byStaff: false, at: now)
       }
@@ -85,14 +86,14 @@ extension Directory {
   /// Opens a table for a party. Doing it again changes nothing.
   ///
   /// - Throws: `invitation_not_found` if the table has no code.
-  package func openTable(_ tenant: TenantID, _ table: String, by staff: StaffMember? = nil) async throws -> ShownSitting
+  package func openTable(_ tenant: TenantID, _ table: String, by staff: StaffMember? = nil) async throws -> SittingView
   {
     let id = makeID()
     return try await writeNow(tenant) { records, now in
       _ = try records.requireInvitation(tenant, atTable: table)
-      if let open = try records.openSitting(tenant, atTable: table) { return try records.shown(open) }
+      if let open = try records.openSitting(tenant, atTable: table) { return try records.view(of: open) }
       try records.log(StaffAction(.tableOpened, table), by: staff, at: now)
-      return try records.shown(records.open(RoomID(table: table, id: id), tenant, table, byStaff: true, at: now))
+      return try records.view(of: records.open(RoomID(table: table, id: id), tenant, table, byStaff: true, at: now))
     }
   }
 
@@ -127,7 +128,7 @@ extension Directory {
   }
 }
 
-extension RecordTransaction {
+extension TenantTurn {
   /// A room's name for a round that staff take at a table, which is opened if it is free. Guests go on in their own room.
   ///
   /// - Parameter id: a new one.
@@ -155,6 +156,12 @@ extension RecordTransaction {
     try end(sitting, as: .cleared, at: now)
   }
 
+  fileprivate func end(_ sitting: Sitting, as ending: Sitting.Ending, at now: Timestamp) throws {
+    var sale = try sale(of: sitting)
+    sale.endSitting(as: ending, at: now)
+    try save(&sale, at: now)
+  }
+
   /// Sets the room to which a table's code leads; nil: a new one.
   func assign(_ room: RoomID?, toTable table: String, of tenant: TenantID) throws {
     try run(
@@ -171,7 +178,7 @@ extension RecordTransaction {
       createdAt: now, updatedAt: now)
     try insert(sitting)
     try assign(sitting.hasRounds ? room : nil, toTable: table, of: tenant)
-    try announce(ShownSitting(sitting: sitting, rounds: [], bill: nil))
+    try publish(RecordEvent(of: SittingView(sitting: sitting, rounds: [], bill: nil)))
     return sitting
   }
 

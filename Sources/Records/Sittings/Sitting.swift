@@ -65,6 +65,8 @@ package struct Sitting: Versioned, Equatable, Sendable {
     noteActivity(at: now)
   }
 
+  mutating func reopen() { (ending, endedAt) = (nil, nil) }
+
   mutating func noteActivity(at time: Timestamp?) { activeAt = max(activeAt, time ?? activeAt) }
 
   /// - Throws: `sitting_ended`, `nothing_owed`.

@@ -48,7 +48,7 @@ extension JSONWriter {
     }
   }
 
-  package mutating func sitting(_ shown: ShownSitting) {
+  package mutating func sitting(_ shown: SittingView) {
     let (sitting, rounds, currency) = (shown.sitting, shown.rounds, shown.rounds.currency)
     field("id", sitting.id.name)
     field("tenantId", sitting.tenant)
@@ -91,7 +91,7 @@ extension JSONWriter {
     money("total", round.total, currency)
   }
 
-  private mutating func people(of shown: ShownSitting) {
+  private mutating func people(of shown: SittingView) {
     let (division, bill, currency) = (shown.sitting.division, shown.bill, shown.rounds.currency)
     let (shares, names) = (shown.shares, shown.rounds.names)
     objects("people", shown.rounds.people) { writer, person in

@@ -113,8 +113,15 @@ extension RecordTransaction {
     }
   }
 
-  func shown(_ sitting: Sitting) throws -> ShownSitting {
-    ShownSitting(
+  /// Nil if the bill is that of a single cart.
+  func sitting(of bill: OrderBill) throws -> SittingView? {
+    guard bill.terms.isOfSitting else { return nil }
+    let sitting = try requireSitting(bill.tenant, bill.id)
+    return SittingView(sitting: sitting, rounds: try rounds(of: sitting), bill: bill)
+  }
+
+  func view(of sitting: Sitting) throws -> SittingView {
+    SittingView(
       sitting: sitting, rounds: try rounds(of: sitting),
       bill: sitting.hasBill ? try bill(sitting.tenant, sitting.id.name) : nil)
   }

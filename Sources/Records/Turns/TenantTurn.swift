@@ -1,9 +1,9 @@
 import Link
 import RoomCore
-import Store
+package import Store
 
 /// A transaction in a tenant's turn. Nobody else changes the tenant's counters meanwhile, so each is read once.
-final class TenantTurn: RecordTransaction {
+package final class TenantTurn: RecordTransaction {
   let tenant: TenantID
   private let records: any RecordTransaction
   /// What others are told after the commit.
@@ -19,11 +19,11 @@ final class TenantTurn: RecordTransaction {
     self.records = records
   }
 
-  var catalog: String { records.catalog }
+  package var catalog: String { records.catalog }
 
-  func expect(_ reads: (any RecordTransaction) throws -> Void) throws { try records.expect(reads) }
+  package func expect(_ reads: (any RecordTransaction) throws -> Void) throws { try records.expect(reads) }
 
-  func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
+  package func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
     let wasSpoiled = isSpoiled
     isSpoiled = true
     let rows = try records.execute(sql, parameters)
@@ -39,13 +39,8 @@ final class TenantTurn: RecordTransaction {
     }
   }
 
-  /// For a change that will place orders.
-  func expectOrders() throws {
-    try expectEvents()
-    try expect { records in
-      if lastOrderNumber == nil { _ = try records.storedOrderNumber(of: tenant) }
-      _ = try (records.settings(of: tenant), records.menu(tenant, withDishes: false))
-    }
+  func expectOrderNumber() throws {
+    if lastOrderNumber == nil { try expect { _ = try $0.storedOrderNumber(of: tenant) } }
   }
 
   /// The position of the tenant's next event.
@@ -72,8 +67,9 @@ final class TenantTurn: RecordTransaction {
     return position
   }
 
-  func takeOrderNumber() throws -> Int64 {
-    let number = try (lastOrderNumber ?? storedOrderNumber(of: tenant)) % Int64(PlacedOrder.maxNumber) + 1
+  /// Numbers begin again after `max`.
+  func takeOrderNumber(max: Int) throws -> Int64 {
+    let number = try (lastOrderNumber ?? storedOrderNumber(of: tenant)) % Int64(max) + 1
     (lastOrderNumber, isSpoiled) = (number, true)
     return number
   }

@@ -12,7 +12,7 @@ import Traces
 final class TenantTurns: Sendable {
   private struct Change: Sendable {
     /// Returns what gives the result to the caller.
-    let run: @Sendable (any RecordTransaction) throws -> @Sendable () -> Void
+    let run: @Sendable (TenantTurn) throws -> @Sendable () -> Void
     let fail: @Sendable (any Error) -> Void
     var isAlone = false
   }
@@ -41,7 +41,7 @@ final class TenantTurns: Sendable {
   }
 
   func write<Value: Sendable>(
-    _ tenant: TenantID, _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+    _ tenant: TenantID, _ body: @escaping @Sendable (TenantTurn) throws -> Value
   ) async throws -> Value {
     guard let parent = TraceParent.current else { return try await enqueue(tenant, body) }
     let span = TraceSpan("records transaction", parent: parent)
@@ -56,7 +56,7 @@ final class TenantTurns: Sendable {
   }
 
   private func enqueue<Value: Sendable>(
-    _ tenant: TenantID, _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+    _ tenant: TenantID, _ body: @escaping @Sendable (TenantTurn) throws -> Value
   ) async throws -> Value {
     try await withCheckedThrowingContinuation { continuation in
       let change = Change { records in

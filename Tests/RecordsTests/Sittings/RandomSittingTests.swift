@@ -62,7 +62,7 @@ struct RandomSittingTests {
       try await scene.place(room, as: host.name, random.once(in: 3) ? .individual : .group)
     }
 
-    mutating func split(of shown: ShownSitting) -> OrderCommand.SplitRequest {
+    mutating func split(of shown: SittingView) -> OrderCommand.SplitRequest {
       let people = shown.rounds.people
       switch random.below(4) {
       case 0: return .equal
@@ -76,7 +76,7 @@ struct RandomSittingTests {
       }
     }
 
-    mutating func changeBill(of shown: ShownSitting) async throws {
+    mutating func changeBill(of shown: SittingView) async throws {
       let (payment, refund) = (one(of: shown.bill?.payments ?? []), one(of: shown.bill?.refunds ?? []))
       let choice = random.below(4)
       _ = try await scene.directory.changeBill("t", shown.sitting.id.name) { bill, now in

@@ -119,7 +119,7 @@ struct TableScene: Sendable {
     return room
   }
 
-  func sitting(_ room: RoomID) async throws -> ShownSitting { try await directory.sitting("t", room.sitting ?? "") }
+  func sitting(_ room: RoomID) async throws -> SittingView { try await directory.sitting("t", room.sitting ?? "") }
 
   /// What each owes, in rupees.
   func owed(_ room: RoomID, _ names: String...) async throws -> [Double] {

@@ -73,7 +73,7 @@ struct GuestPaymentRoutes: Sendable {
   /// A participant's request about their room's bill.
   private struct Asked: Sendable {
     let caller: RoomCaller
-    let bill: ShownBill
+    let bill: BillView
     let participant: ParticipantID
     let body: BillRequest
 
@@ -105,18 +105,18 @@ struct GuestPaymentRoutes: Sendable {
   }
 
   /// The records may not know yet that the order is final.
-  private func bill(of caller: RoomCaller, for person: ParticipantID?) async throws -> ShownBill {
+  private func bill(of caller: RoomCaller, for person: ParticipantID?) async throws -> BillView {
     try await orders.update(caller.room)
     let shown = try await directory.bill(in: caller.room, caller.order, for: person)
     try caller.requireAccess(to: shown.bill.tenant)
     return shown
   }
 
-  private func answer(_ shown: ShownBill, to participant: ParticipantID?) -> Response {
+  private func answer(_ shown: BillView, to participant: ParticipantID?) -> Response {
     .object { $0.bill(shown, for: .guest(participant ?? ParticipantID("")), qr: QRCode.svg) }
   }
 
-  private func title(of shown: ShownBill) async throws -> String {
+  private func title(of shown: BillView) async throws -> String {
     try await directory.tenantIfAny(shown.bill.tenant)?.name ?? shown.bill.tenant.value
   }
 

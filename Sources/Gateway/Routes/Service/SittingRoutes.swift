@@ -102,7 +102,7 @@ struct SittingRoutes: Sendable {
   }
 
   /// Without an entity tag, because the kitchen's progress leaves the version as it is.
-  private func answer(_ shown: ShownSitting) -> Response { .object { $0.sitting(shown) } }
+  private func answer(_ shown: SittingView) -> Response { .object { $0.sitting(shown) } }
 }
 
 extension SittingRequest {

@@ -38,8 +38,8 @@ extension Directory {
   ) async throws -> ChangePreview {
     try await preview(tenant, id) { records, before, now in
       var order = before
-      guard try order.become(.cancelled, at: now) else { return }
-      try records.statusChanged(of: order, from: before.status, by: staff, at: now)
+      guard try order.transition(to: .cancelled, at: now) else { return }
+      try records.changeStatus(from: before, to: order, by: staff, at: now)
     }
   }
 
@@ -51,7 +51,7 @@ extension Directory {
   /// Takes the step in a transaction that is rolled back, so that a preview cannot differ from the real thing.
   private func preview(
     _ tenant: TenantID, _ id: String,
-    _ step: @escaping @Sendable (any RecordTransaction, PlacedOrder, Timestamp) throws -> Void
+    _ step: @escaping @Sendable (TenantTurn, PlacedOrder, Timestamp) throws -> Void
   ) async throws -> ChangePreview {
     do {
       return try await writeNow(tenant) { records, now -> ChangePreview in
@@ -71,15 +71,15 @@ extension Directory {
   }
 }
 
-extension RecordTransaction {
-  fileprivate func money(of order: PlacedOrder) throws -> (total: Money, bill: ShownBill?) {
-    let standing = try ordersOfCart(with: order).filter { $0.status != .cancelled }
-    let bill = try order.billID.flatMap { try self.bill(order.tenant, $0) }
-    return (standing.reduce(.zero) { $0 + $1.total }, try bill.map { try shown($0) })
+extension TenantTurn {
+  fileprivate func money(of order: PlacedOrder) throws -> (total: Money, bill: BillView?) {
+    let sale = try sale(of: order)
+    let active = sale.ordersOfCart(with: order).filter { $0.status != .cancelled }
+    return (active.reduce(.zero) { $0 + $1.total }, sale.bill == nil ? nil : try billView(of: sale))
   }
 }
 
-extension ShownBill {
+extension BillView {
   fileprivate func shares(since old: OrderBill?) -> [ChangePreview.Share] {
     bill.people.map { person in
       ChangePreview.Share(

@@ -9,7 +9,7 @@ package struct AuditedBill: Sendable {
   let order: CollaborativeOrderRecord?
   let placed: [PlacedOrder]
   /// Instead of the order, if the bill is a sitting's.
-  var sitting: ShownSitting?
+  var sitting: SittingView?
 }
 
 extension Directory {
@@ -35,7 +35,7 @@ extension Directory {
           bill: bill, order: try records.collaborativeOrder(bill.tenant, bill.id),
           placed: try records.ordersPlaced(bill.tenant, by: bill.id),
           sitting: bill.terms.isOfSitting
-            ? try records.sitting(bill.tenant, bill.id).map { try records.shown($0) } : nil)
+            ? try records.sitting(bill.tenant, bill.id).map { try records.view(of: $0) } : nil)
       }
     }
   }
