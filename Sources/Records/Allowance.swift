@@ -141,14 +141,6 @@ extension Directory {
 
   /// Deletes the counts of periods that have ended.
   package func deleteAllowances() async throws {
-    let now = now()
-    try await inParts { records in
-      try records.run(
-        """
-        DELETE FROM allowances WHERE id IN (SELECT id FROM allowances WHERE ends_at <= $1 ORDER BY ends_at LIMIT $2)
-        RETURNING id
-        """, now, Self.partSize
-      ).count
-    }
+    try await deleteRows(of: "allowances", where: "ends_at", isBefore: now().advanced(by: .milliseconds(1)))
   }
 }

@@ -48,7 +48,7 @@ package struct Directory: Sendable {
 
 extension Directory {
   /// How many rows one transaction changes. A long transaction would delay the rooms in the same store.
-  static let partSize = 200
+  static let batchSize = 200
 
   /// Changes a tenant's records, after the changes before it. If `body` throws, nothing of it is written. It may run more
   /// than once, so it must have no other effects.
@@ -73,15 +73,21 @@ extension Directory {
     try await StoreWorkload.$current.withValue(.reports(tenant), operation: body)
   }
 
-  /// Repeats a change in separate transactions until it finds fewer than `partSize` rows.
-  func inParts(_ change: @escaping @Sendable (any RecordTransaction) throws -> Int) async throws {
-    while try await store.writeRecords(change) == Self.partSize {}
+  /// Repeats a statement until it changes fewer than `batchSize` rows. It must return a row for each one that it changes.
+  func inBatches(_ sql: String, _ parameters: any ColumnValue...) async throws {
+    let parameters = parameters.map { $0.stored }
+    while try await store.writeWithOneStatement({ try $0.execute(sql, parameters).count }) >= Self.batchSize {}
   }
 
-  /// The same for a single statement that returns a row for each one that it changes.
-  func inParts(_ sql: String, _ parameters: any ColumnValue...) async throws {
-    let parameters = parameters.map { $0.stored }
-    while try await store.writeWithOneStatement({ try $0.execute(sql, parameters).count }) >= Self.partSize {}
+  /// Deletes the rows whose indexed `column` is before `cutoff`, in batches.
+  func deleteRows(of table: String, key: String = "id", where column: String, isBefore cutoff: Timestamp) async throws {
+    // The time is checked again if another transaction has changed the row.
+    try await inBatches(
+      """
+      DELETE FROM \(table) WHERE \(key) IN (SELECT \(key) FROM \(table) WHERE \(column) < $1 ORDER BY \(column) LIMIT $2)
+        AND \(column) + 0 < $1
+      RETURNING \(key)
+      """, cutoff, Self.batchSize)
   }
 }
 

@@ -127,7 +127,8 @@ extension Directory {
 
   /// Of this process's tenants.
   func tenantsWithUnopenedOrders(before time: Timestamp) async throws -> [TenantID] {
-    try await ownTenants("SELECT DISTINCT tenant || '' AS tenant FROM collaborative_orders \(Self.unopened)", time)
+    try await ownTenants(
+      "SELECT DISTINCT \(SQL.unindexedTenant) AS tenant FROM collaborative_orders \(Self.unopened)", time)
   }
 
   package func unopenedOrders(of tenant: TenantID, before time: Timestamp, limit: Int = 100) async throws
@@ -135,7 +136,8 @@ extension Directory {
   {
     try await store.readRecords { records in
       try records.select(
-        CollaborativeOrderRecord.self, "\(Self.unopened) AND tenant || '' = $3 ORDER BY created_at LIMIT $2", time,
+        CollaborativeOrderRecord.self, "\(Self.unopened) AND \(SQL.unindexedTenant) = $3 ORDER BY created_at LIMIT $2",
+        time,
         limit, tenant
       ).map { try records.admission(try records.initiator(of: $0), $0) }
     }

@@ -144,15 +144,16 @@ extension TenantTurn {
 
   /// Guests who are customers were noted under the room's name, because the order had no record yet.
   private func takeOverGuests(of room: RoomID, into order: CollaborativeOrderRecord) throws {
-    // With a plain `tenant = $3` SQLite would use the index by tenant, and read all of its participants.
     try run(
       """
       INSERT INTO order_participants (collaborative_order, phone, tenant, participant, name, joined_at)
       SELECT $1, phone, tenant, participant, name, joined_at FROM order_participants
-      WHERE collaborative_order = $2 AND tenant || '' = $3
+      WHERE collaborative_order = $2 AND \(SQL.unindexedTenant) = $3
       ON CONFLICT (collaborative_order, phone) DO NOTHING
       """, order.id, room, order.tenant)
-    try run("DELETE FROM order_participants WHERE collaborative_order = $1 AND tenant || '' = $2", room, order.tenant)
+    try run(
+      "DELETE FROM order_participants WHERE collaborative_order = $1 AND \(SQL.unindexedTenant) = $2", room,
+      order.tenant)
   }
 }
 

@@ -29,9 +29,8 @@ package final class Projector: Sendable {
 
   private let directory: Directory
   private let logger: Logger
-  /// A tenant has an entry while a task works for it, or is about to.
   private let waiting = Mutex<[TenantID: Queue]>([:])
-  private let (busy, markBusy) = AsyncStream<TenantID>.makeStream()
+  private let work: TenantWork
   /// Rooms that have begun, whose news is not told yet.
   private let begun = Mutex<[TenantID: [RoomID]]>([:])
   private let (beginnings, markBegun) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
@@ -49,6 +48,8 @@ package final class Projector: Sendable {
   package init(directory: Directory, logger: Logger) {
     self.directory = directory
     self.logger = logger
+    // Kitchens wait for this, and the store shares its connections among tenants by itself.
+    work = TenantWork("reports", mostAtOnce: .max, pause: .zero, logger: logger)
   }
 
   /// A room has written a report. Called on the room's executor.
@@ -85,25 +86,25 @@ package final class Projector: Sendable {
         await clock.repeatEvery(Self.lookInterval) { last = await self.look(after: last) }
       }
       group.addTask { await self.tellBeginnings(clock: clock) }
-      for await tenant in busy { group.addTask { await self.work(for: tenant) } }
+      await work.run(clock: clock) { await self.processBatch(of: $0) }
     }
   }
 
   private func add(_ rooms: [RoomID], of tenant: TenantID) {
-    let isNew = waiting.withLock { waiting in
-      let isNew = waiting[tenant] == nil
+    waiting.withLock { waiting in
       var queue = waiting.removeValue(forKey: tenant) ?? Queue()
       for room in rooms where queue.members.count < Self.mostWaiting && queue.members.insert(room).inserted {
         queue.rooms.append(room)
       }
       waiting[tenant] = queue
-      return isNew
     }
-    if isNew { markBusy.yield(tenant) }
+    work.wake(tenant)
   }
 
-  private func work(for tenant: TenantID) async {
-    while !Task.isCancelled, let rooms = take(of: tenant) { await attempt(rooms, of: tenant) }
+  /// - Returns: whether more rooms wait.
+  private func processBatch(of tenant: TenantID) async -> Bool {
+    if let rooms = take(of: tenant) { await attempt(rooms, of: tenant) }
+    return waiting.withLock { $0[tenant] != nil }
   }
 
   private func take(of tenant: TenantID) -> [RoomID]? {
@@ -112,7 +113,7 @@ package final class Projector: Sendable {
       let rooms = Array(queue.rooms.prefix(Self.roomsAtOnce))
       queue.rooms.removeFirst(rooms.count)
       queue.members.subtract(rooms)
-      waiting[tenant] = queue
+      if !queue.rooms.isEmpty { waiting[tenant] = queue }
       return rooms
     }
   }
@@ -146,9 +147,9 @@ package final class Projector: Sendable {
     let now = directory.now()
     var (rooms, first) = (Set<RoomID>(), now)
     do {
-      var count = Directory.partSize
-      while count == Directory.partSize, !Task.isCancelled {
-        let found = try await directory.reportingRooms(after: look.last, limit: Directory.partSize)
+      var count = Directory.batchSize
+      while count == Directory.batchSize, !Task.isCancelled {
+        let found = try await directory.reportingRooms(after: look.last, limit: Directory.batchSize)
         (count, look.last) = (found.count, found.last?.number ?? look.last)
         for report in found where directory.news.owns(report.room) && rooms.insert(report.room).inserted {
           first = min(first, report.at)

@@ -106,7 +106,7 @@ extension RecordTransaction {
       """, tenant, from, to, pattern
     ).map { try ($0["endpoint"], $0["event"]) }
     copies.events = try values(
-      String.self, "SELECT id FROM events WHERE tenant || '' = $1 AND at >= $2 AND at <= $3 AND data LIKE $4",
+      String.self, "SELECT id FROM events WHERE \(SQL.unindexedTenant) = $1 AND at >= $2 AND at <= $3 AND data LIKE $4",
       tenant, from, to, pattern)
     return copies
   }

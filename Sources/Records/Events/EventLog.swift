@@ -41,7 +41,7 @@ extension RecordTransaction {
 
   /// The first ones.
   func eventsWithoutPosition(of tenant: TenantID) throws -> [String] {
-    try values(String.self, EventQueries.withoutPosition, tenant, Directory.partSize)
+    try values(String.self, EventQueries.withoutPosition, tenant, Directory.batchSize)
   }
 
   /// Where a client continues that has this event.

@@ -60,21 +60,18 @@ extension Directory {
   package func deleteUnusedContacts() async throws {
     // An order that old has lost its room.
     let limit = now().advanced(by: .seconds(-60 * 24 * 3600))
-    try await inParts { records in
-      try records.run(
-        """
-        DELETE FROM order_contacts WHERE id IN (
-          SELECT id FROM order_contacts u WHERE is_placed = 0 AND (created_at < $1 OR (
-            EXISTS (
-              SELECT 1 FROM collaborative_orders c
-              WHERE c.id = u.collaborative_order AND c.status NOT IN ('active', 'locked'))
-            AND NOT EXISTS (
-              SELECT 1 FROM bills b WHERE b.id = u.collaborative_order AND b.placed_at IS NULL AND b.status = 'open')))
-          ORDER BY created_at LIMIT $2)
-        RETURNING id
-        """, limit, Self.partSize
-      ).count
-    }
+    try await inBatches(
+      """
+      DELETE FROM order_contacts WHERE id IN (
+        SELECT id FROM order_contacts u WHERE is_placed = 0 AND (created_at < $1 OR (
+          EXISTS (
+            SELECT 1 FROM collaborative_orders c
+            WHERE c.id = u.collaborative_order AND c.status NOT IN ('active', 'locked'))
+          AND NOT EXISTS (
+            SELECT 1 FROM bills b WHERE b.id = u.collaborative_order AND b.placed_at IS NULL AND b.status = 'open')))
+        ORDER BY created_at LIMIT $2) AND is_placed + 0 = 0
+      RETURNING id
+      """, limit, Self.batchSize)
   }
 }
 

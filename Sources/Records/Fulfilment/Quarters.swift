@@ -128,14 +128,6 @@ extension Directory {
   /// Deletes the places in quarters that ended more than a day ago. A bill may keep a hold for so long.
   package func deletePlaces() async throws {
     let limit = now().advanced(by: .seconds(-24 * 3600))
-    try await inParts { records in
-      try records.run(
-        """
-        DELETE FROM quarter_places WHERE id IN (
-          SELECT id FROM quarter_places WHERE quarter < $1 ORDER BY quarter LIMIT $2)
-        RETURNING id
-        """, limit, Self.partSize
-      ).count
-    }
+    try await deleteRows(of: "quarter_places", where: "quarter", isBefore: limit)
   }
 }

@@ -44,14 +44,6 @@ extension Directory {
   /// Deletes guests' circles that have not ordered for a year.
   package func deleteGuestCircles() async throws {
     let limit = now().advanced(by: .seconds(-365 * 24 * 3600))
-    try await inParts { records in
-      try records.run(
-        """
-        DELETE FROM guest_circles WHERE collaborative_order IN (
-          SELECT collaborative_order FROM guest_circles WHERE used_at < $1 ORDER BY used_at LIMIT $2)
-        RETURNING collaborative_order
-        """, limit, Self.partSize
-      ).count
-    }
+    try await deleteRows(of: "guest_circles", key: "collaborative_order", where: "used_at", isBefore: limit)
   }
 }

@@ -70,7 +70,7 @@ extension Directory {
     var (orders, token): ([String], PageToken?) = ([], PageToken(time: period.upperBound.millis, id: ""))
     repeat {
       let page = try await store.readRecords { [token] in
-        try $0.page(Self.served, tenant, period.lowerBound, size: Self.partSize, after: token)
+        try $0.page(Self.served, tenant, period.lowerBound, size: Self.batchSize, after: token)
       }
       orders += page.entries.compactMap(\.self)
       token = page.next

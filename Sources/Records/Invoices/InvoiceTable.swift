@@ -25,7 +25,7 @@ package struct InvoiceTable: Sendable {
     var (keys, taxes, token): ([Key], Set<String>, PageToken?) = ([], [], nil)
     repeat {
       let page = try await directory.asReport(of: tenant) {
-        try await directory.invoices(tenant, selection, size: Directory.partSize, after: token)
+        try await directory.invoices(tenant, selection, size: Directory.batchSize, after: token)
       }
       keys += page.entries.map(\.sortKey)
       taxes.formUnion(page.entries.flatMap(\.effect.taxes).map { Self.heading(of: $0.rate) })
@@ -44,8 +44,8 @@ package struct InvoiceTable: Sendable {
   /// Writes a CSV file in parts, oldest first.
   package func write(to output: ([UInt8]) async throws -> Void) async throws {
     try await output(TableText.file(of: [headings.map { .text($0) }]))
-    for start in stride(from: 0, to: keys.count, by: Directory.partSize) {
-      let ids = RowList(keys[start...].prefix(Directory.partSize).map { [$0.id] })
+    for start in stride(from: 0, to: keys.count, by: Directory.batchSize) {
+      let ids = RowList(keys[start...].prefix(Directory.batchSize).map { [$0.id] })
       let lines = try await directory.asReport(of: tenant) {
         try await directory.store.readWithOneStatement { records in
           let invoices = try records.select(

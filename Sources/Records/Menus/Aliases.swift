@@ -49,7 +49,7 @@ extension Menu.Option {
 extension [String] {
   func checkAsAliases(_ field: @autoclosure () -> String) throws(RecordRejection) {
     guard count <= Menu.maxAliases else {
-      throw RecordRejection(.limitExceeded, "\(field()) has at most \(Menu.maxAliases) entries")
+      throw RecordRejection(.limitExceeded, "\(field()) must have at most \(Menu.maxAliases) entries")
     }
     for (index, alias) in enumerated() {
       try TextRule.name.require(alias, "\(field())[\(index)]")

@@ -61,7 +61,7 @@ extension Menu.Dish {
 
   private func requireSizes(_ field: String, _ currency: Currency) throws(RecordRejection) {
     guard sizes.count <= Menu.maxSizes else {
-      throw RecordRejection(.limitExceeded, "\(field) has at most \(Menu.maxSizes) entries")
+      throw RecordRejection(.limitExceeded, "\(field) must have at most \(Menu.maxSizes) entries")
     }
     var names: Set<String> = []
     for (index, size) in sizes.enumerated() {
@@ -76,7 +76,7 @@ extension Menu.Dish {
 
   private func requireGroups(_ field: String, _ currency: Currency) throws(RecordRejection) {
     guard groups.count <= Menu.maxGroups else {
-      throw RecordRejection(.limitExceeded, "\(field) has at most \(Menu.maxGroups) entries")
+      throw RecordRejection(.limitExceeded, "\(field) must have at most \(Menu.maxGroups) entries")
     }
     var names: Set<String> = []
     for (index, group) in groups.enumerated() {
@@ -98,7 +98,7 @@ extension Menu.Dish {
 extension [Menu.Option] {
   fileprivate func check(_ field: String, _ currency: Currency) throws(RecordRejection) {
     guard count <= Menu.maxOptions else {
-      throw RecordRejection(.limitExceeded, "\(field) has at most \(Menu.maxOptions) entries")
+      throw RecordRejection(.limitExceeded, "\(field) must have at most \(Menu.maxOptions) entries")
     }
     var prices: [[UInt8]: Money] = [:]
     for (index, option) in enumerated() {

@@ -16,7 +16,7 @@ extension CollaborativeOrders {
     await TenantWork("deadlines", mostAtOnce: 4, logger: logger).run(clock: clock, every: Self.lookInterval) {
       let now = directory.now()
       return try await directory.ownTenants(
-        "SELECT DISTINCT tenant || '' AS tenant FROM collaborative_orders WHERE \(Directory.endsUntold)", now,
+        "SELECT DISTINCT \(SQL.unindexedTenant) AS tenant FROM collaborative_orders WHERE \(Directory.endsUntold)", now,
         now.advanced(by: Self.lead))
     } work: { tenant in
       try await tellOfDeadlines(of: tenant, logger: logger)
@@ -49,7 +49,8 @@ extension Directory {
     let now = now()
     return try await store.readWithOneStatement { records in
       try records.select(
-        CollaborativeOrderRecord.self, "WHERE \(Self.endsUntold) AND tenant || '' = $4 ORDER BY deadline LIMIT $3", now,
+        CollaborativeOrderRecord.self,
+        "WHERE \(Self.endsUntold) AND \(SQL.unindexedTenant) = $4 ORDER BY deadline LIMIT $3", now,
         now.advanced(by: time), limit, tenant)
     }
   }

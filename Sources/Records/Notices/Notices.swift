@@ -60,7 +60,7 @@ package struct Notices: Sendable {
       try passOn(tenant, in: records, at: now)
     }
     hasPushes = pushes > 0
-    return notices == Directory.partSize
+    return notices == Directory.batchSize
   }
 
   private func passOn(
@@ -125,7 +125,7 @@ private enum NoticeQueries {
     SELECT name AS tenant FROM lanes WHERE name IS NOT NULL
     """
 
-  static let oldest = "WHERE tenant = $1 AND \(isKnown) ORDER BY at, id LIMIT \(Directory.partSize)"
+  static let oldest = "WHERE tenant = $1 AND \(isKnown) ORDER BY at, id LIMIT \(Directory.batchSize)"
   /// The same rows, as the transaction sees no others.
   static let delete = "DELETE FROM notices WHERE id IN (SELECT id FROM notices \(oldest))"
 }

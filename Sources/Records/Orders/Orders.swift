@@ -125,14 +125,12 @@ enum OrderQueries {
     where: "tenant = $1 AND phone = $2 AND EXISTS (SELECT 1 FROM customers WHERE tenant = $1 AND phone = $2)")
 
   /// With the customer's name in the order. Reads all orders that they shared with others, not only a page.
-  ///
-  /// With a plain `tenant = $1` SQLite would use an index by tenant, and read all of its orders.
   static let ofOthers = """
     SELECT \(PlacedOrder.table.columns), (
       SELECT name FROM order_participants p WHERE p.collaborative_order = orders.collaborative_order AND p.phone = $2
     ) AS own_name
     FROM orders
-    WHERE tenant || '' = $1 AND phone <> $2 AND (created_at, id) < ($3, $4) AND collaborative_order IN (
+    WHERE \(SQL.unindexedTenant) = $1 AND phone <> $2 AND (created_at, id) < ($3, $4) AND collaborative_order IN (
       SELECT collaborative_order FROM order_participants WHERE tenant = $1 AND phone = $2)
     """
 }

@@ -115,7 +115,11 @@ extension OrderBill {
   ) throws(RecordRejection) {
     guard let task = tasks.first(where: { $0.id == id }) else { return }
     guard task.outcomes.contains(outcome) else {
-      throw RecordRejection(.invalidTransition, "this task does not end as \(outcome.rawValue)")
+      let allowed = task.outcomes.map(\.rawValue).joined(separator: ", ")
+      throw RecordRejection(
+        .invalidTransition,
+        allowed.isEmpty
+          ? "this task has no outcomes: it ends with its payment or refund" : "outcome must be one of \(allowed)")
     }
     try require(amount, is: task.amount, in: task.currency ?? currency, of: "task")
     let index = incidents.firstIndex { $0.id == id }

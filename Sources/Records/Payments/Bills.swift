@@ -122,7 +122,8 @@ extension Directory {
     let now = now()
     return try await store.readRecords { records in
       try records.select(
-        OrderBill.self, "WHERE due_at <= $1 AND tenant || '' = $3 ORDER BY due_at LIMIT $2", now, count, tenant
+        OrderBill.self, "WHERE due_at <= $1 AND \(SQL.unindexedTenant) = $3 ORDER BY due_at LIMIT $2", now, count,
+        tenant
       ).map(records.withParts)
     }
   }

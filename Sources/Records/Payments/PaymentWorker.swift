@@ -75,9 +75,9 @@ package struct PaymentWorker: Sendable {
     let rows = try await directory.store.readWithOneStatement { records in
       try records.run(
         """
-        SELECT DISTINCT 0 AS work, tenant || '' AS tenant FROM bills WHERE due_at <= $1
-        UNION ALL SELECT DISTINCT 1, tenant || '' FROM refunds WHERE send_at <= $1
-        UNION ALL SELECT DISTINCT 2, tenant || '' FROM payments WHERE ask_at <= $1
+        SELECT DISTINCT 0 AS work, \(SQL.unindexedTenant) AS tenant FROM bills WHERE due_at <= $1
+        UNION ALL SELECT DISTINCT 1, \(SQL.unindexedTenant) FROM refunds WHERE send_at <= $1
+        UNION ALL SELECT DISTINCT 2, \(SQL.unindexedTenant) FROM payments WHERE ask_at <= $1
         """, now)
     }
     return try rows.map { try (work: Work.allCases[$0["work"] as Int], tenant: $0["tenant"] as TenantID) }
@@ -124,7 +124,7 @@ package struct PaymentWorker: Sendable {
   /// Sends refunds that are due, and asks about those that a provider has not ended.
   func sendRefunds(of tenant: TenantID) async throws {
     let query =
-      "SELECT bill, tenant, id FROM refunds WHERE send_at <= $1 AND tenant || '' = $3 ORDER BY send_at LIMIT $2"
+      "SELECT bill, tenant, id FROM refunds WHERE send_at <= $1 AND \(SQL.unindexedTenant) = $3 ORDER BY send_at LIMIT $2"
     try await payments.all(try await due(query, of: tenant)) { refund in
       guard let payment = try await claim(refund) else { return }
       do {
@@ -213,7 +213,7 @@ package struct PaymentWorker: Sendable {
   /// Asks providers for payments of which nothing was heard, and closes pages whose money is not needed any more.
   func askForPayments(of tenant: TenantID) async throws {
     let query =
-      "SELECT bill, tenant, id FROM payments WHERE ask_at <= $1 AND tenant || '' = $3 ORDER BY ask_at LIMIT $2"
+      "SELECT bill, tenant, id FROM payments WHERE ask_at <= $1 AND \(SQL.unindexedTenant) = $3 ORDER BY ask_at LIMIT $2"
     try await payments.all(try await due(query, of: tenant)) { open in
       guard let bill = try await claimQuestion(open) else { return }
       try await ask(about: try bill.payment(open.id), of: bill)

@@ -59,11 +59,10 @@ extension Payments {
   /// - Throws: if it may be about a payment of which the provider does not tell now.
   private func apply(_ tenant: TenantID, earlyDispute facts: [PaymentFact], from name: String) async throws -> Outcome {
     let checkouts = try await directory.store.readRecords { records in
-      // With the index of tenants, it would read all of a tenant's payments.
       try records.values(
         String?.self,
         """
-        SELECT checkout FROM payments WHERE ask_at IS NOT NULL AND tenant || '' = $1 AND way = $2 AND status = 'open'
+        SELECT checkout FROM payments WHERE ask_at IS NOT NULL AND \(SQL.unindexedTenant) = $1 AND way = $2 AND status = 'open'
         ORDER BY ask_at LIMIT $3
         """, tenant, name, Self.mostQuestionsAtOnce
       ).compactMap(\.self)

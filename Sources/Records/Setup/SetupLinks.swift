@@ -73,11 +73,8 @@ extension Directory {
 
   /// Deletes links that have ended long ago.
   package func deleteSetupLinks() async throws {
-    try await inParts(
-      """
-      DELETE FROM setup_links WHERE id IN (SELECT id FROM setup_links WHERE expires_at < $1 ORDER BY expires_at LIMIT $2)
-      RETURNING id
-      """, now().advanced(by: .zero - SetupLink.remembered), Self.partSize)
+    let cutoff = now().advanced(by: .zero - SetupLink.remembered)
+    try await deleteRows(of: "setup_links", where: "expires_at", isBefore: cutoff)
   }
 }
 

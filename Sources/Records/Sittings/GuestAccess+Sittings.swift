@@ -77,7 +77,7 @@ extension CollaborativeOrders {
   package func watchSittings(clock: some Clock<Duration>, logger: Logger) async {
     await TenantWork("sittings that were left", mostAtOnce: 4, logger: logger).run(clock: clock, every: .seconds(30)) {
       try await directory.ownTenants(
-        "SELECT DISTINCT tenant || '' AS tenant FROM sittings WHERE ends_at <= $1", directory.now())
+        "SELECT DISTINCT \(SQL.unindexedTenant) AS tenant FROM sittings WHERE ends_at <= $1", directory.now())
     } work: { tenant in
       try await endOverdueSittings(of: tenant)
       return false

@@ -104,7 +104,8 @@ extension Directory {
     let now = now()
     return try await store.readRecords { records in
       try records.select(
-        Sitting.self, "WHERE ends_at <= $1 AND tenant || '' = $3 ORDER BY ends_at LIMIT $2", now, count, tenant
+        Sitting.self, "WHERE ends_at <= $1 AND \(SQL.unindexedTenant) = $3 ORDER BY ends_at LIMIT $2", now, count,
+        tenant
       ).map { sitting in
         (sitting, try records.code(sitting.tenant, atTable: sitting.table)?.room)
       }

@@ -51,7 +51,7 @@ extension Directory {
     var token: PageToken? = PageToken(time: cutoff.millis, id: "")
     while let current = token, !Task.isCancelled {
       token = try await write(tenant) { records in
-        let page = try records.page(Retention.customers, tenant, size: Self.partSize, after: current)
+        let page = try records.page(Retention.customers, tenant, size: Self.batchSize, after: current)
         try records.run(Retention.deleteAddresses, tenant, cutoff, RowList(page.entries.map { [$0] }).text)
         return page.next
       }
@@ -63,10 +63,10 @@ extension Directory {
   /// - Parameter tables: lose their rows of the carts that the statement returns.
   private func delete(_ sql: String, of tenant: TenantID, before cutoff: Timestamp, with tables: [String]) async throws
   {
-    var count = Self.partSize
-    while count == Self.partSize, !Task.isCancelled {
+    var count = Self.batchSize
+    while count == Self.batchSize, !Task.isCancelled {
       count = try await write(tenant) { records in
-        let carts = try records.values(String?.self, sql, tenant, cutoff, Self.partSize)
+        let carts = try records.values(String?.self, sql, tenant, cutoff, Self.batchSize)
         for table in tables {
           try records.run(
             "DELETE FROM \(table) WHERE collaborative_order IN (\(RowList.select("$1", "cart text")))",

@@ -90,7 +90,7 @@ final class TenantWork: Sendable {
     }
     state.withLock { $0.running -= 1 }
     if hasLeft { wake(tenant) } else { nudges.continuation.yield() }
-    do { try await clock.sleep(for: hasLeft ? pause / 10 : pause) } catch { return }
+    do { if pause > .zero { try await clock.sleep(for: hasLeft ? pause / 10 : pause) } } catch { return }
     state.withLock { _ = $0.busy.remove(tenant) }
     nudges.continuation.yield()
   }
@@ -108,7 +108,7 @@ extension Directory {
   /// This process's tenants among the results of a query.
   ///
   /// - Parameter sql: has no `LIMIT`, which the tenants of other processes could fill. Where it asks what is due,
-  ///   `tenant || ''` keeps indexes that begin with the tenant from being used.
+  ///   it needs `SQL.unindexedTenant`.
   func ownTenants(_ sql: String, _ parameters: any ColumnValue...) async throws -> [TenantID] {
     let parameters = parameters.map { $0.stored }
     return try await store.readWithOneStatement { try $0.execute(sql, parameters) }

@@ -86,15 +86,15 @@ extension Webhooks: DeliveryQueue {
 
   /// Cancels waiting deliveries of a disabled webhook. Those that a worker has claimed end by themselves.
   func cancelWaiting(for endpoint: String) async throws {
-    try await directory.inParts(OutboxQueries.cancelWaiting, endpoint, directory.now())
+    try await directory.inBatches(OutboxQueries.cancelWaiting, endpoint, directory.now())
   }
 
   package func deleteEnded(before time: Timestamp) async throws {
-    try await directory.inParts(
+    try await directory.inBatches(
       """
       DELETE FROM webhook_deliveries WHERE (endpoint, event) IN (\(WebhookQueries.ended)) AND coalesce(ended_at, $1) < $1
       RETURNING event
-      """, time, Directory.partSize)
+      """, time, Directory.batchSize)
   }
 
   package func bringForward(beyond limit: Timestamp, to now: Timestamp) async throws {
@@ -158,13 +158,13 @@ private enum OutboxQueries {
   static let cancelWaiting = """
     \(cancel) WHERE endpoint = $1 AND owner IS NULL AND ended_at IS NULL AND \(isDisabled("$1")) AND event IN (
       SELECT event FROM webhook_deliveries WHERE endpoint = $1 AND status = 'waiting' AND owner IS NULL
-      ORDER BY at, event LIMIT \(Directory.partSize))
+      ORDER BY at, event LIMIT \(Directory.batchSize))
     RETURNING event
     """
 
   private static let firstDue = """
     endpoint = $1 AND coalesce(due_at, CAST($2 AS int8) + 1) <= $2 AND event IN (
-      SELECT event FROM webhook_deliveries WHERE endpoint = $1 AND due_at <= $2 ORDER BY due_at LIMIT \(Directory.partSize))
+      SELECT event FROM webhook_deliveries WHERE endpoint = $1 AND due_at <= $2 ORDER BY due_at LIMIT \(Directory.batchSize))
     """
   static let cancelDue = "\(cancel) WHERE \(firstDue) AND \(isDisabled("$1"))"
   static let deleteDue = "DELETE FROM webhook_deliveries WHERE \(firstDue)"

@@ -97,10 +97,10 @@ package struct Webhooks: Sendable {
       try condition.check(try records.requireWebhook(tenant, id).version)
       try records.run("DELETE FROM webhook_endpoints WHERE id = $1", id)
     }
-    try await directory.inParts(
+    try await directory.inBatches(
       """
       DELETE FROM webhook_deliveries WHERE endpoint = $1 AND event IN (
-        SELECT event FROM webhook_deliveries WHERE endpoint = $1 ORDER BY at, event LIMIT \(Directory.partSize))
+        SELECT event FROM webhook_deliveries WHERE endpoint = $1 ORDER BY at, event LIMIT \(Directory.batchSize))
       RETURNING event
       """, id)
   }

@@ -11,7 +11,7 @@ package struct UnderstandRequest: RecordRequest {
   package init(from body: inout InputObject) throws(WireError) {
     text = try body.required("text")
     guard text.unicodeScalars.dropFirst(SpokenOrder.maxLength).isEmpty else {
-      throw WireError(.invalidMessage, "text has at most \(SpokenOrder.maxLength) characters")
+      throw WireError(.invalidMessage, "text must have at most \(SpokenOrder.maxLength) characters")
     }
   }
 }

@@ -52,7 +52,7 @@ package struct MenuChoices: Sendable {
     func list(_ name: String) throws(RecordRejection) -> [String] {
       let all = values(name).filter { !$0.isEmpty }
       guard all.count <= Menu.maxDishes, all.allSatisfy({ $0.utf8.count <= 1000 }) else {
-        throw RecordRejection(.limitExceeded, "\(name) has at most \(Menu.maxDishes) values of 1000 bytes")
+        throw RecordRejection(.limitExceeded, "\(name) must have at most \(Menu.maxDishes) values of 1000 bytes")
       }
       return all
     }

@@ -132,23 +132,17 @@ extension Notices: DeliveryQueue {
 
   /// Forgets browsers that have not opened the page since `time`. Sent pushes are deleted at once.
   package func deleteEnded(before time: Timestamp) async throws {
-    try await directory.inParts { records in
-      let old = try records.values(
-        String.self, "SELECT id FROM push_browsers WHERE renewed_at < $1 ORDER BY renewed_at LIMIT $2", time,
-        Directory.partSize)
-      for id in old { try records.forget(browser: id) }
-      return old.count
+    var count = Directory.batchSize
+    while count == Directory.batchSize {
+      count = try await directory.store.writeRecords { records in
+        let old = try records.values(
+          String.self, "SELECT id FROM push_browsers WHERE renewed_at < $1 ORDER BY renewed_at LIMIT $2", time,
+          Directory.batchSize)
+        for id in old { try records.forget(browser: id) }
+        return old.count
+      }
     }
-    try await directory.inParts { records in
-      try records.run(
-        """
-        DELETE FROM push_subscriptions WHERE browser IN (
-          SELECT browser FROM push_subscriptions WHERE renewed_at < $1 ORDER BY renewed_at LIMIT $2)
-          AND renewed_at < $1
-        RETURNING browser
-        """, time, Directory.partSize
-      ).count
-    }
+    try await directory.deleteRows(of: "push_subscriptions", key: "browser", where: "renewed_at", isBefore: time)
   }
 }
 

@@ -23,10 +23,9 @@ extension Directory {
     of tenant: TenantID?, in period: Range<Timestamp> = .always, after last: String, atMost count: Int = 100
   ) async throws -> [AuditedBill] {
     try await store.readRecords { records in
-      // With the index of tenants, each page would sort all of a tenant's bills.
       let rows = try records.run(
         """
-        SELECT \(OrderBill.table.columns) FROM bills WHERE id > $1 \(tenant == nil ? "" : "AND tenant || '' = $5")
+        SELECT \(OrderBill.table.columns) FROM bills WHERE id > $1 \(tenant == nil ? "" : "AND \(SQL.unindexedTenant) = $5")
           AND created_at >= $3 AND created_at < $4 ORDER BY id LIMIT $2
         """, with: [last, count, period.lowerBound, period.upperBound] + (tenant.map { [$0] } ?? []))
       return try rows.map { row in
