@@ -42,6 +42,10 @@ package: setup-package build ## packages in bin/packages
 	CHECKOUTS='$(SCRATCH)/checkouts' cluster/package/build
 install: $(if $(wildcard bin/swift-backtrace),,build) ## programs and systemd units; PREFIX=/usr/local
 	.ci/install
+api: setup-test page-list ## the route table, openapi.json, docs/reference and the client's types
+	.ci/build tests
+	STONEPOT_REWRITE_GOLDEN=1 Tests/run '$(DEBUG)' --filter RouteTableTests
+	$(PYTHON) Sources/APIDocument/generator/generate.py
 profile: setup-bench setup-scale build ## record the profile for release builds
 	.ci/profile
 

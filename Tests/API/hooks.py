@@ -32,7 +32,7 @@ def before_load_schema(context, raw_schema):
     """In open mode no request needs a key."""
     DOCUMENT.update(raw_schema)
     if SCENE["isOpen"]:
-        del raw_schema["components"]["securitySchemes"], raw_schema["security"]
+        del raw_schema["components"]["securitySchemes"]
         for item in raw_schema["paths"].values():
             for operation in item.values():
                 if isinstance(operation, dict):

@@ -14,33 +14,10 @@
 /** @import { Send } from "./requests.js" */
 
 /**
- * A dish with its choices, as a room takes it.
- *
- * @typedef {object} ProposedLine
- * @property {string} dishId
- * @property {string} dishName
- * @property {number} quantity
- * @property {string} [size]
- * @property {{ group?: string, name: string }[]} options
- * @property {string} [customization]
- * @property {number} price Of one piece.
- */
-
-/**
- * Words that gave no line.
- *
- * @typedef {object} Unclear
- * @property {string} text
- * @property {"unknown" | "ambiguous" | "sold_out" | "choice_needed" | "not_offered" | "quantity" | "too_long"} reason
- * @property {ProposedLine[]} choices What may be meant. At most one of them is wanted.
- */
-
-/**
- * What the server does with speech, and which host gets the audio. Null is for what it does not do.
- *
- * @typedef {object} Speech
- * @property {{ host: string } | null} transcription
- * @property {{ provider: string, host: string } | null} conversation
+ * @import * as API from "./api.d.ts"
+ * @typedef {API.ProposedLine} ProposedLine
+ * @typedef {API.SpokenOrder["unclear"][number]} Unclear
+ * @typedef {API.Speech} Speech
  */
 
 /** The longest text that the server reads. */

@@ -7,57 +7,16 @@
 
 /** @import { Send } from "./requests.js" */
 
-/** @typedef {"dine-in" | "takeaway" | "delivery"} OrderType */
-
 /**
- * @typedef {object} Address
- * @property {string} [street]
- * @property {string} [apartment]
- * @property {string} [city]
- * @property {string} [state]
- * @property {string} [pincode]
- * @property {string} [landmark]
- */
-
-/**
- * Who gets an order. `note` is for the rider.
- *
- * @typedef {{ name?: string, phone?: string, deliveryAddress?: Address, note?: string }} Contact
- */
-
-/** @typedef {{ pincodes: string[], fee: number, minimum: number }} DeliveryArea */
-
-/**
- * `service` in a restaurant's settings. It is missing while it has only defaults.
- *
- * @typedef {object} Service
- * @property {OrderType[]} orderTypes
- * @property {DeliveryArea[]} deliveryAreas None: everywhere, at the menu's delivery charge.
- * @property {number} [ordersPerQuarter] Missing: no limit.
- * @property {number} preparationMinutes
- * @property {number} deliveryMinutes
- * @property {number} daysAhead
- * @property {boolean} refusesWhileClosed
- * @property {boolean} staffOpenTables
- * @property {"atEnd" | "eachRound"} [tablesPay]
- */
-
-/**
- * @typedef {object} Times
- * @property {boolean} now Whether an order for now is taken.
- * @property {number} [expectedAt] When an order for now would arrive, if it is taken.
- * @property {{ reason: "closed" | "paused" | "full", until: number }} [closure] Why it is not, and until when.
- * @property {{ at: number, isFull: boolean }[]} times When the guests can get their food instead.
- */
-
-/**
- * @typedef {object} Fulfilment
- * @property {OrderType} orderType
- * @property {number} [wantedAt] Missing: as soon as possible.
- * @property {number} fee
- * @property {number} minimum What the dishes must cost at least.
- * @property {boolean} isComplete Whether the contact has all that this type needs.
- * @property {Contact} [contact] Only for the participant who has entered it.
+ * @import * as API from "./api.d.ts"
+ * @typedef {API.OrderType} OrderType
+ * @typedef {API.Address} Address
+ * @typedef {API.Contact} Contact
+ * @typedef {Required<Settings["deliveryAreas"][number]>} DeliveryArea
+ * @typedef {API.ServiceSettings & Required<Omit<API.ServiceSettings, "ordersPerQuarter" | "tablesPay">>} Settings
+ * @typedef {Omit<Settings, "deliveryAreas"> & { deliveryAreas: DeliveryArea[] }} Service With its defaults.
+ * @typedef {API.Times} Times
+ * @typedef {API.Fulfilment} Fulfilment
  */
 
 /** What a restaurant has without `service`. @type {Readonly<Service>} */

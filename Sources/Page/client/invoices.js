@@ -7,58 +7,13 @@
 /** @import { Send } from "./requests.js" */
 
 /**
- * An invoice or a credit note. It never changes. A credit note's amounts are what it takes back.
- *
- * `taxableValue` = `itemsTotal` − `discount` + `adjustment` − the taxes that prices include.
- * `total` = `taxableValue` + all taxes + `delivery` + `tip`.
- *
- * @typedef {object} Invoice
- * @property {string} id
- * @property {"invoice" | "credit_note"} kind
- * @property {string} number Such as `26-27/000123`.
- * @property {number} issuedAt
- * @property {number} orderedAt When the first of its orders was placed.
- * @property {Seller} seller
- * @property {{ id: string, number?: number }[]} orders
- * @property {"dine-in" | "takeaway" | "delivery"} orderType
- * @property {string} [table]
- * @property {{ number: string, issuedAt: number }[]} [corrects] The invoices that it takes from or adds to.
- * @property {string} currency
- * @property {InvoiceLine[]} items
- * @property {number} itemsTotal
- * @property {number} discount
- * @property {number} adjustment What no line explains, such as money given back in a provider's dashboard.
- * @property {number} taxableValue
- * @property {Tax[]} taxes
- * @property {number} delivery
- * @property {number} tip
- * @property {number} total
- */
-
-/**
- * The restaurant when the invoice was issued.
- *
- * @typedef {{ name: string, address?: string, phone?: string, taxNumber?: string, timeZone?: string, footer?: string }} Seller
- */
-
-/**
- * The quantity is negative for a dish that is set against the others, as when one dish replaces another.
- *
- * @typedef {object} InvoiceLine
- * @property {string} dishName
- * @property {string} [size]
- * @property {{ group?: string, name: string }[]} [options]
- * @property {number} quantity
- * @property {number} price
- * @property {number} amount
- */
-
-/**
- * @typedef {object} Tax
- * @property {string} [name] Missing for a tax that is a fixed amount.
- * @property {number} [rate] In percent.
- * @property {boolean} included Whether the prices include it.
- * @property {number} amount
+ * @import * as API from "./api.d.ts"
+ * @typedef {API.Invoice} Invoice
+ * @typedef {API.Invoice["seller"]} Seller
+ * @typedef {API.Invoice["items"][number]} InvoiceLine
+ * @typedef {API.Invoice["taxes"][number]} Tax
+ * @typedef {Omit<API.Figures["steps"][number], "from">} Sums
+ * @typedef {API.Figures} Figures
  */
 
 /**
@@ -71,32 +26,6 @@
  * A period, and which time of an invoice must be in it: that of its issue, which is the default, or of its order.
  *
  * @typedef {Period & { by?: "issued" | "ordered" }} Selection
- */
-
-/**
- * The sums of the orders that were placed in some time.
- *
- * @typedef {object} Sums
- * @property {number} orders Without cancelled ones.
- * @property {number} cancelled
- * @property {number} total `sales` + `tax` + `delivery` + `tips`. Once all is served, also `invoiced` − `credited`.
- * @property {number} sales The taxable value.
- * @property {number} tax
- * @property {number} delivery
- * @property {number} tips
- * @property {number} paidBack What guests have got back, for any reason.
- * @property {number} refunded What was taken off `total` although the order stands, as in a provider's dashboard.
- * @property {number} invoiced
- * @property {number} credited
- */
-
-/**
- * @typedef {object} Figures
- * @property {string} currency
- * @property {(Sums & { from: number })[]} steps
- * @property {{ dishName: string, quantity: number, total: number }[]} dishes Most sold first.
- * @property {{ method: "cash" | "card" | "upi" | "stripe" | "razorpay", amount: number }[]} received What was paid in this time,
- *   less what was paid back in it.
  */
 
 /** @param {Record<string, string | number | undefined>} fields */

@@ -5,105 +5,19 @@
  * @module
  */
 
-/**
- * @import { Contact, OrderType } from "./fulfilment.js"
- * @import { Send } from "./requests.js"
- * @import { Item } from "./stonepot.d.ts"
- */
-
-/** @typedef {"pending" | "confirmed" | "preparing" | "ready" | "delivered" | "cancelled"} Status */
+/** @import { Send } from "./requests.js" */
 
 /**
- * @typedef {object} Line
- * @property {string} dishName
- * @property {"veg" | "non-veg"} [dishType]
- * @property {number} quantity
- * @property {number} price
- * @property {string} [size]
- * @property {{ group?: string, name: string }[]} [options]
- * @property {string} [customization]
- * @property {string} [addedBy] The name of who has chosen it.
- * @property {boolean} [isDone] Whether the kitchen has ticked it off.
- */
-
-/** Without `after`, the line was removed. @typedef {{ at: number, reason?: string, before: Line, after?: Line }} LineChange */
-
-/** @typedef {Partial<Record<"tax" | "delivery" | "tip" | "discount", { amount: number, rates?: { name: string, rate: number }[] }>>} Charges */
-
-/**
- * `items`, `charges` and `total` are the present ones, after all changes.
- *
- * @typedef {object} Placed
- * @property {string} id
- * @property {number} [number] The short number for people.
- * @property {string} [customerName]
- * @property {string} [collaborativeOrderId]
- * @property {string} [table]
- * @property {string} [sittingId]
- * @property {number} [round]
- * @property {OrderType} orderType
- * @property {Contact} [contact] For staff, and for the guest who has entered it.
- * @property {number} [wantedAt] If it is for later.
- * @property {number} [startAt] When the kitchen should begin, if it is for later.
- * @property {number} [expectedAt] When the guests can expect it.
- * @property {string} currency
- * @property {Line[]} items
- * @property {LineChange[]} [changes] The oldest first.
- * @property {Charges} [charges]
- * @property {{ name: string, rate: number }[]} [includedTaxes]
- * @property {number} total
- * @property {Status} status
- * @property {string} [reason] Why it was cancelled.
- * @property {{ status: Status, at: number }[]} timeline
- * @property {number} createdAt
- * @property {number} updatedAt
- * @property {number} version
- */
-
-/**
- * What has become of a room's order. Until it is final, there is only an empty `orders`.
- *
- * @typedef {object} Outcome
- * @property {Placed[]} orders One, or one for each person. None while the kitchen waits for payment.
- * @property {"waiting" | "placed" | "cancelled"} [status]
- * @property {string} [reason] Why the restaurant has cancelled it.
- * @property {{ participantId: string, participantName: string, amount: number }[]} [shares] After all changes.
- * @property {{ items: Item[], charges: Charges, total: number }} [cart] After all changes.
- */
-
-/**
- * Fields that are missing stay as they are. A replacement has the size and options that are given here.
- *
- * @typedef {object} WantedChange
- * @property {string} reason The guests see it.
- * @property {number} [quantity] 0 removes the line.
- * @property {string} [dishName] The dish that replaces it.
- * @property {string} [size]
- * @property {(string | { group?: string, name: string })[]} [options]
- * @property {string} [customization] Empty removes the note.
- * @property {boolean} [chargesExtra] Whether the line may cost more than before.
- */
-
-/**
- * What a step would do to an order's bill.
- *
- * @typedef {object} Preview
- * @property {string} currency
- * @property {number} difference Of the total; negative if it falls.
- * @property {boolean} isCancelled Whether the order would be cancelled.
- * @property {{ participantId: string, participantName?: string, difference: number, refund: number }[]} shares Those
- * that change. `refund` is what they have paid and get back.
- */
-
-/**
- * @typedef {object} CounterOrder
- * @property {OrderType} orderType
- * @property {Pick<WantedChange, "dishName" | "quantity" | "size" | "options" | "customization">[]} items
- * @property {string} [phone] The customer's, who is added if the number is new.
- * @property {string} [name]
- * @property {Contact} [contact] A delivery without an address goes to the customer's stored one.
- * @property {number} [wantedAt]
- * @property {string} [table]
+ * @import * as API from "./api.d.ts"
+ * @typedef {API.OrderStatus} Status
+ * @typedef {API.Item} Line
+ * @typedef {API.LineChange} LineChange
+ * @typedef {NonNullable<API.Order["charges"]>} Charges
+ * @typedef {API.Order} Placed
+ * @typedef {API.Outcome} Outcome
+ * @typedef {API.LineChangeRequest} WantedChange
+ * @typedef {API.ChangePreview} Preview
+ * @typedef {API.CounterOrderRequest} CounterOrder
  */
 
 /** @typedef {Pick<Placed, "id" | "version" | "status" | "changes">} Seen */

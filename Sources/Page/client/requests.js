@@ -39,3 +39,29 @@ export const requests = (base, token) => async (path, { body, method = body ? "P
   if (!response.ok) throw new RequestError(response.status, isJSON ? answer : {});
   return response.status === 204 ? undefined : answer;
 };
+
+/**
+ * Sends a request to one of `Routes`, such as `TenantRoutes` of api.d.ts.
+ *
+ * @template {Record<string, { request: object, response: unknown }>} Routes
+ * @typedef {<Route extends keyof Routes & string>(
+ *   route: Route,
+ *   request: Routes[Route]["request"] & { version?: number, key?: string },
+ * ) => Promise<Routes[Route]["response"]>} Call
+ */
+
+/**
+ * Adds types to a `Send`: `call("GET /orders/{order}", { path: { order: id } })`.
+ *
+ * @template {Record<string, { request: object, response: unknown }>} Routes
+ * @param {Send} send
+ * @returns {Call<Routes>}
+ */
+export const typed = (send) => (route, request) => {
+  const { path = {}, query = {}, ...rest } = /** @type {{ path?: Record<string, string>, query?: object }} */ (request);
+  const [method, template] = route.split(" ");
+  const url = template.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(path[name]));
+  const fields = Object.entries(query)
+    .flatMap(([name, values]) => [values ?? []].flat().map((value) => `${name}=${encodeURIComponent(value)}`));
+  return send(fields.length > 0 ? `${url}?${fields.join("&")}` : url, { ...rest, method });
+};

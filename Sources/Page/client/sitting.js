@@ -6,69 +6,14 @@
  * @module
  */
 
-/**
- * @import { Placed } from "./placed.js"
- * @import { Send } from "./requests.js"
- * @import { Charges, Item } from "./stonepot.d.ts"
- */
+/** @import { Send } from "./requests.js" */
 
 /**
- * A round that the kitchen has got.
- *
- * @typedef {object} Round
- * @property {number} round From 1.
- * @property {string} sessionId Its room.
- * @property {number} placedAt
- * @property {boolean} [isTakenByStaff]
- * @property {Pick<Placed, "id" | "number" | "status" | "expectedAt" | "reason" | "changes">[]} orders
- * @property {Item[]} items
- * @property {number} total 0 if it is cancelled.
- */
-
-/**
- * Somebody who took part in a round. `paid` and `owed` are there if the sitting has a bill.
- *
- * @typedef {object} Diner
- * @property {string} participantId The same in all rounds.
- * @property {string} participantName
- * @property {number} share With that of those whom they pay for.
- * @property {string} [paidBy] The id of who pays for them.
- * @property {number} [paid]
- * @property {number} [owed]
- */
-
-/**
- * @typedef {object} Sitting
- * @property {string} id
- * @property {string} table
- * @property {"open" | "bill_requested" | "ended"} status
- * @property {"paid" | "cleared" | "left"} [ending]
- * @property {number} openedAt
- * @property {number} [billRequestedAt]
- * @property {number} [endedAt]
- * @property {string} [currency] From the first round on.
- * @property {number} total
- * @property {Partial<Charges>} charges
- * @property {string} [billId] Missing if the restaurant takes no payments.
- * @property {number} [owed]
- * @property {Round[]} rounds
- * @property {{ round: number, sessionId: string, hostName: string, dishes: number }} [nextRound] Only for guests.
- * @property {Diner[]} people
- * @property {SplitChoice["splitType"]} [splitType] Missing until one is chosen: everybody pays their shares of the rounds.
- * @property {{ participantId: string, amount?: number, percentage?: number, shares?: number }[]} [splitDetails]
- * @property {boolean} canChangeSplit
- * @property {number} updatedAt
- * @property {number} version Does not count the kitchen's progress, nor changes of `nextRound`.
- */
-
-/**
- * As the data of `update_split`. Numbers are by participant id.
- *
- * @typedef {object} SplitChoice
- * @property {"equal" | "itemized" | "custom" | "percentage" | "shares"} splitType
- * @property {Record<string, number>} [amounts]
- * @property {Record<string, number>} [percentages]
- * @property {Record<string, number>} [shares]
+ * @import * as API from "./api.d.ts"
+ * @typedef {API.Round} Round
+ * @typedef {API.Sitting["people"][number]} Diner
+ * @typedef {API.Sitting & { nextRound?: { hostName: string } }} Sitting
+ * @typedef {API.SittingSplitRequest} SplitChoice
  */
 
 /** The sitting so far. @param {Send} send @returns {Promise<Sitting>} @throws `sitting_not_found` */
@@ -153,6 +98,7 @@ export const setPayer = (send, id, who) =>
  * @param {{ method: "cash" | "card" | "upi", amount?: number } & ({ participantId: string } | { all: true })} taken
  *   `amount` is what was taken; it is refused with `amount_changed` if something else is owed.
  * @param {string} [key] The same for a retry.
+ * @returns {Promise<API.Bill>}
  */
 export const takePayment = (send, billId, taken, key) =>
   send(`/bills/${encodeURIComponent(billId)}/payments`, { body: taken, key });
@@ -163,6 +109,7 @@ export const takePayment = (send, billId, taken, key) =>
  * @param {Send} send
  * @param {string} billId
  * @param {number} [amount] It is refused with `amount_changed` if something else is owed.
+ * @returns {Promise<API.Bill>}
  */
 export const writeOff = (send, billId, amount) =>
   send(`/bills/${encodeURIComponent(billId)}/write-off`, { body: { amount } });
@@ -172,6 +119,7 @@ export const writeOff = (send, billId, amount) =>
  *
  * @param {Send} send
  * @param {string} paymentId
+ * @returns {Promise<API.Bill>}
  */
 export const undoPayment = (send, paymentId) =>
   send(`/payments/${encodeURIComponent(paymentId)}/reject`, { method: "POST" });
@@ -182,6 +130,7 @@ export const undoPayment = (send, paymentId) =>
  * @param {Send} send
  * @param {string} billId
  * @param {string} [reason] For the guests.
+ * @returns {Promise<API.Bill>}
  */
 export const cancelBill = (send, billId, reason) =>
   send(`/bills/${encodeURIComponent(billId)}/cancel`, { body: { reason } });

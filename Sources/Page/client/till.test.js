@@ -1,8 +1,13 @@
 import { invoicesOf } from "./invoices.js";
 import { placeAtCounter } from "./placed.js";
-import { requests } from "./requests.js";
+import { requests, typed } from "./requests.js";
 import { cancelBill, takePayment, undoPayment, writeOff } from "./sitting.js";
 import { equal, Server } from "./testing.js";
+
+/**
+ * @import { TenantRoutes } from "./api.d.ts"
+ * @import { Call } from "./requests.js"
+ */
 
 Deno.test("a till takes a payment, takes it back, writes the bill off, and cancels another", async () => {
   await using server = await Server.start();
@@ -21,4 +26,16 @@ Deno.test("a till takes a payment, takes it back, writes the bill off, and cance
   const other = await take();
   equal((await cancelBill(send, other.billId ?? "", "Sold out")).status, "cancelled");
   equal((await send(`/orders/${other.id}`)).reason, "Sold out");
+});
+
+Deno.test("typed requests fill in path and query", async () => {
+  await using server = await Server.start();
+  await server.put("menu", { dishes: [{ id: "dal #1", name: "Dal", type: "veg", price: 200 }] });
+  /** @type {Call<TenantRoutes>} */
+  const call = typed(requests(new URL("/v1/tenants/test", server.url("").replace("ws", "http")).href));
+  const { dishIds: [dish] } = await call("GET /menu/search", { query: { q: "& dal" } });
+  const changed = await call("PATCH /menu/dishes/{dish}", { path: { dish }, body: { price: 210 } });
+  equal(changed.dish.price, 210);
+  // @ts-expect-error: the response has no such field.
+  equal(changed.price, undefined);
 });

@@ -14,18 +14,7 @@
  * @import { Order } from "./stonepot.d.ts"
  */
 
-/**
- * An ended order in which the browser has taken part.
- *
- * @typedef {object} Visit
- * @property {string} sessionId
- * @property {string} participantId
- * @property {Order} order
- * @property {{ id: string, number?: number, status: "pending" | "confirmed" | "preparing" | "ready" | "delivered" | "cancelled" }[]} placed
- * @property {boolean} [isWaiting] While the kitchen waits for payments.
- * @property {{ name: string, members: { name: string, isYou: boolean }[], isOrdering: boolean }} [circle] If its people
- *   were saved, and the browser has not left them.
- */
+/** @typedef {Omit<import("./api.d.ts").Visit, "order"> & { order: Order }} Visit */
 
 /**
  * @param {Send} send

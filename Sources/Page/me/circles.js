@@ -6,14 +6,7 @@ import { isSureToLeave } from "./saved.js";
 
 /** @import { Customer } from "./customer.js" */
 
-/**
- * @typedef {object} Circle
- * @property {string} id
- * @property {string} name
- * @property {"active" | "closed"} status
- * @property {{ name?: string, phone?: string, status: "invited" | "accepted", isYou?: boolean }[]} members
- * @property {string[]} activeOrders
- */
+/** @typedef {import("../client/api.d.ts").OwnCircle} Circle */
 
 /**
  * The customer's circles.

@@ -10,7 +10,7 @@ import { locale, readStorage } from "../shared/text.js";
 
 /** @import { Entry } from "../shared/entry.js" */
 
-/** @typedef {"invited" | "choose" | "deadline" | "placed" | "due" | "ready"} Kind */
+/** @typedef {Exclude<import("../client/api.d.ts").NoticeKind, "cancelled" | "changed" | "left_out">} Kind */
 
 /**
  * Sends a request about somebody's subscriptions.

@@ -7,68 +7,14 @@
 import { Refused } from "../shared/http.js";
 
 /**
- * A process's figures. Those of processes without a store are missing, except of the one that answers.
- *
- * @typedef {object} Figures
- * @property {string} version
- * @property {number} startedAt
- * @property {number} rooms In memory.
- * @property {number} sessions Clients' WebSockets.
- * @property {number} operationsPerSecond
- * @property {number} [p50Millis]
- * @property {number} [p99Millis]
- * @property {string[]} [warnings]
- * @property {Backups} [backups] Only with an SQLite store.
- */
-
-/** @typedef {{ isOn: boolean, ageSeconds?: number, failure?: "no_space" | "damaged" | "other" }} Backups */
-
-/**
- * @typedef {object} Member
- * @property {string} node One run of the process.
- * @property {string} name
- * @property {string} address
- * @property {"node" | "gateway"} kind
- * @property {string} status
- * @property {number} weight
- * @property {number} slots
- * @property {number} [storeMillisAgo] Since it was last known to reach the store.
- * @property {Figures} [figures]
- */
-
-/**
- * @typedef {object} Cluster
- * @property {string} node
- * @property {Member[]} members
- * @property {number} unownedSlots
- * @property {number} [webhooksWaiting]
- */
-
-/** @typedef {{ slot: number, epoch: number, name?: string, pinned?: boolean }} Slot */
-
-/**
- * @typedef {object} Room
- * @property {string} room
- * @property {number} slot
- * @property {string} [owner]
- * @property {number} [seq] The last position in its journal.
- * @property {string} [status]
- * @property {number} [participants]
- * @property {number} [items]
- * @property {number} [total]
- * @property {string} [currency]
- * @property {number} [updatedAt]
- */
-
-/**
- * @typedef {object} RoomEvent
- * @property {number} seq
- * @property {number} timestamp
- * @property {string} type
- * @property {number} [participant] Their place in the order.
- * @property {number} [quantity]
- * @property {number} [amount]
- * @property {{ data: object }} [event] As clients get it.
+ * @import * as API from "../client/api.d.ts"
+ * @typedef {API.ProcessFigures} Figures
+ * @typedef {NonNullable<API.ProcessFigures["backups"]>} Backups
+ * @typedef {API.ClusterReport["members"][number]} Member
+ * @typedef {Pick<API.ClusterReport, "node" | "members" | "unownedSlots" | "webhooksWaiting">} Cluster
+ * @typedef {API.Slots["slots"][number]} Slot
+ * @typedef {Omit<API.OperatorRoom, "status"> & { status?: string }} Room
+ * @typedef {API.OperatorEvent} RoomEvent
  */
 
 const key = "stonepot:operator";

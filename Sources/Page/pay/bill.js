@@ -9,122 +9,21 @@ import { ofRoom } from "../shared/entry.js";
 /**
  * @import { Entry } from "../shared/entry.js"
  * @import { Refused } from "../shared/http.js"
- * @import { PaymentRules, Way } from "../shared/restaurant.js"
- */
-
-/** How money comes: at the till in cash or by card. @typedef {"cash" | "card" | "upi" | "stripe" | "razorpay"} Method */
-
-/**
- * @typedef {object} Share
- * @property {string} participantId
- * @property {string} participantName
- * @property {number} share What they have to pay, including what they cover for others.
- * @property {number} paid What they have paid and not got back.
- * @property {number} refunded What they have got back.
- * @property {number} owed What is missing.
- * @property {string} [coveredBy] The participant who has taken the share over.
+ * @import { Way } from "../shared/restaurant.js"
+ * @import * as API from "../client/api.d.ts"
  */
 
 /**
- * @typedef {object} Payment
- * @property {string} id
- * @property {string} participantId
- * @property {Method} way
- * @property {number} amount
- * @property {"open" | "claimed" | "paid" | "ended"} status
- * @property {string} [url] Where the participant pays.
- * @property {string} [qr] The same as an SVG.
- * @property {string} [reference] The bank's, or the provider's.
- * @property {boolean} [isTest] Made with a provider's test keys, so it is no real money.
- * @property {number} createdAt
- * @property {number} updatedAt
- */
-
-/**
- * Money on its way back. Staff pay it by hand if no provider does, or if the provider has refused.
- *
- * @typedef {{ byHand: true, status: "open" | "failed" } | { byHand: false, status: "open" | "done" }} RefundState
- *
- * @typedef {object} RefundFacts
- * @property {string} id
- * @property {string} participantId
- * @property {Method} way
- * @property {number} amount
- * @property {boolean} [isPaidByHand]
- * @property {string} [reason] For staff: why the provider has refused, or cannot be asked.
- * @property {number} updatedAt
- *
- * @typedef {RefundFacts & RefundState} Refund
- */
-
-/**
- * Something that staff must do.
- *
- * @typedef {"refund_failed" | "paid_twice" | "dispute" | "dispute_lost" | "other_currency"} Trouble
- * @typedef {"seen" | "won" | "lost" | "recovered" | "kept"} Outcome
- *
- * @typedef {object} Task
- * @property {string} id That of its payment or refund, unless it is a trouble.
- * @property {"check_payment" | "pay_back" | "refund_stuck" | Trouble} kind
- * @property {string} participantId
- * @property {string} paymentId
- * @property {number} amount
- * @property {string} currency
- * @property {string} [reason] What the provider has said.
- * @property {number} [dueAt] Until when a dispute can be answered.
- * @property {Outcome[]} outcomes How a trouble can end.
- */
-
-/**
- * A guest has asked their bank to take a payment back.
- *
- * @typedef {object} Dispute
- * @property {string} paymentId
- * @property {number} amount
- * @property {"open" | "won" | "lost"} status
- * @property {string} [reference] The provider's.
- * @property {string} [reason]
- */
-
-/**
- * One side of an amount that moves from one account to another. Both have the same cause.
- *
- * @typedef {object} LedgerEntry
- * @property {string} cause
- * @property {"due" | "cover" | "payment" | "fee" | "refund" | "correction"} kind
- * @property {string} account `sales`, `fees`, `person/{participant}` or `money/{method}`.
- * @property {number} amount Positive if the account gets it.
- * @property {number} at
- */
-
-/**
- * Guests only see their own payments and refunds.
- *
- * @typedef {object} Bill
- * @property {string} orderId The group's order, which can have several orders in the kitchen.
- * @property {string} sessionId
- * @property {string} [sittingId] If it is for all rounds at a table.
- * @property {"open" | "settled" | "cancelled"} status
- * @property {string} currency
- * @property {string} hostId
- * @property {number} total
- * @property {number} owed What is missing.
- * @property {number} [writtenOff] What the restaurant has given up. It is no part of `total`.
- * @property {boolean} isPlaced Whether the kitchen has the order.
- * @property {PaymentRules["kitchenBegins"]} kitchenBegins
- * @property {PaymentRules["unpaid"]} unpaid
- * @property {number} [dueAt] Missing if nothing happens by itself.
- * @property {boolean} hasDeadline Whether the reader must mind `dueAt`. Not at a table, nor for who has chosen the till.
- * @property {Way[]} ways
- * @property {Share[]} shares
- * @property {Payment[]} payments
- * @property {Refund[]} refunds
- * @property {Task[]} [tasks] For staff.
- * @property {Dispute[]} [disputes] For staff.
- * @property {LedgerEntry[]} [entries] For staff, in a bill that was read by itself.
- * @property {number} createdAt
- * @property {number} updatedAt
- * @property {number} version Higher after each change.
+ * @typedef {API.PaymentMethod} Method
+ * @typedef {API.BillShare & { participantName: string }} Share
+ * @typedef {API.Payment} Payment
+ * @typedef {API.Refund & ({ byHand: true } | { byHand: false, status: "open" | "done" })} Refund
+ * @typedef {API.TaskOutcome} Outcome
+ * @typedef {API.BillTask} Task
+ * @typedef {Exclude<Task["kind"], "check_payment" | "pay_back" | "refund_stuck">} Trouble
+ * @typedef {API.Dispute} Dispute
+ * @typedef {API.LedgerEntry} LedgerEntry
+ * @typedef {Omit<API.Bill, "shares" | "refunds"> & { shares: Share[], refunds: Refund[] }} Bill
  */
 
 /**

@@ -4,38 +4,10 @@ import { words } from "./text.js";
 /** @import { Item } from "../client/stonepot.d.ts" */
 
 /**
- * @typedef {object} Option
- * @property {string} name
- * @property {number} price
- * @property {boolean} [available]
- * @property {string} [group] The group's name, once it is chosen.
- */
-
-/**
- * @typedef {object} OptionGroup
- * @property {string} name
- * @property {number} [min]
- * @property {number} [max]
- * @property {Option[]} options
- */
-
-/**
- * @typedef {object} Dish
- * @property {string} id
- * @property {string} name
- * @property {"veg" | "non-veg"} type
- * @property {"egg" | "vegan"} [diet]
- * @property {boolean} [unmarked] Nobody has said whether it is vegetarian.
- * @property {boolean} [spicy]
- * @property {number} price
- * @property {string} [section]
- * @property {string} [description]
- * @property {string[]} [allergens] As the restaurant states them.
- * @property {string} [image]
- * @property {{ name: string, price: number }[]} [sizes]
- * @property {Option[]} [options]
- * @property {OptionGroup[]} [optionGroups]
- * @property {boolean} available
+ * @import * as API from "../client/api.d.ts"
+ * @typedef {API.MenuOption & { group?: string }} Option `group` is set once it is chosen.
+ * @typedef {API.Dish} Dish
+ * @typedef {API.OptionGroup} OptionGroup
  */
 
 /**

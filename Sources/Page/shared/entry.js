@@ -35,7 +35,7 @@ import { call } from "./http.js";
  * @property {string} [circleName] What the people are called whose order they have opened.
  */
 
-/** @typedef {"pending" | "confirmed" | "preparing" | "ready" | "delivered" | "cancelled"} PlacedStatus */
+/** @typedef {import("../client/api.d.ts").OrderStatus} PlacedStatus */
 
 /** Room tokens are valid for twelve hours. */
 const lifetime = 11 * 3600 * 1000;

@@ -41,7 +41,7 @@
  * @property {(item: Item, quantity: number) => void} setQuantity
  */
 
-/** What guests choose from. @typedef {"till" | "upi" | "stripe" | "razorpay"} Way */
+/** @typedef {import("../client/api.d.ts").PaymentWay} Way */
 
 /**
  * The restaurant's rules for payments.

@@ -35,7 +35,7 @@ Deno.test("an allergy outlives its line, and holds for the table's other rounds"
   const line = (customization, addedBy) => ({ dishName: "Dal", quantity: 1, price: 1, customization, addedBy });
   const order = {
     items: [line("no nuts")],
-    changes: [{ at: 0, before: line("egg allergy", "Mia"), after: line() }],
+    changes: [{ at: 0, reason: "Sold out", before: line("egg allergy", "Mia"), after: line() }],
     contact: { note: "allergic to dogs" },
   };
   const round = { items: [line("no nuts"), line("spicy"), line("coeliac", "Sam"), line("coeliac", "Sam")] };

@@ -16,7 +16,7 @@ import { keepTokenFor, tokenFor } from "./device.js";
  * @property {"eachRound"} [defaultTablesPay] In a store from before 0.3.0.
  */
 
-/** @typedef {"kitchen" | "till" | "manager"} Role */
+/** @typedef {import("../../client/api.d.ts").StaffRole} Role */
 
 /**
  * Who uses this desk. In open mode nobody needs to sign in, and there is no name.

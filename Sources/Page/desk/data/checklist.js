@@ -15,8 +15,8 @@ export const steps = /** @type {const} */ ([
 
 /**
  * @typedef {typeof steps[number]} StepName
- * @typedef {"open" | "done" | "skipped"} StepState
- * @typedef {{ isOpen: boolean, steps: Record<StepName, StepState> }} Stored
+ * @typedef {Stored["steps"][StepName]} StepState
+ * @typedef {import("../../client/api.d.ts").TenantRoutes["GET /checklist"]["response"]} Stored
  */
 
 /** How far a new restaurant is set up. Only managers may read it. */

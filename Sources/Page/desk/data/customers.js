@@ -2,18 +2,7 @@ import { addressText } from "../../shared/address.js";
 
 export { addressParts } from "../../shared/address.js";
 
-/** @import { AddressPart } from "../../shared/address.js" */
-
-/**
- * @typedef {object} Customer
- * @property {string} phone
- * @property {string} name
- * @property {string} [email]
- * @property {Partial<Record<AddressPart, string>>} [deliveryAddress]
- * @property {{ label: string, isDefault: boolean }[]} addresses
- * @property {boolean} isVerified Whether they have given their name themselves.
- * @property {number} version
- */
+/** @typedef {import("../../client/api.d.ts").Customer} Customer */
 
 /** @param {Customer} customer */
 export const addressOf = ({ deliveryAddress }) => addressText(deliveryAddress);

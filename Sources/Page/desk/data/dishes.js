@@ -12,14 +12,7 @@ import { words } from "./words.js";
  * @property {Dish[]} dishes
  */
 
-/**
- * What changes about a dish during the day.
- *
- * @typedef {object} Change
- * @property {boolean} [available]
- * @property {number} [price]
- * @property {{ name: string, price: number }[]} [sizes]
- */
+/** @typedef {import("../../client/api.d.ts").DishChange} Change */
 
 /**
  * A menu that a file has replaced.

@@ -7,23 +7,7 @@
 import { ask, askAll, inTurns } from "./api.js";
 import { words } from "./words.js";
 
-/** @import { Item, Participant } from "../../client/stonepot.d.ts" */
-
-/**
- * @typedef {object} Group
- * @property {string} id
- * @property {string} sessionId
- * @property {number} [seq] Counts the order's changes.
- * @property {string} ownerId
- * @property {string} currency
- * @property {Participant[]} participants
- * @property {Item[]} items
- * @property {number} total
- * @property {string} status
- * @property {number} [deadline]
- * @property {number} createdAt
- * @property {number} updatedAt
- */
+/** @typedef {import("../../client/api.d.ts").CollaborativeOrderNow} Group */
 
 const minute = 60_000;
 

@@ -18,7 +18,7 @@ import { words } from "./words.js";
 
 /** @typedef {Line} OrderItem */
 
-/** `customerId` is `{tenant}_{phone}`; the kitchen does not see it. @typedef {Placed & { customerId?: string }} PlacedOrder */
+/** `customerId` is `{tenant}_{phone}`; the kitchen does not see it. @typedef {Placed} PlacedOrder */
 
 /** In the order of the kitchen's work. */
 export const open = /** @type {const} */ (["pending", "confirmed", "preparing", "ready"]);

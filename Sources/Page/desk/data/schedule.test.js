@@ -11,7 +11,7 @@ function order(steps, more) {
   const timeline = Object.entries({ pending: 1, ...steps })
     .map(([status, at]) => ({ status: /** @type {Status} */ (status), at: at * minute }));
   const { status, at: updatedAt } = timeline[timeline.length - 1];
-  const rest = { id: "a", currency: "INR", items: [dal], total: 2, version: 1 };
+  const rest = { id: "a", tenantId: "t", currency: "INR", items: [dal], total: 2, version: 1, statusUpdatedAt: 0 };
   return { ...rest, orderType: "takeaway", status, timeline, createdAt: minute, updatedAt, ...more };
 }
 
@@ -44,7 +44,7 @@ Deno.test("an estimate moves from now if it has passed, and never into the past"
 });
 
 Deno.test("a cook is told of changes since the last step, and of cancellations of what was begun", () => {
-  const changes = [{ at: 5 * minute, before: dal }];
+  const changes = [{ at: 5 * minute, reason: "Sold out", before: dal }];
   /** @param {Placed} order */
   const told = (order, now = 10) => (surpriseOf(order, now * minute) ?? 0) / minute;
   same([told(order({ preparing: 3 }, { changes })), told(order({ ready: 6 }, { changes })), told(order({}))], [

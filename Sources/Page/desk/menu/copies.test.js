@@ -8,6 +8,7 @@ const dishWith = (name) => ({
   type: "veg",
   price: 100,
   available: true,
+  options: [],
   optionGroups: [{ name, options: [{ name: "Plain", price: 0 }] }],
 });
 

@@ -12,6 +12,7 @@ const dal = (...options) => ({
   type: "veg",
   price: 100,
   available: true,
+  options: [],
   optionGroups: [{ name: "Rice", min: 1, max: 1, options }],
 });
 const before = dal(plain, jeera);

@@ -31,7 +31,7 @@ export const writeOffButton = (id, bills) =>
     const lines = [words.sureToWriteOff(amount), words.cannotBeUndone];
     if (!await confirm(`${groupOf(bill)}: ${words.writeOff}`, lines, words.writeOff)) return;
     await attempt(async () => {
-      bills.take(await writeOff(ask, id, bill.owed));
+      bills.take(/** @type {Bill} */ (await writeOff(ask, id, bill.owed)));
       say(words.writtenOff(amount));
     });
   }, "danger");

@@ -12,7 +12,7 @@ import { numberInput, rowList } from "../parts/fields.js";
 import { symbol } from "../parts/price-field.js";
 
 /** @import { Field } from "../data/shared-record.js" */
-/** @typedef {{ name: string, rate: number }} Rate */
+/** @typedef {import("../../client/api.d.ts").TaxRate} Rate */
 /** @typedef {{ amount?: number, allocation?: string, rates?: Rate[], included?: boolean }} Charge */
 
 /** @param {Charge} [charge] @returns {Charge} */

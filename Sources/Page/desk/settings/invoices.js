@@ -6,7 +6,7 @@ import { words } from "../data/words.js";
 import { labelled } from "../parts/fields.js";
 
 /** @import { Field } from "../data/shared-record.js" */
-/** @typedef {{ dayEndsAt: string, yearBeginsIn: number, prefix: string, footer: string }} InvoiceSettings */
+/** @typedef {import("../../client/api.d.ts").InvoiceSettings} InvoiceSettings */
 
 /** @param {Partial<InvoiceSettings>} [settings] @returns {InvoiceSettings} */
 const clean = ({ dayEndsAt = "", yearBeginsIn = 4, prefix = "", footer = "" } = {}) => ({

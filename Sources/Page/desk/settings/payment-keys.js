@@ -5,17 +5,7 @@ import { words } from "../data/words.js";
 
 /** @import { Field } from "../data/shared-record.js" */
 
-/**
- * What the server says of a provider.
- *
- * @typedef {object} Provider
- * @property {string} [hint] The end of a key, if there are any.
- * @property {boolean} [isTest] Whether the keys move no real money.
- * @property {string} messagesUrl The address for the provider's messages.
- * @property {string[]} messages The kinds of messages that it must send.
- * @property {string[]} disputeMessages Those about disputes.
- * @property {string[]} keys The names of those that it needs.
- */
+/** @typedef {import("../../client/api.d.ts").ProviderSettings} Provider */
 
 /**
  * A provider's keys. The server checks them and never shows them again.

@@ -3,7 +3,7 @@ import { words } from "../data/words.js";
 import { labelled } from "../parts/fields.js";
 
 /** @import { Field } from "../data/shared-record.js" */
-/** @typedef {{ abandonedCartDays: number | null, addressDays: number | null }} RetentionSettings */
+/** @typedef {import("../../client/api.d.ts").RetentionSettings} RetentionSettings */
 
 const usualDays = [7, 30, 90, 365];
 
@@ -11,7 +11,7 @@ const usualDays = [7, 30, 90, 365];
 export function retentionField() {
   const { retention: texts } = words;
   const [carts, addresses] = [make("select"), make("select")];
-  /** The API takes any number of days. @param {HTMLSelectElement} select @param {number | null} days */
+  /** The API takes any number of days. @param {HTMLSelectElement} select @param {number | undefined} days */
   const show = (select, days) => {
     const choices = [...new Set([...usualDays, days ?? usualDays[0]])].sort((a, b) => a - b);
     select.replaceChildren(new Option(texts.never, ""), ...choices.map((n) => new Option(texts.after(n), `${n}`)));

@@ -9,14 +9,7 @@ import { words } from "../data/words.js";
 /** @import { Role } from "../data/api.js" */
 /** @import { Method } from "../../pay/bill.js" */
 
-/**
- * @typedef {object} Action
- * @property {string} name Who has done it.
- * @property {string} action Such as `order.status`.
- * @property {string} [subject] The id of what was changed.
- * @property {string} [detail]
- * @property {number} at
- */
+/** @typedef {import("../../client/api.d.ts").StaffAction} Action */
 
 /** What somebody has done, as the end of a sentence that begins with their name. @param {Action} action @param {Orders} orders */
 function told({ action, subject = "", detail = "" }, orders) {

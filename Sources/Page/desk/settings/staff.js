@@ -10,16 +10,9 @@ import { sendForm } from "../parts/form.js";
 import { showCode } from "./staff-code.js";
 import { StaffLog } from "./staff-log.js";
 
-/** @import { Member, Role } from "../data/api.js" */
+/** @import { Member } from "../data/api.js" */
 
-/**
- * @typedef {object} Colleague
- * @property {string} id
- * @property {string} name
- * @property {Role} role
- * @property {number} version
- * @property {{ id: string, device: string, lastUsedAt: number }[]} sessions
- */
+/** @typedef {Required<import("../../client/api.d.ts").StaffMember>} Colleague */
 
 /** A name and a role. @param {Colleague} [known] */
 function fields(known) {

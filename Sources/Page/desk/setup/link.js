@@ -15,12 +15,7 @@ import { sendForm } from "../parts/form.js";
 import { proposeZone, zoneField } from "../settings/zone.js";
 import { guessCurrency } from "./currency.js";
 
-/**
- * @typedef {object} Checked
- * @property {{ id: string, name: string, currency?: string, timeZone?: string }} [tenant] If the restaurant exists.
- * @property {string[]} currencies
- * @property {string} phone The server's form of phone numbers.
- */
+/** @typedef {import("../../client/api.d.ts").ServerRoutes["POST /v1/setup/check"]["response"]} Checked */
 
 const codeKey = "stonepot:setup-code";
 const attemptKey = "stonepot:setup-attempt";

@@ -12,24 +12,11 @@ import { words } from "../../data/words.js";
 
 /** @import { Dish } from "../../../shared/dishes.js" */
 
-/** @typedef {{ letter: string, role: string, size?: string, example?: string }} Column */
-
-/** @typedef {{ code: string, message: string, sheet?: string, row?: number, name?: string }} Warning */
-
 /**
- * @typedef {object} Understood
- * @property {number} [version] The menu with which the file was compared.
- * @property {string} currency
- * @property {Dish[]} dishes
- * @property {{ sheet?: string, row: number, name: string, reason: string }[]} leftOut
- * @property {Warning[]} warnings
- * @property {string[]} unusedColumns
- * @property {{ headings: number, columns: Column[], rows: { row: number, cells: string[] }[] }} table
- * @property {string[]} sheets
- * @property {{ name: string, reason: string }[]} otherSheets
- * @property {string[]} added
- * @property {string[]} changed
- * @property {string[]} removed
+ * @import * as API from "../../../client/api.d.ts"
+ * @typedef {API.MenuImport["table"]["columns"][number]} Column
+ * @typedef {API.MenuImport["warnings"][number]} Warning
+ * @typedef {API.MenuImport} Understood
  */
 
 /** @param {Dish} dish @param {string} currency */

@@ -1,0 +1,130 @@
+"""Writes the reference in Markdown: an index, and for each resource its routes and schemas."""
+
+import json
+import re
+
+from openapi import NOTICE, alternatives, operations
+from sources import JSON, Sources
+
+LIMITS = ["minimum", "maximum", "minLength", "maxLength", "minItems", "maxItems", "format", "default"]
+INTRODUCTION = """The server has the same as OpenAPI 3.1 at `/openapi.json`, with patterns and examples.
+`?` marks what is optional. [Records](../records.md#requests) explains paging, retries and conditions.
+A route only lists its own errors, not [the general ones](common.md#errors)."""
+
+
+def table(headings: list[str], rows: list[list[str]]) -> str:
+    lines = [" | ".join(cell.replace("|", "\\|") for cell in row) for row in [headings, ["---"] * len(headings), *rows]]
+    return "\n".join(f"| {line} |" for line in lines) if rows else ""
+
+
+def page(title: str, blocks: list[str]) -> str:
+    text = "\n\n".join(filter(None, [f"<!-- {NOTICE} -->", f"# {title}", *blocks]))
+    return re.sub(r"\bdocs/(([\w/-]+)\.md(#[\w-]+)?)", r"[\2](../\1)", text) + "\n"
+
+
+def code(words: list[str]) -> str:
+    return ", ".join(f"`{word}`" for word in words)
+
+
+class Reference:
+    def __init__(self, sources: Sources, api: JSON) -> None:
+        self.sources, self.api = sources, api
+
+    def pages(self) -> dict[str, str]:
+        return {"README.md": self.index()} | {f"{name}.md": self.resource(name) for name in self.sources.descriptions}
+
+    def index(self) -> str:
+        resources = [[f"[{name}]({name}.md)", text] for name, text in self.sources.descriptions.items()]
+        schemes = [[f"`{name}`", one["description"]] for name, one in self.api["components"]["securitySchemes"].items()]
+        blocks = [self.api["info"]["description"], INTRODUCTION, table(["resource", "what"], resources)]
+        return page("HTTP API", [*blocks, "## Access", table(["credential", "what"], schemes)])
+
+    def resource(self, resource: str) -> str:
+        def names(section: str) -> list[str]:
+            return [name for name, one in self.sources.sections[section].items() if one.resource == resource]
+
+        blocks = [f"{self.sources.descriptions[resource]} See also [access and conventions](README.md)."]
+        expanded = operations(self.api)
+        for route in names("operations"):
+            blocks += self.operation(route, expanded[route])
+        if resource == "common":
+            headers = [one for one in self.api["components"]["parameters"].values() if one["in"] == "header"]
+            blocks += ["## Request headers", self.parameters(headers)]
+        if errors := [self.sources.find("errors", name).value for name in names("errors")]:
+            rows = sorted([str(one["status"]), code(one["codes"]), one["description"]] for one in errors)
+            blocks += ["## Errors", table(["status", "codes", "when"], rows)]
+        blocks += ["## Schemas"] if names("schemas") else []
+        for name in names("schemas"):
+            schema = self.api["components"]["schemas"][name]
+            summary = f"Type: {self.type_of(schema)}. {schema.get('description', '')}".removeprefix("Type: object.")
+            blocks += [f"### {name}", summary.strip(), table(["field", "type", ""], self.fields(schema))]
+        return page("HTTP API: " + resource.replace("-", " "), blocks)
+
+    def operation(self, route: str, operation: JSON) -> list[str]:
+        source = self.sources.find("operations", route).value
+        access = [" ".join([name, *roles]) for one in operation["security"] for name, roles in one.items()]
+        facts, fields = [f"Access: {code(access) or 'anybody'}"], []
+        if headers := [one["name"] for one in operation["parameters"] if one["in"] == "header"]:
+            facts.append(f"[Headers](common.md#request-headers): {code(headers)}")
+        body = operation.get("requestBody")
+        messages = {"Body" if body["required"] else "Body?": body} if body else {}
+        messages |= {status: operation["responses"][status] for status in source["responses"]}
+        for label, message in messages.items():
+            types = []
+            for media, one in message.get("content", {}).items():
+                types.append(self.type_of(one["schema"]) if media.endswith("json") else f"`{media}`")
+                fields += [[label, *row] for row in self.fields(one["schema"])]
+            facts.append(f"{label}: " + ". ".join(filter(None, [" or ".join(types), message.get("description")])))
+        for name in source.get("errors", []):
+            error = self.sources.find("errors", name)
+            facts.append(f"[{error.value['status']}]({error.resource}.md#errors): {code(error.value['codes'])}")
+        return [
+            f"## {operation['summary']}",
+            f"`{route}` (`{operation['operationId']}`)",
+            operation.get("description", ""),
+            "\n".join(f"- {fact}" for fact in facts),
+            self.parameters([one for one in operation["parameters"] if needs_row(one)]),
+            table(["in", "field", "type", ""], fields),
+        ]
+
+    def parameters(self, parameters: list[JSON]) -> str:
+        rows = [self.row(one["name"], one.get("required", False), one["schema"] | one) for one in parameters]
+        return table(["parameter", "type", ""], rows)
+
+    def row(self, name: str, is_required: bool, schema: JSON) -> list[str]:
+        return [f"`{name}`{'' if is_required else '?'}", self.type_of(schema), schema.get("description", "")]
+
+    def fields(self, schema: JSON, prefix: str = "") -> list[list[str]]:
+        """One row for each field, also of nested objects that have no name."""
+        rows = []
+        for name, value in schema.get("properties", {}).items():
+            rows.append(self.row(prefix + name, name in schema.get("required", []), value))
+            rows += self.fields(value, f"{prefix}{name}.")
+        for part in schema.get("allOf", []) + alternatives(schema):
+            rows += self.fields(part, prefix)
+        return rows + (self.fields(schema["items"], f"{prefix[:-1]}[].") if "items" in schema else [])
+
+    def type_of(self, schema: JSON) -> str:
+        if "$ref" in schema:
+            name = schema["$ref"].split("/")[-1]
+            text = f"[{name}]({self.sources.find('schemas', name).resource}.md#{name.lower()})"
+        elif "enum" in schema or "const" in schema:
+            text = code([json.dumps(value) for value in schema.get("enum") or [schema["const"]]])
+        elif parts := schema.get("allOf") or alternatives(schema):
+            text = (" and " if "allOf" in schema else " or ").join(map(self.type_of, parts))
+        elif "items" in schema:
+            text = f"array of {self.type_of(schema['items'])}"
+        elif isinstance(schema.get("additionalProperties"), dict):
+            text = f"map of {self.type_of(schema['additionalProperties'])}"
+        elif names := schema.get("type"):
+            text = names if isinstance(names, str) else " or ".join(names)
+        else:
+            text = f"with {code(schema['required'])}" if "required" in schema else "any"
+        limits = ", ".join(f"{key} {json.dumps(schema[key])}" for key in LIMITS if key in schema)
+        return f"{text} ({limits})" if limits else text
+
+
+def needs_row(parameter: JSON) -> bool:
+    """Headers have one table for all routes, and a plain id in a path explains itself."""
+    is_plain = "description" not in parameter and "enum" not in parameter["schema"]
+    return parameter["in"] != "header" and not (parameter["in"] == "path" and is_plain)

@@ -1,0 +1,150 @@
+description: Families and friends.
+
+operations:
+  POST /v1/tenants/{tenant}/circles:
+    id: createCircle
+    summary: Create a circle of family or friends
+    description: The owner must be a customer.
+    parameters: [idempotencyKey]
+    body: CircleRequest
+    responses:
+      201:
+        description: The circle with its owner.
+        headers: [ETag]
+        body: Circle
+        links:
+          circle: {operationId: getCircle, parameters: {tenant: $request.path.tenant, circle: $response.body#/id}}
+          invite: {operationId: inviteToCircle, parameters: {tenant: $request.path.tenant, circle: $response.body#/id}}
+          start:
+            operationId: startCollaborativeOrder
+            parameters: {tenant: $request.path.tenant, circle: $response.body#/id}
+    errors: [CustomerNotFound, InvalidOrRepeated]
+
+  GET /v1/tenants/{tenant}/circles/{circle}:
+    id: getCircle
+    summary: Read a circle
+    parameters: [ifMatch, ifNoneMatch]
+    responses: {200: Circle}
+    errors: [CircleNotFound]
+
+  GET /v1/tenants/{tenant}/circles/{circle}/members:
+    id: getCircleMembers
+    summary: List a circle's members
+    parameters: [ifMatch, ifNoneMatch]
+    responses:
+      200:
+        description: The members in joining order.
+        headers: [ETag]
+        body:
+          properties:
+            members: {type: array, items: Member}
+    errors: [CircleNotFound]
+
+  POST /v1/tenants/{tenant}/circles/{circle}/members:
+    id: inviteToCircle
+    summary: Invite somebody to a circle
+    description: >-
+      Any member may invite others. An unknown number becomes an unverified customer. Existing members stay unchanged.
+    x-aliases: [addCustomerToCircle]
+    parameters: [ifMatch, ifNoneMatch]
+    body: MemberRequest
+    responses: {200: Circle}
+    errors: [NotMember, MemberNotFound, LimitExceeded]
+
+  POST /v1/tenants/{tenant}/circles/{circle}/members/{phone}/accept:
+    id: acceptInvitation
+    summary: Accept an invitation to a circle
+    parameters: [ifMatch, ifNoneMatch]
+    responses: {200: Circle}
+    errors: [NotMember, CircleNotFound]
+
+  DELETE /v1/tenants/{tenant}/circles/{circle}/members/{phone}:
+    id: removeMemberFromCircle
+    summary: Remove somebody from a circle
+    description: >-
+      The owner may remove others; members may remove themselves, except the owner. They are also removed from the
+      running order.
+    x-aliases: [removeCustomerFromCircle]
+    parameters: [by, ifMatch, ifNoneMatch]
+    responses: {200: Circle}
+    errors: [NotMember, CircleNotFound, OwnerStays, RoomUnavailable]
+
+  POST /v1/tenants/{tenant}/circles/{circle}/transfer:
+    id: transferCircle
+    summary: Make another member the owner
+    parameters: [ifMatch, ifNoneMatch]
+    body: TransferRequest
+    responses: {200: Circle}
+    errors: [NotMember, CircleNotFound]
+
+parameters:
+  by: {name: by, in: query, required: true, description: Who sends the request., schema: Phone, example: '9876543210'}
+
+responses:
+  Circle: {description: The circle., headers: [ETag], body: Circle}
+
+errors:
+  NotMember:
+    status: 403
+    codes: [forbidden, not_member, not_owner]
+    description: Only a member of the circle, or its owner, may do this.
+  MemberNotFound: {status: 404, codes: [circle_not_found, customer_not_found, not_found], description: Not found.}
+  OwnerStays: {status: 409, codes: [owner_stays], description: The owner must hand over the circle before leaving it.}
+
+schemas:
+  Member:
+    properties:
+      phone: Phone
+      role: {type: string, enum: [owner, member]}
+      status: {type: string, enum: [invited, accepted]}
+      joinedAt: Time
+
+  CircleType: {type: string, enum: [family, friends]}
+
+  Circle:
+    properties:
+      id: Id
+      tenantId: string
+      name: Name
+      type: CircleType
+      createdBy: {type: string, description: 'A phone number, or `erased_…`.'}
+      status: {type: string, enum: [active, closed]}
+      members: {type: array, items: Member, maxItems: 100}
+      activeOrders: {type: array, items: Id, description: Running collaborative orders.}
+      createdAt: Time
+      updatedAt: Time
+      version: Version
+
+  CircleRequest:
+    properties:
+      name: Name
+      type: CircleType
+      owner: Phone
+    examples: [{name: Home, type: family, owner: '9876543210'}]
+
+  MemberRequest:
+    properties:
+      phone: Phone
+      by: {type: Phone, description: The member who invites.}
+      name?:
+        type: string | null
+        maxLength: 120
+        pattern: ^([^<control><bidi>]*[^\s<control><blank>][^<control><bidi>]*)?$
+    examples: [{phone: '9876543211', by: '9876543210', name: Ravi}]
+
+  TransferRequest:
+    properties:
+      phone: {type: Phone, description: A member.}
+      by: {type: Phone, description: The owner.}
+      name?: {type: string | null, description: Not used.}
+    examples: [{phone: '9876543211', by: '9876543210'}]
+
+  Membership:
+    properties:
+      id: Id
+      name: Name
+      type: CircleType
+      role: {type: string, enum: [owner, member]}
+      status: {type: string, enum: [invited, accepted]}
+      joinedAt: Time
+      createdBy?: Phone

@@ -1,0 +1,199 @@
+description: 'For operators: nodes and slots.'
+
+operations:
+  GET /v1/cluster:
+    id: getCluster
+    summary: Read the cluster's members
+    description: With `--monitoring operators`, requests from other machines and through proxies need the admin token.
+    security: []
+    responses:
+      200: {description: 'The members, as this process sees them.', body: ClusterReport}
+    errors: [Unauthorized]
+
+  GET /v1/cluster/slots:
+    id: getSlots
+    summary: List the owners of all slots
+    description: With `--monitoring operators`, requests from other machines and through proxies need the admin token.
+    security: []
+    responses:
+      200: {description: All slots., body: Slots}
+    errors: [Unauthorized]
+
+  POST /v1/cluster/drain:
+    id: drainNode
+    summary: Drain a node
+    parameters:
+      - {name: node, in: query, description: "The node's name; without it, the process that is asked.", schema: string}
+    responses:
+      202: {description: Accepted., body: ClusterReport}
+    errors: [NoAdminToken, ClusterRefused]
+
+  DELETE /v1/cluster/drain:
+    id: endDrain
+    summary: End a node's drain
+    parameters:
+      - {name: node, in: query, description: "The node's name; without it, the process that is asked.", schema: string}
+    responses:
+      202: {description: Accepted., body: ClusterReport}
+    errors: [NoAdminToken, ClusterRefused]
+
+  POST /v1/cluster/move:
+    id: moveSlot
+    summary: Move a slot to a node
+    body: MoveRequest
+    responses:
+      202: {description: Accepted., body: ClusterReport}
+    errors: [NoAdminToken, ClusterRefused]
+
+  GET /v1/cluster/rooms:
+    id: findRooms
+    summary: Find rooms by the beginning of their names
+    description: At most 50, sorted by name. In open mode without an admin token everybody may read them.
+    parameters: [{name: prefix, in: query, schema: string}]
+    responses:
+      200:
+        description: The rooms.
+        body:
+          properties:
+            rooms: {type: array, items: OperatorRoom}
+    errors: [NoAdminToken, NoStore, Unavailable]
+
+  GET /v1/cluster/rooms/{room}/events:
+    id: getRoomEvents
+    summary: Read a room's journal
+    description: At most 100 events. A gap after `after` means that older events were deleted.
+    parameters:
+      - name: after
+        in: query
+        description: The position before the first event; without it, the last events are returned.
+        schema: {type: integer, format: int64, minimum: 0}
+      - {name: personal, in: query, description: '`true` adds names and dishes.', schema: string}
+    responses:
+      200:
+        description: The room and its events.
+        body:
+          allOf:
+            - OperatorRoom
+            - properties:
+                events: {type: array, items: OperatorEvent}
+    errors: [NoAdminToken, RoomNotFound, NoStore, Unavailable]
+
+errors:
+  ClusterRefused:
+    status: 409
+    codes: [owns_nothing, stopping, alone, unknown_node, takes_nothing, unowned, unreachable]
+    description: The cluster cannot do that now.
+  NoStore: {status: 409, codes: [no_store], description: This process was started without `--store`.}
+  NoAdminToken: {status: 403, codes: [no_admin_token], description: This process was started without an admin token.}
+
+schemas:
+  ClusterReport:
+    description: The cluster as this process sees it. A server alone is its only member.
+    properties:
+      node: string
+      members:
+        type: array
+        items:
+          properties:
+            node: {type: string, description: One run of the process.}
+            name: string
+            address: string
+            kind: {type: string, enum: [node, gateway]}
+            status: string
+            weight: integer
+            slots: {type: integer, minimum: 0, maximum: 1024}
+            heardMillisAgo?: {type: integer, minimum: 0}
+            wroteMillisAgo?: {type: integer, minimum: 0}
+            storeMillisAgo?:
+              type: integer
+              minimum: 0
+              description: Since the process was last known to reach the store.
+            figures?: ProcessFigures
+      unownedSlots: {type: integer, minimum: 0}
+      claims: {type: integer, minimum: 0}
+      webhooksWaiting?:
+        type: integer
+        minimum: 0
+        description: Waiting deliveries of all processes, counted up to 10 000. Missing without a store.
+      rooms: {type: integer, minimum: 0}
+      sessions: {type: integer, minimum: 0}
+      fresh?: boolean
+      draining?: boolean
+      storeReadMillisAgo?: {type: integer, minimum: 0}
+      warmRooms?: {type: integer, minimum: 0}
+      remoteSessions?: {type: integer, minimum: 0}
+
+  ProcessFigures:
+    description: A process's last known figures. Missing if it has no store, except of the process that answers.
+    properties:
+      version: string
+      startedAt: Time
+      rooms: {type: integer, minimum: 0, description: Rooms in memory.}
+      sessions: {type: integer, minimum: 0, description: Clients' WebSockets.}
+      operationsPerSecond: {type: number, minimum: 0}
+      p50Millis?:
+        type: number
+        minimum: 0
+        description: >-
+          Half of the operations took no longer, from their arrival in the room until they were committed and published.
+      p99Millis?: {type: number, minimum: 0, description: 99 % of the operations took no longer.}
+      featureLevel?: {type: integer, description: The highest feature level of a store that the process supports.}
+      warnings?: {type: array, items: string, description: What needs an operator; missing if nothing does.}
+      backups?:
+        description: The daily backups of an SQLite store. Missing for a gateway, and with PostgreSQL.
+        properties:
+          isOn: {type: boolean, description: Whether the process has `--backups`.}
+          ageSeconds?: {type: integer, minimum: 0, description: Of the newest backup. Missing if there is none.}
+          failure?:
+            type: string
+            enum: [no_space, damaged, other]
+            description: Why the last attempt failed. The process's log has the details.
+
+  OperatorRoom:
+    properties:
+      room: string
+      slot: {type: integer, minimum: 0, maximum: 1023}
+      owner?: {type: string, description: The name of the slot's node.}
+      seq?: {type: integer, minimum: 0, description: The last position in the room's journal.}
+      status?:
+        type: string
+        enum: [active, locked, finalized, cancelled, expired, damaged]
+        description: A damaged room's journal cannot be read.
+      participants?: {type: integer, minimum: 0}
+      items?: {type: integer, minimum: 0}
+      total?: number
+      currency?: string
+      updatedAt?: Time
+
+  OperatorEvent:
+    properties:
+      seq: {type: integer, minimum: 1}
+      timestamp: Time
+      type: {type: string, description: 'As in changes for clients, such as `item_added`.'}
+      participant?:
+        type: integer
+        minimum: 1
+        description: Whose change it was, by their place in the order. Missing if they have left.
+      quantity?: {type: integer, minimum: 0}
+      amount?: number
+      event?: {type: object, description: 'The change as clients get it, if `personal` is `true`.'}
+
+  Slots:
+    properties:
+      node: string
+      slots:
+        type: array
+        items:
+          properties:
+            slot: {type: integer, minimum: 0, maximum: 1023}
+            epoch: {type: integer, minimum: 0}
+            owner?: string
+            name?: string
+            pinned?: boolean
+
+  MoveRequest:
+    properties:
+      slot: {type: integer, minimum: 0, maximum: 1023}
+      to: {type: string, description: A node's name.}
+    additionalProperties: false
+    examples: [{slot: 17, to: node-2}]

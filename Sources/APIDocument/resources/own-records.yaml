@@ -1,0 +1,122 @@
+description: For customers with a link to their own page.
+
+operations:
+  GET /v1/me/notices:
+    id: getMyNotices
+    summary: List who gets notifications, and read the key for subscribing
+    responses:
+      200: {description: The subscriptions., body: PushSubscriptions}
+
+  PUT /v1/me/notices:
+    id: putMyNotices
+    summary: Subscribe a browser, or change what it gets
+    description: The body is the browser's `PushSubscription` as JSON, with what its user wants.
+    body: PushSubscriptionRequest
+    responses:
+      200: {description: The subscription., body: PushSubscription}
+    errors: [LimitExceeded]
+
+  DELETE /v1/me/notices/{browser}:
+    id: deleteMyNotices
+    summary: End a browser's subscription
+    description: Doing it again changes nothing.
+    responses: {204: Done}
+
+  GET /v1/me:
+    id: getMe
+    summary: Read the link's customer
+    responses:
+      200: {description: The customer., body: Customer}
+    errors: [CustomerNotFound]
+
+  GET /v1/me/orders:
+    id: getMyOrders
+    summary: The customer's orders, shared ones included, newest first
+    description: Those that they have placed, or that contain their dishes.
+    parameters: [pageSize, pageToken]
+    responses: {200: OrderPage}
+    errors: [CustomerNotFound]
+
+  GET /v1/me/collaborative-orders/{order}:
+    id: getMyPlace
+    summary: Read the customer's place in an order
+    description: For an order that they have joined. `roomUrl` has a new token.
+    responses: {200: GuestEntry}
+    errors: [NotParticipant, OrderNotFound]
+
+  GET /v1/me/circles:
+    id: getMyCircles
+    summary: List the customer's circles
+    parameters: [pageSize, pageToken]
+    responses:
+      200:
+        description: A page.
+        body:
+          properties:
+            circles: {type: array, items: OwnCircle, maxItems: 200}
+            nextPageToken?: {type: string, description: Missing on the last page.}
+    errors: [CustomerNotFound]
+
+  POST /v1/me/circles:
+    id: createMyCircle
+    summary: Create a circle
+    parameters: [idempotencyKey]
+    body:
+      properties:
+        name: Name
+        type: CircleType
+    responses: {201: OwnCircle}
+    errors: [CustomerNotFound, TooMany, InvalidOrRepeated]
+
+  DELETE /v1/me/circles/{circle}:
+    id: leaveCircle
+    summary: Leave a circle, or decline an invitation
+    description: If the owner leaves, the longest member becomes the owner. Without members the circle is closed.
+    responses: {204: Done}
+    errors: [NotMember, CircleNotFound]
+
+  POST /v1/me/circles/{circle}/members:
+    id: inviteToMyCircle
+    summary: Invite somebody to a circle
+    body:
+      properties:
+        phone: Phone
+        name?: string | null
+    responses: {200: OwnCircle}
+    errors: [NotMember, CircleNotFound, TooMany]
+
+  POST /v1/me/circles/{circle}/accept:
+    id: acceptMyInvitation
+    summary: Accept an invitation to a circle
+    responses: {200: OwnCircle}
+    errors: [NotMember, CircleNotFound]
+
+  POST /v1/me/circles/{circle}/order:
+    id: enterOrderOfMyCircle
+    summary: Join the circle's order, or start it
+    responses: {200: GuestEntry}
+    errors: [NotMember, CircleNotFound, CircleClosed]
+
+responses:
+  GuestEntry: {description: The guest's place., body: GuestEntry}
+  OwnCircle: {description: The circle., body: OwnCircle}
+
+schemas:
+  OwnCircle:
+    description: A circle as one of its members sees it.
+    properties:
+      id: Id
+      name: Name
+      type: CircleType
+      status: {type: string, enum: [active, closed]}
+      members:
+        type: array
+        maxItems: 100
+        items:
+          properties:
+            name?: string
+            phone?: {type: string, description: 'The last two digits, until they have accepted.'}
+            role: {type: string, enum: [owner, member]}
+            status: {type: string, enum: [invited, accepted]}
+            isYou?: boolean
+      activeOrders: {type: array, items: Id, description: Running collaborative orders.}
