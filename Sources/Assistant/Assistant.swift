@@ -27,14 +27,15 @@ package struct Assistant: Sendable {
   ///   - secret: signs confirmations. The same in all processes of a cluster, as a customer may confirm at another one.
   ///   - makeID: returns a new string that cannot be guessed.
   package init(
-    orders: CollaborativeOrders, context: TenantContext, secret: String, registry: ToolRegistry? = nil,
+    orders: CollaborativeOrders, menuSearch: MenuSearch, context: TenantContext, secret: String,
+    registry: ToolRegistry? = nil,
     now: @escaping @Sendable () -> Timestamp, makeID: @escaping @Sendable () -> String, logger: Logger
   ) throws(WeakSecret) {
     guard secret.utf8.count >= 32 else { throw WeakSecret() }
     self.registry = registry ?? .standard(context.phoneRule)
     namingRegistry = self.registry.namingConversations
     services = ToolServices(
-      orders: orders, context: context, confirmations: ConfirmationTokens(secret: secret),
+      orders: orders, menuSearch: menuSearch, context: context, confirmations: ConfirmationTokens(secret: secret),
       links: CustomerLinks(secret: secret, rule: context.phoneRule), guests: GuestAccess(orders, rule: .invited),
       now: now)
     self.makeID = makeID

@@ -5,6 +5,7 @@ import RoomCore
 
 struct ToolServices: Sendable {
   let orders: CollaborativeOrders
+  let menuSearch: MenuSearch
   let context: TenantContext
   let confirmations: ConfirmationTokens
   let links: CustomerLinks

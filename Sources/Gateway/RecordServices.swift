@@ -8,6 +8,7 @@ package struct RecordServices: Sendable {
   let directory: Directory
   let feed: EventFeed
   let menuCache: MenuCache
+  let menuSearch: MenuSearch
   /// Nil if the operator has named no server for it.
   let transcriber: Transcriber?
   let orders: CollaborativeOrders
@@ -24,7 +25,8 @@ package struct RecordServices: Sendable {
   let makeName: @Sendable () -> String
 
   package init(
-    directory: Directory, feed: EventFeed, menuCache: MenuCache, transcriber: Transcriber? = nil,
+    directory: Directory, feed: EventFeed, menuCache: MenuCache, menuSearch: MenuSearch,
+    transcriber: Transcriber? = nil,
     orders: CollaborativeOrders, webhooks: Webhooks,
     payments: Payments, notices: Notices, assistant: Assistant, tenant: TenantContext,
     voice: VoiceAccounts, voiceClient: VoiceClient?,
@@ -33,6 +35,7 @@ package struct RecordServices: Sendable {
     self.directory = directory
     self.feed = feed
     self.menuCache = menuCache
+    self.menuSearch = menuSearch
     self.transcriber = transcriber
     self.orders = orders
     self.webhooks = webhooks

@@ -17,9 +17,9 @@ package struct Allowance: Sendable {
   private static let day = Duration.seconds(24 * 3600)
 
   /// Each goes to the kitchen.
-  static func orders(atTable invitation: Invitation, perHour most: Int) -> Allowance {
+  static func orders(ofTableCode invitation: String, perHour most: Int) -> Allowance {
     Allowance(
-      id: shortDigest("table\n\(invitation.id)"), most: most, period: hour, code: .tooManyOrders,
+      id: shortDigest("table\n\(invitation)"), most: most, period: hour, code: .tooManyOrders,
       rule: "a table's code starts at most \(most) orders per hour, unless staff clear the table")
   }
 
@@ -143,4 +143,12 @@ extension Directory {
   package func deleteAllowances() async throws {
     try await deleteRows(of: "allowances", where: "ends_at", isBefore: now().advanced(by: .milliseconds(1)))
   }
+}
+
+/// Whose allowances a recording uses.
+package enum Speaker: Sendable {
+  /// Or a program with a key. Guests cannot use up what these have.
+  case staff
+  /// The name is that of a participant in a room. Anybody may get many, so their network address counts, too.
+  case guest(name: String?, address: String?)
 }

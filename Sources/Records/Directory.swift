@@ -21,7 +21,6 @@ package struct Directory: Sendable {
   package internal(set) var hasGuestQuotas = true
   /// False until `loadDefaults` has run.
   package internal(set) var hasLegacyDefaults = false
-  let menuIndexes = MenuIndexes()
   let rollupLocks = TenantLocks()
   private let turns: TenantTurns
 
@@ -49,6 +48,8 @@ package struct Directory: Sendable {
 extension Directory {
   /// How many rows one transaction changes. A long transaction would delay the rooms in the same store.
   static let batchSize = 200
+  /// The maximum difference between the clocks of nodes.
+  static var clockSkew: Duration { .seconds(300) }
 
   /// Changes a tenant's records, after the changes before it. If `body` throws, nothing of it is written. It may run more
   /// than once, so it must have no other effects.
@@ -88,25 +89,5 @@ extension Directory {
         AND \(column) + 0 < $1
       RETURNING \(key)
       """, cutoff, Self.batchSize)
-  }
-}
-
-/// A record that counts its changes.
-protocol Versioned {
-  var updatedAt: Timestamp { get set }
-  /// From 1.
-  var version: Int64 { get set }
-}
-
-extension Versioned {
-  mutating func touch(at now: Timestamp) {
-    updatedAt = max(updatedAt, now)
-    version += 1
-  }
-}
-
-extension RecordRejection {
-  init(otherRequest what: String) {
-    self.init(.idempotencyConflict, "the same Idempotency-Key was used for another request, which created \(what)")
   }
 }

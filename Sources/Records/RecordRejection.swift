@@ -125,3 +125,18 @@ extension Timestamp {
     throw RecordRejection(.invalidField, "expiresAt must be in the future" + adviceIfSeconds(at: now))
   }
 }
+
+extension RecordRejection {
+  init(otherRequest what: String) {
+    self.init(.idempotencyConflict, "the same Idempotency-Key was used for another request, which created \(what)")
+  }
+}
+
+extension Currency {
+  /// Checks the limits of a price.
+  func require(_ price: Money, _ field: String) throws(RecordRejection) {
+    guard (0...maxAmount.minorUnits).contains(price.minorUnits) else {
+      throw RecordRejection(.invalidField, "\(field) must be from 0 to \(text(of: maxAmount))")
+    }
+  }
+}

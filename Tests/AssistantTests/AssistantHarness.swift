@@ -74,7 +74,8 @@ final class AssistantHarness: Sendable {
     var logger = Logger(label: "test")
     logger.logLevel = .critical
     return try Assistant(
-      orders: orders, context: context, secret: secret, registry: registry, now: { clock.next() },
+      orders: orders, menuSearch: MenuSearch(orders.directory), context: context, secret: secret, registry: registry,
+      now: { clock.next() },
       makeID: { clock.makeID() }, logger: logger
     ).at(pages: "http://localhost", guests: GuestAccess(orders, rule: .invited)) { order, _ in
       "ws://localhost/parties/collaborative_order/\(order.room)"

@@ -247,7 +247,7 @@ struct RecordTests {
       "t", OrderDraft(session: "voice", kind: .delivery, items: [item]), id: "o", phone: asha, currency: .inr, at: start
     )
     let total = order.total
-    order.erase(customer, as: pseudonym, at: start)
+    order.erase(customer: customer.phone, named: customer.name, as: pseudonym, at: start)
     #expect(order.orderer == .erased(pseudonym) && order.session == nil && order.total == total && order.version == 2)
     #expect(
       order.items[0].customization

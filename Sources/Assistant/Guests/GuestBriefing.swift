@@ -35,7 +35,7 @@ struct GuestBriefing {
   init(_ services: ToolServices, seat: GuestSeat, language: String, name: String?) async throws {
     let order = try await services.orders.view(from: seat)?.state
     let tenant = try await services.directory.tenantIfAny(seat.tenant)
-    let menu = try await services.directory.menuIndex(seat.tenant)?.menu
+    let menu = try await services.menuSearch.menuIndex(seat.tenant)?.menu
     let (settings, rule) = (tenant?.settings ?? .none, services.context.phoneRule)
     let name = order?.name(of: seat.participant) ?? name
     let table = try await services.directory.tableName(of: seat.room, tenant: seat.tenant)

@@ -84,8 +84,12 @@ struct MenuChoice: Sendable {
 
 extension ToolCall {
   /// The tenant's menu; nil if there is none.
-  func menu() async throws -> MenuChoice? { try await directory.menuIndex(tenant).map { MenuChoice(index: $0) } }
+  func menu() async throws -> MenuChoice? {
+    try await services.menuSearch.menuIndex(tenant).map { MenuChoice(index: $0) }
+  }
 
   /// - Throws: `menu_not_found`.
-  func requireMenu() async throws -> MenuChoice { MenuChoice(index: try await directory.requireMenuIndex(tenant)) }
+  func requireMenu() async throws -> MenuChoice {
+    MenuChoice(index: try await services.menuSearch.requireMenuIndex(tenant))
+  }
 }

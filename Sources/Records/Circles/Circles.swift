@@ -210,3 +210,8 @@ extension Circle: StoredRecord {
       status: row[.status], members: [], createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
   }
 }
+
+extension Circle.Kind: TextColumn {}
+extension Circle.Membership: TextColumn {}
+extension Circle.Role: TextColumn {}
+extension Circle.Status: TextColumn {}

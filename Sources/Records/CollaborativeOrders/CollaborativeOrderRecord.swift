@@ -54,24 +54,6 @@ extension CollaborativeOrderRecord {
   }
 }
 
-extension CollaborativeOrder {
-  /// Removes participants' names. Their ids contain no personal data.
-  package mutating func redact(_ isErased: (ParticipantID) -> Bool) {
-    let name = Redaction.guest
-    for index in participants.indices where isErased(participants[index].id) {
-      participants[index].name = name
-      participants[index].phoneEnding = nil
-    }
-    for index in items.indices where isErased(items[index].addedBy) { items[index].addedByName = name }
-    for index in leftOut.indices where isErased(leftOut[index].addedBy) { leftOut[index].addedByName = name }
-    shares = shares?.map { share in
-      isErased(share.participant) ? Share(participant: share.participant, name: name, amount: share.amount) : share
-    }
-    // Removed items contain names, too.
-    undoable = [:]
-  }
-}
-
 extension PlacedOrder {
   /// The orders for the kitchen when a collaborative order is finalized: one for all, or one for each participant who
   /// pays or has added something, with their share. Items of participants who have left are the owner's.

@@ -253,17 +253,6 @@ package struct CollaborativeOrders: Sendable {
     }
   }
 
-  /// Removes a customer from their running orders, and then from all records.
-  ///
-  /// - Throws: `customer_not_found`, `version_mismatch`.
-  package func eraseCustomer(
-    _ tenant: TenantID, _ phone: PhoneNumber, by staff: StaffMember? = nil, if condition: Precondition = .none
-  ) async throws {
-    try condition.check(try await directory.customer(tenant, phone).version)
-    try await dismiss(tenant, phone)
-    try await directory.eraseCustomer(tenant, phone, by: staff, if: condition)
-  }
-
   /// Removes somebody from their circles' running orders.
   package func dismiss(_ tenant: TenantID, _ phone: PhoneNumber, from circle: String? = nil) async throws {
     for (order, participant) in try await directory.runningSeats(tenant, of: phone, in: circle) {

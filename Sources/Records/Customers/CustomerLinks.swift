@@ -103,20 +103,4 @@ extension Directory {
       try records.log(StaffAction(.customerLinksRevoked), by: staff, at: now)
     }
   }
-
-  /// The maximum difference between the clocks of nodes.
-  static var clockSkew: Duration { .seconds(300) }
-}
-
-extension RecordTransaction {
-  /// Ends the subscriptions that were made with a customer's links, and forgets browsers that have no other.
-  func unsubscribeBrowsers(_ tenant: TenantID, of phone: PhoneNumber) throws {
-    let browsers = try values(
-      String.self, "DELETE FROM push_subscriptions WHERE tenant = $1 AND phone = $2 AND phone <> '' RETURNING browser",
-      tenant, phone)
-    for browser in browsers {
-      let others = try run("SELECT browser FROM push_subscriptions WHERE browser = $1 LIMIT 1", browser)
-      if others.isEmpty { try forget(browser: browser) }
-    }
-  }
 }

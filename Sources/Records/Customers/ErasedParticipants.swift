@@ -1,5 +1,5 @@
-import Ordering
-import RoomCore
+package import Ordering
+package import RoomCore
 import Store
 
 /// Erasing a customer from the collaborative orders in which they have taken part.
@@ -213,5 +213,23 @@ extension PlacedOrder {
     // A customer with the same name keeps it.
     if orderer == .unknown, let name = customerName, names.contains(name) { customerName = nil }
     version += 1
+  }
+}
+
+extension CollaborativeOrder {
+  /// Removes participants' names. Their ids contain no personal data.
+  package mutating func redact(_ isErased: (ParticipantID) -> Bool) {
+    let name = Redaction.guest
+    for index in participants.indices where isErased(participants[index].id) {
+      participants[index].name = name
+      participants[index].phoneEnding = nil
+    }
+    for index in items.indices where isErased(items[index].addedBy) { items[index].addedByName = name }
+    for index in leftOut.indices where isErased(leftOut[index].addedBy) { leftOut[index].addedByName = name }
+    shares = shares?.map { share in
+      isErased(share.participant) ? Share(participant: share.participant, name: name, amount: share.amount) : share
+    }
+    // Removed items contain names, too.
+    undoable = [:]
   }
 }

@@ -116,7 +116,7 @@ extension RecordTransaction {
     let mentions = findings.traces.flatMap(\.found.collaborativeOrders)
     var changed = try eraseParticipant(phone, mentions: mentions, with: &redaction, at: now)
     for var order in try allOrders(tenant, of: phone) {
-      order.erase(customer, as: pseudonym, at: now)
+      order.erase(customer: customer.phone, named: customer.name, as: pseudonym, at: now)
       try update(order)
       changed.append(order.id)
     }
@@ -169,5 +169,18 @@ extension RecordTransaction {
       token = next.next
     } while token != nil
     return entries
+  }
+}
+
+extension CollaborativeOrders {
+  /// Removes a customer from their running orders, and then from all records.
+  ///
+  /// - Throws: `customer_not_found`, `version_mismatch`.
+  package func eraseCustomer(
+    _ tenant: TenantID, _ phone: PhoneNumber, by staff: StaffMember? = nil, if condition: Precondition = .none
+  ) async throws {
+    try condition.check(try await directory.customer(tenant, phone).version)
+    try await dismiss(tenant, phone)
+    try await directory.eraseCustomer(tenant, phone, by: staff, if: condition)
   }
 }

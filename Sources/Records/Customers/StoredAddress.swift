@@ -16,15 +16,3 @@ extension SavedAddress: StorableObject {
     return SavedAddress(label: label, address: try Address.read(from: &object), isDefault: isDefault)
   }
 }
-
-extension Address: StorableObject {
-  package func writeFields(to writer: inout JSONWriter) {
-    for (name, value) in parts { writer.field(name, value) }
-  }
-
-  package static func read(from object: inout StoredObject) throws(JSONError) -> Address {
-    try Address(
-      street: object.optional("street"), apartment: object.optional("apartment"), city: object.optional("city"),
-      state: object.optional("state"), pincode: object.optional("pincode"), landmark: object.optional("landmark"))
-  }
-}

@@ -94,3 +94,5 @@ extension RecordTransaction {
     }
   }
 }
+
+extension RecordEventType: TextColumn {}

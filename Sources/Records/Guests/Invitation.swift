@@ -48,12 +48,3 @@ package struct Invitation: Equatable, Sendable {
     if let expiresAt, expiresAt <= now { throw RecordRejection(.invitationEnded, "this invitation has expired") }
   }
 }
-
-/// Who may take part in a tenant's orders without an account.
-package enum GuestRule: String, Equatable, Sendable, CaseIterable {
-  case nobody
-  /// Only people with an invitation.
-  case invited
-  /// Everybody, and visitors of the tenant's page may start orders.
-  case anybody
-}

@@ -144,12 +144,3 @@ extension Charges {
     tax.rates = taxRates
   }
 }
-
-extension Currency {
-  /// Checks the limits of a price.
-  func require(_ price: Money, _ field: String) throws(RecordRejection) {
-    guard (0...maxAmount.minorUnits).contains(price.minorUnits) else {
-      throw RecordRejection(.invalidField, "\(field) must be from 0 to \(text(of: maxAmount))")
-    }
-  }
-}

@@ -1,7 +1,7 @@
 import Link
 import Ordering
-package import RoomCore
-package import Store
+import RoomCore
+import Store
 
 /// Something that one person is told, by their browsers and by the tenant's servers.
 struct Notice: Sendable {
@@ -52,23 +52,6 @@ struct Notice: Sendable {
 }
 
 extension RecordTransaction {
-  /// Tells participants of an order. Call this in the transaction that causes it, so that they are told if and only if
-  /// that transaction commits.
-  ///
-  /// It only writes a row for each of them. A worker finds out how they can be reached.
-  package func notify(
-    _ kind: NoticeKind, of order: CollaborativeOrderRecord, to participants: some Sequence<ParticipantID>,
-    at now: Timestamp
-  ) throws {
-    let phones = try phones(in: order)
-    for participant in participants {
-      try add(
-        Notice(
-          kind: kind, tenant: order.tenant, subject: order.id, participant: (order.room, participant),
-          phone: phones[participant], circle: order.isForMembers ? order.circle : nil, at: now))
-    }
-  }
-
   /// Tells members of a circle who take no part in its order, unless they were told too much today.
   ///
   /// - Parameter order: nil if it is only about the circle.
@@ -84,18 +67,7 @@ extension RecordTransaction {
     }
   }
 
-  /// Tells everybody who gets something from a placed order.
-  func notify(_ kind: NoticeKind, of placed: PlacedOrder, at now: Timestamp) throws {
-    if let id = placed.collaborativeOrder, let order = try collaborativeOrder(placed.tenant, id), !order.isOfCounter {
-      return try notify(kind, of: order, to: order.eaters(of: placed), at: now)
-    }
-    guard case .customer(let phone) = placed.orderer else { return }
-    try add(
-      Notice(
-        kind: kind, tenant: placed.tenant, subject: placed.id, participant: nil, phone: phone, circle: nil, at: now))
-  }
-
-  private func add(_ notice: Notice) throws {
+  func add(_ notice: Notice) throws {
     try insert(notice, onConflict: .ignore)
     tell(.notices)
   }
@@ -130,18 +102,4 @@ extension Notice: StoredRecord {
   }
 }
 
-extension CollaborativeOrder {
-  /// All but the owner; and the owner, too, if the deadline has placed the order.
-  var participantsWhoDidNotPlaceIt: [ParticipantID] {
-    let isByDeadline = deadline.map { $0 <= finalizedAt ?? updatedAt } ?? false
-    return participants.map(\.id).filter { isByDeadline || $0 != owner }
-  }
-}
-
-extension CollaborativeOrderRecord {
-  /// Who gets something from one of the order's placed orders.
-  fileprivate func eaters(of placed: PlacedOrder) -> [ParticipantID] {
-    guard let state else { return [] }
-    return state.share(of: placed).map { [$0.participant] } ?? state.participants.map(\.id)
-  }
-}
+extension NoticeKind: TextColumn {}

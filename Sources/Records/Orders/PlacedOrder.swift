@@ -206,16 +206,16 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
 
   /// Removes the customer and keeps what the accounts need. Free text may contain personal data, so it is removed when
   /// the kitchen no longer needs it.
-  ///
-  /// - Parameter customer: whose order it is.
-  package mutating func erase(_ customer: Customer, as pseudonym: Pseudonym, at now: Timestamp) {
+  package mutating func erase(
+    customer phone: PhoneNumber, named name: String, as pseudonym: Pseudonym, at now: Timestamp
+  ) {
     // They may have had another name then.
-    let names = [customer.name, customerName ?? customer.name].sorted { $0.count > $1.count }
+    let names = [name, customerName ?? name].sorted { $0.count > $1.count }
     orderer = .erased(pseudonym)
     customerName = nil
     contact = nil
     session = nil
-    redact(customer.phone.text, as: pseudonym)
+    redact(phone.text, as: pseudonym)
     if status.isEnd {
       dropWords()
     } else {

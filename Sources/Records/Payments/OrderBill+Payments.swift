@@ -218,6 +218,17 @@ extension OrderBill {
     }
   }
 
+  /// The next question comes after as long as the payment is old, and after a day none.
+  mutating func postponeQuestion(
+    _ id: String, at now: Timestamp, until limit: Duration
+  ) throws(RecordRejection) {
+    try changePayment(id, at: now) { payment in
+      let age = Duration.milliseconds(now.millis - payment.createdAt.millis)
+      payment.askAt = age < limit ? now.advanced(by: max(age, .seconds(60))) : nil
+      if age >= limit, payment.status == .open { payment.status = .ended }
+    }
+  }
+
   /// Nobody can pay at this checkout any more.
   mutating func ended(at checkout: String, at now: Timestamp) throws(RecordRejection) {
     for payment in payments where payment.checkout == checkout && payment.status == .open {

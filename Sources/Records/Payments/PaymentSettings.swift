@@ -113,3 +113,5 @@ extension RecordTransaction {
       """, tenant, settings, now, settings.version)
   }
 }
+
+extension PaymentSettings: JSONColumn {}

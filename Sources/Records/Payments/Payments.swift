@@ -146,20 +146,6 @@ extension RecordTransaction {
   }
 }
 
-extension RecordRejection {
-  init(_ failure: ProviderFailure) {
-    switch failure {
-    case .unavailable(let reason):
-      self.init(.providerUnavailable, "the payment provider does not answer now: \(reason)")
-    case .refused(let reason), .disputed(let reason): self.init(.providerRefused, reason)
-    case .tooSmall: self.init(.providerRefused, "this amount is too small to be paid online: pay it at the till")
-    case .unauthorized(let reason):
-      self.init(.providerRefused, "the payment provider does not accept the keys: \(reason)")
-    case .forged(let reason): self.init(.providerRefused, reason)
-    }
-  }
-}
-
 /// A provider's keys by name.
 private struct StoredKeys: JSONColumn {
   let fields: [String: String]

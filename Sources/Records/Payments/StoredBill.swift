@@ -158,3 +158,10 @@ extension RefundRow: StoredRecord {
       failures: row[.failures] ?? 0, sendAt: row[.sendAt], createdAt: row[.createdAt], updatedAt: row[.updatedAt])
   }
 }
+
+extension PaymentTerms: JSONColumn {}
+extension LedgerEntry.Kind: TextColumn {}
+extension OrderBill.Status: TextColumn {}
+extension Payment.Status: TextColumn {}
+extension PaymentMethod: TextColumn {}
+extension Refund.Status: TextColumn {}

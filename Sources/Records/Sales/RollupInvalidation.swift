@@ -1,17 +1,6 @@
 import RoomCore
 import Store
 
-extension RecordTransaction {
-  /// Half a day early, because the builder's clock may be ahead.
-  func deleteSalesRollups(of tenant: TenantID, _ days: Set<ClosedRange<Int64>>, at now: Timestamp) throws {
-    for range in days where range.lowerBound < now.advanced(by: .seconds(-12 * 3600)).utcDay {
-      try run(
-        "DELETE FROM sales_rollups WHERE tenant = $1 AND day >= $2 AND day <= $3", tenant, range.lowerBound,
-        range.upperBound)
-    }
-  }
-}
-
 extension PlacedOrder {
   var salesDays: ClosedRange<Int64>? { createdAt.utcDay...createdAt.utcDay }
 }

@@ -91,15 +91,6 @@ extension RecordTransaction {
     }
   }
 
-  /// The year that came with a wrong currency goes with it, as long as the restaurant is being set up.
-  func mendFinancialYear(of tenant: inout Tenant, after former: Currency?) throws {
-    guard let old = former?.usualFirstMonth, let new = tenant.currency?.usualFirstMonth, new != old,
-      tenant.settings.invoices.yearBeginsIn == old, try storedChecklist(of: tenant.id).isOpen,
-      try run("SELECT tenant FROM invoices WHERE tenant = $1 LIMIT 1", tenant.id).isEmpty
-    else { return }
-    tenant.settings.invoices.yearBeginsIn = new
-  }
-
   /// An owner who has lost their phone stays one member of staff.
   ///
   /// - Parameter id: for a new member.
@@ -113,9 +104,4 @@ extension RecordTransaction {
     try add(member)
     return member
   }
-}
-
-extension Currency {
-  /// Of a new restaurant's financial year. India's begins in April.
-  fileprivate var usualFirstMonth: Int { code == Currency.inr.code ? 4 : 1 }
 }

@@ -69,7 +69,7 @@ extension Directory {
       let beginsSitting = try sitting == nil && records.paysAtEnd(tenant)
       // An order that runs without a sitting ends as it began.
       if let present, found != .over, found != .empty || !beginsSitting { return present }
-      if present != nil, let perHour { try records.use(.orders(atTable: invitation, perHour: perHour), at: now) }
+      if present != nil, let perHour { try records.use(.orders(ofTableCode: invitation.id, perHour: perHour), at: now) }
       var room = new
       if let open = sitting, open.hasRounds {
         var sale = try records.sale(of: open)

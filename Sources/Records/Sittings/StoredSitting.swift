@@ -46,32 +46,7 @@ extension Sitting: StoredRecord {
 }
 
 extension Sitting.Ending: TextColumn {}
-
-extension Sitting.Round: StorableObject {
-  func writeFields(to writer: inout JSONWriter) {
-    writer.field("order", order)
-    if isTakenByStaff { writer.field("byStaff", true) }
-  }
-
-  static func read(from object: inout StoredObject) throws(JSONError) -> Sitting.Round {
-    try Sitting.Round(order: object.required("order"), isTakenByStaff: object.optional("byStaff") ?? false)
-  }
-}
-
-extension Division: StorableObject, JSONColumn {
-  func writeFields(to writer: inout JSONWriter) {
-    writer.field("split", split)
-    writer.field("payers", payers)
-    writer.field("costs", costs)
-    writer.field("parts", parts)
-  }
-
-  static func read(from object: inout StoredObject) throws(JSONError) -> Division {
-    try Division(
-      split: object.optional("split"), payers: object.required("payers"), costs: object.required("costs"),
-      parts: object.required("parts"))
-  }
-}
+extension Division: JSONColumn {}
 
 extension RecordTransaction {
   /// The sitting that a room is named after, if it is one of rounds.

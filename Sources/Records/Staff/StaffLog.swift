@@ -136,3 +136,5 @@ extension LoggedAction: StoredRecord {
       action: StaffAction(row[.action], row[.subject], row[.detail]), at: row[.at])
   }
 }
+
+extension StaffAction.Kind: TextColumn {}

@@ -143,3 +143,5 @@ extension StaffMember: StoredRecord {
       updatedAt: row[.updatedAt], version: row[.version], removedAt: row[.removedAt])
   }
 }
+
+extension StaffRole: TextColumn {}

@@ -21,28 +21,9 @@ extension JSONColumn {
 extension Array: ColumnValue, TextColumn, JSONColumn where Element: Storable {}
 extension Charges: JSONColumn {}
 extension CollaborativeOrder: JSONColumn {}
-extension PaymentSettings: JSONColumn {}
-extension PaymentTerms: JSONColumn {}
-extension TenantSettings: JSONColumn {}
 
-extension Circle.Kind: TextColumn {}
-extension Circle.Membership: TextColumn {}
-extension Circle.Role: TextColumn {}
-extension Circle.Status: TextColumn {}
-extension GuestRule: TextColumn {}
-extension LedgerEntry.Kind: TextColumn {}
-extension NoticeKind: TextColumn {}
-extension OrderBill.Status: TextColumn {}
 extension OrderStatus: TextColumn {}
-extension Payment.Status: TextColumn {}
-extension PaymentMethod: TextColumn {}
 extension OrderType: TextColumn {}
-extension PlacedOrder.Status: TextColumn {}
-extension RecordEventType: TextColumn {}
-extension Refund.Status: TextColumn {}
-extension StaffAction.Kind: TextColumn {}
-extension StaffRole: TextColumn {}
-extension WebhookDelivery.Status: TextColumn {}
 
 extension NoticeLanguage: TextColumn {
   /// A later version may know more languages.

@@ -82,3 +82,12 @@ package struct ApiKey: Equatable, Sendable {
     return now < expiresAt
   }
 }
+
+/// Who may take part in a tenant's orders without an account.
+package enum GuestRule: String, Equatable, Sendable, CaseIterable {
+  case nobody
+  /// Only people with an invitation.
+  case invited
+  /// Everybody, and visitors of the tenant's page may start orders.
+  case anybody
+}

@@ -67,6 +67,15 @@ extension RecordTransaction {
     ).first.flatMap { row -> Currency? in try row["currency"] }
   }
 
+  /// The year that came with a wrong currency goes with it, as long as the restaurant is being set up.
+  func mendFinancialYear(of tenant: inout Tenant, after former: Currency?) throws {
+    guard let old = former?.usualFirstMonth, let new = tenant.currency?.usualFirstMonth, new != old,
+      tenant.settings.invoices.yearBeginsIn == old, try storedChecklist(of: tenant.id).isOpen,
+      try run("SELECT tenant FROM invoices WHERE tenant = $1 LIMIT 1", tenant.id).isEmpty
+    else { return }
+    tenant.settings.invoices.yearBeginsIn = new
+  }
+
   /// Gives a tenant a currency of its own. Its menu follows at once, with the same numbers: 12.50 stays 12.50.
   ///
   /// - Parameters:
@@ -98,4 +107,9 @@ extension Menu {
       throw RecordRejection(.invalidField, "the menu's prices do not fit \(other.code): \(error.message)")
     }
   }
+}
+
+extension Currency {
+  /// Of a new restaurant's financial year. India's begins in April.
+  var usualFirstMonth: Int { code == Currency.inr.code ? 4 : 1 }
 }

@@ -2,6 +2,7 @@ import FoundationEssentials
 package import JSONText
 import Ordering
 package import RoomCore
+import Store
 
 /// What a restaurant shows on its page and prints on its bills.
 package struct TenantSettings: Equatable, Sendable {
@@ -147,3 +148,5 @@ extension TenantSettings.OpeningHours: StorableObject {
       days: object.required("days"), opens: object.required("opens"), closes: object.required("closes"))
   }
 }
+
+extension TenantSettings: JSONColumn {}

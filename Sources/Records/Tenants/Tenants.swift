@@ -167,3 +167,5 @@ extension TenantSettings {
     return settings
   }
 }
+
+extension GuestRule: TextColumn {}

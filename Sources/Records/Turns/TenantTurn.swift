@@ -75,11 +75,20 @@ package final class TenantTurn: RecordTransaction {
   }
 
   func finish(now: () -> Timestamp) throws {
-    if !changedSalesDays.isEmpty { try deleteSalesRollups(of: tenant, changedSalesDays, at: now()) }
+    if !changedSalesDays.isEmpty { try deleteSalesRollups(at: now()) }
     guard let lastOrderNumber else { return }
     try run(
       "INSERT INTO order_numbers (tenant, last) VALUES ($1, $2) ON CONFLICT (tenant) DO UPDATE SET last = excluded.last",
       tenant, lastOrderNumber)
+  }
+
+  /// Half a day early, because the builder's clock may be ahead.
+  private func deleteSalesRollups(at now: Timestamp) throws {
+    for range in changedSalesDays where range.lowerBound < now.advanced(by: .seconds(-12 * 3600)).utcDay {
+      try run(
+        "DELETE FROM sales_rollups WHERE tenant = $1 AND day >= $2 AND day <= $3", tenant, range.lowerBound,
+        range.upperBound)
+    }
   }
 }
 

@@ -1,6 +1,7 @@
 package import JSONText
 package import Outgoing
 import RoomCore
+import Store
 
 extension WebhookEndpoint.OldSecret: StorableObject {
   package func writeFields(to writer: inout JSONWriter) {
@@ -33,3 +34,5 @@ extension DeliveryAttempt: StorableObject {
       status: object.optional("status"), error: object.optional("error"), response: object.optional("response"))
   }
 }
+
+extension WebhookDelivery.Status: TextColumn {}

@@ -26,6 +26,7 @@ struct ProcessRecords: Sendable {
   private let assistantSecret: String
   let projector: Projector
   let menuCache: MenuCache
+  private let menuSearch: MenuSearch
   private let transcriber: Transcriber?
   let sharedSettings: [SharedSetting]
   let logger: Logger
@@ -49,8 +50,9 @@ struct ProcessRecords: Sendable {
     menuCache = MenuCache(directory: directory, base: settings.tenant, logger: logger)
     webhooks = Webhooks(directory, allowsPrivateAddresses: settings.outgoing.allowsPrivateAddresses)
     client = try .make(settings.outgoing, group)
-    transcriber = settings.transcription.map { [directory, client] server in
-      Transcriber(directory, server: server, logger: logger) { await client.send($0, isTrusted: true) }
+    menuSearch = MenuSearch(directory)
+    transcriber = settings.transcription.map { [menuSearch, client] server in
+      Transcriber(menuSearch, server: server, logger: logger) { await client.send($0, isTrusted: true) }
     }
     let (keys, servers) = (
       try PaymentKeyFile(settings.paymentKeyFile, secret: settings.paymentSecret, settings.store, logger: logger),
@@ -96,9 +98,11 @@ struct ProcessRecords: Sendable {
   func services(link: any RoomLink) throws -> RecordServices {
     let orders = orders(link: link)
     let assistant = try Assistant(
-      orders: orders, context: tenant, secret: assistantSecret, now: { time.now() }, makeID: randomName, logger: logger)
+      orders: orders, menuSearch: menuSearch, context: tenant, secret: assistantSecret, now: { time.now() },
+      makeID: randomName, logger: logger)
     return RecordServices(
-      directory: directory, feed: feed, menuCache: menuCache, transcriber: transcriber, orders: orders,
+      directory: directory, feed: feed, menuCache: menuCache, menuSearch: menuSearch, transcriber: transcriber,
+      orders: orders,
       webhooks: webhooks, payments: payments,
       notices: notices, assistant: assistant, tenant: tenant,
       voice: voice, voiceClient: voiceClient, makeName: randomName)

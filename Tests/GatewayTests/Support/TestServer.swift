@@ -102,8 +102,10 @@ final class TestServer: Sendable {
       : moving
     let orders = CollaborativeOrders(
       directory: directory, link: link, projector: projector, makeName: { UUID().uuidString })
+    let menuSearch = MenuSearch(directory)
     let assistant = try Assistant(
-      orders: orders, context: tenant, secret: "a secret of at least 32 bytes, as it must be", now: { time.now() },
+      orders: orders, menuSearch: menuSearch, context: tenant, secret: "a secret of at least 32 bytes, as it must be",
+      now: { time.now() },
       makeID: { UUID().uuidString },
       logger: logger)
     let notices = Notices(
@@ -125,9 +127,9 @@ final class TestServer: Sendable {
         }
       },
       records: RecordServices(
-        directory: directory, feed: feed, menuCache: menuCache,
+        directory: directory, feed: feed, menuCache: menuCache, menuSearch: menuSearch,
         transcriber: settings.transcription.map {
-          Transcriber(directory, server: $0.server, logger: logger, send: $0.send)
+          Transcriber(menuSearch, server: $0.server, logger: logger, send: $0.send)
         }, orders: orders, webhooks: webhooks,
         // Tests with providers start the program.
         payments: Payments(directory, box: { nil }, send: { _ in .failure(.cancelled) }), notices: notices,

@@ -92,7 +92,7 @@ struct DictationRoutes: Sendable {
 
   private func understand(_ asker: Asker) async throws -> Response {
     let text = try UnderstandRequest(try await asker.request.wholeBody(upTo: Self.maxTextBytes)).text
-    let index = try await directory.requireMenuIndex(asker.tenant)
+    let index = try await services.menuSearch.requireMenuIndex(asker.tenant)
     let order = try await place(in: texts, for: asker).run { index.understand(text) }
     return .object { $0.spokenOrder(order, in: index.menu.currency) }
   }
@@ -103,7 +103,7 @@ struct DictationRoutes: Sendable {
     guard text.unicodeScalars.count <= Self.maxSearchLength else {
       throw RecordRejection(.invalidField, "q has at most \(Self.maxSearchLength) characters")
     }
-    let index = try await directory.requireMenuIndex(asker.tenant)
+    let index = try await services.menuSearch.requireMenuIndex(asker.tenant)
     let ids = try await place(in: texts, for: asker).run {
       index.dishes(matching: text, limit: Self.mostFound).map(\.id)
     }
@@ -122,7 +122,7 @@ struct DictationRoutes: Sendable {
       throw RecordRejection(.noGuests, "only those who take part in an order may send recordings")
     }
     // Before the place, or invented tenants would each get a share of the places.
-    try await directory.requireAnyMenu(asker.tenant)
+    try await services.menuSearch.requireAnyMenu(asker.tenant)
     let place = try place(in: recordings, for: asker)
     defer { withExtendedLifetime(place) {} }
     let recording = try Recording(

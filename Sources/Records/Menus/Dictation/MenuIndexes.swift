@@ -1,9 +1,9 @@
 import Dispatch
 import Ordering
-package import RoomCore
+import RoomCore
 import Store
 import Synchronization
-package import Understanding
+import Understanding
 
 /// A menu with what is made of it once for each version.
 struct PreparedMenu: Sendable {
@@ -102,40 +102,5 @@ final class MenuIndexes: Sendable {
 extension Menu {
   fileprivate var nameCount: Int {
     dishes.reduce(0) { $0 + 1 + $1.sizes.count + $1.allOptions.count + $1.allAliases.count }
-  }
-}
-
-extension Directory {
-  /// The tenant's present menu, or the sample menu, prepared for finding dishes in what people say. Its dishes are only
-  /// read after they have changed.
-  ///
-  /// - Returns: nil if the tenant has no menu.
-  package func menuIndex(_ tenant: TenantID) async throws -> MenuIndex? { try await preparedMenu(tenant)?.index }
-
-  /// - Throws: `menu_not_found`.
-  package func requireMenuIndex(_ tenant: TenantID) async throws -> MenuIndex {
-    guard let index = try await menuIndex(tenant) else { throw RecordRejection.noMenu }
-    return index
-  }
-
-  /// Reads no dish.
-  ///
-  /// - Throws: `menu_not_found`.
-  package func requireAnyMenu(_ tenant: TenantID) async throws {
-    guard try await menuEdition(tenant) != nil || sampleMenu(of: tenant) != nil else { throw RecordRejection.noMenu }
-  }
-
-  func preparedMenu(_ tenant: TenantID) async throws -> PreparedMenu? {
-    let edition = try await menuEdition(tenant)
-    guard edition != nil || sampleMenu(of: tenant) != nil else { return nil }
-    return try await menuIndexes.menu(of: tenant, edition) { try await menuIfAny(tenant) }
-  }
-
-  private func menuEdition(_ tenant: TenantID) async throws -> MenuIndexes.Edition? {
-    try await store.readWithOneStatement { records in
-      try records.run("SELECT version, updated_at FROM menus WHERE tenant = $1", tenant).first.map {
-        try MenuIndexes.Edition(version: $0["version"], updatedAt: $0["updated_at"])
-      }
-    }
   }
 }

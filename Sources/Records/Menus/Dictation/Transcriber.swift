@@ -18,14 +18,6 @@ package struct TranscriptionServer: Sendable {
   }
 }
 
-/// Whose allowances a recording uses.
-package enum Speaker: Sendable {
-  /// Or a program with a key. Guests cannot use up what these have.
-  case staff
-  /// The name is that of a participant in a room. Anybody may get many, so their network address counts, too.
-  case guest(name: String?, address: String?)
-}
-
 /// Has recordings transcribed, with the tenant's menu as the prompt. Neither they nor their texts are stored or logged.
 package struct Transcriber: Sendable {
   package typealias Send = @Sendable (OutgoingRequest) async -> Result<HTTPAnswer, AttemptFailure>
@@ -35,7 +27,8 @@ package struct Transcriber: Sendable {
   }
 
   package let server: TranscriptionServer
-  private let directory: Directory
+  private let menus: MenuSearch
+  private var directory: Directory { menus.directory }
   private let send: Send
   private let logger: Logger
   private let outcomes = Dictionary(
@@ -50,14 +43,14 @@ package struct Transcriber: Sendable {
   private static let leastBytesPerUse = 22_500
   private static let maxAnswerBytes = 64 << 10
 
-  package init(_ directory: Directory, server: TranscriptionServer, logger: Logger, send: @escaping Send) {
-    (self.directory, self.server, self.logger, self.send) = (directory, server, logger, send)
+  package init(_ menus: MenuSearch, server: TranscriptionServer, logger: Logger, send: @escaping Send) {
+    (self.menus, self.server, self.logger, self.send) = (menus, server, logger, send)
   }
 
   /// - Returns: what was said, which may be nothing. It is short enough to be understood.
   /// - Throws: `menu_not_found`, `too_many_recordings`, `invalid_audio`, `provider_unavailable`.
   package func text(of recording: Recording, by speaker: Speaker, at tenant: TenantID) async throws -> String {
-    guard let prompt = try await directory.preparedMenu(tenant)?.prompt else { throw RecordRejection.noMenu }
+    guard let prompt = try await menus.preparedMenu(tenant)?.prompt else { throw RecordRejection.noMenu }
     let allowances = server.recordingsPerDay.map { Allowance.recordings(tenant, by: speaker, perDay: $0) } ?? []
     do {
       if !allowances.isEmpty {

@@ -171,11 +171,6 @@ extension RecordTransaction {
       found[reader, default: []].append(try PushSubscription(row, of: reader))
     }
   }
-
-  /// Forgets a browser whose subscription has ended.
-  func forget(browser id: String) throws {
-    for sql in PushQueries.forgetting { try run(sql, id) }
-  }
 }
 
 extension PushSubscription {

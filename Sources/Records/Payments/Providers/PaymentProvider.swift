@@ -61,27 +61,6 @@ extension PaymentProvider {
   package static var name: String { "\(field)" }
 }
 
-/// What a guest is to pay. A retry repeats all values but the title and the address.
-package struct CheckoutRequest: Sendable, Equatable {
-  /// The payment's id in the records: 10 to 40 ASCII letters, digits and dashes.
-  package let id: String
-  package let createdAt: Timestamp
-  package let amount: Money
-  package let currency: Currency
-  /// What the provider's page shows: the restaurant and the order.
-  package let title: String
-  /// Where the guest continues afterwards, whether they have paid or not. Providers add fields to its query, which prove
-  /// nothing: `facts(of:)` tells what has happened.
-  package let returnURL: String
-
-  static let openTime = Duration.seconds(3600)
-  /// Stripe creates no page that closes within 30 minutes. Clocks may differ.
-  static let latestStart = Duration.seconds(25 * 60)
-
-  /// When the provider closes its page, because the bill may have changed.
-  var closesAt: Timestamp { createdAt.advanced(by: Self.openTime) }
-}
-
 package struct Checkout: Sendable, Equatable {
   /// The provider's id.
   package let id: String
@@ -105,61 +84,6 @@ package struct ProviderMessage: Sendable {
   package let body: [UInt8]
 }
 
-/// Something that a provider confirms.
-///
-/// Amounts are as the provider counts them: its `currency` may have other decimals than the tenant's, which
-/// `Money.converted(from:to:)` balances.
-package enum PaymentFact: Sendable, Equatable {
-  /// - Parameters:
-  ///   - checkout: the provider's id of the checkout.
-  ///   - payment: the provider's id of the payment, which a refund names.
-  ///   - amount: without a fee that the payer has borne.
-  ///   - fee: what the provider keeps of the amount, in the same currency; nil if it is not known. A later fact may have it.
-  case paid(checkout: String, payment: String, amount: Money, currency: Currency, fee: Money?)
-  /// Nobody can begin to pay at this checkout any more. If a bank is slow, `paid` may still follow, and counts.
-  case ended(checkout: String)
-  case refund(ProviderRefund)
-  case dispute(ProviderDispute)
-}
-
-package struct ProviderRefund: Sendable, Equatable {
-  package enum State: Sendable, Equatable {
-    case pending, done
-    /// The money stays with the restaurant. This is final: a bank can return the money of a refund that was reported as
-    /// done, and the two facts can come in any order.
-    case failed(reason: String, isDisputed: Bool)
-  }
-
-  /// The provider's ids of the refund and its payment.
-  let id: String
-  let payment: String
-  /// The refund's id in the records; nil if somebody has made it at the provider.
-  let request: String?
-  var amount: Money
-  var currency: Currency
-  let state: State
-}
-
-/// A guest has asked their bank to take a payment back.
-package struct ProviderDispute: Sendable, Equatable {
-  package enum State: Sendable { case open, won, lost }
-
-  /// The provider's ids of the dispute and its payment.
-  let id: String
-  let payment: String
-  let state: State
-  var amount: Money
-  /// What is missing from the restaurant's balance now.
-  var taken: Money
-  /// What the provider keeps for the dispute; nil if it is not known.
-  var fee: Money?
-  var currency: Currency
-  let reason: String?
-  let answerBy: Timestamp?
-  /// When it was in this state, by the provider's clock.
-  let at: Timestamp
-}
-
 package enum ProviderFailure: Error, Equatable, Sendable {
   /// It cannot be reached, or answers with a temporary error. A retry may help.
   case unavailable(String)
@@ -175,12 +99,16 @@ package enum ProviderFailure: Error, Equatable, Sendable {
   case forged(String)
 }
 
-extension Money {
-  /// The same amount in a currency of the same name with other decimals; nil if the currency is another one, or if a
-  /// fraction would be lost.
-  package func converted(from source: Currency, to target: Currency) -> Money? {
-    guard source.code == target.code else { return nil }
-    return DecimalNumber(significand: minorUnits, exponent: -source.minorDigits)
-      .scaled(byDigits: target.minorDigits).map { Money(minorUnits: $0) }
+extension RecordRejection {
+  init(_ failure: ProviderFailure) {
+    switch failure {
+    case .unavailable(let reason):
+      self.init(.providerUnavailable, "the payment provider does not answer now: \(reason)")
+    case .refused(let reason), .disputed(let reason): self.init(.providerRefused, reason)
+    case .tooSmall: self.init(.providerRefused, "this amount is too small to be paid online: pay it at the till")
+    case .unauthorized(let reason):
+      self.init(.providerRefused, "the payment provider does not accept the keys: \(reason)")
+    case .forged(let reason): self.init(.providerRefused, reason)
+    }
   }
 }

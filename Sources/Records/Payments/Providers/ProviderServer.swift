@@ -27,10 +27,10 @@ package struct ProviderServer: Sendable {
     body: [UInt8] = []
   ) async throws(ProviderFailure) -> JSONTree {
     let address: OutgoingURL
-    do throws(RecordRejection) {
-      address = try OutgoingURL(url + target)
+    do {
+      address = try OutgoingURL(parsing: url + target)
     } catch {
-      throw .refused("\(name): \(error.message)")
+      throw .refused("\(name): url \(error.rule)")
     }
     let request = OutgoingRequest(
       method, address, headers: self.headers + headers, body: body, keptBytes: Self.maxAnswerBytes)

@@ -1,0 +1,29 @@
+import JSONText
+import Ordering
+import RoomCore
+
+extension Sitting.Round: StorableObject {
+  func writeFields(to writer: inout JSONWriter) {
+    writer.field("order", order)
+    if isTakenByStaff { writer.field("byStaff", true) }
+  }
+
+  static func read(from object: inout StoredObject) throws(JSONError) -> Sitting.Round {
+    try Sitting.Round(order: object.required("order"), isTakenByStaff: object.optional("byStaff") ?? false)
+  }
+}
+
+extension Division: StorableObject {
+  func writeFields(to writer: inout JSONWriter) {
+    writer.field("split", split)
+    writer.field("payers", payers)
+    writer.field("costs", costs)
+    writer.field("parts", parts)
+  }
+
+  static func read(from object: inout StoredObject) throws(JSONError) -> Division {
+    try Division(
+      split: object.optional("split"), payers: object.required("payers"), costs: object.required("costs"),
+      parts: object.required("parts"))
+  }
+}
