@@ -87,14 +87,14 @@ package struct Assistant: Sendable {
       }
     }
     if let number { state.customer = try await customer(tenant, number) }
-    let record = try await services.directory.beginSession(tenant, phone: number, orderState: state.text)
+    let record = try await services.directory.conversations.beginSession(tenant, phone: number, orderState: state.text)
     return Session(record: record, state: state)
   }
 
   /// What is known of a customer who has not confirmed anything yet.
   private func customer(_ tenant: TenantID, _ phone: PhoneNumber) async throws -> OrderState.Customer {
     do {
-      let known = try await services.directory.customer(tenant, phone)
+      let known = try await services.directory.customers.get(tenant, phone)
       return OrderState.Customer(
         name: known.name, phone: phone, email: known.email, deliveryAddress: known.deliveryAddress)
     } catch let rejection as RecordRejection where rejection.code == .customerNotFound {
@@ -104,7 +104,7 @@ package struct Assistant: Sendable {
 
   /// - Throws: `session_not_found`, `StoreError`.
   package func session(_ tenant: TenantID, _ id: String) async throws -> Session {
-    let record = try await services.directory.session(tenant, Self.name(id))
+    let record = try await services.directory.conversations.session(tenant, Self.name(id))
     return Session(record: record, state: try Self.state(of: record))
   }
 
@@ -112,7 +112,7 @@ package struct Assistant: Sendable {
   ///
   /// - Returns: the connection's id.
   func connect(_ tenant: TenantID) async throws -> String {
-    try await services.directory.beginConnection(tenant, orderState: OrderState().text)
+    try await services.directory.conversations.beginConnection(tenant, orderState: OrderState().text)
   }
 
   /// Lets a client's session join a conversation.
@@ -120,25 +120,27 @@ package struct Assistant: Sendable {
   /// - Returns: the conversation's id.
   /// - Throws: `session_not_found`, `StoreError`.
   func join(_ tenant: TenantID, _ id: String) async throws -> String {
-    try await services.directory.joinConversation(tenant, Self.name(id))
+    try await services.directory.conversations.joinConversation(tenant, Self.name(id))
   }
 
   /// How many sessions of clients have joined a conversation.
   func joins(_ tenant: TenantID, of conversation: String) async throws -> Int64 {
-    try await services.directory.joins(tenant, of: Self.name(conversation))
+    try await services.directory.conversations.joins(tenant, of: Self.name(conversation))
   }
 
   /// Closes a connection. Does nothing for a conversation's id.
   ///
   /// - Throws: `session_not_found`, `StoreError`.
   func disconnect(_ tenant: TenantID, _ id: String) async throws {
-    try await services.directory.endConnection(tenant, Self.name(id)) { try Self.state(of: $0).order != nil }
+    try await services.directory.conversations.endConnection(tenant, Self.name(id)) {
+      try Self.state(of: $0).order != nil
+    }
   }
 
   /// Deletes a conversation. If that fails, it expires later.
   func forget(_ tenant: TenantID, session: String) async {
     do {
-      try await services.directory.deleteSession(tenant, session)
+      try await services.directory.conversations.deleteSession(tenant, session)
     } catch {
       logger.debug("a conversation was not deleted", metadata: ["error": "\(error)"])
     }
@@ -148,8 +150,10 @@ package struct Assistant: Sendable {
   /// - Throws: `session_not_found`, `StoreError`.
   func conversation(_ tenant: TenantID, of session: String) async throws -> String {
     let session = Self.name(session)
-    guard Directory.isConnection(session) else { return try await services.directory.session(tenant, session).id }
-    return try await services.directory.useConnection(tenant, session, orderState: OrderState().text)
+    guard ConversationService.isConnection(session) else {
+      return try await services.directory.conversations.session(tenant, session).id
+    }
+    return try await services.directory.conversations.useConnection(tenant, session, orderState: OrderState().text)
   }
 
   package struct Session: Sendable {
@@ -252,7 +256,9 @@ package struct Assistant: Sendable {
   private func begin(_ tenant: TenantID, with changes: [OrderState.Change]) async throws -> String {
     var state = OrderState()
     for change in changes { state.apply(change) }
-    return try await services.directory.beginSession(tenant, phone: state.customer?.phone, orderState: state.text).id
+    return try await services.directory.conversations.beginSession(
+      tenant, phone: state.customer?.phone, orderState: state.text
+    ).id
   }
 
   /// Must be called in the conversation's turn.
@@ -263,7 +269,7 @@ package struct Assistant: Sendable {
       tool.tellsConversation && result.isSuccess ? result.telling(conversation) : result
     }
 
-    let (record, known) = try await services.directory.session(tenant, session, answering: request.id)
+    let (record, known) = try await services.directory.conversations.session(tenant, session, answering: request.id)
     if let known { return told(try given(known, to: request), in: record.id) }
     // A connection may serve several callers, and one who starts an order has not said who they are.
     let isNewCaller = connection != nil && tool.name == Tool.startOrder.name
@@ -277,10 +283,10 @@ package struct Assistant: Sendable {
     var conversation = record.id
     if let connection, isNewCaller && outcome.result.isSuccess || outcome.isWithAnother(than: before.customer) {
       // Agents that know the conversation's id go on with the customer of that conversation.
-      conversation = try await services.directory.renewConversation(
+      conversation = try await services.directory.conversations.renewConversation(
         tenant, of: connection, orderState: OrderState().text)
     }
-    let kept = try await services.directory.answer(tenant, answered, in: conversation) { text, phone in
+    let kept = try await services.directory.conversations.answer(tenant, answered, in: conversation) { text, phone in
       var state = try Self.state(text, phone)
       for change in outcome.changes { state.apply(change) }
       return (state.text, state.customer?.phone)

@@ -34,7 +34,10 @@ extension Assistant {
 
   private func cancel(_ tenant: TenantID, call id: String, session: String) async throws -> Done? {
     let cancelled = AnsweredCall(cancelling: id)
-    guard let kept = try await services.directory.answer(tenant, cancelled, in: session, changing: { ($0, $1) }) else {
+    guard
+      let kept = try await services.directory.conversations.answer(
+        tenant, cancelled, in: session, changing: { ($0, $1) })
+    else {
       return nil
     }
     func run(_ name: String, id: String?, _ arguments: [String: JSONTree]) async throws -> JSONTree? {
@@ -65,7 +68,7 @@ extension Assistant {
     if tool == Tool.addItem.name, let item = result["item"]?["id"], let order = result["order"]?["id"],
       try await remove(item, from: order)
     {
-      try await services.directory.replaceAnswer(tenant, with: cancelled, in: session)
+      try await services.directory.conversations.replaceAnswer(tenant, with: cancelled, in: session)
       return nil
     }
     return Done(id: id, tool: tool, message: result["message"]?.text ?? "")

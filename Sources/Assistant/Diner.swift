@@ -32,7 +32,7 @@ extension ToolCall {
 
   func participant(_ diner: Diner) async throws -> ParticipantID {
     switch diner {
-    case .member(let phone, let order): try await directory.admission(tenant, order, phone).participant.id
+    case .member(let phone, let order): try await directory.carts.admission(tenant, order, phone).participant.id
     case .guest(let seat): seat.participant
     }
   }
@@ -98,7 +98,9 @@ extension ToolCall {
       present != name
     else { return view }
     if let present, present != GuestSeat.noName {
-      let said = [state.customer?.name, try await directory.contact(of: order, shownTo: seat.participant)?.name]
+      let said = [
+        state.customer?.name, try await directory.fulfilment.contact(of: order, shownTo: seat.participant)?.name,
+      ]
       guard said.contains(present), present != services.guest?.name else { return view }
     }
     // The room would refuse it only after they have left.

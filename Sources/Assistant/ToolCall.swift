@@ -115,11 +115,11 @@ struct ToolCall: Sendable {
   func circle(of phone: PhoneNumber) async throws -> Circle {
     if let given = text(Self.circleID.name) { return try await circle(called: given, of: phone) }
     if let id = state.circle?.id {
-      let circle = try await directory.circle(tenant, id)
+      let circle = try await directory.circles.get(tenant, id)
       try circle.requireMember(phone)
       return circle
     }
-    let own = try await directory.circles(tenant, of: phone, size: 200).entries
+    let own = try await directory.circles.list(tenant, of: phone, size: 200).entries
     guard let only = own.first else {
       throw ToolFailure("no_circle", "The customer is in no circle yet. Offer to create one with create_circle.")
     }
@@ -129,11 +129,11 @@ struct ToolCall: Sendable {
 
   private func circle(called name: String, of phone: PhoneNumber) async throws -> Circle {
     do {
-      let circle = try await directory.circle(tenant, name)
+      let circle = try await directory.circles.get(tenant, name)
       try circle.requireMember(phone)
       return circle
     } catch let rejection as RecordRejection where rejection.code == .circleNotFound {
-      let own = try await directory.circles(tenant, of: phone, size: 200).entries
+      let own = try await directory.circles.list(tenant, of: phone, size: 200).entries
       let named = own.filter { $0.name.folded == name.folded }
       guard let only = named.first else {
         let names = enumeration(own.map(\.name))

@@ -132,16 +132,17 @@ extension Timestamp {
   }
 }
 
-extension Directory {
+extension QuotaService {
   /// - Throws: the allowance's refusal if no use is left.
   package func use(_ tenant: TenantID, _ allowance: Allowance) async throws {
-    guard hasGuestQuotas else { return }
-    try await writeNow(tenant) { try $0.use(allowance, at: $1) }
+    guard directory.hasGuestQuotas else { return }
+    try await directory.writeNow(tenant) { try $0.use(allowance, at: $1) }
   }
 
   /// Deletes the counts of periods that have ended.
-  package func deleteAllowances() async throws {
-    try await deleteRows(of: "allowances", where: "ends_at", isBefore: now().advanced(by: .milliseconds(1)))
+  package func deleteExpired() async throws {
+    try await directory.deleteRows(
+      of: "allowances", where: "ends_at", isBefore: directory.now().advanced(by: .milliseconds(1)))
   }
 }
 

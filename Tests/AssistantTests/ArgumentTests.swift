@@ -155,7 +155,7 @@ struct ArgumentTests {
         dishName: "dal makhani", quantity: 2, price: Money(minorUnits: 100), customization: "Ghee, less spicy",
         addedBy: "guest-1")
     ]
-    _ = try await harness.directory.createOrder(
+    _ = try await harness.directory.orders.create(
       AssistantHarness.tenant, asha, OrderDraft(kind: .delivery, items: items), currency: .inr)
     let again = try await harness.call("reorder", #"{"orderType":"takeaway"}"#, id: "r", in: session)
     #expect(
@@ -181,7 +181,7 @@ struct ArgumentTests {
       Menu.Dish(id: "d", name: "Dal", type: .veg, price: sizes[0].price, options: ghee),
       Menu.Dish(id: "r", name: "Rice", type: .veg, price: sizes[0].price, options: ghee, sizes: sizes),
     ]
-    _ = try await harness.directory.putMenu(AssistantHarness.tenant, dishes, currency: .inr)
+    _ = try await harness.directory.menus.put(AssistantHarness.tenant, dishes, currency: .inr)
     await harness.refreshMenu()
     let steps: [(tool: String, arguments: String, price: Int64, wishes: String?)] = [
       ("add_item", #"{"dishName":"Dal","options":["ghee"],"customization":"mild"}"#, 120, "Ghee, mild"),
@@ -235,7 +235,7 @@ struct ArgumentTests {
       Menu.Dish(id: $0, name: $0, type: .veg, price: Money(minorUnits: 100))
     }
     dishes[3].aliases = ["Meethi Chaas"]
-    _ = try await harness.directory.putMenu(AssistantHarness.tenant, dishes, currency: .inr)
+    _ = try await harness.directory.menus.put(AssistantHarness.tenant, dishes, currency: .inr)
     await harness.refreshMenu()
     func add(_ name: String) async throws -> JSONTree {
       try await harness.call("add_item", "{\"dishName\":\"\(name)\"}", in: session)

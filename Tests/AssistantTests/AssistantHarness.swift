@@ -145,7 +145,7 @@ final class AssistantHarness: Sendable {
       {"timeZone":"Asia/Kolkata","service":{"orderTypes":["takeaway","delivery"],
       "deliveryAreas":[{"pincodes":["560001"],"fee":40,"minimum":300}]}}
       """
-    _ = try await directory.changeSettings(of: Self.tenant, try SettingsRequest(Array(settings.utf8)))
+    _ = try await directory.tenants.changeSettings(of: Self.tenant, try SettingsRequest(Array(settings.utf8)))
   }
 
   /// Makes running rooms see a new menu.
@@ -161,7 +161,7 @@ final class AssistantHarness: Sendable {
       Menu.Dish(id: "d4", name: "Chicken Biryani", type: .nonVeg, price: Money(minorUnits: 32900)),
       Menu.Dish(id: "d5", name: "Fish Curry", type: .nonVeg, price: Money(minorUnits: 40000), isAvailable: false),
     ]
-    _ = try await directory.putMenu(Self.tenant, dishes, currency: .inr)
+    _ = try await directory.menus.put(Self.tenant, dishes, currency: .inr)
   }
 }
 

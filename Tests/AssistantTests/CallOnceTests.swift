@@ -103,7 +103,7 @@ struct CallOnceTests {
     let records = FragileRecords(harness.store)
     let assistant = try harness.another(records: records)
     let asha = try PhoneNumber("9876543210")
-    _ = try await harness.directory.createOrder(
+    _ = try await harness.directory.orders.create(
       AssistantHarness.tenant, asha,
       OrderDraft(kind: .delivery, items: [PlacedOrder.Item(dishName: "Dal", quantity: 1, price: .zero)]), currency: .inr
     )
@@ -120,12 +120,12 @@ struct CallOnceTests {
 
     let circle = try await call("create_circle", #"{"name":"Work","type":"friends"}"#, writes: 1, id: "a")
     _ = try await call("invite_to_circle", #"{"phone":"9876543211","name":"Ravi"}"#, writes: 1, id: "b")
-    let circles = try await harness.directory.circles(AssistantHarness.tenant, of: asha).entries
+    let circles = try await harness.directory.circles.list(AssistantHarness.tenant, of: asha).entries
     #expect(circles.count == 2 && circles.first { $0.id == circle["circleId"]?.text }?.members.count == 2)
     let added = try await call("add_item", #"{"dishName":"Naan","quantity":5}"#, writes: 0, id: "c")
     #expect(added["order"]?["items"]?.elements?.count == 3 && added["item"]?["quantity"]?.number == 5)
     _ = try await call("reorder", "{}", writes: 1, id: "d")
-    #expect(try await harness.directory.orders(AssistantHarness.tenant, of: asha).entries.count == 2)
+    #expect(try await harness.directory.orders.list(AssistantHarness.tenant, of: asha).entries.count == 2)
     let token = try #require(
       try await harness.call("finalize_collaborative_order", in: session)["confirmationToken"]?.text)
     let done = try await call(
@@ -191,15 +191,16 @@ struct CallOnceTests {
     let session = try await harness.assistant.begin(AssistantHarness.tenant).record.id
     struct Accident: Error {}
     await #expect(throws: Accident.self) {
-      _ = try await harness.directory.answer(
+      _ = try await harness.directory.conversations.answer(
         AssistantHarness.tenant, AnsweredCall(id: "a", fingerprint: "f", result: "{}"), in: session
       ) { _, _ in throw Accident() }
     }
-    let (record, known) = try await harness.directory.session(AssistantHarness.tenant, session, answering: "a")
+    let (record, known) = try await harness.directory.conversations.session(
+      AssistantHarness.tenant, session, answering: "a")
     #expect(known == nil && record.version == 1)
     // The first answer stays, and a second one changes nothing.
     for result in ["1", "2"] {
-      let kept = try await harness.directory.answer(
+      let kept = try await harness.directory.conversations.answer(
         AssistantHarness.tenant, AnsweredCall(id: "a", fingerprint: "f", result: result), in: session
       ) { _, _ in ("{\"circle\":{\"id\":\"\(result)\"}}", nil) }
       #expect(kept?.result == "1")
@@ -223,7 +224,7 @@ struct CallOnceTests {
     let kept = try await harness.store.readRecords { records in
       try records.run("SELECT call FROM assistant_calls WHERE session = $1", session).count
     }
-    #expect(kept == Directory.rememberedCalls)
+    #expect(kept == ConversationService.rememberedCalls)
     try await run(5)
     #expect(counter.count == 105)
     try await run(4)
@@ -241,10 +242,10 @@ struct CallOnceTests {
     for session in [old, used] { try await harness.call("get_menu", id: "a", in: session) }
     harness.pass(.seconds(20 * 24 * 3600))
     try await harness.call("get_menu", id: "b", in: used)
-    #expect(try await harness.directory.deleteSessions() == 0)
+    #expect(try await harness.directory.conversations.deleteSessions() == 0)
     harness.pass(.seconds(11 * 24 * 3600))
-    #expect(try await harness.directory.deleteSessions() == 1)
-    #expect(try await harness.directory.deleteSessions() == 0)
+    #expect(try await harness.directory.conversations.deleteSessions() == 1)
+    #expect(try await harness.directory.conversations.deleteSessions() == 0)
     await #expect(throws: RecordRejection.self) { try await harness.call("get_menu", in: old) }
     #expect(try await harness.call("get_menu", in: used).status == "menu_not_found")
     let left = try await harness.store.readRecords { try $0.run("SELECT DISTINCT session FROM assistant_calls").count }
@@ -279,7 +280,8 @@ struct CallOnceTests {
       try await harness.call("capture_customer_info", #"{"name":"Ravi","phone":"9876543211"}"#, in: session).isDone)
     #expect(try await harness.call("get_order", in: session).status == "no_order")
     #expect(try await harness.call("get_circle_members", in: session).status == "no_circle")
-    let circle = try await harness.directory.circles(AssistantHarness.tenant, of: PhoneNumber("9876543210")).entries[0]
+    let circle = try await harness.directory.circles.list(AssistantHarness.tenant, of: PhoneNumber("9876543210"))
+      .entries[0]
     #expect(
       try await harness.call("get_circle_members", "{\"circleId\":\"\(circle.id)\"}", in: session).status
         == "not_member")

@@ -144,7 +144,7 @@ struct NamedConversationTests {
     let without = try await client.call("get_order", conversation: id)
     #expect(without.status == "no_order" && !without.message.contains("conversationId"))
     harness.pass(.seconds(31 * 24 * 3600))
-    _ = try await harness.directory.deleteSessions()
+    _ = try await harness.directory.conversations.deleteSessions()
     var later = Client(harness, habit)
     #expect(try await later.call("get_order", conversation: id).status == "session_not_found")
     await harness.close()

@@ -47,7 +47,7 @@ struct OrdersWithoutCircleTests {
     let asked = try await say(
       Self.finalize, first.confirmation, "changed", "delivery to 12 MG Road, 560001, for Asha, today at 19:30")
     try await say(Self.finalize, asked.confirmation, "finalized", "Expect it today at 19:30")
-    let placed = try #require(try await harness.directory.orders(tenant, placedBy: order).first)
+    let placed = try #require(try await harness.directory.carts.orders(tenant, placedBy: order).first)
     #expect(
       placed.total.minorUnits == 438_00 && placed.kind == .delivery && placed.contact?.phone?.text == "9876543210")
     try await say("get_order_history", "{}", "ok", "2 Dal")
@@ -81,7 +81,7 @@ struct OrdersWithoutCircleTests {
       let session = try await harness.assistant.begin(tenant).record.id
       return (session, try await harness.call("start_order", arguments, in: session))
     }
-    _ = try await harness.directory.inviteToTable(tenant, "Patio")
+    _ = try await harness.directory.invitations.inviteToTable(tenant, "Patio")
     let (asha, ravi) = (
       try await start(#"{"table":"patio"}"#), try await start(#"{"table":"Patio","guestName":"Ravi"}"#)
     )
@@ -95,12 +95,12 @@ struct OrdersWithoutCircleTests {
     #expect(try await harness.call("get_table_bill", in: ravi.session)["share"]?.number == 199)
 
     let room = try #require(try await harness.assistant.session(tenant, member).state.order.flatMap { RoomID($0.id) })
-    let code = try await harness.directory.invite(tenant, to: room).code
+    let code = try await harness.directory.invitations.invite(tenant, to: room).code
     let friend = try await start("{\"invitation\":\"http://localhost/at/t/#\(code)\",\"guestName\":\"Meera\"}")
     let added = try await harness.call("add_item", #"{"dishName":"Naan"}"#, in: friend.session)
     #expect(
       added["order"]?["items"]?.elements?.map { $0["addedByName"]?.text } == ["Asha", "Asha", "Meera"], "\(added)")
-    let foreign = try await harness.directory.inviteToTable("other", "1").invitation.code
+    let foreign = try await harness.directory.invitations.inviteToTable("other", "1").invitation.code
     #expect(try await start("{\"invitation\":\"\(foreign)\"}").result.status == "invitation_not_found")
     await harness.close()
   }

@@ -15,13 +15,15 @@ struct ServiceTests {
     let harness = try await AssistantHarness(.sqlite)
     let (session, directory, tenant) = (try await harness.scene(), harness.directory, AssistantHarness.tenant)
     let service = #"{"service":{"ordersPerQuarter":1}}"#
-    _ = try await directory.changeSettings(of: tenant, try SettingsRequest(Array(service.utf8)))
+    _ = try await directory.tenants.changeSettings(of: tenant, try SettingsRequest(Array(service.utf8)))
     let draft = OrderDraft(kind: .takeaway, items: [PlacedOrder.Item(dishName: "Dal", quantity: 1, price: .zero)])
     // The second is in case a quarter ends meanwhile.
-    for _ in 0..<2 { _ = try await directory.createOrder(tenant, try PhoneNumber("9876543210"), draft, currency: .inr) }
+    for _ in 0..<2 {
+      _ = try await directory.orders.create(tenant, try PhoneNumber("9876543210"), draft, currency: .inr)
+    }
     let again = try await harness.call("reorder", id: "busy", in: session)
     #expect(again.isDone && again.message.contains("The kitchen is busy, so it will take"))
-    _ = try await directory.pauseOrders(of: tenant, minutes: 20)
+    _ = try await directory.fulfilment.pauseOrders(of: tenant, minutes: 20)
     let refused = try await harness.call("reorder", id: "paused", in: session)
     #expect(refused.status == "orders_paused" && refused.message.contains("takes them again in"))
     await harness.close()

@@ -24,19 +24,19 @@ struct AllowanceTests {
   func tables(engine: Engine) async throws {
     try await withNotices(engine) { scene in
       let directory = scene.node.directory
-      let table = try await directory.inviteToTable("t", "12").invitation
+      let table = try await directory.invitations.inviteToTable("t", "12").invitation
       func next(_ table: Invitation) async throws {
-        let last = try await directory.invitation(withCode: table.code).room
-        _ = try await directory.seat(table, after: last, perHour: 3)
+        let last = try await directory.invitations.get(withCode: table.code).room
+        _ = try await directory.sittings.seat(table, after: last, perHour: 3)
       }
       #expect(try await untilRefused { _ in try await next(table) } == (4, .tooManyOrders))
-      try await directory.clearTable("t", "12")
+      try await directory.invitations.clearTable("t", "12")
       #expect(try await untilRefused { _ in try await next(table) } == (1, .tooManyOrders))
-      let other = try await directory.inviteToTable("t", "13").invitation
+      let other = try await directory.invitations.inviteToTable("t", "13").invitation
       #expect(try await untilRefused { _ in try await next(other) } == (4, .tooManyOrders))
       scene.clock.advance(by: .seconds(3600))
       #expect(try await untilRefused { _ in try await next(table) } == (3, .tooManyOrders))
-      try await directory.deleteAllowances()
+      try await directory.quotas.deleteExpired()
       #expect(try await scene.node.store.readRecords { try $0.run("SELECT id FROM allowances").count } == 1)
     }
   }
@@ -46,10 +46,10 @@ struct AllowanceTests {
     try await withNotices(engine) { scene in
       let (directory, room) = (scene.node.directory, StoreTesting.room("dinner"))
       let made = try await untilRefused { _ in
-        _ = try await directory.withdraw("t", try await directory.invite("t", to: room).id)
+        _ = try await directory.invitations.withdraw("t", try await directory.invitations.invite("t", to: room).id)
       }
       #expect(made == (Invitation.maxOfHost, .tooManyInvitations))
-      _ = try await directory.invite("t", to: room, atMost: Invitation.maxOfTenant)
+      _ = try await directory.invitations.invite("t", to: room, atMost: Invitation.maxOfTenant)
     }
   }
 
@@ -59,15 +59,15 @@ struct AllowanceTests {
       let (directory, circle, asha) = (scene.node.directory, try await scene.circle().id, NoticeScene.asha)
       func invite(_ number: Int, isLimited: Bool = true) async throws {
         let phone = DirectoryHarness.phone(100 + number)
-        _ = try await directory.inviteToCircle("t", circle, phone, name: nil, by: asha, isLimited: isLimited)
-        _ = try await directory.removeFromCircle("t", circle, phone, by: asha)
+        _ = try await directory.circles.invite("t", circle, phone, name: nil, by: asha, isLimited: isLimited)
+        _ = try await directory.circles.removeMember("t", circle, phone, by: asha)
       }
       func create(isLimited: Bool = true) async throws {
-        _ = try await directory.createCircle("t", name: "More", kind: .friends, owner: asha, isLimited: isLimited)
+        _ = try await directory.circles.create("t", name: "More", kind: .friends, owner: asha, isLimited: isLimited)
       }
       #expect(try await untilRefused { try await invite($0) } == (50, .tooManyInvitations))
       let unknown = try await DirectoryHarness.refusal {
-        _ = try await directory.customer("t", DirectoryHarness.phone(150))
+        _ = try await directory.customers.get("t", DirectoryHarness.phone(150))
       }
       #expect(unknown == .customerNotFound)
       try await invite(50, isLimited: false)
@@ -112,7 +112,7 @@ struct AllowanceTests {
   func search() async throws {
     try await withNotices(.sqlite) { scene in
       let found = try await untilRefused {
-        _ = try await scene.node.directory.findCustomers("t", String(repeating: "a", count: 199 + $0))
+        _ = try await scene.node.directory.customers.search("t", String(repeating: "a", count: 199 + $0))
       }
       #expect(found == (2, .invalidField))
     }

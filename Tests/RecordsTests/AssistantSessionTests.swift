@@ -47,19 +47,23 @@ struct AssistantSessionTests {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
     let phone = DirectoryHarness.phone(1)
-    let made = try await directory.beginSession("t", phone: phone, orderState: "{\"a\":\"é\"}")
-    #expect(try await directory.session("t", made.id) == made && made.version == 1)
-    #expect(try await DirectoryHarness.refusal { _ = try await directory.session("u", made.id) } == .sessionNotFound)
+    let made = try await directory.conversations.beginSession("t", phone: phone, orderState: "{\"a\":\"é\"}")
+    #expect(try await directory.conversations.session("t", made.id) == made && made.version == 1)
+    #expect(
+      try await DirectoryHarness.refusal { _ = try await directory.conversations.session("u", made.id) }
+        == .sessionNotFound)
     let call = AnsweredCall(id: "c", fingerprint: "f", result: "{}")
-    #expect(try await directory.answer("t", call, in: made.id) { ($0, $1) } == call)
-    let (session, answered) = try await directory.session("t", made.id, answering: "c")
+    #expect(try await directory.conversations.answer("t", call, in: made.id) { ($0, $1) } == call)
+    let (session, answered) = try await directory.conversations.session("t", made.id, answering: "c")
     #expect(answered == call && session.version == 2 && session.updatedAt > made.updatedAt && session.phone == phone)
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.answer("u", call, in: made.id) { ($0, $1) } }
+      try await DirectoryHarness.refusal {
+        _ = try await directory.conversations.answer("u", call, in: made.id) { ($0, $1) }
+      }
         == .sessionNotFound)
-    for _ in 0..<2 { _ = try await directory.beginSession("t", phone: nil, orderState: "{}") }
-    #expect(try await directory.deleteSessions(unusedFor: .zero, atMost: 2) == 2)
-    #expect(try await directory.deleteSessions(unusedFor: .zero, atMost: 2) == 1)
+    for _ in 0..<2 { _ = try await directory.conversations.beginSession("t", phone: nil, orderState: "{}") }
+    #expect(try await directory.conversations.deleteSessions(unusedFor: .zero, atMost: 2) == 2)
+    #expect(try await directory.conversations.deleteSessions(unusedFor: .zero, atMost: 2) == 1)
     await harness.store.close()
   }
 
@@ -68,34 +72,36 @@ struct AssistantSessionTests {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
     func isThere(_ id: String) async throws -> Bool {
-      try await DirectoryHarness.refusal { _ = try await directory.session("t", id) } != .sessionNotFound
+      try await DirectoryHarness.refusal { _ = try await directory.conversations.session("t", id) } != .sessionNotFound
     }
 
-    let joined = try await directory.beginSession("t", phone: nil, orderState: "{}").id
-    try await directory.endConnection("t", joined)
-    #expect(try await isThere(joined) && !Directory.isConnection(joined))
+    let joined = try await directory.conversations.beginSession("t", phone: nil, orderState: "{}").id
+    try await directory.conversations.endConnection("t", joined)
+    #expect(try await isThere(joined) && !ConversationService.isConnection(joined))
 
-    let empty = try await directory.beginConnection("t", orderState: "{}")
-    let nothing = try await directory.useConnection("t", empty, orderState: "{}")
-    #expect(try await directory.session("t", empty).id == nothing && nothing != empty)
-    #expect(try await DirectoryHarness.refusal { try await directory.endConnection("u", empty) } == .sessionNotFound)
-    try await directory.endConnection("t", empty)
+    let empty = try await directory.conversations.beginConnection("t", orderState: "{}")
+    let nothing = try await directory.conversations.useConnection("t", empty, orderState: "{}")
+    #expect(try await directory.conversations.session("t", empty).id == nothing && nothing != empty)
+    #expect(
+      try await DirectoryHarness.refusal { try await directory.conversations.endConnection("u", empty) }
+        == .sessionNotFound)
+    try await directory.conversations.endConnection("t", empty)
     for id in [empty, nothing] { #expect(try await !isThere(id)) }
 
-    let used = try await directory.beginConnection("t", orderState: "{}")
-    let first = try await directory.useConnection("t", used, orderState: "{}")
+    let used = try await directory.conversations.beginConnection("t", orderState: "{}")
+    let first = try await directory.conversations.useConnection("t", used, orderState: "{}")
     let call = AnsweredCall(id: "c", fingerprint: "f", result: "{}")
     let phone = DirectoryHarness.phone(1)
-    #expect(try await directory.answer("t", call, in: first) { state, _ in (state, phone) } == call)
-    let second = try await directory.renewConversation("t", of: used, orderState: "{}")
-    #expect(try await directory.useConnection("t", used, orderState: "{}") == second)
+    #expect(try await directory.conversations.answer("t", call, in: first) { state, _ in (state, phone) } == call)
+    let second = try await directory.conversations.renewConversation("t", of: used, orderState: "{}")
+    #expect(try await directory.conversations.useConnection("t", used, orderState: "{}") == second)
     // A conversation may be erased or expire while its connection is still in use.
     try await harness.store.writeRecords { try $0.deleteSession(second) }
-    let third = try await directory.useConnection("t", used, orderState: "{}")
+    let third = try await directory.conversations.useConnection("t", used, orderState: "{}")
     #expect(try await isThere(third) && third != second)
-    try await directory.endConnection("t", used)
+    try await directory.conversations.endConnection("t", used)
     for id in [used, third] { #expect(try await !isThere(id)) }
-    let (session, answered) = try await directory.session("t", first, answering: "c")
+    let (session, answered) = try await directory.conversations.session("t", first, answering: "c")
     #expect(session.phone == phone && answered == call)
     await harness.store.close()
   }

@@ -18,14 +18,14 @@ struct DeskTests {
   ) async throws -> PlacedOrder {
     let item = PlacedOrder.Item(dishName: dish, quantity: 2, price: Money(minorUnits: price))
     let draft = OrderDraft(session: session, kind: .takeaway, items: [item])
-    return try await directory.createOrder(tenant, phone, draft, currency: .inr)
+    return try await directory.orders.create(tenant, phone, draft, currency: .inr)
   }
 
   private func withCustomers(_ engine: Engine, _ body: (Directory) async throws -> Void) async throws {
     let harness = try await DirectoryHarness(engine)
     for (phone, name) in [(asha, "Asha Rao"), (ravi, "Ravi"), (meera, "100%_Meera")] {
       for tenant: TenantID in ["t", "u"] {
-        _ = try await harness.directory.upsertCustomer(tenant, phone, CustomerChange(name: name))
+        _ = try await harness.directory.customers.upsert(tenant, phone, CustomerChange(name: name))
       }
     }
     try await body(harness.directory)
@@ -44,7 +44,7 @@ struct DeskTests {
       #expect(try await Self.place(directory, ravi, "u").number == 1)
       let order = try await Self.place(directory, ravi, session: "table-12.abc")
       #expect(order.number == 13 && order.table == "12" && order.customerName == "Ravi")
-      #expect(try await directory.order("t", order.id) == order)
+      #expect(try await directory.orders.get("t", order.id) == order)
     }
   }
 
@@ -54,7 +54,7 @@ struct DeskTests {
       let id = try await Self.place(directory, asha).id
       func become(_ status: PlacedOrder.Status, takesBack: Bool = false) async throws -> RecordRejection.Code? {
         try await DirectoryHarness.refusal {
-          _ = try await directory.updateOrderStatus("t", id, to: status, takesBack: takesBack)
+          _ = try await directory.orders.updateStatus("t", id, to: status, takesBack: takesBack)
         }
       }
       #expect(try await become(.pending, takesBack: true) == nil)
@@ -65,7 +65,7 @@ struct DeskTests {
       #expect(try await become(.cancelled) == nil)
       #expect(try await become(.ready, takesBack: true) == .invalidTransition)
       #expect(try await become(.preparing, takesBack: true) == nil)
-      let timeline = try await directory.order("t", id).timeline.map(\.status)
+      let timeline = try await directory.orders.get("t", id).timeline.map(\.status)
       #expect(timeline.suffix(3) == [.preparing, .cancelled, .preparing])
     }
   }
@@ -74,7 +74,7 @@ struct DeskTests {
     "customers are found by parts of names and numbers, and signs have no special meaning", arguments: Engine.allCases)
   func search(engine: Engine) async throws {
     try await withCustomers(engine) { directory in
-      func find(_ text: String) async throws -> [String] { try await directory.findCustomers("t", text).map(\.name) }
+      func find(_ text: String) async throws -> [String] { try await directory.customers.search("t", text).map(\.name) }
       for (text, names) in [
         (" aSHA ", ["Asha Rao"]), (ravi.text, ["Ravi"]), ("90000 00002", ["Ravi"]), ("+1 555", []),
         ("0%_", ["100%_Meera"]), ("%", ["100%_Meera"]), ("'; --", []),
@@ -91,26 +91,29 @@ struct DeskTests {
   func newNumber(engine: Engine) async throws {
     try await withCustomers(engine) { directory in
       let order = try await Self.place(directory, asha)
-      let both = try await directory.createCircle("t", name: "Both", kind: .family, owner: asha)
-      _ = try await directory.inviteToCircle("t", both.id, ravi, name: nil, by: asha)
-      let ravis = try await directory.createCircle("t", name: "Ravi's", kind: .friends, owner: ravi)
-      _ = try await directory.inviteToCircle("t", ravis.id, asha, name: nil, by: ravi)
-      let merged = try await directory.changeNumber("t", from: asha, to: ravi)
+      let both = try await directory.circles.create("t", name: "Both", kind: .family, owner: asha)
+      _ = try await directory.circles.invite("t", both.id, ravi, name: nil, by: asha)
+      let ravis = try await directory.circles.create("t", name: "Ravi's", kind: .friends, owner: ravi)
+      _ = try await directory.circles.invite("t", ravis.id, asha, name: nil, by: ravi)
+      let merged = try await directory.personalData.changeNumber("t", from: asha, to: ravi)
       #expect(merged.phone == ravi && merged.name == "Ravi")
-      #expect(try await DirectoryHarness.refusal { _ = try await directory.customer("t", asha) } == .customerNotFound)
-      #expect(try await directory.order("t", order.id).orderer == .customer(ravi))
+      #expect(
+        try await DirectoryHarness.refusal { _ = try await directory.customers.get("t", asha) } == .customerNotFound)
+      #expect(try await directory.orders.get("t", order.id).orderer == .customer(ravi))
       for circle in [both, ravis] {
-        let members = try await directory.circle("t", circle.id).members
+        let members = try await directory.circles.get("t", circle.id).members
         #expect(members.map(\.phone) == [ravi] && members[0].role == .owner && members[0].status == .accepted)
       }
       let new = DirectoryHarness.phone(9)
-      #expect(try await directory.changeNumber("t", from: ravi, to: new).name == "Ravi")
-      #expect(try await directory.circles("t", of: new).entries.count == 2)
-      #expect(try await directory.orders("t", of: new).entries.map(\.id) == [order.id])
+      #expect(try await directory.personalData.changeNumber("t", from: ravi, to: new).name == "Ravi")
+      #expect(try await directory.circles.list("t", of: new).entries.count == 2)
+      #expect(try await directory.orders.list("t", of: new).entries.map(\.id) == [order.id])
       // Other tenants have their own customers.
-      #expect(try await directory.customer("u", asha).name == "Asha Rao")
+      #expect(try await directory.customers.get("u", asha).name == "Asha Rao")
       #expect(
-        try await DirectoryHarness.refusal { _ = try await directory.changeNumber("t", from: new, to: new) }
+        try await DirectoryHarness.refusal {
+          _ = try await directory.personalData.changeNumber("t", from: new, to: new)
+        }
           == .invalidField)
     }
   }
@@ -122,11 +125,11 @@ struct DeskTests {
       _ = try await Self.place(directory, asha, price: 250, dish: "Naan")
       _ = try await Self.place(directory, ravi, price: 50)
       let cancelled = try await Self.place(directory, ravi, price: 7)
-      _ = try await directory.updateOrderStatus("t", cancelled.id, to: .cancelled)
+      _ = try await directory.orders.updateStatus("t", cancelled.id, to: .cancelled)
       _ = try await Self.place(directory, ravi, "u", price: 999)
       let start = Timestamp(millis: first.createdAt.millis - 60_000)
       let end = Timestamp(millis: first.createdAt.millis + 60_000)
-      let sales = try await directory.sales(of: "t", from: start, to: end, stepMillis: 60_000, in: .inr)
+      let sales = try await directory.reports.sales(of: "t", from: start, to: end, stepMillis: 60_000, in: .inr)
       #expect(sales.steps.map(\.orders) == [0, 3] && sales.steps.map(\.cancelled) == [0, 1])
       #expect(sales.steps[1].total == Money(minorUnits: 800) && sales.currency == .inr)
       #expect(sales.dishes.map(\.name) == ["Dal", "Naan"] && sales.dishes.map(\.quantity) == [4, 2])
@@ -135,7 +138,7 @@ struct DeskTests {
       {
         #expect(
           try await DirectoryHarness.refusal {
-            _ = try await directory.sales(of: "t", from: from, to: to, stepMillis: step, in: .inr)
+            _ = try await directory.reports.sales(of: "t", from: from, to: to, stepMillis: step, in: .inr)
           } == .invalidField)
       }
     }
@@ -146,14 +149,14 @@ struct DeskTests {
     let harness = try await DirectoryHarness(.sqlite)
     let directory = harness.directory
     func change(_ text: String) async throws -> Tenant {
-      try await directory.changeSettings(of: "t", try SettingsRequest(Array(text.utf8)))
+      try await directory.tenants.changeSettings(of: "t", try SettingsRequest(Array(text.utf8)))
     }
     let hours = #"[{"days":["sat","sun","sat"],"opens":"18:00","closes":"01:30"}]"#
     let made = try await change(##"{"address":"12 MG Road\nPune","colour":"#a1B2c3","openingHours":\##(hours)}"##)
     #expect(made.name == "t" && made.settings.openingHours.first?.days == [.sat, .sun])
     let later = try await change(#"{"name":"Spice Garden","colour":"","phone":"080 1","guests":"invited"}"#)
     #expect(later.settings.colour == nil && later.settings.address == "12 MG Road\nPune" && later.guests == .invited)
-    #expect(try await directory.tenant("t") == later)
+    #expect(try await directory.tenants.get("t") == later)
     for wrong in [
       #"{"colour":"red"}"#, ##"{"colour":"#12345g"}"##, #"{"logo":"http://x/logo.png"}"#, #"{"logo":"javascript:1"}"#,
       #"{"logo":"data:text/html;base64,AA"}"#, #"{"timeZone":"Mars"}"#, #"{"name":" "}"#,
@@ -162,7 +165,7 @@ struct DeskTests {
     ] {
       #expect(try await DirectoryHarness.refusal { _ = try await change(wrong) } == .invalidField, "\(wrong)")
     }
-    #expect(try await directory.tenant("t") == later)
+    #expect(try await directory.tenants.get("t") == later)
     await harness.store.close()
   }
 
@@ -171,17 +174,17 @@ struct DeskTests {
     let harness = try await DirectoryHarness(engine)
     let (directory, logo) = (harness.directory, "data:image/png;base64,AAAA")
     func change(_ text: String) async throws {
-      _ = try await directory.changeSettings(of: "t", try SettingsRequest(Array(text.utf8)))
+      _ = try await directory.tenants.changeSettings(of: "t", try SettingsRequest(Array(text.utf8)))
     }
     try await change(#"{"phone":"080 1"}"#)
     try await harness.store.writeRecords { _ = try $0.run("UPDATE tenants SET settings = $1", #"{"logo":"\#(logo)"}"#) }
-    #expect(try await directory.tenant("t").settings.logo == logo)
+    #expect(try await directory.tenants.get("t").settings.logo == logo)
     try await change(#"{"phone":"080 2"}"#)
-    #expect(try await directory.tenant("t").settings.logo == logo)
+    #expect(try await directory.tenants.get("t").settings.logo == logo)
     let forRules = try await harness.store.readRecords { try $0.settings(of: "t") }
     #expect(forRules.logo == nil && forRules.phone == "080 2")
     try await change(#"{"logo":""}"#)
-    #expect(try await directory.tenant("t").settings.logo == nil)
+    #expect(try await directory.tenants.get("t").settings.logo == nil)
     await harness.store.close()
   }
 }

@@ -70,32 +70,32 @@ struct DirectoryModelTests {
       switch Int.random(in: 0..<12, using: &random) {
       case 0..<3:
         let email = "\(name)@example.com"
-        let result = try await directory.upsertCustomer("t", phone, CustomerChange(name: "N", email: email))
+        let result = try await directory.customers.upsert("t", phone, CustomerChange(name: "N", email: email))
         #expect(result.customer.email == email)
         told.withLock { _ = $0.emails[phone, default: []].insert(email) }
       case 3:
-        let circle = try await directory.createCircle("t", name: name, kind: .family, owner: phone)
+        let circle = try await directory.circles.create("t", name: name, kind: .family, owner: phone)
         told.withLock { $0.circles[circle.id] = phone }
-      case 4: if let circle { _ = try await directory.inviteToCircle("t", circle.key, other, name: nil, by: phone) }
-      case 5: if let circle { _ = try await directory.removeFromCircle("t", circle.key, other, by: phone) }
-      case 6: if let circle { _ = try await directory.transferCircle("t", circle.key, to: other, by: phone) }
+      case 4: if let circle { _ = try await directory.circles.invite("t", circle.key, other, name: nil, by: phone) }
+      case 5: if let circle { _ = try await directory.circles.removeMember("t", circle.key, other, by: phone) }
+      case 6: if let circle { _ = try await directory.circles.transfer("t", circle.key, to: other, by: phone) }
       case 7:
         let item = PlacedOrder.Item(dishName: "Dal", quantity: 1, price: Money(minorUnits: 100))
-        let order = try await directory.createOrder(
+        let order = try await directory.orders.create(
           "t", phone, OrderDraft(kind: .delivery, items: [item]), currency: .inr)
         told.withLock { $0.orders[order.id] = [] }
       case 8:
         guard let circle else { return }
-        let admission = try await directory.startOrder("t", circle: circle.key, by: circle.value, kind: .delivery)
+        let admission = try await directory.carts.startOrder("t", circle: circle.key, by: circle.value, kind: .delivery)
         told.withLock { $0.letIn(circle.value, admission.order) }
       case 9:
         guard let running = told.withLock({ $0.running.values.randomElement(using: &random)?.first }) else { return }
-        let admission = try await directory.joinOrder("t", running, other)
+        let admission = try await directory.carts.joinOrder("t", running, other)
         told.withLock { $0.letIn(other, admission.order) }
       default:
         guard let order, let status = PlacedOrder.Status.allCases.randomElement(using: &random) else { return }
-        let seen = try await directory.order("t", order)
-        let changed = try await directory.updateOrderStatus("t", order, to: status, if: .isAt(seen.version))
+        let seen = try await directory.orders.get("t", order)
+        let changed = try await directory.orders.updateStatus("t", order, to: status, if: .isAt(seen.version))
         // Only one of two changes that expect the same version succeeds.
         if changed.version > seen.version { told.withLock { $0.orders[order]?.append(status) } }
       }
@@ -111,31 +111,31 @@ struct DirectoryModelTests {
       told.emails.values.reduce(0) { $0 + $1.count } > 200 * rounds && told.circles.count > 40 * rounds
         && told.orders.count > 40 * rounds)
     for (phone, emails) in told.emails {
-      let customer = try await directory.customer("t", phone)
+      let customer = try await directory.customers.get("t", phone)
       #expect(customer.email.map(emails.contains) == true)
       // Each change raised the version by one. A customer who was invited first has had one version more.
       #expect([Int64(emails.count), Int64(emails.count) + 1].contains(customer.version), "\(emails.count)")
     }
     for id in told.circles.keys {
-      let circle = try await directory.circle("t", id)
+      let circle = try await directory.circles.get("t", id)
       #expect(circle.members.count { $0.role == .owner } == 1)
-      for member in circle.members { _ = try await directory.customer("t", member.phone) }
+      for member in circle.members { _ = try await directory.customers.get("t", member.phone) }
       // Concurrent starts give one order, and it exists.
       #expect(Set(circle.activeOrders) == told.running[id] ?? [] && circle.activeOrders.count <= 1)
-      for order in circle.activeOrders { #expect(try await directory.collaborativeOrder("t", order).circle == id) }
+      for order in circle.activeOrders { #expect(try await directory.carts.get("t", order).circle == id) }
     }
     #expect(told.running.count > 10 * rounds)
     for (order, guests) in told.guests {
       for guest in guests {
-        _ = try await directory.customer("t", guest)
-        guard try await directory.circle("t", directory.collaborativeOrder("t", order).circle)[guest] != nil else {
+        _ = try await directory.customers.get("t", guest)
+        guard try await directory.circles.get("t", directory.carts.get("t", order).circle)[guest] != nil else {
           continue
         }
-        #expect(try await directory.admission("t", order, guest).participant.phone == guest)
+        #expect(try await directory.carts.admission("t", order, guest).participant.phone == guest)
       }
     }
     for (id, statuses) in told.orders {
-      let order = try await directory.order("t", id)
+      let order = try await directory.orders.get("t", id)
       #expect(Set(order.timeline.dropFirst().map(\.status)) == Set(statuses))
       #expect(order.timeline.count == statuses.count + 1 && order.version == Int64(statuses.count) + 1)
       for (before, after) in zip(order.timeline, order.timeline.dropFirst()) {

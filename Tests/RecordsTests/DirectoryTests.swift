@@ -16,22 +16,23 @@ struct DirectoryTests {
   func customers(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    #expect(try await DirectoryHarness.refusal { _ = try await directory.customer("t", asha) } == .customerNotFound)
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.upsertCustomer("t", asha, CustomerChange()) }
+      try await DirectoryHarness.refusal { _ = try await directory.customers.get("t", asha) } == .customerNotFound)
+    #expect(
+      try await DirectoryHarness.refusal { _ = try await directory.customers.upsert("t", asha, CustomerChange()) }
         == .invalidField)
     let address = Address(street: "12 \"MG\" Road", city: "Pune", pincode: "411001")
-    let made = try await directory.upsertCustomer(
+    let made = try await directory.customers.upsert(
       "t", asha, CustomerChange(name: "Asha 🍛", email: "asha@example.com", deliveryAddress: address))
     #expect(made.isNew && made.customer.version == 1 && made.customer.id == "t_\(asha.text)")
-    let changed = try await directory.upsertCustomer("t", asha, CustomerChange(name: "Asha"), if: .isAt(1))
+    let changed = try await directory.customers.upsert("t", asha, CustomerChange(name: "Asha"), if: .isAt(1))
     #expect(!changed.isNew && changed.customer.version == 2 && changed.customer.deliveryAddress == address)
-    #expect(try await directory.customer("t", asha) == changed.customer)
+    #expect(try await directory.customers.get("t", asha) == changed.customer)
     #expect(
       try await DirectoryHarness.refusal {
-        _ = try await directory.upsertCustomer("t", asha, CustomerChange(name: "Nobody"), if: .isAt(1))
+        _ = try await directory.customers.upsert("t", asha, CustomerChange(name: "Nobody"), if: .isAt(1))
       } == .versionMismatch)
-    #expect(try await directory.customer("t", asha).name == "Asha")
+    #expect(try await directory.customers.get("t", asha).name == "Asha")
     await harness.store.close()
   }
 
@@ -39,22 +40,22 @@ struct DirectoryTests {
   func tenants(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    _ = try await directory.upsertCustomer("t", asha, CustomerChange(name: "Asha"))
-    let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: asha)
-    let order = try await directory.createOrder("t", asha, OrderDraft(kind: .delivery, items: dal), currency: .inr)
+    _ = try await directory.customers.upsert("t", asha, CustomerChange(name: "Asha"))
+    let circle = try await directory.circles.create("t", name: "Home", kind: .family, owner: asha)
+    let order = try await directory.orders.create("t", asha, OrderDraft(kind: .delivery, items: dal), currency: .inr)
     let refusals: [RecordRejection.Code?] = try await [
-      DirectoryHarness.refusal { _ = try await directory.customer("u", asha) },
-      DirectoryHarness.refusal { _ = try await directory.circle("u", circle.id) },
-      DirectoryHarness.refusal { _ = try await directory.order("u", order.id) },
-      DirectoryHarness.refusal { _ = try await directory.updateOrderStatus("u", order.id, to: .confirmed) },
-      DirectoryHarness.refusal { _ = try await directory.inviteToCircle("u", circle.id, ravi, name: nil, by: asha) },
-      DirectoryHarness.refusal { _ = try await directory.orders("u", of: asha) },
+      DirectoryHarness.refusal { _ = try await directory.customers.get("u", asha) },
+      DirectoryHarness.refusal { _ = try await directory.circles.get("u", circle.id) },
+      DirectoryHarness.refusal { _ = try await directory.orders.get("u", order.id) },
+      DirectoryHarness.refusal { _ = try await directory.orders.updateStatus("u", order.id, to: .confirmed) },
+      DirectoryHarness.refusal { _ = try await directory.circles.invite("u", circle.id, ravi, name: nil, by: asha) },
+      DirectoryHarness.refusal { _ = try await directory.orders.list("u", of: asha) },
     ]
     #expect(
       refusals == [
         .customerNotFound, .circleNotFound, .orderNotFound, .orderNotFound, .circleNotFound, .customerNotFound,
       ])
-    #expect(try await directory.orders("u", in: .pending).entries.isEmpty)
+    #expect(try await directory.orders.list("u", in: .pending).entries.isEmpty)
     await harness.store.close()
   }
 
@@ -66,27 +67,27 @@ struct DirectoryTests {
     let directory = harness.directory
     #expect(
       try await DirectoryHarness.refusal {
-        _ = try await directory.createCircle("t", name: "Home", kind: .family, owner: asha)
+        _ = try await directory.circles.create("t", name: "Home", kind: .family, owner: asha)
       } == .customerNotFound)
-    _ = try await directory.upsertCustomer("t", asha, CustomerChange(name: "Asha"))
-    let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: asha)
-    let invited = try await directory.inviteToCircle("t", circle.id, ravi, name: "Ravi", by: asha)
-    #expect(try await directory.circle("t", circle.id) == invited)
-    #expect(try await !directory.customer("t", ravi).isVerified)
-    _ = try await directory.upsertCustomer("t", ravi, CustomerChange(email: "r@example.com"))
-    #expect(try await directory.customer("t", ravi).isVerified)
-    let accepted = try await directory.acceptInvitation("t", circle.id, ravi)
-    let handedOver = try await directory.transferCircle("t", circle.id, to: ravi, by: asha)
+    _ = try await directory.customers.upsert("t", asha, CustomerChange(name: "Asha"))
+    let circle = try await directory.circles.create("t", name: "Home", kind: .family, owner: asha)
+    let invited = try await directory.circles.invite("t", circle.id, ravi, name: "Ravi", by: asha)
+    #expect(try await directory.circles.get("t", circle.id) == invited)
+    #expect(try await !directory.customers.get("t", ravi).isVerified)
+    _ = try await directory.customers.upsert("t", ravi, CustomerChange(email: "r@example.com"))
+    #expect(try await directory.customers.get("t", ravi).isVerified)
+    let accepted = try await directory.circles.acceptInvitation("t", circle.id, ravi)
+    let handedOver = try await directory.circles.transfer("t", circle.id, to: ravi, by: asha)
     #expect(accepted[ravi]?.status == .accepted && handedOver.owner == ravi)
-    let second = try await directory.createCircle("t", name: "Friends", kind: .friends, owner: ravi)
-    let first = try await directory.circles("t", of: ravi, size: 1)
+    let second = try await directory.circles.create("t", name: "Friends", kind: .friends, owner: ravi)
+    let first = try await directory.circles.list("t", of: ravi, size: 1)
     #expect(first.entries.map(\.id) == [second.id])
-    let rest = try await directory.circles("t", of: ravi, size: 1, after: first.next)
+    let rest = try await directory.circles.list("t", of: ravi, size: 1, after: first.next)
     #expect(rest.entries == [handedOver] && rest.next == nil)
-    let left = try await directory.removeFromCircle("t", circle.id, asha, by: asha)
+    let left = try await directory.circles.removeMember("t", circle.id, asha, by: asha)
     #expect(left.members.map(\.phone) == [ravi])
-    #expect(try await directory.circle("t", circle.id) == left)
-    #expect(try await directory.circles("t", of: asha).entries.isEmpty)
+    #expect(try await directory.circles.get("t", circle.id) == left)
+    #expect(try await directory.circles.list("t", of: asha).entries.isEmpty)
     await harness.store.close()
   }
 
@@ -94,28 +95,30 @@ struct DirectoryTests {
   func orders(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    for phone in [asha, ravi] { _ = try await directory.upsertCustomer("t", phone, CustomerChange(name: "A")) }
+    for phone in [asha, ravi] { _ = try await directory.customers.upsert("t", phone, CustomerChange(name: "A")) }
     var made: [PlacedOrder] = []
     for number in 0..<7 {
       let draft = OrderDraft(session: "s\(number)", kind: .dineIn, items: dal)
-      made.append(try await directory.createOrder("t", asha, draft, currency: .inr))
-      _ = try await directory.createOrder("t", ravi, draft, currency: .inr)
+      made.append(try await directory.orders.create("t", asha, draft, currency: .inr))
+      _ = try await directory.orders.create("t", ravi, draft, currency: .inr)
     }
-    #expect(try await directory.order("t", made[3].id) == made[3])
+    #expect(try await directory.orders.get("t", made[3].id) == made[3])
     var seen: [PlacedOrder] = []
     var token: PageToken?
     repeat {
-      let page = try await directory.orders("t", of: asha, size: 3, after: token)
+      let page = try await directory.orders.list("t", of: asha, size: 3, after: token)
       seen += page.entries
       token = try page.next.map { try PageToken(text: $0.text) }
-      _ = try await directory.createOrder("t", asha, OrderDraft(kind: .delivery, items: dal), currency: .inr)
+      _ = try await directory.orders.create("t", asha, OrderDraft(kind: .delivery, items: dal), currency: .inr)
     } while token != nil
     #expect(seen == made.reversed())
-    let confirmed = try await directory.updateOrderStatus("t", made[0].id, to: .confirmed, if: .isAt(1))
+    let confirmed = try await directory.orders.updateStatus("t", made[0].id, to: .confirmed, if: .isAt(1))
     #expect(confirmed.timeline.map(\.status) == [.pending, .confirmed])
-    #expect(try await directory.orders("t", in: .confirmed).entries == [confirmed])
+    #expect(try await directory.orders.list("t", in: .confirmed).entries == [confirmed])
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.updateOrderStatus("t", made[0].id, to: .delivered) }
+      try await DirectoryHarness.refusal {
+        _ = try await directory.orders.updateStatus("t", made[0].id, to: .delivered)
+      }
         == .invalidTransition)
     await harness.store.close()
   }
@@ -124,26 +127,28 @@ struct DirectoryTests {
   func menus(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    #expect(try await DirectoryHarness.refusal { _ = try await directory.menu("t") } == .menuNotFound)
+    #expect(try await DirectoryHarness.refusal { _ = try await directory.menus.get("t") } == .menuNotFound)
     let dishes = [
       Menu.Dish(
         id: "dal", name: "Dal \"makhani\"", type: .veg, price: Money(minorUnits: 29950),
         options: [Menu.Option(name: "Ghee", price: Money(minorUnits: 2000))]),
       Menu.Dish(id: "fish", name: "Fish", type: .nonVeg, price: .zero, isAvailable: false),
     ]
-    let first = try await directory.putMenu("t", dishes, currency: .inr)
-    #expect(try await directory.menu("t") == first)
-    let second = try await directory.putMenu("t", [dishes[1]], currency: .inr, if: .isAt(1))
+    let first = try await directory.menus.put("t", dishes, currency: .inr)
+    #expect(try await directory.menus.get("t") == first)
+    let second = try await directory.menus.put("t", [dishes[1]], currency: .inr, if: .isAt(1))
     #expect(second.version == 2 && second.updatedAt > first.updatedAt)
-    #expect(try await directory.menu("t") == second)
+    #expect(try await directory.menus.get("t") == second)
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.putMenu("t", dishes, currency: .inr, if: .isAt(1)) }
+      try await DirectoryHarness.refusal {
+        _ = try await directory.menus.put("t", dishes, currency: .inr, if: .isAt(1))
+      }
         == .versionMismatch)
     #expect(
       try await DirectoryHarness.refusal {
-        _ = try await directory.putMenu("t", [dishes[0], dishes[0]], currency: .inr)
+        _ = try await directory.menus.put("t", [dishes[0], dishes[0]], currency: .inr)
       } == .invalidField)
-    #expect(try await DirectoryHarness.refusal { _ = try await directory.menu("u") } == .menuNotFound)
+    #expect(try await DirectoryHarness.refusal { _ = try await directory.menus.get("u") } == .menuNotFound)
     await harness.store.close()
   }
 
@@ -151,30 +156,31 @@ struct DirectoryTests {
   func reorder(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    _ = try await directory.upsertCustomer("t", asha, CustomerChange(name: "Asha"))
+    _ = try await directory.customers.upsert("t", asha, CustomerChange(name: "Asha"))
     let items = [
       PlacedOrder.Item(dishName: "Dal", quantity: 2, price: Money(minorUnits: 100), customization: "Ghee, no salt")
     ]
-    let first = try await directory.createOrder(
+    let first = try await directory.orders.create(
       "t", asha, OrderDraft(session: "call", kind: .delivery, items: items), currency: .inr)
-    let same = try await directory.reorder("t", first.id)
+    let same = try await directory.orders.reorder("t", first.id)
     #expect(same.items == items && same.repeats == first.id && same.session == nil && same.id != first.id)
     var dal = Menu.Dish(
       id: "1", name: "dal", type: .veg, price: Money(minorUnits: 120),
       options: [Menu.Option(name: "ghee", price: Money(minorUnits: 15))])
-    _ = try await directory.putMenu("t", [dal], currency: .inr)
+    _ = try await directory.menus.put("t", [dal], currency: .inr)
     for _ in 0..<2 {
-      let again = try await directory.reorder("t", first.id, id: "once")
+      let again = try await directory.orders.reorder("t", first.id, id: "once")
       #expect(again.id == "once" && again.total == Money(minorUnits: 270) && again.items[0].dishType == .veg)
     }
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.reorder("t", same.id, id: "once") }
+      try await DirectoryHarness.refusal { _ = try await directory.orders.reorder("t", same.id, id: "once") }
         == .idempotencyConflict)
     dal.isAvailable = false
-    _ = try await directory.putMenu("t", [dal], currency: .inr)
+    _ = try await directory.menus.put("t", [dal], currency: .inr)
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.reorder("t", first.id) } == .dishUnavailable)
-    #expect(try await DirectoryHarness.refusal { _ = try await directory.reorder("u", first.id) } == .orderNotFound)
+      try await DirectoryHarness.refusal { _ = try await directory.orders.reorder("t", first.id) } == .dishUnavailable)
+    #expect(
+      try await DirectoryHarness.refusal { _ = try await directory.orders.reorder("u", first.id) } == .orderNotFound)
     await harness.store.close()
   }
 
@@ -246,7 +252,7 @@ struct DirectoryTests {
       #expect(!plan.lowercased().contains("temp b-tree") && !plan.contains("Sort"), "\(plan)")
       #expect(!plan.contains("Seq Scan") && !plan.contains("Bitmap"), "\(plan)")
     }
-    let first = try await harness.directory.orders("t", in: .pending, size: 5)
+    let first = try await harness.directory.orders.list("t", in: .pending, size: 5)
     #expect(first.entries.map(\.id) == (9995..<10_000).reversed().map { "id-\($0)" })
     await harness.store.close()
   }

@@ -14,7 +14,7 @@ struct EventFeedTests {
 
   private static func place(_ directory: Directory, _ tenant: TenantID = "t") async throws -> PlacedOrder {
     let draft = OrderDraft(kind: .takeaway, items: [Self.dal])
-    return try await directory.createOrder(tenant, Self.asha, draft, currency: .inr)
+    return try await directory.orders.create(tenant, Self.asha, draft, currency: .inr)
   }
 
   private static func feed(_ directory: Directory) -> EventFeed {
@@ -24,7 +24,7 @@ struct EventFeedTests {
   private func withFeed(_ engine: Engine, _ body: (Directory, EventFeed) async throws -> Void) async throws {
     let harness = try await DirectoryHarness(engine)
     for tenant: TenantID in ["t", "u"] {
-      _ = try await harness.directory.upsertCustomer(tenant, Self.asha, CustomerChange(name: "Asha"))
+      _ = try await harness.directory.customers.upsert(tenant, Self.asha, CustomerChange(name: "Asha"))
     }
     let feed = Self.feed(harness.directory)
     let running = Task { await feed.run(clock: ContinuousClock()) }
@@ -34,7 +34,7 @@ struct EventFeedTests {
   }
 
   private static func stored(_ directory: Directory, _ tenant: TenantID = "t") async throws -> [RecordEvent] {
-    try await directory.events(of: tenant, after: .start, limit: 1000)?.compactMap(\.event) ?? []
+    try await directory.events.list(of: tenant, after: .start, limit: 1000)?.compactMap(\.event) ?? []
   }
 
   /// Fewer if the stream ends.
@@ -111,8 +111,8 @@ struct EventFeedTests {
       #expect(try await feed.begin("t", after: "evt_nothing").hasGap)
       #expect(try await feed.begin("u", after: all[0].id).hasGap)
       // Of the last event the place stays, so that a client can continue after it.
-      #expect(try await directory.deleteEvents(olderThan: .seconds(-3600)) == 3)
-      #expect(try await directory.deleteEvents(olderThan: .seconds(-3600)) == 0)
+      #expect(try await directory.events.deleteExpired(olderThan: .seconds(-3600)) == 3)
+      #expect(try await directory.events.deleteExpired(olderThan: .seconds(-3600)) == 0)
       #expect(try await Self.stored(directory).isEmpty)
       for id in [all[0].id, "0"] { #expect(try await feed.begin("t", after: id).hasGap) }
       let next = try await Self.place(directory)

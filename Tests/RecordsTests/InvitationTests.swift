@@ -15,20 +15,21 @@ struct InvitationTests {
   func guests(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    let made = try await directory.invite("t", to: Self.room, .init(mostGuests: 1))
-    let (invitation, room) = try await directory.invitation(withCode: made.code)
+    let made = try await directory.invitations.invite("t", to: Self.room, .init(mostGuests: 1))
+    let (invitation, room) = try await directory.invitations.get(withCode: made.code)
     #expect(invitation == made && room == Self.room)
-    let entry = try await directory.enter(Self.room, by: invitation, key: Self.asha)
-    #expect(try await directory.enter(Self.room, by: invitation, key: Self.asha) == entry)
+    let entry = try await directory.invitations.enter(Self.room, by: invitation, key: Self.asha)
+    #expect(try await directory.invitations.enter(Self.room, by: invitation, key: Self.asha) == entry)
     #expect(
       try await DirectoryHarness.refusal {
-        _ = try await directory.enter(Self.room, by: invitation, key: Self.ravi)
+        _ = try await directory.invitations.enter(Self.room, by: invitation, key: Self.ravi)
       } == .limitExceeded)
     // A guest who uses a second invitation is still the same participant.
-    let second = try await directory.invite("t", to: Self.room)
-    #expect(try await directory.enter(Self.room, by: second, key: Self.asha) == entry)
-    #expect(try await directory.enter(Self.room, by: second, key: Self.ravi).participant != entry.participant)
-    #expect(try await directory.invitations(to: Self.room).map(\.guests) == [1, 0])
+    let second = try await directory.invitations.invite("t", to: Self.room)
+    #expect(try await directory.invitations.enter(Self.room, by: second, key: Self.asha) == entry)
+    #expect(
+      try await directory.invitations.enter(Self.room, by: second, key: Self.ravi).participant != entry.participant)
+    #expect(try await directory.invitations.list(to: Self.room).map(\.guests) == [1, 0])
     #expect(entry.participant.value.contains(Self.asha) == false)
     await harness.store.close()
   }
@@ -38,26 +39,29 @@ struct InvitationTests {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.invitation(withCode: "none") } == .invitationNotFound
+      try await DirectoryHarness.refusal { _ = try await directory.invitations.get(withCode: "none") }
+        == .invitationNotFound
     )
     // The clock advances by a millisecond at each reading.
-    let short = try await directory.invite("t", to: Self.room, .init(expiresAt: Timestamp(millis: 1_000_003)))
+    let short = try await directory.invitations.invite(
+      "t", to: Self.room, .init(expiresAt: Timestamp(millis: 1_000_003)))
     #expect(
       try await DirectoryHarness.refusal {
-        while true { _ = try await directory.invitation(withCode: short.code) }
+        while true { _ = try await directory.invitations.get(withCode: short.code) }
       } == .invitationEnded)
-    let long = try await directory.invite("t", to: Self.room)
+    let long = try await directory.invitations.invite("t", to: Self.room)
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.withdraw("u", long.id) }
+      try await DirectoryHarness.refusal { _ = try await directory.invitations.withdraw("u", long.id) }
         == .invitationNotFound)
-    let withdrawn = try await directory.withdraw("t", long.id)
-    #expect(try await directory.withdraw("t", long.id) == withdrawn)
+    let withdrawn = try await directory.invitations.withdraw("t", long.id)
+    #expect(try await directory.invitations.withdraw("t", long.id) == withdrawn)
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.invitation(withCode: long.code) } == .invitationEnded
+      try await DirectoryHarness.refusal { _ = try await directory.invitations.get(withCode: long.code) }
+        == .invitationEnded
     )
     for terms in [Invitation.Terms(expiresAt: Timestamp(millis: 1)), .init(mostGuests: 0)] {
       #expect(
-        try await DirectoryHarness.refusal { _ = try await directory.invite("t", to: Self.room, terms) }
+        try await DirectoryHarness.refusal { _ = try await directory.invitations.invite("t", to: Self.room, terms) }
           == .invalidField)
     }
     await harness.store.close()
@@ -67,21 +71,21 @@ struct InvitationTests {
   func tables(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    let (table, isNew) = try await directory.inviteToTable("t", "12")
+    let (table, isNew) = try await directory.invitations.inviteToTable("t", "12")
     #expect(isNew)
-    #expect(try await directory.inviteToTable("t", "12") == (table, false))
-    #expect(try await directory.inviteToTable("u", "12").invitation.code != table.code)
-    #expect(try await directory.invitation(withCode: table.code).room == nil)
-    let first = try await directory.seat(table, after: nil)
+    #expect(try await directory.invitations.inviteToTable("t", "12") == (table, false))
+    #expect(try await directory.invitations.inviteToTable("u", "12").invitation.code != table.code)
+    #expect(try await directory.invitations.get(withCode: table.code).room == nil)
+    let first = try await directory.sittings.seat(table, after: nil)
     // A guest who arrives at the same time gets the same order.
-    #expect(try await directory.seat(table, after: nil) == first)
-    let second = try await directory.seat(table, after: first)
+    #expect(try await directory.sittings.seat(table, after: nil) == first)
+    let second = try await directory.sittings.seat(table, after: first)
     #expect(second != first)
-    #expect(try await directory.seat(table, after: first) == second)
-    #expect(try await directory.invitation(withCode: table.code).room == second)
-    _ = try await directory.withdraw("t", table.id)
-    #expect(try await directory.tableInvitations(of: "t").isEmpty)
-    #expect(try await directory.inviteToTable("t", "12").invitation.code != table.code)
+    #expect(try await directory.sittings.seat(table, after: first) == second)
+    #expect(try await directory.invitations.get(withCode: table.code).room == second)
+    _ = try await directory.invitations.withdraw("t", table.id)
+    #expect(try await directory.invitations.tableInvitations(of: "t").isEmpty)
+    #expect(try await directory.invitations.inviteToTable("t", "12").invitation.code != table.code)
     await harness.store.close()
   }
 
@@ -89,19 +93,20 @@ struct InvitationTests {
   func replacing(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    let old = try await directory.inviteToTable("t", "12").invitation
-    let elsewhere = try await directory.inviteToTable("u", "12").invitation
-    _ = try await directory.seat(old, after: nil)
-    let manager = try await directory.addStaff("t", name: "Meera", role: .manager).member
-    let new = try await directory.replaceCode("t", ofTable: "12", by: manager)
+    let old = try await directory.invitations.inviteToTable("t", "12").invitation
+    let elsewhere = try await directory.invitations.inviteToTable("u", "12").invitation
+    _ = try await directory.sittings.seat(old, after: nil)
+    let manager = try await directory.staff.add("t", name: "Meera", role: .manager).member
+    let new = try await directory.invitations.replaceCode("t", ofTable: "12", by: manager)
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.invitation(withCode: old.code) } == .invitationEnded)
-    #expect(try await directory.invitation(withCode: new.code).room == nil)
-    #expect(try await directory.tableInvitations(of: "t") == [new])
-    #expect(try await directory.tableInvitations(of: "u") == [elsewhere])
-    #expect(try await directory.staffActions(of: "t").entries.map(\.action.kind) == [.tableCodeReplaced])
+      try await DirectoryHarness.refusal { _ = try await directory.invitations.get(withCode: old.code) }
+        == .invitationEnded)
+    #expect(try await directory.invitations.get(withCode: new.code).room == nil)
+    #expect(try await directory.invitations.tableInvitations(of: "t") == [new])
+    #expect(try await directory.invitations.tableInvitations(of: "u") == [elsewhere])
+    #expect(try await directory.staff.actions(of: "t").entries.map(\.action.kind) == [.tableCodeReplaced])
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.replaceCode("t", ofTable: "13") }
+      try await DirectoryHarness.refusal { _ = try await directory.invitations.replaceCode("t", ofTable: "13") }
         == .invitationNotFound)
     await harness.store.close()
   }

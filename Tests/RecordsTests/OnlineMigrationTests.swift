@@ -54,8 +54,11 @@ struct OnlineMigrationTests {
     _ = try await directory.store.writeRecords { try $0.run("UPDATE meta SET value = '1' WHERE key = 'feature_level'") }
     var watch = UpgradeWatch(directory, isAlone: false)
     for round in 1...16 {
-      if round <= 10 { try await directory.write(stats: #"{"rooms":\#(round)}"#, of: NodeID("old"), named: "old") }
-      try await directory.write(stats: #"{"featureLevel":2,"rooms":\#(round)}"#, of: NodeID("new"), named: "new")
+      if round <= 10 {
+        try await directory.processes.write(stats: #"{"rooms":\#(round)}"#, of: NodeID("old"), named: "old")
+      }
+      try await directory.processes.write(
+        stats: #"{"featureLevel":2,"rooms":\#(round)}"#, of: NodeID("new"), named: "new")
       _ = try await watch.check(logger: Logger(label: "test"))
       #expect(try await harness.directory.store.readRecords { try $0.supports(.salesRollups) } == (round == 16))
     }

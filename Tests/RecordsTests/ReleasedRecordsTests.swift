@@ -34,12 +34,12 @@ struct ReleasedRecordsTests {
 
     let store = try await place.open()
     let directory = Directory(store: store, now: { Timestamp(millis: 2000) }, makeID: { "id" })
-    let menu = try await directory.menu("t")
+    let menu = try await directory.menus.get("t")
     #expect(menu.version == 3 && menu.currency == .inr)
     #expect(try menu.dish(named: "dal")?.chosen(nil, with: "ghee").price == Money(minorUnits: 26950))
-    let order = try await directory.order("t", "o")
+    let order = try await directory.orders.get("t", "o")
     #expect(order.total == Money(minorUnits: 49900) && order.items.map(\.quantity) == [2])
-    #expect(try await directory.updateOrderStatus("t", "o", to: .confirmed).version == 2)
+    #expect(try await directory.orders.updateStatus("t", "o", to: .confirmed).version == 2)
     await store.close()
   }
 
@@ -55,9 +55,10 @@ struct ReleasedRecordsTests {
     let store = try await place.open()
     let directory = Directory(store: store, now: { Timestamp(millis: 2000) }, makeID: { UUID().uuidString })
     for (table, service, isShared) in [("1", "{}", version == 26), ("2", #"{"tablesPay":"atEnd"}"#, true)] {
-      _ = try await directory.changeSettings(of: "t", try SettingsRequest(Array(#"{"service":\#(service)}"#.utf8)))
-      _ = try await directory.inviteToTable("t", table)
-      #expect(try await directory.openTable("t", table).sitting.hasRounds == isShared)
+      _ = try await directory.tenants.changeSettings(
+        of: "t", try SettingsRequest(Array(#"{"service":\#(service)}"#.utf8)))
+      _ = try await directory.invitations.inviteToTable("t", table)
+      #expect(try await directory.sittings.openTable("t", table).sitting.hasRounds == isShared)
     }
     await store.close()
   }

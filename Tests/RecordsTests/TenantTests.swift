@@ -12,21 +12,21 @@ struct TenantTests {
   func tenants(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    #expect(try await DirectoryHarness.refusal { _ = try await directory.tenant("a") } == .tenantNotFound)
-    let made = try await directory.putTenant("a", name: "Anna's \"Inn\"")
+    #expect(try await DirectoryHarness.refusal { _ = try await directory.tenants.get("a") } == .tenantNotFound)
+    let made = try await directory.tenants.put("a", name: "Anna's \"Inn\"")
     #expect(made.isNew && made.tenant.version == 1)
-    #expect(try await directory.putTenant("a", name: "Anna's \"Inn\"").tenant == made.tenant)
-    let renamed = try await directory.putTenant("a", name: "Spice 🌶", if: .isAt(1))
+    #expect(try await directory.tenants.put("a", name: "Anna's \"Inn\"").tenant == made.tenant)
+    let renamed = try await directory.tenants.put("a", name: "Spice 🌶", if: .isAt(1))
     #expect(!renamed.isNew && renamed.tenant.version == 2)
-    #expect(try await directory.tenant("a") == renamed.tenant)
+    #expect(try await directory.tenants.get("a") == renamed.tenant)
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.putTenant("a", name: "X", if: .isAt(1)) }
+      try await DirectoryHarness.refusal { _ = try await directory.tenants.put("a", name: "X", if: .isAt(1)) }
         == .versionMismatch)
-    #expect(try await DirectoryHarness.refusal { _ = try await directory.putTenant("b", name: " ") } == .invalidField)
-    let other = try await directory.putTenant("b", name: "B").tenant
-    let first = try await directory.tenants(size: 1)
+    #expect(try await DirectoryHarness.refusal { _ = try await directory.tenants.put("b", name: " ") } == .invalidField)
+    let other = try await directory.tenants.put("b", name: "B").tenant
+    let first = try await directory.tenants.list(size: 1)
     #expect(first.entries == [other])
-    #expect(try await directory.tenants(size: 1, after: first.next).entries == [renamed.tenant])
+    #expect(try await directory.tenants.list(size: 1, after: first.next).entries == [renamed.tenant])
     await harness.store.close()
   }
 
@@ -35,10 +35,10 @@ struct TenantTests {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
     func save(_ text: String, _ id: TenantID, if condition: Precondition) async throws -> Tenant {
-      try await directory.changeSettings(of: id, try SettingsRequest(Array(text.utf8)), if: condition)
+      try await directory.tenants.changeSettings(of: id, try SettingsRequest(Array(text.utf8)), if: condition)
     }
     for (id, text) in [("t", #"{"name":"Inn"}"#), (Tenant.sample, #"{"phone":"080 1"}"#)] {
-      let read = Precondition.isAt(try await directory.tenantOrNew(id).version)
+      let read = Precondition.isAt(try await directory.tenants.getOrNew(id).version)
       #expect(try await DirectoryHarness.refusal { _ = try await save(text, id, if: .isAt(7)) } == .versionMismatch)
       #expect(try await save(text, id, if: read).name == (id == "t" ? "Inn" : "Stonepot Kitchen"))
       #expect(try await DirectoryHarness.refusal { _ = try await save(text, id, if: read) } == .versionMismatch)
@@ -66,9 +66,11 @@ struct TenantTests {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.issueKey("t", label: "x") } == .tenantNotFound)
-    _ = try await directory.putTenant("t", name: "T")
-    let (key, text) = try await directory.issueKey("t", label: "website", expiresAt: Timestamp(millis: 9_000_000))
+      try await DirectoryHarness.refusal { _ = try await directory.credentials.issueKey("t", label: "x") }
+        == .tenantNotFound)
+    _ = try await directory.tenants.put("t", name: "T")
+    let (key, text) = try await directory.credentials.issueKey(
+      "t", label: "website", expiresAt: Timestamp(millis: 9_000_000))
     #expect(text.text.hasPrefix("spk_\(key.id)_"))
     let secret = try #require(text.text.split(separator: "_", maxSplits: 2).last.map(String.init))
     let bytes = try #require(Base64URL.bytes(of: secret))
@@ -79,10 +81,11 @@ struct TenantTests {
     for form in [secret, hex, hex.uppercased(), text.text] {
       #expect(!rows.contains { $0.row.contains(form) }, "\(form)")
     }
-    let stored = try #require(try await directory.storedCredential(text))
+    let stored = try #require(try await directory.credentials.storedCredential(text))
     #expect(stored.holder == .key(key) && stored.matches(text))
-    #expect(!stored.matches(try await directory.issueKey("t", label: "other").text))
-    #expect(try await directory.storedCredential(CredentialText(.apiKey, id: "nothing", secret: bytes)) == nil)
+    #expect(!stored.matches(try await directory.credentials.issueKey("t", label: "other").text))
+    #expect(
+      try await directory.credentials.storedCredential(CredentialText(.apiKey, id: "nothing", secret: bytes)) == nil)
     await harness.store.close()
   }
 
@@ -90,27 +93,27 @@ struct TenantTests {
   func life(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    for tenant: TenantID in ["t", "u"] { _ = try await directory.putTenant(tenant, name: tenant.value) }
+    for tenant: TenantID in ["t", "u"] { _ = try await directory.tenants.put(tenant, name: tenant.value) }
     let expiry = Timestamp(millis: 2_000_000)
-    let key = try await directory.issueKey("t", label: "a", expiresAt: expiry).key
+    let key = try await directory.credentials.issueKey("t", label: "a", expiresAt: expiry).key
     #expect(key.isGood(at: Timestamp(millis: 1_999_999)) && !key.isGood(at: expiry))
     #expect(
       try await DirectoryHarness.refusal {
-        _ = try await directory.issueKey("t", label: "a", expiresAt: Timestamp(millis: 1))
+        _ = try await directory.credentials.issueKey("t", label: "a", expiresAt: Timestamp(millis: 1))
       } == .invalidField)
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.revokeKey("u", key.id) } == .keyNotFound)
-    #expect(try await directory.keys(of: "t").entries == [key])
-    let revoked = try await directory.revokeKey("t", key.id)
+      try await DirectoryHarness.refusal { _ = try await directory.credentials.revokeKey("u", key.id) } == .keyNotFound)
+    #expect(try await directory.credentials.keys(of: "t").entries == [key])
+    let revoked = try await directory.credentials.revokeKey("t", key.id)
     #expect(!revoked.isGood(at: revoked.createdAt))
-    #expect(try await directory.revokeKey("t", key.id) == revoked)
-    try await directory.noteUse(of: .key(key))
-    let second = try await directory.issueKey("t", label: "b").key
-    let page = try await directory.keys(of: "t", size: 1)
+    #expect(try await directory.credentials.revokeKey("t", key.id) == revoked)
+    try await directory.credentials.noteUse(of: .key(key))
+    let second = try await directory.credentials.issueKey("t", label: "b").key
+    let page = try await directory.credentials.keys(of: "t", size: 1)
     #expect(page.entries == [second])
-    let rest = try await directory.keys(of: "t", size: 1, after: page.next).entries
+    let rest = try await directory.credentials.keys(of: "t", size: 1, after: page.next).entries
     #expect(rest.map(\.revokedAt) == [revoked.revokedAt] && rest[0].lastUsedAt != nil)
-    #expect(try await directory.keys(of: "u").entries.isEmpty)
+    #expect(try await directory.credentials.keys(of: "u").entries.isEmpty)
     await harness.store.close()
   }
 

@@ -34,11 +34,11 @@ struct GuestBriefing {
 
   init(_ services: ToolServices, seat: GuestSeat, language: String, name: String?) async throws {
     let order = try await services.orders.view(from: seat)?.state
-    let tenant = try await services.directory.tenantIfAny(seat.tenant)
+    let tenant = try await services.directory.tenants.find(seat.tenant)
     let menu = try await services.menuSearch.menuIndex(seat.tenant)?.menu
     let (settings, rule) = (tenant?.settings ?? .none, services.context.phoneRule)
     let name = order?.name(of: seat.participant) ?? name
-    let table = try await services.directory.tableName(of: seat.room, tenant: seat.tenant)
+    let table = try await services.directory.sittings.tableName(of: seat.room, tenant: seat.tenant)
     let facts = JSONWriter.object { writer in
       writer.object("restaurant") { writer in
         writer.field("name", tenant?.name ?? Tenant.nameWithoutRecord(seat.tenant))

@@ -76,7 +76,7 @@ package struct MCPEndpoint: Sendable {
   ) async throws -> Assistant.Request {
     guard request.id == nil, let id, assistant.registry[request.tool]?.effect != .reads else { return request }
     // All sessions that join one conversation have its id.
-    let joins = Directory.isConnection(session) ? 0 : try await assistant.joins(tenant, of: session)
+    let joins = ConversationService.isConnection(session) ? 0 : try await assistant.joins(tenant, of: session)
     let name = shortDigest("\(session)\n\(joins)\n\(id.name)\n\(request.fingerprint)")
     return Assistant.Request(id: "mcp/\(name)", tool: request.tool, arguments: request.arguments)
   }
@@ -91,7 +91,7 @@ package struct MCPEndpoint: Sendable {
     switch client {
     case .session(let session):
       let own = try await assistant.conversation(tenant, of: session)
-      let isConnection = Directory.isConnection(session)
+      let isConnection = ConversationService.isConnection(session)
       let request = try await identified(tenant, request, by: id, in: session)
       guard let named else {
         return isConnection

@@ -9,7 +9,7 @@ extension Tool {
     parameters: [ToolCall.customerPhone], answers: [Parameter("circles", .list(of: .object([])))], effect: .reads
   ) { call in
     let phone = try call.customer()
-    let circles = try await call.directory.circles(call.tenant, of: phone, size: 200).entries
+    let circles = try await call.directory.circles.list(call.tenant, of: phone, size: 200).entries
     let names = enumeration(circles.prefix(10).map(\.name))
     let message =
       switch circles.count {
@@ -36,7 +36,7 @@ extension Tool {
   ) { call in
     let phone = try call.customer()
     let kind = call.required(call.text("type").flatMap { Circle.Kind(typed: $0) }, "type")
-    let circle = try await call.directory.createCircle(
+    let circle = try await call.directory.circles.create(
       call.tenant, name: call.required(call.text("name"), "name"), kind: kind, owner: phone,
       id: call.id(of: "circle"), isLimited: true)
     return ToolOutcome(
@@ -63,9 +63,9 @@ extension Tool {
     let guest = call.required(try call.phone("phone"), "phone")
     let circle = try await call.circle(of: phone)
     let wasMember = circle[guest] != nil
-    _ = try await call.directory.inviteToCircle(
+    _ = try await call.directory.circles.invite(
       call.tenant, circle.id, guest, name: call.text("name"), by: phone, isLimited: true)
-    let (now, names) = try await call.directory.namedMembers(call.tenant, of: circle.id)
+    let (now, names) = try await call.directory.circles.namedMembers(call.tenant, of: circle.id)
     let name = names[guest] ?? "Your guest"
     let message = wasMember ? "\(name) is in \(circle.name) already." : "\(name) is invited to \(circle.name)."
     return ToolOutcome(
@@ -83,7 +83,7 @@ extension Tool {
   ) { call in
     let phone = try call.customer()
     let circle = try await call.circle(of: phone)
-    let (now, names) = try await call.directory.namedMembers(call.tenant, of: circle.id)
+    let (now, names) = try await call.directory.circles.namedMembers(call.tenant, of: circle.id)
     let members = now.members.map { names[$0.phone] ?? "somebody" }
     return ToolOutcome(
       .done("ok", "In \(circle.name) there \(members.count == 1 ? "is" : "are") \(enumeration(members)).") { writer in

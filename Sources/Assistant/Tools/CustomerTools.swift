@@ -26,7 +26,8 @@ extension Tool {
     try change.check()
     let kept = try await call.passToOrder(name: name.trimmed, phone: phone, address: address)
     // Anybody can say any number on a page. So a guest neither sees nor changes that customer.
-    let stored = call.services.guest == nil ? try await call.directory.upsertCustomer(call.tenant, phone, change) : nil
+    let stored =
+      call.services.guest == nil ? try await call.directory.customers.upsert(call.tenant, phone, change) : nil
     let noted = OrderState.Customer(
       name: stored?.customer.name ?? name.trimmed, phone: phone, email: stored?.customer.email,
       deliveryAddress: stored?.customer.deliveryAddress ?? address, confirmedAt: call.services.now())

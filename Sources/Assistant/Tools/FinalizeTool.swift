@@ -94,7 +94,7 @@ extension ToolCall {
   private func next(for view: CollaborativeOrderView, _ diner: Diner) async throws -> String? {
     guard case .guest(let seat) = diner, !view.state.isUnreported else { return nil }
     try await orders.update(seat.room)
-    guard let placed = try await directory.orders(tenant, placedBy: view.order.id).first else {
+    guard let placed = try await directory.carts.orders(tenant, placedBy: view.order.id).first else {
       return "The kitchen starts when it has been paid."
     }
     let times = LocalTimes(try await settings(), now: services.now())
@@ -108,7 +108,7 @@ extension ToolCall {
   /// - Returns: when the food can be expected.
   private func holdTime(of view: CollaborativeOrderView, _ diner: Diner) async throws -> Timestamp? {
     if case .member = diner, view.state.fulfilment?.wantedAt == nil { return nil }
-    return try await directory.holdTime(in: view.order.room, view.state, by: try await participant(diner))
+    return try await directory.fulfilment.holdTime(in: view.order.room, view.state, by: try await participant(diner))
   }
 
   /// - Throws: what would keep the order from being finalized.
@@ -184,7 +184,7 @@ extension ToolCall {
     let order = view.state
     var shown: ShownFulfilment?
     if order.fulfilment != nil {
-      shown = try await directory.fulfilment(in: view.order.room, order, shownTo: try await participant(diner))
+      shown = try await directory.fulfilment.get(in: view.order.room, order, shownTo: try await participant(diner))
     }
     if let advice = shown?.shortfall(of: order) { throw ToolFailure("below_minimum", advice) }
     if let advice = shown?.missing { throw ToolFailure("contact_missing", advice) }

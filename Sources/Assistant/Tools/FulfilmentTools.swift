@@ -29,7 +29,7 @@ extension Tool {
     let (before, host) = (try await call.joinedView(of: diner), try await call.participant(diner))
     let settings = try await call.settings()
     let times = LocalTimes(settings, now: call.services.now())
-    let known = try await call.directory.fulfilment(in: before.order.room, before.state, shownTo: host)
+    let known = try await call.directory.fulfilment.get(in: before.order.room, before.state, shownTo: host)
     guard before.order.room.table == nil else {
       throw ToolFailure("type_not_offered", "An order at a table is served there, as soon as it is ready.")
     }
@@ -41,7 +41,7 @@ extension Tool {
     if let text = call.text("time")?.trimmed {
       wantedAt =
         text.folded == "now"
-        ? nil : try times.time(text, among: try await call.directory.orderTimes(of: call.tenant, for: type))
+        ? nil : try times.time(text, among: try await call.directory.fulfilment.orderTimes(of: call.tenant, for: type))
     }
     let said = Contact(
       name: call.text("name")?.trimmed, address: call.arguments["deliveryAddress"].flatMap { Address($0) },
@@ -78,7 +78,7 @@ extension Tool {
     let type = call.text("orderType").flatMap { OrderType(typed: $0) }
     let offers = "The restaurant offers \(enumeration(types.map(\.rawValue)))."
     if let type, !types.contains(type) { throw ToolFailure("type_not_offered", offers) }
-    let times = try await call.directory.orderTimes(of: call.tenant, for: type)
+    let times = try await call.directory.fulfilment.orderTimes(of: call.tenant, for: type)
     let free = local.hasZone ? times.later.filter { !$0.isFull }.map { local.dateAndTime($0.at) } : []
     let date = call.text("date")?.trimmed ?? free.first?.date
     let clocks = free.filter { $0.date == date }.map(\.time)
@@ -138,7 +138,7 @@ extension ToolCall {
     guard order.owner == seat.participant, seat.room.table == nil, !order.status.isTerminal,
       let type = order.isForMembers ? order.fulfilment?.type : order.type(among: try await settings())
     else { return }
-    let known = try await directory.contact(of: order, shownTo: seat.participant)
+    let known = try await directory.fulfilment.contact(of: order, shownTo: seat.participant)
     try await fulfil(view, by: seat.participant, as: type, at: order.fulfilment?.wantedAt, known: known, said: said)
   }
 }

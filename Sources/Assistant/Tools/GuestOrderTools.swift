@@ -27,7 +27,7 @@ extension Tool {
     }
     // A guest's page has its own token, and a model needs none.
     let url = call.services.guest == nil ? try await call.services.roomURL(view.order, seat.participant) : nil
-    let table = try await call.services.directory.tableName(of: seat.room, tenant: seat.tenant)
+    let table = try await call.services.directory.sittings.tableName(of: seat.room, tenant: seat.tenant)
     let what = table.map { "Round \(seat.room.round) at table \($0)" } ?? "The order"
     return ToolOutcome(
       .done("open", "\(what) is open. What would you like to add?") { writer in
@@ -60,7 +60,7 @@ extension Tool {
     answers: billAnswers, effect: .adds
   ) { call in
     let (shown, person) = try await call.sitting()
-    try await call.directory.requestBill(call.tenant, ofSitting: shown.sitting.id.name, by: person)
+    try await call.directory.sittings.requestBill(call.tenant, ofSitting: shown.sitting.id.name, by: person)
     return ToolOutcome(shown.bill(of: person, "requested", "The staff know that you want the bill. "))
   }
 
@@ -71,7 +71,7 @@ extension Tool {
     ], answers: billAnswers, effect: .changes
   ) { call in
     let (before, person) = try await call.sitting()
-    let shown = try await call.directory.split(
+    let shown = try await call.directory.sittings.split(
       call.tenant, sitting: before.sitting.id.name, call.text("splitType")?.folded == "equal" ? .equal : .itemized,
       by: .guest(person))
     return ToolOutcome(shown.bill(of: person, "updated", ""))
@@ -103,7 +103,7 @@ extension ToolCall {
     guard text("invitation") == nil else {
       throw ToolFailure("invalid_argument", "Give table or invitation, not both.")
     }
-    let codes = try await directory.tableInvitations(of: tenant)
+    let codes = try await directory.invitations.tableInvitations(of: tenant)
     let alike = codes.filter { $0.table?.folded == table.folded }
     guard let found = alike.first(where: { $0.table == table }) ?? (alike.count == 1 ? alike.first : nil) else {
       throw ToolFailure("table_not_found", "There is no table of this name. Ask what is written on the table.")
@@ -112,7 +112,7 @@ extension ToolCall {
   }
 
   private func enter(by code: String, from present: Taken?) async throws -> Taken {
-    let (invitation, room) = try await directory.invitation(withCode: code)
+    let (invitation, room) = try await directory.invitations.get(withCode: code)
     guard invitation.tenant == tenant else {
       throw RecordRejection(.invitationNotFound, "there is no such invitation: ask for a new link")
     }

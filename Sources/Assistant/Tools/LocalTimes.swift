@@ -61,5 +61,5 @@ struct LocalTimes: Sendable {
 }
 
 extension ToolCall {
-  func settings() async throws -> TenantSettings { try await directory.tenantIfAny(tenant)?.settings ?? .none }
+  func settings() async throws -> TenantSettings { try await directory.tenants.find(tenant)?.settings ?? .none }
 }

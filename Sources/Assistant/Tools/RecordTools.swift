@@ -13,7 +13,7 @@ extension Tool {
     answers: [Parameter("orders", .list(of: .object([])))], effect: .reads
   ) { call in
     let limit = Int(call.number("limit")?.integer ?? 5)
-    let orders = try await call.directory.orders(call.tenant, of: try call.customer(), size: limit).entries
+    let orders = try await call.directory.orders.list(call.tenant, of: try call.customer(), size: limit).entries
     return ToolOutcome(
       .done("ok", orders.first.map { "Your last order was \($0.spoken)." } ?? "You have not ordered yet.") { writer in
         writer.objects("orders", orders) { writer, order in writer.order(order.withoutContact) }
@@ -47,7 +47,7 @@ extension Tool {
       + "message: whoever has it can see and use them. Never read it out.",
     parameters: [ToolCall.customerPhone], answers: [Parameter("url", .text(most: 2000))], effect: .reads
   ) { call in
-    let customer = try await call.directory.customer(call.tenant, try call.customer())
+    let customer = try await call.directory.customers.get(call.tenant, try call.customer())
     let url = call.services.links.url(to: customer, on: call.services.pages, now: call.services.now()).text
     return ToolOutcome(.done("ok", "Here is the link to your orders and circles.") { $0.field("url", url) })
   }
@@ -58,9 +58,9 @@ extension ToolCall {
     let name = id(of: "order")
     do {
       // A retry: the last order is the one that the first call created.
-      return try await directory.order(tenant, name)
+      return try await directory.orders.get(tenant, name)
     } catch let rejection as RecordRejection where rejection.code == .orderNotFound {
-      return try await directory.reorder(
+      return try await directory.orders.reorder(
         tenant, try await placedOrder(of: phone).id, kind: text("orderType").flatMap { OrderType(typed: $0) },
         session: session, id: name)
     }
@@ -69,12 +69,12 @@ extension ToolCall {
   /// The customer's earlier order that is ordered again.
   fileprivate func placedOrder(of phone: PhoneNumber) async throws -> PlacedOrder {
     guard let id = text("orderId") else {
-      guard let last = try await directory.orders(tenant, of: phone, size: 1).entries.first else {
+      guard let last = try await directory.orders.list(tenant, of: phone, size: 1).entries.first else {
         throw ToolFailure("order_not_found", "The customer has not ordered before.")
       }
       return last
     }
-    let order = try await directory.order(tenant, id)
+    let order = try await directory.orders.get(tenant, id)
     guard order.orderer == .customer(phone) else { throw RecordRejection(.orderNotFound, "there is no such order") }
     return order
   }

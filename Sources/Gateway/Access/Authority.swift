@@ -193,7 +193,7 @@ final class Authority: Sendable {
     let now = Self.now
     let stored: StoredCredential?
     do {
-      stored = try await directory.storedCredential(text)
+      stored = try await directory.credentials.storedCredential(text)
     } catch {
       throw Problem(
         status: 503, code: "store_unavailable", title: "Keys cannot be checked now",
@@ -226,7 +226,7 @@ final class Authority: Sendable {
     guard holder.isGood(at: time.now()) else { throw .noKey }
     if keys.withLock({ $0.isNoteDue(for: holder.name, now: Self.now) }) {
       do {
-        try await directory.noteUse(of: holder)
+        try await directory.credentials.noteUse(of: holder)
       } catch {
         // The request goes on. The next attempt to record the use is in a minute.
         metrics.failedKeyNotes.increment()

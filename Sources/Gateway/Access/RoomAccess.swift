@@ -60,7 +60,7 @@ extension Directory {
   /// Whose guest a room's caller is: the tenant of its order, else the one that they name, else the one that invites to it.
   func tenant(of room: RoomID, with order: CollaborativeOrder?, orNamed named: TenantID?) async throws -> TenantID? {
     if let known = order?.tenant ?? named { return known }
-    return try await tenant(inviting: room)
+    return try await invitations.tenant(inviting: room)
   }
 }
 

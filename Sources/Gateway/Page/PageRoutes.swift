@@ -32,7 +32,7 @@ struct PageRoutes: Sendable {
         }
         // An order may have begun while its restaurant was the only one.
         guard let room = context.parameter("room").flatMap({ RoomID($0) }),
-          let tenant = try await directory?.invitations(to: room).first?.tenant
+          let tenant = try await directory?.invitations.list(to: room).first?.tenant
         else { throw Problem.severalRestaurants }
         return try answer(request, try await storefront(tenant, path: "/at/\(tenant)/"))
       }
@@ -92,19 +92,19 @@ struct PageRoutes: Sendable {
   private func presentTenant() async throws -> TenantID? {
     if let tenant = settings.restaurant { return tenant }
     guard let directory else { return Tenant.sample }
-    return try await directory.frontTenant()
+    return try await directory.setup.frontTenant()
   }
 
   private func profile(_ tenant: TenantID, path: String, _ known: Tenant? = nil) async throws -> Restaurant {
-    let known = if let known { known } else { try await directory?.tenantIfAny(tenant) }
+    let known = if let known { known } else { try await directory?.tenants.find(tenant) }
     return Restaurant(
       tenant: tenant, name: known?.name ?? Tenant.nameWithoutRecord(tenant), path: path,
       settings: known?.settings ?? .none, defaultTablesPay: directory?.hasLegacyDefaults == true ? .eachRound : nil)
   }
 
   private func storefront(_ tenant: TenantID, path: String) async throws -> Storefront {
-    let stored = try await directory?.menuIfAny(tenant)
-    let known = try await directory?.tenantIfAny(tenant)
+    let stored = try await directory?.menus.findOrSample(tenant)
+    let known = try await directory?.tenants.find(tenant)
     guard let menu = stored ?? (tenant == Tenant.sample ? page.sample : nil) else {
       throw known == nil && tenant != settings.restaurant ? Problem.noRestaurant : Problem.noMenu
     }
@@ -112,7 +112,7 @@ struct PageRoutes: Sendable {
       restaurant: try await profile(tenant, path: path, known), isSample: menu == page.sample,
       // Without records everybody may enter any room, unless tokens are required.
       letsGuestsBegin: guests.map { $0.rule(of: known) == .anybody } ?? (settings.tokens == nil),
-      payments: try await directory?.paymentSettings(of: tenant) ?? PaymentSettings(), menu: menu)
+      payments: try await directory?.tenants.paymentSettings(of: tenant) ?? PaymentSettings(), menu: menu)
   }
 
   // MARK: Answers

@@ -17,7 +17,7 @@ struct PictureRoutes: Sendable {
   init(directory: Directory, time: any TimeSource) {
     self.directory = directory
     cache = PictureCache(
-      now: { time.now() }, read: { try await directory.picture(at: $0.address, isSmall: $0.isSmall) })
+      now: { time.now() }, read: { try await directory.pictures.find(at: $0.address, isSmall: $0.isSmall) })
   }
 
   func add(to router: Router<GatewayContext>) {
@@ -39,7 +39,7 @@ struct PictureRoutes: Sendable {
     let upload = try await place.run { [unknown = UnknownFields.current] in
       try UnknownFields.$current.withValue(unknown) { try PictureUpload(body) }
     }
-    let address = try await directory.addPicture(call.tenant, upload)
+    let address = try await directory.pictures.add(call.tenant, upload)
     return .object(status: .created) { $0.picture(upload, at: address) }
   }
 

@@ -2,14 +2,14 @@ package import Ordering
 package import RoomCore
 import Store
 
-extension Directory {
+extension CircleService {
   /// A circle's members with their names, in joining order.
   ///
   /// - Throws: `circle_not_found`.
   package func namedMembers(
     _ tenant: TenantID, of circle: String
   ) async throws -> (circle: Circle, names: [PhoneNumber: String]) {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       let found = try records.requireCircle(tenant, circle)
       let rows = try records.run(
         """
@@ -22,7 +22,7 @@ extension Directory {
 
   /// The names of everybody who shares a circle with a customer.
   package func namesInCircles(_ tenant: TenantID, of phone: PhoneNumber) async throws -> [PhoneNumber: String] {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       try Self.names(
         records.run(
           """

@@ -2,17 +2,18 @@ package import Ordering
 package import RoomCore
 import Store
 
-extension Directory {
+extension CircleService {
   /// - Parameters:
   ///   - id: the circle's id, derived from the idempotency key so that a retry creates nothing; nil: a new one.
   ///   - isLimited: whether the customer asks for it, and not the tenant.
   /// - Throws: `customer_not_found` for an unknown owner, `idempotency_conflict`, `too_many_circles`.
-  package func createCircle(
+  package func create(
     _ tenant: TenantID, name: String, kind: Circle.Kind, owner: PhoneNumber, id: String? = nil, isLimited: Bool = false,
     staff: StaffMember? = nil
   ) async throws -> Circle {
-    let circle = try Circle.make(id: id ?? makeID(), tenant: tenant, name: name, kind: kind, owner: owner, at: now())
-    return try await write(tenant) { records in
+    let circle = try Circle.make(
+      id: id ?? directory.makeID(), tenant: tenant, name: name, kind: kind, owner: owner, at: directory.now())
+    return try await directory.write(tenant) { records in
       if id != nil, let known = try records.circle(tenant, circle.id) {
         guard (known.name, known.kind, known.createdBy) == (name, kind, .customer(owner)) else {
           throw RecordRejection(otherRequest: "a circle")
@@ -20,7 +21,7 @@ extension Directory {
         return known
       }
       _ = try records.requireCustomer(tenant, owner)
-      if isLimited, hasGuestQuotas {
+      if isLimited, directory.hasGuestQuotas {
         try records.requirePlaceInCircles(tenant, for: owner)
         try records.use(.circles(tenant, createdBy: owner), at: circle.createdAt)
       }
@@ -34,14 +35,14 @@ extension Directory {
   /// An unknown number becomes an unverified customer with the given name.
   ///
   /// - Parameter isLimited: whether the inviter asks for it, and not the tenant.
-  package func inviteToCircle(
+  package func invite(
     _ tenant: TenantID, _ circle: String, _ phone: PhoneNumber, name: String?, by inviter: PhoneNumber,
     isLimited: Bool = false, staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Circle {
     try CustomerChange(name: name).check()
     return try await changeCircle(tenant, circle, by: staff, if: condition) { circle, now, records in
       guard try circle.invite(phone, by: inviter, at: now) else { return false }
-      if isLimited, hasGuestQuotas {
+      if isLimited, directory.hasGuestQuotas {
         try records.requirePlaceInCircles(tenant, for: phone)
         try records.use(.invitations(tenant, by: inviter), at: now)
       }
@@ -64,7 +65,7 @@ extension Directory {
     }
   }
 
-  package func removeFromCircle(
+  package func removeMember(
     _ tenant: TenantID, _ circle: String, _ phone: PhoneNumber, by remover: PhoneNumber,
     staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Circle {
@@ -73,14 +74,14 @@ extension Directory {
     }
   }
 
-  package func leaveCircle(_ tenant: TenantID, _ circle: String, _ phone: PhoneNumber) async throws -> Circle {
+  package func leave(_ tenant: TenantID, _ circle: String, _ phone: PhoneNumber) async throws -> Circle {
     try await changeCircle(tenant, circle, by: nil, if: .none) { circle, now, _ in
       try circle.leave(phone, at: now)
       return true
     }
   }
 
-  package func transferCircle(
+  package func transfer(
     _ tenant: TenantID, _ circle: String, to phone: PhoneNumber, by giver: PhoneNumber,
     staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Circle {
@@ -90,15 +91,15 @@ extension Directory {
   }
 
   /// - Throws: `circle_not_found`.
-  package func circle(_ tenant: TenantID, _ id: String) async throws -> Circle {
-    try await store.readWithOneStatement { try $0.requireCircle(tenant, id) }
+  package func get(_ tenant: TenantID, _ id: String) async throws -> Circle {
+    try await directory.store.readWithOneStatement { try $0.requireCircle(tenant, id) }
   }
 
   /// A customer's circles, last joined first.
-  package func circles(
+  package func list(
     _ tenant: TenantID, of phone: PhoneNumber, size: Int = 50, after: PageToken? = nil
   ) async throws -> Page<Circle> {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       _ = try records.requireCustomer(tenant, phone)
       return try records.circles(tenant, of: phone, size: size, after: after)
     }
@@ -108,7 +109,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, by staff: StaffMember?, if condition: Precondition,
     _ change: @escaping @Sendable (inout Circle, _ now: Timestamp, any RecordTransaction) throws -> Bool
   ) async throws -> Circle {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       let before = try records.requireCircle(tenant, id)
       try condition.check(before.version)
       var circle = before

@@ -13,7 +13,7 @@ package struct OrderAdmission: Sendable {
   package var isNew = false
 }
 
-extension Directory {
+extension CartService {
   /// Starts a circle's order, or returns the running one, and lets the member in.
   ///
   /// The order exists before its room does; see `unopenedOrders`.
@@ -24,9 +24,9 @@ extension Directory {
   package func startOrder(
     _ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: OrderType, isLimited: Bool = false
   ) async throws -> OrderAdmission {
-    let (now, id, participant) = (now(), makeID(), makeID())
+    let (now, id, participant) = (directory.now(), directory.makeID(), directory.makeID())
     guard let room = RoomID(id) else { preconditionFailure("'\(id)' is not a room's name") }
-    return try await write(tenant) { records in
+    return try await directory.write(tenant) { records in
       let circle = try records.requireCircle(tenant, circle)
       try circle.requireMember(phone)
       guard circle.status == .active else { throw RecordRejection(.circleClosed, "the circle is closed") }
@@ -34,7 +34,7 @@ extension Directory {
         return try records.admit(phone, to: running, as: ParticipantID(participant), at: now)
       }
       try records.settings(of: tenant).service.requireServes(try records.requireCustomer(tenant, phone), kind)
-      if isLimited, hasGuestQuotas { try records.use(.orders(tenant, startedBy: phone), at: now) }
+      if isLimited, directory.hasGuestQuotas { try records.use(.orders(tenant, startedBy: phone), at: now) }
       let order = CollaborativeOrderRecord(
         id: id, tenant: tenant, circle: circle.id, room: room, initiatedBy: ParticipantID(participant), kind: kind,
         isForMembers: true, isOpen: false, createdAt: now, updatedAt: now)
@@ -51,8 +51,8 @@ extension Directory {
   ///
   /// - Throws: `order_not_found`, `order_ended`, `not_member`, `customer_not_found`.
   package func joinOrder(_ tenant: TenantID, _ id: String, _ phone: PhoneNumber) async throws -> OrderAdmission {
-    let (now, participant) = (now(), makeID())
-    return try await write(tenant) { records in
+    let (now, participant) = (directory.now(), directory.makeID())
+    return try await directory.write(tenant) { records in
       let order = try records.requireCollaborativeOrder(tenant, id, for: phone)
       if order.status.isTerminal { throw RecordRejection(.orderEnded, "the order is \(order.status.rawValue)") }
       return try records.admit(phone, to: order, as: ParticipantID(participant), at: now)
@@ -63,7 +63,7 @@ extension Directory {
   ///
   /// - Throws: `order_not_found`, `not_member`, `not_joined`.
   package func admission(_ tenant: TenantID, _ id: String, _ phone: PhoneNumber) async throws -> OrderAdmission {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       let order = try records.requireCollaborativeOrder(tenant, id, for: phone)
       guard let participant = try records.participant(phone, of: order) else {
         throw RecordRejection(.notJoined, "only participants of the order may do this")
@@ -73,15 +73,15 @@ extension Directory {
   }
 
   /// - Throws: `order_not_found`.
-  package func collaborativeOrder(_ tenant: TenantID, _ id: String) async throws -> CollaborativeOrderRecord {
-    try await store.readRecords { try $0.requireCollaborativeOrder(tenant, id) }
+  package func get(_ tenant: TenantID, _ id: String) async throws -> CollaborativeOrderRecord {
+    try await directory.store.readRecords { try $0.requireCollaborativeOrder(tenant, id) }
   }
 
   /// A circle's orders with a status, newest first.
-  package func collaborativeOrders(
+  package func list(
     _ tenant: TenantID, of circle: String, in status: OrderStatus, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<CollaborativeOrderRecord> {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       _ = try records.requireCircle(tenant, circle)
       return try records.page(CollaborativeOrderRecord.ofCircle, tenant, circle, status, size: size, after: after)
     }
@@ -91,14 +91,14 @@ extension Directory {
   package func runningOrders(
     _ tenant: TenantID, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<CollaborativeOrderRecord> {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       try records.page(CollaborativeOrderRecord.running, tenant, size: size, after: after)
     }
   }
 
   /// The placed orders of a collaborative order.
   package func orders(_ tenant: TenantID, placedBy id: String) async throws -> [PlacedOrder] {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       _ = try records.requireCollaborativeOrder(tenant, id)
       return try records.ordersPlaced(tenant, by: id)
     }
@@ -106,14 +106,14 @@ extension Directory {
 
   /// The number of orders placed by collaborative ones, for all tenants. Scans a whole index.
   package func placedCount() async throws -> Int {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       try records.first(Int.self, "SELECT count(*) FROM orders WHERE collaborative_order IS NOT NULL") ?? 0
     }
   }
 
   /// Records that an order's room exists.
   package func opened(_ order: CollaborativeOrderRecord) async throws {
-    try await write(order.tenant) { records in
+    try await directory.write(order.tenant) { records in
       try records.run("UPDATE collaborative_orders SET is_open = 1 WHERE id = $1", order.id)
       return
     }
@@ -127,14 +127,14 @@ extension Directory {
 
   /// Of this process's tenants.
   func tenantsWithUnopenedOrders(before time: Timestamp) async throws -> [TenantID] {
-    try await ownTenants(
+    try await directory.ownTenants(
       "SELECT DISTINCT \(SQL.unindexedTenant) AS tenant FROM collaborative_orders \(Self.unopened)", time)
   }
 
   package func unopenedOrders(of tenant: TenantID, before time: Timestamp, limit: Int = 100) async throws
     -> [OrderAdmission]
   {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       try records.select(
         CollaborativeOrderRecord.self, "\(Self.unopened) AND \(SQL.unindexedTenant) = $3 ORDER BY created_at LIMIT $2",
         time,
@@ -149,7 +149,7 @@ extension Directory {
   package func runningSeats(
     _ tenant: TenantID, of phone: PhoneNumber, in circle: String?
   ) async throws -> [(order: CollaborativeOrderRecord, participant: KnownParticipant)] {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       // At most one for each of their circles.
       let orders = try records.select(
         CollaborativeOrderRecord.self,

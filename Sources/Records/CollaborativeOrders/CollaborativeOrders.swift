@@ -37,7 +37,7 @@ package struct CollaborativeOrders: Sendable {
     _ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: OrderType = .dineIn, isLimited: Bool = false
   ) async throws -> OrderSeat {
     func admit() async throws -> OrderAdmission {
-      try await directory.startOrder(tenant, circle: circle, by: phone, kind: kind, isLimited: isLimited)
+      try await directory.carts.startOrder(tenant, circle: circle, by: phone, kind: kind, isLimited: isLimited)
     }
     let admission = try await admit()
     let source: OperationSource = isLimited ? .person : .records
@@ -53,7 +53,7 @@ package struct CollaborativeOrders: Sendable {
   package func join(
     _ tenant: TenantID, _ order: String, by phone: PhoneNumber, from source: OperationSource = .records
   ) async throws -> OrderSeat {
-    try await enter(try await directory.joinOrder(tenant, order, phone), from: source)
+    try await enter(try await directory.carts.joinOrder(tenant, order, phone), from: source)
   }
 
   private func enter(_ admission: OrderAdmission, from source: OperationSource) async throws -> OrderSeat {
@@ -70,7 +70,7 @@ package struct CollaborativeOrders: Sendable {
   private func checkMembership(of admission: OrderAdmission) async throws {
     let (order, participant) = (admission.order, admission.participant)
     do {
-      _ = try await directory.admission(order.tenant, order.id, participant.phone)
+      _ = try await directory.carts.admission(order.tenant, order.id, participant.phone)
     } catch let rejection as RecordRejection where rejection.code == .notMember || rejection.code == .notJoined {
       try await dismiss(participant, from: order)
       throw rejection
@@ -81,12 +81,13 @@ package struct CollaborativeOrders: Sendable {
   func open(_ admission: OrderAdmission) async throws {
     _ = try await ask(join(admission.initiator, .initiative, of: admission.order), admission.order)
     try await addDelivery(admission)
-    try await directory.opened(admission.order)
+    try await directory.carts.opened(admission.order)
   }
 
   /// Adds the delivery charge, because a room does not know the order's type.
   private func addDelivery(_ admission: OrderAdmission) async throws {
-    guard admission.order.kind == .delivery, let menu = try await directory.menuIfAny(admission.order.tenant) else {
+    guard admission.order.kind == .delivery, let menu = try await directory.menus.findOrSample(admission.order.tenant)
+    else {
       return
     }
     let listed = menu.charges.delivery
@@ -103,9 +104,9 @@ package struct CollaborativeOrders: Sendable {
   package func openLeftBehind(clock: some Clock<Duration>, logger: Logger) async {
     let before: @Sendable () -> Timestamp = { [directory] in directory.now().advanced(by: .zero - Self.patience) }
     await TenantWork("orders without rooms", mostAtOnce: 4, logger: logger).run(clock: clock, every: Self.patience) {
-      try await directory.tenantsWithUnopenedOrders(before: before())
+      try await directory.carts.tenantsWithUnopenedOrders(before: before())
     } work: { tenant in
-      for admission in try await directory.unopenedOrders(of: tenant, before: before()) where !Task.isCancelled {
+      for admission in try await directory.carts.unopenedOrders(of: tenant, before: before()) where !Task.isCancelled {
         do {
           try await open(admission)
         } catch {
@@ -140,20 +141,20 @@ package struct CollaborativeOrders: Sendable {
 
   /// The state of an order, for a participant.
   package func view(_ tenant: TenantID, _ order: String, by phone: PhoneNumber) async throws -> CollaborativeOrderView {
-    let admission = try await directory.admission(tenant, order, phone)
+    let admission = try await directory.carts.admission(tenant, order, phone)
     return try await view(of: admission.order, reader: admission.participant.id)
   }
 
   /// The same for the tenant.
   package func view(_ tenant: TenantID, _ order: String) async throws -> CollaborativeOrderView {
-    try await view(of: try await directory.collaborativeOrder(tenant, order))
+    try await view(of: try await directory.carts.get(tenant, order))
   }
 
   /// A tenant's running orders, newest first. Those whose rooms cannot be reached now are as last reported.
   package func running(
     _ tenant: TenantID, size: Int, after: PageToken?
   ) async throws -> Page<(order: CollaborativeOrderRecord, view: CollaborativeOrderView?)> {
-    let page = try await directory.runningOrders(tenant, size: size, after: after)
+    let page = try await directory.carts.runningOrders(tenant, size: size, after: after)
     let views = await withTaskGroup { group in
       for order in page.entries { group.addTask { (order.id, await self.viewIfReachable(of: order)) } }
       return await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
@@ -181,7 +182,7 @@ package struct CollaborativeOrders: Sendable {
   package func perform(
     _ tenant: TenantID, _ order: String, _ command: OrderCommand, by phone: PhoneNumber, operation: String
   ) async throws -> CollaborativeOrderView {
-    let admission = try await directory.admission(tenant, order, phone)
+    let admission = try await directory.carts.admission(tenant, order, phone)
     return try await perform(command, admission.order, as: admission.participant.id, operation: operation)
   }
 
@@ -201,7 +202,7 @@ package struct CollaborativeOrders: Sendable {
     guard view.state.status.isTerminal else { return view }
     try await projector.project(record.room)
     return CollaborativeOrderView(
-      order: try await directory.collaborativeOrder(record.tenant, record.id), sequence: view.sequence,
+      order: try await directory.carts.get(record.tenant, record.id), sequence: view.sequence,
       state: view.state)
   }
 
@@ -227,14 +228,14 @@ package struct CollaborativeOrders: Sendable {
     staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Circle {
     try await dismissing(tenant, phone, from: circle, isOwnWish: remover == phone) {
-      try await directory.removeFromCircle(tenant, circle, phone, by: remover, staff: staff, if: condition)
+      try await directory.circles.removeMember(tenant, circle, phone, by: remover, staff: staff, if: condition)
     }
   }
 
   /// Removes somebody who leaves by themselves. The owner may leave, too.
   package func leaveCircle(_ tenant: TenantID, _ circle: String, _ phone: PhoneNumber) async throws {
     _ = try await dismissing(tenant, phone, from: circle, isOwnWish: true) {
-      try await directory.leaveCircle(tenant, circle, phone)
+      try await directory.circles.leave(tenant, circle, phone)
     }
   }
 
@@ -255,7 +256,7 @@ package struct CollaborativeOrders: Sendable {
 
   /// Removes somebody from their circles' running orders.
   package func dismiss(_ tenant: TenantID, _ phone: PhoneNumber, from circle: String? = nil) async throws {
-    for (order, participant) in try await directory.runningSeats(tenant, of: phone, in: circle) {
+    for (order, participant) in try await directory.carts.runningSeats(tenant, of: phone, in: circle) {
       try await dismiss(participant, from: order)
     }
   }

@@ -4,7 +4,7 @@ package import RoomCore
 import Store
 import Traces
 
-extension Directory {
+extension CartService {
   /// Updates the records from the reports of a tenant's rooms: the orders' states, and the placed orders of those that were
   /// finalized.
   ///
@@ -13,7 +13,7 @@ extension Directory {
   ///
   /// - Returns: the number of reports, and whether the rooms may have more.
   func project(_ rooms: [RoomID], of tenant: TenantID) async throws -> (count: Int, hasMore: Bool) {
-    let (count, hasMore, spans) = try await write(tenant) { records in
+    let (count, hasMore, spans) = try await directory.write(tenant) { records in
       var (count, spans) = (0, [TraceSpan]())
       let reports = try records.reports(of: rooms, limit: Self.maxReports)
       // The name of a deleted room can be used again, by any tenant.
@@ -52,13 +52,15 @@ extension Directory {
 
   /// The tenant of a room's first report; nil if it has none.
   func tenant(reportingIn room: RoomID) async throws -> TenantID? {
-    try await store.readWithOneStatement { try $0.reports(of: [room], limit: 1) }.first.map { try Report($0) }?.state
+    try await directory.store.readWithOneStatement { try $0.reports(of: [room], limit: 1) }.first.map {
+      try Report($0)
+    }?.state
       .tenant
   }
 
   /// Rooms with reports, each with a number for continuing after it.
   package func reportingRooms(after: Int64, limit: Int) async throws -> [(room: RoomID, number: Int64, at: Timestamp)] {
-    try await store.readWithOneStatement { try $0.reportingRooms(after: after, limit: limit) }
+    try await directory.store.readWithOneStatement { try $0.reportingRooms(after: after, limit: limit) }
   }
 }
 

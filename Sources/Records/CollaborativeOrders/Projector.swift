@@ -75,7 +75,7 @@ package final class Projector: Sendable {
   }
 
   /// Processes a room's reports. The records are up to date when this returns.
-  package func project(_ room: RoomID) async throws { projected.increment(by: try await directory.project(room)) }
+  package func project(_ room: RoomID) async throws { projected.increment(by: try await directory.carts.project(room)) }
 
   /// Runs until the task is cancelled.
   package func run(clock: some Clock<Duration>) async {
@@ -121,7 +121,7 @@ package final class Projector: Sendable {
   /// What fails here is found by a later look.
   private func attempt(_ rooms: [RoomID], of tenant: TenantID) async {
     do {
-      let (count, hasMore) = try await directory.project(rooms, of: tenant)
+      let (count, hasMore) = try await directory.carts.project(rooms, of: tenant)
       projected.increment(by: count)
       if hasMore, count > 0 { add(rooms, of: tenant) }
     } catch StoreError.unavailable(let reason) {
@@ -149,7 +149,7 @@ package final class Projector: Sendable {
     do {
       var count = Directory.batchSize
       while count == Directory.batchSize, !Task.isCancelled {
-        let found = try await directory.reportingRooms(after: look.last, limit: Directory.batchSize)
+        let found = try await directory.carts.reportingRooms(after: look.last, limit: Directory.batchSize)
         (count, look.last) = (found.count, found.last?.number ?? look.last)
         for report in found where directory.news.owns(report.room) && rooms.insert(report.room).inserted {
           first = min(first, report.at)
@@ -169,7 +169,7 @@ package final class Projector: Sendable {
 
   private func tenant(of room: RoomID) async -> TenantID? {
     do {
-      return try await directory.tenant(reportingIn: room)
+      return try await directory.carts.tenant(reportingIn: room)
     } catch {
       fail(room, "\(error)")
       return nil

@@ -7,7 +7,7 @@ import Store
 ///
 /// They are stored among the assistant's sessions, with the conversation's id in place of the order's state. Reading a
 /// connection's session returns its conversation.
-extension Directory {
+extension ConversationService {
   private static var prefix: String { "mcp-" }
 
   /// Whether an id is a connection's.
@@ -17,8 +17,8 @@ extension Directory {
   ///
   /// - Returns: the connection's id, which cannot be guessed.
   package func beginConnection(_ tenant: TenantID, orderState: String) async throws -> String {
-    let (now, id, conversation) = (now(), Self.prefix + makeID(), makeID())
-    return try await write(tenant) { records in
+    let (now, id, conversation) = (directory.now(), Self.prefix + directory.makeID(), directory.makeID())
+    return try await directory.write(tenant) { records in
       try records.insert(AssistantSession(id: conversation, tenant: tenant, orderState: orderState, at: now))
       try records.insert(AssistantSession(id: id, tenant: tenant, orderState: "\"\(conversation)\"", at: now))
       return id
@@ -30,7 +30,7 @@ extension Directory {
   /// - Returns: the conversation's id.
   /// - Throws: `session_not_found`.
   package func joinConversation(_ tenant: TenantID, _ id: String) async throws -> String {
-    try await write(tenant) { records in
+    try await directory.write(tenant) { records in
       let conversation = try records.requireSession(tenant, id).id
       try records.run("UPDATE assistant_sessions SET joins = joins + 1 WHERE id = $1", conversation)
       return conversation
@@ -39,7 +39,7 @@ extension Directory {
 
   /// How often `joinConversation` was called.
   package func joins(_ tenant: TenantID, of conversation: String) async throws -> Int64 {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       try records.first(
         Int64.self, "SELECT joins FROM assistant_sessions WHERE id = $1 AND tenant = $2", conversation, tenant) ?? 0
     }
@@ -49,15 +49,15 @@ extension Directory {
   /// - Returns: the id of the connection's conversation.
   /// - Throws: `session_not_found`.
   package func useConnection(_ tenant: TenantID, _ id: String, orderState: String) async throws -> String {
-    let (connection, isThere) = try await store.readRecords { records in
+    let (connection, isThere) = try await directory.store.readRecords { records in
       let connection = try records.requireStored(tenant, id)
       return (connection, try records.isStored(connection.linked))
     }
     guard isThere else { return try await renewConversation(tenant, of: id, orderState: orderState) }
     // Updated often enough that the connection does not expire.
-    let now = now()
+    let now = directory.now()
     if connection.updatedAt < now.advanced(by: .seconds(-24 * 3600)) {
-      try await write(tenant) { records in
+      try await directory.write(tenant) { records in
         _ = try records.run("UPDATE assistant_sessions SET updated_at = $1 WHERE id = $2", now, id)
       }
     }
@@ -68,8 +68,8 @@ extension Directory {
   ///
   /// - Returns: the new conversation's id.
   package func renewConversation(_ tenant: TenantID, of connection: String, orderState: String) async throws -> String {
-    let (now, id) = (now(), makeID())
-    return try await write(tenant) { records in
+    let (now, id) = (directory.now(), directory.makeID())
+    return try await directory.write(tenant) { records in
       _ = try records.requireStored(tenant, connection)
       try records.insert(AssistantSession(id: id, tenant: tenant, orderState: orderState, at: now))
       try records.run(
@@ -87,7 +87,7 @@ extension Directory {
   package func endConnection(
     _ tenant: TenantID, _ id: String, hasOrder: @escaping @Sendable (AssistantSession) throws -> Bool = { _ in false }
   ) async throws {
-    try await write(tenant) { records in
+    try await directory.write(tenant) { records in
       let stored = try records.requireStored(tenant, id)
       guard Self.isConnection(id) else { return }
       try records.deleteSession(id)
@@ -113,7 +113,7 @@ extension RecordTransaction {
   /// - Throws: `session_not_found`.
   func requireSession(_ tenant: TenantID, _ id: String) throws -> AssistantSession {
     let stored = try requireStored(tenant, id)
-    return Directory.isConnection(id) ? try requireStored(tenant, stored.linked) : stored
+    return ConversationService.isConnection(id) ? try requireStored(tenant, stored.linked) : stored
   }
 
   fileprivate func isStored(_ id: String) throws -> Bool {

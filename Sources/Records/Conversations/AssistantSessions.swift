@@ -31,7 +31,7 @@ package struct AnsweredCall: Equatable, Sendable {
   }
 }
 
-extension Directory {
+extension ConversationService {
   /// How many results a session keeps.
   package static var rememberedCalls: Int { 100 }
 
@@ -39,8 +39,9 @@ extension Directory {
   package func beginSession(
     _ tenant: TenantID, phone: PhoneNumber?, orderState: String
   ) async throws -> AssistantSession {
-    let session = AssistantSession(id: makeID(), tenant: tenant, phone: phone, orderState: orderState, at: now())
-    return try await write(tenant) { records in
+    let session = AssistantSession(
+      id: directory.makeID(), tenant: tenant, phone: phone, orderState: orderState, at: directory.now())
+    return try await directory.write(tenant) { records in
       try records.insert(session)
       return session
     }
@@ -48,7 +49,7 @@ extension Directory {
 
   /// - Throws: `session_not_found`.
   package func session(_ tenant: TenantID, _ id: String) async throws -> AssistantSession {
-    try await store.readRecords { try $0.requireSession(tenant, id) }
+    try await directory.store.readRecords { try $0.requireSession(tenant, id) }
   }
 
   /// A session and its stored result for a call; nil if there is none.
@@ -57,7 +58,7 @@ extension Directory {
   package func session(
     _ tenant: TenantID, _ id: String, answering call: String?
   ) async throws -> (session: AssistantSession, answered: AnsweredCall?) {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       let session = try records.requireSession(tenant, id)
       return (session, try call.flatMap { try records.answeredCall($0, in: session.id) })
     }
@@ -74,7 +75,7 @@ extension Directory {
     _ tenant: TenantID, _ call: AnsweredCall?, in id: String,
     changing change: @escaping @Sendable (String, PhoneNumber?) throws -> (orderState: String, phone: PhoneNumber?)
   ) async throws -> AnsweredCall? {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       let session = try records.requireSession(tenant, id)
       if let call, let known = try records.answeredCall(call.id, in: session.id) { return known }
       let (orderState, phone) = try change(session.orderState, session.phone)
@@ -86,7 +87,7 @@ extension Directory {
       try records.run(
         "INSERT INTO assistant_calls (session, call, number, fingerprint, result) VALUES ($1, $2, $3, $4, $5)",
         session.id, call.id, version, call.fingerprint, call.result)
-      try records.run(SessionQueries.forgotten, session.id, version - Int64(Directory.rememberedCalls))
+      try records.run(SessionQueries.forgotten, session.id, version - Int64(ConversationService.rememberedCalls))
       return call
     }
   }
@@ -95,7 +96,7 @@ extension Directory {
   ///
   /// - Throws: `session_not_found`.
   package func replaceAnswer(_ tenant: TenantID, with call: AnsweredCall, in id: String) async throws {
-    try await write(tenant) { records in
+    try await directory.write(tenant) { records in
       _ = try records.run(
         "UPDATE assistant_calls SET fingerprint = $3, result = $4 WHERE session = $1 AND call = $2",
         try records.requireSession(tenant, id).id, call.id, call.fingerprint, call.result)
@@ -106,7 +107,7 @@ extension Directory {
   ///
   /// - Throws: `session_not_found`.
   package func deleteSession(_ tenant: TenantID, _ id: String) async throws {
-    try await write(tenant) { try $0.deleteSession(try $0.requireStored(tenant, id).id) }
+    try await directory.write(tenant) { try $0.deleteSession(try $0.requireStored(tenant, id).id) }
   }
 
   /// Deletes unused sessions of all tenants, oldest first.
@@ -118,8 +119,8 @@ extension Directory {
   package func deleteSessions(unusedFor age: Duration = .seconds(30 * 24 * 3600), atMost count: Int = 200) async throws
     -> Int
   {
-    let limit = now().advanced(by: .zero - age)
-    return try await store.writeRecords { records in
+    let limit = directory.now().advanced(by: .zero - age)
+    return try await directory.store.writeRecords { records in
       let old = try records.values(String.self, SessionQueries.unused, limit, count)
       for id in old { try records.deleteSession(id) }
       return old.count

@@ -78,15 +78,17 @@ extension Customer {
   fileprivate var linksBeginAt: Timestamp { linksRevokedAt ?? hasNumberSince }
 }
 
-extension Directory {
+extension CustomerService {
   /// Whose link this is.
   ///
   /// - Returns: nil if there is no customer with this number, if it became theirs after the link was created, or if the
   ///   link was revoked.
   package func owner(of link: CustomerLinks.Claim) async throws -> Customer? {
-    guard let customer = try await store.readRecords({ try $0.customer(link.tenant, link.phone) }) else { return nil }
+    guard let customer = try await directory.store.readRecords({ try $0.customer(link.tenant, link.phone) }) else {
+      return nil
+    }
     if let beginning = link.linksBeginAt { return beginning == customer.linksBeginAt ? customer : nil }
-    let isTheirs = customer.hasNumberSince <= link.issuedAt.advanced(by: Self.clockSkew)
+    let isTheirs = customer.hasNumberSince <= link.issuedAt.advanced(by: Directory.clockSkew)
     return isTheirs && customer.linksRevokedAt == nil ? customer : nil
   }
 
@@ -94,7 +96,7 @@ extension Directory {
   ///
   /// - Throws: `customer_not_found`.
   package func revokeLinks(_ tenant: TenantID, _ phone: PhoneNumber, by staff: StaffMember? = nil) async throws {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       // A time that no link has, whatever this node's clock says.
       let millis = max(now.millis, try records.requireCustomer(tenant, phone).linksBeginAt.millis + 1)
       try records.run(

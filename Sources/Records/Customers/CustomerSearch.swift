@@ -2,21 +2,21 @@ import Ordering
 package import RoomCore
 import Store
 
-extension Directory {
+extension CustomerService {
   /// It is compared with each customer.
   static let longestSearch = 200
 
   /// Customers whose name or number contains a text, last changed first.
   ///
   /// Reads all customers of the tenant, at about a million per second.
-  package func findCustomers(_ tenant: TenantID, _ text: String, atMost limit: Int = 50) async throws -> [Customer] {
+  package func search(_ tenant: TenantID, _ text: String, atMost limit: Int = 50) async throws -> [Customer] {
     guard text.unicodeScalars.count <= Self.longestSearch else {
       throw RecordRejection(.invalidField, "text must have at most \(Self.longestSearch) characters")
     }
     // In a number only digits count.
     let digits = text.filter { $0.isASCII && $0.isNumber }
     let isNumber = !digits.isEmpty && text.allSatisfy { $0.isNumber || $0.isWhitespace || "+-().".contains($0) }
-    return try await store.readRecords { records in
+    return try await directory.store.readRecords { records in
       try records.select(
         Customer.self,
         """

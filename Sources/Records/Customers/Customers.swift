@@ -2,16 +2,16 @@ package import Ordering
 package import RoomCore
 import Store
 
-extension Directory {
+extension CustomerService {
   /// Creates a customer, or changes the given fields of an existing one.
   ///
   /// - Throws: `RecordRejection`, `StoreError`.
-  package func upsertCustomer(
+  package func upsert(
     _ tenant: TenantID, _ phone: PhoneNumber, _ change: CustomerChange, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> (customer: Customer, isNew: Bool) {
     try change.check()
-    return try await writeNow(tenant) { records, now in
+    return try await directory.writeNow(tenant) { records, now in
       try records.log(StaffAction(.customerChanged), by: staff, at: now)
       guard var customer = try records.customer(tenant, phone) else {
         guard let name = change.name else { throw RecordRejection(.invalidField, "name must be given") }
@@ -30,8 +30,8 @@ extension Directory {
   }
 
   /// - Throws: `customer_not_found`.
-  package func customer(_ tenant: TenantID, _ phone: PhoneNumber) async throws -> Customer {
-    try await store.readWithOneStatement { try $0.requireCustomer(tenant, phone) }
+  package func get(_ tenant: TenantID, _ phone: PhoneNumber) async throws -> Customer {
+    try await directory.store.readWithOneStatement { try $0.requireCustomer(tenant, phone) }
   }
 }
 

@@ -62,12 +62,12 @@ extension RecordTransaction {
   }
 }
 
-extension Directory {
+extension CartService {
   /// Finishes the erasures whose orders have ended in another way, such as a bill that was never paid.
   func finishErasures(of tenant: TenantID) async throws {
-    let carts = try await store.readWithOneStatement {
+    let carts = try await directory.store.readWithOneStatement {
       try $0.values(String.self, "SELECT DISTINCT cart FROM deferred_erasures WHERE tenant = $1", tenant)
     }
-    for cart in carts { try await write(tenant) { try $0.eraseNotes(tenant, inCart: cart) } }
+    for cart in carts { try await directory.write(tenant) { try $0.eraseNotes(tenant, inCart: cart) } }
   }
 }

@@ -40,13 +40,13 @@ private struct Findings: Sendable {
   var calls: [Traces.StoredCall]
 }
 
-extension Directory {
+extension PersonalDataService {
   /// Everything is read at one moment.
   ///
   /// - Throws: `customer_not_found`.
   package func exportCustomer(_ tenant: TenantID, _ phone: PhoneNumber) async throws -> CustomerExport {
-    let now = now()
-    return try await store.readRecords { records in
+    let now = directory.now()
+    return try await directory.store.readRecords { records in
       let customer = try records.requireCustomer(tenant, phone)
       let circles = try records.allCircles(tenant, of: phone)
       return CustomerExport(
@@ -61,12 +61,12 @@ extension Directory {
   package func eraseCustomer(
     _ tenant: TenantID, _ phone: PhoneNumber, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws {
-    let (now, pseudonym) = (now(), Pseudonym(makeID()))
-    let (forms, names) = try await store.readRecords { records in
+    let (now, pseudonym) = (directory.now(), Pseudonym(directory.makeID()))
+    let (forms, names) = try await directory.store.readRecords { records in
       try (records.formsOnceWritten(tenant, of: phone), records.names(of: records.requireCustomer(tenant, phone)))
     }
     let (earlier, recent) = try await searchHistory(of: tenant, at: now) { try $0.search(tenant, forms, names, in: $1) }
-    try await write(tenant) { records in
+    try await directory.write(tenant) { records in
       let customer = try records.requireCustomer(tenant, phone)
       try condition.check(customer.version)
       let names = try records.names(of: customer)
@@ -179,8 +179,8 @@ extension CollaborativeOrders {
   package func eraseCustomer(
     _ tenant: TenantID, _ phone: PhoneNumber, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws {
-    try condition.check(try await directory.customer(tenant, phone).version)
+    try condition.check(try await directory.customers.get(tenant, phone).version)
     try await dismiss(tenant, phone)
-    try await directory.eraseCustomer(tenant, phone, by: staff, if: condition)
+    try await directory.personalData.eraseCustomer(tenant, phone, by: staff, if: condition)
   }
 }

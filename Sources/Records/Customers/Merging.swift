@@ -2,7 +2,7 @@ package import Ordering
 package import RoomCore
 import Store
 
-extension Directory {
+extension PersonalDataService {
   /// Gives a customer another phone number. If there is a customer with that number already, both become one, whose own
   /// data wins.
   ///
@@ -12,9 +12,9 @@ extension Directory {
     if condition: Precondition = .none
   ) async throws -> Customer {
     guard old != new else { throw RecordRejection(.invalidField, "the customer has this number already") }
-    let now = now()
+    let now = directory.now()
     let (earlier, recent) = try await searchHistory(of: tenant, at: now) { try $0.traces(tenant, of: old, in: $1) }
-    return try await write(tenant) { records in
+    return try await directory.write(tenant) { records in
       let before = try records.requireCustomer(tenant, old)
       try condition.check(before.version)
       let other = try records.customer(tenant, new)

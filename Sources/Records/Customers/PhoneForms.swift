@@ -3,10 +3,10 @@ import Store
 
 /// Customers are found by their stored numbers, so changing the form of numbers (`--phone`) requires rewriting them
 /// first.
-extension Directory {
+extension PersonalDataService {
   /// How many customers have numbers of this form, and how many do not.
   package func reach(of rule: PhoneRule) async throws -> (found: Int, lost: Int) {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       let row = try records.run(
         "SELECT count(*) AS total, count(CASE WHEN \(rule.condition) THEN 1 END) AS found FROM customers")[0]
       let (all, found): (Int, Int) = try (row["total"], row["found"])
@@ -22,7 +22,7 @@ extension Directory {
   package func rewritePhones(to rule: PhoneRule, countryCode: String) async throws -> (found: Int, lost: Int) {
     precondition((1...3).contains(countryCode.count) && countryCode.allSatisfy(\.isNumber), countryCode)
     let code = "+" + countryCode
-    try await store.writeRecords { records in
+    try await directory.store.writeRecords { records in
       for (table, name) in Self.phoneColumns {
         let column = "\(table).\(name)"
         let (new, isOld) =

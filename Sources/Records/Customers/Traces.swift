@@ -21,20 +21,20 @@ struct Traces: Sendable {
   typealias StoredCall = (session: String, call: String)
 }
 
-extension Directory {
+extension PersonalDataService {
   /// Searches all of a tenant's history, in periods that are short enough for a statement's timeout. The write that
   /// follows need only search `recent`.
   func searchHistory<Found: Sendable>(
     of tenant: TenantID, at now: Timestamp,
     _ search: @escaping @Sendable (any RecordTransaction, Range<Timestamp>) throws -> Found
   ) async throws -> (found: [Found], recent: Range<Timestamp>) {
-    let recent = now.advanced(by: .zero - Self.clockSkew)..<Range.always.upperBound
-    return try await asReport(of: tenant) {
-      let first = try await store.readRecords { try $0.firstOrderTime(of: tenant) } ?? now
+    let recent = now.advanced(by: .zero - Directory.clockSkew)..<Range.always.upperBound
+    return try await directory.asReport(of: tenant) {
+      let first = try await directory.store.readRecords { try $0.firstOrderTime(of: tenant) } ?? now
       let limits = stride(from: first.utcDay + 7, to: now.utcDay, by: 7).map { Timestamp(utcDay: $0) }
       var found: [Found] = []
       for (start, end) in zip([Range.always.lowerBound] + limits, limits + [recent.upperBound]) {
-        found.append(try await store.readRecords { try search($0, start..<end) })
+        found.append(try await directory.store.readRecords { try search($0, start..<end) })
       }
       return (found, recent)
     }

@@ -61,7 +61,7 @@ package final class EventFeed: Sendable {
   /// - Parameter event: the last event that the client has; nil: only later ones are sent.
   package func begin(_ tenant: TenantID, after event: String?) async throws -> Beginning {
     let history = state.withLock { $0.history }
-    let (last, resumed) = try await directory.marks(of: tenant, after: event)
+    let (last, resumed) = try await directory.events.marks(of: tenant, after: event)
     return Beginning(
       tenant: tenant, mark: resumed ?? last, last: last, event: resumed == nil ? last.id : nil,
       hasGap: event != nil && resumed == nil, history: history)
@@ -131,8 +131,8 @@ package final class EventFeed: Sendable {
   private func read(_ tail: EventTail, _ clock: some Clock<Duration>) async {
     while let (last, lacksPositions) = tail.nextRead() {
       do {
-        if lacksPositions { try await directory.positionEvents(of: tail.tenant) }
-        guard let events = try await directory.events(of: tail.tenant, after: last, limit: Self.mostAtOnce) else {
+        if lacksPositions { try await directory.events.positionEvents(of: tail.tenant) }
+        guard let events = try await directory.events.list(of: tail.tenant, after: last, limit: Self.mostAtOnce) else {
           state.withLock { if $0.tails[tail.tenant] === tail { $0.tails[tail.tenant] = nil } }
           return tail.end(.gap)
         }
@@ -154,7 +154,7 @@ package final class EventFeed: Sendable {
   func look() async {
     let marks = state.withLock { $0.tails }.values.map { (tenant: $0.tenant, last: $0.last) }
     do {
-      for news in try await directory.tenantsWithNews(since: marks) {
+      for news in try await directory.events.tenantsWithNews(since: marks) {
         wake(news.tenant, lacksPositions: news.lacksPositions)
       }
       state.withLock { ($0.failures, $0.answeredAt) = (0, directory.now()) }

@@ -70,13 +70,13 @@ extension RecordTransaction {
   }
 }
 
-extension Directory {
+extension EventService {
   /// A tenant's events after a mark, in order.
   ///
   /// - Returns: nil if the store no longer has the mark's event, because it was deleted or its commit was lost.
-  func events(of tenant: TenantID, after mark: EventMark, limit: Int) async throws -> [LoggedEvent]? {
+  func list(of tenant: TenantID, after mark: EventMark, limit: Int) async throws -> [LoggedEvent]? {
     let isFirst = mark == .start
-    let rows = try await store.readWithOneStatement { records in
+    let rows = try await directory.store.readWithOneStatement { records in
       try records.run(EventQueries.from, tenant, mark.position, isFirst ? limit : limit + 1)
     }
     let events = try rows.map { row in
@@ -92,7 +92,7 @@ extension Directory {
 
   /// A tenant's last event, and where a client continues that has the given one: nil if that is not possible.
   func marks(of tenant: TenantID, after id: String?) async throws -> (last: EventMark, resumed: EventMark?) {
-    let (last, resumed, isComplete) = try await store.readRecords { records in
+    let (last, resumed, isComplete) = try await directory.store.readRecords { records in
       try records.expect { _ = try $0.eventsWithoutPosition(of: tenant) }
       return try (
         records.lastEvent(of: tenant), id.flatMap { try records.mark(after: $0, of: tenant) },
@@ -100,7 +100,7 @@ extension Directory {
       )
     }
     if isComplete { return (last, resumed) }
-    return try await write(tenant) { records in
+    return try await directory.write(tenant) { records in
       try records.positionEvents()
       return try (records.lastEvent(of: tenant), id.flatMap { try records.mark(after: $0, of: tenant) })
     }
@@ -112,24 +112,28 @@ extension Directory {
   ) async throws -> [(tenant: TenantID, lacksPositions: Bool)] {
     guard !marks.isEmpty else { return [] }
     let list = RowList(marks.map { [$0.tenant, $0.last.id] }).text
-    return try await store.readWithOneStatement { try $0.run(EventQueries.withNews, list) }
+    return try await directory.store.readWithOneStatement { try $0.run(EventQueries.withNews, list) }
       .map { try ($0["tenant"], $0["without_position"] as String? != nil) }
   }
 
   func positionEvents(of tenant: TenantID) async throws {
-    _ = try await write(tenant) { try $0.positionEvents() }
+    _ = try await directory.write(tenant) { try $0.positionEvents() }
   }
 
   /// Deletes old events. Of a tenant's last one the id and the position stay, so that streams can continue after it.
   ///
   /// - Returns: the number of deleted events, at most `count`.
-  package func deleteEvents(
+  package func deleteExpired(
     olderThan age: Duration = .seconds(24 * 3600), atMost count: Int = 200
   ) async throws -> Int {
-    let limit = now().advanced(by: .zero - age)
-    let deleted = try await store.writeWithOneStatement { try $0.run(EventQueries.deleteOld, limit, count).count }
+    let limit = directory.now().advanced(by: .zero - age)
+    let deleted = try await directory.store.writeWithOneStatement {
+      try $0.run(EventQueries.deleteOld, limit, count).count
+    }
     guard deleted < count else { return deleted }
-    let emptied = try await store.writeWithOneStatement { try $0.run(EventQueries.emptyOld, limit, count - deleted) }
+    let emptied = try await directory.store.writeWithOneStatement {
+      try $0.run(EventQueries.emptyOld, limit, count - deleted)
+    }
     return deleted + emptied.count
   }
 }

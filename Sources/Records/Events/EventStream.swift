@@ -21,7 +21,7 @@ package final class EventStream {
       case .over(let ending): return end(ending)
       case .ready(let events): return pass(events)
       case .behind:
-        let events = try await directory.events(of: tail.tenant, after: mark, limit: EventFeed.mostAtOnce)
+        let events = try await directory.events.list(of: tail.tenant, after: mark, limit: EventFeed.mostAtOnce)
         // The tail has seen later ones.
         guard let events, !events.isEmpty else { return end(.gap) }
         return pass(events[...])

@@ -43,7 +43,7 @@ extension CollaborativeOrders {
     let (tenant, type, id) = (state.tenant, change.type, directory.makeID())
     // Erasing and deleting a contact go by the record of its order.
     try await update(room)
-    let listed = try await directory.menuIfAny(tenant)?.charges(of: type) ?? Charges()
+    let listed = try await directory.menus.findOrSample(tenant)?.charges(of: type) ?? Charges()
     let command = try await directory.writeNow(tenant) { records, now in
       let schedule = Schedule(try records.settings(of: tenant))
       try schedule.service.requireOffers(type)
@@ -64,7 +64,7 @@ extension CollaborativeOrders {
       return try schedule.service.command(type, at: change.wantedAt, to: entered, listed.delivery, in: state.currency)
     }
     let changed = try await ask(operation(command, by: host), room).state ?? state
-    return try await directory.fulfilment(in: room, changed, shownTo: host)
+    return try await directory.fulfilment.get(in: room, changed, shownTo: host)
   }
 
   /// Gives a circle's delivery the fee and the minimum of its initiator's stored address.
@@ -90,11 +90,11 @@ extension CollaborativeOrders {
   }
 }
 
-extension Directory {
-  package func fulfilment(
+extension FulfilmentService {
+  package func get(
     in room: RoomID, _ state: CollaborativeOrder, shownTo participant: ParticipantID
   ) async throws -> ShownFulfilment {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       let entered = try records.contact(of: state)
       var fulfilment = try records.fulfilment(in: room, state)
       if fulfilment.contact != nil, entered == nil { fulfilment.isComplete = fulfilment.type == .dineIn }
@@ -114,7 +114,7 @@ extension Directory {
     in room: RoomID, _ state: CollaborativeOrder, by host: ParticipantID, from address: String? = nil
   ) async throws -> Timestamp {
     try state.requireRunning(hostedBy: host)
-    return try await writeNow(state.tenant) { records, now in
+    return try await directory.writeNow(state.tenant) { records, now in
       let fulfilment = try records.fulfilment(in: room, state)
       let booking = Booking(
         order: CollaborativeOrderRecord(room: room, state).id, tenant: state.tenant, type: fulfilment.type,

@@ -49,18 +49,18 @@ extension OrderContact: StoredRecord {
   }
 }
 
-extension Directory {
+extension FulfilmentService {
   /// An order's contact, if this participant has entered it.
   package func contact(of state: CollaborativeOrder, shownTo participant: ParticipantID) async throws -> Contact? {
     guard state.fulfilment?.contact != nil else { return nil }
-    return try await store.readRecords { try $0.contact(of: state)?.shown(to: participant) }
+    return try await directory.store.readRecords { try $0.contact(of: state)?.shown(to: participant) }
   }
 
   /// Deletes the contacts of orders that have ended without reaching the kitchen.
   package func deleteUnusedContacts() async throws {
     // An order that old has lost its room.
-    let limit = now().advanced(by: .seconds(-60 * 24 * 3600))
-    try await inBatches(
+    let limit = directory.now().advanced(by: .seconds(-60 * 24 * 3600))
+    try await directory.inBatches(
       """
       DELETE FROM order_contacts WHERE id IN (
         SELECT id FROM order_contacts u WHERE is_placed = 0 AND (created_at < $1 OR (
@@ -71,7 +71,7 @@ extension Directory {
             SELECT 1 FROM bills b WHERE b.id = u.collaborative_order AND b.placed_at IS NULL AND b.status = 'open')))
         ORDER BY created_at LIMIT $2) AND is_placed + 0 = 0
       RETURNING id
-      """, limit, Self.batchSize)
+      """, limit, Directory.batchSize)
   }
 }
 

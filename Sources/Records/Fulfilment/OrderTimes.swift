@@ -30,13 +30,13 @@ package struct OrderTimes: Sendable {
   }
 }
 
-extension Directory {
+extension FulfilmentService {
   private static let mostPauseMinutes: Int64 = 24 * 60
 
   /// - Parameter type: nil for the first that the restaurant offers.
   package func orderTimes(of tenant: TenantID, for type: OrderType?) async throws -> OrderTimes {
-    let now = now()
-    return try await store.readRecords { records in
+    let now = directory.now()
+    return try await directory.store.readRecords { records in
       let schedule = Schedule(try records.settings(of: tenant))
       let full = try schedule.service.ordersPerQuarter.map { try records.fullQuarters(of: tenant, limit: $0, at: now) }
       return OrderTimes(schedule, for: type ?? schedule.service.orderTypes.first ?? .dineIn, full: full ?? [], at: now)
@@ -50,14 +50,16 @@ extension Directory {
     guard (1...Self.mostPauseMinutes).contains(minutes) else {
       throw RecordRejection(.invalidField, "minutes must be from 1 to \(Self.mostPauseMinutes)")
     }
-    let end = now().advanced(by: .seconds(60 * minutes))
-    return try await changeTenant(tenant, by: staff, as: StaffAction(.ordersPaused, nil, "\(minutes)")) { tenant, _ in
+    let end = directory.now().advanced(by: .seconds(60 * minutes))
+    return try await directory.tenants.changeTenant(
+      tenant, by: staff, as: StaffAction(.ordersPaused, nil, "\(minutes)")
+    ) { tenant, _ in
       tenant.settings.pausedUntil = end
     }
   }
 
   package func resumeOrders(of tenant: TenantID, by staff: StaffMember? = nil) async throws -> Tenant {
-    try await changeTenant(tenant, by: staff, as: StaffAction(.ordersResumed)) { tenant, _ in
+    try await directory.tenants.changeTenant(tenant, by: staff, as: StaffAction(.ordersResumed)) { tenant, _ in
       tenant.settings.pausedUntil = nil
     }
   }

@@ -124,10 +124,10 @@ extension RecordTransaction {
   }
 }
 
-extension Directory {
+extension FulfilmentService {
   /// Deletes the places in quarters that ended more than a day ago. A bill may keep a hold for so long.
   package func deletePlaces() async throws {
-    let limit = now().advanced(by: .seconds(-24 * 3600))
-    try await deleteRows(of: "quarter_places", where: "quarter", isBefore: limit)
+    let limit = directory.now().advanced(by: .seconds(-24 * 3600))
+    try await directory.deleteRows(of: "quarter_places", where: "quarter", isBefore: limit)
   }
 }

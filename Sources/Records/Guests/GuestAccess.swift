@@ -41,8 +41,8 @@ package struct GuestAccess: Sendable {
     guard isCustomer ? true : try await rule(of: tenant) == .anybody else {
       throw RecordRejection(.noGuests, "only the restaurant and its customers may start an order")
     }
-    let entry = directory.beginOrder(tenant, key: key)
-    return (entry, try await directory.invite(toNew: entry))
+    let entry = directory.invitations.beginOrder(tenant, key: key)
+    return (entry, try await directory.invitations.invite(toNew: entry))
   }
 
   /// Lets in somebody with an invitation's code.
@@ -54,13 +54,13 @@ package struct GuestAccess: Sendable {
     _ code: String, key: String, name: String?
   ) async throws -> (entry: Entry, invitation: Invitation) {
     if let name { try TextRule.name.require(name, "name") }
-    let (invitation, last) = try await directory.invitation(withCode: code)
+    let (invitation, last) = try await directory.invitations.get(withCode: code)
     try await requireGuests(at: invitation.tenant)
     var room = last
     if case .table = invitation.place { room = try await seat(invitation, last, .scanning(key: key)) }
     guard let room else { throw RecordRejection(.invitationNotFound, "this invitation leads to no order") }
     try await requireWelcome(Entry.participant(in: room, key: key), in: room, by: invitation)
-    let entry = try await directory.enter(room, by: invitation, key: key)
+    let entry = try await directory.invitations.enter(room, by: invitation, key: key)
     if let name { try await join(entry, called: name) }
     return (entry, invitation)
   }

@@ -40,10 +40,10 @@ extension GuestCircle: StoredRecord {
   }
 }
 
-extension Directory {
+extension CartService {
   /// Deletes guests' circles that have not ordered for a year.
   package func deleteGuestCircles() async throws {
-    let limit = now().advanced(by: .seconds(-365 * 24 * 3600))
-    try await deleteRows(of: "guest_circles", key: "collaborative_order", where: "used_at", isBefore: limit)
+    let limit = directory.now().advanced(by: .seconds(-365 * 24 * 3600))
+    try await directory.deleteRows(of: "guest_circles", key: "collaborative_order", where: "used_at", isBefore: limit)
   }
 }

@@ -27,7 +27,7 @@ package struct Entry: Equatable, Sendable {
   static func isGuest(_ participant: ParticipantID) -> Bool { participant.value.hasPrefix(prefix) }
 }
 
-extension Directory {
+extension InvitationService {
   /// Creates an invitation to an order.
   ///
   /// - Parameter most: how many the order may have.
@@ -36,10 +36,10 @@ extension Directory {
     _ tenant: TenantID, to room: RoomID, _ terms: Invitation.Terms = .none, atMost most: Int = Invitation.maxOfHost
   ) async throws -> Invitation {
     let invitation = try make(tenant, .order(room), terms)
-    try await write(tenant) { records in
+    try await directory.write(tenant) { records in
       let made = try records.run(
         "SELECT id FROM invitations WHERE session_id = $1 AND table_name IS NULL LIMIT $2", room, most)
-      guard made.count < most || !hasGuestQuotas else {
+      guard made.count < most || !directory.hasGuestQuotas else {
         throw RecordRejection(
           .tooManyInvitations, "an order has at most \(most) invitations: several guests can share one")
       }
@@ -51,7 +51,9 @@ extension Directory {
   /// The first invitation to a room that nobody knows yet. It need not wait for the tenant's turn.
   func invite(toNew entry: Entry) async throws -> Invitation {
     let invitation = try make(entry.tenant, .order(entry.room), .none)
-    try await store.writeWithOneStatement { try $0.insert(InvitationRow(invitation: invitation, room: entry.room)) }
+    try await directory.store.writeWithOneStatement {
+      try $0.insert(InvitationRow(invitation: invitation, room: entry.room))
+    }
     return invitation
   }
 
@@ -62,7 +64,7 @@ extension Directory {
       throw RecordRejection(.invalidField, "a table's name has 1 to 64 bytes without control characters")
     }
     let new = try make(tenant, .table(table), .none)
-    return try await write(tenant) { records in
+    return try await directory.write(tenant) { records in
       if let known = try records.code(tenant, atTable: table)?.invitation { return (known, false) }
       try records.insert(InvitationRow(invitation: new))
       return (new, true)
@@ -77,7 +79,7 @@ extension Directory {
     _ tenant: TenantID, ofTable table: String, by staff: StaffMember? = nil
   ) async throws -> Invitation {
     let new = try make(tenant, .table(table), .none)
-    try await write(tenant) { records in
+    try await directory.write(tenant) { records in
       try records.withdraw(try records.requireInvitation(tenant, atTable: table), at: new.createdAt)
       try records.insert(InvitationRow(invitation: new))
       try records.log(StaffAction(.tableCodeReplaced, table, table), by: staff, at: new.createdAt)
@@ -89,7 +91,7 @@ extension Directory {
   ///
   /// - Throws: `invitation_not_found` if the table has no code.
   package func clearTable(_ tenant: TenantID, _ table: String, by staff: StaffMember? = nil) async throws {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       _ = try records.requireInvitation(tenant, atTable: table)
       try records.clear(tenant, table: table, at: now)
       try records.log(StaffAction(.tableCleared, table), by: staff, at: now)
@@ -97,30 +99,31 @@ extension Directory {
   }
 
   private func make(_ tenant: TenantID, _ place: Invitation.Place, _ terms: Invitation.Terms) throws -> Invitation {
-    let now = now()
+    let now = directory.now()
     try terms.check(at: now)
     return Invitation(
-      id: makeID(), code: makeID(), tenant: tenant, place: place, createdAt: now, expiresAt: terms.expiresAt,
+      id: directory.makeID(), code: directory.makeID(), tenant: tenant, place: place, createdAt: now,
+      expiresAt: terms.expiresAt,
       mostGuests: terms.mostGuests)
   }
 
   /// The invitations to an order, oldest first, expired ones included.
-  package func invitations(to room: RoomID) async throws -> [Invitation] {
-    try await store.readRecords {
+  package func list(to room: RoomID) async throws -> [Invitation] {
+    try await directory.store.readRecords {
       try $0.invitations("session_id = $1 AND table_name IS NULL", room).map(\.invitation)
     }
   }
 
   /// The tenant of a room in which nobody has started an order yet, if an invitation or a table leads there.
   package func tenant(inviting room: RoomID) async throws -> TenantID? {
-    try await store.readWithOneStatement {
+    try await directory.store.readWithOneStatement {
       try $0.first(TenantID.self, "SELECT tenant FROM invitations WHERE session_id = $1 LIMIT 1", room)
     }
   }
 
   /// The invitations at a tenant's tables.
   package func tableInvitations(of tenant: TenantID) async throws -> [Invitation] {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       try records.invitations("tenant = $1 AND table_name IS NOT NULL AND withdrawn_at IS NULL", tenant)
         .map(\.invitation)
     }
@@ -132,7 +135,7 @@ extension Directory {
   package func withdraw(
     _ tenant: TenantID, _ id: String, at place: Invitation.Place? = nil, by staff: StaffMember? = nil
   ) async throws -> Invitation {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       let found = try records.invitations("id = $1", id).first?.invitation
       guard var invitation = found, invitation.tenant == tenant, place == nil || invitation.place == place else {
         throw RecordRejection(.invitationNotFound, "there is no such invitation")
@@ -148,9 +151,9 @@ extension Directory {
   /// The invitation with this code and its room; nil for a table without an order yet.
   ///
   /// - Throws: `invitation_not_found`, `invitation_ended`.
-  package func invitation(withCode code: String) async throws -> (invitation: Invitation, room: RoomID?) {
-    let now = now()
-    return try await store.readWithOneStatement { records in
+  package func get(withCode code: String) async throws -> (invitation: Invitation, room: RoomID?) {
+    let now = directory.now()
+    return try await directory.store.readWithOneStatement { records in
       guard let found = try records.invitations("code = $1", code).first else {
         throw RecordRejection(.invitationNotFound, "there is no such invitation: ask for a new link")
       }
@@ -164,9 +167,9 @@ extension Directory {
   /// - Parameter key: a secret of the guest's browser.
   /// - Throws: `limit_exceeded` if the invitation has too many guests.
   package func enter(_ room: RoomID, by invitation: Invitation, key: String) async throws -> Entry {
-    let (now, entry) = (now(), Entry(tenant: invitation.tenant, room: room, key: key))
+    let (now, entry) = (directory.now(), Entry(tenant: invitation.tenant, room: room, key: key))
     guard let most = invitation.mostGuests.map({ min($0, Invitation.maxCounted) }) else { return entry }
-    try await write(invitation.tenant) { records in
+    try await directory.write(invitation.tenant) { records in
       let guests = try records.values(
         ParticipantID.self, "SELECT participant FROM invitation_guests WHERE invitation = $1", invitation.id)
       if guests.contains(entry.participant) { return }
@@ -183,11 +186,11 @@ extension Directory {
   /// Deletes invitations to orders that ended long ago.
   ///
   /// - Returns: the number of deleted invitations, at most `count`.
-  package func deleteInvitations(
+  package func deleteExpired(
     olderThan age: Duration = .seconds(60 * 24 * 3600), atMost count: Int = 200
   ) async throws -> Int {
-    let limit = now().advanced(by: .zero - age)
-    return try await store.writeRecords { records in
+    let limit = directory.now().advanced(by: .zero - age)
+    return try await directory.store.writeRecords { records in
       let old = try records.values(
         String.self,
         "SELECT id FROM invitations WHERE table_name IS NULL AND created_at < $1 ORDER BY created_at LIMIT $2", limit,
@@ -202,7 +205,7 @@ extension Directory {
 
   /// Remembers that a guest is a customer, so that the order is among the customer's own.
   package func note(_ entry: Entry, is phone: PhoneNumber) async throws {
-    try await writeNow(entry.tenant) { records, now in
+    try await directory.writeNow(entry.tenant) { records, now in
       let name = try records.requireCustomer(entry.tenant, phone).name
       let known = KnownParticipant(
         order: entry.room.name, tenant: entry.tenant, phone: phone, id: entry.participant, name: name, joinedAt: now)
@@ -212,7 +215,7 @@ extension Directory {
 
   /// A place in a new room for somebody who starts an order.
   package func beginOrder(_ tenant: TenantID, key: String) -> Entry {
-    guard let room = RoomID(makeID()) else { preconditionFailure("an id that is not a room's name") }
+    guard let room = RoomID(directory.makeID()) else { preconditionFailure("an id that is not a room's name") }
     return Entry(tenant: tenant, room: room, key: key)
   }
 }

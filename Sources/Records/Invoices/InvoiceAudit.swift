@@ -24,14 +24,14 @@ private struct Series: Hashable, Sendable {
   }
 }
 
-extension Directory {
+extension AuditService {
   /// Reads in parts, so a server may go on issuing.
   ///
   /// - Parameters:
   ///   - tenant: nil for all.
   ///   - period: in which they were issued. Numbers that are missing at its ends are not found.
-  package func auditInvoices(of tenant: TenantID?, in period: Range<Timestamp> = .always) async throws -> InvoiceAudit {
-    let counters = try await store.readRecords { records in
+  package func invoices(of tenant: TenantID?, in period: Range<Timestamp> = .always) async throws -> InvoiceAudit {
+    let counters = try await directory.store.readRecords { records in
       try records.run("SELECT tenant, series, last FROM invoice_numbers ORDER BY tenant, series").map { row in
         try (series: Series(tenant: row["tenant"], name: row["series"]), last: row["last"] as Int64)
       }
@@ -42,7 +42,9 @@ extension Directory {
     var place = (series: Series(tenant: tenant ?? TenantID(""), name: ""), serial: Int64(0))
     while true {
       let (series, serial) = place
-      let page = try await store.readRecords { try $0.auditedInvoices(of: tenant, in: period, after: series, serial) }
+      let page = try await directory.store.readRecords {
+        try $0.auditedInvoices(of: tenant, in: period, after: series, serial)
+      }
       if page.isEmpty { break }
       for (invoice, faults) in page {
         place = (Series(tenant: invoice.tenant, name: invoice.number.series), invoice.number.serial)
@@ -69,8 +71,8 @@ extension Directory {
   private func servedWithoutInvoice(_ tenant: TenantID, in period: Range<Timestamp>) async throws -> [String] {
     var (orders, token): ([String], PageToken?) = ([], PageToken(time: period.upperBound.millis, id: ""))
     repeat {
-      let page = try await store.readRecords { [token] in
-        try $0.page(Self.served, tenant, period.lowerBound, size: Self.batchSize, after: token)
+      let page = try await directory.store.readRecords { [token] in
+        try $0.page(Self.served, tenant, period.lowerBound, size: Directory.batchSize, after: token)
       }
       orders += page.entries.compactMap(\.self)
       token = page.next

@@ -25,7 +25,7 @@ package struct InvoiceTable: Sendable {
     var (keys, taxes, token): ([Key], Set<String>, PageToken?) = ([], [], nil)
     repeat {
       let page = try await directory.asReport(of: tenant) {
-        try await directory.invoices(tenant, selection, size: Directory.batchSize, after: token)
+        try await directory.invoices.list(tenant, selection, size: Directory.batchSize, after: token)
       }
       keys += page.entries.map(\.sortKey)
       taxes.formUnion(page.entries.flatMap(\.effect.taxes).map { Self.heading(of: $0.rate) })
@@ -38,7 +38,7 @@ package struct InvoiceTable: Sendable {
       token = page.next
     } while token != nil
     (self.directory, self.tenant, self.keys, self.taxes) = (directory, tenant, keys.sorted(by: <), taxes.sorted())
-    calendar = try await directory.calendar(of: tenant)
+    calendar = try await directory.invoices.calendar(of: tenant)
   }
 
   /// Writes a CSV file in parts, oldest first.

@@ -16,14 +16,13 @@ package struct InvoiceSelection: Sendable {
   }
 }
 
-extension Directory {
+extension InvoiceService {
   /// Issues an order's invoice, unless it has one.
   ///
   /// - Returns: all its invoices and credit notes, oldest first.
   /// - Throws: `order_not_found`, or `invalid_transition` if it was cancelled without an invoice.
-  package func issueInvoice(_ tenant: TenantID, for id: String, by staff: StaffMember? = nil) async throws -> [Invoice]
-  {
-    try await writeNow(tenant) { records, now in
+  package func issue(_ tenant: TenantID, for id: String, by staff: StaffMember? = nil) async throws -> [Invoice] {
+    try await directory.writeNow(tenant) { records, now in
       let order = try records.requireOrder(tenant, id)
       var sale = try records.sale(of: order)
       sale.requestInvoice()
@@ -41,8 +40,10 @@ extension Directory {
   /// Oldest first.
   ///
   /// - Throws: `order_not_found`.
-  package func invoices(_ tenant: TenantID, ofOrder id: String) async throws -> [Invoice] {
-    try await store.readRecords { try $0.invoices(tenant, of: try $0.requireOrder(tenant, id).invoiceSubject) }
+  package func list(_ tenant: TenantID, ofOrder id: String) async throws -> [Invoice] {
+    try await directory.store.readRecords {
+      try $0.invoices(tenant, of: try $0.requireOrder(tenant, id).invoiceSubject)
+    }
   }
 
   /// Those of a room's order, or of the sitting that the room belongs to. Oldest first.
@@ -50,10 +51,10 @@ extension Directory {
   /// - Parameters:
   ///   - state: the room's present order; nil if nobody has joined it.
   ///   - person: who asks. The next party may have got a room of a sitting that has ended since.
-  package func invoices(
+  package func list(
     _ tenant: TenantID, in room: RoomID, _ state: CollaborativeOrder?, for person: ParticipantID?
   ) async throws -> [Invoice] {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       let sitting = try records.sitting(of: room, for: person)?.sitting.id.name
       let subjects = [sitting, state.map { CollaborativeOrderRecord(room: room, $0).id }].compactMap(\.self)
       return try Set(subjects).sorted().flatMap { try records.invoices(tenant, of: $0) }
@@ -61,8 +62,8 @@ extension Directory {
   }
 
   /// - Throws: `invoice_not_found`.
-  package func invoice(_ tenant: TenantID, _ id: String) async throws -> Invoice {
-    let found = try await store.readWithOneStatement {
+  package func get(_ tenant: TenantID, _ id: String) async throws -> Invoice {
+    let found = try await directory.store.readWithOneStatement {
       try $0.select(Invoice.self, "WHERE tenant = $1 AND id = $2", tenant, id).first
     }
     guard let found else { throw RecordRejection(.invoiceNotFound, "there is no such invoice") }
@@ -70,17 +71,17 @@ extension Directory {
   }
 
   /// Newest first.
-  package func invoices(
+  package func list(
     _ tenant: TenantID, _ selection: InvoiceSelection, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<Invoice> {
     let (query, period) = (selection.time == .issued ? Invoice.byIssue : Invoice.byOrder, selection.period)
-    return try await store.readWithOneStatement {
+    return try await directory.store.readWithOneStatement {
       try $0.page(query, tenant, period.lowerBound, period.upperBound, size: size, after: after)
     }
   }
 
   package func calendar(of tenant: TenantID) async throws -> BusinessCalendar {
-    BusinessCalendar(try await tenantIfAny(tenant)?.settings ?? .none)
+    BusinessCalendar(try await directory.tenants.find(tenant)?.settings ?? .none)
   }
 }
 

@@ -81,7 +81,7 @@ package struct DishChange: RecordRequest {
   }
 }
 
-extension Directory {
+extension MenuService {
   /// Changes one dish, whatever else changes at the same time.
   ///
   /// - Returns: nil if the menu has no dish with this id.
@@ -90,7 +90,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, _ change: DishChange, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> (dish: Menu.Dish, menu: Menu)? {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       let known = try records.requireMenu(tenant)
       try condition.check(known.version)
       var dishes = known.dishes

@@ -13,7 +13,7 @@ package final class MenuCache: Sendable {
   private struct Entry {
     var context: TenantContext
     var schedule: Schedule
-    var versions: Directory.Versions
+    var versions: MenuService.Versions
     /// The number of refreshes since a room has used it.
     var idleLooks = 0
   }
@@ -52,9 +52,9 @@ package final class MenuCache: Sendable {
     guard let tenant else { return }
     do {
       var context = base
-      let stored = try await directory.storedMenu(tenant)
-      context.menu = stored ?? directory.sampleMenu(of: tenant)
-      let known = try await directory.tenantIfAny(tenant)
+      let stored = try await directory.menus.find(tenant)
+      context.menu = stored ?? directory.menus.sample(of: tenant)
+      let known = try await directory.tenants.find(tenant)
       context.currency = context.menu?.currency ?? known?.currency ?? base.currency
       context.hasRecords = known != nil || context.menu != nil
       let schedule = Schedule(known?.settings ?? .none)
@@ -62,7 +62,7 @@ package final class MenuCache: Sendable {
       entries.withLock { [context] entries in
         entries[tenant] = Entry(
           context: context, schedule: schedule,
-          versions: Directory.Versions(menu: stored?.version ?? 0, settings: known?.version ?? 0),
+          versions: MenuService.Versions(menu: stored?.version ?? 0, settings: known?.version ?? 0),
           idleLooks: entries[tenant]?.idleLooks ?? 0)
       }
     } catch {
@@ -95,7 +95,7 @@ package final class MenuCache: Sendable {
     }
     guard !known.isEmpty else { return }
     do {
-      let changed = try await directory.tenants(differingFrom: known.mapValues(\.versions))
+      let changed = try await directory.menus.tenants(differingFrom: known.mapValues(\.versions))
       let now = directory.now()
       for (tenant, old) in known {
         guard changed.contains(tenant) || old.schedule.closure(at: now) != old.context.closure else { continue }
@@ -116,7 +116,7 @@ package final class MenuCache: Sendable {
   }
 }
 
-extension Directory {
+extension MenuService {
   /// 0 stands for a missing record.
   fileprivate struct Versions {
     let menu: Int64
@@ -132,6 +132,6 @@ extension Directory {
   /// The tenants whose menus or settings have other versions than these.
   fileprivate func tenants(differingFrom known: [TenantID: Versions]) async throws -> Set<TenantID> {
     let list = RowList(known.map { [$0.key, $0.value.menu, $0.value.settings] }).text
-    return Set(try await store.readWithOneStatement { try $0.values(TenantID.self, Self.comparison, list) })
+    return Set(try await directory.store.readWithOneStatement { try $0.values(TenantID.self, Self.comparison, list) })
   }
 }

@@ -3,17 +3,17 @@ package import Ordering
 package import RoomCore
 import Store
 
-extension Directory {
+extension MenuService {
   /// Creates or replaces a menu. Its charges stay.
   ///
   /// - Throws: `version_mismatch`, or `invalid_field` if guests could not pay in a new currency.
-  package func putMenu(
+  package func put(
     _ tenant: TenantID, _ dishes: [Menu.Dish], currency: Currency, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> Menu {
-    let now = now()
+    let now = directory.now()
     try Menu(tenant: tenant, currency: currency, dishes: dishes, updatedAt: now, version: 1).check()
-    return try await write(tenant) { records in
+    return try await directory.write(tenant) { records in
       let known = try records.menu(tenant)
       try condition.check(known?.version)
       if let own = try records.first(
@@ -29,11 +29,11 @@ extension Directory {
   ///
   /// - Parameter areIncluded: whether the prices include the rates, so that no tax is added.
   /// - Throws: `menu_not_found`, `version_mismatch`, `invalid_field`.
-  package func putMenuCharges(
+  package func putCharges(
     _ tenant: TenantID, _ request: OrderCommand.ChargesRequest, taxRates: [TaxRate] = [], areIncluded: Bool = false,
     by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Menu {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       let known = try records.requireMenu(tenant)
       try condition.check(known.version)
       var charges = try Charges(ofMenu: request, taxRates, in: known.currency)
@@ -48,8 +48,8 @@ extension Directory {
   }
 
   /// The number of menus in each other currency, without those of tenants that have chosen it.
-  package func menus(inOthersThan currency: Currency) async throws -> [(currency: String, count: Int)] {
-    try await store.readRecords { records in
+  package func count(inOthersThan currency: Currency) async throws -> [(currency: String, count: Int)] {
+    try await directory.store.readRecords { records in
       try records.run(
         """
         SELECT currency, count(*) AS count FROM menus
@@ -61,21 +61,21 @@ extension Directory {
   }
 
   /// - Throws: `menu_not_found` if the tenant has none.
-  package func menu(_ tenant: TenantID) async throws -> Menu {
-    try await store.readRecords { try $0.requireMenu(tenant) }
+  package func get(_ tenant: TenantID) async throws -> Menu {
+    try await directory.store.readRecords { try $0.requireMenu(tenant) }
   }
 
   /// Nil if the tenant has none.
-  package func storedMenu(_ tenant: TenantID) async throws -> Menu? {
-    try await store.readRecords { try $0.menu(tenant) }
+  package func find(_ tenant: TenantID) async throws -> Menu? {
+    try await directory.store.readRecords { try $0.menu(tenant) }
   }
 
   /// The sample menu, if its tenant has none of its own.
-  package func menuIfAny(_ tenant: TenantID) async throws -> Menu? {
-    try await storedMenu(tenant) ?? sampleMenu(of: tenant)
+  package func findOrSample(_ tenant: TenantID) async throws -> Menu? {
+    try await find(tenant) ?? sample(of: tenant)
   }
 
-  func sampleMenu(of tenant: TenantID) -> Menu? { tenant == sampleMenu?.tenant ? sampleMenu : nil }
+  func sample(of tenant: TenantID) -> Menu? { tenant == directory.sampleMenu?.tenant ? directory.sampleMenu : nil }
 }
 
 extension Menu: StoredRecord {

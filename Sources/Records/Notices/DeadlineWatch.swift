@@ -16,7 +16,8 @@ extension CollaborativeOrders {
     await TenantWork("deadlines", mostAtOnce: 4, logger: logger).run(clock: clock, every: Self.lookInterval) {
       let now = directory.now()
       return try await directory.ownTenants(
-        "SELECT DISTINCT \(SQL.unindexedTenant) AS tenant FROM collaborative_orders WHERE \(Directory.endsUntold)", now,
+        "SELECT DISTINCT \(SQL.unindexedTenant) AS tenant FROM collaborative_orders WHERE \(CartService.endsUntold)",
+        now,
         now.advanced(by: Self.lead))
     } work: { tenant in
       try await tellOfDeadlines(of: tenant, logger: logger)
@@ -25,9 +26,9 @@ extension CollaborativeOrders {
   }
 
   func tellOfDeadlines(of tenant: TenantID, logger: Logger) async throws {
-    for order in try await directory.ordersEnding(of: tenant, within: Self.lead) where !Task.isCancelled {
+    for order in try await directory.carts.ordersEnding(of: tenant, within: Self.lead) where !Task.isCancelled {
       do {
-        try await directory.tellOfDeadline(order, try await ask(nil, order.room).state)
+        try await directory.carts.tellOfDeadline(order, try await ask(nil, order.room).state)
       } catch {
         // The next look tries again while there is time.
         logger.warning("a deadline cannot be told yet", metadata: ["order": "\(order.id)", "reason": "\(error)"])
@@ -36,7 +37,7 @@ extension CollaborativeOrders {
   }
 }
 
-extension Directory {
+extension CartService {
   /// Running orders whose participants have not been told of their deadline, which is between `$1` and `$2`.
   fileprivate static let endsUntold = """
     deadline > $1 AND deadline <= $2 AND status IN ('active', 'locked')
@@ -46,8 +47,8 @@ extension Directory {
   func ordersEnding(of tenant: TenantID, within time: Duration, atMost limit: Int = 100) async throws
     -> [CollaborativeOrderRecord]
   {
-    let now = now()
-    return try await store.readWithOneStatement { records in
+    let now = directory.now()
+    return try await directory.store.readWithOneStatement { records in
       try records.select(
         CollaborativeOrderRecord.self,
         "WHERE \(Self.endsUntold) AND \(SQL.unindexedTenant) = $4 ORDER BY deadline LIMIT $3", now,
@@ -57,7 +58,7 @@ extension Directory {
 
   /// - Parameter state: the room's present state.
   func tellOfDeadline(_ order: CollaborativeOrderRecord, _ state: CollaborativeOrder?) async throws {
-    try await writeNow(order.tenant) { records, now in
+    try await directory.writeNow(order.tenant) { records, now in
       let told = try records.first(
         Timestamp.self,
         """

@@ -22,7 +22,7 @@ extension Notices {
     let (now, id) = (directory.now(), CollaborativeOrderRecord(room: room, state).id)
     guard !state.status.isTerminal else { throw RecordRejection(.orderEnded, "the order is \(state.status.rawValue)") }
     // The room may have reported its beginning just now.
-    try await directory.project(room)
+    try await directory.carts.project(room)
     return try await directory.write(state.tenant) { records in
       guard let order = try records.collaborativeOrder(state.tenant, id) else {
         throw RecordRejection(.orderNotFound, "the records do not know this order")

@@ -66,7 +66,7 @@ package struct CounterRequest: RecordRequest, Equatable {
   }
 }
 
-extension Directory {
+extension OrderService {
   /// Places an order for a caller or a walk-in, at the menu's prices. Opening hours, pauses and limits do not stop it.
   ///
   /// It gets the record of a collaborative order, so that its bill, changes and invoice are like any other's. The kitchen
@@ -78,9 +78,9 @@ extension Directory {
   package func placeAtCounter(
     _ tenant: TenantID, _ asked: CounterRequest, rule: PhoneRule, id: String? = nil, by staff: StaffMember? = nil
   ) async throws -> (order: PlacedOrder, bill: String?) {
-    let (contact, id, sitting) = (try asked.checked(rule: rule), id ?? makeID(), makeID())
-    return try await writeNow(tenant) { records, now in
-      guard let menu = try records.menu(tenant, or: sampleMenu) else {
+    let (contact, id, sitting) = (try asked.checked(rule: rule), id ?? directory.makeID(), directory.makeID())
+    return try await directory.writeNow(tenant) { records, now in
+      guard let menu = try records.menu(tenant, or: directory.sampleMenu) else {
         throw RecordRejection(.menuNotFound, "orders at the counter need a menu, which has the prices")
       }
       let isNew = try records.collaborativeOrder(tenant, id) == nil

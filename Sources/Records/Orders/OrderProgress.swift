@@ -3,18 +3,18 @@ package import RoomCore
 import Store
 
 /// What the kitchen does with a placed order.
-extension Directory {
+extension OrderService {
   /// - Parameters:
   ///   - takesBack: whether the order returns to this status, because the last step was a mistake.
   ///   - reason: why it is cancelled, for its guests.
   ///   - staff: who does it, if it is a member of the tenant's staff.
   /// - Throws: `order_not_found`, `invalid_transition`, `version_mismatch`, `forbidden`, `invalid_field`.
-  package func updateOrderStatus(
+  package func updateStatus(
     _ tenant: TenantID, _ id: String, to status: PlacedOrder.Status, takesBack: Bool = false,
     because reason: String? = nil, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> PlacedOrder {
     if let reason, status == .cancelled { try TextRule.reason.require(reason, "reason") }
-    return try await writeNow(tenant) { records, now in
+    return try await directory.writeNow(tenant) { records, now in
       try records.expectEvents()
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
@@ -33,7 +33,7 @@ extension Directory {
   package func tickLine(
     _ tenant: TenantID, _ id: String, _ index: Int, _ asked: TickRequest, if condition: Precondition = .none
   ) async throws -> PlacedOrder {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       try records.expectEvents()
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
@@ -55,7 +55,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, _ asked: EstimateRequest, if condition: Precondition = .none
   ) async throws -> PlacedOrder {
     let time = Timestamp(millis: asked.millis)
-    return try await writeNow(tenant) { records, now in
+    return try await directory.writeNow(tenant) { records, now in
       try records.expectEvents()
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)

@@ -3,16 +3,16 @@ package import Ordering
 package import RoomCore
 import Store
 
-extension Directory {
+extension OrderService {
   /// - Parameter id: the order's id, derived from the idempotency key so that a retry places nothing; nil: a new one.
   /// - Throws: `customer_not_found`, `idempotency_conflict`; for staff also `forbidden`, `dish_unavailable`; for
   ///   others what `fulfilled(_:for:by:)` throws.
-  package func createOrder(
+  package func create(
     _ tenant: TenantID, _ phone: PhoneNumber, _ draft: OrderDraft, currency: Currency, id: String? = nil,
     by staff: StaffMember? = nil
   ) async throws -> PlacedOrder {
-    let (number, now) = (id ?? makeID(), now())
-    return try await write(tenant) { records in
+    let (number, now) = (id ?? directory.makeID(), directory.now())
+    return try await directory.write(tenant) { records in
       try records.expectOrders()
       try records.expect { _ = try $0.customer(tenant, phone) }
       let menu = try records.menu(tenant, withDishes: false)
@@ -26,7 +26,7 @@ extension Directory {
         }
         return known
       }
-      try records.requireMayPrice(order, by: staff, sample: sampleMenu)
+      try records.requireMayPrice(order, by: staff, sample: directory.sampleMenu)
       let customer = try records.requireCustomer(tenant, phone)
       order.customerName = customer.name
       try records.log(StaffAction(.orderCreated, order.id), by: staff, at: now)
@@ -45,8 +45,8 @@ extension Directory {
     _ tenant: TenantID, _ earlier: String, kind: OrderType? = nil, session: String? = nil, id: String? = nil,
     by staff: StaffMember? = nil
   ) async throws -> PlacedOrder {
-    let (number, now) = (id ?? makeID(), now())
-    return try await write(tenant) { records in
+    let (number, now) = (id ?? directory.makeID(), directory.now())
+    return try await directory.write(tenant) { records in
       let before = try records.requireOrder(tenant, earlier)
       if id != nil, let known = try records.order(tenant, number) {
         guard known.repeats == earlier else { throw RecordRejection(otherRequest: "an order") }
@@ -74,18 +74,18 @@ extension Directory {
     }
   }
 
-  package func order(_ tenant: TenantID, _ id: String) async throws -> PlacedOrder {
-    try await store.readWithOneStatement { try $0.requireOrder(tenant, id) }
+  package func get(_ tenant: TenantID, _ id: String) async throws -> PlacedOrder {
+    try await directory.store.readWithOneStatement { try $0.requireOrder(tenant, id) }
   }
 
   /// A customer's orders, newest first.
-  package func orders(
+  package func list(
     _ tenant: TenantID, of phone: PhoneNumber, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<PlacedOrder> {
-    let page = try await store.readWithOneStatement { records in
+    let page = try await directory.store.readWithOneStatement { records in
       try records.page(OrderQueries.ofKnownCustomer, tenant, phone, size: size, after: after)
     }
-    if page.entries.isEmpty { _ = try await customer(tenant, phone) }
+    if page.entries.isEmpty { _ = try await directory.customers.get(tenant, phone) }
     return page
   }
 
@@ -94,7 +94,7 @@ extension Directory {
   package func ordersWithPart(
     _ tenant: TenantID, of phone: PhoneNumber, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<PlacedOrder> {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       _ = try records.requireCustomer(tenant, phone)
       let own = try records.page(OrderQueries.ofCustomer, tenant, phone, size: size, after: after)
       let all = (own.entries + (try records.ordersOfOthers(tenant, with: phone, after)))
@@ -107,10 +107,10 @@ extension Directory {
   }
 
   /// A tenant's orders with a status, newest first.
-  package func orders(
+  package func list(
     _ tenant: TenantID, in status: PlacedOrder.Status, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<PlacedOrder> {
-    try await store.readWithOneStatement { records in
+    try await directory.store.readWithOneStatement { records in
       try records.page(OrderQueries.inStatus, tenant, status, size: size, after: after)
     }
   }

@@ -89,9 +89,9 @@ extension PaymentSettings: StorableObject {
   }
 }
 
-extension Directory {
+extension TenantService {
   package func paymentSettings(of tenant: TenantID) async throws -> PaymentSettings {
-    try await store.readRecords { try $0.paymentSettings(of: tenant) }
+    try await directory.store.readRecords { try $0.paymentSettings(of: tenant) }
   }
 }
 

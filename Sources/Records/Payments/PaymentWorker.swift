@@ -103,7 +103,7 @@ package struct PaymentWorker: Sendable {
 
   /// Decides about shares that were not paid in time, after asking the providers about open payments.
   func expireBills(of tenant: TenantID) async throws {
-    try await payments.all(try await directory.lateBills(of: tenant)) { bill in
+    try await payments.all(try await directory.bills.listOverdue(of: tenant)) { bill in
       var isCertain = true
       do {
         try await payments.all(bill.payments.filter { $0.status == .open }) { payment in
@@ -115,7 +115,7 @@ package struct PaymentWorker: Sendable {
         failures.increment()
         isCertain = false
       }
-      try await directory.expireBill(bill.tenant, bill.id, isCertain: isCertain)
+      try await directory.bills.expire(bill.tenant, bill.id, isCertain: isCertain)
     }
   }
 
@@ -193,7 +193,7 @@ package struct PaymentWorker: Sendable {
   private func refuse(_ refund: Due, _ failure: ProviderFailure, isDisputed: Bool) async throws {
     failures.increment()
     let reason = failure == .tooSmall ? "the amount is too small" : RecordRejection(failure).message
-    _ = try await directory.changeBill(refund.tenant, refund.bill) { bill, now in
+    _ = try await directory.bills.change(refund.tenant, refund.bill) { bill, now in
       bill.refundRefused(refund.id, reason, isDisputed: isDisputed, at: now)
     }
   }
@@ -203,7 +203,7 @@ package struct PaymentWorker: Sendable {
     failures.increment()
     logger.warning(
       "a refund cannot be sent yet", metadata: ["refund": "\(refund.id)", "reason": "\(rejection.message)"])
-    _ = try await directory.changeBill(refund.tenant, refund.bill) { bill, now in
+    _ = try await directory.bills.change(refund.tenant, refund.bill) { bill, now in
       bill.refundDelayed(refund.id, rejection.message, at: now)
     }
   }

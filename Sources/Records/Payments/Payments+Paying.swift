@@ -15,12 +15,12 @@ extension Payments {
       throw RecordRejection(.invalidField, "way must be one of \(bill.ways.map(\.rawValue).joined(separator: ", "))")
     }
     let (id, tenant, new) = (bill.bill.id, bill.bill.tenant, directory.makeID())
-    let settings = try await directory.paymentSettings(of: tenant)
+    let settings = try await directory.tenants.paymentSettings(of: tenant)
     let method = way.method ?? .cash
     // They may have paid already, and the message was lost.
     for open in bill.bill.payments where open.participant == person { try await askIfOpen(open, of: bill.bill) }
     let provider = method.hasProvider ? try await self.provider(tenant, method.rawValue) : nil
-    var shown = try await directory.changeBill(tenant, id) { bill, now in
+    var shown = try await directory.bills.change(tenant, id) { bill, now in
       let payment = try bill.beginPayment(by: person, with: method, id: new, isTest: provider?.isTest == true, at: now)
       guard method == .upi, payment.url == nil, let account = settings.upi else { return }
       let link = try UPILink.text(
@@ -41,12 +41,12 @@ extension Payments {
       checkout = try await provider.begin(request)
     } catch {
       // Providers repeat their first answer to a request with the same id.
-      _ = try await directory.changeBill(tenant, id) { [payment] bill, now in
+      _ = try await directory.bills.change(tenant, id) { [payment] bill, now in
         try bill.changePayment(payment.id, at: now) { if $0.checkout == nil { $0.status = .ended } }
       }
       throw RecordRejection(error)
     }
-    shown = try await directory.changeBill(tenant, id) { [payment] bill, now in
+    shown = try await directory.bills.change(tenant, id) { [payment] bill, now in
       try bill.changePayment(payment.id, at: now) { payment in
         // A second request may have been quicker.
         guard payment.checkout == nil else { return }

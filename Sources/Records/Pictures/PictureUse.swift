@@ -6,26 +6,26 @@ import Store
 // for on the menu, and is then either needed again or deleted. A change of the menu only restarts that time for the pictures
 // that come and go. So a release that knows no pictures can change the menu, too.
 
-extension Directory {
+extension PictureService {
   /// The desk can undo a change, and open pages show an earlier menu.
   private static let pictureGrace = Duration.seconds(7 * 24 * 3600)
 
   /// Deletes the pictures that no dish has had for a week.
-  package func deleteUnusedPictures() async throws {
-    let time = now().advanced(by: .zero - Self.pictureGrace)
+  package func deleteUnused() async throws {
+    let time = directory.now().advanced(by: .zero - Self.pictureGrace)
     while let tenant = try await tenantWithPicture(unusedSince: time) {
       try await deletePictures(of: tenant, unusedSince: time)
     }
   }
 
   private func tenantWithPicture(unusedSince time: Timestamp) async throws -> TenantID? {
-    try await store.readWithOneStatement {
+    try await directory.store.readWithOneStatement {
       try $0.first(TenantID.self, "SELECT tenant FROM pictures WHERE needed_at < $1 ORDER BY needed_at LIMIT 1", time)
     }
   }
 
   func deletePictures(of tenant: TenantID, unusedSince time: Timestamp) async throws {
-    let (old, named) = try await store.readRecords { records in
+    let (old, named) = try await directory.store.readRecords { records in
       let rows = try records.run(
         "SELECT hash, needed_at FROM pictures WHERE tenant = $1 AND needed_at < $2", tenant, time)
       let old: [(hash: String, neededAt: Timestamp)] = try rows.map { (try $0["hash"], try $0["needed_at"]) }
@@ -33,10 +33,10 @@ extension Directory {
     }
     let needed = named.intersection(old.map { $0.hash })
     // Not before `time`, or a clock that was set back would have the sweep find them again and again.
-    try await writeNow(tenant) { try $0.notePictures(needed, of: tenant, neededAt: max($1, time)) }
+    try await directory.writeNow(tenant) { try $0.notePictures(needed, of: tenant, neededAt: max($1, time)) }
     // One in each turn, so that the tenant's orders come in between.
     for (hash, neededAt) in old where !named.contains(hash) {
-      try await write(tenant) { records in
+      try await directory.write(tenant) { records in
         // It may have been sent again, or put on the menu, since that was read, and by a process whose clock is behind.
         let deleted = try records.run(
           "DELETE FROM pictures WHERE tenant = $1 AND hash = $2 AND needed_at = $3 RETURNING hash", tenant, hash,

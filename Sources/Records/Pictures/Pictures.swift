@@ -10,14 +10,14 @@ package struct PictureQuota: Sendable {
   package init() {}
 }
 
-extension Directory {
+extension PictureService {
   /// Rooms' commits on SQLite wait for one part at most.
   private static let picturePartBytes = 96 << 10
 
   /// Stores a picture, unless the tenant has it. Its bytes are written outside of the tenant's turn, a part at a time.
   ///
   /// - Throws: `too_many_pictures`, or `StoreError.unavailable` if some of it was deleted meanwhile.
-  package func addPicture(
+  package func add(
     _ tenant: TenantID, _ upload: PictureUpload, within quota: PictureQuota = PictureQuota()
   ) async throws -> PictureAddress {
     let address = PictureAddress(tenant, upload.hash)
@@ -26,16 +26,16 @@ extension Directory {
     }
     let isWhole: Bool
     do {
-      isWhole = try await writeNow(tenant, reserve)
+      isWhole = try await directory.writeNow(tenant, reserve)
     } catch let full as RecordRejection where full.code == .tooManyPictures {
       // Somebody who has made room should not have to wait for a week.
-      try await deletePictures(of: tenant, unusedSince: now().advanced(by: .seconds(-3600)))
-      isWhole = try await writeNow(tenant, reserve)
+      try await deletePictures(of: tenant, unusedSince: directory.now().advanced(by: .seconds(-3600)))
+      isWhole = try await directory.writeNow(tenant, reserve)
     }
     if isWhole { return address }
     var parts = try await writeParts(of: upload.picture, at: address, isSmall: false)
     if let thumbnail = upload.thumbnail { parts += try await writeParts(of: thumbnail, at: address, isSmall: true) }
-    guard try await write(tenant, { [parts] in try $0.complete(address, parts: parts) }) else {
+    guard try await directory.write(tenant, { [parts] in try $0.complete(address, parts: parts) }) else {
       throw StoreError.unavailable("the picture was deleted while it was being stored: send it again")
     }
     return address
@@ -46,7 +46,7 @@ extension Directory {
     let starts = Array(stride(from: 0, to: file.bytes.count, by: Self.picturePartBytes))
     for (number, start) in starts.enumerated() {
       let text = Data(file.bytes[start...].prefix(Self.picturePartBytes)).base64EncodedString()
-      try await store.writeWithOneStatement {
+      try await directory.store.writeWithOneStatement {
         _ = try $0.run(
           """
           INSERT INTO picture_parts (tenant, hash, is_small, number, data) VALUES ($1, $2, $3, $4, $5)
@@ -60,7 +60,7 @@ extension Directory {
   /// A picture's file; nil if there is none.
   ///
   /// - Parameter isSmall: asks for the thumbnail, if it has one.
-  package func picture(at address: PictureAddress, isSmall: Bool) async throws -> [UInt8]? {
+  package func find(at address: PictureAddress, isSmall: Bool) async throws -> [UInt8]? {
     var parts = try await parts(at: address, isSmall: isSmall)
     if parts.isEmpty, isSmall { parts = try await self.parts(at: address, isSmall: false) }
     guard !parts.isEmpty else { return nil }
@@ -71,7 +71,7 @@ extension Directory {
   }
 
   private func parts(at address: PictureAddress, isSmall: Bool) async throws -> [String] {
-    try await store.readWithOneStatement {
+    try await directory.store.readWithOneStatement {
       try $0.values(
         String.self,
         """

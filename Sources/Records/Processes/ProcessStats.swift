@@ -10,11 +10,11 @@ package struct ProcessStats: Sendable, Equatable {
   package let text: String
 }
 
-extension Directory {
+extension ProcessService {
   /// Replaces the stats of this process, or of an earlier one with its name.
   package func write(stats text: String, of node: NodeID, named name: String) async throws {
-    let now = self.now()
-    try await store.writeRecords { records -> Void in
+    let now = directory.now()
+    try await directory.store.writeRecords { records -> Void in
       try records.run(
         """
         INSERT INTO processes (name, node, written_at, figures) VALUES ($1, $2, $3, $4)
@@ -25,8 +25,8 @@ extension Directory {
     }
   }
 
-  package func processStats() async throws -> [ProcessStats] {
-    try await store.readWithOneStatement { records in
+  package func stats() async throws -> [ProcessStats] {
+    try await directory.store.readWithOneStatement { records in
       try records.run("SELECT node, written_at, figures FROM processes ORDER BY name").map { row in
         try ProcessStats(node: NodeID(row["node"]), writtenAt: row["written_at"], text: row["figures"])
       }
@@ -34,9 +34,9 @@ extension Directory {
   }
 
   /// Deletes what processes wrote that have not run for a day.
-  package func deleteOldProcessStats() async throws {
-    let time = now().advanced(by: .seconds(-86400))
-    try await store.writeRecords { records -> Void in
+  package func deleteOldStats() async throws {
+    let time = directory.now().advanced(by: .seconds(-86400))
+    try await directory.store.writeRecords { records -> Void in
       try records.run("DELETE FROM processes WHERE written_at < $1", time)
     }
   }

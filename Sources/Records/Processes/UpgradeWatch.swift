@@ -41,7 +41,7 @@ package struct UpgradeWatch: Sendable {
   /// - Returns: whether the store has this program's level.
   mutating func check(logger: Logger) async throws -> Bool {
     if try await directory.store.readWithOneStatement({ try $0.supports(.current) }) { return true }
-    let found = try await directory.processStats().filter { try $0.featureLevel < FeatureLevel.current.rawValue }
+    let found = try await directory.processes.stats().filter { try $0.featureLevel < FeatureLevel.current.rawValue }
     unchangedChecks = found == older ? unchangedChecks + 1 : 0
     older = found
     guard isAlone || unchangedChecks >= Self.quietChecks else { return false }

@@ -58,7 +58,7 @@ package struct Sales: Equatable, Sendable {
   package fileprivate(set) var received: [PaymentMethod: Money] = [:]
 }
 
-extension Directory {
+extension ReportService {
   private static let mostSteps = 400
   private static let mostDishes = 20
   private static let longestStepMillis: Int64 = 31 * 24 * 3600 * 1000
@@ -80,9 +80,9 @@ extension Directory {
         "the time must end after it begins, and have at most \(Self.mostSteps) steps of a minute to 31 days"
       )
     }
-    return try await asReport(of: tenant) {
-      let source = SalesSource(store: store, tenant: tenant, currency: currency)
-      let rollups = SalesRollups(directory: self, source: source)
+    return try await directory.asReport(of: tenant) {
+      let source = SalesSource(store: directory.store, tenant: tenant, currency: currency)
+      let rollups = SalesRollups(directory: directory, source: source)
       var totals = SalesTotals(period: start..<end, stepMillis: stepMillis, currency: currency)
       var next = start.advanced(by: .zero - Self.oldestBill)
       func addRecords(until limit: Timestamp) async throws {

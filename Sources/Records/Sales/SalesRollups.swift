@@ -117,14 +117,15 @@ struct SalesRollups: Sendable {
   }
 }
 
-extension Directory {
+extension ReportService {
   /// Builds the rollups of this year and the last, so that no request has to.
   ///
   /// - Parameter fallback: the currency of tenants without one.
   func buildSalesRollups(of tenant: TenantID, orIn fallback: Currency) async throws {
-    try await asReport(of: tenant) {
-      let source = SalesSource(store: store, tenant: tenant, currency: try await currency(of: tenant) ?? fallback)
-      let (rollups, now) = (SalesRollups(directory: self, source: source), now())
+    try await directory.asReport(of: tenant) {
+      let source = SalesSource(
+        store: directory.store, tenant: tenant, currency: try await directory.tenants.currency(of: tenant) ?? fallback)
+      let (rollups, now) = (SalesRollups(directory: directory, source: source), directory.now())
       try await rollups.build(try await rollups.days(within: Timestamp(utcDay: now.utcDay - 2 * 366 - 31)..<now))
     }
   }

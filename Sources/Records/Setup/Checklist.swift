@@ -34,13 +34,13 @@ struct StoredChecklist {
   }
 }
 
-extension Directory {
+extension SetupService {
   package func checklist(of tenant: TenantID) async throws -> Checklist {
-    try await store.readRecords { try $0.checklist(from: $0.storedChecklist(of: tenant)) }
+    try await directory.store.readRecords { try $0.checklist(from: $0.storedChecklist(of: tenant)) }
   }
 
   package func changeChecklist(of tenant: TenantID, _ request: ChecklistRequest) async throws -> Checklist {
-    try await write(tenant) { records in
+    try await directory.write(tenant) { records in
       var stored = try records.storedChecklist(of: tenant)
       stored.isOpen = request.isOpen ?? stored.isOpen
       for (step, state) in request.steps { stored.set(step, to: state) }

@@ -9,11 +9,11 @@ package struct ListedRestaurant: Equatable, Sendable {
   package let hasManager: Bool
 }
 
-extension Directory {
+extension SetupService {
   /// The first ones, by id.
   package func restaurants(atMost limit: Int) async throws -> [ListedRestaurant] {
-    let now = now()
-    return try await store.readRecords { records in
+    let now = directory.now()
+    return try await directory.store.readRecords { records in
       var ids = try Set(records.tenantsWithRecord(atMost: limit) + records.tenantsWithMenu(atMost: limit))
       if try records.isSampleInUse() { ids.insert(Tenant.sample) }
       return try ids.sorted { $0.value < $1.value }.prefix(limit).map { id in
@@ -27,7 +27,7 @@ extension Directory {
 
   /// The restaurant at the server's own address; the sample if there is none, and nil if there are several.
   package func frontTenant() async throws -> TenantID? {
-    try await store.readRecords { try $0.frontTenant() }
+    try await directory.store.readRecords { try $0.frontTenant() }
   }
 }
 

@@ -11,13 +11,13 @@ package struct SetupOffer: Sendable {
   package let currency: Currency?
 }
 
-extension Directory {
+extension SetupService {
   /// Uses nothing up.
   ///
   /// - Throws: `wrong_code`, `link_used`, `link_expired`.
-  package func checkSetupLink(_ ticket: SetupTicket) async throws -> SetupOffer {
-    let now = now()
-    return try await store.readRecords { records in
+  package func checkLink(_ ticket: SetupTicket) async throws -> SetupOffer {
+    let now = directory.now()
+    return try await directory.store.readRecords { records in
       let (link, lost) = try records.requireLink(ticket, at: now)
       let id = lost?.member.tenant ?? link.tenant
       guard id != .nobody else { return SetupOffer(expiresAt: link.expiresAt, tenant: nil, currency: nil) }
@@ -34,12 +34,15 @@ extension Directory {
   package func setUp(
     _ request: SetupRequest, key: String? = nil, usual: Currency
   ) async throws -> (session: StaffSession, token: CredentialText) {
-    let (now, ticket) = (now(), SetupTicket(code: request.code, key: key))
-    let turn = try await store.readRecords { try $0.requireLink(ticket, at: now).link.tenant }
+    let (now, ticket) = (directory.now(), SetupTicket(code: request.code, key: key))
+    let turn = try await directory.store.readRecords { try $0.requireLink(ticket, at: now).link.tenant }
     try request.check()
-    let ids = TenantID.candidates(for: request.name ?? "", random: shortDigest(makeID()))
-    let (memberID, token) = (makeID(), CredentialText(.session, id: credentialID(), secret: makeSecret()))
-    let session = try await write(turn) { records in
+    let ids = TenantID.candidates(for: request.name ?? "", random: shortDigest(directory.makeID()))
+    let (memberID, token) = (
+      directory.makeID(),
+      CredentialText(.session, id: directory.credentials.credentialID(), secret: directory.makeSecret())
+    )
+    let session = try await directory.write(turn) { records in
       var (link, lost) = try records.requireLink(ticket, at: now)
       let manager: StaffMember
       if let lost {

@@ -42,20 +42,20 @@ package struct SetupTicket: Sendable {
   }
 }
 
-extension Directory {
+extension SetupService {
   /// - Parameters:
   ///   - tenant: nil for a new restaurant.
   ///   - withdrawsEarlier: whether the unused links for the same purpose stop working.
   /// - Returns: the code, which is returned here only and not stored.
   /// - Throws: `tenant_not_found`, `limit_exceeded`.
-  package func createSetupLink(
+  package func createLink(
     for tenant: TenantID? = nil, withdrawsEarlier: Bool = false
   ) async throws -> (code: String, expiresAt: Timestamp) {
     // Hexadecimal, because apps that find links in a text leave out a `-` or `_` at the end.
-    let (now, code) = (now(), shortDigest(Base64URL.text(of: makeSecret())))
+    let (now, code) = (directory.now(), shortDigest(Base64URL.text(of: directory.makeSecret())))
     let link = SetupLink(
       id: SetupTicket(code: code).link, tenant: tenant ?? .nobody, expiresAt: now.advanced(by: SetupLink.lifetime))
-    try await write(link.tenant) { records in
+    try await directory.write(link.tenant) { records in
       if let tenant, try !records.isTaken(tenant) { throw RecordRejection(.tenantNotFound, "there is no such tenant") }
       let unused = "tenant = $1 AND expires_at > $2 AND used_at IS NULL"
       if withdrawsEarlier {
@@ -72,9 +72,9 @@ extension Directory {
   }
 
   /// Deletes links that have ended long ago.
-  package func deleteSetupLinks() async throws {
-    let cutoff = now().advanced(by: .zero - SetupLink.remembered)
-    try await deleteRows(of: "setup_links", where: "expires_at", isBefore: cutoff)
+  package func deleteExpiredLinks() async throws {
+    let cutoff = directory.now().advanced(by: .zero - SetupLink.remembered)
+    try await directory.deleteRows(of: "setup_links", where: "expires_at", isBefore: cutoff)
   }
 }
 

@@ -20,7 +20,7 @@ extension GuestAccess {
   package func sitting(of room: RoomID, _ own: CollaborativeOrder?, for person: ParticipantID?) async throws
     -> GuestSitting
   {
-    guard var found = try await directory.sitting(of: room, for: person) else { throw RecordRejection.noSitting }
+    guard var found = try await directory.sittings.find(of: room, for: person) else { throw RecordRejection.noSitting }
     var next: (room: RoomID, order: CollaborativeOrder)?
     var placed = own?.status == .finalized ? [room] : []
     if let present = found.present, !found.shown.hasRound(in: present) {
@@ -31,7 +31,7 @@ extension GuestAccess {
     // The records may not know yet that a round is placed.
     let unknown = Set(placed).filter { !found.shown.hasRound(in: $0) }
     for room in unknown { try await orders.update(room) }
-    if !unknown.isEmpty { found = try await directory.sitting(of: room, for: person) ?? found }
+    if !unknown.isEmpty { found = try await directory.sittings.find(of: room, for: person) ?? found }
     return GuestSitting(shown: found.shown, next: next)
   }
 
@@ -56,7 +56,7 @@ extension GuestAccess {
       // What becomes of the table depends on how its last order has ended.
       if found == .over { try await orders.update(last) }
     }
-    return try await directory.seat(invitation, after: last, which: found, guest, perHour: ordersPerTable)
+    return try await directory.sittings.seat(invitation, after: last, which: found, guest, perHour: ordersPerTable)
   }
 
   /// Lets somebody who took part in a round of a sitting into another one, to which a notice may lead.
@@ -64,7 +64,7 @@ extension GuestAccess {
   /// - Returns: nil if they did not, or if they could order there after the end.
   func comeBack(toSittingOf room: RoomID, _ order: CollaborativeOrder?, key: String) async throws -> Entry? {
     let person = Entry.participant(in: room, key: key)
-    guard let (shown, present) = try await directory.sitting(of: room, for: person),
+    guard let (shown, present) = try await directory.sittings.find(of: room, for: person),
       shown.rounds.people.contains(person), room == present || order?.status.isTerminal == true,
       order?.removals[person] == nil
     else { return nil }
@@ -85,13 +85,13 @@ extension CollaborativeOrders {
   }
 
   func endOverdueSittings(of tenant: TenantID) async throws {
-    for (sitting, present) in try await directory.overdueSittings(of: tenant) {
+    for (sitting, present) in try await directory.sittings.listOverdue(of: tenant) {
       var activeAt: Timestamp?
       // Carts are not reported, so only the room knows whether somebody is still choosing.
       if sitting.hasRounds, let present {
         activeAt = TableRoom(try await ask(nil, present).state, at: directory.now()).order?.updatedAt
       }
-      try await directory.endIfOverdue(sitting, activeAt: activeAt)
+      try await directory.sittings.endIfOverdue(sitting, activeAt: activeAt)
     }
   }
 }

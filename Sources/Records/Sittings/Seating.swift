@@ -32,7 +32,7 @@ package enum TableGuest: Sendable {
 }
 
 /// A table's code has the room to which it leads now. If that is a room of a sitting, the sitting is open.
-extension Directory {
+extension SittingService {
   /// The room in which a guest at a table orders: the present one, the sitting's next, or the first of a new sitting.
   /// Guests who ask at the same time get the same.
   ///
@@ -46,8 +46,8 @@ extension Directory {
     _ guest: TableGuest = .scanning(key: ""), perHour: Int? = nil
   ) async throws -> RoomID {
     guard case .table(let table) = invitation.place else { preconditionFailure("\(invitation.id) is no table's code") }
-    let (tenant, new) = (invitation.tenant, RoomID(table: table, id: makeID()))
-    return try await writeNow(tenant) { records, now in
+    let (tenant, new) = (invitation.tenant, RoomID(table: table, id: directory.makeID()))
+    return try await directory.writeNow(tenant) { records, now in
       let code = try records.invitations("id = $1", invitation.id).first
       try code?.invitation.requireGood(at: now)
       let present = code?.room
@@ -88,8 +88,8 @@ extension Directory {
   /// - Throws: `invitation_not_found` if the table has no code.
   package func openTable(_ tenant: TenantID, _ table: String, by staff: StaffMember? = nil) async throws -> SittingView
   {
-    let id = makeID()
-    return try await writeNow(tenant) { records, now in
+    let id = directory.makeID()
+    return try await directory.writeNow(tenant) { records, now in
       _ = try records.requireInvitation(tenant, atTable: table)
       if let open = try records.openSitting(tenant, atTable: table) { return try records.view(of: open) }
       try records.log(StaffAction(.tableOpened, table), by: staff, at: now)
@@ -98,11 +98,11 @@ extension Directory {
   }
 
   /// Open sittings whose time has passed, each with the room in which its guests order.
-  func overdueSittings(of tenant: TenantID, atMost count: Int = 50) async throws -> [(
+  func listOverdue(of tenant: TenantID, atMost count: Int = 50) async throws -> [(
     sitting: Sitting, present: RoomID?
   )] {
-    let now = now()
-    return try await store.readRecords { records in
+    let now = directory.now()
+    return try await directory.store.readRecords { records in
       try records.select(
         Sitting.self, "WHERE ends_at <= $1 AND \(SQL.unindexedTenant) = $3 ORDER BY ends_at LIMIT $2", now, count,
         tenant
@@ -116,7 +116,7 @@ extension Directory {
   ///
   /// - Parameter activeAt: when its running round was last changed.
   func endIfOverdue(_ found: Sitting, activeAt: Timestamp?) async throws {
-    try await writeNow(found.tenant) { records, now in
+    try await directory.writeNow(found.tenant) { records, now in
       let old = try records.requireSitting(found.tenant, found.id.name)
       var sitting = old
       sitting.noteActivity(at: activeAt)

@@ -9,27 +9,27 @@ package enum SittingActor: Sendable {
   case staff(StaffMember?)
 }
 
-extension Directory {
+extension SittingService {
   /// A tenant's open sittings, newest first.
-  package func openSittings(
+  package func listOpen(
     of tenant: TenantID, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<SittingView> {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       try records.page(Sitting.open, tenant, size: size, after: after).map { try records.view(of: $0) }
     }
   }
 
   /// - Throws: `sitting_not_found`.
-  package func sitting(_ tenant: TenantID, _ id: String) async throws -> SittingView {
-    try await store.readRecords { try $0.view(of: try $0.requireSitting(tenant, id)) }
+  package func get(_ tenant: TenantID, _ id: String) async throws -> SittingView {
+    try await directory.store.readRecords { try $0.view(of: try $0.requireSitting(tenant, id)) }
   }
 
   /// The sitting of a room, with the room in which its guests order now.
   ///
   /// - Returns: nil if there is none that this person may see.
-  func sitting(of room: RoomID, for person: ParticipantID?) async throws -> (shown: SittingView, present: RoomID?)? {
+  func find(of room: RoomID, for person: ParticipantID?) async throws -> (shown: SittingView, present: RoomID?)? {
     guard room.sitting != nil else { return nil }
-    return try await store.readRecords { records in
+    return try await directory.store.readRecords { records in
       guard let shown = try records.sitting(of: room, for: person) else { return nil }
       return (shown, try records.presentRoom(of: shown.sitting))
     }
@@ -39,7 +39,7 @@ extension Directory {
   ///
   /// - Throws: `sitting_not_found`, `sitting_ended`, `nothing_owed`.
   package func requestBill(_ tenant: TenantID, ofSitting id: String, by guest: ParticipantID) async throws {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       let old = try records.requireSitting(tenant, id)
       var sale = try records.sale(of: old)
       try sale.changeSitting { try $0.requestBill(at: now) }
@@ -81,7 +81,7 @@ extension Directory {
     _ tenant: TenantID, _ id: String, by actor: SittingActor,
     _ change: @escaping @Sendable (inout Division, [PlacedRound]) throws -> Void
   ) async throws -> SittingView {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       let old = try records.view(of: try records.requireSitting(tenant, id))
       guard !old.rounds.isEmpty else { throw RecordRejection.nothingOrdered }
       var (sale, division) = (Sale(old), old.sitting.division)

@@ -43,7 +43,7 @@ extension RecordTransaction {
   }
 }
 
-extension Directory {
+extension SittingService {
   package func tableName(of room: RoomID, tenant: TenantID) async throws -> String? {
     try await tableNames(for: [room], tenant: tenant)[room]
   }
@@ -51,6 +51,6 @@ extension Directory {
   /// Reads the store only if one of these rooms needs it.
   package func tableNames(for rooms: [RoomID], tenant: TenantID) async throws -> TableNames {
     guard rooms.contains(where: \.needsTableLookup) else { return TableNames() }
-    return try await store.readRecords { try $0.tableNames(of: tenant) }
+    return try await directory.store.readRecords { try $0.tableNames(of: tenant) }
   }
 }

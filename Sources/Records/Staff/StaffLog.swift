@@ -77,26 +77,26 @@ extension RecordTransaction {
   }
 }
 
-extension Directory {
+extension StaffService {
   /// Writes down an action that changes no record, before it takes effect: a reading, or an operation in a room.
   package func log(_ action: StaffAction, by staff: StaffMember?) async throws {
     guard let staff else { return }
-    try await writeNow(staff.tenant) { try $0.log(action, by: staff, at: $1) }
+    try await directory.writeNow(staff.tenant) { try $0.log(action, by: staff, at: $1) }
   }
 
   /// What a tenant's staff have done, newest first.
-  package func staffActions(
+  package func actions(
     of tenant: TenantID, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<LoggedAction> {
-    try await store.readRecords { try $0.page(LoggedAction.ofTenant, tenant, size: size, after: after) }
+    try await directory.store.readRecords { try $0.page(LoggedAction.ofTenant, tenant, size: size, after: after) }
   }
 
   /// Deletes what staff did, their ended sessions, and who has left, after a year.
   ///
   /// - Returns: the number of deleted actions, at most `count`.
-  package func deleteStaffActions(atMost count: Int = 200) async throws -> Int {
-    let limit = now().advanced(by: .seconds(-365 * 24 * 3600))
-    return try await store.writeRecords { records in
+  package func deleteOldActions(atMost count: Int = 200) async throws -> Int {
+    let limit = directory.now().advanced(by: .seconds(-365 * 24 * 3600))
+    return try await directory.store.writeRecords { records in
       try records.run("DELETE FROM staff_sessions WHERE ended_at < $1", limit)
       try records.run("DELETE FROM staff WHERE removed_at < $1", limit)
       return try records.run(

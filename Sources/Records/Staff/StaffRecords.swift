@@ -2,16 +2,16 @@ import Ordering
 package import RoomCore
 import Store
 
-extension Directory {
+extension StaffService {
   /// - Parameter staff: who adds them; nil for an operator.
   /// - Returns: the member with their first code.
   /// - Throws: `invalid_field`, `limit_exceeded`.
-  package func addStaff(
+  package func add(
     _ tenant: TenantID, name: String, role: StaffRole, by staff: StaffMember? = nil
   ) async throws -> (member: StaffMember, code: SignInCode) {
-    let (now, code) = (now(), SignInCode(random: makeSecret()))
-    let member = try StaffMember.make(id: makeID(), tenant: tenant, name: name, role: role, at: now)
-    try await write(tenant) { records in
+    let (now, code) = (directory.now(), SignInCode(random: directory.makeSecret()))
+    let member = try StaffMember.make(id: directory.makeID(), tenant: tenant, name: name, role: role, at: now)
+    try await directory.write(tenant) { records in
       try records.add(member)
       try records.set(code, of: member, at: now)
       try records.log(StaffAction(.staffAdded, member.id, "\(name), \(role.rawValue)"), by: staff, at: now)
@@ -20,9 +20,9 @@ extension Directory {
   }
 
   /// All members who work for a tenant, and the devices on which they are signed in.
-  package func staff(of tenant: TenantID) async throws -> [(member: StaffMember, sessions: [StaffSession])] {
-    let now = now()
-    return try await store.readRecords { records in
+  package func list(of tenant: TenantID) async throws -> [(member: StaffMember, sessions: [StaffSession])] {
+    let now = directory.now()
+    return try await directory.store.readRecords { records in
       let sessions = Dictionary(grouping: try records.openSessions(of: tenant), by: \.member.id)
       return try records.staff(of: tenant).map { member in
         (member, sessions[member.id, default: []].filter { $0.isGood(at: now) })
@@ -33,11 +33,11 @@ extension Directory {
   /// Changes a member's name or role. Fields that are nil stay as they are.
   ///
   /// - Throws: `staff_not_found`, `invalid_field`, `version_mismatch`.
-  package func changeStaff(
+  package func change(
     _ tenant: TenantID, _ id: String, name: String?, role: StaffRole?, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> StaffMember {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       var member = try records.requireStaff(tenant, id)
       try condition.check(member.version)
       try member.change(name: name, role: role, at: now)
@@ -51,10 +51,10 @@ extension Directory {
   ///
   /// - Returns: the ids of the sessions.
   /// - Throws: `staff_not_found`, `version_mismatch`.
-  package func removeStaff(
+  package func remove(
     _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> [String] {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       var member = try records.requireStaff(tenant, id)
       try condition.check(member.version)
       member.removedAt = now
@@ -74,8 +74,8 @@ extension Directory {
   package func createCode(
     _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil
   ) async throws -> (member: StaffMember, code: SignInCode) {
-    let (now, code) = (now(), SignInCode(random: makeSecret()))
-    let member = try await write(tenant) { records in
+    let (now, code) = (directory.now(), SignInCode(random: directory.makeSecret()))
+    let member = try await directory.write(tenant) { records in
       let member = try records.requireStaff(tenant, id)
       try records.set(code, of: member, at: now)
       try records.log(StaffAction(.codeCreated, id, member.name), by: staff, at: now)

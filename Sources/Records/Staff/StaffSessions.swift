@@ -3,7 +3,7 @@ import Ordering
 package import RoomCore
 import Store
 
-extension Directory {
+extension StaffService {
   /// Signs a member of staff in. The code is used up.
   ///
   /// - Parameter device: says which device it is.
@@ -14,8 +14,11 @@ extension Directory {
   ) async throws -> (session: StaffSession, token: CredentialText) {
     try TextRule.name.require(device, "device")
     guard let code = SignInCode(typed: typed) else { throw RecordRejection.wrongCode }
-    let (now, token) = (now(), CredentialText(.session, id: credentialID(), secret: makeSecret()))
-    let session = try await store.writeRecords { records in
+    let (now, token) = (
+      directory.now(),
+      CredentialText(.session, id: directory.credentials.credentialID(), secret: directory.makeSecret())
+    )
+    let session = try await directory.store.writeRecords { records in
       let rows = try records.run(
         """
         UPDATE staff SET code = NULL, code_expires_at = NULL
@@ -32,7 +35,7 @@ extension Directory {
   ///
   /// - Throws: `staff_not_found`.
   package func endSession(_ tenant: TenantID, _ id: String, by staff: StaffMember? = nil) async throws {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       guard let session = try records.sessions("s.id = $1", id).first?.session, session.member.tenant == tenant else {
         throw RecordRejection(.staffNotFound, "there is no such session")
       }

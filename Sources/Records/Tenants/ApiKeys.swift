@@ -2,16 +2,17 @@ import Crypto
 package import RoomCore
 import Store
 
-extension Directory {
+extension CredentialService {
   /// Creates a key. Its text is returned here only and not stored.
   ///
   /// - Throws: `tenant_not_found`.
   package func issueKey(
     _ tenant: TenantID, label: String, expiresAt: Timestamp? = nil
   ) async throws -> (key: ApiKey, text: CredentialText) {
-    let key = try ApiKey.make(id: credentialID(), tenant: tenant, label: label, expiresAt: expiresAt, at: now())
-    let text = CredentialText(.apiKey, id: key.id, secret: makeSecret())
-    try await write(tenant) { records in
+    let key = try ApiKey.make(
+      id: credentialID(), tenant: tenant, label: label, expiresAt: expiresAt, at: directory.now())
+    let text = CredentialText(.apiKey, id: key.id, secret: directory.makeSecret())
+    try await directory.write(tenant) { records in
       _ = try records.requireTenant(tenant)
       try records.insert(KeyRow(key: key, digest: Base64URL.text(of: text.digest)))
     }
@@ -20,7 +21,7 @@ extension Directory {
 
   /// A tenant's keys, newest first, expired and revoked ones included.
   package func keys(of tenant: TenantID, size: Int = 20, after: PageToken? = nil) async throws -> Page<ApiKey> {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       _ = try records.requireTenant(tenant)
       return try records.page(KeyRow.ofTenant, tenant, size: size, after: after).map(\.key)
     }
@@ -30,7 +31,7 @@ extension Directory {
   ///
   /// - Throws: `key_not_found`.
   package func revokeKey(_ tenant: TenantID, _ id: String) async throws -> ApiKey {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       guard var key = try records.key(id)?.key, key.tenant == tenant else {
         throw RecordRejection(.keyNotFound, "there is no such API key")
       }

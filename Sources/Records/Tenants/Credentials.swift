@@ -92,13 +92,13 @@ package struct StoredCredential: Sendable, Equatable {
   package func matches(_ text: CredentialText) -> Bool { text.name == holder.name && text.matches(digest) }
 }
 
-extension Directory {
+extension CredentialService {
   /// Without `_`, which separates it from the secret.
-  func credentialID() -> String { makeID().filter { $0 != "_" } }
+  func credentialID() -> String { directory.makeID().filter { $0 != "_" } }
 
   /// - Returns: nil if there is none with this id.
   package func storedCredential(_ text: CredentialText) async throws -> StoredCredential? {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       let found: (holder: CredentialHolder, digest: String)? =
         switch text.kind {
         case .apiKey: try records.key(text.id).map { (.key($0.key), $0.digest) }
@@ -115,13 +115,13 @@ extension Directory {
 
   /// Records that a credential was used.
   package func noteUse(of holder: CredentialHolder) async throws {
-    let now = now()
+    let now = directory.now()
     let table =
       switch holder {
       case .key: "api_keys"
       case .staff: "staff_sessions"
       }
-    _ = try await store.writeWithOneStatement { records in
+    _ = try await directory.store.writeWithOneStatement { records in
       try records.run("UPDATE \(table) SET last_used_at = $1 WHERE id = $2", now, holder.id)
     }
   }

@@ -38,10 +38,10 @@ enum Retention {
     """
 }
 
-extension Directory {
+extension MaintenanceService {
   func applyRetention(of tenant: TenantID) async throws {
-    let settings = try await store.readRecords { try $0.settings(of: tenant).retention }
-    let cutoff = { (days: Int64) in now().advanced(by: .seconds(-86400 * days)) }
+    let settings = try await directory.store.readRecords { try $0.settings(of: tenant).retention }
+    let cutoff = { (days: Int64) in directory.now().advanced(by: .seconds(-86400 * days)) }
     if let cutoff = settings.abandonedCartDays.map(cutoff) {
       try await delete(
         Retention.deleteCarts, of: tenant, before: cutoff, with: ["order_participants", "order_contacts"])
@@ -50,8 +50,8 @@ extension Directory {
     try await delete(Retention.deleteContacts, of: tenant, before: cutoff, with: ["order_contacts"])
     var token: PageToken? = PageToken(time: cutoff.millis, id: "")
     while let current = token, !Task.isCancelled {
-      token = try await write(tenant) { records in
-        let page = try records.page(Retention.customers, tenant, size: Self.batchSize, after: current)
+      token = try await directory.write(tenant) { records in
+        let page = try records.page(Retention.customers, tenant, size: Directory.batchSize, after: current)
         try records.run(Retention.deleteAddresses, tenant, cutoff, RowList(page.entries.map { [$0] }).text)
         return page.next
       }
@@ -63,10 +63,10 @@ extension Directory {
   /// - Parameter tables: lose their rows of the carts that the statement returns.
   private func delete(_ sql: String, of tenant: TenantID, before cutoff: Timestamp, with tables: [String]) async throws
   {
-    var count = Self.batchSize
-    while count == Self.batchSize, !Task.isCancelled {
-      count = try await write(tenant) { records in
-        let carts = try records.values(String?.self, sql, tenant, cutoff, Self.batchSize)
+    var count = Directory.batchSize
+    while count == Directory.batchSize, !Task.isCancelled {
+      count = try await directory.write(tenant) { records in
+        let carts = try records.values(String?.self, sql, tenant, cutoff, Directory.batchSize)
         for table in tables {
           try records.run(
             "DELETE FROM \(table) WHERE collaborative_order IN (\(RowList.select("$1", "cart text")))",

@@ -50,10 +50,10 @@ extension Currency {
   }
 }
 
-extension Directory {
+extension TenantService {
   /// The currency of a tenant's menu, or else its own; nil if it has neither.
   package func currency(of tenant: TenantID) async throws -> Currency? {
-    try await store.readWithOneStatement { try $0.currency(of: tenant) }
+    try await directory.store.readWithOneStatement { try $0.currency(of: tenant) }
   }
 }
 

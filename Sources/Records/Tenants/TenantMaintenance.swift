@@ -3,12 +3,12 @@ package import Ordering
 import RoomCore
 import Store
 
-extension Directory {
+extension MaintenanceService {
   /// Does each tenant's hourly work, one tenant after the other. One tenant's failure does not stop the others.
   ///
   /// - Parameter currency: that of tenants without one.
   package func maintainTenants(currency: Currency, logger: Logger) async throws {
-    let tenants = try await store.readWithOneStatement {
+    let tenants = try await directory.store.readWithOneStatement {
       try $0.values(TenantID.self, "SELECT id FROM tenants UNION SELECT tenant FROM order_numbers")
     }
     func forEachTenant(_ task: String, _ work: (TenantID) async throws -> Void) async {
@@ -20,8 +20,10 @@ extension Directory {
         }
       }
     }
-    await forEachTenant("finishing erasures", finishErasures)
+    await forEachTenant("finishing erasures", directory.carts.finishErasures)
     await forEachTenant("retention", applyRetention)
-    await forEachTenant("building sales rollups") { try await buildSalesRollups(of: $0, orIn: currency) }
+    await forEachTenant("building sales rollups") {
+      try await directory.reports.buildSalesRollups(of: $0, orIn: currency)
+    }
   }
 }

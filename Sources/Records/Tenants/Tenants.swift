@@ -3,15 +3,15 @@ package import Ordering
 package import RoomCore
 import Store
 
-extension Directory {
+extension TenantService {
   /// Creates a tenant or changes it.
   ///
   /// - Throws: `version_mismatch`.
-  package func putTenant(
+  package func put(
     _ id: TenantID, name: String, guests: GuestRule? = nil, if condition: Precondition = .none
   ) async throws -> (tenant: Tenant, isNew: Bool) {
-    let new = try Tenant.make(id: id, name: name, guests: guests, at: now())
-    return try await write(id) { records in
+    let new = try Tenant.make(id: id, name: name, guests: guests, at: directory.now())
+    return try await directory.write(id) { records in
       guard var tenant = try records.tenant(id) else {
         try condition.check(nil)
         try records.insert(new)
@@ -31,7 +31,7 @@ extension Directory {
     of id: TenantID, _ request: SettingsRequest, usual: Currency = .inr, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> Tenant {
-    try await writeNow(id) { records, now in
+    try await directory.writeNow(id) { records, now in
       try records.changeTenant(id, by: staff, as: StaffAction(.settingsChanged), if: condition, at: now) { tenant, _ in
         let (areas, formerCurrency) = (tenant.settings.service.deliveryAreas, tenant.currency)
         tenant.name = request.name ?? tenant.name
@@ -55,27 +55,27 @@ extension Directory {
     _ id: TenantID, by staff: StaffMember?, as action: StaffAction, if condition: Precondition = .none,
     _ change: @escaping @Sendable (inout Tenant, any RecordTransaction) throws -> Void
   ) async throws -> Tenant {
-    try await writeNow(id) { try $0.changeTenant(id, by: staff, as: action, if: condition, at: $1, change) }
+    try await directory.writeNow(id) { try $0.changeTenant(id, by: staff, as: action, if: condition, at: $1, change) }
   }
 
   /// - Throws: `tenant_not_found`.
-  package func tenant(_ id: TenantID) async throws -> Tenant {
-    try await store.readRecords { try $0.requireTenant(id) }
+  package func get(_ id: TenantID) async throws -> Tenant {
+    try await directory.store.readRecords { try $0.requireTenant(id) }
   }
 
   /// The tenant, or what it has before anything is stored of it.
-  package func tenantOrNew(_ id: TenantID) async throws -> Tenant {
-    let new = try Tenant.unsaved(id, at: now())
-    return try await store.readRecords { try $0.tenant(id) } ?? new
+  package func getOrNew(_ id: TenantID) async throws -> Tenant {
+    let new = try Tenant.unsaved(id, at: directory.now())
+    return try await directory.store.readRecords { try $0.tenant(id) } ?? new
   }
 
-  package func tenantIfAny(_ id: TenantID) async throws -> Tenant? {
-    try await store.readRecords { try $0.tenant(id) }
+  package func find(_ id: TenantID) async throws -> Tenant? {
+    try await directory.store.readRecords { try $0.tenant(id) }
   }
 
   /// Newest first.
-  package func tenants(size: Int = 20, after: PageToken? = nil) async throws -> Page<Tenant> {
-    try await store.readRecords { try $0.page(Tenant.newest, size: size, after: after) }
+  package func list(size: Int = 20, after: PageToken? = nil) async throws -> Page<Tenant> {
+    try await directory.store.readRecords { try $0.page(Tenant.newest, size: size, after: after) }
   }
 }
 

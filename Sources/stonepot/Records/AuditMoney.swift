@@ -101,12 +101,12 @@ private struct MoneyCheck {
   mutating func run(_ directory: Directory, _ tenant: TenantID?, in period: Range<Timestamp>) async throws {
     var last = ""
     while true {
-      let page = try await directory.billsToAudit(of: tenant, in: period, after: last)
+      let page = try await directory.audits.bills(of: tenant, in: period, after: last)
       guard let end = page.last else { break }
       for audited in page { check(audited) }
       last = end.bill.id
     }
-    let invoices = try await directory.auditInvoices(of: tenant, in: period)
+    let invoices = try await directory.audits.invoices(of: tenant, in: period)
     papers = (invoices.invoices, invoices.creditNotes)
     for line in invoices.faults { find(line) }
     if let tenant, period == .always, bills == 0, papers == (0, 0), findings == 0 {

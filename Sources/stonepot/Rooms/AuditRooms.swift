@@ -45,7 +45,7 @@ private struct RecordAudit {
   mutating func run(_ store: any RoomStore, _ directory: Directory) async throws {
     try await store.forEachRoom { try await check($0, store, directory) }
     // Rooms are deleted some time after their end, but their orders stay.
-    let count = try await directory.placedCount()
+    let count = try await directory.carts.placedCount()
     if count < placed { find("the records have \(count) orders that were placed by rooms") }
   }
 
@@ -63,8 +63,8 @@ private struct RecordAudit {
     let order = CollaborativeOrderRecord(room: room, state)
     do {
       // The kitchen may wait for payments, and get nothing if the guests do not pay.
-      if let bill = try await directory.billIfAny(order.tenant, order.id), bill.placedAt == nil { return }
-      let found = try await directory.orders(order.tenant, placedBy: order.id)
+      if let bill = try await directory.bills.find(order.tenant, order.id), bill.placedAt == nil { return }
+      let found = try await directory.carts.orders(order.tenant, placedBy: order.id)
       placed += found.count
       var expected = PlacedOrder.placed(of: order, state, at: state.updatedAt) { _ in .unknown }.map {
         ($0.id, $0.total)
@@ -83,8 +83,8 @@ private struct RecordAudit {
   }
 
   private func hasRecords(_ tenant: TenantID, _ directory: Directory) async throws -> Bool {
-    if try await directory.tenantIfAny(tenant) != nil { return true }
-    return try await directory.menuIfAny(tenant) != nil
+    if try await directory.tenants.find(tenant) != nil { return true }
+    return try await directory.menus.findOrSample(tenant) != nil
   }
 
   private mutating func find(_ line: String) {

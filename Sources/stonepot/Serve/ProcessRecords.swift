@@ -84,7 +84,7 @@ struct ProcessRecords: Sendable {
     self.time = time
     let isAlone = if case .sqlite = settings.store { settings.peers == nil } else { false }
     upgrade = UpgradeWatch(directory, isAlone: isAlone)
-    for (currency, count) in try await directory.menus(inOthersThan: tenant.currency) {
+    for (currency, count) in try await directory.menus.count(inOthersThan: tenant.currency) {
       logger.notice(
         "menus keep the currency that they were put in; --currency is that of tenants without a menu",
         metadata: ["menus": "\(count)", "in": "\(currency)"])
@@ -140,17 +140,17 @@ struct ProcessRecords: Sendable {
       guard next <= clock.now, directory.doesChores else { return }
       next = clock.now.advanced(by: .seconds(3600))
       do {
-        while try await directory.deleteSessions() > 0 {}
-        while try await directory.deleteInvitations() > 0 {}
-        while try await directory.deleteStaffActions() > 0 {}
-        while try await directory.deleteEvents() > 0 {}
-        try await directory.deleteAllowances()
-        try await directory.deleteSetupLinks()
-        try await directory.deleteGuestCircles()
-        try await directory.deleteUnusedContacts()
-        try await directory.deletePlaces()
-        try await directory.deleteUnusedPictures()
-        try await directory.maintainTenants(currency: tenant.currency, logger: logger)
+        while try await directory.conversations.deleteSessions() > 0 {}
+        while try await directory.invitations.deleteExpired() > 0 {}
+        while try await directory.staff.deleteOldActions() > 0 {}
+        while try await directory.events.deleteExpired() > 0 {}
+        try await directory.quotas.deleteExpired()
+        try await directory.setup.deleteExpiredLinks()
+        try await directory.carts.deleteGuestCircles()
+        try await directory.fulfilment.deleteUnusedContacts()
+        try await directory.fulfilment.deletePlaces()
+        try await directory.pictures.deleteUnused()
+        try await directory.maintenance.maintainTenants(currency: tenant.currency, logger: logger)
       } catch {
         logger.warning("old records cannot be deleted now", metadata: ["reason": "\(error)"])
       }
@@ -170,7 +170,7 @@ struct RecordsService: Service {
 extension Directory {
   /// - Throws: `StartFailure` if most customers could not be found by their numbers.
   fileprivate func requireReach(of rule: PhoneRule, in store: StoreAddress, logger: Logger) async throws {
-    let (found, lost) = try await reach(of: rule)
+    let (found, lost) = try await personalData.reach(of: rule)
     guard lost > found else {
       if lost > 0 {
         logger.warning(

@@ -32,7 +32,7 @@ struct RewritePhones: AsyncParsableCommand {
     guard let rule = PhoneRule(option: to) else { preconditionFailure("\(to) was validated") }
     try await store.withStore(mode: .exclusive, takesLong: true) { store in
       let directory = Directory(store: store, now: { WallClock().now() }, makeID: randomName)
-      let count = try await directory.rewritePhones(to: rule, countryCode: countryCode)
+      let count = try await directory.personalData.rewritePhones(to: rule, countryCode: countryCode)
       print("customers whose number has the form \(to): \(count.found)")
       guard count.lost > 0 else { return }
       print(

@@ -46,25 +46,25 @@ struct AuthorityTests {
       configure(&$0)
     } _: { server async throws in
       let records = server.directory
-      for tenant: TenantID in ["a", "b"] { _ = try await records.putTenant(tenant, name: "Tenant \(tenant)") }
+      for tenant: TenantID in ["a", "b"] { _ = try await records.tenants.put(tenant, name: "Tenant \(tenant)") }
       let phone = try PhoneNumber(Self.phone)
-      _ = try await records.upsertCustomer("a", phone, CustomerChange(name: "Asha", email: "asha@example.com"))
-      let circle = try await records.createCircle("a", name: "Ashas", kind: .family, owner: phone)
+      _ = try await records.customers.upsert("a", phone, CustomerChange(name: "Asha", email: "asha@example.com"))
+      let circle = try await records.circles.create("a", name: "Ashas", kind: .family, owner: phone)
       let dal = PlacedOrder.Item(dishName: "Secret Dal", quantity: 1, price: Money(minorUnits: 100))
-      let order = try await records.createOrder("a", phone, OrderDraft(kind: .delivery, items: [dal]), currency: .inr)
-      _ = try await records.putMenu(
+      let order = try await records.orders.create("a", phone, OrderDraft(kind: .delivery, items: [dal]), currency: .inr)
+      _ = try await records.menus.put(
         "a", [Menu.Dish(id: "dal", name: "Secret Dal", type: .veg, price: Money(minorUnits: 100))], currency: .inr)
       let (a, b) = (
-        try await records.issueKey("a", label: "a"), try await records.issueKey("b", label: "b")
+        try await records.credentials.issueKey("a", label: "a"), try await records.credentials.issueKey("b", label: "b")
       )
       // Issued by a directory whose clock is a minute behind, so that the key has already expired.
       let past = Directory(
         store: records.store, now: { Timestamp(millis: TimeOfDay().now().millis - 60_000) },
         makeID: { UUID().uuidString })
-      let expired = try await past.issueKey(
+      let expired = try await past.credentials.issueKey(
         "a", label: "expired", expiresAt: TimeOfDay().now().advanced(by: .seconds(-1)))
-      let revoked = try await records.issueKey("a", label: "revoked")
-      _ = try await records.revokeKey("a", revoked.key.id)
+      let revoked = try await records.credentials.issueKey("a", label: "revoked")
+      _ = try await records.credentials.revokeKey("a", revoked.key.id)
       try await body(
         Scene(
           server: server, tokenKeys: tokenKeys, a: a.text.text, b: b.text.text, expired: expired.text.text,
@@ -376,11 +376,11 @@ struct AuthorityTests {
       try await check(cases, on: scene.server)
       // None of these requests has changed anything.
       let phone = try PhoneNumber(Self.phone)
-      #expect(try await scene.server.directory.customer("a", phone).version == 1)
-      #expect(try await scene.server.directory.tenant("a").version == 1)
-      #expect(try await scene.server.directory.tenants().entries.count == 2)
-      #expect(try await scene.server.directory.keys(of: "a").entries.count == 3)
-      #expect(try await scene.server.directory.keys(of: "b").entries.allSatisfy { $0.revokedAt == nil })
+      #expect(try await scene.server.directory.customers.get("a", phone).version == 1)
+      #expect(try await scene.server.directory.tenants.get("a").version == 1)
+      #expect(try await scene.server.directory.tenants.list().entries.count == 2)
+      #expect(try await scene.server.directory.credentials.keys(of: "a").entries.count == 3)
+      #expect(try await scene.server.directory.credentials.keys(of: "b").entries.allSatisfy { $0.revokedAt == nil })
     }
   }
 
@@ -425,8 +425,8 @@ struct AuthorityTests {
       let records = scene.server.directory
       let phone = try PhoneNumber(Self.phone)
       let before = (
-        try await records.exportCustomer("a", phone), try await records.menu("a"),
-        try await records.circle("a", scene.circle)
+        try await records.personalData.exportCustomer("a", phone), try await records.menus.get("a"),
+        try await records.circles.get("a", scene.circle)
       )
       let body =
         #"{"name":"B","phone":"9876543210","by":"9876543210","label":"b","status":"confirmed","dishes":[],"owner":"9876543210","type":"family","orderType":"delivery","items":[{"dishName":"D","quantity":1,"price":1}]}"#
@@ -460,12 +460,12 @@ struct AuthorityTests {
           #expect(!own.body.contains(word), "\(method) \(path): \(own.body)")
         }
       }
-      let after = try await records.exportCustomer("a", phone)
+      let after = try await records.personalData.exportCustomer("a", phone)
       #expect(
         after.customer == before.0.customer && after.circles == before.0.circles && after.orders == before.0.orders)
-      #expect(try await records.menu("a") == before.1)
-      #expect(try await records.circle("a", scene.circle) == before.2)
-      #expect(try await records.keys(of: "a").entries.first { $0.id == scene.aID }?.revokedAt == nil)
+      #expect(try await records.menus.get("a") == before.1)
+      #expect(try await records.circles.get("a", scene.circle) == before.2)
+      #expect(try await records.credentials.keys(of: "a").entries.first { $0.id == scene.aID }?.revokedAt == nil)
     }
   }
 
@@ -501,7 +501,7 @@ struct AuthorityTests {
         try await connection.get(path, headers: scene.bearer(key)).status
       }
       #expect(try await ask(scene.a) == 200)
-      _ = try await scene.server.directory.revokeKey("a", scene.aID)
+      _ = try await scene.server.directory.credentials.revokeKey("a", scene.aID)
       let clock = ContinuousClock()
       let deadline = clock.now + .seconds(5)
       // Responses may be slow, but a request sent five seconds later must be refused.
@@ -512,12 +512,12 @@ struct AuthorityTests {
         try #require(isRefused || !isLate)
         try await Task.sleep(for: .milliseconds(50))
       }
-      let second = try await scene.server.directory.issueKey("a", label: "second")
+      let second = try await scene.server.directory.credentials.issueKey("a", label: "second")
       #expect(try await ask(second.text.text) == 200)
       #expect(
         try await connection.call("DELETE /v1/tenants/a/keys/\(second.key.id)", headers: scene.operator).status == 200)
       #expect(try await ask(second.text.text) == 401)
-      let used = try await scene.server.directory.keys(of: "a").entries.filter { $0.lastUsedAt != nil }
+      let used = try await scene.server.directory.credentials.keys(of: "a").entries.filter { $0.lastUsedAt != nil }
       #expect(Set(used.map(\.id)) == [scene.aID, second.key.id])
     }
   }

@@ -77,8 +77,8 @@ struct StaffRightsTests {
       _ = try await operators("POST \(Self.base)/customers", #"{"phone":"9876543210","name":"Asha"}"#, status: 201)
       var staff: [StaffRole: Caller] = [:]
       for role in StaffRole.allCases {
-        let code = try await server.directory.addStaff("t", name: "x", role: role).code
-        staff[role] = operators.bearing(try await server.directory.signIn(with: code.text, on: "x").token.text)
+        let code = try await server.directory.staff.add("t", name: "x", role: role).code
+        staff[role] = operators.bearing(try await server.directory.staff.signIn(with: code.text, on: "x").token.text)
       }
       try await body(Restaurant(server: server, operators: operators, staff: staff))
     }
@@ -173,14 +173,14 @@ struct StaffRightsTests {
     let clock = Clock()
     try await withRestaurant(clock) { restaurant in
       let directory = restaurant.server.directory
-      let key = try await directory.issueKey("t", label: "website")
+      let key = try await directory.credentials.issueKey("t", label: "website")
       let (ravi, mina) = (
-        try await directory.addStaff("t", name: "Ravi", role: .till),
-        try await directory.addStaff("t", name: "Mina", role: .till)
+        try await directory.staff.add("t", name: "Ravi", role: .till),
+        try await directory.staff.add("t", name: "Mina", role: .till)
       )
       let (ravis, minas) = (
-        try await directory.signIn(with: ravi.code.text, on: "x"),
-        try await directory.signIn(with: mina.code.text, on: "x")
+        try await directory.staff.signIn(with: ravi.code.text, on: "x"),
+        try await directory.staff.signIn(with: mina.code.text, on: "x")
       )
       let code = try AdminToken(Self.operatorToken).code(until: clock.now().advanced(by: .seconds(3600)))
       var streams: [EventReader] = []
@@ -188,9 +188,9 @@ struct StaffRightsTests {
         streams.append(try await EventReader(restaurant.server.port, ["Authorization: Bearer \(token)"]))
         #expect(try await streams.last?.next().type == "stream.opened")
       }
-      _ = try await directory.revokeKey("t", key.key.id)
-      _ = try await directory.removeStaff("t", ravi.member.id)
-      try await directory.endSession("t", minas.session.id)
+      _ = try await directory.credentials.revokeKey("t", key.key.id)
+      _ = try await directory.staff.remove("t", ravi.member.id)
+      try await directory.staff.endSession("t", minas.session.id)
       clock.ahead.withLock { $0 = .seconds(3601) }
       for stream in streams.dropLast() { try await stream.end() }
       _ = try await restaurant.operators("PATCH \(Self.base)/settings", #"{"name":"U"}"#)
@@ -201,7 +201,7 @@ struct StaffRightsTests {
   @Test("a stream tells nothing more once this process has revoked its key")
   func atOnce() async throws {
     try await withRestaurant { restaurant in
-      let key = try await restaurant.server.directory.issueKey("t", label: "website")
+      let key = try await restaurant.server.directory.credentials.issueKey("t", label: "website")
       let connection = try await RawConnection.open(restaurant.server.port)
       connection.send(HTTPText.request("GET \(Self.base)/events HTTP/1.1", ["Authorization: Bearer \(key.text.text)"]))
       func read(until end: String) async throws -> String {

@@ -112,10 +112,10 @@ struct LoadKindTests {
       #expect(counts.allSatisfy { $0 > 0 }, "\(counts)")
       #expect(counts.reduce(0, +) == report[.response].count)
       let first = try PhoneNumber("9000000000")
-      #expect(try await server.directory.orders("load", of: first).entries.count >= 2)
-      #expect(try await server.directory.customer("load", first).version > 1)
-      #expect(try await server.directory.circles("load", of: first).entries.contains { $0.members.count >= 4 })
-      #expect(try await !server.directory.orders("load", in: .confirmed).entries.isEmpty)
+      #expect(try await server.directory.orders.list("load", of: first).entries.count >= 2)
+      #expect(try await server.directory.customers.get("load", first).version > 1)
+      #expect(try await server.directory.circles.list("load", of: first).entries.contains { $0.members.count >= 4 })
+      #expect(try await !server.directory.orders.list("load", in: .confirmed).entries.isEmpty)
     }
   }
 
@@ -129,9 +129,9 @@ struct LoadKindTests {
       // Runs as long as the load does, because on a busy machine the load may reach the orders late.
       let meddler = Task {
         while !Task.isCancelled {
-          for order in try await server.directory.orders("load", in: .confirmed).entries {
+          for order in try await server.directory.orders.list("load", in: .confirmed).entries {
             do {
-              _ = try await server.directory.updateOrderStatus("load", order.id, to: .cancelled)
+              _ = try await server.directory.orders.updateStatus("load", order.id, to: .cancelled)
             } catch is RecordRejection {
               // The order has already changed its status.
             }
@@ -170,8 +170,8 @@ struct LoadKindTests {
       $0.gateway.tokens = tokens
       $0.gateway.adminToken = operators
     } _: { server, target async throws in
-      _ = try await server.directory.putTenant("load", name: "Load")
-      let key = try await server.directory.issueKey("load", label: "load").text.text
+      _ = try await server.directory.tenants.put("load", name: "Load")
+      let key = try await server.directory.credentials.issueKey("load", label: "load").text.text
       var target = target
       for wrong in [nil, "nonsense"] {
         target.recordsKey = wrong
@@ -221,7 +221,7 @@ struct LoadKindTests {
         #expect(report.errors == LoadErrors() && report.operations > 0)
       }
       try await eventually("the rush's orders") {
-        try await server.directory.orders("load", in: .pending).entries.count == 5
+        try await server.directory.orders.list("load", in: .pending).entries.count == 5
       }
       var drill = DrillScenario(roomPrefix: "drill")
       drill.rooms = 2

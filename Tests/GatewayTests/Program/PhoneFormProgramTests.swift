@@ -17,7 +17,7 @@ struct PhoneFormProgramTests {
       configuration.records = DirectorySchema.migrations
       let store = try await SQLiteStore.open(configuration)
       let records = Directory(store: store, now: { Timestamp(millis: 1) }, makeID: { "id" })
-      _ = try await records.upsertCustomer("t", try PhoneNumber("9876543210"), CustomerChange(name: "Asha"))
+      _ = try await records.customers.upsert("t", try PhoneNumber("9876543210"), CustomerChange(name: "Asha"))
       await store.close()
 
       let address = ["--store", "sqlite:\(file)"]

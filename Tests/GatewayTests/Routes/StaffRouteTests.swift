@@ -47,8 +47,8 @@ struct StaffRouteTests {
         var allowed: [StaffRole] = []
         for role in StaffRole.allCases {
           // A new session each time, because some routes end it.
-          let code = try await directory.addStaff("t", name: "x", role: role).code
-          let token = try await directory.signIn(with: code.text, on: "x").token.text
+          let code = try await directory.staff.add("t", name: "x", role: role).code
+          let token = try await directory.staff.signIn(with: code.text, on: "x").token.text
           let status = try await connection.call(path, "{}", headers: ["Authorization: Bearer \(token)"]).status
           #expect(status != 401 && status != 500, "\(route)")
           if status != 403 { allowed.append(role) }
@@ -70,7 +70,7 @@ struct StaffRouteTests {
       let operators = stranger.bearing(Self.operatorToken)
       _ = try await stranger("GET /v1/tenants/t/session", status: 401)
       _ = try await stranger("POST /v1/staff/sessions", #"{"code":"AAAAA-AAAAA"}"#, status: 401)
-      let key = try await server.directory.issueKey("t", label: "website").text.text
+      let key = try await server.directory.credentials.issueKey("t", label: "website").text.text
       _ = try await stranger.bearing(key)("POST /v1/tenants/t/staff", #"{"name":"X","role":"manager"}"#, status: 403)
 
       func signIn(_ name: String, _ role: String, by caller: Caller) async throws -> (caller: Caller, id: String) {
@@ -97,8 +97,8 @@ struct StaffRouteTests {
   @Test("the log says who has changed a customer, a circle or a table")
   func log() async throws {
     try await withTokens { server, stranger in
-      let code = try await server.directory.addStaff("t", name: "Meera", role: .manager).code
-      let meera = stranger.bearing(try await server.directory.signIn(with: code.text, on: "x").token.text)
+      let code = try await server.directory.staff.add("t", name: "Meera", role: .manager).code
+      let meera = stranger.bearing(try await server.directory.staff.signIn(with: code.text, on: "x").token.text)
       let (asha, ravi) = ("9876543210", "9876543211")
       _ = try await meera("POST /v1/tenants/t/customers", #"{"phone":"\#(asha)","name":"Asha"}"#, status: 201)
       let body = #"{"name":"Home","type":"family","owner":"\#(asha)"}"#
@@ -107,7 +107,7 @@ struct StaffRouteTests {
       _ = try await meera("PUT /v1/tenants/t/tables/4", status: 201)
       _ = try await meera("POST /v1/tenants/t/tables/4/clear", status: 204)
       _ = try await meera("DELETE /v1/tenants/t/customers/\(ravi)", status: 204)
-      let logged = try await server.directory.staffActions(of: "t").entries
+      let logged = try await server.directory.staff.actions(of: "t").entries
       #expect(logged.allSatisfy { $0.name == "Meera" })
       #expect(
         Set(logged.map(\.action.kind)) == [.signedIn, .customerChanged, .circleChanged, .tableCleared, .customerErased])
@@ -118,8 +118,8 @@ struct StaffRouteTests {
   func stream() async throws {
     try await withTokens { server, stranger in
       let operators = stranger.bearing(Self.operatorToken)
-      let ravi = try await server.directory.addStaff("t", name: "Ravi", role: .kitchen)
-      let (session, token) = try await server.directory.signIn(with: ravi.code.text, on: "x")
+      let ravi = try await server.directory.staff.add("t", name: "Ravi", role: .kitchen)
+      let (session, token) = try await server.directory.staff.signIn(with: ravi.code.text, on: "x")
       let bearer = ["Authorization: Bearer \(token.text)"]
       let stream = try await EventReader(server.port, bearer)
       #expect(try await stream.next().type == "stream.opened")
@@ -131,7 +131,7 @@ struct StaffRouteTests {
       let later = try await EventReader(server.port, bearer + ["Last-Event-ID: \(first.id)"])
       #expect(try await later.next().data.contains(#""hasGap":false"#))
       #expect(try await later.next() == second)
-      try await server.directory.endSession("t", session.id)
+      try await server.directory.staff.endSession("t", session.id)
       try await stream.end()
     }
   }

@@ -127,9 +127,9 @@ struct HostAwayTests {
   func owners(owner: Owner) async throws {
     try await withClock(nodes: 2) { server, clock in
       let (asha, ravi) = (try PhoneNumber("9876543210"), try PhoneNumber("9876543211"))
-      _ = try await server.directory.upsertCustomer("t", asha, CustomerChange(name: "Asha"))
-      let circle = try await server.directory.createCircle("t", name: "Home", kind: .family, owner: asha).id
-      _ = try await server.directory.inviteToCircle("t", circle, ravi, name: "Ravi", by: asha)
+      _ = try await server.directory.customers.upsert("t", asha, CustomerChange(name: "Asha"))
+      let circle = try await server.directory.circles.create("t", name: "Home", kind: .family, owner: asha).id
+      _ = try await server.directory.circles.invite("t", circle, ravi, name: "Ravi", by: asha)
       let seat = try await server.orders.start("t", circle: circle, by: asha, isLimited: owner == .ownLink)
       let guestID = try await server.orders.join("t", seat.order.id, by: ravi).participant.id.value
       _ = try await server.orders.perform("t", seat.order.id, .lock, by: asha, operation: "lock")

@@ -14,13 +14,15 @@ struct CustomerLinkTests {
 
   private func withCustomers(_ engine: Engine, _ body: (DirectoryHarness) async throws -> Void) async throws {
     let harness = try await DirectoryHarness(engine)
-    for phone in [asha, ravi] { _ = try await harness.directory.upsertCustomer("t", phone, CustomerChange(name: "X")) }
+    for phone in [asha, ravi] {
+      _ = try await harness.directory.customers.upsert("t", phone, CustomerChange(name: "X"))
+    }
     try await body(harness)
     await harness.store.close()
   }
 
   private func code(_ phone: PhoneNumber, _ directory: Directory) async throws -> String {
-    let url = links.url(to: try await directory.customer("t", phone), on: "", now: directory.now()).text
+    let url = links.url(to: try await directory.customers.get("t", phone), on: "", now: directory.now()).text
     return String(try #require(url.split(separator: "#").last))
   }
 
@@ -34,7 +36,8 @@ struct CustomerLinkTests {
   private func owners(_ codes: [String], _ directory: Directory) async throws -> [PhoneNumber?] {
     var owners: [PhoneNumber?] = []
     for code in codes {
-      owners.append(try await directory.owner(of: try #require(links.customer(of: code, at: directory.now())))?.phone)
+      owners.append(
+        try await directory.customers.owner(of: try #require(links.customer(of: code, at: directory.now())))?.phone)
     }
     return owners
   }
@@ -47,13 +50,15 @@ struct CustomerLinkTests {
         earlierCode(asha, issuedAt: directory.now()), try await code(asha, directory), try await code(ravi, directory),
       ]
       #expect(try await owners(codes, directory) == [asha, asha, ravi])
-      try await directory.revokeLinks("t", asha)
+      try await directory.customers.revokeLinks("t", asha)
       codes.append(try await code(asha, directory))
-      _ = try await directory.upsertCustomer("t", asha, CustomerChange(name: "Asha"))
+      _ = try await directory.customers.upsert("t", asha, CustomerChange(name: "Asha"))
       #expect(try await owners(codes, directory) == [nil, nil, ravi, asha])
-      try await directory.revokeLinks("t", asha)
+      try await directory.customers.revokeLinks("t", asha)
       #expect(try await owners(codes, directory) == [nil, nil, ravi, nil])
-      #expect(try await DirectoryHarness.refusal { try await directory.revokeLinks("u", asha) } == .customerNotFound)
+      #expect(
+        try await DirectoryHarness.refusal { try await directory.customers.revokeLinks("u", asha) } == .customerNotFound
+      )
     }
   }
 
@@ -63,9 +68,9 @@ struct CustomerLinkTests {
       let directory = harness.directory
       let long = directory.now().advanced(by: .seconds(-301))
       let codes = [try await code(asha, directory), earlierCode(asha, issuedAt: long), try await code(ravi, directory)]
-      try await directory.eraseCustomer("t", asha)
-      _ = try await directory.changeNumber("t", from: ravi, to: asha)
-      _ = try await directory.upsertCustomer("t", ravi, CustomerChange(name: "Another"))
+      try await directory.personalData.eraseCustomer("t", asha)
+      _ = try await directory.personalData.changeNumber("t", from: ravi, to: asha)
+      _ = try await directory.customers.upsert("t", ravi, CustomerChange(name: "Another"))
       #expect(try await owners(codes, directory) == [nil, nil, nil])
       #expect(try await owners([try await code(asha, directory)], directory) == [asha])
     }
@@ -82,10 +87,10 @@ struct CustomerLinkTests {
         let browser = try TestBrowser().request(at: "https://push.example.com/\(phone.text)")
         _ = try await notices.subscribe(.customer(phone, of: "t"), browser, pages: "")
       }
-      try await directory.revokeLinks("t", asha)
+      try await directory.customers.revokeLinks("t", asha)
       #expect(try await known() == 1)
       #expect(try await notices.subscriptions(of: .customer(ravi, of: "t")).count == 1)
-      _ = try await directory.changeNumber("t", from: ravi, to: DirectoryHarness.phone(3))
+      _ = try await directory.personalData.changeNumber("t", from: ravi, to: DirectoryHarness.phone(3))
       #expect(try await known() == 0)
     }
   }

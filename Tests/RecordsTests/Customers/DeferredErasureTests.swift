@@ -15,18 +15,18 @@ struct DeferredErasureTests {
   func note(engine: Engine, isPlacedFirst: Bool) async throws {
     let scene = try await FulfilmentScene(engine)
     let (directory, phone) = (scene.directory, try PhoneNumber("9876543210"))
-    _ = try await directory.upsertCustomer("t", phone, CustomerChange(name: "Meera"))
+    _ = try await directory.customers.upsert("t", phone, CustomerChange(name: "Meera"))
     let room = try await scene.takeaway("room")
     var dish = OrderCommand.NewItem(dishName: "Dal", dishType: nil, quantity: 1, price: nil)
     dish.customization = "flat 4 Rosewood"
     try await scene.act(in: room, .addItem(dish))
-    if !isPlacedFirst { try await directory.eraseCustomer("t", phone) }
+    if !isPlacedFirst { try await directory.personalData.eraseCustomer("t", phone) }
     let order = try #require(try await scene.finalize(room).first)
-    if isPlacedFirst { try await directory.eraseCustomer("t", phone) }
+    if isPlacedFirst { try await directory.personalData.eraseCustomer("t", phone) }
     for status in [PlacedOrder.Status.confirmed, .preparing, .ready, .delivered] {
-      try await directory.finishErasures(of: "t")
-      #expect(try await directory.order("t", order.id).items.contains { $0.customization == dish.customization })
-      _ = try await directory.updateOrderStatus("t", order.id, to: status)
+      try await directory.carts.finishErasures(of: "t")
+      #expect(try await directory.orders.get("t", order.id).items.contains { $0.customization == dish.customization })
+      _ = try await directory.orders.updateStatus("t", order.id, to: status)
     }
     #expect(try await scene.tables(with: "Rosewood").subtracting(["journal", "snapshots"]) == [])
     await scene.node.stop()

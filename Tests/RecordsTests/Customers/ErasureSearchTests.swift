@@ -41,20 +41,22 @@ struct ErasureSearchTests {
 
     /// Lets the records hear of everything, and turns notices into pushes and deliveries.
     func catchUp() async throws {
-      for (room, _, _) in try await directory.reportingRooms(after: 0, limit: 100) { try await orders.update(room) }
+      for (room, _, _) in try await directory.carts.reportingRooms(after: 0, limit: 100) {
+        try await orders.update(room)
+      }
       try await scene.notices.passOn("t")
     }
 
     func serve(_ order: PlacedOrder) async throws {
       for status in [PlacedOrder.Status.confirmed, .preparing, .ready, .delivered] {
-        _ = try await directory.updateOrderStatus("t", order.id, to: status)
+        _ = try await directory.orders.updateStatus("t", order.id, to: status)
       }
     }
 
     /// Zebulon joins an order as a guest, with his link.
     func enter(_ room: RoomID) async throws -> ParticipantID {
       let entry = Entry(tenant: "t", room: room, key: "his secret")
-      try await directory.note(entry, is: ErasureSearchTests.zeb)
+      try await directory.invitations.note(entry, is: ErasureSearchTests.zeb)
       _ = try await scene.subscribe(.participant(entry.participant, in: room), "/his-browser/\(room.name)")
       return entry.participant
     }
@@ -74,8 +76,8 @@ struct ErasureSearchTests {
         .change("t", try PaymentSettingsRequest(Array(#"{"ways": ["till"], "kitchenBegins": "finalized"}"#.utf8)))
       let hook = WebhookDraft(url: try OutgoingURL(scene.service.url("/hook")), events: RecordEventType.allCases)
       _ = try await scene.webhooks.create("t", hook)
-      _ = try await day.directory.upsertCustomer("t", Self.asha, CustomerChange(name: "Asha"))
-      _ = try await day.directory.upsertCustomer("t", Self.zeb, CustomerChange(name: "Zeb Old"))
+      _ = try await day.directory.customers.upsert("t", Self.asha, CustomerChange(name: "Asha"))
+      _ = try await day.directory.customers.upsert("t", Self.zeb, CustomerChange(name: "Zeb Old"))
       try await body(day)
     }
   }
@@ -86,11 +88,11 @@ struct ErasureSearchTests {
       let (directory, orders, asha, zeb) = (day.directory, day.orders, Self.asha, Self.zeb)
       let item = PlacedOrder.Item(dishName: "Dal", quantity: 1, price: Money(minorUnits: 100), customization: "coeliac")
       try await day.serve(
-        try await directory.createOrder("t", zeb, .init(kind: .takeaway, items: [item]), currency: .inr))
-      let customer = try await directory.upsertCustomer("t", zeb, CustomerChange(name: "Zebulon")).customer
+        try await directory.orders.create("t", zeb, .init(kind: .takeaway, items: [item]), currency: .inr))
+      let customer = try await directory.customers.upsert("t", zeb, CustomerChange(name: "Zebulon")).customer
       _ = try await day.scene.subscribe(.customer(zeb, of: "t"), "/his-browser/own")
-      let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: asha)
-      _ = try await directory.inviteToCircle("t", circle.id, zeb, name: nil, by: asha)
+      let circle = try await directory.circles.create("t", name: "Home", kind: .family, owner: asha)
+      _ = try await directory.circles.invite("t", circle.id, zeb, name: nil, by: asha)
       for kitchenOrders in KitchenOrders.allCases {
         let host = try await orders.start("t", circle: circle.id, by: asha)
         let (room, him) = (host.order.room, try await orders.join("t", host.order.id, by: zeb).participant.id)
@@ -99,7 +101,7 @@ struct ErasureSearchTests {
         try await day.act(him, in: room, Self.dish("coeliac"), Self.dish(), .setDietaryNote("coeliac, strictly"))
         try await day.act(host.participant.id, in: room, Self.dish("mild, as for Zebulon"), .finalize(kitchenOrders))
         try await day.catchUp()
-        for placed in try await directory.orders("t", placedBy: host.order.id) { try await day.serve(placed) }
+        for placed in try await directory.carts.orders("t", placedBy: host.order.id) { try await day.serve(placed) }
       }
       let (table, own) = (try #require(RoomID("table-7.x")), try #require(RoomID("own-client")))
       for (room, him) in [(table, try await day.enter(table)), (own, ParticipantID(customer.id))] {
@@ -110,13 +112,15 @@ struct ErasureSearchTests {
         try await day.act(ParticipantID("host"), in: room, .finalize())
       }
       try await day.catchUp()
-      for placed in try await directory.orders("t", in: .pending).entries { try await day.serve(placed) }
+      for placed in try await directory.orders.list("t", in: .pending).entries { try await day.serve(placed) }
       try await day.catchUp()
       // A conversation that has gone on with somebody else.
-      let session = try await directory.beginSession("t", phone: asha, orderState: "{}")
+      let session = try await directory.conversations.beginSession("t", phone: asha, orderState: "{}")
       let link = CustomerLinks(secret: "secret", rule: .tenDigits).url(to: customer, on: "", now: directory.now()).text
       for (id, result) in [("link", #"{"url":"\#(link)"}"#), ("who", #"{"message":"Zebulon has a Dal."}"#)] {
-        _ = try await directory.answer("t", AnsweredCall(id: id, fingerprint: "", result: result), in: session.id) {
+        _ = try await directory.conversations.answer(
+          "t", AnsweredCall(id: id, fingerprint: "", result: result), in: session.id
+        ) {
           ($0, $1)
         }
       }
@@ -138,7 +142,7 @@ struct ErasureSearchTests {
       try await orders.eraseCustomer("t", zeb)
       for trace in Self.traces { #expect(try await day.tables(with: trace) == [], "\(trace)") }
       #expect(try await counts() == before, "the others lose nothing")
-      #expect(try await directory.session("t", session.id, answering: "who").answered != nil)
+      #expect(try await directory.conversations.session("t", session.id, answering: "who").answered != nil)
     }
   }
 
@@ -148,9 +152,9 @@ struct ErasureSearchTests {
   func running(engine: Engine, isKnown: Bool) async throws {
     try await withDay(engine) { day in
       let (directory, orders, asha, zeb) = (day.directory, day.orders, Self.asha, Self.zeb)
-      let customer = try await directory.upsertCustomer("t", zeb, CustomerChange(name: "Zebulon")).customer
-      let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: asha)
-      _ = try await directory.inviteToCircle("t", circle.id, zeb, name: nil, by: asha)
+      let customer = try await directory.customers.upsert("t", zeb, CustomerChange(name: "Zebulon")).customer
+      let circle = try await directory.circles.create("t", name: "Home", kind: .family, owner: asha)
+      _ = try await directory.circles.invite("t", circle.id, zeb, name: nil, by: asha)
       let host = try await orders.start("t", circle: circle.id, by: asha)
       let member = try await orders.join("t", host.order.id, by: zeb).participant.id
       try await day.act(member, in: host.order.room, Self.dish("no nuts for Zebulon, \(zeb.text)"))
@@ -167,7 +171,8 @@ struct ErasureSearchTests {
       }
       try await day.catchUp()
       for trace in Self.traces { #expect(try await day.tables(with: trace) == [], "\(trace)") }
-      let notes = try await directory.orders("t", in: .pending).entries.flatMap(\.items).compactMap(\.customization)
+      let notes = try await directory.orders.list("t", in: .pending).entries.flatMap(\.items).compactMap(
+        \.customization)
       #expect(notes.count == 3 && notes.allSatisfy { $0.hasPrefix("no nuts for erased_") })
       let rows = try await DirectoryHarness.everything(in: day.scene.node.store, engine)
       #expect(!rows.contains { $0.table == "erased_participants" })

@@ -24,35 +24,35 @@ struct ErasureTests {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
     let address = Address(street: "12 MG Road", city: "Pune")
-    _ = try await directory.upsertCustomer(
+    _ = try await directory.customers.upsert(
       "t", asha, CustomerChange(name: "Asha Rao", email: "asha@example.com", deliveryAddress: address))
-    for phone in [ravi, meera] { _ = try await directory.upsertCustomer("t", phone, CustomerChange(name: "Other")) }
+    for phone in [ravi, meera] { _ = try await directory.customers.upsert("t", phone, CustomerChange(name: "Other")) }
     var circles: [Circle] = []
     for owner in [asha, asha, ravi, asha] {
       circles.append(
-        try await directory.createCircle("t", name: "Circle \(circles.count)", kind: .family, owner: owner))
+        try await directory.circles.create("t", name: "Circle \(circles.count)", kind: .family, owner: owner))
     }
     // Ravi was invited first and has not accepted yet.
     for phone in [ravi, meera] {
-      _ = try await directory.inviteToCircle("t", circles[0].id, phone, name: nil, by: asha)
+      _ = try await directory.circles.invite("t", circles[0].id, phone, name: nil, by: asha)
     }
-    _ = try await directory.acceptInvitation("t", circles[0].id, meera)
-    _ = try await directory.inviteToCircle("t", circles[2].id, asha, name: nil, by: ravi)
-    _ = try await directory.inviteToCircle("t", circles[3].id, ravi, name: nil, by: asha)
-    _ = try await directory.transferCircle("t", circles[3].id, to: ravi, by: asha)
-    _ = try await directory.removeFromCircle("t", circles[3].id, asha, by: asha)
+    _ = try await directory.circles.acceptInvitation("t", circles[0].id, meera)
+    _ = try await directory.circles.invite("t", circles[2].id, asha, name: nil, by: ravi)
+    _ = try await directory.circles.invite("t", circles[3].id, ravi, name: nil, by: asha)
+    _ = try await directory.circles.transfer("t", circles[3].id, to: ravi, by: asha)
+    _ = try await directory.circles.removeMember("t", circles[3].id, asha, by: asha)
 
     let words = "for Asha Rao (\(asha.text)), no nuts; Ashaa likes it"
     let dal = PlacedOrder.Item(
       dishName: "Dal", quantity: 2, price: Money(minorUnits: 29950), customization: words, addedBy: "t_\(asha.text)")
     func order(_ phone: PhoneNumber, _ items: [PlacedOrder.Item]) async throws -> PlacedOrder {
-      try await directory.createOrder(
+      try await directory.orders.create(
         "t", phone, OrderDraft(session: "voice-\(asha.text)", kind: .delivery, items: items), currency: .inr)
     }
     let cooking = try await order(asha, [dal])
     let eaten = try await order(asha, [dal])
     for status in [PlacedOrder.Status.confirmed, .preparing, .ready, .delivered] {
-      _ = try await directory.updateOrderStatus("t", eaten.id, to: status)
+      _ = try await directory.orders.updateStatus("t", eaten.id, to: status)
     }
     for _ in 0..<203 { _ = try await order(asha, [dal]) }
     let notices = Notices(
@@ -72,17 +72,18 @@ struct ErasureTests {
   func export(engine: Engine) async throws {
     let scene = try await scene(engine)
     let directory = scene.harness.directory
-    let export = try await directory.exportCustomer("t", asha)
+    let export = try await directory.personalData.exportCustomer("t", asha)
     #expect(export.customer.email == "asha@example.com" && export.customer.addresses.count == 1)
     #expect(export.circles.map(\.id) == [scene.joined.id, scene.closing.id, scene.handedOn.id])
     #expect(export.orders.count == scene.ashasOrders && Set(export.orders.map(\.id)).count == scene.ashasOrders)
     #expect(export.orders.allSatisfy { $0.orderer == .customer(asha) })
     #expect(
       try await DirectoryHarness.refusal {
-        _ = try await directory.exportCustomer("t", DirectoryHarness.phone(9))
+        _ = try await directory.personalData.exportCustomer("t", DirectoryHarness.phone(9))
       } == .customerNotFound)
     #expect(
-      try await DirectoryHarness.refusal { _ = try await directory.exportCustomer("u", asha) } == .customerNotFound)
+      try await DirectoryHarness.refusal { _ = try await directory.personalData.exportCustomer("u", asha) }
+        == .customerNotFound)
     await scene.harness.store.close()
   }
 
@@ -96,7 +97,7 @@ struct ErasureTests {
     for table in ["customers", "circles", "circle_members", "orders"] {
       #expect(before.contains { $0.table == table && $0.row.contains(asha.text) }, "\(table)")
     }
-    try await directory.eraseCustomer("t", asha)
+    try await directory.personalData.eraseCustomer("t", asha)
     let after = try await scene.harness.everything()
     for trace in traces {
       #expect(before.contains { $0.row.contains(trace) })
@@ -104,7 +105,7 @@ struct ErasureTests {
     }
     #expect(after.filter { $0.table == "orders" }.count == before.filter { $0.table == "orders" }.count)
 
-    let eaten = try await directory.order("t", scene.eaten.id)
+    let eaten = try await directory.orders.get("t", scene.eaten.id)
     guard case .erased(let pseudonym) = eaten.orderer else {
       Issue.record("the order is still \(eaten.orderer)")
       return
@@ -113,29 +114,30 @@ struct ErasureTests {
     #expect(eaten.items.map(\.dishName) == ["Dal"] && eaten.items[0].quantity == 2)
     #expect(eaten.items[0].customization == nil && eaten.items[0].addedBy == nil && eaten.session == nil)
     // The kitchen still needs the name while it prepares the order.
-    let cooking = try await directory.order("t", scene.cooking.id)
+    let cooking = try await directory.orders.get("t", scene.cooking.id)
     #expect(cooking.orderer == .erased(pseudonym))
     #expect(
       cooking.items[0].customization == "for \(pseudonym.text) (\(pseudonym.text)), no nuts; Ashaa likes it")
-    #expect(try await directory.updateOrderStatus("t", cooking.id, to: .cancelled).items[0].customization == nil)
-    #expect(try await directory.order("t", cooking.id).items[0].customization == nil)
-    let ravis = try await directory.order("t", scene.ravis.id)
+    #expect(try await directory.orders.updateStatus("t", cooking.id, to: .cancelled).items[0].customization == nil)
+    #expect(try await directory.orders.get("t", cooking.id).items[0].customization == nil)
+    let ravis = try await directory.orders.get("t", scene.ravis.id)
     #expect(ravis.orderer == .customer(ravi) && ravis.items[0].customization == "spicy")
     #expect(ravis.items[0].addedBy == "t_\(pseudonym.text)")
 
-    let handedOn = try await directory.circle("t", scene.handedOn.id)
+    let handedOn = try await directory.circles.get("t", scene.handedOn.id)
     #expect(handedOn.owner == meera && handedOn.members.map(\.phone) == [ravi, meera] && handedOn.status == .active)
-    let closed = try await directory.circle("t", scene.closing.id)
+    let closed = try await directory.circles.get("t", scene.closing.id)
     #expect(closed.status == .closed && closed.members.isEmpty && closed.name == Circle.closedName)
-    #expect(try await directory.circle("t", scene.joined.id).members.map(\.phone) == [ravi])
-    let left = try await directory.circle("t", scene.left.id)
+    #expect(try await directory.circles.get("t", scene.joined.id).members.map(\.phone) == [ravi])
+    let left = try await directory.circles.get("t", scene.left.id)
     #expect(left.createdBy == .erased(pseudonym) && left.owner == ravi)
 
     #expect(
-      try await DirectoryHarness.refusal { try await directory.eraseCustomer("t", asha) } == .customerNotFound)
+      try await DirectoryHarness.refusal { try await directory.personalData.eraseCustomer("t", asha) }
+        == .customerNotFound)
     // If the number is used again, it is a new customer.
-    _ = try await directory.upsertCustomer("t", asha, CustomerChange(name: "Asha"))
-    #expect(try await directory.orders("t", of: asha).entries.isEmpty)
+    _ = try await directory.customers.upsert("t", asha, CustomerChange(name: "Asha"))
+    #expect(try await directory.orders.list("t", of: asha).entries.isEmpty)
     await scene.harness.store.close()
   }
 
@@ -152,7 +154,9 @@ struct ErasureTests {
       ]
     try await scene.harness.store.writeRecords { records in for sql in obstacles { try records.run(sql) } }
     let before = try await scene.harness.everything().map(\.row).sorted()
-    let error = await #expect(throws: StoreError.self) { try await scene.harness.directory.eraseCustomer("t", asha) }
+    let error = await #expect(throws: StoreError.self) {
+      try await scene.harness.directory.personalData.eraseCustomer("t", asha)
+    }
     #expect(error?.message.contains("kept") == true, "\(String(describing: error))")
     #expect(try await scene.harness.everything().map(\.row).sorted() == before)
     await scene.harness.store.close()
@@ -163,16 +167,16 @@ struct ErasureTests {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
     let asha = asha
-    _ = try await directory.upsertCustomer("t", asha, CustomerChange(name: "Asha"))
+    _ = try await directory.customers.upsert("t", asha, CustomerChange(name: "Asha"))
     let dal = PlacedOrder.Item(dishName: "Dal", quantity: 1, price: Money(minorUnits: 100), addedBy: "t_\(asha.text)")
     try await withThrowingTaskGroup(of: Void.self) { group in
       for client in 0..<6 {
         group.addTask {
           for number in 0..<30 {
             let refusal = try await DirectoryHarness.refusal {
-              _ = try await directory.createOrder(
+              _ = try await directory.orders.create(
                 "t", asha, OrderDraft(session: "\(client)-\(number)", kind: .takeaway, items: [dal]), currency: .inr)
-              _ = try await directory.createCircle("t", name: "C", kind: .friends, owner: asha)
+              _ = try await directory.circles.create("t", name: "C", kind: .friends, owner: asha)
             }
             if let refusal { return #expect(refusal == .customerNotFound) }
           }
@@ -183,7 +187,7 @@ struct ErasureTests {
         var isErased = false
         while !isErased {
           do {
-            try await directory.eraseCustomer("t", asha)
+            try await directory.personalData.eraseCustomer("t", asha)
             isErased = true
           } catch is StoreError {}
         }

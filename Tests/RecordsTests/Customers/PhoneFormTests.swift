@@ -18,34 +18,35 @@ struct PhoneFormTests {
   func rewritten(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    #expect(try await directory.reach(of: .e164) == (0, 0), "nobody is there")
+    #expect(try await directory.personalData.reach(of: .e164) == (0, 0), "nobody is there")
     for phone in [asha, ravi, meera] {
-      _ = try await directory.upsertCustomer("t", phone, CustomerChange(name: "Somebody"))
+      _ = try await directory.customers.upsert("t", phone, CustomerChange(name: "Somebody"))
     }
-    let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: asha)
-    _ = try await directory.inviteToCircle("t", circle.id, ravi, name: nil, by: asha)
+    let circle = try await directory.circles.create("t", name: "Home", kind: .family, owner: asha)
+    _ = try await directory.circles.invite("t", circle.id, ravi, name: nil, by: asha)
     let dal = PlacedOrder.Item(dishName: "Dal", quantity: 1, price: Money(minorUnits: 100))
-    let order = try await directory.createOrder(
+    let order = try await directory.orders.create(
       "t", asha, OrderDraft(session: nil, kind: .delivery, items: [dal]), currency: .inr)
-    _ = try await directory.beginSession("t", phone: asha, orderState: "{}")
-    try await directory.eraseCustomer("t", meera)
-    #expect(try await directory.reach(of: .tenDigits) == (2, 0))
-    #expect(try await directory.reach(of: .e164) == (0, 2))
+    _ = try await directory.conversations.beginSession("t", phone: asha, orderState: "{}")
+    try await directory.personalData.eraseCustomer("t", meera)
+    #expect(try await directory.personalData.reach(of: .tenDigits) == (2, 0))
+    #expect(try await directory.personalData.reach(of: .e164) == (0, 2))
 
-    #expect(try await directory.rewritePhones(to: .e164, countryCode: "91") == (2, 0))
+    #expect(try await directory.personalData.rewritePhones(to: .e164, countryCode: "91") == (2, 0))
     let old = try await harness.everything().filter {
       $0.row.contains("\"\(asha.text)\"") || $0.row.contains(",\(asha.text),")
     }
     #expect(old.isEmpty, "the old number still stands in \(old)")
     let new = try PhoneNumber("+91" + asha.text, rule: .e164)
-    #expect(try await directory.customer("t", new).name == "Somebody")
-    #expect(try await directory.circles("t", of: new).entries.map(\.owner) == [new])
-    #expect(try await directory.orders("t", of: new).entries.map(\.id) == [order.id])
+    #expect(try await directory.customers.get("t", new).name == "Somebody")
+    #expect(try await directory.circles.list("t", of: new).entries.map(\.owner) == [new])
+    #expect(try await directory.orders.list("t", of: new).entries.map(\.id) == [order.id])
 
     #expect(
-      try await directory.rewritePhones(to: .tenDigits, countryCode: "1") == (0, 2), "they are of another country")
-    #expect(try await directory.rewritePhones(to: .tenDigits, countryCode: "91") == (2, 0))
-    #expect(try await directory.circle("t", circle.id).members.map(\.phone) == [asha, ravi])
+      try await directory.personalData.rewritePhones(to: .tenDigits, countryCode: "1") == (0, 2),
+      "they are of another country")
+    #expect(try await directory.personalData.rewritePhones(to: .tenDigits, countryCode: "91") == (2, 0))
+    #expect(try await directory.circles.get("t", circle.id).members.map(\.phone) == [asha, ravi])
     await harness.store.close()
   }
 
@@ -55,14 +56,14 @@ struct PhoneFormTests {
     let directory = harness.directory
     let new = try PhoneNumber("+91" + asha.text, rule: .e164)
     for phone in [asha, new, ravi] {
-      _ = try await directory.upsertCustomer("t", phone, CustomerChange(name: phone.text))
+      _ = try await directory.customers.upsert("t", phone, CustomerChange(name: phone.text))
     }
-    let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: asha)
-    #expect(try await directory.rewritePhones(to: .e164, countryCode: "91") == (2, 1))
-    #expect(try await directory.reach(of: .e164) == (2, 1))
-    #expect(try await directory.customer("t", asha).name == asha.text)
-    #expect(try await directory.customer("t", new).name == new.text)
-    #expect(try await directory.circle("t", circle.id).owner == asha)
+    let circle = try await directory.circles.create("t", name: "Home", kind: .family, owner: asha)
+    #expect(try await directory.personalData.rewritePhones(to: .e164, countryCode: "91") == (2, 1))
+    #expect(try await directory.personalData.reach(of: .e164) == (2, 1))
+    #expect(try await directory.customers.get("t", asha).name == asha.text)
+    #expect(try await directory.customers.get("t", new).name == new.text)
+    #expect(try await directory.circles.get("t", circle.id).owner == asha)
     await harness.store.close()
   }
 
@@ -70,20 +71,20 @@ struct PhoneFormTests {
   func erased(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    for phone in [asha, ravi] { _ = try await directory.upsertCustomer("t", phone, CustomerChange(name: "Somebody")) }
+    for phone in [asha, ravi] { _ = try await directory.customers.upsert("t", phone, CustomerChange(name: "Somebody")) }
     for phone in [asha, ravi] {
       let dal = PlacedOrder.Item(
         dishName: "Dal", quantity: 1, price: Money(minorUnits: 100), customization: "call \(asha.text)")
-      _ = try await directory.createOrder(
+      _ = try await directory.orders.create(
         "t", phone, OrderDraft(session: nil, kind: .delivery, items: [dal]), currency: .inr)
     }
-    _ = try await directory.rewritePhones(to: .e164, countryCode: "91")
+    _ = try await directory.personalData.rewritePhones(to: .e164, countryCode: "91")
     let new = try PhoneNumber("+91" + asha.text, rule: .e164)
     let foreign = try PhoneNumber("+44" + asha.text, rule: .e164)
-    _ = try await directory.upsertCustomer("t", foreign, CustomerChange(name: "Somebody else"))
-    try await directory.eraseCustomer("t", foreign)
+    _ = try await directory.customers.upsert("t", foreign, CustomerChange(name: "Somebody else"))
+    try await directory.personalData.eraseCustomer("t", foreign)
     #expect(try await harness.everything().contains { $0.row.contains("call \(asha.text)") }, "it is not theirs alone")
-    try await directory.eraseCustomer("t", new)
+    try await directory.personalData.eraseCustomer("t", new)
     #expect(try await harness.everything().filter { $0.row.contains(asha.text) }.map(\.table) == [])
     await harness.store.close()
   }

@@ -151,7 +151,7 @@ struct VisitTests {
       _ = try await family.visits.saveCircle(family.entry("Ravi"), name: "Again")
       for days in [364, 2] {
         scene.clock.advance(by: .seconds(days * 24 * 3600))
-        try await scene.node.directory.deleteGuestCircles()
+        try await scene.node.directory.carts.deleteGuestCircles()
         counts.append(try await family.storedCircles())
       }
       #expect(counts == [1, 1, 1, 0, 1, 0])

@@ -38,8 +38,8 @@ final class FulfilmentScene: Sendable {
     place = try await RecordPlace(engine, records: DirectorySchema.migrations)
     node = try await TestNode(place, projects: false, time: clock)
     let dal = Menu.Dish(id: "dal", name: "Dal", type: .veg, price: Money(minorUnits: 100_00))
-    _ = try await directory.putMenu("t", [dal], currency: .inr)
-    _ = try await directory.putMenuCharges("t", .init(delivery: .init(amount: 25)))
+    _ = try await directory.menus.put("t", [dal], currency: .inr)
+    _ = try await directory.menus.putCharges("t", .init(delivery: .init(amount: 25)))
     try await change(
       """
       {\(Self.everyEvening),"service":{"orderTypes":["dine-in","takeaway","delivery"],\(service)\(service.isEmpty ? "" : ",")
@@ -55,7 +55,7 @@ final class FulfilmentScene: Sendable {
   }
 
   func change(_ settings: String) async throws {
-    _ = try await directory.changeSettings(of: "t", try SettingsRequest(Array(settings.utf8)))
+    _ = try await directory.tenants.changeSettings(of: "t", try SettingsRequest(Array(settings.utf8)))
   }
 
   func go(to time: String) async {
@@ -106,7 +106,7 @@ final class FulfilmentScene: Sendable {
 
   @discardableResult
   func hold(_ room: RoomID) async throws -> Timestamp {
-    try await directory.holdTime(in: room, try await state(room), by: Self.host)
+    try await directory.fulfilment.holdTime(in: room, try await state(room), by: Self.host)
   }
 
   /// - Returns: what the kitchen has got.
@@ -114,11 +114,11 @@ final class FulfilmentScene: Sendable {
   func finalize(_ room: RoomID, _ orders: KitchenOrders = .group) async throws -> [PlacedOrder] {
     try await act(in: room, .finalize(orders))
     try await node.orders.update(room)
-    return try await directory.orders("t", placedBy: try await id(room))
+    return try await directory.carts.orders("t", placedBy: try await id(room))
   }
 
   func isFull(_ time: String) async throws -> Bool? {
-    try await directory.orderTimes(of: "t", for: .takeaway).later.first { $0.at == Self.time(time) }?.isFull
+    try await directory.fulfilment.orderTimes(of: "t", for: .takeaway).later.first { $0.at == Self.time(time) }?.isFull
   }
 
   /// The tables that have a text.

@@ -43,8 +43,8 @@ struct FulfilmentTests {
     let contact = Contact(name: "Meera", phone: meera, address: home, note: "Ring twice")
     #expect(try await scene.choose(.delivery, at: "19:30", in: room).contact == contact)
     let state = try await scene.state(room)
-    #expect(try await scene.directory.fulfilment(in: room, state, shownTo: brother).contact == nil)
-    #expect(try await scene.directory.contact(of: state, shownTo: brother) == nil)
+    #expect(try await scene.directory.fulfilment.get(in: room, state, shownTo: brother).contact == nil)
+    #expect(try await scene.directory.fulfilment.contact(of: state, shownTo: brother) == nil)
     #expect(try await scene.tables(with: "Lake Road") == ["order_contacts"])
     #expect(try await scene.hold(room) == Scene.time("19:30"))
 
@@ -55,9 +55,9 @@ struct FulfilmentTests {
       #expect([order.wantedAt, order.startAt, order.expectedAt] == ["19:30", "18:50", "19:30"].map { Scene.time($0) })
     }
     #expect(placed.map(\.orderer) == (orders == .group ? [.customer(meera)] : [.customer(meera), .unknown]))
-    let customer = try await scene.directory.customer("t", meera)
+    let customer = try await scene.directory.customers.get("t", meera)
     #expect(customer.name == "Meera" && customer.addresses == [] && !customer.isVerified)
-    #expect(try await scene.directory.contact(of: state, shownTo: Scene.host) == contact)
+    #expect(try await scene.directory.fulfilment.contact(of: state, shownTo: Scene.host) == contact)
     #expect(try await Scene.refusal { try await scene.choose(.takeaway, in: room) } == "order_ended")
     await scene.node.stop()
   }
@@ -100,13 +100,13 @@ struct FulfilmentTests {
   func known() async throws {
     let scene = try await Scene(.sqlite)
     let change = CustomerChange(name: "Asha", deliveryAddress: Address(street: "1 Hill Road"))
-    let asha = try await scene.directory.upsertCustomer("t", meera, change).customer
+    let asha = try await scene.directory.customers.upsert("t", meera, change).customer
     let room = try await scene.begin("room")
     try await scene.choose(.delivery, in: room)
     let placed = try #require(try await scene.finalize(room).first)
     #expect(placed.orderer == .customer(meera) && placed.contact?.address == home)
-    #expect(try await scene.directory.customer("t", meera) == asha)
-    #expect(try await scene.directory.ordersWithPart("t", of: meera).entries.map(\.contact) == [nil])
+    #expect(try await scene.directory.customers.get("t", meera) == asha)
+    #expect(try await scene.directory.orders.ordersWithPart("t", of: meera).entries.map(\.contact) == [nil])
     await scene.node.stop()
   }
 
@@ -115,7 +115,7 @@ struct FulfilmentTests {
     let scene = try await Scene(engine)
     let (room, later) = (try await scene.takeaway("now"), try await scene.takeaway("later", at: "19:30"))
     var changes = scene.node.menuCache.changes.makeAsyncIterator()
-    _ = try await scene.directory.pauseOrders(of: "t", minutes: 20)
+    _ = try await scene.directory.fulfilment.pauseOrders(of: "t", minutes: 20)
     await scene.go(to: "18:11")
     #expect(await changes.next() == "t")
     #expect(try await Scene.refusal { try await scene.hold(room) } == "orders_paused")
@@ -127,8 +127,8 @@ struct FulfilmentTests {
     await scene.go(to: "18:30")
     #expect(await changes.next() == "t")
     #expect(scene.node.menuCache.context(of: "t")?.closure == nil)
-    _ = try await scene.directory.pauseOrders(of: "t", minutes: 20)
-    #expect(try await scene.directory.resumeOrders(of: "t").settings.pausedUntil == nil)
+    _ = try await scene.directory.fulfilment.pauseOrders(of: "t", minutes: 20)
+    #expect(try await scene.directory.fulfilment.resumeOrders(of: "t").settings.pausedUntil == nil)
     await scene.go(to: "18:31")
     #expect(try await scene.finalize(room).count == 1)
     await scene.node.stop()
@@ -138,25 +138,25 @@ struct FulfilmentTests {
   func programs() async throws {
     let scene = try await Scene(.sqlite, #""ordersPerQuarter":1,"refusesWhileClosed":true"#)
     let directory = scene.directory
-    let manager = try await directory.addStaff("t", name: "Tara", role: .manager).member
+    let manager = try await directory.staff.add("t", name: "Tara", role: .manager).member
     func order(_ type: OrderType, dals: Int = 4, by staff: StaffMember? = nil) async throws -> PlacedOrder {
-      try await directory.createOrder(
+      try await directory.orders.create(
         "t", meera, OrderDraft(kind: type, items: Self.dals(dals)), currency: .inr, by: staff)
     }
-    _ = try await directory.upsertCustomer("t", meera, CustomerChange(name: "Meera"))
+    _ = try await directory.customers.upsert("t", meera, CustomerChange(name: "Meera"))
     #expect(try await Scene.refusal { _ = try await order(.delivery) } == "outside_area")
-    _ = try await directory.upsertCustomer("t", meera, CustomerChange(deliveryAddress: home))
+    _ = try await directory.customers.upsert("t", meera, CustomerChange(deliveryAddress: home))
     #expect(try await Scene.refusal { _ = try await order(.delivery, dals: 3) } == "below_minimum")
     let first = try await order(.delivery)
     #expect(first.total.minorUnits == 440_00 && first.contact == Contact(name: "Meera", phone: meera, address: home))
     #expect(first.expectedAt == Scene.time("18:50") && first.wantedAt == nil)
-    let again = try await directory.reorder("t", first.id)
+    let again = try await directory.orders.reorder("t", first.id)
     #expect(again.total == first.total && again.wantedAt == Scene.time("19:15"))
-    _ = try await directory.pauseOrders(of: "t", minutes: 5)
+    _ = try await directory.fulfilment.pauseOrders(of: "t", minutes: 5)
     #expect(try await Scene.refusal { _ = try await order(.takeaway) } == "orders_paused")
     #expect(try await order(.delivery, dals: 1, by: manager).expectedAt == Scene.time("18:50"))
     await scene.go(to: "12:00")
-    _ = try await directory.resumeOrders(of: "t")
+    _ = try await directory.fulfilment.resumeOrders(of: "t")
     #expect(try await Scene.refusal { _ = try await order(.takeaway) } == "restaurant_closed")
     try await scene.change(#"{"service":{"orderTypes":["takeaway"]}}"#)
     #expect(try await Scene.refusal { _ = try await order(.delivery) } == "type_not_offered")
@@ -170,20 +170,20 @@ struct FulfilmentTests {
   func circle(hasAreas: Bool) async throws {
     let scene = try await Scene(.sqlite)
     let (directory, orders) = (scene.directory, scene.node.orders)
-    _ = try await directory.upsertCustomer("t", meera, CustomerChange(name: "Meera"))
-    let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: meera).id
+    _ = try await directory.customers.upsert("t", meera, CustomerChange(name: "Meera"))
+    let circle = try await directory.circles.create("t", name: "Home", kind: .family, owner: meera).id
     let refusal = try await Scene.refusal {
       _ = try await orders.start("t", circle: circle, by: meera, kind: .delivery)
     }
     #expect(refusal == "outside_area")
-    _ = try await directory.upsertCustomer("t", meera, CustomerChange(deliveryAddress: home))
+    _ = try await directory.customers.upsert("t", meera, CustomerChange(deliveryAddress: home))
     if !hasAreas { try await scene.change(#"{"service":{}}"#) }
     let seat = try await orders.start("t", circle: circle, by: meera, kind: .delivery)
     #expect((seat.view.state.fulfilment != nil) == hasAreas)
     let dal = OrderCommand.addItem(.init(dishName: "Dal", dishType: nil, quantity: 4, price: nil))
     _ = try await orders.perform("t", seat.order.id, dal, by: meera, operation: "dal")
     _ = try await orders.perform("t", seat.order.id, .finalize(), by: meera, operation: "end")
-    let placed = try #require(try await directory.orders("t", placedBy: seat.order.id).first)
+    let placed = try #require(try await directory.carts.orders("t", placedBy: seat.order.id).first)
     #expect(placed.total.minorUnits == (hasAreas ? 440_00 : 425_00) && placed.contact?.address == home)
     await scene.node.stop()
   }
@@ -194,11 +194,11 @@ struct FulfilmentTests {
     let room = try await scene.begin("room")
     try await scene.choose(.delivery, in: room)
     try await scene.node.orders.update(room)
-    try await scene.directory.deleteUnusedContacts()
+    try await scene.directory.fulfilment.deleteUnusedContacts()
     #expect(try await scene.tables(with: "Lake Road") == ["order_contacts"])
     try await scene.act(in: room, .cancel)
     try await scene.node.orders.update(room)
-    try await scene.directory.deleteUnusedContacts()
+    try await scene.directory.fulfilment.deleteUnusedContacts()
     #expect(try await scene.tables(with: "Lake Road").isEmpty)
     await scene.node.stop()
   }
@@ -216,13 +216,13 @@ struct FulfilmentTests {
     #expect(try await scene.finalize(room, .individual).count == 2)
     #expect(try await scene.tables(with: "Ring twice") == ["order_contacts", "orders", "events", "webhook_deliveries"])
     let new = try PhoneNumber("9000000001")
-    _ = try await directory.changeNumber("t", from: meera, to: new)
+    _ = try await directory.personalData.changeNumber("t", from: meera, to: new)
     #expect(try await scene.tables(with: meera.text).isEmpty)
-    let export = try await directory.exportCustomer("t", new)
+    let export = try await directory.personalData.exportCustomer("t", new)
     #expect(
       export.contacts.map(\.note) == ["Ring twice", "Ring twice"] && export.orders.map(\.contact?.phone) == [new])
 
-    try await directory.eraseCustomer("t", new)
+    try await directory.personalData.eraseCustomer("t", new)
     for text in ["Lake Road", "Ring twice", "Meera", new.text] {
       #expect(try await scene.tables(with: text) == [], "\(text)")
     }

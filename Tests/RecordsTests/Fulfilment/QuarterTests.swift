@@ -50,7 +50,8 @@ struct QuarterTests {
     ] {
       let room = try await scene.takeaway("room-\(rooms.count)", at: time)
       rooms.append(room)
-      _ = try await scene.directory.holdTime(in: room, try await scene.state(room), by: Scene.host, from: address)
+      _ = try await scene.directory.fulfilment.holdTime(
+        in: room, try await scene.state(room), by: Scene.host, from: address)
       #expect(try await scene.isFull(time) == isHeld)
     }
     #expect(try await scene.finalize(rooms[2]).map(\.wantedAt) == [Scene.time("20:00")])
@@ -64,7 +65,8 @@ struct QuarterTests {
       let room = try #require(RoomID(name))
       try await scene.act(in: room, .join(.init(name: "Hostess", tenant: "t", circle: name)))
       try await scene.choose(.takeaway, at: time, in: room)
-      _ = try await scene.directory.holdTime(in: room, try await scene.state(room), by: Scene.host, from: name)
+      _ = try await scene.directory.fulfilment.holdTime(
+        in: room, try await scene.state(room), by: Scene.host, from: name)
       #expect(try await scene.isFull(time) == isHeld)
     }
     await scene.node.stop()
@@ -75,8 +77,8 @@ struct QuarterTests {
     let scene = try await Scene(engine, #""ordersPerQuarter":3"#)
     let rooms = try await takeaways(50, scene)
     for room in rooms { try await scene.act(in: room, .finalize()) }
-    _ = try await atOnce(rooms, scene) { try await $0.project($1) }
-    let placed = try await scene.directory.orders("t", in: .pending, size: 100).entries
+    _ = try await atOnce(rooms, scene) { try await $0.carts.project($1) }
+    let placed = try await scene.directory.orders.list("t", in: .pending, size: 100).entries
     let wanted = (0..<50).map { Scene.time("19:30").advanced(by: .seconds($0 / 3 * 900)) }
     #expect(placed.compactMap(\.expectedAt).sorted() == wanted)
     #expect(
@@ -90,7 +92,9 @@ struct QuarterTests {
     try await scene.finalize(try await scene.takeaway("early", at: "19:30"))
     let answers = try await atOnce(try await takeaways(10, scene), scene) { directory, room in
       let state = try await scene.state(room)
-      return (room, try await Scene.refusal { _ = try await directory.holdTime(in: room, state, by: Scene.host) })
+      return (
+        room, try await Scene.refusal { _ = try await directory.fulfilment.holdTime(in: room, state, by: Scene.host) }
+      )
     }
     #expect(answers.compactMap(\.1) == Array(repeating: "time_full", count: 7))
     #expect(try await [scene.isFull("19:30"), scene.isFull("19:45")] == [true, false])
@@ -115,15 +119,15 @@ struct QuarterTests {
     let placed = try #require(try await scene.finalize(rooms[1]).first)
     await scene.go(to: "18:30")
     #expect(try await scene.isFull("19:30") == true)
-    _ = try await scene.directory.updateOrderStatus("t", placed.id, to: .cancelled)
+    _ = try await scene.directory.orders.updateStatus("t", placed.id, to: .cancelled)
     #expect(try await scene.isFull("19:30") == false)
-    _ = try await scene.directory.updateOrderStatus("t", placed.id, to: .pending, takesBack: true)
+    _ = try await scene.directory.orders.updateStatus("t", placed.id, to: .pending, takesBack: true)
     #expect(try await scene.isFull("19:30") == true)
 
-    try await scene.directory.deletePlaces()
+    try await scene.directory.fulfilment.deletePlaces()
     #expect(try await scene.isFull("19:30") == true)
     await scene.go(to: "2026-12-27T19:40:00+05:30")
-    try await scene.directory.deletePlaces()
+    try await scene.directory.fulfilment.deletePlaces()
     #expect(try await !scene.tables(with: try await scene.id(rooms[1])).contains("quarter_places"))
     await scene.node.stop()
   }
@@ -137,7 +141,7 @@ struct QuarterTests {
     await scene.go(to: "18:20")
     try await scene.hold(rooms[1])
     try await scene.node.orders.update(rooms[0])
-    let late = try await scene.directory.orders("t", placedBy: try await scene.id(rooms[0]))
+    let late = try await scene.directory.carts.orders("t", placedBy: try await scene.id(rooms[0]))
     #expect(late.map(\.wantedAt) == [Scene.time("19:45")])
     await scene.node.stop()
   }
@@ -155,14 +159,16 @@ struct QuarterTests {
       #expect(try await scene.finalize(room).isEmpty)
     }
     await scene.go(to: "18:20")
-    try await scene.directory.deleteUnusedContacts()
+    try await scene.directory.fulfilment.deleteUnusedContacts()
     #expect(try await scene.isFull("19:30") == true)
     let paid = try await scene.id(rooms[0])
-    _ = try await scene.directory.changeBill("t", paid) { try $0.take(from: Scene.host, in: .cash, id: "cash", at: $1) }
-    let placed = try #require(try await scene.directory.orders("t", placedBy: paid).first)
+    _ = try await scene.directory.bills.change("t", paid) {
+      try $0.take(from: Scene.host, in: .cash, id: "cash", at: $1)
+    }
+    let placed = try #require(try await scene.directory.carts.orders("t", placedBy: paid).first)
     #expect(placed.expectedAt == Scene.time("19:30") && placed.contact?.name == "Meera")
     #expect(try await scene.isFull("19:30") == true)
-    _ = try await scene.directory.cancelBill("t", try await scene.id(rooms[1]))
+    _ = try await scene.directory.bills.cancel("t", try await scene.id(rooms[1]))
     #expect(try await scene.isFull("19:30") == false)
     await scene.node.stop()
   }
@@ -178,7 +184,7 @@ struct QuarterTests {
     try await scene.finalize(room)
     await scene.go(to: "18:20")
     #expect(try await scene.isFull("19:30") == true)
-    let shown = try await scene.directory.changeBill("t", try await scene.id(room)) { bill, now in
+    let shown = try await scene.directory.bills.change("t", try await scene.id(room)) { bill, now in
       _ = try bill.beginPayment(by: Scene.host, with: .cash, id: "cash", at: now)
       bill.expire(at: bill.dueAt ?? now)
     }
@@ -198,7 +204,8 @@ struct QuarterTests {
     let placed = try #require(try await scene.finalize(room).first)
     #expect(placed.expectedAt == Scene.time("18:31") && placed.wantedAt == nil && placed.startAt == nil)
     try await scene.finalize(try await scene.takeaway("second"))
-    #expect(try await scene.directory.orderTimes(of: "t", for: .takeaway).now == .full(until: Scene.time("18:26")))
+    #expect(
+      try await scene.directory.fulfilment.orderTimes(of: "t", for: .takeaway).now == .full(until: Scene.time("18:26")))
     let third = try await scene.takeaway("third")
     #expect(try await Scene.refusal { try await scene.hold(third) } == "time_full")
     #expect(try await scene.finalize(try await scene.begin("table-5.a")).map(\.expectedAt) == [Scene.time("18:31")])

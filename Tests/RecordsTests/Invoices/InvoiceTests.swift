@@ -34,10 +34,10 @@ struct InvoiceTests {
       let others = [("Rice", Int64(6000)), ("Kadhi", 10000), ("Thali", 15000)].map { name, price in
         Menu.Dish(id: name, name: name, type: .veg, price: Money(minorUnits: price))
       }
-      _ = try await directory.putMenu("t", [dal] + others, currency: .inr)
+      _ = try await directory.menus.put("t", [dal] + others, currency: .inr)
       try await tax(areIncluded: false)
       for (phone, name) in zip(phones, ["Asha", "Ravi"]) {
-        _ = try await directory.upsertCustomer("t", phone, CustomerChange(name: name))
+        _ = try await directory.customers.upsert("t", phone, CustomerChange(name: name))
       }
       guard takesPayments else { return }
       let payments = Payments(directory, box: { nil }, send: { _ in .failure(.cancelled) })
@@ -45,11 +45,11 @@ struct InvoiceTests {
     }
 
     func set(_ json: String) async throws {
-      _ = try await directory.changeSettings(of: "t", try SettingsRequest(Array(json.utf8)))
+      _ = try await directory.tenants.changeSettings(of: "t", try SettingsRequest(Array(json.utf8)))
     }
 
     func tax(areIncluded: Bool) async throws {
-      _ = try await directory.putMenuCharges("t", .init(), taxRates: Self.gst, areIncluded: areIncluded)
+      _ = try await directory.menus.putCharges("t", .init(), taxRates: Self.gst, areIncluded: areIncluded)
       await node.menuCache.refresh("t")
     }
 
@@ -57,13 +57,13 @@ struct InvoiceTests {
       let item = PlacedOrder.Item(
         dishName: dish, quantity: quantity, price: Money(minorUnits: 10000), customization: "for Asha", addedBy: "Asha")
       let draft = OrderDraft(kind: .takeaway, items: [item])
-      return try await directory.createOrder(tenant, phones[0], draft, currency: .inr).id
+      return try await directory.orders.create(tenant, phones[0], draft, currency: .inr).id
     }
 
     /// Asha has one dal and Ravi three, and they split the bill equally.
     func groupOrder(_ kitchenOrders: KitchenOrders = .group) async throws -> String {
-      let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: phones[0])
-      _ = try await directory.inviteToCircle("t", circle.id, phones[1], name: nil, by: phones[0])
+      let circle = try await directory.circles.create("t", name: "Home", kind: .family, owner: phones[0])
+      _ = try await directory.circles.invite("t", circle.id, phones[1], name: nil, by: phones[0])
       var id = ""
       for phone in phones {
         id = try await node.orders.start("t", circle: circle.id, by: phone).order.id
@@ -75,7 +75,7 @@ struct InvoiceTests {
     }
 
     func pay(_ bill: String) async throws {
-      _ = try await directory.changeBill("t", bill) { bill, now in
+      _ = try await directory.bills.change("t", bill) { bill, now in
         for person in bill.people where bill.owed(by: person) > .zero {
           try bill.take(from: person, in: .card, id: "\(bill.id)/\(person)/\(bill.version)", at: now)
         }
@@ -84,7 +84,7 @@ struct InvoiceTests {
 
     /// As from a provider's dashboard.
     func giveBack(_ units: Int64, of bill: String) async throws {
-      _ = try await directory.changeBill("t", bill) { bill, now in
+      _ = try await directory.bills.change("t", bill) { bill, now in
         guard let payment = bill.payments.first else { return }
         let refund = ProviderRefund(
           id: "\(bill.id)/\(bill.version)", payment: payment.id, request: nil, amount: Money(minorUnits: units),
@@ -94,19 +94,21 @@ struct InvoiceTests {
     }
 
     func move(_ order: String, to statuses: PlacedOrder.Status..., takesBack: Bool = false) async throws {
-      for status in statuses { _ = try await directory.updateOrderStatus("t", order, to: status, takesBack: takesBack) }
+      for status in statuses {
+        _ = try await directory.orders.updateStatus("t", order, to: status, takesBack: takesBack)
+      }
     }
 
     func change(_ order: String, _ fields: String) async throws {
       let asked = try LineRequest(Array(#"{"reason":"sold out",\#(fields)}"#.utf8))
-      _ = try await directory.changeLine("t", order, 0, asked)
+      _ = try await directory.orders.changeLine("t", order, 0, asked)
     }
 
     func serve(_ order: String) async throws { try await move(order, to: .confirmed, .preparing, .ready, .delivered) }
 
     /// Number, taxable value, tax and total of each.
     func papers(_ order: String) async throws -> [String] {
-      try await directory.invoices("t", ofOrder: order).map { invoice in
+      try await directory.invoices.list("t", ofOrder: order).map { invoice in
         let amounts = [invoice.supply.taxableValue, invoice.supply.tax, invoice.supply.total]
         return ([invoice.number.text] + amounts.map { "\($0.minorUnits)" }).joined(separator: " ")
       }
@@ -114,10 +116,11 @@ struct InvoiceTests {
 
     func figures() async throws -> Sales.Step {
       let end = Self.start.advanced(by: .seconds(24 * 3600))
-      return try await directory.sales(of: "t", from: Self.start, to: end, stepMillis: 86_400_000, in: .inr).steps[0]
+      return try await directory.reports.sales(of: "t", from: Self.start, to: end, stepMillis: 86_400_000, in: .inr)
+        .steps[0]
     }
 
-    func faults() async throws -> [String] { try await directory.auditInvoices(of: nil).faults }
+    func faults() async throws -> [String] { try await directory.audits.invoices(of: nil).faults }
 
     func end() async throws {
       #expect(try await faults() == [])
@@ -140,15 +143,16 @@ struct InvoiceTests {
     #expect(try await scene.papers(order) == [])
     try await scene.move(order, to: .delivered)
     #expect(try await scene.papers(order) == ["HK/26-27/000001 20000 1000 21000"])
-    let invoice = try #require(try await scene.directory.invoices("t", ofOrder: order).first)
+    let invoice = try #require(try await scene.directory.invoices.list("t", ofOrder: order).first)
     #expect(invoice.seller.taxNumber == "29ABCDE1234F1Z5" && invoice.seller.footer == "SAC 996331")
     try await scene.set(#"{"name":"Valley Kitchen","invoices":{}}"#)
     try await scene.tax(areIncluded: true)
     try await scene.move(order, to: .ready, takesBack: true)
     try await scene.move(order, to: .delivered)
-    #expect(try await scene.directory.issueInvoice("t", for: order) == [invoice])
+    #expect(try await scene.directory.invoices.issue("t", for: order) == [invoice])
     #expect(
-      try await DirectoryHarness.refusal { _ = try await scene.directory.invoice("u", invoice.id) } == .invoiceNotFound)
+      try await DirectoryHarness.refusal { _ = try await scene.directory.invoices.get("u", invoice.id) }
+        == .invoiceNotFound)
     try await scene.end()
   }
 
@@ -156,17 +160,17 @@ struct InvoiceTests {
   func cancelled(engine: Engine) async throws {
     let scene = try await Scene(engine)
     let (order, refused) = (try await scene.order(), try await scene.order())
-    _ = try await scene.directory.issueInvoice("t", for: order)
+    _ = try await scene.directory.invoices.issue("t", for: order)
     for _ in 0..<2 {
       try await scene.move(order, to: .cancelled)
       try await scene.move(order, to: .pending, takesBack: true)
     }
-    let all = try await scene.directory.invoices("t", ofOrder: order)
+    let all = try await scene.directory.invoices.list("t", ofOrder: order)
     #expect(all.map(\.number.text) == ["000001", "C00001", "000002", "C00002", "000003"].map { "26-27/\($0)" })
     #expect(all.map { $0.corrects.map(\.number) } == [[], ["26-27/000001"], [], ["26-27/000002"], []])
     #expect(all.allSatisfy { $0.supply == all[0].supply })
     try await scene.move(refused, to: .cancelled)
-    let refusal = try await DirectoryHarness.refusal { _ = try await scene.directory.issueInvoice("t", for: refused) }
+    let refusal = try await DirectoryHarness.refusal { _ = try await scene.directory.invoices.issue("t", for: refused) }
     #expect(refusal == .invalidTransition)
     try await scene.end()
   }
@@ -199,7 +203,7 @@ struct InvoiceTests {
     try await scene.pay(bill)
     try await scene.change("\(bill)-0", fields)
     #expect(try await scene.papers("\(bill)-0") == ["26-27/000001 40000 2000 42000"] + papers)
-    let later = try await scene.directory.invoices("t", ofOrder: "\(bill)-0").dropFirst()
+    let later = try await scene.directory.invoices.list("t", ofOrder: "\(bill)-0").dropFirst()
     #expect(later.flatMap { $0.supply.lines.map(\.quantity) }.sorted(by: >) == quantities)
     #expect(later.allSatisfy { $0.supply.adjustment == .zero && $0.corrects.count == 1 })
     try await scene.end()
@@ -212,7 +216,7 @@ struct InvoiceTests {
     try await scene.serve("\(cart)-0")
     try await scene.move("\(cart)-1", to: .cancelled)
     #expect(try await scene.papers("\(cart)-0") == ["26-27/000001 40000 2000 42000", "26-27/C00001 20000 1000 21000"])
-    let note = try #require(try await scene.directory.invoices("t", ofOrder: "\(cart)-1").last).supply
+    let note = try #require(try await scene.directory.invoices.list("t", ofOrder: "\(cart)-1").last).supply
     #expect(note.lines.map(\.quantity) == [3] && note.adjustment.minorUnits == -10000)
     try await scene.end()
   }
@@ -221,12 +225,12 @@ struct InvoiceTests {
   func included(engine: Engine) async throws {
     let scene = try await Scene(engine)
     try await scene.tax(areIncluded: true)
-    _ = try await scene.directory.changeDish("t", "dal", try DishChange(Array(#"{"available":true}"#.utf8)))
-    _ = try await scene.directory.putMenu("t", try await scene.directory.menu("t").dishes, currency: .inr)
+    _ = try await scene.directory.menus.changeDish("t", "dal", try DishChange(Array(#"{"available":true}"#.utf8)))
+    _ = try await scene.directory.menus.put("t", try await scene.directory.menus.get("t").dishes, currency: .inr)
     let (alone, together) = (try await scene.order(), "\(try await scene.groupOrder())-0")
     try await scene.tax(areIncluded: false)
     for id in [alone, together] {
-      let order = try await scene.directory.order("t", id)
+      let order = try await scene.directory.orders.get("t", id)
       #expect(order.includedTaxes == Scene.gst && order.charges?.tax.isNone == true)
       try await scene.serve(id)
     }
@@ -239,11 +243,11 @@ struct InvoiceTests {
   @Test("numbers begin again for each tenant and financial year, and their times never go back")
   func years() async throws {
     let scene = try await Scene()
-    _ = try await scene.directory.upsertCustomer("u", scene.phones[0], CustomerChange(name: "Asha"))
+    _ = try await scene.directory.customers.upsert("u", scene.phones[0], CustomerChange(name: "Asha"))
     var issued: [Invoice] = []
     for (tenant, minutes) in [("t", 239), ("t", 238), ("u", 239), ("t", 240)] as [(TenantID, Int64)] {
       scene.clock.millis.withLock { $0 = Scene.start.millis + minutes * 60_000 }
-      issued += try await scene.directory.issueInvoice(tenant, for: try await scene.order(tenant: tenant))
+      issued += try await scene.directory.invoices.issue(tenant, for: try await scene.order(tenant: tenant))
     }
     #expect(issued.map(\.number.text) == ["26-27/000001", "26-27/000002", "26-27/000001", "27-28/000001"])
     #expect(issued[0].issuedAt == issued[1].issuedAt)
@@ -259,7 +263,7 @@ struct InvoiceTests {
     for _ in 0..<25 { orders.append(try await scene.order()) }
     let serials = try await withThrowingTaskGroup(of: [Invoice].self) { group in
       for order in orders {
-        for directory in directories { group.addTask { try await directory.issueInvoice("t", for: order) } }
+        for directory in directories { group.addTask { try await directory.invoices.issue("t", for: order) } }
       }
       return try await group.reduce(into: [Int64]()) { $0 += $1.map(\.number.serial) }
     }
@@ -276,16 +280,16 @@ struct InvoiceTests {
     let scene = try await Scene(engine, takesPayments: true)
     var (orders, bills): ([String], [String]) = ([try await scene.order()], [])
     for _ in 0..<40 {
-      let order = try await scene.directory.order("t", random.pick(orders))
+      let order = try await scene.directory.orders.get("t", random.pick(orders))
       switch random.below(9) {
       case 0: orders.append(try await scene.order(1 + random.below(5)))
       case 1:
         bills.append(try await scene.groupOrder(random.pick(KitchenOrders.allCases)))
-        orders += try await scene.directory.orders("t", placedBy: bills[bills.count - 1]).map(\.id)
+        orders += try await scene.directory.carts.orders("t", placedBy: bills[bills.count - 1]).map(\.id)
       case 2: try await scene.tax(areIncluded: random.once(in: 2))
       case 3 where !bills.isEmpty: try await scene.pay(random.pick(bills))
       case 4 where !bills.isEmpty: try await scene.giveBack(Int64(1 + random.below(5000)), of: random.pick(bills))
-      case 5 where order.status != .cancelled: _ = try await scene.directory.issueInvoice("t", for: order.id)
+      case 5 where order.status != .cancelled: _ = try await scene.directory.invoices.issue("t", for: order.id)
       case 6 where order.status != .cancelled && !order.items.isEmpty:
         let changes = [#""quantity":0"#, #""dishName":"Rice""#, #""dishName":"Thali","chargesExtra":true"#]
         // A line cannot become what it is.
@@ -297,11 +301,11 @@ struct InvoiceTests {
       }
       try #require(try await scene.faults() == [])
     }
-    for order in try await scene.directory.orders("t", in: .pending, size: 200).entries {
+    for order in try await scene.directory.orders.list("t", in: .pending, size: 200).entries {
       try await scene.serve(order.id)
     }
     let selection = InvoiceSelection(Scene.start..<Timestamp(millis: .max), by: .ordered)
-    let balance = try await scene.directory.invoices("t", selection, size: 200).entries.balance
+    let balance = try await scene.directory.invoices.list("t", selection, size: 200).entries.balance
     let step = try await scene.figures()
     #expect([step.sales, step.tax, step.total] == [balance.taxableValue, balance.tax, balance.total])
     #expect(step.total == step.invoiced - step.credited)
@@ -316,9 +320,9 @@ struct InvoiceTests {
       scene.clock.millis.withLock { $0 += 60_000 }
     }
     let period = Scene.start.advanced(by: .seconds(60))..<Scene.start.advanced(by: .seconds(120))
-    let audit = try await scene.directory.auditInvoices(of: nil, in: period)
+    let audit = try await scene.directory.audits.invoices(of: nil, in: period)
     #expect(audit.invoices == 1 && audit.faults == [])
-    #expect(try await scene.directory.billsToAudit(of: "t", in: period, after: "").count == 1)
+    #expect(try await scene.directory.audits.bills(of: "t", in: period, after: "").count == 1)
     try await scene.end()
   }
 
@@ -340,7 +344,7 @@ struct InvoiceTests {
       var (random, reports) = (SplitMix64(seed: 1), [String]())
       for hours in [2000, 2000, 2000, 60, 60, 30] as [Int64] {
         let from = Scene.start.millis + (reports.isEmpty ? -48 * hour : Int64(random.below(40 * Int(hour))))
-        let sales = try await directory.sales(
+        let sales = try await directory.reports.sales(
           of: "t", from: Timestamp(millis: from), to: Timestamp(millis: from + hours * hour),
           stepMillis: hours * hour / 61, in: .inr)
         reports.append(String(decoding: JSONWriter.object { $0.sales(sales) }, as: UTF8.self))
@@ -357,7 +361,7 @@ struct InvoiceTests {
     #expect(try await rollupCount() > 40)
     let changes: [() async throws -> Void] = [
       { try await scene.move(orders[1], to: .cancelled) }, { try await scene.giveBack(5000, of: bills[2]) },
-      { _ = try await directory.issueInvoice("t", for: orders[4]) },
+      { _ = try await directory.invoices.issue("t", for: orders[4]) },
     ]
     for change in changes {
       try await change()
@@ -377,10 +381,10 @@ struct InvoiceTests {
     try await scene.set(#"{"taxNumber":"=1+1","invoices":{"dayEndsAt":"04:00"}}"#)
     scene.clock.millis.withLock { $0 += 270 * 60_000 }
     let order = try await scene.order()
-    _ = try await scene.directory.issueInvoice("t", for: order)
+    _ = try await scene.directory.invoices.issue("t", for: order)
     scene.clock.millis.withLock { $0 += 12 * 3_600_000 }
     try await scene.move(order, to: .cancelled)
-    let day = try await scene.directory.calendar(of: "t").period(ofBusinessDay: "2027-03-31")
+    let day = try await scene.directory.invoices.calendar(of: "t").period(ofBusinessDay: "2027-03-31")
     func lines(by time: InvoiceSelection.Time) async throws -> [Substring] {
       var file: [UInt8] = []
       try await InvoiceTable(of: "t", InvoiceSelection(day, by: time), in: scene.directory).write { file += $0 }
@@ -401,8 +405,8 @@ struct InvoiceTests {
   func erased(engine: Engine) async throws {
     let scene = try await Scene(engine)
     let order = try await scene.order(of: "Cake for \(scene.phones[0].text)")
-    _ = try await scene.directory.issueInvoice("t", for: order)
-    try await scene.directory.eraseCustomer("t", scene.phones[0])
+    _ = try await scene.directory.invoices.issue("t", for: order)
+    try await scene.directory.personalData.eraseCustomer("t", scene.phones[0])
     try await scene.move(order, to: .cancelled)
     #expect(try await scene.papers(order) == ["26-27/000001 10000 500 10500", "26-27/C00001 10000 500 10500"])
     let rows = try await DirectoryHarness.everything(in: scene.node.store, engine)
@@ -417,7 +421,7 @@ struct InvoiceTests {
     var orders: [String] = []
     for index in 0..<6 {
       orders.append(try await scene.order())
-      _ = try await scene.directory.issueInvoice("t", for: orders[index])
+      _ = try await scene.directory.invoices.issue("t", for: orders[index])
     }
     try await scene.node.store.writeRecords { [orders] records in
       try records.run("DELETE FROM invoices WHERE serial IN (2, 3, 6)")
@@ -433,7 +437,7 @@ struct InvoiceTests {
           + "and 0.00 INR with 0.00 INR tax was sold",
         "invoices of t: 26-27/000006 is missing", "order \(orders[5]): it is served, and has no invoice",
       ])
-    #expect(try await scene.directory.auditInvoices(of: "s").faults == [])
+    #expect(try await scene.directory.audits.invoices(of: "s").faults == [])
     await scene.node.stop()
   }
 }

@@ -17,17 +17,17 @@ struct TableInvoiceTests {
       let room = try await scene.round(("asha", 100))
       let first = try await scene.sitting(room).rounds[0].placed[0].id
       for status in [PlacedOrder.Status.confirmed, .preparing, .ready, .delivered] {
-        _ = try await scene.directory.updateOrderStatus("t", first, to: status)
+        _ = try await scene.directory.orders.updateStatus("t", first, to: status)
       }
-      if asksEarly { _ = try await scene.directory.issueInvoice("t", for: first) }
+      if asksEarly { _ = try await scene.directory.invoices.issue("t", for: first) }
       let later = try await scene.round(("asha", 250))
       #expect(try await scene.faults() == [])
       try await scene.take(from: nil, room)
-      let invoices = try await scene.directory.invoices("t", in: later, nil, for: scene.id("asha", in: room))
-      #expect(try await scene.directory.invoices("t", in: later, nil, for: scene.id("mina", in: room)) == [])
+      let invoices = try await scene.directory.invoices.list("t", in: later, nil, for: scene.id("asha", in: room))
+      #expect(try await scene.directory.invoices.list("t", in: later, nil, for: scene.id("mina", in: room)) == [])
       #expect(invoices.map(\.supply.total.minorUnits) == (asksEarly ? [10000, 25000] : [35000]))
       #expect(invoices.last?.table == "4" && invoices.last?.orders.count == 2)
-      #expect(try await scene.directory.invoices("t", in: try await scene.scan("mina"), nil, for: nil) == [])
+      #expect(try await scene.directory.invoices.list("t", in: try await scene.scan("mina"), nil, for: nil) == [])
       #expect(try await scene.faults() == [])
       guard asksEarly else { return }
       // Without the second one, a number is missing and the sums differ.
@@ -46,7 +46,7 @@ struct TableInvoiceTests {
       scene.wait(minutes: 90)
       if onePays { try await scene.take(from: "asha", room, in: .card) }
       func writeOff(_ amount: Int64) async throws {
-        _ = try await scene.directory.changeBill("t", room.sitting ?? "") {
+        _ = try await scene.directory.bills.change("t", room.sitting ?? "") {
           try $0.writeOff(DecimalNumber(significand: amount), at: $1)
         }
       }
@@ -56,13 +56,13 @@ struct TableInvoiceTests {
       #expect(try await scene.refusal { try await scene.split(room, .equal) } != nil)
       let (shown, paid) = (try await scene.sitting(room), Money(minorUnits: onePays ? 10000 : 0))
       #expect(shown.sitting.ending == .cleared && shown.bill?.status == .settled && shown.bill?.refunds == [])
-      #expect(try await scene.directory.invoices("t", in: room, nil, for: nil).map(\.supply.total) == [paid])
+      #expect(try await scene.directory.invoices.list("t", in: room, nil, for: nil).map(\.supply.total) == [paid])
       #expect(try await scene.faults() == [])
 
       // A sale counts when it was ordered, and money when it came.
       func figures(ofHour hour: Int) async throws -> Sales {
         let (from, to) = (start.advanced(by: .seconds(hour * 3600)), start.advanced(by: .seconds((hour + 1) * 3600)))
-        return try await scene.directory.sales(of: "t", from: from, to: to, stepMillis: 3_600_000, in: .inr)
+        return try await scene.directory.reports.sales(of: "t", from: from, to: to, stepMillis: 3_600_000, in: .inr)
       }
       let (first, second) = (try await figures(ofHour: 0), try await figures(ofHour: 1))
       #expect(first.steps.map(\.total) == [paid] && first.steps.map(\.refunded) == [Money(minorUnits: 35000) - paid])
@@ -76,7 +76,7 @@ struct TableInvoiceTests {
       let room = try await scene.round(("asha", 100), ("bela", 50))
       try await scene.take(from: "asha", room)
       try await scene.round(("asha", 200))
-      let shown = try await scene.directory.changeBill("t", room.sitting ?? "") { try $0.writeOff(at: $1) }
+      let shown = try await scene.directory.bills.change("t", room.sitting ?? "") { try $0.writeOff(at: $1) }
       try await scene.change(line: 0, of: shown.rounds[1].placed[0], to: nil)
       let bill = try #require(try await scene.sitting(room).bill)
       #expect(bill.status == .settled && bill.refunds == [] && bill.writtenOff.minorUnits == 5000)

@@ -21,7 +21,7 @@ struct LeftOutTests {
           Menu.Dish(id: "d", name: "Dal", type: .veg, price: price),
           Menu.Dish(id: "m", name: "Mutton", type: .nonVeg, price: price, isAvailable: mutton),
         ]
-        _ = try await node.directory.putMenu("t", dishes, currency: .inr)
+        _ = try await node.directory.menus.put("t", dishes, currency: .inr)
         await node.menuCache.look()
       }
       try await offer(mutton: true)
@@ -45,7 +45,8 @@ struct LeftOutTests {
       }
       try await node.projector.project(order.room)
       try await scene.sendAll()
-      #expect(try await node.directory.orders("t", placedBy: order.id).flatMap(\.items).map(\.dishName) == ["Dal"])
+      #expect(
+        try await node.directory.carts.orders("t", placedBy: order.id).flatMap(\.items).map(\.dishName) == ["Dal"])
       #expect(try scene.texts(ashas, "/asha") == ["The order is placed."])
       #expect(try scene.texts(ravis, "/ravi") == [NoticeTexts.text(of: .leftOut, isOfCircle: false, in: .en)])
     }

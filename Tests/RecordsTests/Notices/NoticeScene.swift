@@ -51,11 +51,11 @@ final class NoticeScene: Sendable {
   /// A circle of three, whose owner is Asha.
   func circle() async throws -> Circle {
     for (phone, name) in [(Self.asha, "Asha"), (Self.ravi, "Ravi"), (Self.mina, "Mina")] {
-      _ = try await node.directory.upsertCustomer("t", phone, CustomerChange(name: name))
+      _ = try await node.directory.customers.upsert("t", phone, CustomerChange(name: name))
     }
-    let circle = try await node.directory.createCircle("t", name: "Home", kind: .family, owner: Self.asha)
+    let circle = try await node.directory.circles.create("t", name: "Home", kind: .family, owner: Self.asha)
     for phone in [Self.ravi, Self.mina] {
-      _ = try await node.directory.inviteToCircle("t", circle.id, phone, name: nil, by: Self.asha)
+      _ = try await node.directory.circles.invite("t", circle.id, phone, name: nil, by: Self.asha)
     }
     return circle
   }

@@ -48,11 +48,11 @@ struct NoticeTests {
       try await scene.choose(ravi, id)
       scene.clock.advance(by: .seconds(1))
       _ = try await orders.perform("t", id, .finalize(), by: asha, operation: "f")
-      let placed = try #require(try await directory.orders("t", placedBy: id).first)
+      let placed = try #require(try await directory.carts.orders("t", placedBy: id).first)
       try await scene.sendAll()
       for status in [PlacedOrder.Status.confirmed, .preparing, .ready] {
         scene.clock.advance(by: .seconds(1))
-        _ = try await directory.updateOrderStatus("t", placed.id, to: status)
+        _ = try await directory.orders.updateStatus("t", placed.id, to: status)
       }
       try await scene.sendAll()
       #expect(try scene.texts(phone, "/phone").dropFirst() == ["The order is placed.", "Your order is ready."])
@@ -201,7 +201,7 @@ struct NoticeTests {
       }
       try await webhook("/sms", [.guestNotified])
       try await webhook("/orders", [])
-      _ = try await scene.node.directory.upsertCustomer("t", mina, CustomerChange(language: .hi))
+      _ = try await scene.node.directory.customers.upsert("t", mina, CustomerChange(language: .hi))
       try await scene.sendAll()
       _ = try await scene.node.orders.start("t", circle: circle.id, by: asha)
       try await scene.sendAll()

@@ -28,8 +28,8 @@ struct ChangeScene {
         Menu.Dish(id: $0.key, name: $0.key, type: .veg, price: Money(minorUnits: $0.value * 100))
       }
       let gone = Menu.Dish(id: "Fish", name: "Fish", type: .nonVeg, price: Money(minorUnits: 100), isAvailable: false)
-      _ = try await directory.putMenu("t", dishes + [gone], currency: .inr)
-      _ = try await directory.putMenuCharges(
+      _ = try await directory.menus.put("t", dishes + [gone], currency: .inr)
+      _ = try await directory.menus.putCharges(
         "t", .init(delivery: .init(amount: 30)),
         taxRates: ["CGST", "SGST"].map { TaxRate(name: $0, milliPercent: 2500) })
       await base.node.menuCache.look()
@@ -80,23 +80,23 @@ struct ChangeScene {
 
   @discardableResult
   func change(_ order: String, _ line: Int, _ fields: String) async throws -> PlacedOrder {
-    try await directory.changeLine("t", order, line, try Self.request(fields))
+    try await directory.orders.changeLine("t", order, line, try Self.request(fields))
   }
 
   func counter(_ body: String, id: String? = nil) async throws -> (order: PlacedOrder, bill: String?) {
-    try await directory.placeAtCounter("t", try CounterRequest(Array(body.utf8)), rule: .tenDigits, id: id)
+    try await directory.orders.placeAtCounter("t", try CounterRequest(Array(body.utf8)), rule: .tenDigits, id: id)
   }
 
   /// Takes in cash what they owe.
   func pay(_ bill: String, _ people: [ParticipantID]) async throws {
-    _ = try await directory.changeBill("t", bill) { bill, now in
+    _ = try await directory.bills.change("t", bill) { bill, now in
       for person in people where bill.owed(by: person) > .zero {
         try bill.take(from: person, in: .cash, id: "\(bill.id)/\(bill.payments.count)", at: now)
       }
     }
   }
 
-  func bill(_ id: String) async throws -> OrderBill { try await directory.bill("t", id).bill }
+  func bill(_ id: String) async throws -> OrderBill { try await directory.bills.get("t", id).bill }
 
   /// In minor units.
   func shares(_ dinner: Dinner) async throws -> [Int64] {
@@ -117,6 +117,6 @@ struct ChangeScene {
 
   /// What the audit of all bills finds.
   func faults() async throws -> [String] {
-    try await directory.billsToAudit(of: "t", after: "").flatMap(\.faults)
+    try await directory.audits.bills(of: "t", after: "").flatMap(\.faults)
   }
 }

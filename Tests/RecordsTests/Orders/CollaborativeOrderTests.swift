@@ -17,13 +17,13 @@ struct CollaborativeOrderTests {
   /// A circle of three. The first is the owner.
   private static func circle(_ directory: Directory) async throws -> Circle {
     for (last, name) in ["Asha", "Ravi", "Mina"].enumerated() {
-      _ = try await directory.upsertCustomer("t", try phone(last), CustomerChange(name: name))
+      _ = try await directory.customers.upsert("t", try phone(last), CustomerChange(name: name))
     }
-    let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: try phone(0))
+    let circle = try await directory.circles.create("t", name: "Home", kind: .family, owner: try phone(0))
     for last in 1...2 {
-      _ = try await directory.inviteToCircle("t", circle.id, try phone(last), name: nil, by: try phone(0))
+      _ = try await directory.circles.invite("t", circle.id, try phone(last), name: nil, by: try phone(0))
     }
-    return try await directory.circle("t", circle.id)
+    return try await directory.circles.get("t", circle.id)
   }
 
   private static func dish(_ name: String, _ price: Int64, id: String? = nil, count: Int64 = 1) -> OrderCommand {
@@ -53,7 +53,7 @@ struct CollaborativeOrderTests {
     let asha = try await orders.start("t", circle: circle.id, by: try Self.phone(0), kind: .delivery)
     #expect(asha.isNew && asha.view.state.owner == asha.participant.id)
     let id = asha.order.id
-    #expect(try await directory.circle("t", circle.id).activeOrders == [id])
+    #expect(try await directory.circles.get("t", circle.id).activeOrders == [id])
     // Starting again returns the running order and admits the member who asked.
     let ravi = try await orders.start("t", circle: circle.id, by: try Self.phone(1))
     #expect(!ravi.isNew && ravi.order.id == id && ravi.view.state.participants.map(\.name) == ["Asha", "Ravi"])
@@ -74,13 +74,13 @@ struct CollaborativeOrderTests {
     let final = try await orders.perform(
       "t", id, .finalize(.individual), by: try Self.phone(0), operation: "f")
     #expect(final.order.status == .finalized && final.state.total.minorUnits == 27_000)
-    let placed = try await directory.orders("t", placedBy: id)
+    let placed = try await directory.carts.orders("t", placedBy: id)
     #expect(placed.map(\.orderer) == [.customer(try Self.phone(0)), .customer(try Self.phone(1))])
     #expect(placed.map(\.total.minorUnits) == [13_500, 13_500] && placed.allSatisfy { $0.kind == .delivery })
     #expect(placed.map { $0.items.map(\.dishName) } == [["Roti"], ["Dal"]])
-    #expect(try await directory.orders("t", of: try Self.phone(1)).entries == [placed[1]])
-    #expect(try await directory.circle("t", circle.id).activeOrders == [])
-    #expect(try await directory.collaborativeOrders("t", of: circle.id, in: .finalized).entries.map(\.id) == [id])
+    #expect(try await directory.orders.list("t", of: try Self.phone(1)).entries == [placed[1]])
+    #expect(try await directory.circles.get("t", circle.id).activeOrders == [])
+    #expect(try await directory.carts.list("t", of: circle.id, in: .finalized).entries.map(\.id) == [id])
     // After the end, a new order is started.
     let next = try await orders.start("t", circle: circle.id, by: try Self.phone(2))
     #expect(next.isNew && next.order.id != id)
@@ -93,7 +93,7 @@ struct CollaborativeOrderTests {
     let (orders, directory) = (node.orders, node.directory)
     let circle = try await Self.circle(directory)
     let stranger = try PhoneNumber("1111111111")
-    _ = try await directory.upsertCustomer("t", stranger, CustomerChange(name: "Stranger"))
+    _ = try await directory.customers.upsert("t", stranger, CustomerChange(name: "Stranger"))
     #expect(
       try await code { _ = try await orders.start("t", circle: circle.id, by: stranger) } == "not_member")
     let seat = try await orders.start("t", circle: circle.id, by: try Self.phone(0))
@@ -116,11 +116,11 @@ struct CollaborativeOrderTests {
 
     for round in 0..<2 {
       _ = try await orders.join("t", seat.order.id, by: try Self.phone(1))
-      _ = try await directory.removeFromCircle("t", circle.id, try Self.phone(1), by: try Self.phone(0))
+      _ = try await directory.circles.removeMember("t", circle.id, try Self.phone(1), by: try Self.phone(0))
       try await orders.dismiss("t", try Self.phone(1), from: circle.id)
       let view = try await orders.view("t", seat.order.id)
       #expect(view.state.participants.map(\.name) == ["Asha"], "round \(round)")
-      _ = try await directory.inviteToCircle("t", circle.id, try Self.phone(1), name: nil, by: try Self.phone(0))
+      _ = try await directory.circles.invite("t", circle.id, try Self.phone(1), name: nil, by: try Self.phone(0))
     }
     await node.stop()
   }
@@ -138,16 +138,16 @@ struct CollaborativeOrderTests {
       _ = await first.registry.ask(RoomQuestion(operation), of: seat.order.room)
     }
     // The order was finalized, but the records do not know it yet.
-    #expect(try await first.directory.collaborativeOrder("t", seat.order.id).status == .active)
+    #expect(try await first.directory.carts.get("t", seat.order.id).status == .active)
     await first.stop()
 
     let nodes = [try await TestNode(place), try await TestNode(place)]
     try await eventually("the order to be placed") {
-      try await !nodes[0].directory.orders("t", placedBy: seat.order.id).isEmpty
+      try await !nodes[0].directory.carts.orders("t", placedBy: seat.order.id).isEmpty
     }
     for node in nodes { try await node.projector.project(seat.order.room) }
-    #expect(try await nodes[0].directory.orders("t", placedBy: seat.order.id).count == 1)
-    #expect(try await nodes[1].directory.collaborativeOrder("t", seat.order.id).status == .finalized)
+    #expect(try await nodes[0].directory.carts.orders("t", placedBy: seat.order.id).count == 1)
+    #expect(try await nodes[1].directory.carts.get("t", seat.order.id).status == .finalized)
     for node in nodes { await node.stop() }
   }
 
@@ -155,25 +155,25 @@ struct CollaborativeOrderTests {
   func unopened() async throws {
     let node = try await TestNode(try await RecordPlace(.sqlite, records: DirectorySchema.migrations))
     let circle = try await Self.circle(node.directory)
-    let left = try await node.directory.startOrder("t", circle: circle.id, by: try Self.phone(0), kind: .dineIn)
+    let left = try await node.directory.carts.startOrder("t", circle: circle.id, by: try Self.phone(0), kind: .dineIn)
     #expect(
-      try await node.directory.unopenedOrders(of: "t", before: Timestamp(millis: .max)).map(\.order.id) == [
+      try await node.directory.carts.unopenedOrders(of: "t", before: Timestamp(millis: .max)).map(\.order.id) == [
         left.order.id
       ])
     let seat = try await node.orders.join("t", left.order.id, by: try Self.phone(1))
     #expect(seat.view.state.participants.map(\.name) == ["Asha", "Ravi"])
     #expect(seat.view.state.owner == left.participant.id)
-    #expect(try await node.directory.unopenedOrders(of: "t", before: Timestamp(millis: .max)).isEmpty)
+    #expect(try await node.directory.carts.unopenedOrders(of: "t", before: Timestamp(millis: .max)).isEmpty)
     await node.stop()
   }
 
   @Test("an order that was started without the records is placed too", arguments: [false, true])
   func claimed(withRewrittenPhones isRewritten: Bool) async throws {
     let node = try await TestNode(try await RecordPlace(.sqlite, records: DirectorySchema.migrations))
-    _ = try await node.directory.upsertCustomer("t", try Self.phone(0), CustomerChange(name: "Asha"))
+    _ = try await node.directory.customers.upsert("t", try Self.phone(0), CustomerChange(name: "Asha"))
     var asha = try Self.phone(0)
     if isRewritten {
-      _ = try await node.directory.rewritePhones(to: .e164, countryCode: "91")
+      _ = try await node.directory.personalData.rewritePhones(to: .e164, countryCode: "91")
       asha = try #require(asha.inOtherForm)
     }
     let room = try #require(RoomID("table-7"))
@@ -192,10 +192,10 @@ struct CollaborativeOrderTests {
       command: OrderCommand.finalize(.individual))
     _ = await node.registry.ask(RoomQuestion(end), of: room)
     try await eventually("the orders to be placed") {
-      try await node.directory.orders("t", in: .pending).entries.count == 2
+      try await node.directory.orders.list("t", in: .pending).entries.count == 2
     }
     // Only one of them is a customer.
-    let placed = try await node.directory.orders("t", in: .pending).entries
+    let placed = try await node.directory.orders.list("t", in: .pending).entries
     #expect(Set(placed.map(\.orderer)) == [.customer(asha), .unknown])
     await node.stop()
   }
@@ -208,7 +208,7 @@ struct CollaborativeOrderTests {
     var dal = Menu.Dish(
       id: "1", name: "Dal", type: .veg, price: Money(minorUnits: 12_000),
       options: [Menu.Option(name: "Ghee", price: Money(minorUnits: 1000))])
-    _ = try await directory.putMenu("t", [dal], currency: .inr)
+    _ = try await directory.menus.put("t", [dal], currency: .inr)
     let id = try await orders.start("t", circle: circle.id, by: try Self.phone(0)).order.id
     func add(_ item: OrderCommand.NewItem) async throws -> String? {
       try await code {
@@ -229,7 +229,7 @@ struct CollaborativeOrderTests {
       try await add(OrderCommand.NewItem(dishName: "Naan", dishType: .veg, quantity: 1, price: 100)) == "invalid_item")
 
     dal.isAvailable = false
-    _ = try await directory.putMenu("t", [dal], currency: .inr)
+    _ = try await directory.menus.put("t", [dal], currency: .inr)
     await node.menuCache.look()
     #expect(
       try await add(OrderCommand.NewItem(dishName: "DAL", dishType: nil, quantity: 1, price: nil)) == "dish_unavailable"

@@ -20,7 +20,7 @@ struct CounterOrderTests {
       let bill = try await scene.bill(try #require(id))
       #expect(bill.owed == order.total && bill.dueAt == nil && bill.placedAt != nil)
       try await scene.pay(bill.id, bill.people)
-      #expect(try await scene.directory.invoices("t", ofOrder: order.id).map(\.supply.total) == [order.total])
+      #expect(try await scene.directory.invoices.list("t", ofOrder: order.id).map(\.supply.total) == [order.total])
       #expect(try await scene.faults() == [])
     }
   }
@@ -37,11 +37,11 @@ struct CounterOrderTests {
       ).order
       #expect(next.customerName == "Meera" && next.contact?.address?.street == "Lake Road" && next.wantedAt == later)
       let phone = try PhoneNumber("9876543210")
-      #expect(try await scene.directory.orders("t", of: phone).entries.count == 2)
+      #expect(try await scene.directory.orders.list("t", of: phone).entries.count == 2)
 
       let browser = try await scene.base.subscribe(.customer(phone, of: "t"), "/meera")
       for status in [PlacedOrder.Status.confirmed, .preparing, .ready] {
-        _ = try await scene.directory.updateOrderStatus("t", next.id, to: status)
+        _ = try await scene.directory.orders.updateStatus("t", next.id, to: status)
       }
       try await scene.base.sendAll()
       #expect(try scene.base.messages(browser, "/meera").map { $0["path"] as? String } == ["/at/t/me"])
@@ -57,14 +57,14 @@ struct CounterOrderTests {
         _ = try await scene.counter(#"{"orderType":"takeaway","items":[{"dishName":"Soup","quantity":2}]}"#, id: "key")
       }
       #expect(code == .idempotencyConflict)
-      #expect(try await scene.directory.orders("t", in: .pending).entries.count == 1)
+      #expect(try await scene.directory.orders.list("t", in: .pending).entries.count == 1)
     }
   }
 
   @Test("orders at a table are rounds on its one bill, which follows their changes", arguments: Engine.allCases)
   func table(engine: Engine) async throws {
     try await ChangeScene.run(engine) { scene in
-      _ = try await scene.directory.inviteToTable("t", "Patio 4")
+      _ = try await scene.directory.invitations.inviteToTable("t", "Patio 4")
       let body = #"{"orderType":"dine-in","table":"Patio 4",\#(dal)}"#
       let (first, second) = (try await scene.counter(body), try await scene.counter(body, id: "second"))
       let id = try #require(first.order.sitting)
@@ -95,7 +95,7 @@ struct CounterOrderTests {
         let found = try await DirectoryHarness.refusal { _ = try await scene.counter(#"{"orderType":\#(fields)}"#) }
         #expect(found == code, "\(fields)")
       }
-      #expect(try await scene.directory.orders("t", in: .pending).entries.isEmpty)
+      #expect(try await scene.directory.orders.list("t", in: .pending).entries.isEmpty)
     }
   }
 }

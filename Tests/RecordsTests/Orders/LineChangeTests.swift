@@ -26,17 +26,17 @@ struct LineChangeTests {
       let before = try await scene.bill(dinner.id)
 
       let asked = try ChangeScene.request(#""dishName":"chicken""#)
-      let preview = try await scene.directory.previewChange("t", id, 1, asked)
+      let preview = try await scene.directory.orders.previewChange("t", id, 1, asked)
       #expect(preview.shares.map(\.name) == ["Ravi"] && preview.shares.map(\.refund.minorUnits) == [84_00])
       #expect(try await scene.bill(dinner.id) == before)
 
-      let order = try await scene.directory.changeLine("t", id, 1, asked)
+      let order = try await scene.directory.orders.changeLine("t", id, 1, asked)
       #expect(order.items.map(\.dishName) == ["Dal", "Chicken", "Soup"] && order.total.minorUnits == 669_90)
       #expect(order.changes.map(\.before.dishName) == ["Mutton"] && order.changes.map(\.after) == [order.items[1]])
       #expect(try await scene.shares(dinner) == [105_00, 357_00, 207_90])
       #expect(try await scene.refunds(dinner) == [0, 84_00, 0])
       #expect(try await scene.outcome(dinner).cart.items.map(\.dishName) == ["Dal", "Chicken", "Soup"])
-      let invoices = try await scene.directory.invoices("t", ofOrder: id)
+      let invoices = try await scene.directory.invoices.list("t", ofOrder: id)
       #expect(invoices.map(\.kind) == [.invoice, .creditNote])
       #expect(invoices.map { abs($0.supply.total.minorUnits) } == [753_90, 84_00])
       #expect(try await scene.faults() == [])
@@ -68,7 +68,7 @@ struct LineChangeTests {
       let dinner = try await scene.dinner { people in
         [.updateSplit(.itemized)] + (isCovered ? [] : [.payFor(people[1], isPaying: true)])
       }
-      if isCovered { _ = try await scene.directory.changeBill("t", dinner.id) { $0.cover(dinner.people[1], at: $1) } }
+      if isCovered { _ = try await scene.directory.bills.change("t", dinner.id) { $0.cover(dinner.people[1], at: $1) } }
       try await scene.pay(dinner.id, dinner.people)
       try await scene.change("\(dinner.id)-0", 1, remove)
       #expect(try await scene.refunds(dinner) == [441_00, 0, 0])
@@ -81,11 +81,11 @@ struct LineChangeTests {
   func individual() async throws {
     try await ChangeScene.run { scene in
       let dinner = try await scene.dinner([["Dal"], ["Dal", "Mutton"], ["Dal"]], .individual) { _ in [] }
-      _ = try await scene.directory.updateOrderStatus("t", "\(dinner.id)-2", to: .cancelled)
+      _ = try await scene.directory.orders.updateStatus("t", "\(dinner.id)-2", to: .cancelled)
       let order = try await scene.change("\(dinner.id)-1", 1, remove)
       #expect(order.items.map(\.dishName) == ["Dal"] && order.charges?.tax.amount.minorUnits == 5_00)
       #expect(try await scene.shares(dinner) == [105_00, 105_00, 0])
-      _ = try await scene.directory.updateOrderStatus("t", "\(dinner.id)-2", to: .pending, takesBack: true)
+      _ = try await scene.directory.orders.updateStatus("t", "\(dinner.id)-2", to: .pending, takesBack: true)
       #expect(try await scene.shares(dinner) == [105_00, 105_00, 105_00])
       #expect(try await scene.faults() == [])
     }
@@ -111,9 +111,9 @@ struct LineChangeTests {
       let before = try await scene.bill(try #require(id))
       try await scene.pay(before.id, before.people)
       for status in [PlacedOrder.Status.confirmed, .preparing, .ready, .delivered] {
-        _ = try await scene.directory.updateOrderStatus("t", taken.id, to: status)
+        _ = try await scene.directory.orders.updateStatus("t", taken.id, to: status)
       }
-      #expect(try await scene.directory.previewChange("t", taken.id, 0, ChangeScene.request(remove)).isCancelled)
+      #expect(try await scene.directory.orders.previewChange("t", taken.id, 0, ChangeScene.request(remove)).isCancelled)
       let order = try await scene.change(taken.id, 0, remove)
       #expect(order.status == .cancelled && order.reason == "Sold out" && order.items.count == 1)
       #expect(try await scene.bill(before.id).refunds.map(\.amount.minorUnits) == [135_00])
@@ -126,10 +126,10 @@ struct LineChangeTests {
     try await ChangeScene.run(engine) { scene in
       let item = PlacedOrder.Item(
         dishName: "Dal", quantity: 3, price: Money(minorUnits: 100_00), customization: "no peanuts")
-      let id = try await scene.directory.createOrder(
+      let id = try await scene.directory.orders.create(
         "t", NoticeScene.asha, OrderDraft(kind: .delivery, items: [item]), currency: .inr
       ).id
-      _ = try await scene.directory.tickLine("t", id, 0, TickRequest(Array(#"{"isDone":true}"#.utf8)))
+      _ = try await scene.directory.orders.tickLine("t", id, 0, TickRequest(Array(#"{"isDone":true}"#.utf8)))
       let reduced = try await scene.change(id, 0, #""quantity":2"#)
       #expect(reduced.total.minorUnits == 240_00 && reduced.items[0].isDone)
       let replaced = try await scene.change(id, 0, #""dishName":"Soup""#)
@@ -153,10 +153,12 @@ struct LineChangeTests {
       }
       for reason in [" ", String(repeating: "x", count: 201)] {
         let asked = try ChangeScene.request(remove, because: reason)
-        let code = try await DirectoryHarness.refusal { _ = try await scene.directory.changeLine("t", id, 0, asked) }
+        let code = try await DirectoryHarness.refusal {
+          _ = try await scene.directory.orders.changeLine("t", id, 0, asked)
+        }
         #expect(code == .invalidField)
       }
-      #expect(try await scene.directory.order("t", id).version == 1)
+      #expect(try await scene.directory.orders.get("t", id).version == 1)
       for turn in 0..<PlacedOrder.maxChanges { try await scene.change(id, 0, #""customization":"\#(turn)""#) }
       #expect(try await DirectoryHarness.refusal { try await scene.change(id, 0, remove) } == .limitExceeded)
     }
@@ -184,17 +186,17 @@ struct LineChangeTests {
       let dishes = #""items":[{"dishName":"Dal"},{"dishName":"Soup","customization":"for Ravi"}]"#
       let own = try await scene.counter(#"{"orderType":"takeaway","phone":"\#(phone.text)",\#(dishes)}"#).order.id
       for id in [shared, own] {
-        _ = try await directory.changeLine("t", id, 1, try ChangeScene.request(remove, because: reason))
-        _ = try await directory.updateOrderStatus("t", id, to: .cancelled, because: reason)
+        _ = try await directory.orders.changeLine("t", id, 1, try ChangeScene.request(remove, because: reason))
+        _ = try await directory.orders.updateStatus("t", id, to: .cancelled, because: reason)
       }
       let walkIn = try await scene.counter(#"{"orderType":"takeaway","items":[{"dishName":"Dal"}]}"#).order.id
-      _ = try await directory.updateOrderStatus("t", walkIn, to: .cancelled, because: "The same as \(phone.text)")
-      try await directory.eraseCustomer("t", phone)
+      _ = try await directory.orders.updateStatus("t", walkIn, to: .cancelled, because: "The same as \(phone.text)")
+      try await directory.personalData.eraseCustomer("t", phone)
       let left = try await DirectoryHarness.everything(in: scene.base.node.store, engine)
         .filter { $0.row.contains("Ravi") || $0.row.contains(phone.text) }
       // Rooms forget when they are deleted.
       #expect(Set(left.map(\.table)).subtracting(["journal", "snapshots"]) == [])
-      #expect(try await directory.order("t", shared).changes.map(\.before.dishName) == ["Mutton"])
+      #expect(try await directory.orders.get("t", shared).changes.map(\.before.dishName) == ["Mutton"])
     }
   }
 
@@ -208,14 +210,14 @@ struct LineChangeTests {
     let (kind, paysForOne) = (seed % 3, random.once(in: 3))
     try await ChangeScene.run(seed == 0 ? .postgres : .sqlite) { scene in
       let directory = scene.directory
-      _ = try await directory.putMenuCharges("t", .init(discount: .init(amount: random.pick([0, 70]))))
+      _ = try await directory.menus.putCharges("t", .init(discount: .init(amount: random.pick([0, 70]))))
       await scene.base.node.menuCache.look()
       let dinner = try await scene.dinner(dishes, seed.isMultiple(of: 2) ? .individual : .group) { people in
         [.updateSplit([.itemized, .equal, .shares([people[0]: 1, people[1]: 2])][kind])]
           + (paysForOne ? [.payFor(people[1], isPaying: true)] : [])
       }
       for _ in 0..<25 {
-        let order = random.pick(try await directory.orders("t", placedBy: dinner.id))
+        let order = random.pick(try await directory.carts.orders("t", placedBy: dinner.id))
         let (person, line) = (random.pick(dinner.people), random.below(order.items.count + 1))
         let fields = random.pick([
           remove, #""quantity":1"#, #""dishName":"\#(random.pick(names))","chargesExtra":\#(random.once(in: 2))"#,
@@ -224,17 +226,17 @@ struct LineChangeTests {
         _ = try await DirectoryHarness.refusal {
           switch step {
           case 0: try await scene.pay(dinner.id, [person])
-          case 1: _ = try await directory.changeBill("t", dinner.id) { $0.cover(person, at: $1) }
-          case 2: _ = try await directory.updateOrderStatus("t", order.id, to: .cancelled)
-          case 3, 4: _ = try await directory.updateOrderStatus("t", order.id, to: .pending, takesBack: true)
+          case 1: _ = try await directory.bills.change("t", dinner.id) { $0.cover(person, at: $1) }
+          case 2: _ = try await directory.orders.updateStatus("t", order.id, to: .cancelled)
+          case 3, 4: _ = try await directory.orders.updateStatus("t", order.id, to: .pending, takesBack: true)
           default: try await scene.change(order.id, line, fields)
           }
         }
-        let standing = try await directory.orders("t", placedBy: dinner.id).filter { $0.status != .cancelled }
+        let standing = try await directory.carts.orders("t", placedBy: dinner.id).filter { $0.status != .cancelled }
         let total = standing.reduce(0) { $0 + $1.total.minorUnits }
         #expect(try await scene.shares(dinner).reduce(0, +) == total)
         #expect(try await scene.faults() == [])
-        let invoices = try await directory.invoices("t", ofOrder: order.id)
+        let invoices = try await directory.invoices.list("t", ofOrder: order.id)
         let sums = invoices.map { abs($0.supply.total.minorUnits) * ($0.kind == .creditNote ? -1 : 1) }
         #expect(invoices.isEmpty || sums.reduce(0, +) == total)
       }

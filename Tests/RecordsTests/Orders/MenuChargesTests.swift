@@ -15,14 +15,14 @@ struct MenuChargesTests {
   /// Creates a customer with a circle, and a menu of dal at 100 with tax 20, delivery 40 and a discount of 5.
   private func begin(_ directory: Directory) async throws -> (phone: PhoneNumber, circle: String) {
     let phone = try PhoneNumber("9876543210")
-    _ = try await directory.upsertCustomer("t", phone, CustomerChange(name: "Asha"))
+    _ = try await directory.customers.upsert("t", phone, CustomerChange(name: "Asha"))
     let dal = Menu.Dish(id: "dal", name: "Dal", type: .veg, price: Money(minorUnits: 100 * Self.rupee))
-    _ = try await directory.putMenu("t", [dal], currency: .inr)
-    let menu = try await directory.putMenuCharges(
+    _ = try await directory.menus.put("t", [dal], currency: .inr)
+    let menu = try await directory.menus.putCharges(
       "t",
       OrderCommand.ChargesRequest(tax: .init(amount: 20), delivery: .init(amount: 40), discount: .init(amount: 5)))
     #expect(menu.version == 2)
-    return (phone, try await directory.createCircle("t", name: "Home", kind: .family, owner: phone).id)
+    return (phone, try await directory.circles.create("t", name: "Home", kind: .family, owner: phone).id)
   }
 
   private let dal = OrderCommand.addItem(.init(dishName: "Dal", dishType: nil, quantity: 1, price: nil))
@@ -37,17 +37,18 @@ struct MenuChargesTests {
     _ = try await node.orders.perform("t", order, dal, by: phone, operation: "dal")
     _ = try await node.orders.setCharges("t", order, .init(tip: .init(amount: 1), isTenants: true), operation: "tip")
     _ = try await node.orders.perform("t", order, .finalize(kitchenOrders), by: phone, operation: "end")
-    let placed = try await node.directory.orders("t", placedBy: order)
+    let placed = try await node.directory.carts.orders("t", placedBy: order)
     #expect(placed.map(\.total.minorUnits) == [(kind.1 + 1) * Self.rupee])
     let charges = try #require(placed.first?.charges)
     #expect(
       [charges.tax, charges.delivery, charges.tip, charges.discount].map(\.amount.minorUnits)
         == [20, kind.0 == .delivery ? 40 : 0, 1, 5].map { $0 * Self.rupee })
 
-    let again = try await node.directory.reorder("t", try #require(placed.first?.id))
+    let again = try await node.directory.orders.reorder("t", try #require(placed.first?.id))
     #expect(again.total.minorUnits == kind.1 * Self.rupee && again.charges?.tip.amount == .zero)
     let item = PlacedOrder.Item(dishName: "Dal", quantity: 1, price: Money(minorUnits: 100 * Self.rupee))
-    let own = try await node.directory.createOrder("t", phone, OrderDraft(kind: kind.0, items: [item]), currency: .inr)
+    let own = try await node.directory.orders.create(
+      "t", phone, OrderDraft(kind: kind.0, items: [item]), currency: .inr)
     #expect(own.total == again.total && own.charges == again.charges)
     await node.stop()
   }
@@ -57,18 +58,19 @@ struct MenuChargesTests {
     let node = try await TestNode(try await RecordPlace(.sqlite, records: DirectorySchema.migrations))
     let (phone, circle) = try await begin(node.directory)
     let rates = [TaxRate(name: "CGST", milliPercent: 2500), TaxRate(name: "SGST", milliPercent: 2500)]
-    _ = try await node.directory.putMenuCharges("t", .init(discount: .init(amount: 1)), taxRates: rates)
+    _ = try await node.directory.menus.putCharges("t", .init(discount: .init(amount: 1)), taxRates: rates)
     let order = try await node.orders.start("t", circle: circle, by: phone).order.id
     // 2.475 for each rate.
     let view = try await node.orders.perform("t", order, dal, by: phone, operation: "dal")
     #expect(view.state.total.minorUnits == 99_00 + 2 * 248)
     _ = try await node.orders.perform("t", order, .finalize(kitchenOrders), by: phone, operation: "end")
-    let placed = try #require(try await node.directory.orders("t", placedBy: order).first)
+    let placed = try #require(try await node.directory.carts.orders("t", placedBy: order).first)
     #expect(placed.total.minorUnits == 103_96)
     #expect(placed.charges?.tax == Charge(amount: Money(minorUnits: 496), allocation: .proportional, rates: rates))
-    let again = try await node.directory.reorder("t", placed.id)
+    let again = try await node.directory.orders.reorder("t", placed.id)
     let item = PlacedOrder.Item(dishName: "Dal", quantity: 1, price: Money(minorUnits: 100 * Self.rupee))
-    let own = try await node.directory.createOrder("t", phone, OrderDraft(kind: .dineIn, items: [item]), currency: .inr)
+    let own = try await node.directory.orders.create(
+      "t", phone, OrderDraft(kind: .dineIn, items: [item]), currency: .inr)
     for order in [again, own] { #expect(order.total == placed.total && order.charges == placed.charges) }
     await node.stop()
   }
@@ -83,13 +85,13 @@ struct MenuChargesTests {
     #expect(seat.view.state.currency == .inr)
     let view = try await node.orders.perform("t", seat.order.id, dal, by: phone, operation: "dal")
     #expect(view.state.itemsTotal.minorUnits == 100 * Self.rupee)
-    #expect(try await node.directory.menus(inOthersThan: yen).map(\.currency) == ["INR/2"])
-    #expect(try await node.directory.menus(inOthersThan: .inr).isEmpty)
+    #expect(try await node.directory.menus.count(inOthersThan: yen).map(\.currency) == ["INR/2"])
+    #expect(try await node.directory.menus.count(inOthersThan: .inr).isEmpty)
     // The currency of existing amounts cannot be changed.
-    await #expect(throws: RecordRejection.self) { _ = try await node.directory.putMenu("t", [], currency: yen) }
-    _ = try await node.directory.putMenuCharges("t", .init())
-    _ = try await node.directory.putMenu("t", [], currency: yen)
-    #expect(try await node.directory.currency(of: "t") == yen)
+    await #expect(throws: RecordRejection.self) { _ = try await node.directory.menus.put("t", [], currency: yen) }
+    _ = try await node.directory.menus.putCharges("t", .init())
+    _ = try await node.directory.menus.put("t", [], currency: yen)
+    #expect(try await node.directory.tenants.currency(of: "t") == yen)
     await node.stop()
   }
 }

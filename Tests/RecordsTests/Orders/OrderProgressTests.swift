@@ -19,10 +19,12 @@ struct OrderProgressTests {
     try await ChangeScene.run(engine) { scene in
       let (id, directory) = ("\(try await scene.dinner().id)-0", scene.directory)
       try await withThrowingDiscardingTaskGroup { group in
-        for line in [0, 1, 2, 2] { group.addTask { _ = try await directory.tickLine("t", id, line, Self.tick()) } }
-        group.addTask { _ = try await directory.updateOrderStatus("t", id, to: .confirmed) }
+        for line in [0, 1, 2, 2] {
+          group.addTask { _ = try await directory.orders.tickLine("t", id, line, Self.tick()) }
+        }
+        group.addTask { _ = try await directory.orders.updateStatus("t", id, to: .confirmed) }
       }
-      let order = try await directory.order("t", id)
+      let order = try await directory.orders.get("t", id)
       #expect(order.items.map(\.isDone) == [true, true, true] && order.status == .confirmed && order.version == 5)
     }
   }
@@ -33,10 +35,10 @@ struct OrderProgressTests {
       let id = "\(try await scene.dinner().id)-0"
       try await scene.change(id, 0, #""quantity":0"#)
       let code = try await DirectoryHarness.refusal {
-        _ = try await scene.directory.tickLine("t", id, 1, Self.tick(#","changes":0"#))
+        _ = try await scene.directory.orders.tickLine("t", id, 1, Self.tick(#","changes":0"#))
       }
       #expect(code == .versionMismatch)
-      let order = try await scene.directory.tickLine("t", id, 0, Self.tick(#","changes":1"#))
+      let order = try await scene.directory.orders.tickLine("t", id, 0, Self.tick(#","changes":1"#))
       #expect(order.items.map(\.isDone) == [true, false])
     }
   }
@@ -48,14 +50,14 @@ struct OrderProgressTests {
       func expect(_ millis: Int64) async throws -> RecordRejection.Code? {
         try await DirectoryHarness.refusal {
           let asked = try EstimateRequest(Array(#"{"expectedAt":\#(millis)}"#.utf8))
-          _ = try await scene.directory.setEstimate("t", "\(dinner.id)-0", asked)
+          _ = try await scene.directory.orders.setEstimate("t", "\(dinner.id)-0", asked)
         }
       }
       let soon = scene.base.clock.now.millis + 35 * 60_000
       #expect(try await expect(soon) == nil)
       for wrong in [soon / 1000, soon + 86_400_000, 0] { #expect(try await expect(wrong) == .invalidField) }
       #expect(try await scene.outcome(dinner).placed.map(\.expectedAt?.millis) == [soon])
-      _ = try await scene.directory.updateOrderStatus("t", "\(dinner.id)-0", to: .cancelled)
+      _ = try await scene.directory.orders.updateStatus("t", "\(dinner.id)-0", to: .cancelled)
       #expect(try await expect(soon) == .invalidTransition)
     }
   }
@@ -68,19 +70,19 @@ struct OrderProgressTests {
       try await scene.pay(dinner.id, [dinner.people[1]])
       try await scene.base.sendAll()
       let minas = try await scene.base.subscribe(.customer(NoticeScene.mina, of: "t"), "/mina", [.placed])
-      let preview = try await scene.directory.previewCancellation("t", id)
+      let preview = try await scene.directory.orders.previewCancellation("t", id)
       #expect(preview.shares.map(\.refund.minorUnits) == [0, 441_00, 0] && preview.difference.minorUnits == -753_90)
       #expect(try await scene.outcome(dinner).status == .placed)
 
-      _ = try await scene.directory.updateOrderStatus("t", id, to: .cancelled, because: "Too busy")
+      _ = try await scene.directory.orders.updateStatus("t", id, to: .cancelled, because: "Too busy")
       let outcome = try await scene.outcome(dinner)
       #expect(outcome.status == .cancelled && outcome.reason == "Too busy" && outcome.cart.items.count == 3)
       try await scene.base.sendAll()
       let told = try scene.base.texts(minas, "/mina")
       #expect(told == ["Sorry, your order was cancelled. Reason: Too busy"])
 
-      _ = try await scene.directory.updateOrderStatus("t", id, to: .pending, takesBack: true)
-      #expect(try await scene.directory.order("t", id).reason == nil)
+      _ = try await scene.directory.orders.updateStatus("t", id, to: .pending, takesBack: true)
+      #expect(try await scene.directory.orders.get("t", id).reason == nil)
     }
   }
 
@@ -92,7 +94,7 @@ struct OrderProgressTests {
       let minas = try await scene.base.subscribe(.customer(NoticeScene.mina, of: "t"), "/mina", [.placed])
       let waiting = try await scene.outcome(dinner)
       #expect(waiting.status == .waiting && waiting.placed.isEmpty)
-      _ = try await scene.directory.cancelBill("t", dinner.id, because: "No rider")
+      _ = try await scene.directory.bills.cancel("t", dinner.id, because: "No rider")
       let outcome = try await scene.outcome(dinner)
       #expect(outcome.status == .cancelled && outcome.reason == "No rider")
       try await scene.base.sendAll()
@@ -106,7 +108,7 @@ struct OrderProgressTests {
       let dinner = try await scene.dinner()
       try await scene.base.sendAll()
       let minas = try await scene.base.subscribe(.customer(NoticeScene.mina, of: "t"), "/mina", [.placed])
-      for _ in 1...2 { _ = try await scene.directory.cancelBillAsHost("t", dinner.id) }
+      for _ in 1...2 { _ = try await scene.directory.bills.cancelAsHost("t", dinner.id) }
       let reason = try #require(try await scene.outcome(dinner).reason)
       try await scene.base.sendAll()
       #expect(

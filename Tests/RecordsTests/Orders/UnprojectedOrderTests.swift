@@ -26,10 +26,10 @@ struct UnprojectedOrderTests {
   /// A circle of two. Asha is the owner.
   private func circle(_ directory: Directory) async throws -> Circle {
     for (phone, name) in [(asha, "Asha"), (ravi, "Ravi")] {
-      _ = try await directory.upsertCustomer("t", phone, CustomerChange(name: name))
+      _ = try await directory.customers.upsert("t", phone, CustomerChange(name: name))
     }
-    let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: asha)
-    return try await directory.inviteToCircle("t", circle.id, ravi, name: nil, by: asha)
+    let circle = try await directory.circles.create("t", name: "Home", kind: .family, owner: asha)
+    return try await directory.circles.invite("t", circle.id, ravi, name: nil, by: asha)
   }
 
   private static let dal = OrderCommand.addItem(
@@ -71,14 +71,14 @@ struct UnprojectedOrderTests {
     // More reports than are processed at once come before the end.
     let turns = (0..<60).flatMap { _ in [OrderCommand.lock, .unlock] }
     try await act(seat.participant.id, [Self.dal] + turns + [.finalize()], in: seat.order.room, of: node)
-    #expect(try await node.directory.collaborativeOrder("t", seat.order.id).status == .active)
+    #expect(try await node.directory.carts.get("t", seat.order.id).status == .active)
 
     #expect(try await code { _ = try await node.orders.join("t", seat.order.id, by: ravi) } == "order_finalized")
     let next = try await node.orders.start("t", circle: circle.id, by: ravi)
     #expect(next.isNew && next.order.id != seat.order.id)
     #expect(next.view.state.participants.map(\.name) == ["Ravi"])
-    #expect(try await node.directory.collaborativeOrder("t", seat.order.id).status == .finalized)
-    #expect(try await node.directory.orders("t", placedBy: seat.order.id).count == 1)
+    #expect(try await node.directory.carts.get("t", seat.order.id).status == .finalized)
+    #expect(try await node.directory.carts.orders("t", placedBy: seat.order.id).count == 1)
     await node.stop()
   }
 
@@ -88,9 +88,9 @@ struct UnprojectedOrderTests {
   func initiatorErased(engine: Engine) async throws {
     let node = try await TestNode(try await RecordPlace(engine, records: DirectorySchema.migrations))
     let circle = try await circle(node.directory)
-    let left = try await node.directory.startOrder("t", circle: circle.id, by: ravi, kind: .dineIn)
-    try await node.directory.eraseCustomer("t", ravi)
-    #expect(try await node.directory.unopenedOrders(of: "t", before: Timestamp(millis: .max)).isEmpty)
+    let left = try await node.directory.carts.startOrder("t", circle: circle.id, by: ravi, kind: .dineIn)
+    try await node.directory.personalData.eraseCustomer("t", ravi)
+    #expect(try await node.directory.carts.unopenedOrders(of: "t", before: Timestamp(millis: .max)).isEmpty)
     #expect(try await code { _ = try await node.orders.join("t", left.order.id, by: asha) } == "order_ended")
     let seat = try await node.orders.start("t", circle: circle.id, by: asha)
     #expect(seat.isNew && seat.order.id != left.order.id)
@@ -105,7 +105,7 @@ struct UnprojectedOrderTests {
     let seat = try await node.orders.start("t", circle: circle.id, by: asha)
     _ = try await node.orders.join("t", seat.order.id, by: ravi)
     // As if the process had ended after this step.
-    _ = try await node.directory.removeFromCircle("t", circle.id, ravi, by: ravi)
+    _ = try await node.directory.circles.removeMember("t", circle.id, ravi, by: ravi)
     #expect(try await node.orders.view("t", seat.order.id).state.participants.count == 2)
     #expect(
       try await code { _ = try await node.orders.removeFromCircle("t", circle.id, ravi, by: ravi) } == "not_member")
@@ -130,7 +130,7 @@ struct UnprojectedOrderTests {
     let node = try await TestNode(try await RecordPlace(.sqlite, records: DirectorySchema.migrations), clock: clock)
     try await eventually("the first look to end") { clock.waits.load(ordering: .relaxed) == 1 }
     func waiting() async throws -> [String] {
-      try await node.directory.reportingRooms(after: 0, limit: 10).map(\.room.name)
+      try await node.directory.carts.reportingRooms(after: 0, limit: 10).map(\.room.name)
     }
     let join = OrderCommand.join(OrderCommand.Join(name: "Asha", tenant: "t", circle: "c", authority: .none))
     try await act(ParticipantID("p"), [join], in: try #require(RoomID("first")), of: node)
@@ -166,7 +166,7 @@ struct UnprojectedOrderTests {
       try await act(
         ParticipantID("p"), [.join(join), Self.dal, .finalize()], in: try #require(RoomID(name)), of: node)
     }
-    let reporting = try await node.directory.reportingRooms(after: 0, limit: 10)
+    let reporting = try await node.directory.carts.reportingRooms(after: 0, limit: 10)
     #expect(Set(reporting.map(\.room.name)) == ["open"])
     await node.stop()
   }
@@ -174,24 +174,24 @@ struct UnprojectedOrderTests {
   @Test("an order that was started without the records loses the names of erased customers", arguments: Engine.allCases)
   func guestErased(engine: Engine) async throws {
     let node = try await TestNode(try await RecordPlace(engine, records: DirectorySchema.migrations))
-    _ = try await node.directory.upsertCustomer("t", asha, CustomerChange(name: "Asha Rao"))
+    _ = try await node.directory.customers.upsert("t", asha, CustomerChange(name: "Asha Rao"))
     _ = try await Payments(node.directory, box: { nil }, send: { _ in .failure(.cancelled) })
       .change("t", try PaymentSettingsRequest(Array(#"{"ways": ["till"]}"#.utf8)))
     let room = try #require(RoomID("table-7"))
     let join = OrderCommand.join(.init(name: "Asha Rao", tenant: "t", circle: "c"))
     try await act(ParticipantID("t_9876543210"), [join, Self.dal, .finalize()], in: room, of: node)
     try await eventually("the order to be placed") {
-      try await !node.directory.orders("t", in: .pending).entries.isEmpty
+      try await !node.directory.orders.list("t", in: .pending).entries.isEmpty
     }
-    let id = try #require(try await node.directory.orders("t", in: .pending).entries.first?.collaborativeOrder)
-    #expect("\(try await node.directory.collaborativeOrder("t", id))".contains("Asha Rao"))
-    #expect("\(try await node.directory.bill("t", id).bill)".contains("9876543210"))
-    try await node.directory.eraseCustomer("t", asha)
-    let order = "\(try await node.directory.collaborativeOrder("t", id))"
+    let id = try #require(try await node.directory.orders.list("t", in: .pending).entries.first?.collaborativeOrder)
+    #expect("\(try await node.directory.carts.get("t", id))".contains("Asha Rao"))
+    #expect("\(try await node.directory.bills.get("t", id).bill)".contains("9876543210"))
+    try await node.directory.personalData.eraseCustomer("t", asha)
+    let order = "\(try await node.directory.carts.get("t", id))"
     #expect(!order.contains("Asha Rao") && !order.contains("9876543210"))
-    let placed = "\(try await node.directory.orders("t", placedBy: id))"
+    let placed = "\(try await node.directory.carts.orders("t", placedBy: id))"
     #expect(!placed.contains("Asha Rao") && !placed.contains("9876543210"))
-    #expect(!"\(try await node.directory.bill("t", id))".contains("9876543210"))
+    #expect(!"\(try await node.directory.bills.get("t", id))".contains("9876543210"))
     await node.stop()
   }
 }

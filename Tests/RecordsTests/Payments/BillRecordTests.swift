@@ -49,10 +49,10 @@ struct BillRecordTests {
     _ scene: Scene, kitchenOrders: KitchenOrders = .group
   ) async throws -> (id: String, people: [ParticipantID]) {
     for (phone, name) in zip(phones, ["Asha", "Ravi"]) {
-      _ = try await scene.directory.upsertCustomer("t", phone, CustomerChange(name: name))
+      _ = try await scene.directory.customers.upsert("t", phone, CustomerChange(name: name))
     }
-    let circle = try await scene.directory.createCircle("t", name: "Home", kind: .family, owner: phones[0])
-    _ = try await scene.directory.inviteToCircle("t", circle.id, phones[1], name: nil, by: phones[0])
+    let circle = try await scene.directory.circles.create("t", name: "Home", kind: .family, owner: phones[0])
+    _ = try await scene.directory.circles.invite("t", circle.id, phones[1], name: nil, by: phones[0])
     var people: [ParticipantID] = []
     var id = ""
     for (phone, price) in zip(phones, [100, 250]) {
@@ -77,19 +77,19 @@ struct BillRecordTests {
     let scene = try await Scene(engine, #"{"ways": ["till"], "kitchenBegins": "paid"}"#)
     let (id, people) = try await order(scene)
     let directory = scene.directory
-    #expect(owed(try await directory.bill("t", id).bill, people) == [100, 250])
-    #expect(try await directory.orders("t", placedBy: id).isEmpty)
+    #expect(owed(try await directory.bills.get("t", id).bill, people) == [100, 250])
+    #expect(try await directory.carts.orders("t", placedBy: id).isEmpty)
     for (number, person) in people.enumerated() {
-      _ = try await directory.changeBill("t", id) { bill, now in
+      _ = try await directory.bills.change("t", id) { bill, now in
         try bill.take(from: person, in: .cash, id: "payment-\(number)", at: now)
       }
     }
-    let shown = try await directory.bill("t", id)
+    let shown = try await directory.bills.get("t", id)
     #expect(shown.bill.status == .settled && shown.bill.placedAt != nil)
-    let placed = try await directory.orders("t", placedBy: id)
+    let placed = try await directory.carts.orders("t", placedBy: id)
     #expect(placed.map(\.total.minorUnits) == [35_000] && placed[0].createdAt == shown.bill.placedAt)
-    #expect(try await directory.bills("t", in: .settled).entries.map(\.bill) == [shown.bill])
-    #expect(try await directory.bills("t", in: .open).entries.isEmpty)
+    #expect(try await directory.bills.list("t", in: .settled).entries.map(\.bill) == [shown.bill])
+    #expect(try await directory.bills.list("t", in: .open).entries.isEmpty)
     await scene.node.stop()
   }
 
@@ -98,26 +98,26 @@ struct BillRecordTests {
     let scene = try await Scene(
       engine, #"{"ways": ["till"], "kitchenBegins": "paid", "unpaid": "cancel", "minutes": 20}"#)
     let (id, people) = try await order(scene)
-    _ = try await scene.directory.changeBill("t", id) { bill, now in
+    _ = try await scene.directory.bills.change("t", id) { bill, now in
       try bill.take(from: people[1], in: .card, id: "payment", at: now)
     }
     let worker = PaymentWorker(
       Payments(scene.directory, box: { nil }, send: { _ in .failure(.cancelled) }),
       logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
     scene.seconds.withLock { $0 = 19 * 60 }
-    #expect(try await scene.directory.lateBills(of: "t").isEmpty)
+    #expect(try await scene.directory.bills.listOverdue(of: "t").isEmpty)
     scene.seconds.withLock { $0 = 20 * 60 + 30 }
     try await worker.expireBills(of: "t")
-    #expect(try await scene.directory.lateBills(of: "t").isEmpty)
-    let bill = try await scene.directory.bill("t", id).bill
+    #expect(try await scene.directory.bills.listOverdue(of: "t").isEmpty)
+    let bill = try await scene.directory.bills.get("t", id).bill
     #expect(bill.status == .cancelled && bill.refunds.map(\.amount.minorUnits) == [25_000])
-    #expect(try await scene.directory.bill("t", id).order.reason == "Not paid in time")
-    #expect(try await scene.directory.bills("t", in: nil).entries.map(\.bill.id) == [id])
+    #expect(try await scene.directory.bills.get("t", id).order.reason == "Not paid in time")
+    #expect(try await scene.directory.bills.list("t", in: nil).entries.map(\.bill.id) == [id])
     let refund = try #require(bill.refunds.first?.id)
-    #expect(try await scene.directory.bill("t", ofRefund: refund) == id)
-    _ = try await scene.directory.changeBill("t", id) { bill, now in try bill.refundedByHand(refund, at: now) }
-    #expect(try await scene.directory.bills("t", in: nil).entries.isEmpty)
-    #expect(try await scene.directory.orders("t", placedBy: id).isEmpty)
+    #expect(try await scene.directory.bills.id("t", ofRefund: refund) == id)
+    _ = try await scene.directory.bills.change("t", id) { bill, now in try bill.refundedByHand(refund, at: now) }
+    #expect(try await scene.directory.bills.list("t", in: nil).entries.isEmpty)
+    #expect(try await scene.directory.carts.orders("t", placedBy: id).isEmpty)
     await scene.node.stop()
   }
 
@@ -125,21 +125,21 @@ struct BillRecordTests {
   func oneOrder() async throws {
     let scene = try await Scene(.sqlite, #"{"ways": ["till"]}"#)
     let (id, people) = try await order(scene, kitchenOrders: .individual)
-    _ = try await scene.directory.changeBill("t", id) { bill, now in
+    _ = try await scene.directory.bills.change("t", id) { bill, now in
       try bill.take(from: people[1], in: .cash, id: "payment", at: now)
     }
     let ravis = "\(id)-1"
-    _ = try await scene.directory.updateOrderStatus("t", ravis, to: .cancelled)
-    var bill = try await scene.directory.bill("t", id).bill
+    _ = try await scene.directory.orders.updateStatus("t", ravis, to: .cancelled)
+    var bill = try await scene.directory.bills.get("t", id).bill
     #expect(owed(bill, people) == [100, 0] && bill.refunds.map(\.participant) == [people[1]])
-    _ = try await scene.directory.updateOrderStatus("t", ravis, to: .pending, takesBack: true)
-    bill = try await scene.directory.bill("t", id).bill
+    _ = try await scene.directory.orders.updateStatus("t", ravis, to: .pending, takesBack: true)
+    bill = try await scene.directory.bills.get("t", id).bill
     #expect(owed(bill, people) == [100, 0] && bill.refunds.isEmpty && bill.share(of: people[1]).minorUnits == 25_000)
-    let cancelled = try await scene.directory.cancelBill("t", id).bill
+    let cancelled = try await scene.directory.bills.cancel("t", id).bill
     #expect(cancelled.status == .cancelled && cancelled.refunds.count == 1)
-    #expect(try await scene.directory.orders("t", placedBy: id).allSatisfy { $0.status == .cancelled })
-    _ = try await scene.directory.updateOrderStatus("t", ravis, to: .pending, takesBack: true)
-    bill = try await scene.directory.bill("t", id).bill
+    #expect(try await scene.directory.carts.orders("t", placedBy: id).allSatisfy { $0.status == .cancelled })
+    _ = try await scene.directory.orders.updateStatus("t", ravis, to: .pending, takesBack: true)
+    bill = try await scene.directory.bills.get("t", id).bill
     #expect(bill.status == .settled && bill.share(of: people[1]).minorUnits == 25_000 && bill.refunds.isEmpty)
     await scene.node.stop()
   }
@@ -161,7 +161,7 @@ struct BillRecordTests {
         #expect(rejection.code == .invalidField && rejection.message.hasPrefix(field), "\(rejection.message)")
       }
     }
-    #expect(try await scene.directory.paymentSettings(of: "t").version == 1)
+    #expect(try await scene.directory.tenants.paymentSettings(of: "t").version == 1)
     await scene.node.stop()
   }
 
@@ -181,8 +181,8 @@ struct BillRecordTests {
 
     let payments = Payments(directory, box: { box }, send: ProviderMock(.answer("{}"), .answer("{}")).send)
     _ = try await payments.change("t", request)
-    await #expect(throws: refusal) { try await directory.putMenu("t", [], currency: dinars[1]) }
-    _ = try await directory.putMenu("t", [], currency: dinars[0])
+    await #expect(throws: refusal) { try await directory.menus.put("t", [], currency: dinars[1]) }
+    _ = try await directory.menus.put("t", [], currency: dinars[0])
     await #expect(throws: RecordRejection(.invalidField, "UPI payments are in rupees, not 0.01 KWD")) {
       let upi = #"{"ways": ["upi"], "upi": {"address": "a@b", "name": "A"}}"#
       return try await payments.change("t", try PaymentSettingsRequest(Array(upi.utf8)))

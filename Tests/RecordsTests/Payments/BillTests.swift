@@ -51,9 +51,9 @@ struct BillTests {
     _ = try await payments.change("t", try PaymentSettingsRequest(Array(rules.utf8)))
 
     let phones = try ["9876543210", "9876543211"].map { try PhoneNumber($0) }
-    for phone in phones { _ = try await directory.upsertCustomer("t", phone, CustomerChange(name: "Guest")) }
-    let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: phones[0])
-    _ = try await directory.inviteToCircle("t", circle.id, phones[1], name: nil, by: phones[0])
+    for phone in phones { _ = try await directory.customers.upsert("t", phone, CustomerChange(name: "Guest")) }
+    let circle = try await directory.circles.create("t", name: "Home", kind: .family, owner: phones[0])
+    _ = try await directory.circles.invite("t", circle.id, phones[1], name: nil, by: phones[0])
     let host = try await orders.start("t", circle: circle.id, by: phones[0])
     let guest = try await orders.join("t", host.order.id, by: phones[1]).participant.id
     for phone in phones {
@@ -63,40 +63,40 @@ struct BillTests {
     }
     _ = try await orders.perform("t", host.order.id, .finalize(), by: phones[0], operation: "end")
 
-    let shown = try await directory.bill("t", host.order.id)
+    let shown = try await directory.bills.get("t", host.order.id)
     let id = shown.bill.id
     #expect(shown.bill.owed.minorUnits == 24_000 && shown.bill.placedAt != nil)
     let begun = try await payments.begin(shown, .stripe, by: guest, title: "Dal", returnURL: "https://orders.example")
     #expect(begun.payment.url == "https://pay.example/cs_1")
     try await worker.askForPayments(of: "t")
-    #expect(try await directory.bill("t", id).bill.owed.minorUnits == 24_000)
+    #expect(try await directory.bills.get("t", id).bill.owed.minorUnits == 24_000)
     clock.advance(by: .seconds(61))
     try await worker.askForPayments(of: "t")
-    #expect(try await directory.bill("t", id).bill.paid(by: guest).minorUnits == 12_000)
+    #expect(try await directory.bills.get("t", id).bill.paid(by: guest).minorUnits == 12_000)
 
-    _ = try await directory.changeBill("t", id) { bill, now in
+    _ = try await directory.bills.change("t", id) { bill, now in
       try bill.take(from: host.participant.id, in: .cash, id: "till", at: now)
     }
-    #expect(try await directory.bills("t", in: .settled).entries.map(\.bill.id) == [id])
+    #expect(try await directory.bills.list("t", in: .settled).entries.map(\.bill.id) == [id])
     #expect(try await faults(directory) == [])
-    let cancelled = try await directory.cancelBill("t", id).bill
+    let cancelled = try await directory.bills.cancel("t", id).bill
     let sent = try #require(cancelled.refunds.first { !$0.isByHand })
     let mock = ProviderMock(.answer(#"{"data":[]}"#), .answer(Self.refunded(sent)))
     for _ in 1...2 { try await self.worker(directory, mock).worker.sendRefunds(of: "t") }
     #expect(mock.requests.count == 2)
     let byHand = try #require(cancelled.refunds.first { $0.isByHand })
-    #expect(try await directory.bills("t", in: nil).entries.map(\.bill.id) == [id])
-    _ = try await directory.changeBill("t", id) { bill, now in try bill.refundedByHand(byHand.id, at: now) }
-    #expect(try await directory.bills("t", in: nil).entries.isEmpty)
+    #expect(try await directory.bills.list("t", in: nil).entries.map(\.bill.id) == [id])
+    _ = try await directory.bills.change("t", id) { bill, now in try bill.refundedByHand(byHand.id, at: now) }
+    #expect(try await directory.bills.list("t", in: nil).entries.isEmpty)
     #expect(try await faults(directory) == [])
-    #expect(try await directory.billsToAudit(of: "other", after: "").isEmpty)
+    #expect(try await directory.audits.bills(of: "other", after: "").isEmpty)
     await node.stop()
   }
 
   private func faults(_ directory: Directory) async throws -> [String] {
-    let all = try await directory.billsToAudit(of: nil, after: "")
+    let all = try await directory.audits.bills(of: nil, after: "")
     #expect(all.count == 1)
-    #expect(try await directory.billsToAudit(of: "t", after: "").count == 1)
+    #expect(try await directory.audits.bills(of: "t", after: "").count == 1)
     return all.flatMap(\.faults)
   }
 }

@@ -56,9 +56,9 @@ struct PaymentWorkerTests {
     /// The bill of two people who owe 120 each. The guest is on Stripe's page `cs_{number}`.
     func order(_ number: Int = 1, _ kitchenOrders: KitchenOrders = .group) async throws -> String {
       let phones = try [0, 1].map { try PhoneNumber("98765432\(number)\($0)") }
-      for phone in phones { _ = try await directory.upsertCustomer("t", phone, CustomerChange(name: "Guest")) }
-      let circle = try await directory.createCircle("t", name: "Home", kind: .family, owner: phones[0])
-      _ = try await directory.inviteToCircle("t", circle.id, phones[1], name: nil, by: phones[0])
+      for phone in phones { _ = try await directory.customers.upsert("t", phone, CustomerChange(name: "Guest")) }
+      let circle = try await directory.circles.create("t", name: "Home", kind: .family, owner: phones[0])
+      _ = try await directory.circles.invite("t", circle.id, phones[1], name: nil, by: phones[0])
       let id = try await node.orders.start("t", circle: circle.id, by: phones[0]).order.id
       let guest = try await node.orders.join("t", id, by: phones[1]).participant.id
       for phone in phones {
@@ -69,7 +69,8 @@ struct PaymentWorkerTests {
       _ = try await node.orders.perform("t", id, .finalize(kitchenOrders), by: phones[0], operation: "end")
       let page = ProviderMock(.answer(#"{"id":"cs_\#(number)","url":"https://pay.example"}"#))
       let begun = try await payments(page.send)
-        .begin(try await directory.bill("t", id), .stripe, by: guest, title: "Dal", returnURL: "https://orders.example")
+        .begin(
+          try await directory.bills.get("t", id), .stripe, by: guest, title: "Dal", returnURL: "https://orders.example")
       #expect(begun.payment.isTest)
       return id
     }
@@ -97,7 +98,7 @@ struct PaymentWorkerTests {
     func cancelled() async throws -> (id: String, refund: String) {
       let id = try await order()
       try await pay()
-      return (id, try #require(try await directory.cancelBill("t", id).bill.refunds.first?.id))
+      return (id, try #require(try await directory.bills.cancel("t", id).bill.refunds.first?.id))
     }
 
     /// - Returns: the methods of the requests.
@@ -108,11 +109,11 @@ struct PaymentWorkerTests {
       return mock.requests.map(\.method.rawValue)
     }
 
-    func bill(_ id: String) async throws -> OrderBill { try await directory.bill("t", id).bill }
+    func bill(_ id: String) async throws -> OrderBill { try await directory.bills.get("t", id).bill }
 
     /// Of the bills that the desk lists.
     func tasks() async throws -> [BillTask.Kind] {
-      try await directory.bills("t", in: nil).entries.flatMap(\.bill.tasks).map(\.kind)
+      try await directory.bills.list("t", in: nil).entries.flatMap(\.bill.tasks).map(\.kind)
     }
   }
 
@@ -216,7 +217,7 @@ struct PaymentWorkerTests {
   func closed() async throws {
     let scene = try await Scene()
     let id = try await scene.order()
-    _ = try await scene.directory.cancelBill("t", id)
+    _ = try await scene.directory.bills.cancel("t", id)
     let mock = ProviderMock(.answer("{}"), .answer(#"{"id":"cs_1","status":"expired"}"#))
     try await scene.worker(mock.send).askForPayments(of: "t")
     #expect(mock.requests.first?.line == "POST https://api.stripe.com/v1/checkout/sessions/cs_1/expire")
@@ -285,7 +286,7 @@ struct PaymentWorkerTests {
     _ = try await scene.order(1, kitchenOrders)
     try await scene.pay()
     try await scene.hear(.refund("re_1", of: "pi_1", for: nil, 5000))
-    let steps = try await scene.directory.sales(
+    let steps = try await scene.directory.reports.sales(
       of: "t", from: start, to: start.advanced(by: .seconds(60)), stepMillis: 60_000, in: .inr
     ).steps
     #expect(steps.map(\.total.minorUnits) == [19000] && steps.map(\.refunded.minorUnits) == [5000])
@@ -297,12 +298,12 @@ struct PaymentWorkerTests {
     let scene = try await Scene()
     let id = try await scene.order(1, .individual)
     if isCovered {
-      _ = try await scene.directory.changeBill("t", id) { $0.cover(at: $1) }
+      _ = try await scene.directory.bills.change("t", id) { $0.cover(at: $1) }
     } else {
       try await scene.pay()
       try await scene.hear(.refund("re_1", of: "pi_1", for: nil, 12000))
     }
-    _ = try await scene.directory.updateOrderStatus("t", "\(id)-1", to: .cancelled)
+    _ = try await scene.directory.orders.updateStatus("t", "\(id)-1", to: .cancelled)
     try await scene.pay()
     let bill = try await scene.bill(id)
     #expect(bill.owed(by: bill.host).minorUnits == 12000 && bill.refunds.map(\.amount.minorUnits) == [12000])

@@ -26,14 +26,15 @@ struct PictureStoreTests {
     func pass(hours: Int64) { self.hours.add(hours, ordering: .relaxed) }
 
     func add(_ number: UInt8, within quota: PictureQuota = PictureQuota()) async throws -> PictureAddress {
-      try await directory.addPicture("t", try PictureUpload(SamplePictures.jpeg(adding: 9, of: number)), within: quota)
+      try await directory.pictures.add(
+        "t", try PictureUpload(SamplePictures.jpeg(adding: 9, of: number)), within: quota)
     }
 
     func show(_ pictures: [PictureAddress], at tenant: TenantID = "t") async throws {
       let dishes = pictures.enumerated().map { place, picture in
         Menu.Dish(id: "\(place)", name: "Dish \(place)", type: .veg, price: .zero, image: picture.path)
       }
-      _ = try await directory.putMenu(tenant, dishes, currency: .inr)
+      _ = try await directory.menus.put(tenant, dishes, currency: .inr)
     }
 
     /// The pictures that have a row of any kind.
@@ -91,21 +92,21 @@ struct PictureStoreTests {
     let (directory, store) = (scene.directory, scene.harness.store)
     let image = Data(SamplePictures.jpeg(adding: 200_000, of: 7)).base64EncodedString()
     let upload = try PictureUpload(Array(#"{"image":"\#(image)","thumbnail":"\#(SamplePictures.png)"}"#.utf8))
-    async let twin = directory.addPicture("t", upload)
-    let address = try await directory.addPicture("t", upload)
+    async let twin = directory.pictures.add("t", upload)
+    let address = try await directory.pictures.add("t", upload)
     #expect(try await twin == address)
-    #expect(try await directory.picture(at: address, isSmall: true) == upload.thumbnail?.bytes)
-    #expect(try await directory.picture(at: PictureAddress("u", address.hash), isSmall: false) == nil)
+    #expect(try await directory.pictures.find(at: address, isSmall: true) == upload.thumbnail?.bytes)
+    #expect(try await directory.pictures.find(at: PictureAddress("u", address.hash), isSmall: false) == nil)
     #expect(try await DirectoryHarness.refusal { try await scene.show([address], at: "u") } == .invalidField)
     #expect(try await scene.findings() == [])
 
     try await store.writeRecords { _ = try $0.run("DELETE FROM picture_parts WHERE number = 1") }
     #expect(try await scene.findings().count == 1)
     try await store.writeRecords { _ = try $0.run("UPDATE pictures SET is_whole = 0") }
-    #expect(try await directory.picture(at: address, isSmall: false) == nil)
+    #expect(try await directory.pictures.find(at: address, isSmall: false) == nil)
     #expect(try await DirectoryHarness.refusal { try await scene.show([address]) } == .invalidField)
-    #expect(try await directory.addPicture("t", upload) == address)
-    #expect(try await directory.picture(at: address, isSmall: false) == upload.picture.bytes)
+    #expect(try await directory.pictures.add("t", upload) == address)
+    #expect(try await directory.pictures.find(at: address, isSmall: false) == upload.picture.bytes)
     try await scene.show([address])
     await store.close()
   }
@@ -118,10 +119,10 @@ struct PictureStoreTests {
     try await scene.show([kept, replaced])
     scene.pass(hours: 6 * 24)
     try await scene.show([kept])
-    try await scene.directory.deleteUnusedPictures()
+    try await scene.directory.pictures.deleteUnused()
     #expect(try await scene.stored() == [kept.hash, replaced.hash, unused.hash])
     scene.pass(hours: 2 * 24)
-    try await scene.directory.deleteUnusedPictures()
+    try await scene.directory.pictures.deleteUnused()
     #expect(try await scene.stored() == [kept.hash, replaced.hash])
     #expect(try await DirectoryHarness.refusal { try await scene.show([kept, unused]) } == .invalidField)
 
@@ -144,7 +145,7 @@ struct PictureStoreTests {
     _ = try await scene.add(2)
     scene.pass(hours: 1)
     let store = Interrupted(scene.harness.store, beforeTurn: 1) { try await scene.show([picture]) }
-    try await Directory(store: store, now: { Self.monthLater }, makeID: { "" }).deleteUnusedPictures()
+    try await Directory(store: store, now: { Self.monthLater }, makeID: { "" }).pictures.deleteUnused()
     #expect(try await scene.stored() == [picture.hash])
     await scene.harness.store.close()
   }
@@ -158,7 +159,7 @@ struct PictureStoreTests {
     let now: @Sendable () -> Timestamp = {
       (2...9).contains(readings.add(1, ordering: .relaxed).newValue) ? Timestamp(millis: 0) : Self.monthLater
     }
-    try await Directory(store: scene.harness.store, now: now, makeID: { "" }).deleteUnusedPictures()
+    try await Directory(store: scene.harness.store, now: now, makeID: { "" }).pictures.deleteUnused()
     let count = readings.load(ordering: .relaxed)
     #expect(count < 9)
     #expect(try await scene.stored().count == 1)
@@ -173,11 +174,11 @@ struct PictureStoreTests {
     for (loss, rows) in [("DELETE FROM pictures", 0), ("DELETE FROM picture_parts WHERE number = 1", 1)] {
       let losing = Interrupted(store, beforeTurn: 2) { try await store.writeRecords { _ = try $0.run(loss) } }
       let directory = Directory(store: losing, now: { Self.monthLater }, makeID: { "" })
-      await #expect(throws: StoreError.self) { try await directory.addPicture("t", upload) }
+      await #expect(throws: StoreError.self) { try await directory.pictures.add("t", upload) }
       #expect(try await scene.stored().count == rows)
     }
-    let address = try await scene.directory.addPicture("t", upload)
-    #expect(try await scene.directory.picture(at: address, isSmall: false) == upload.picture.bytes)
+    let address = try await scene.directory.pictures.add("t", upload)
+    #expect(try await scene.directory.pictures.find(at: address, isSmall: false) == upload.picture.bytes)
     await store.close()
   }
 

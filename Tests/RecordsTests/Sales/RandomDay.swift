@@ -26,7 +26,7 @@ struct RandomDay {
   init(_ scene: TableScene, seed: Int) async throws {
     evening = Evening(scene: scene, random: SplitMix64(seed: UInt64(seed)))
     try await scene.offer(Evening.prices)
-    _ = try await directory.upsertCustomer("t", Self.phone, CustomerChange(name: "Meera"))
+    _ = try await directory.customers.upsert("t", Self.phone, CustomerChange(name: "Meera"))
   }
 
   mutating func nextAction() -> Action {
@@ -42,30 +42,31 @@ struct RandomDay {
     case .groupOrder: try await placeGroupOrder()
     case .counterOrder:
       let body = #"{"orderType": "takeaway", "items": [{"dishName": "Dish 7"}, {"dishName": "Dish 100"}]}"#
-      _ = try await directory.placeAtCounter("t", try CounterRequest(Array(body.utf8)), rule: .tenDigits)
+      _ = try await directory.orders.placeAtCounter("t", try CounterRequest(Array(body.utf8)), rule: .tenDigits)
     case .directOrder:
       let item = PlacedOrder.Item(dishName: "Dish 7", quantity: 2, price: Money(minorUnits: 700))
-      _ = try await directory.createOrder(
+      _ = try await directory.orders.create(
         "t", Self.phone, OrderDraft(kind: .dineIn, items: [item, item]), currency: .inr)
     case .split:
-      let view = try await directory.sitting("t", recent("sittings"))
+      let view = try await directory.sittings.get("t", recent("sittings"))
       try await scene.split(view.sitting.id, evening.split(of: view), by: pick(Evening.names))
-    case .requestBill: try await directory.requestBill("t", ofSitting: recent("sittings"), by: ParticipantID("any"))
-    case .clearTable: try await directory.clearTable("t", "4")
+    case .requestBill:
+      try await directory.sittings.requestBill("t", ofSitting: recent("sittings"), by: ParticipantID("any"))
+    case .clearTable: try await directory.invitations.clearTable("t", "4")
     case .wait:
       for _ in 0..<2 {
         scene.wait(minutes: pick([1, 1, 1, 1, 200]))
-        let late = try await directory.lateBills(of: "t").map(\.id).sorted()
-        for id in late { try await directory.expireBill("t", id, isCertain: true) }
+        let late = try await directory.bills.listOverdue(of: "t").map(\.id).sorted()
+        for id in late { try await directory.bills.expire("t", id, isCertain: true) }
       }
       try await scene.node.orders.endOverdueSittings(of: "t")
     case .payCash, .payOnline, .refundAtProvider, .rejectPayment, .cover, .vouch, .writeOff:
       try await changeBill(action)
     case .cancelBill:
-      _ = try await directory.cancelBill("t", recent(pick(["bills", "collaborative_orders"])), because: "closing")
-    case .cancelAsHost: _ = try await directory.cancelBillAsHost("t", recent("bills"))
+      _ = try await directory.bills.cancel("t", recent(pick(["bills", "collaborative_orders"])), because: "closing")
+    case .cancelAsHost: _ = try await directory.bills.cancelAsHost("t", recent("bills"))
     case .deliver, .cancelOrder, .undoStatus, .removeLine, .replaceLine: try await changeOrder(action)
-    case .issueInvoice: _ = try await directory.issueInvoice("t", for: recent("orders"))
+    case .issueInvoice: _ = try await directory.invoices.issue("t", for: recent("orders"))
     }
   }
 
@@ -88,10 +89,10 @@ struct RandomDay {
   }
 
   private mutating func changeBill(_ action: Action) async throws {
-    let old = try await directory.bill("t", recent("bills")).bill
+    let old = try await directory.bills.get("t", recent("bills")).bill
     let (person, payment) = (evening.one(of: old.people) ?? old.host, evening.one(of: old.payments)?.id ?? "none")
     let (id, paysAll) = (directory.makeID(), pick([true, false]))
-    _ = try await directory.changeBill("t", old.id) { bill, now in
+    _ = try await directory.bills.change("t", old.id) { bill, now in
       switch action {
       case .payCash where paysAll: try bill.takeAll(in: .cash, id: id, at: now)
       case .payCash: try bill.take(from: person, in: .cash, id: id, at: now)
@@ -109,16 +110,16 @@ struct RandomDay {
   }
 
   private mutating func changeOrder(_ action: Action) async throws {
-    let order = try await directory.order("t", recent("orders"))
+    let order = try await directory.orders.get("t", recent("orders"))
     switch action {
     case .deliver:
       for status in [.confirmed, .preparing, .ready, .delivered] as [PlacedOrder.Status] {
-        _ = try await directory.updateOrderStatus("t", order.id, to: status)
+        _ = try await directory.orders.updateStatus("t", order.id, to: status)
       }
-    case .cancelOrder: _ = try await directory.updateOrderStatus("t", order.id, to: .cancelled, because: "sold out")
+    case .cancelOrder: _ = try await directory.orders.updateStatus("t", order.id, to: .cancelled, because: "sold out")
     case .undoStatus:
       let previous = order.timeline.dropLast().last?.status ?? .pending
-      _ = try await directory.updateOrderStatus("t", order.id, to: previous, takesBack: true)
+      _ = try await directory.orders.updateStatus("t", order.id, to: previous, takesBack: true)
     default: try await scene.change(line: 0, of: order, to: action == .removeLine ? nil : pick(Evening.prices))
     }
   }

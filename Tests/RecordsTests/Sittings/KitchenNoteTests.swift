@@ -47,19 +47,19 @@ struct KitchenNoteTests {
   func tableName(engine: Engine, tablesPay: String) async throws {
     try await TableScene.with(engine, payments: nil, service: #"{"tablesPay": "\#(tablesPay)"}"#) { scene in
       try await scene.offer([1])
-      let code = try await scene.directory.inviteToTable("t", "छत 1").invitation.code
+      let code = try await scene.directory.invitations.inviteToTable("t", "छत 1").invitation.code
       let room = try await scene.guests.enter(code, key: "asha", name: nil).entry.room
       let plain = RoomID(table: "4", id: "a")
-      let names = try await scene.directory.tableNames(for: [plain, room], tenant: "t")
+      let names = try await scene.directory.sittings.tableNames(for: [plain, room], tenant: "t")
       #expect(names[plain] == "4" && names[room] == "छत 1")
       try await scene.fill(room, [("asha", 1)])
       try await scene.place(room, as: "asha")
       let body = #"{"orderType": "dine-in", "table": "घर 1", "items": [{"dishName": "Dish 1"}]}"#
       for _ in 1...2 {
-        _ = try await scene.directory.placeAtCounter(
+        _ = try await scene.directory.orders.placeAtCounter(
           "t", try CounterRequest(Array(body.utf8)), rule: .tenDigits, id: "once")
       }
-      let tables = try await scene.directory.orders("t", in: .pending).entries.compactMap(\.table)
+      let tables = try await scene.directory.orders.list("t", in: .pending).entries.compactMap(\.table)
       #expect(tables.sorted() == ["घर 1", "छत 1"])
     }
   }

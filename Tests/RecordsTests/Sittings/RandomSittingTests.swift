@@ -27,7 +27,7 @@ struct RandomSittingTests {
       guard choice > 2, let id = random.once(in: 4) ? one(of: sittings) : sittings.last else {
         return try await choose()
       }
-      let shown = try await scene.directory.sitting("t", id)
+      let shown = try await scene.directory.sittings.get("t", id)
       let (room, name, other) = (shown.sitting.id, random.pick(Self.names), random.pick(Self.names))
       switch choice {
       case 3, 4, 5, 6: try await placeCart()
@@ -39,7 +39,7 @@ struct RandomSittingTests {
       case 12, 13, 14, 15: if let order = one(of: shown.rounds.flatMap(\.placed)) { try await change(order) }
       case 16: try await scene.takeRound(random.pick(Self.prices))
       default:
-        if random.once(in: 3) { try await scene.directory.clearTable("t", "4") }
+        if random.once(in: 3) { try await scene.directory.invitations.clearTable("t", "4") }
         scene.wait(minutes: random.pick([1, 10, 130]))
         try await scene.node.orders.endOverdueSittings(of: "t")
       }
@@ -79,7 +79,7 @@ struct RandomSittingTests {
     mutating func changeBill(of shown: SittingView) async throws {
       let (payment, refund) = (one(of: shown.bill?.payments ?? []), one(of: shown.bill?.refunds ?? []))
       let choice = random.below(4)
-      _ = try await scene.directory.changeBill("t", shown.sitting.id.name) { bill, now in
+      _ = try await scene.directory.bills.change("t", shown.sitting.id.name) { bill, now in
         if choice == 0, let payment { return try bill.reject(payment.id, at: now) }
         if choice == 1, let refund { return try bill.refundedByHand(refund.id, at: now) }
         if choice == 2 { return try bill.writeOff(at: now) }
@@ -92,7 +92,7 @@ struct RandomSittingTests {
       if !isCancelled, !random.once(in: 3), let line = one(of: Array(order.items.indices)) {
         return try await scene.change(line: line, of: order, to: random.once(in: 3) ? nil : random.pick(Self.prices))
       }
-      _ = try await scene.directory.updateOrderStatus(
+      _ = try await scene.directory.orders.updateStatus(
         "t", order.id, to: isCancelled ? .pending : .cancelled, takesBack: isCancelled)
     }
 
@@ -100,14 +100,14 @@ struct RandomSittingTests {
       try #require(try await scene.faults() == [])
       var sold = Money.zero
       for status in PlacedOrder.Status.allCases where status != .cancelled {
-        for order in try await scene.directory.orders("t", in: status, size: 200).entries { sold += order.total }
+        for order in try await scene.directory.orders.list("t", in: status, size: 200).entries { sold += order.total }
       }
-      let bills = try await scene.directory.billsToAudit(of: nil, after: "").map(\.bill)
+      let bills = try await scene.directory.audits.bills(of: nil, after: "").map(\.bill)
       let asked = bills.reduce(Money.zero) { $0 + $1.earned + $1.writtenOff }
       try #require(asked == sold, "the bills ask for what the kitchen has got")
       try #require(bills.allSatisfy { !$0.terms.isOfSitting || $0.dueAt == nil })
       if let id = sittings.last {
-        let shown = try await scene.directory.sitting("t", id)
+        let shown = try await scene.directory.sittings.get("t", id)
         let (key, data) = ("\(id)/\(shown.sitting.version)", JSONWriter.object { $0.sitting(shown) })
         let event = RecordEvent(.sittingUpdated, tenant: "t", key: key, at: shown.sitting.updatedAt, data: data)
         let told = try await scene.directory.store.readRecords {
@@ -115,8 +115,8 @@ struct RandomSittingTests {
         }
         try #require(told == String(decoding: data, as: UTF8.self), "desks have heard how the sitting stands")
       }
-      let present = try await scene.directory.invitation(withCode: scene.code.code).room
-      let open = try await scene.directory.openSittings(of: "t").entries.map(\.sitting.id.name)
+      let present = try await scene.directory.invitations.get(withCode: scene.code.code).room
+      let open = try await scene.directory.sittings.listOpen(of: "t").entries.map(\.sitting.id.name)
       try #require(
         present == nil || open == [present?.sitting].compactMap(\.self), "the code leads to the open sitting")
     }
@@ -134,7 +134,7 @@ struct RandomSittingTests {
         _ = try await scene.refusal { try await evening.step() }
         try await evening.check()
       }
-      #expect(try await scene.directory.billsToAudit(of: nil, after: "").contains { $0.bill.entries.count > 6 })
+      #expect(try await scene.directory.audits.bills(of: nil, after: "").contains { $0.bill.entries.count > 6 })
     }
   }
 }

@@ -33,7 +33,7 @@ struct SittingEndTests {
       try await scene.fill(second, [("asha", 40)])
       try await scene.take(from: nil, first)
       let next = try await scene.scan("esha")
-      if isCleared { try await scene.directory.clearTable("t", "4") }
+      if isCleared { try await scene.directory.invitations.clearTable("t", "4") }
       scene.wait(minutes: isCleared ? 15 : 1)
       try await scene.place(second, as: "asha")
       #expect(try await scene.owed(first, "asha") == [40])
@@ -55,10 +55,11 @@ struct SittingEndTests {
         try await scene.refusal { _ = try await scene.guests.sitting(of: early, nil, for: esha) } == "sitting_not_found"
       )
       #expect(
-        try await scene.refusal { _ = try await scene.directory.bill(in: early, nil, for: esha) } == "bill_not_found")
+        try await scene.refusal { _ = try await scene.directory.bills.get(in: early, nil, for: esha) }
+          == "bill_not_found")
       try await scene.fill(early, [("esha", 70)])
       try await scene.place(early, as: "esha")
-      let own = try await scene.directory.bill(in: early, try await scene.guests.order(in: early), for: esha).bill
+      let own = try await scene.directory.bills.get(in: early, try await scene.guests.order(in: early), for: esha).bill
       #expect(own.people == [esha] && own.placedAt != nil)
       #expect(try await scene.sitting(first).bill?.status == .settled)
       #expect(try await scene.faults() == [])
@@ -71,15 +72,15 @@ struct SittingEndTests {
       let room = try await scene.round(("asha", 100))
       // A slip at the till is undone with the table.
       let slip = try #require(try await scene.take(from: nil, room).payments.first?.id)
-      _ = try await scene.directory.changeBill("t", room.name) { try $0.reject(slip, at: $1) }
+      _ = try await scene.directory.bills.change("t", room.name) { try $0.reject(slip, at: $1) }
       #expect(try await scene.scan("asha").name == "\(room):2")
       let payment = try #require(try await scene.take(from: nil, room, in: .upi).payments.first { $0.id != slip }?.id)
       scene.wait(minutes: 1)
-      let bill = try await scene.directory.changeBill("t", room.name) { try $0.reject(payment, at: $1) }.bill
+      let bill = try await scene.directory.bills.change("t", room.name) { try $0.reject(payment, at: $1) }.bill
       #expect(bill.status == .open && bill.dueAt == nil)
       #expect(try await scene.scan("esha").sitting != room.name)
       try await scene.take(from: "asha", room)
-      #expect(try await scene.directory.openSittings(of: "t").entries.map(\.rounds.count) == [0])
+      #expect(try await scene.directory.sittings.listOpen(of: "t").entries.map(\.rounds.count) == [0])
       #expect(try await scene.faults() == [])
     }
   }
@@ -93,16 +94,16 @@ struct SittingEndTests {
       let (sitting, asha) = (try await scene.sitting(room).sitting, scene.id("asha", in: room))
       let unused = try await scene.guests.nextRound(of: sitting, for: asha)
       switch way {
-      case "clear": try await scene.directory.clearTable("t", "4")
-      case "replace": _ = try await scene.directory.replaceCode("t", ofTable: "4")
-      default: _ = try await scene.directory.withdraw("t", scene.code.id)
+      case "clear": try await scene.directory.invitations.clearTable("t", "4")
+      case "replace": _ = try await scene.directory.invitations.replaceCode("t", ofTable: "4")
+      default: _ = try await scene.directory.invitations.withdraw("t", scene.code.id)
       }
-      #expect(try await scene.directory.openSittings(of: "t").entries.isEmpty)
+      #expect(try await scene.directory.sittings.listOpen(of: "t").entries.isEmpty)
       #expect(
         try await scene.refusal { _ = try await scene.guests.nextRound(of: sitting, for: asha) } == "sitting_ended")
       #expect(
         try await scene.refusal { _ = try await scene.guests.comeBack(to: unused, key: "asha") } == "order_not_found")
-      #expect(try await scene.directory.bill(in: room, nil, for: asha).bill.owed.minorUnits == 10_000)
+      #expect(try await scene.directory.bills.get(in: room, nil, for: asha).bill.owed.minorUnits == 10_000)
       #expect(try await scene.faults() == [])
     }
   }
@@ -114,7 +115,7 @@ struct SittingEndTests {
     try await TableScene.with(payments: hasBill ? #"{"ways": ["till"]}"# : nil) { scene in
       let room = try await scene.round(("asha", 100))
       if isRequested {
-        try await scene.directory.requestBill("t", ofSitting: room.name, by: scene.id("asha", in: room))
+        try await scene.directory.sittings.requestBill("t", ofSitting: room.name, by: scene.id("asha", in: room))
       }
       scene.wait(minutes: minutes - 1)
       #expect(try await scene.scan("dev").sitting == room.name)
@@ -152,7 +153,7 @@ struct SittingEndTests {
       try await scene.place(room, as: "asha")
       #expect(try await isOpen(after: 119))
       #expect(try await !isOpen(after: 1))
-      #expect(try await scene.directory.overdueSittings(of: "t").isEmpty)
+      #expect(try await scene.directory.sittings.listOverdue(of: "t").isEmpty)
     }
   }
 }

@@ -21,15 +21,15 @@ struct SittingTests {
       let shown = try await scene.sitting(third)
       #expect(
         shown.rounds.flatMap(\.placed).map { [$0.table, $0.sitting] } == Array(repeating: ["4", first.name], count: 3))
-      #expect(try await scene.directory.bills("t", in: .open).entries.map(\.bill.id) == [first.name])
+      #expect(try await scene.directory.bills.list("t", in: .open).entries.map(\.bill.id) == [first.name])
       #expect(try await scene.owed(first, "asha", "bela", "chitra", "dev") == [350, 500, 60, 80])
       // Programs that know no sittings ask for the bill of an order.
-      #expect(try await scene.directory.bill("t", shown.rounds[1].order.id).bill.id == first.name)
+      #expect(try await scene.directory.bills.get("t", shown.rounds[1].order.id).bill.id == first.name)
 
       scene.wait(minutes: 70)
-      #expect(try await scene.directory.lateBills(of: "t").isEmpty)
+      #expect(try await scene.directory.bills.listOverdue(of: "t").isEmpty)
       #expect(try await scene.told(.due).isEmpty)
-      try await scene.directory.requestBill("t", ofSitting: first.name, by: scene.id("asha", in: first))
+      try await scene.directory.sittings.requestBill("t", ofSitting: first.name, by: scene.id("asha", in: first))
       #expect(try await scene.told(.due) == Set(["bela", "chitra", "dev"].map { scene.id($0, in: first) }))
       try await scene.pay(first, for: "dev", as: "chitra")
       #expect(try await scene.owed(first, "asha", "bela", "chitra", "dev") == [350, 500, 140, 0])
@@ -38,7 +38,7 @@ struct SittingTests {
       #expect(try await scene.sitting(first).sitting.isOpen)
       try await scene.take(from: "chitra", first, in: .upi)
       #expect(try await scene.sitting(first).sitting.ending == .paid)
-      #expect(try await scene.directory.invoices("t", ofOrder: shown.rounds[0].placed[0].id).count == 1)
+      #expect(try await scene.directory.invoices.list("t", ofOrder: shown.rounds[0].placed[0].id).count == 1)
 
       let next = try await scene.scan("esha")
       let seen = try await scene.guests.sitting(of: next, nil, for: scene.id("esha", in: next)).shown
@@ -100,14 +100,14 @@ struct SittingTests {
 
       // What was divided among all comes back to all.
       let placed = try #require(try await scene.sitting(second).rounds[1].placed.first)
-      _ = try await scene.directory.updateOrderStatus("t", placed.id, to: .cancelled)
+      _ = try await scene.directory.orders.updateStatus("t", placed.id, to: .cancelled)
       #expect(try await scene.owed(first, "bela", "chitra") == [160, 100])
       #expect(try await scene.sitting(first).bill?.refunds.map(\.amount.minorUnits) == [3334])
-      _ = try await scene.directory.updateOrderStatus("t", placed.id, to: .pending, takesBack: true)
+      _ = try await scene.directory.orders.updateStatus("t", placed.id, to: .pending, takesBack: true)
       #expect(try await scene.sitting(first).bill?.refunds == [])
 
       let payment = try #require(paid.payments.first?.id)
-      _ = try await scene.directory.changeBill("t", first.name) { try $0.reject(payment, at: $1) }
+      _ = try await scene.directory.bills.change("t", first.name) { try $0.reject(payment, at: $1) }
       try await scene.split(first, .itemized)
       #expect(try await scene.owed(first, "asha", "bela", "chitra") == [100, 260, 100])
       #expect(try await scene.faults() == [])
@@ -164,7 +164,7 @@ struct SittingTests {
     try await TableScene.with { scene in
       let room = try await scene.round(("asha", 100))
       try await scene.round(("bela", 200))
-      _ = try await scene.directory.cancelBill("t", try await scene.sitting(room).rounds[index].order.id)
+      _ = try await scene.directory.bills.cancel("t", try await scene.sitting(room).rounds[index].order.id)
       #expect(try await scene.sitting(room).rounds.map(\.isCancelled) == [index == 0, index == 1])
       #expect(try await scene.owed(room, "asha", "bela") == (index == 0 ? [0, 200] : [100, 0]))
       #expect(try await scene.faults() == [])
@@ -175,7 +175,7 @@ struct SittingTests {
   func leftAfterCancelling(minutes: Int) async throws {
     try await TableScene.with { scene in
       let first = try await scene.round(("asha", 100))
-      _ = try await scene.directory.cancelBill("t", first.name)
+      _ = try await scene.directory.bills.cancel("t", first.name)
       scene.wait(minutes: minutes)
       let room = try await scene.round(("bela", 100), ("chitra", 200))
       try await scene.split(room, .equal, by: "bela")
@@ -191,7 +191,7 @@ struct SittingTests {
       let taken = try await scene.takeRound(300)
       let room = try await scene.round(("asha", 100), ("bela", 0))
       #expect(room.round == 2 && taken.sitting == room.sitting)
-      #expect(try await scene.directory.bill("t", taken.collaborativeOrder ?? "").bill.id == room.sitting)
+      #expect(try await scene.directory.bills.get("t", taken.collaborativeOrder ?? "").bill.id == room.sitting)
       try await scene.split(room, .equal)
       #expect(try await scene.owed(room, "asha", "bela") == [210, 210])
     }
@@ -226,11 +226,11 @@ struct SittingTests {
       let room = try await scene.round(("asha", 100), ("bela", 200), ("chitra", 50))
       let chitra = scene.id("chitra", in: room)
       func take(_ amount: DecimalNumber, in method: PaymentMethod = .card) async throws {
-        _ = try await scene.directory.changeBill("t", room.name) {
+        _ = try await scene.directory.bills.change("t", room.name) {
           try $0.takeAll(amount, in: method, id: "all", at: $1)
         }
       }
-      _ = try await scene.directory.changeBill("t", room.name) { bill, now in
+      _ = try await scene.directory.bills.change("t", room.name) { bill, now in
         _ = try bill.beginPayment(by: chitra, with: .upi, id: "upi", at: now)
         try bill.claim("upi", reference: "123456789012", at: now)
       }
@@ -249,7 +249,7 @@ struct SittingTests {
       let room = try await scene.round(("asha", 100), ("bela", 200))
       try await scene.round(("asha", 50))
       try await scene.take(from: "bela", room)
-      let bill = try await scene.directory.cancelBill("t", room.name).bill
+      let bill = try await scene.directory.bills.cancel("t", room.name).bill
       #expect(bill.status == .cancelled && bill.refunds.map(\.amount.minorUnits) == [20_000])
       try await scene.round(("asha", 70))
       let shown = try await scene.sitting(room)
@@ -277,11 +277,12 @@ struct SittingTests {
   func erasing(engine: Engine) async throws {
     try await TableScene.with(engine) { scene in
       let phone = try PhoneNumber("9876543210")
-      _ = try await scene.directory.upsertCustomer("t", phone, CustomerChange(name: "Zorro"))
+      _ = try await scene.directory.customers.upsert("t", phone, CustomerChange(name: "Zorro"))
       let first = try await scene.round(("asha", 100), ("Zorro", 50))
-      try await scene.directory.note(Entry(tenant: "t", room: try await scene.scan("Zorro"), key: "Zorro"), is: phone)
+      try await scene.directory.invitations.note(
+        Entry(tenant: "t", room: try await scene.scan("Zorro"), key: "Zorro"), is: phone)
       for _ in 1...2 { try await scene.round(("Zorro", 60)) }
-      #expect(try await scene.directory.orders("t", of: phone).entries.count == 2)
+      #expect(try await scene.directory.orders.list("t", of: phone).entries.count == 2)
       scene.wait(minutes: 90)
       try await scene.take(from: nil, first)
       try await scene.node.orders.eraseCustomer("t", phone)
@@ -300,7 +301,7 @@ struct SittingTests {
     try await TableScene.with(payments: #"{"ways": ["till"], "kitchenBegins": "paid"}"#) { scene in
       let rooms = [try await scene.round(("asha", 100)), try await scene.round(("asha", 50))]
       #expect(rooms[0].sitting != rooms[1].sitting)
-      #expect(try await scene.directory.bills("t", in: .open).entries.map(\.bill.placedAt) == [nil, nil])
+      #expect(try await scene.directory.bills.list("t", in: .open).entries.map(\.bill.placedAt) == [nil, nil])
       #expect(
         try await scene.refusal { _ = try await scene.guests.sitting(of: rooms[1], nil, for: nil) }
           == "sitting_not_found")
@@ -311,7 +312,7 @@ struct SittingTests {
       try await scene.set(service: #"{"tablesPay": "atEnd"}"#)
       #expect(try await scene.scan("bela") == running)
       try await scene.place(running, as: "asha")
-      let own = try await scene.directory.bill(in: running, try await scene.guests.order(in: running)).bill
+      let own = try await scene.directory.bills.get(in: running, try await scene.guests.order(in: running)).bill
       #expect(own.dueAt != nil && own.owed.minorUnits == 3000)
       let shown = try await scene.sitting(try await scene.round(("asha", 20)))
       #expect(shown.rounds.map(\.placed.count) == [1] && shown.bill?.owed.minorUnits == 2000)
@@ -323,8 +324,8 @@ struct SittingTests {
     try await TableScene.with(service: #"{"tablesPay": "eachRound"}"#) { scene in
       let room = try await scene.round(("asha", 100), ("bela", 200))
       let (asha, bela) = (scene.id("asha", in: room), scene.id("bela", in: room))
-      let id = try await scene.directory.bill(in: room, try await scene.guests.order(in: room)).bill.id
-      let shown = try await scene.directory.changeBill("t", id) { bill, now in
+      let id = try await scene.directory.bills.get(in: room, try await scene.guests.order(in: room)).bill.id
+      let shown = try await scene.directory.bills.change("t", id) { bill, now in
         _ = try bill.beginPayment(by: bela, with: .cash, id: "till", at: now)
       }
       let texts = [asha, bela].map { guest in JSONWriter.object { $0.bill(shown, for: .guest(guest)) } }
@@ -337,18 +338,20 @@ struct SittingTests {
     try await TableScene.with(service: #"{"staffOpenTables": true, "tablesPay": "\#(pay)"}"#) { scene in
       func scan() async throws -> String? { try await scene.refusal { _ = try await scene.scan("asha") } }
       #expect(try await scan() == "table_closed")
-      let opened = try await scene.directory.openTable("t", "4").sitting
-      #expect(try await scene.directory.openTable("t", "4").sitting == opened)
+      let opened = try await scene.directory.sittings.openTable("t", "4").sitting
+      #expect(try await scene.directory.sittings.openTable("t", "4").sitting == opened)
       try await scene.round(("asha", 100))
       #expect(try await scan() == nil)
-      try await scene.directory.clearTable("t", "4")
+      try await scene.directory.invitations.clearTable("t", "4")
       #expect(try await scan() == "table_closed")
-      _ = try await scene.directory.openTable("t", "4")
+      _ = try await scene.directory.sittings.openTable("t", "4")
       scene.wait(minutes: 239)
       #expect(try await scan() == nil)
       scene.wait(minutes: 1)
       #expect(try await scan() == "table_closed")
-      #expect(try await scene.refusal { _ = try await scene.directory.openTable("t", "5") } == "invitation_not_found")
+      #expect(
+        try await scene.refusal { _ = try await scene.directory.sittings.openTable("t", "5") } == "invitation_not_found"
+      )
     }
   }
 
@@ -358,7 +361,7 @@ struct SittingTests {
       let room = try await scene.round(("asha", 100), ("ravi", 200), ("mina", 400), ("dev", 500))
       let dev = scene.id("dev", in: room)
       try await scene.split(room, .equal)
-      _ = try await scene.directory.changeBill("t", room.sitting ?? "") { $0.cover(dev, at: $1) }
+      _ = try await scene.directory.bills.change("t", room.sitting ?? "") { $0.cover(dev, at: $1) }
       for number in 0...40 { try await scene.split(room, number % 2 == 0 ? .itemized : .equal) }
       #expect(try #require(try await scene.sitting(room).bill).entries.count < 100)
       #expect(try await scene.owed(room, "asha", "ravi", "mina", "dev") == [400, 200, 400, 200])

@@ -39,7 +39,7 @@ struct TableScene: Sendable {
     do {
       let scene = TableScene(
         clock: clock, node: node, guests: GuestAccess(node.orders, rule: .invited),
-        code: try await node.directory.inviteToTable("t", "4").invitation)
+        code: try await node.directory.invitations.inviteToTable("t", "4").invitation)
       if let payments {
         _ = try await Payments(node.directory, box: { nil }, send: { _ in .failure(.cancelled) })
           .change("t", try PaymentSettingsRequest(Array(payments.utf8)))
@@ -53,7 +53,8 @@ struct TableScene: Sendable {
   }
 
   func set(service: String) async throws {
-    _ = try await directory.changeSettings(of: "t", try SettingsRequest(Array(#"{"service": \#(service)}"#.utf8)))
+    _ = try await directory.tenants.changeSettings(
+      of: "t", try SettingsRequest(Array(#"{"service": \#(service)}"#.utf8)))
   }
 
   /// Dishes with these prices, and 5 % tax.
@@ -61,8 +62,8 @@ struct TableScene: Sendable {
     let dishes = prices.map {
       Menu.Dish(id: "\($0)", name: "Dish \($0)", type: .veg, price: Money(minorUnits: $0 * 100))
     }
-    _ = try await directory.putMenu("t", dishes, currency: .inr)
-    _ = try await directory.putMenuCharges("t", .init(), taxRates: [TaxRate(name: "GST", milliPercent: 5000)])
+    _ = try await directory.menus.put("t", dishes, currency: .inr)
+    _ = try await directory.menus.putCharges("t", .init(), taxRates: [TaxRate(name: "GST", milliPercent: 5000)])
     await node.menuCache.look()
   }
 
@@ -70,14 +71,14 @@ struct TableScene: Sendable {
   @discardableResult
   func takeRound(_ price: Int64) async throws -> PlacedOrder {
     let body = #"{"orderType": "dine-in", "table": "4", "items": [{"dishName": "Dish \#(price)"}]}"#
-    return try await directory.placeAtCounter("t", try CounterRequest(Array(body.utf8)), rule: .tenDigits).order
+    return try await directory.orders.placeAtCounter("t", try CounterRequest(Array(body.utf8)), rule: .tenDigits).order
   }
 
   /// - Parameter price: that of the replacement; nil removes the line.
   func change(line: Int, of order: PlacedOrder, to price: Int64?) async throws {
     let wish = price.map { #""dishName": "Dish \#($0)", "chargesExtra": true"# } ?? #""quantity": 0"#
     let asked = try LineRequest(Array(#"{"reason": "sold out", \#(wish)}"#.utf8))
-    _ = try await directory.changeLine("t", order.id, line, asked)
+    _ = try await directory.orders.changeLine("t", order.id, line, asked)
   }
 
   func wait(minutes: Int) { clock.advance(by: .seconds(60 * minutes)) }
@@ -119,7 +120,7 @@ struct TableScene: Sendable {
     return room
   }
 
-  func sitting(_ room: RoomID) async throws -> SittingView { try await directory.sitting("t", room.sitting ?? "") }
+  func sitting(_ room: RoomID) async throws -> SittingView { try await directory.sittings.get("t", room.sitting ?? "") }
 
   /// What each owes, in rupees.
   func owed(_ room: RoomID, _ names: String...) async throws -> [Double] {
@@ -132,7 +133,7 @@ struct TableScene: Sendable {
   @discardableResult
   func take(from name: String?, _ room: RoomID, in method: PaymentMethod = .cash) async throws -> OrderBill {
     let (person, payment) = (name.map { id($0, in: room) }, directory.makeID())
-    return try await directory.changeBill("t", room.sitting ?? "") { bill, now in
+    return try await directory.bills.change("t", room.sitting ?? "") { bill, now in
       if let person {
         try bill.take(from: person, in: method, id: payment, at: now)
       } else {
@@ -142,12 +143,12 @@ struct TableScene: Sendable {
   }
 
   func split(_ room: RoomID, _ split: OrderCommand.SplitRequest, by name: String = "asha") async throws {
-    try await directory.split("t", sitting: room.sitting ?? "", split, by: .guest(id(name, in: room)))
+    try await directory.sittings.split("t", sitting: room.sitting ?? "", split, by: .guest(id(name, in: room)))
   }
 
   func pay(_ room: RoomID, for guest: String, as name: String, _ isPaying: Bool = true) async throws {
     let payer = id(name, in: room)
-    try await directory.pay(
+    try await directory.sittings.pay(
       "t", sitting: room.sitting ?? "", for: id(guest, in: room), as: payer, isPaying, by: .guest(payer))
   }
 
@@ -158,8 +159,8 @@ struct TableScene: Sendable {
   }
 
   func faults() async throws -> [String] {
-    let ofBills = try await directory.billsToAudit(of: nil, after: "").flatMap(\.faults)
-    return ofBills + (try await directory.auditInvoices(of: nil).faults)
+    let ofBills = try await directory.audits.bills(of: nil, after: "").flatMap(\.faults)
+    return ofBills + (try await directory.audits.invoices(of: nil).faults)
   }
 
   func refusal(_ body: () async throws -> Void) async throws -> String? {

@@ -23,15 +23,15 @@ struct WebhookWorkerTests {
       let all = try await scene.endpoint(receiver.url("/all?x=1"))
       let some = try await scene.endpoint(receiver.url("/some"), [.orderStatusUpdated])
       let phone = try PhoneNumber("9876543210")
-      _ = try await scene.directory.upsertCustomer("t", phone, CustomerChange(name: "Asha"))
+      _ = try await scene.directory.customers.upsert("t", phone, CustomerChange(name: "Asha"))
       let item = PlacedOrder.Item(dishName: "दाल", quantity: 2, price: Money(minorUnits: 29950))
       let draft = OrderDraft(kind: .delivery, items: [item])
       for _ in 0..<2 {
-        _ = try await scene.directory.createOrder("t", phone, draft, currency: .inr, id: "order")
-        _ = try await scene.directory.createOrder("t", phone, draft, currency: .inr, id: "order")
+        _ = try await scene.directory.orders.create("t", phone, draft, currency: .inr, id: "order")
+        _ = try await scene.directory.orders.create("t", phone, draft, currency: .inr, id: "order")
       }
       scene.clock.advance(by: .milliseconds(500))
-      for _ in 0..<2 { _ = try await scene.directory.updateOrderStatus("t", "order", to: .confirmed) }
+      for _ in 0..<2 { _ = try await scene.directory.orders.updateStatus("t", "order", to: .confirmed) }
       try await scene.withWorker {
         try await eventually("all") { receiver.requests.count == 3 }
         try await eventually("all to be written down") {

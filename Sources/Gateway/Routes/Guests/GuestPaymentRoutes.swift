@@ -43,7 +43,7 @@ struct GuestPaymentRoutes: Sendable {
       if payment.status == .open, let checkout = payment.checkout {
         try await payments.ask(asked.bill.bill.tenant, payment.method.rawValue, about: checkout)
       }
-      return answer(try await directory.bill(bill.tenant, bill.id), to: asked.participant)
+      return answer(try await directory.bills.get(bill.tenant, bill.id), to: asked.participant)
     }
   }
 
@@ -66,7 +66,7 @@ struct GuestPaymentRoutes: Sendable {
       let bill = asked.bill.bill
       try await count(asked)
       try bill.requireHost(asked.participant)
-      return answer(try await directory.cancelBillAsHost(bill.tenant, bill.id), to: asked.participant)
+      return answer(try await directory.bills.cancelAsHost(bill.tenant, bill.id), to: asked.participant)
     }
   }
 
@@ -96,18 +96,18 @@ struct GuestPaymentRoutes: Sendable {
     _ asked: Asked, _ change: @escaping @Sendable (inout OrderBill, Timestamp) throws -> Void
   ) async throws -> Response {
     try await count(asked)
-    let shown = try await directory.changeBill(asked.bill.bill.tenant, asked.bill.bill.id, change)
+    let shown = try await directory.bills.change(asked.bill.bill.tenant, asked.bill.bill.id, change)
     return answer(shown, to: asked.participant)
   }
 
   private func count(_ asked: Asked) async throws {
-    try await directory.use(asked.bill.bill.tenant, .changes(ofBill: asked.bill.bill.id, by: asked.participant))
+    try await directory.quotas.use(asked.bill.bill.tenant, .changes(ofBill: asked.bill.bill.id, by: asked.participant))
   }
 
   /// The records may not know yet that the order is final.
   private func bill(of caller: RoomCaller, for person: ParticipantID?) async throws -> BillView {
     try await orders.update(caller.room)
-    let shown = try await directory.bill(in: caller.room, caller.order, for: person)
+    let shown = try await directory.bills.get(in: caller.room, caller.order, for: person)
     try caller.requireAccess(to: shown.bill.tenant)
     return shown
   }
@@ -117,7 +117,7 @@ struct GuestPaymentRoutes: Sendable {
   }
 
   private func title(of shown: BillView) async throws -> String {
-    try await directory.tenantIfAny(shown.bill.tenant)?.name ?? shown.bill.tenant.value
+    try await directory.tenants.find(shown.bill.tenant)?.name ?? shown.bill.tenant.value
   }
 
   private func orderURL(_ asked: Asked) -> String {

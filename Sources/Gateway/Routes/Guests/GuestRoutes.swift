@@ -27,10 +27,10 @@ struct GuestRoutes: Sendable {
       if case .tenant = asked.way, let address = context.rateLimitKey { try starts?.count(address) }
       let link = request.bearer.flatMap { services.assistant.links.customer(of: $0, at: urls.time.now()) }
       // Browsers keep old links. Without a customer they come as guests.
-      let customer = if let link { try await services.directory.owner(of: link) } else { Customer?.none }
+      let customer = if let link { try await services.directory.customers.owner(of: link) } else { Customer?.none }
       let (entry, invitation) = try await enter(asked, customer)
       if let customer, customer.tenant == entry.tenant {
-        try await services.directory.note(entry, is: customer.phone)
+        try await services.directory.invitations.note(entry, is: customer.phone)
       }
       let url = try await urls.url(of: entry.room, entry.participant, tenant: entry.tenant, asked: request)
       return .object { writer in
@@ -66,16 +66,16 @@ struct GuestRoutes: Sendable {
   private func ofRooms(_ router: Router<GatewayContext>) {
     rooms.answer(.get, "invitations", in: router) { caller, _ in
       _ = try caller.hostedOrder()
-      return list(try await services.directory.invitations(to: caller.room), caller.request)
+      return list(try await services.directory.invitations.list(to: caller.room), caller.request)
     }
     rooms.answer(.post, "invitations", in: router) { caller, body in
       let order = try caller.hostedOrder()
-      let invitation = try await services.directory.invite(
+      let invitation = try await services.directory.invitations.invite(
         order.tenant, to: caller.room, try InvitationRequest(body).terms)
       return answer(invitation, caller.request, status: .created)
     }
     rooms.answer(.delete, "invitations/{invitation}", in: router) { caller, _ in
-      let invitation = try await services.directory.withdraw(
+      let invitation = try await services.directory.invitations.withdraw(
         try caller.hostedOrder().tenant, caller.context.parameter("invitation") ?? "", at: .order(caller.room))
       return answer(invitation, caller.request)
     }
@@ -85,29 +85,32 @@ struct GuestRoutes: Sendable {
 
   private func ofTenants(_ router: RouteGroup) {
     router.answer(.post, "collaborative-orders/{order}/invitations") { call in
-      let order = try await services.directory.collaborativeOrder(call.tenant, call.parameter("order"))
-      let invitation = try await services.directory.invite(
+      let order = try await services.directory.carts.get(call.tenant, call.parameter("order"))
+      let invitation = try await services.directory.invitations.invite(
         call.tenant, to: order.room, try InvitationRequest(try await call.body()).terms,
         atMost: Invitation.maxOfTenant)
       return answer(invitation, call.request, status: .created)
     }
     router.answer(.delete, "invitations/{invitation}", staff: .manager) { call in
-      let invitation = try await services.directory.withdraw(call.tenant, call.parameter("invitation"), by: call.member)
+      let invitation = try await services.directory.invitations.withdraw(
+        call.tenant, call.parameter("invitation"), by: call.member)
       return answer(invitation, call.request)
     }
     router.answer(.get, "tables", staff: .till) { call in
-      list(try await services.directory.tableInvitations(of: call.tenant), call.request)
+      list(try await services.directory.invitations.tableInvitations(of: call.tenant), call.request)
     }
     router.answer(.put, "tables/{table}", staff: .manager) { call in
-      let (invitation, isNew) = try await services.directory.inviteToTable(call.tenant, call.parameter("table"))
+      let (invitation, isNew) = try await services.directory.invitations.inviteToTable(
+        call.tenant, call.parameter("table"))
       return answer(invitation, call.request, status: isNew ? .created : .ok)
     }
     router.answer(.post, "tables/{table}/replace", staff: .manager) { call in
-      let new = try await services.directory.replaceCode(call.tenant, ofTable: call.parameter("table"), by: call.member)
+      let new = try await services.directory.invitations.replaceCode(
+        call.tenant, ofTable: call.parameter("table"), by: call.member)
       return answer(new, call.request, status: .created)
     }
     router.answer(.post, "tables/{table}/clear", staff: .till) { call in
-      try await services.directory.clearTable(call.tenant, call.parameter("table"), by: call.member)
+      try await services.directory.invitations.clearTable(call.tenant, call.parameter("table"), by: call.member)
       return Response(status: .noContent)
     }
   }

@@ -17,16 +17,16 @@ struct OwnRecordRoutes: Sendable {
 
   func add(to router: RouteGroup) {
     asCustomer(.get, "", router) { call, phone in
-      let customer = try await directory.customer(call.tenant, phone)
+      let customer = try await directory.customers.get(call.tenant, phone)
       return .object { $0.customer(customer) }
     }
     asCustomer(.get, "orders", router) { call, phone in
-      let page = try await directory.ordersWithPart(
+      let page = try await directory.orders.ordersWithPart(
         call.tenant, of: phone, size: try call.pageSize(), after: try call.pageToken())
       return .list("orders", page) { $0.order($1) }
     }
     asCustomer(.get, "collaborative-orders/{order}", router) { call, phone in
-      let admission = try await directory.admission(call.tenant, call.parameter("order"), phone)
+      let admission = try await directory.carts.admission(call.tenant, call.parameter("order"), phone)
       return try await place(admission.order, admission.participant, call.request)
     }
     circles(router.group("circles"))
@@ -34,14 +34,14 @@ struct OwnRecordRoutes: Sendable {
 
   private func circles(_ router: RouteGroup) {
     asCustomer(.get, "", router) { call, phone in
-      let page = try await directory.circles(
+      let page = try await directory.circles.list(
         call.tenant, of: phone, size: try call.pageSize(), after: try call.pageToken())
-      let names = try await directory.namesInCircles(call.tenant, of: phone)
+      let names = try await directory.circles.namesInCircles(call.tenant, of: phone)
       return .list("circles", page) { $0.circle($1, with: names, seenBy: phone) }
     }
     asCustomer(.post, "", router) { call, phone in
       let asked = try CircleRequest(try await call.body(), by: phone)
-      let circle = try await directory.createCircle(
+      let circle = try await directory.circles.create(
         call.tenant, name: asked.name, kind: asked.kind, owner: phone, id: try call.repeatable("circle"),
         isLimited: true)
       return try await answer(circle, phone, status: .created)
@@ -49,12 +49,12 @@ struct OwnRecordRoutes: Sendable {
     asCustomer(.post, "{circle}/members", router) { call, phone in
       let asked = try MemberRequest(try await call.body(), by: phone)
       let guest = try services.tenant.phone(asked.phone, "phone")
-      let circle = try await directory.inviteToCircle(
+      let circle = try await directory.circles.invite(
         call.tenant, call.parameter("circle"), guest, name: asked.name, by: phone, isLimited: true)
       return try await answer(circle, phone)
     }
     asCustomer(.post, "{circle}/accept", router) { call, phone in
-      let circle = try await directory.acceptInvitation(call.tenant, call.parameter("circle"), phone)
+      let circle = try await directory.circles.acceptInvitation(call.tenant, call.parameter("circle"), phone)
       return try await answer(circle, phone)
     }
     asCustomer(.delete, "{circle}", router) { call, phone in
@@ -81,7 +81,7 @@ struct OwnRecordRoutes: Sendable {
   private func answer(
     _ circle: Circle, _ phone: PhoneNumber, status: HTTPResponse.Status = .ok
   ) async throws -> Response {
-    let names = try await directory.namedMembers(circle.tenant, of: circle.id).names
+    let names = try await directory.circles.namedMembers(circle.tenant, of: circle.id).names
     return .object(status: status) { $0.circle(circle, with: names, seenBy: phone) }
   }
 
@@ -98,7 +98,7 @@ struct OwnRecordRoutes: Sendable {
           detail: "ask the restaurant for a new one")
         guard let link else { throw oldLink }
         return try await Problem.translating {
-          guard let customer = try await directory.owner(of: link) else { throw oldLink }
+          guard let customer = try await directory.customers.owner(of: link) else { throw oldLink }
           return try await body(RecordCall(request, context, of: customer.tenant), customer.phone)
         }
       }

@@ -18,7 +18,7 @@ struct ChangeRoutes: Sendable {
       return .object { $0.outcome(outcome) }
     }
     tenant.answer(.post, "counter-orders", staff: .till) { call in
-      let (order, bill) = try await directory.placeAtCounter(
+      let (order, bill) = try await directory.orders.placeAtCounter(
         call.tenant, try CounterRequest(try await call.body()), rule: services.tenant.phoneRule,
         id: try call.repeatable("counter order"), by: call.member)
       return .entity(order.version, status: .created) { writer in
@@ -32,24 +32,26 @@ struct ChangeRoutes: Sendable {
   private func ofOrder(_ router: RouteGroup) {
     router.answer(.put, "estimate", staff: .kitchen) { call in
       let asked = try EstimateRequest(try await call.body())
-      return call.answer(try await directory.setEstimate(call.tenant, call.order, asked, if: call.condition))
+      return call.answer(try await directory.orders.setEstimate(call.tenant, call.order, asked, if: call.condition))
     }
     router.answer(.put, "lines/{index}/done", staff: .kitchen) { call in
       let asked = try TickRequest(try await call.body())
-      return call.answer(try await directory.tickLine(call.tenant, call.order, call.line, asked, if: call.condition))
+      return call.answer(
+        try await directory.orders.tickLine(call.tenant, call.order, call.line, asked, if: call.condition))
     }
     router.answer(.post, "lines/{index}/change", staff: .kitchen) { call in
       let asked = try LineRequest(try await call.body())
       return call.answer(
-        try await directory.changeLine(call.tenant, call.order, call.line, asked, by: call.member, if: call.condition))
+        try await directory.orders.changeLine(
+          call.tenant, call.order, call.line, asked, by: call.member, if: call.condition))
     }
     router.answer(.post, "lines/{index}/change/preview", staff: .kitchen) { call in
       let asked = try LineRequest(try await call.body())
-      let preview = try await directory.previewChange(call.tenant, call.order, call.line, asked, by: call.member)
+      let preview = try await directory.orders.previewChange(call.tenant, call.order, call.line, asked, by: call.member)
       return .object { $0.preview(preview) }
     }
     router.answer(.get, "cancellation", staff: .kitchen) { call in
-      let preview = try await directory.previewCancellation(call.tenant, call.order, by: call.member)
+      let preview = try await directory.orders.previewCancellation(call.tenant, call.order, by: call.member)
       return .object { $0.preview(preview) }
     }
   }

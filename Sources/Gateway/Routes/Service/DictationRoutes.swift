@@ -85,7 +85,7 @@ struct DictationRoutes: Sendable {
   /// Recordings cost money, so a visitor may only send them where they could as well start an order.
   private func maySendRecordings(_ asker: Asker) async throws -> Bool {
     guard asker.isVisitor else { return true }
-    return rooms.guests.rule(of: try await directory.tenantIfAny(asker.tenant)) == .anybody
+    return rooms.guests.rule(of: try await directory.tenants.find(asker.tenant)) == .anybody
   }
 
   // MARK: Texts

@@ -15,7 +15,7 @@ struct FulfilmentRoutes: Sendable {
   /// - Parameter tenant: the routes below a tenant's path.
   func add(to router: Router<GatewayContext>, tenant: RouteGroup) {
     router.answerGuest(.get, "v1/restaurants/{tenant}/times", rooms.authority) { request, context, _ in
-      let times = try await directory.orderTimes(
+      let times = try await directory.fulfilment.orderTimes(
         of: try RecordCall.requireTenantName(context.parameter("tenant") ?? ""),
         for: try request.query("orderType").map { try OrderType($0, of: "orderType") })
       // Every open page asks for hundreds of times.
@@ -27,16 +27,17 @@ struct FulfilmentRoutes: Sendable {
     ofRooms(router)
     tenant.answer(.put, "pause", staff: .till) { call in
       let minutes = try PauseRequest(try await call.body()).minutes
-      return await answer(try await directory.pauseOrders(of: call.tenant, minutes: minutes, by: call.member))
+      return await answer(
+        try await directory.fulfilment.pauseOrders(of: call.tenant, minutes: minutes, by: call.member))
     }
     tenant.answer(.delete, "pause", staff: .till) { call in
-      await answer(try await directory.resumeOrders(of: call.tenant, by: call.member))
+      await answer(try await directory.fulfilment.resumeOrders(of: call.tenant, by: call.member))
     }
   }
 
   private func ofRooms(_ router: Router<GatewayContext>) {
     rooms.answer(.get, "fulfilment", in: router) { caller, _ in
-      let shown = try await directory.fulfilment(
+      let shown = try await directory.fulfilment.get(
         in: caller.room, try caller.requireOrder(), shownTo: try caller.requireParticipant())
       return .object { $0.fulfilment(shown: shown) }
     }
@@ -47,7 +48,7 @@ struct FulfilmentRoutes: Sendable {
       return .object { $0.fulfilment(shown: shown) }
     }
     rooms.answer(.post, "fulfilment/hold", in: router) { caller, _ in
-      let expected = try await directory.holdTime(
+      let expected = try await directory.fulfilment.holdTime(
         in: caller.room, try caller.requireOrder(), by: try caller.requireParticipant(),
         from: rooms.urls.settings.knowsAddresses ? caller.context.rateLimitKey : nil)
       return .object { $0.field("expectedAt", expected.millis) }

@@ -17,7 +17,8 @@ struct InvoiceRoutes: Sendable {
   func add(to router: Router<GatewayContext>, tenant: RouteGroup) {
     rooms.answer(.get, "invoices", in: router) { caller, _ in
       guard let owner = caller.order?.tenant ?? caller.tenant else { return Self.all([]) }
-      return Self.all(try await directory.invoices(owner, in: caller.room, caller.order, for: caller.participant()))
+      return Self.all(
+        try await directory.invoices.list(owner, in: caller.room, caller.order, for: caller.participant()))
     }
     ofOrders(tenant)
     ofPeriods(tenant)
@@ -25,20 +26,20 @@ struct InvoiceRoutes: Sendable {
 
   private func ofOrders(_ router: RouteGroup) {
     router.answer(.post, "orders/{order}/invoices", staff: .till) { call in
-      Self.all(try await directory.issueInvoice(call.tenant, for: call.parameter("order"), by: call.member))
+      Self.all(try await directory.invoices.issue(call.tenant, for: call.parameter("order"), by: call.member))
     }
     router.answer(.get, "orders/{order}/invoices", staff: .till) { call in
-      Self.all(try await directory.invoices(call.tenant, ofOrder: call.parameter("order")))
+      Self.all(try await directory.invoices.list(call.tenant, ofOrder: call.parameter("order")))
     }
     router.answer(.get, "invoices/{invoice}", staff: .till) { call in
-      let invoice = try await directory.invoice(call.tenant, call.parameter("invoice"))
+      let invoice = try await directory.invoices.get(call.tenant, call.parameter("invoice"))
       return .object { $0.invoice(invoice) }
     }
   }
 
   private func ofPeriods(_ router: RouteGroup) {
     router.answer(.get, "invoices", staff: .manager) { call in
-      let page = try await directory.invoices(
+      let page = try await directory.invoices.list(
         call.tenant, try await selection(of: call), size: try call.pageSize(), after: try call.pageToken())
       return .list("invoices", page) { $0.invoice($1) }
     }
@@ -56,10 +57,10 @@ struct InvoiceRoutes: Sendable {
       return .download(body, .csv, name: "\(call.tenant)-invoices")
     }
     router.answer(.get, "figures", staff: .manager) { call in
-      let currency = try await directory.currency(of: call.tenant) ?? services.tenant.currency
+      let currency = try await directory.tenants.currency(of: call.tenant) ?? services.tenant.currency
       let period = try await period(of: call)
       let isByHour = call.query("day") != nil && call.query("step") == nil
-      let sales = try await directory.sales(
+      let sales = try await directory.reports.sales(
         of: call.tenant, from: period.lowerBound, to: period.upperBound,
         stepMillis: isByHour ? 3_600_000 : try call.number("step"), in: currency)
       return .object { $0.sales(sales) }
@@ -79,7 +80,7 @@ struct InvoiceRoutes: Sendable {
   /// `from` and `to`, or a business `day`.
   private func period(of call: RecordCall) async throws -> Range<Timestamp> {
     if let day = call.query("day"), call.query("from") == nil, call.query("to") == nil {
-      return try await directory.calendar(of: call.tenant).period(ofBusinessDay: day)
+      return try await directory.invoices.calendar(of: call.tenant).period(ofBusinessDay: day)
     }
     let (start, end) = (try call.number("from"), try call.number("to"))
     guard start < end else { throw RecordRejection(.invalidField, "the time must end after it begins") }

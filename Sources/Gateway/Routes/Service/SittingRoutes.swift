@@ -30,20 +30,20 @@ struct SittingRoutes: Sendable {
     }
     rooms.answer(.post, "sitting/bill-request", in: router) { caller, body in
       let guest = try await seated(caller, try SittingRequest(orEmpty: body).participant)
-      try await directory.requestBill(guest.sitting.tenant, ofSitting: guest.sitting.id.name, by: guest.person)
+      try await directory.sittings.requestBill(guest.sitting.tenant, ofSitting: guest.sitting.id.name, by: guest.person)
       return try await answer(to: guest)
     }
     rooms.answer(.put, "sitting/split", in: router) { caller, body in
       let asked = try SittingSplitRequest(body)
       let guest = try await seated(caller, asked.participant)
-      try await directory.split(
+      try await directory.sittings.split(
         guest.sitting.tenant, sitting: guest.sitting.id.name, asked.split, by: .guest(guest.person))
       return try await answer(to: guest)
     }
     rooms.answer(.put, "sitting/pay-for", in: router) { caller, body in
       let asked = try PayForRequest(body)
       let guest = try await seated(caller, asked.participant)
-      try await directory.pay(
+      try await directory.sittings.pay(
         guest.sitting.tenant, sitting: guest.sitting.id.name, for: asked.guest, as: guest.person, asked.isPaying,
         by: .guest(guest.person))
       return try await answer(to: guest)
@@ -52,28 +52,29 @@ struct SittingRoutes: Sendable {
 
   private func ofStaff(_ router: RouteGroup) {
     router.answer(.get, "sittings", staff: .till) { call in
-      let page = try await directory.openSittings(
+      let page = try await directory.sittings.listOpen(
         of: call.tenant, size: try call.pageSize(), after: try call.pageToken())
       return .list("sittings", page) { $0.sitting($1) }
     }
     router.answer(.get, "sittings/{sitting}", staff: .till) { call in
-      answer(try await directory.sitting(call.tenant, call.parameter("sitting")))
+      answer(try await directory.sittings.get(call.tenant, call.parameter("sitting")))
     }
     router.answer(.put, "sittings/{sitting}/split", staff: .till) { call in
       let split = try SittingSplitRequest(try await call.body()).split
       return answer(
-        try await directory.split(call.tenant, sitting: call.parameter("sitting"), split, by: .staff(call.member)))
+        try await directory.sittings.split(
+          call.tenant, sitting: call.parameter("sitting"), split, by: .staff(call.member)))
     }
     router.answer(.put, "sittings/{sitting}/pay-for", staff: .till) { call in
       let asked = try PayForRequest(try await call.body())
       guard let payer = asked.participant else { throw RecordRejection(.invalidField, "participantId is missing") }
       return answer(
-        try await directory.pay(
+        try await directory.sittings.pay(
           call.tenant, sitting: call.parameter("sitting"), for: asked.guest, as: payer, asked.isPaying,
           by: .staff(call.member)))
     }
     router.answer(.post, "tables/{table}/open", staff: .till) { call in
-      answer(try await directory.openTable(call.tenant, call.parameter("table"), by: call.member))
+      answer(try await directory.sittings.openTable(call.tenant, call.parameter("table"), by: call.member))
     }
   }
 

@@ -25,11 +25,12 @@ struct SetupRoutes: Sendable {
     forOperators(router)
     forOwners(router)
     router.ofTenant.answer(.get, "checklist", staff: .manager) { call in
-      let checklist = try await directory.checklist(of: call.tenant)
+      let checklist = try await directory.setup.checklist(of: call.tenant)
       return .object { $0.checklist(checklist) }
     }
     router.ofTenant.answer(.patch, "checklist", staff: .manager) { call in
-      let checklist = try await directory.changeChecklist(of: call.tenant, try ChecklistRequest(try await call.body()))
+      let checklist = try await directory.setup.changeChecklist(
+        of: call.tenant, try ChecklistRequest(try await call.body()))
       return .object { $0.checklist(checklist) }
     }
   }
@@ -37,7 +38,7 @@ struct SetupRoutes: Sendable {
   private func forOperators(_ router: Router<GatewayContext>) {
     router.get("v1/setup") { request, context in
       try await authority.answerOperator(request, context) {
-        let restaurants = try await directory.restaurants(atMost: Self.mostRestaurants)
+        let restaurants = try await directory.setup.restaurants(atMost: Self.mostRestaurants)
         return .object { $0.objects("restaurants", restaurants) { $0.restaurant($1) } }
       }
     }
@@ -45,7 +46,7 @@ struct SetupRoutes: Sendable {
       try await authority.answerOperator(request, context) {
         let body = try await request.wholeBody(upTo: Self.maxBodyBytes)
         let asked = try SetupLinkRequest(body.isEmpty ? Array("{}".utf8) : body)
-        let link = try await directory.createSetupLink(
+        let link = try await directory.setup.createLink(
           for: try asked.tenant.map { try RecordCall.requireTenantName($0) }, withdrawsEarlier: asked.withdrawsEarlier)
         let url = "\(urls.pages(of: request))/setup#\(link.code)"
         return .object(status: .created) { writer in
@@ -60,11 +61,11 @@ struct SetupRoutes: Sendable {
 
   private func forOwners(_ router: Router<GatewayContext>) {
     withCode(router, "v1/setup/check") { body, key in
-      let offer = try await directory.checkSetupLink(SetupTicket(code: try SetupCheckRequest(body).code, key: key))
+      let offer = try await directory.setup.checkLink(SetupTicket(code: try SetupCheckRequest(body).code, key: key))
       return .object { $0.setupOffer(offer, usual: services.tenant.currency, phones: services.tenant.phoneRule) }
     }
     withCode(router, "v1/setup") { body, key in
-      let (session, token) = try await directory.setUp(
+      let (session, token) = try await directory.setup.setUp(
         try SetupRequest(body), key: key, usual: services.tenant.currency)
       await services.menuCache.refresh(session.member.tenant)
       return .signedIn(session, token)

@@ -19,12 +19,12 @@ struct BillRoutes: Sendable {
     router.answer(.get, "bills", staff: .till) { call in
       let word = call.query("status") ?? "open"
       let status = word == "attention" ? nil : try OrderBill.Status(word, of: "status")
-      let page = try await directory.bills(
+      let page = try await directory.bills.list(
         call.tenant, in: status, size: try call.pageSize(), after: try call.pageToken())
       return .list("bills", page) { $0.bill($1, for: .staff) }
     }
     router.answer(.get, "bills/{order}", staff: .till) { call in
-      let shown = try await directory.bill(call.tenant, call.parameter("order"))
+      let shown = try await directory.bills.get(call.tenant, call.parameter("order"))
       return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
     }
     router.answer(.post, "bills/{order}/payments", staff: .till) { call in
@@ -42,7 +42,8 @@ struct BillRoutes: Sendable {
     router.answer(.post, "bills/{order}/cancel", staff: .till) { call in
       let body = try await call.body()
       let reason = body.isEmpty ? nil : try CancelRequest(body).reason
-      let shown = try await directory.cancelBill(call.tenant, call.parameter("order"), because: reason, by: call.member)
+      let shown = try await directory.bills.cancel(
+        call.tenant, call.parameter("order"), because: reason, by: call.member)
       return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
     }
     router.answer(.post, "bills/{order}/write-off", staff: .manager) { call in
@@ -52,25 +53,25 @@ struct BillRoutes: Sendable {
     }
     router.answer(.post, "payments/{payment}/confirm", staff: .till) { call in
       let payment = call.parameter("payment")
-      let order = try await directory.bill(call.tenant, ofPayment: payment)
+      let order = try await directory.bills.id(call.tenant, ofPayment: payment)
       return try await change(call, order, .paymentTaken, "upi") { bill, now in try bill.confirm(payment, at: now) }
     }
     router.answer(.post, "payments/{payment}/reject", staff: .till) { call in
       let payment = call.parameter("payment")
-      let order = try await directory.bill(call.tenant, ofPayment: payment)
+      let order = try await directory.bills.id(call.tenant, ofPayment: payment)
       return try await change(call, order, .paymentRejected) { bill, now in try bill.reject(payment, at: now) }
     }
     router.answer(.post, "refunds/{refund}/done", staff: .till) { call in
       let (refund, body) = (call.parameter("refund"), try await call.body())
       let amount = body.isEmpty ? nil : try SeenAmount(body).amount
-      let order = try await directory.bill(call.tenant, ofRefund: refund)
+      let order = try await directory.bills.id(call.tenant, ofRefund: refund)
       return try await change(call, order, .refundPaid) { bill, now in
         try bill.refundedByHand(refund, amount, at: now)
       }
     }
     router.answer(.post, "refunds/{refund}/retry", staff: .till) { call in
       let refund = call.parameter("refund")
-      let order = try await directory.bill(call.tenant, ofRefund: refund)
+      let order = try await directory.bills.id(call.tenant, ofRefund: refund)
       return try await change(call, order, .refundRetried) { bill, now in try bill.retryRefund(refund, at: now) }
     }
     router.answer(.post, "bills/{order}/tasks/{task}", staff: .till) { call in
@@ -85,7 +86,7 @@ struct BillRoutes: Sendable {
     _ call: RecordCall, _ order: String, _ action: StaffAction.Kind, _ detail: String? = nil,
     _ change: @escaping @Sendable (inout OrderBill, Timestamp) throws -> Void
   ) async throws -> Response {
-    let shown = try await directory.changeBill(
+    let shown = try await directory.bills.change(
       call.tenant, order, by: call.member, as: StaffAction(action, order, detail), change)
     return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
   }

@@ -13,28 +13,28 @@ struct CircleRoutes: Sendable {
   func add(to router: RouteGroup) {
     router.answer(.post, "circles", staff: .till) { call in
       let asked = try CircleRequest(try await call.body())
-      let circle = try await directory.createCircle(
+      let circle = try await directory.circles.create(
         call.tenant, name: asked.name, kind: asked.kind, owner: try tenant.phone(asked.owner, "owner"),
         id: try call.repeatable("circle"), staff: call.member)
       return .entity(circle.version, status: .created) { $0.circle(circle) }
     }
     router.answer(.get, "circles/{circle}", staff: .till) { call in
-      let circle = try await directory.circle(call.tenant, call.parameter("circle"))
+      let circle = try await directory.circles.get(call.tenant, call.parameter("circle"))
       return .entity(circle.version) { $0.circle(circle) }
     }
     router.answer(.get, "circles/{circle}/members", staff: .till) { call in
-      let circle = try await directory.circle(call.tenant, call.parameter("circle"))
+      let circle = try await directory.circles.get(call.tenant, call.parameter("circle"))
       return .entity(circle.version) { $0.members(of: circle) }
     }
     router.answer(.post, "circles/{circle}/members", staff: .till) { call in
       let asked = try MemberRequest(try await call.body())
-      let circle = try await directory.inviteToCircle(
+      let circle = try await directory.circles.invite(
         call.tenant, call.parameter("circle"), try tenant.phone(asked.phone, "phone"), name: asked.name,
         by: try tenant.phone(asked.by, "by"), staff: call.member, if: call.condition)
       return .entity(circle.version) { $0.circle(circle) }
     }
     router.answer(.post, "circles/{circle}/members/{phone}/accept", staff: .till) { call in
-      let circle = try await directory.acceptInvitation(
+      let circle = try await directory.circles.acceptInvitation(
         call.tenant, call.parameter("circle"), try tenant.phone(call.parameter("phone"), "phone"), staff: call.member,
         if: call.condition)
       return .entity(circle.version) { $0.circle(circle) }
@@ -48,7 +48,7 @@ struct CircleRoutes: Sendable {
     }
     router.answer(.post, "circles/{circle}/transfer", staff: .till) { call in
       let asked = try MemberRequest(try await call.body())
-      let circle = try await directory.transferCircle(
+      let circle = try await directory.circles.transfer(
         call.tenant, call.parameter("circle"), to: try tenant.phone(asked.phone, "phone"),
         by: try tenant.phone(asked.by, "by"), staff: call.member, if: call.condition)
       return .entity(circle.version) { $0.circle(circle) }

@@ -36,7 +36,7 @@ struct CollaborativeOrderRoutes: Sendable {
         throw RecordRejection(
           .invalidField, "status must be one of active, locked, finalized, cancelled, expired")
       }
-      let page = try await directory.collaborativeOrders(
+      let page = try await directory.carts.list(
         call.tenant, of: call.parameter("circle"), in: status, size: try call.pageSize(), after: try call.pageToken())
       return .list("collaborativeOrders", page) { $0.collaborativeOrder($1, $1.state, at: nil) }
     }
@@ -46,7 +46,7 @@ struct CollaborativeOrderRoutes: Sendable {
   private func running(_ router: RouteGroup) {
     router.answer(.get, "collaborative-orders", staff: .till) { call in
       let page = try await orders.running(call.tenant, size: try call.pageSize(), after: try call.pageToken())
-      let tables = try await directory.tableNames(for: page.entries.map(\.order.room), tenant: call.tenant)
+      let tables = try await directory.sittings.tableNames(for: page.entries.map(\.order.room), tenant: call.tenant)
       return .list("collaborativeOrders", page) { writer, entry in
         writer.field("table", tables[entry.order.room])
         writer.collaborativeOrder(entry.order, entry.view?.state ?? entry.order.state, at: entry.view?.sequence)
@@ -71,7 +71,7 @@ struct CollaborativeOrderRoutes: Sendable {
       // Charges are the manager's.
       let hasTenantsRights = call.member.map { $0.role >= .manager } ?? true
       // Written down first, because what a room has done is not repeated if this fails.
-      try await directory.log(StaffAction(.cartChanged, call.parameter("order")), by: call.member)
+      try await directory.staff.log(StaffAction(.cartChanged, call.parameter("order")), by: call.member)
       return try await perform(
         hasTenantsRights ? asked.command.saidByTenant : asked.command, call, by: asked.participant)
     }
@@ -94,7 +94,7 @@ struct CollaborativeOrderRoutes: Sendable {
       return .object { $0.preview(shares, of: view.state) }
     }
     router.answer(.get, "orders", staff: .till) { call in
-      let placed = try await directory.orders(call.tenant, placedBy: call.parameter("order"))
+      let placed = try await directory.carts.orders(call.tenant, placedBy: call.parameter("order"))
       return .list("orders", Page(entries: placed)) { $0.order($1) }
     }
   }

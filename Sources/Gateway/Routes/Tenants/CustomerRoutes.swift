@@ -25,7 +25,7 @@ struct CustomerRoutes: Sendable {
   private func customers(_ router: RouteGroup) {
     router.answer(.post, "", staff: .till) { call in
       let asked = try CustomerRequest(try await call.body())
-      let (customer, isNew) = try await directory.upsertCustomer(
+      let (customer, isNew) = try await directory.customers.upsert(
         call.tenant, try tenant.phone(asked.phone, "phone"), asked.change, by: call.member, if: call.condition)
       return .entity(customer.version, status: isNew ? .created : .ok) { writer in
         writer.field("customerId", customer.id)
@@ -34,30 +34,30 @@ struct CustomerRoutes: Sendable {
       }
     }
     router.answer(.get, "{phone}", staff: .till) { call in
-      let customer = try await directory.customer(call.tenant, try tenant.phone(call.parameter("phone"), "phone"))
+      let customer = try await directory.customers.get(call.tenant, try tenant.phone(call.parameter("phone"), "phone"))
       return .entity(customer.version) { $0.customer(customer) }
     }
     // In a body, because addresses are logged.
     router.answer(.post, "search", staff: .till) { call in
       let asked = try CustomerSearch(try await call.body())
-      let found = try await directory.findCustomers(call.tenant, asked.text)
+      let found = try await directory.customers.search(call.tenant, asked.text)
       return .list("customers", Page(entries: found)) { $0.customer($1) }
     }
     router.answer(.put, "{phone}/phone", staff: .manager) { call in
       let asked = try NumberRequest(try await call.body())
-      let customer = try await directory.changeNumber(
+      let customer = try await directory.personalData.changeNumber(
         call.tenant, from: try tenant.phone(call.parameter("phone"), "phone"),
         to: try tenant.phone(asked.phone, "phone"), by: call.member, if: call.condition)
       return .entity(customer.version) { $0.customer(customer) }
     }
     router.answer(.get, "{phone}/orders", staff: .till) { call in
-      let page = try await directory.orders(
+      let page = try await directory.orders.list(
         call.tenant, of: try tenant.phone(call.parameter("phone"), "phone"), size: try call.pageSize(),
         after: try call.pageToken())
       return .list("orders", page) { $0.order($1) }
     }
     router.answer(.get, "{phone}/circles", staff: .till) { call in
-      let page = try await directory.circles(
+      let page = try await directory.circles.list(
         call.tenant, of: try tenant.phone(call.parameter("phone"), "phone"), size: try call.pageSize(),
         after: try call.pageToken())
       return .list("circles", page) { $0.circle($1) }
@@ -67,8 +67,8 @@ struct CustomerRoutes: Sendable {
   private func personalData(_ router: RouteGroup) {
     router.answer(.get, "{phone}/export", staff: .manager) { call in
       let phone = try tenant.phone(call.parameter("phone"), "phone")
-      let export = try await directory.exportCustomer(call.tenant, phone)
-      try await directory.log(StaffAction(.customerExported), by: call.member)
+      let export = try await directory.personalData.exportCustomer(call.tenant, phone)
+      try await directory.staff.log(StaffAction(.customerExported), by: call.member)
       return .object { writer in
         writer.field("exportedAt", export.exportedAt.millis)
         writer.object("customer") { $0.customer(export.customer) }
@@ -87,14 +87,14 @@ struct CustomerRoutes: Sendable {
   private func links(_ router: RouteGroup) {
     router.answer(.delete, "{phone}/links", staff: .till) { call in
       let phone = try tenant.phone(call.parameter("phone"), "phone")
-      try await directory.revokeLinks(call.tenant, phone, by: call.member)
+      try await directory.customers.revokeLinks(call.tenant, phone, by: call.member)
       return Response(status: .noContent)
     }
     router.answer(.post, "{phone}/links", staff: .till) { call in
       let phone = try tenant.phone(call.parameter("phone"), "phone")
-      let customer = try await directory.customer(call.tenant, phone)
+      let customer = try await directory.customers.get(call.tenant, phone)
       let link = services.assistant.links.url(to: customer, on: urls.pages(of: call.request), now: urls.time.now())
-      try await directory.log(StaffAction(.customerLinked), by: call.member)
+      try await directory.staff.log(StaffAction(.customerLinked), by: call.member)
       return .object(status: .created) { writer in
         writer.field("url", link.text)
         writer.field("expiresAt", link.end.millis)

@@ -23,15 +23,15 @@ struct MenuRoutes: Sendable {
   private func dishes(_ router: RouteGroup) {
     router.answer(.put, "", staff: .manager) { call in
       let asked = try MenuRequest(
-        try await call.menuBody(), present: try await directory.currency(of: call.tenant),
-        new: try await directory.tenantIfAny(call.tenant)?.currency ?? tenant.currency)
-      let menu = try await directory.putMenu(
+        try await call.menuBody(), present: try await directory.tenants.currency(of: call.tenant),
+        new: try await directory.tenants.find(call.tenant)?.currency ?? tenant.currency)
+      let menu = try await directory.menus.put(
         call.tenant, asked.dishes, currency: asked.currency, by: call.member, if: call.condition)
       await services.menuCache.refresh(call.tenant)
       return .entity(menu.version, status: menu.version == 1 ? .created : .ok) { $0.menu(menu) }
     }
     router.answer(.get, "", staff: .kitchen) { call in
-      let menu = try await directory.menu(call.tenant)
+      let menu = try await directory.menus.get(call.tenant)
       return .entity(menu.version) { $0.menu(menu) }
     }
     router.answer(.patch, "dishes/{dish}", staff: .kitchen) { call in
@@ -40,7 +40,8 @@ struct MenuRoutes: Sendable {
       if !change.changesOnlyAvailability, let member = call.member, member.role < .manager { throw Problem.forbidden }
       let id = call.parameter("dish")
       guard
-        let (dish, menu) = try await directory.changeDish(call.tenant, id, change, by: call.member, if: call.condition)
+        let (dish, menu) = try await directory.menus.changeDish(
+          call.tenant, id, change, by: call.member, if: call.condition)
       else {
         throw Problem(
           status: 404, code: "dish_not_found", title: "The request was refused; nothing has changed",
@@ -55,8 +56,8 @@ struct MenuRoutes: Sendable {
 
   private func files(_ router: RouteGroup) {
     router.answer(.post, "import", staff: .manager) { call in
-      let present = try await directory.storedMenu(call.tenant)
-      let currency = try await directory.currency(of: call.tenant) ?? tenant.currency
+      let present = try await directory.menus.find(call.tenant)
+      let currency = try await directory.tenants.currency(of: call.tenant) ?? tenant.currency
       let query = call.request.uri.queryParameters
       let choices = try MenuChoices(ignoresCurrency: try call.flag("ignore_currency")) { name in
         query[values: name[...]].map { String($0) }
@@ -68,7 +69,7 @@ struct MenuRoutes: Sendable {
         return .object { $0.menuFile(file, version: present?.version, isApplied: false) }
       }
       try file.requireUsable()
-      let menu = try await directory.putMenu(
+      let menu = try await directory.menus.put(
         call.tenant, file.dishes, currency: file.currency, by: call.member,
         // What has changed since the menu was read must not be lost.
         if: call.condition == .none
@@ -78,7 +79,7 @@ struct MenuRoutes: Sendable {
     }
     router.answer(.get, "export", staff: .manager) { call in
       let format = try Self.format(of: call)
-      let menu = try await directory.menu(call.tenant)
+      let menu = try await directory.menus.get(call.tenant)
       let file = try await queue.place(for: call.tenant).run { try MenuExport(menu).file(format) }
       var response = Response.download(file, format, name: "\(call.tenant)-menu")
       response.headers[.eTag] = EntityTag.text(of: menu.version)
@@ -99,14 +100,14 @@ struct MenuRoutes: Sendable {
   private func charges(_ router: RouteGroup) {
     router.answer(.put, "charges", staff: .manager) { call in
       let asked = try MenuChargesRequest(try await call.body())
-      let menu = try await directory.putMenuCharges(
+      let menu = try await directory.menus.putCharges(
         call.tenant, asked.amounts, taxRates: asked.taxRates, areIncluded: asked.areIncluded, by: call.member,
         if: call.condition)
       await services.menuCache.refresh(call.tenant)
       return .entity(menu.version) { $0.charges(of: menu) }
     }
     router.answer(.get, "charges", staff: .kitchen) { call in
-      let menu = try await directory.menu(call.tenant)
+      let menu = try await directory.menus.get(call.tenant)
       return .entity(menu.version) { $0.charges(of: menu) }
     }
   }

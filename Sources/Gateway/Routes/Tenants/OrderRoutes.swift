@@ -13,11 +13,11 @@ struct OrderRoutes: Sendable {
 
   func add(to router: RouteGroup) {
     router.answer(.post, "orders", staff: .till) { call in
-      let currency = try await directory.currency(of: call.tenant) ?? tenant.currency
+      let currency = try await directory.tenants.currency(of: call.tenant) ?? tenant.currency
       let body = try await call.body()
       let order = try await NoteFallback.run {
         let request = try OrderRequest(body, currency: currency)
-        return try await directory.createOrder(
+        return try await directory.orders.create(
           call.tenant, try tenant.phone(request.phone, "phone"), request.draft, currency: currency,
           id: try call.repeatable("order"), by: call.member)
       } retryWithoutNotesIf: { error in
@@ -28,22 +28,22 @@ struct OrderRoutes: Sendable {
     }
     router.answer(.get, "orders", staff: .kitchen) { call in
       let status = try PlacedOrder.Status(call.query("status") ?? "", of: "status")
-      let page = try await directory.orders(
+      let page = try await directory.orders.list(
         call.tenant, in: status, size: try call.pageSize(), after: try call.pageToken())
       return .list("orders", page) { $0.order($1, showsCustomer: call.showsCustomers) }
     }
     router.answer(.get, "orders/{order}", staff: .kitchen) { call in
-      let order = try await directory.order(call.tenant, call.parameter("order"))
+      let order = try await directory.orders.get(call.tenant, call.parameter("order"))
       return call.answer(order)
     }
     router.answer(.post, "orders/{order}/reorder", staff: .till) { call in
-      let order = try await directory.reorder(
+      let order = try await directory.orders.reorder(
         call.tenant, call.parameter("order"), id: try call.repeatable("order"), by: call.member)
       return call.answer(order, status: .created)
     }
     router.answer(.put, "orders/{order}/status", staff: .kitchen) { call in
       let asked = try StatusRequest(try await call.body())
-      let order = try await directory.updateOrderStatus(
+      let order = try await directory.orders.updateStatus(
         call.tenant, call.parameter("order"), to: asked.status, takesBack: asked.takesBack, because: asked.reason,
         by: call.member,
         if: call.condition)

@@ -17,7 +17,7 @@ struct StaffRoutes: Sendable {
     members(staff)
     sessions(staff)
     managers(router.ofTenant, .get, "staff-actions") { call in
-      let page = try await directory.staffActions(
+      let page = try await directory.staff.actions(
         of: call.tenant, size: try call.pageSize(), after: try call.pageToken())
       return .list("actions", page) { $0.action($1) }
     }
@@ -30,7 +30,7 @@ struct StaffRoutes: Sendable {
       try await authority.answerStranger(context) {
         try await Problem.translating {
           let asked = try SignInRequest(try await request.wholeBody(upTo: 1 << 16))
-          let (session, token) = try await directory.signIn(with: asked.code, on: asked.device)
+          let (session, token) = try await directory.staff.signIn(with: asked.code, on: asked.device)
           return .signedIn(session, token)
         }
       }
@@ -45,7 +45,7 @@ struct StaffRoutes: Sendable {
     }
     router.ofTenant.answer(.delete, "session", staff: .kitchen) { call in
       if case .staff(let session) = call.caller {
-        try await directory.endSession(call.tenant, session.id, by: session.member)
+        try await directory.staff.endSession(call.tenant, session.id, by: session.member)
         authority.forget(.session, session.id)
       }
       return Response(status: .noContent)
@@ -56,22 +56,22 @@ struct StaffRoutes: Sendable {
 
   private func members(_ router: RouteGroup) {
     managers(router, .get, "") { call in
-      let staff = try await directory.staff(of: call.tenant)
+      let staff = try await directory.staff.list(of: call.tenant)
       return .list("staff", Page(entries: staff)) { $0.staff($1.member, $1.sessions) }
     }
     managers(router, .post, "") { call in
       let asked = try StaffRequest(try await call.body())
-      let added = try await directory.addStaff(call.tenant, name: asked.name, role: asked.role, by: call.member)
+      let added = try await directory.staff.add(call.tenant, name: asked.name, role: asked.role, by: call.member)
       return answer(added, call, status: .created)
     }
     managers(router, .patch, "{member}") { call in
       let asked = try StaffChangeRequest(try await call.body())
-      let member = try await directory.changeStaff(
+      let member = try await directory.staff.change(
         call.tenant, call.parameter("member"), name: asked.name, role: asked.role, by: call.member, if: call.condition)
       return .entity(member.version) { $0.staff(member) }
     }
     managers(router, .delete, "{member}") { call in
-      let ended = try await directory.removeStaff(
+      let ended = try await directory.staff.remove(
         call.tenant, call.parameter("member"), by: call.member, if: call.condition)
       for session in ended { authority.forget(.session, session) }
       return Response(status: .noContent)
@@ -80,12 +80,12 @@ struct StaffRoutes: Sendable {
 
   private func sessions(_ router: RouteGroup) {
     managers(router, .post, "{member}/codes") { call in
-      let created = try await directory.createCode(call.tenant, call.parameter("member"), by: call.member)
+      let created = try await directory.staff.createCode(call.tenant, call.parameter("member"), by: call.member)
       return answer(created, call, status: .created)
     }
     managers(router, .delete, "{member}/sessions/{session}") { call in
       let session = call.parameter("session")
-      try await directory.endSession(call.tenant, session, by: call.member)
+      try await directory.staff.endSession(call.tenant, session, by: call.member)
       authority.forget(.session, session)
       return Response(status: .noContent)
     }

@@ -26,15 +26,15 @@ package struct MenuSearch: Sendable {
   ///
   /// - Throws: `menu_not_found`.
   package func requireAnyMenu(_ tenant: TenantID) async throws {
-    guard try await menuEdition(tenant) != nil || directory.sampleMenu(of: tenant) != nil else {
+    guard try await menuEdition(tenant) != nil || directory.menus.sample(of: tenant) != nil else {
       throw RecordRejection.noMenu
     }
   }
 
   func preparedMenu(_ tenant: TenantID) async throws -> PreparedMenu? {
     let edition = try await menuEdition(tenant)
-    guard edition != nil || directory.sampleMenu(of: tenant) != nil else { return nil }
-    return try await cache.menu(of: tenant, edition) { try await directory.menuIfAny(tenant) }
+    guard edition != nil || directory.menus.sample(of: tenant) != nil else { return nil }
+    return try await cache.menu(of: tenant, edition) { try await directory.menus.findOrSample(tenant) }
   }
 
   private func menuEdition(_ tenant: TenantID) async throws -> MenuIndexes.Edition? {

@@ -22,13 +22,13 @@ package struct ChangePreview: Sendable, Equatable {
   let shares: [Share]
 }
 
-extension Directory {
+extension OrderService {
   /// What `changeLine` would do. It throws the same.
   package func previewChange(
     _ tenant: TenantID, _ id: String, _ index: Int, _ asked: LineRequest, by staff: StaffMember? = nil
   ) async throws -> ChangePreview {
     try await preview(tenant, id) { records, order, now in
-      try records.changeLine(index, of: order, asked, sample: sampleMenu, by: staff, at: now)
+      try records.changeLine(index, of: order, asked, sample: directory.sampleMenu, by: staff, at: now)
     }
   }
 
@@ -54,7 +54,7 @@ extension Directory {
     _ step: @escaping @Sendable (TenantTurn, PlacedOrder, Timestamp) throws -> Void
   ) async throws -> ChangePreview {
     do {
-      return try await writeNow(tenant) { records, now -> ChangePreview in
+      return try await directory.writeNow(tenant) { records, now -> ChangePreview in
         let order = try records.requireOrder(tenant, id)
         let before = try records.money(of: order)
         try step(records, order, now)

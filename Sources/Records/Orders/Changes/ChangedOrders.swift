@@ -2,7 +2,7 @@ import Ordering
 package import RoomCore
 import Store
 
-extension Directory {
+extension OrderService {
   /// Removes, reduces or replaces a line. Shares, bill and invoices follow. Removing the last line cancels the order.
   ///
   /// - Throws: `order_not_found`, `version_mismatch`, `invalid_transition`, `invalid_field`, `dish_unavailable`,
@@ -11,10 +11,10 @@ extension Directory {
     _ tenant: TenantID, _ id: String, _ index: Int, _ asked: LineRequest, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> PlacedOrder {
-    try await writeNow(tenant) { records, now in
+    try await directory.writeNow(tenant) { records, now in
       let order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
-      try records.changeLine(index, of: order, asked, sample: sampleMenu, by: staff, at: now)
+      try records.changeLine(index, of: order, asked, sample: directory.sampleMenu, by: staff, at: now)
       return try records.requireOrder(tenant, id)
     }
   }

@@ -1,17 +1,17 @@
 package import RoomCore
 import Store
 
-extension Directory {
+extension AuditService {
   /// Bills in the order of their ids, each with all that belongs to it at the same moment.
   ///
   /// - Parameters:
   ///   - tenant: nil for all.
   ///   - period: in which they were created.
   ///   - last: the last bill of the page before.
-  package func billsToAudit(
+  package func bills(
     of tenant: TenantID?, in period: Range<Timestamp> = .always, after last: String, atMost count: Int = 100
   ) async throws -> [AuditedBill] {
-    try await store.readRecords { records in
+    try await directory.store.readRecords { records in
       let rows = try records.run(
         """
         SELECT \(OrderBill.table.columns) FROM bills WHERE id > $1 \(tenant == nil ? "" : "AND \(SQL.unindexedTenant) = $5")

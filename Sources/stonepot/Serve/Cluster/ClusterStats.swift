@@ -62,10 +62,10 @@ final class ClusterStats: Sendable {
 
   /// - Parameter sessions: the number of this process's clients.
   func run(sessions: @escaping @Sendable () -> Int) async {
-    await reachStore { try await $0.directory.deleteOldProcessStats() }
+    await reachStore { try await $0.directory.processes.deleteOldStats() }
     await ContinuousClock().repeatEvery(Self.interval) {
       let own = measure(sessions: sessions())
-      await reachStore { try await $0.directory.write(stats: own.text, of: node, named: name) }
+      await reachStore { try await $0.directory.processes.write(stats: own.text, of: node, named: name) }
     }
   }
 
@@ -75,7 +75,7 @@ final class ClusterStats: Sendable {
       let now = SteadyClock.now
       if let last = state.withLock({ $0.readAt }), now - last < Self.interval / 2 { return }
       await reachStore { records in
-        take(try await records.directory.processStats(), readAt: now, timeOfDay: WallClock().now())
+        take(try await records.directory.processes.stats(), readAt: now, timeOfDay: WallClock().now())
         let waiting = try await records.webhooks.backlog().waiting
         state.withLock { $0.webhooksWaiting = waiting }
       }
