@@ -39,6 +39,7 @@ let withRuntime = LinkerSetting.unsafeFlags(
 )
 
 let collections = Target.Dependency.product(name: "DequeModule", package: "swift-collections")
+let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
 let metrics = Target.Dependency.product(name: "Metrics", package: "swift-metrics")
 let coreMetrics = Target.Dependency.product(name: "CoreMetrics", package: "swift-metrics")
@@ -49,6 +50,17 @@ let nio: [Target.Dependency] = [
   .product(name: "NIOHTTP1", package: "swift-nio"),
   .product(name: "NIOWebSocket", package: "swift-nio"),
 ]
+
+let records: [Target.Dependency] = [
+  "RecordTypes", "Images", "PaymentProviders", "Billing", "RecordCore", "Tenants", "Customers", "MenuImport",
+  "Dictation", "Orders", "BackOffice",
+]
+
+/// One of `records`. All of them may use an order's values and their JSON.
+func recordTarget(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
+  .target(
+    name: name, dependencies: dependencies + ["Wire", "Ordering", "RoomCore", "JSONText"], swiftSettings: settings)
+}
 
 let package = Package(
   name: "stonepot",
@@ -103,7 +115,7 @@ let package = Package(
     .target(
       name: "Voice",
       dependencies: [
-        "JSONText", "RoomCore", "Outgoing", collections, logging, .product(name: "Crypto", package: "swift-crypto"),
+        "JSONText", "RoomCore", "Outgoing", collections, logging, crypto,
         .product(name: "JWTKit", package: "jwt-kit"), .product(name: "NIOSSL", package: "swift-nio-ssl"),
       ] + nio,
       swiftSettings: settings),
@@ -123,36 +135,53 @@ let package = Package(
       name: "Link",
       dependencies: [
         "JSONText", "RoomCore", "Membership", "Ordering", "Wire", "Store", "Rooms", logging, metrics, coreMetrics,
-        .product(name: "Crypto", package: "swift-crypto"),
+        crypto,
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
         .product(name: "NIOSSL", package: "swift-nio-ssl"),
       ],
       swiftSettings: quick),
-    // Floor 5: tenants' records; voice agents.
-    .target(
-      name: "Records",
-      dependencies: [
-        "RoomCore", "JSONText", "Ordering", "Spreadsheets", "Outgoing", "Wire", "Store", "Rooms", "Link", logging,
-        metrics, "Traces", "Understanding", tracing, .product(name: "Crypto", package: "swift-crypto"),
-      ],
-      swiftSettings: settings),
+    // Floor 5: values of records, without SQL. Billing has the rules of money.
+    recordTarget("RecordTypes", [crypto]),
+    recordTarget("Images", ["RecordTypes"]),
+    recordTarget("PaymentProviders", ["RecordTypes", "Outgoing", crypto]),
+    recordTarget("Billing", ["RecordTypes"]),
+    // Floor 6: tenants' records in the store.
+    recordTarget("RecordCore", ["RecordTypes", "Link", "Store", "Outgoing", "Traces", crypto, logging, metrics]),
+    recordTarget(
+      "Tenants", ["RecordCore", "PaymentProviders", "Images", "RecordTypes", "Rooms", "Store", crypto, logging]),
+    recordTarget("Customers", ["Tenants", "RecordCore", "RecordTypes", "Link", "Store"]),
+    recordTarget("MenuImport", ["Tenants", "RecordTypes", "Understanding", "Spreadsheets"]),
+    recordTarget(
+      "Dictation", ["Tenants", "RecordCore", "RecordTypes", "Store", "Understanding", "Outgoing", logging, metrics]),
+    recordTarget(
+      "Orders",
+      [
+        "Billing", "Customers", "Tenants", "RecordCore", "PaymentProviders", "RecordTypes", "Link", "Rooms", "Store",
+        "Understanding", "Spreadsheets", "Outgoing", "Traces", crypto, logging, metrics,
+      ]),
+    recordTarget(
+      "BackOffice",
+      [
+        "Orders", "Billing", "MenuImport", "Customers", "Tenants", "RecordCore", "RecordTypes", "Store", "Spreadsheets",
+        crypto, logging,
+      ]),
+    // Floor 7: voice agents.
     .target(
       name: "Assistant",
-      dependencies: [
-        "RoomCore", "JSONText", "Ordering", "Wire", "Store", "Records", "Understanding", "Voice", logging,
-        .product(name: "Crypto", package: "swift-crypto"),
+      dependencies: records + [
+        "RoomCore", "JSONText", "Ordering", "Wire", "Store", "Understanding", "Voice", logging, crypto,
       ],
       swiftSettings: settings),
-    // Floor 6: HTTP and WebSocket.
+    // Floor 8: HTTP and WebSocket.
     .target(name: "CServedFiles"),
     .systemLibrary(name: "CQREncode", pkgConfig: "libqrencode", providers: [.apt(["libqrencode-dev"])]),
     .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
     .target(
       name: "Gateway",
-      dependencies: [
+      dependencies: records + [
         "CQREncode", "CServedFiles", "CZlib", "JSONText", "RoomCore", "Ordering", "Wire", "Store",
-        "Rooms", "Link", "Outgoing", "Records", "Assistant", "Traces", "Understanding", "Voice", tracing,
+        "Rooms", "Link", "Outgoing", "Assistant", "Traces", "Understanding", "Voice", tracing,
         collections, logging, metrics, coreMetrics,
         .product(name: "Hummingbird", package: "hummingbird"),
         .product(name: "HummingbirdCore", package: "hummingbird"),
@@ -163,7 +192,7 @@ let package = Package(
         .product(name: "NIOSSL", package: "swift-nio-ssl"),
         .product(name: "NIOTLS", package: "swift-nio"),
         .product(name: "HTTPTypes", package: "swift-http-types"),
-        .product(name: "Crypto", package: "swift-crypto"),
+        crypto,
         .product(name: "JWTKit", package: "jwt-kit"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
       ] + nio,
@@ -177,7 +206,7 @@ let package = Package(
       dependencies: [
         "CNghttp2", .product(name: "NIOSSL", package: "swift-nio-ssl"),
         .product(name: "Histogram", package: "hdrhistogram-swift"),
-        .product(name: "Crypto", package: "swift-crypto"),
+        crypto,
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
@@ -187,11 +216,11 @@ let package = Package(
       name: "stonepot-load",
       dependencies: ["Load", .product(name: "ArgumentParser", package: "swift-argument-parser")],
       path: "benchmarks/load/Command", swiftSettings: settings, linkerSettings: [withRuntime]),
-    // Floor 7: the program.
+    // Floor 9: the program.
     .executableTarget(
       name: "stonepot",
-      dependencies: [
-        "JSONText", "RoomCore", "Membership", "Ordering", "Wire", "Store", "Rooms", "Link", "Records", "Assistant",
+      dependencies: records + [
+        "JSONText", "RoomCore", "Membership", "Ordering", "Wire", "Store", "Rooms", "Link", "Assistant",
         "Outgoing", "Voice", "Gateway", "CSQLite", logging, metrics,
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
@@ -268,11 +297,15 @@ let package = Package(
         .product(name: "InMemoryLogging", package: "swift-log"),
       ],
       swiftSettings: settings),
+    .testTarget(
+      name: "BillingTests",
+      dependencies: ["Billing", "RecordTypes", "Ordering", "RoomCore", "JSONText", "TestSupport"],
+      swiftSettings: settings),
     // A node with rooms and records for tests, and a receiver of webhooks.
     .target(
       name: "RecordsTesting",
-      dependencies: [
-        "Records", "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting", "RoomCore", logging,
+      dependencies: records + [
+        "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting", "RoomCore", logging,
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"), .product(name: "NIOPosix", package: "swift-nio"),
         .product(name: "NIOSSL", package: "swift-nio-ssl"),
@@ -280,10 +313,9 @@ let package = Package(
       path: "Tests/RecordsTesting", swiftSettings: settings),
     .testTarget(
       name: "RecordsTests",
-      dependencies: [
-        "Records", "RecordsTesting", "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting", "RoomCore",
-        "JSONText", "Spreadsheets", "Outgoing", "TestSupport", logging,
-        .product(name: "Crypto", package: "swift-crypto"),
+      dependencies: records + [
+        "RecordsTesting", "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting", "RoomCore",
+        "JSONText", "Spreadsheets", "Outgoing", "TestSupport", "BillingTests", logging, crypto,
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
@@ -292,16 +324,15 @@ let package = Package(
       exclude: ["Golden", "Workbooks"], swiftSettings: settings),
     .testTarget(
       name: "AssistantTests",
-      dependencies: [
-        "Assistant", "Records", "RecordsTesting", "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting",
+      dependencies: records + [
+        "Assistant", "RecordsTesting", "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting",
         "RoomCore", "JSONText", "TestSupport", logging,
       ],
       exclude: ["Golden"], swiftSettings: settings),
     .testTarget(
       name: "LinkTests",
       dependencies: [
-        "Link", "Membership", "Rooms", "Ordering", "RoomCore", "JSONText", "TestSupport", logging,
-        .product(name: "Crypto", package: "swift-crypto"),
+        "Link", "Membership", "Rooms", "Ordering", "RoomCore", "JSONText", "TestSupport", logging, crypto,
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
         .product(name: "NIOSSL", package: "swift-nio-ssl"),
@@ -309,18 +340,18 @@ let package = Package(
       swiftSettings: settings),
     .testTarget(
       name: "GatewayTests",
-      dependencies: [
-        "Gateway", "Assistant", "Records", "RecordsTesting", "Load", "Link", "Rooms", "Wire", "Store", "StoreTesting",
+      dependencies: records + [
+        "Gateway", "Assistant", "RecordsTesting", "Load", "Link", "Rooms", "Wire", "Store", "StoreTesting",
         "Ordering", "Membership", "RoomCore", "JSONText", "TestSupport", logging, coreMetrics, "Outgoing", "stonepot",
         "Voice",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
-        .product(name: "Crypto", package: "swift-crypto"),
+        crypto,
         .product(name: "Hummingbird", package: "hummingbird"),
         .product(name: "HTTPTypes", package: "swift-http-types"),
         .product(name: "JWTKit", package: "jwt-kit"),
         .product(name: "NIOEmbedded", package: "swift-nio"),
         .product(name: "NIOSSL", package: "swift-nio-ssl"),
-      ] + nio, exclude: ["Golden"],
+      ] + nio,
       swiftSettings: settings),
     // A cluster in virtual time, for `make simulate`.
     .executableTarget(
@@ -341,3 +372,8 @@ let package = Package(
   ],
   swiftLanguageModes: [.v6]
 )
+
+// All tests are one program. `make test-billing` leaves out the others, so that nothing above Billing is built.
+if let name = Context.environment["STONEPOT_TEST_TARGET"] {
+  package.targets.removeAll { $0.isTest && $0.name != name }
+}

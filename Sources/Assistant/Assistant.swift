@@ -1,9 +1,16 @@
+package import BackOffice
+package import Billing
+package import Customers
+package import Dictation
 package import JSONText
 package import Logging
 package import Ordering
-package import Records
+package import Orders
+import RecordCore
+import RecordTypes
 package import RoomCore
 import Store
+import Tenants
 
 /// Runs the tools that voice agents call.
 ///

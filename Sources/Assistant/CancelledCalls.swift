@@ -1,5 +1,6 @@
+import BackOffice
 import JSONText
-import Records
+import RecordTypes
 import RoomCore
 import Store
 

@@ -1,4 +1,4 @@
-import Records
+import RecordTypes
 import RoomCore
 
 /// Signs which state of an order was read to a customer, so that they confirm exactly that state.

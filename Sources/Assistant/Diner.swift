@@ -1,5 +1,7 @@
+import Billing
 import Ordering
-import Records
+import Orders
+import RecordTypes
 import RoomCore
 
 /// For whom a call acts, and in which order.

@@ -1,5 +1,4 @@
 import Ordering
-import Records
 
 /// The system instructions for voice agents.
 enum Instructions {

@@ -1,6 +1,6 @@
 package import JSONText
 package import Ordering
-package import Records
+package import RecordTypes
 package import RoomCore
 
 /// What a conversation has established: the customer, the circle, the order.

@@ -1,6 +1,5 @@
 import JSONText
 package import Ordering
-import Records
 
 /// A parameter of a tool, or a field of its result: its description for agents and its validation.
 package struct Parameter: Sendable {

@@ -1,5 +1,4 @@
 package import Ordering
-import Records
 
 /// A tool that voice agents can call.
 package struct Tool: Sendable {

@@ -1,6 +1,11 @@
+import Billing
+import Customers
+import Dictation
 import JSONText
 import Ordering
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
 
 struct ToolServices: Sendable {

@@ -1,5 +1,5 @@
 import Ordering
-import Records
+import RecordTypes
 import RoomCore
 import Store
 

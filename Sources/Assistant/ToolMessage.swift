@@ -1,5 +1,4 @@
 package import JSONText
-import Records
 package import RoomCore
 import Voice
 

@@ -5,7 +5,7 @@ package import Link
 package import Logging
 package import NIOCore
 import NIOPosix
-import Records
+import RecordCore
 package import Rooms
 import ServiceLifecycle
 package import Store

@@ -1,6 +1,10 @@
 package import Assistant
+package import BackOffice
+package import Dictation
 package import Ordering
-package import Records
+package import Orders
+package import RecordCore
+package import Tenants
 package import Voice
 
 /// The records, and the operations that span records and rooms, for a gateway.

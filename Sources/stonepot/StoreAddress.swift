@@ -1,8 +1,8 @@
 import ArgumentParser
+import BackOffice
 import Foundation
 import Link
 import Logging
-import Records
 import Store
 
 /// The value of `--store`.

@@ -8,7 +8,10 @@ import TestSupport
 import Testing
 
 @testable import Assistant
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Orders
+@testable import Tenants
 
 @Suite("Arguments of tools", .timeLimit(.minutes(10)))
 struct ArgumentTests {

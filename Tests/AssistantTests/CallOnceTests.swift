@@ -7,7 +7,12 @@ import Synchronization
 import Testing
 
 @testable import Assistant
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Each call runs once, and conversations are stored", .timeLimit(.minutes(10)))
 struct CallOnceTests {

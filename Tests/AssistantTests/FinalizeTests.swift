@@ -1,6 +1,7 @@
+import BackOffice
 import JSONText
 import Ordering
-import Records
+import Orders
 import RecordsTesting
 import RoomCore
 import StoreTesting

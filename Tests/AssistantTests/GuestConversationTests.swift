@@ -7,7 +7,11 @@ import Synchronization
 import Testing
 
 @testable import Assistant
-@testable import Records
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import Tenants
 
 @Suite("An agent on a guest's page acts as that guest", .timeLimit(.minutes(10)))
 struct GuestConversationTests {

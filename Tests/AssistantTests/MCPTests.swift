@@ -1,6 +1,6 @@
+import BackOffice
 import JSONText
 import Ordering
-import Records
 import RoomCore
 import StoreTesting
 import Testing

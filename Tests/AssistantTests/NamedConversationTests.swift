@@ -1,5 +1,5 @@
+import BackOffice
 import JSONText
-import Records
 import RoomCore
 import StoreTesting
 import Testing

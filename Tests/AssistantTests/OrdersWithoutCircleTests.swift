@@ -1,6 +1,9 @@
+import BackOffice
+import Billing
 import JSONText
 import Ordering
-import Records
+import Orders
+import RecordTypes
 import RoomCore
 import StoreTesting
 import Testing

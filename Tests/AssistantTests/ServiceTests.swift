@@ -6,7 +6,10 @@ import Testing
 import Wire
 
 @testable import Assistant
-@testable import Records
+@testable import Billing
+@testable import Orders
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("What an agent hears of a restaurant's service", .timeLimit(.minutes(10)))
 struct ServiceTests {

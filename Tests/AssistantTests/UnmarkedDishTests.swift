@@ -4,7 +4,7 @@ import StoreTesting
 import Testing
 
 @testable import Assistant
-@testable import Records
+@testable import Tenants
 
 @Suite("Dishes without a mark, for voice agents", .timeLimit(.minutes(10)))
 struct UnmarkedDishTests {

@@ -2,12 +2,14 @@ import Foundation
 package import Link
 import Logging
 package import Ordering
-package import Records
+package import Orders
+package import RecordCore
 package import RoomCore
 package import Rooms
 package import Store
 package import StoreTesting
 import Synchronization
+package import Tenants
 import Wire
 
 /// A process with rooms and records. Later ones can open the same data.

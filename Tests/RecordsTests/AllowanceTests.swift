@@ -6,7 +6,11 @@ import StoreTesting
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("What guests and customers may create", .timeLimit(.minutes(10)))
 struct AllowanceTests {

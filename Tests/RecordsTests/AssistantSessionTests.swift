@@ -4,7 +4,9 @@ import Store
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Agent conversations, in each store", .timeLimit(.minutes(10)))
 struct AssistantSessionTests {

@@ -1,4 +1,4 @@
-import Records
+import BackOffice
 import RoomCore
 import Store
 import StoreTesting

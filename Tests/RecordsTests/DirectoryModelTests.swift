@@ -6,7 +6,11 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Concurrent changes of records", .timeLimit(.minutes(10)))
 struct DirectoryModelTests {

@@ -5,7 +5,12 @@ import Store
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Events for streams, in each store", .timeLimit(.minutes(10)))
 struct EventFeedTests {

@@ -4,7 +4,10 @@ import Store
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Invitations, in each store", .timeLimit(.minutes(10)))
 struct InvitationTests {

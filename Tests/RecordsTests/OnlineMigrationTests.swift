@@ -5,7 +5,8 @@ import StoreTesting
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import RecordCore
 
 @Suite("Upgrading a store that is in use", .timeLimit(.minutes(10)))
 struct OnlineMigrationTests {

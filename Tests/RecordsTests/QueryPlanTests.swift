@@ -3,7 +3,8 @@ import StoreTesting
 import Synchronization
 import Testing
 
-@testable import Records
+@testable import Orders
+@testable import RecordCore
 
 @Suite("Plans of statements", .timeLimit(.minutes(10)))
 struct QueryPlanTests {

@@ -3,7 +3,11 @@ import RoomCore
 import Testing
 import Wire
 
-@testable import Records
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Request bodies for records")
 struct RecordRequestTests {

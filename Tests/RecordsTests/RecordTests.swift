@@ -2,7 +2,10 @@ import Ordering
 import RoomCore
 import Testing
 
-@testable import Records
+@testable import Billing
+@testable import Customers
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Rules for customers, circles and orders")
 struct RecordTests {

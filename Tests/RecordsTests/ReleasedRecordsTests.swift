@@ -5,7 +5,12 @@ import Store
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Records of released versions", .timeLimit(.minutes(10)))
 struct ReleasedRecordsTests {

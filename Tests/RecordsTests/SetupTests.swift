@@ -5,7 +5,10 @@ import StoreTesting
 import Synchronization
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Set-up links", .timeLimit(.minutes(10)))
 struct SetupTests {

@@ -4,7 +4,13 @@ import Store
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Staff, in each store", .timeLimit(.minutes(10)))
 struct StaffTests {

@@ -4,7 +4,9 @@ import Store
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Tenants and API keys, in each store", .timeLimit(.minutes(10)))
 struct TenantTests {

@@ -5,7 +5,8 @@ import StoreTesting
 import Synchronization
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import RecordCore
 
 @Suite("Tenants' turns, in each store", .timeLimit(.minutes(10)))
 struct TurnTests {

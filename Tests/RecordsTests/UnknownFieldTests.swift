@@ -2,7 +2,12 @@ import Ordering
 import Testing
 import Wire
 
-@testable import Records
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Unknown fields of requests")
 struct UnknownFieldTests {

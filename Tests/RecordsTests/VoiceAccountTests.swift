@@ -6,7 +6,9 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Tenants' keys and minutes for conversations", .timeLimit(.minutes(10)))
 struct VoiceAccountTests {

@@ -1,7 +1,9 @@
+import Dictation
 import JSONText
 import Ordering
-import Records
+import Orders
 import RoomCore
+import Tenants
 import Understanding
 import Wire
 

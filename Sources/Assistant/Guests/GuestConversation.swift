@@ -1,6 +1,7 @@
+import BackOffice
 import JSONText
 import Ordering
-package import Records
+package import Orders
 import RoomCore
 import Synchronization
 

@@ -1,4 +1,6 @@
-import Records
+import BackOffice
+import RecordCore
+import RecordTypes
 package import RoomCore
 import Store
 

@@ -1,5 +1,4 @@
 import JSONText
-import Records
 
 /// The parts of an HTTP request that the protocol uses.
 package struct MCPRequest: Sendable {

@@ -1,6 +1,7 @@
+import Customers
 import JSONText
 import Ordering
-import Records
+import RecordCore
 
 extension Tool {
   static let getMyCircles = Tool(

@@ -1,6 +1,8 @@
+import Customers
 import JSONText
 import Ordering
-import Records
+import Orders
+import RecordTypes
 
 extension Tool {
   /// Released agents rely on its name, description and parameters.

@@ -1,6 +1,5 @@
 import JSONText
 import Ordering
-import Records
 
 extension Tool {
   static let setDietaryNote = Tool(

@@ -1,6 +1,8 @@
+import Billing
 import JSONText
 import Ordering
-import Records
+import Orders
+import RecordTypes
 import RoomCore
 import Wire
 

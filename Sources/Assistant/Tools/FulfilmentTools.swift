@@ -1,7 +1,10 @@
+import Billing
 import JSONText
 import Ordering
-import Records
+import Orders
+import RecordTypes
 import RoomCore
+import Tenants
 
 /// Where and when an order is wanted.
 extension Tool {

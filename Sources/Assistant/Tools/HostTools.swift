@@ -1,6 +1,6 @@
 import JSONText
 import Ordering
-import Records
+import Orders
 import RoomCore
 
 /// The page's options for the host, in conversations on that page.

@@ -1,6 +1,7 @@
 import Ordering
-import Records
+import Orders
 import RoomCore
+import Tenants
 
 /// Times as a restaurant's clocks show them.
 struct LocalTimes: Sendable {

@@ -1,5 +1,5 @@
+import Dictation
 import Ordering
-import Records
 import Understanding
 
 /// Finds dishes, sizes and options by what a customer calls them. What is not sure becomes a question for the agent.

@@ -1,6 +1,5 @@
 import JSONText
 import Ordering
-import Records
 import RoomCore
 import Wire
 

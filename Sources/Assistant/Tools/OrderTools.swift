@@ -1,6 +1,8 @@
+import Billing
+import Customers
 import JSONText
 import Ordering
-import Records
+import Orders
 import RoomCore
 import Wire
 

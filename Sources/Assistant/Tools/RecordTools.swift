@@ -1,6 +1,10 @@
+import Billing
+import Customers
 import JSONText
 import Ordering
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
 import Wire
 

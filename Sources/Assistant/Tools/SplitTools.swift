@@ -1,6 +1,6 @@
 import JSONText
 import Ordering
-import Records
+import Orders
 import RoomCore
 import Wire
 

@@ -2,11 +2,12 @@ import CoreMetrics
 import Hummingbird
 import Logging
 import NIOCore
-import Records
+import RecordCore
 import RoomCore
 import Rooms
 import Store
 import Synchronization
+import Tenants
 
 /// Who sends a request for records.
 enum Caller: Sendable, Equatable {

@@ -1,4 +1,4 @@
-import Records
+import Tenants
 
 /// A cache of API keys and sessions of staff, and of ids that none has.
 ///

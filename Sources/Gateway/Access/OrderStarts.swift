@@ -1,4 +1,4 @@
-import Records
+import RecordTypes
 import RoomCore
 import Rooms
 

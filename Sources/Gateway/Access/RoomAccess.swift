@@ -1,7 +1,9 @@
 import HTTPTypes
 import Hummingbird
 import Ordering
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
 import Rooms
 import Store

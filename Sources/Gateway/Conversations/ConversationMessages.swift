@@ -1,6 +1,6 @@
 import Assistant
+import BackOffice
 import JSONText
-import Records
 import Voice
 
 // The server's text messages of docs/voice-protocol.md.

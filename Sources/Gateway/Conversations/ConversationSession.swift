@@ -1,9 +1,9 @@
 import Assistant
+import BackOffice
 import CoreMetrics
 import Logging
 import NIOCore
 import NIOWebSocket
-import Records
 import RoomCore
 import Voice
 

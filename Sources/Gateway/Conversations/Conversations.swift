@@ -1,10 +1,12 @@
 import Assistant
+import BackOffice
 import CoreMetrics
 import Link
 import Logging
 import NIOCore
 import Ordering
-import Records
+import Orders
+import RecordTypes
 import RoomCore
 import Synchronization
 import Voice

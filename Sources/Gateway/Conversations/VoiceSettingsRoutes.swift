@@ -1,9 +1,11 @@
 import Assistant
+import BackOffice
 import Hummingbird
 import JSONText
 import Logging
 import NIOCore
-import Records
+import RecordTypes
+import Tenants
 import Voice
 
 /// A tenant's settings for conversations, for its managers.

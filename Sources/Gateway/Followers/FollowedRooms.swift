@@ -1,5 +1,5 @@
 import DequeModule
-import Records
+import Orders
 import RoomCore
 import Rooms
 

@@ -2,7 +2,8 @@ import JSONText
 import Logging
 import Metrics
 import NIOCore
-import Records
+import Orders
+import RecordCore
 import RoomCore
 import Rooms
 import Synchronization

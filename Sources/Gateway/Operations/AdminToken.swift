@@ -1,6 +1,6 @@
 import Crypto
 package import Link
-import Records
+import RecordTypes
 package import RoomCore
 
 /// The operator's token, of which only digests are kept.

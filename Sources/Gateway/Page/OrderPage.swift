@@ -3,8 +3,8 @@ import Crypto
 package import Foundation
 import JSONText
 package import Ordering
-import Records
 import RoomCore
+import Tenants
 
 /// The files of the order page, the desk and the operators' page: the built-in ones, with replacements from a folder.
 package struct OrderPage: Sendable {

@@ -1,8 +1,9 @@
 import Foundation
 import JSONText
 import Ordering
-import Records
+import Orders
 import RoomCore
+import Tenants
 
 /// A restaurant as shown on its pages.
 struct Restaurant: Sendable {

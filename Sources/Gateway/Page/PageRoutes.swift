@@ -1,9 +1,12 @@
+import BackOffice
 import HTTPTypes
 import Hummingbird
 import NIOCore
 import Ordering
-import Records
+import Orders
+import RecordCore
 import RoomCore
+import Tenants
 
 /// The order page, the desk for the restaurant's staff, and the operators' page.
 ///

@@ -1,8 +1,9 @@
+import Images
 import Metrics
 import NIOCore
-import Records
 import RoomCore
 import Store
+import Tenants
 
 /// Keeps the pictures that guests ask for, so that a full restaurant reads each from the store once.
 ///

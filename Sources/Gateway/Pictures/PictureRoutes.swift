@@ -1,8 +1,11 @@
 import Foundation
 import HTTPTypes
 import Hummingbird
-import Records
+import Images
+import RecordCore
+import RecordTypes
 import Rooms
+import Tenants
 
 /// Dishes' pictures: managers send them, and everybody may see them.
 ///

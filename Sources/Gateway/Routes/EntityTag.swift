@@ -1,7 +1,7 @@
 import Foundation
 import HTTPTypes
 import Hummingbird
-import Records
+import RecordTypes
 
 /// The `ETag` of a record: its version in quotes.
 ///

@@ -1,6 +1,6 @@
 import Hummingbird
 import Ordering
-import Records
+import RecordTypes
 import RoomCore
 import Store
 import Wire

@@ -1,6 +1,7 @@
 import Hummingbird
 import Metrics
-import Records
+import Orders
+import PaymentProviders
 
 /// Messages from payment providers.
 struct ProviderRoutes: Sendable {

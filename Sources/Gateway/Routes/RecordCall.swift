@@ -3,9 +3,11 @@ import Hummingbird
 import Logging
 import NIOCore
 import Ordering
-import Records
+import RecordCore
+import RecordTypes
 import RoomCore
 import Store
+import Tenants
 
 /// The routes below a path.
 typealias RouteGroup = RouterGroup<GatewayContext>

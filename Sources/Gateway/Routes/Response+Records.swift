@@ -1,8 +1,9 @@
 import HTTPTypes
 import Hummingbird
 import JSONText
+import MenuImport
 import NIOCore
-import Records
+import RecordCore
 
 extension Response {
   /// A JSON object without a version.

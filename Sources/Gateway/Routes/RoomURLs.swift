@@ -1,6 +1,7 @@
+import Billing
 import HTTPTypes
 import Hummingbird
-import Records
+import Orders
 import RoomCore
 import Rooms
 

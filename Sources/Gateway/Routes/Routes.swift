@@ -4,7 +4,7 @@ import Hummingbird
 import JSONText
 import Link
 import NIOCore
-import Records
+import RecordTypes
 import RoomCore
 import Rooms
 import Store

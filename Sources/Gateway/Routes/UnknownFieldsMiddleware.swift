@@ -2,7 +2,7 @@ import Foundation
 import HTTPTypes
 import Hummingbird
 import Logging
-import Records
+import RecordTypes
 
 /// Names the ignored fields of a request's body in the response and in the log. With `Prefer: handling=strict`
 /// (RFC 7240) they are refused instead.

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Foundation
+import MenuImport
 import NIOHTTP1
 import Ordering
-import Records
 
 /// `admin menu`
 struct AdminMenu: AsyncParsableCommand {

@@ -1,7 +1,10 @@
 import ArgumentParser
+import BackOffice
+import Billing
 import Foundation
 import Ordering
-import Records
+import RecordCore
+import RecordTypes
 import RoomCore
 import Store
 

@@ -1,9 +1,14 @@
 import ArgumentParser
+import BackOffice
+import Billing
 import Ordering
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
 import Rooms
 import Store
+import Tenants
 
 struct AuditRooms: AsyncParsableCommand {
   static let configuration = CommandConfiguration(

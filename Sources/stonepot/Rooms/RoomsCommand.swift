@@ -1,8 +1,8 @@
 import ArgumentParser
+import BackOffice
 import Foundation
 import Logging
 import Ordering
-import Records
 import RoomCore
 import Rooms
 import Store

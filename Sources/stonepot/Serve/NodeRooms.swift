@@ -3,11 +3,12 @@ import Link
 import Logging
 import Membership
 import NIOCore
-import Records
+import Orders
 import RoomCore
 import Rooms
 import ServiceLifecycle
 import Store
+import Tenants
 import Wire
 
 /// A node's rooms, and how it comes to own their slots: as a member of a cluster, or alone.

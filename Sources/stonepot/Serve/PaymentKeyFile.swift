@@ -1,7 +1,8 @@
 import Foundation
 import Link
 import Logging
-import Records
+import RecordCore
+import RecordTypes
 import Synchronization
 import SystemPackage
 

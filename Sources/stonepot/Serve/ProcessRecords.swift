@@ -1,15 +1,20 @@
 import Assistant
+import BackOffice
+import Customers
+import Dictation
 import Gateway
 import Link
 import Logging
 import NIOCore
 import Ordering
+import Orders
 import Outgoing
-import Records
+import RecordCore
 import RoomCore
 import Rooms
 import ServiceLifecycle
 import Store
+import Tenants
 import Voice
 
 /// A process's access to the records.

@@ -8,7 +8,7 @@ import Metrics
 import NIOCore
 import NIOPosix
 import Outgoing
-import Records
+import RecordCore
 import RoomCore
 import Rooms
 import ServiceLifecycle

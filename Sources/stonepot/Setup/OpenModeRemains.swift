@@ -1,6 +1,6 @@
 import NIOHTTP1
-import Records
 import RoomCore
+import Tenants
 
 /// In open mode any user of the machine, and any page in its browsers, may create credentials. They would work for the
 /// public server too. So set-up links are ended, and the owner is shown the rest, which may well be their own.

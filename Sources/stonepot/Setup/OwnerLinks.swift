@@ -3,8 +3,8 @@ import Foundation
 import Gateway
 import JSONText
 import NIOHTTP1
-import Records
 import RoomCore
+import Tenants
 
 /// Gets from the server the link with which the owner goes on in a browser, and prints it.
 struct OwnerLinks {

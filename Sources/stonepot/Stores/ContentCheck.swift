@@ -1,5 +1,5 @@
+import BackOffice
 import Ordering
-import Records
 import RoomCore
 import Rooms
 import Store

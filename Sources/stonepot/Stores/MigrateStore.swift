@@ -1,6 +1,6 @@
 import ArgumentParser
+import BackOffice
 import Logging
-import Records
 import Store
 
 struct MigrateStore: AsyncParsableCommand {

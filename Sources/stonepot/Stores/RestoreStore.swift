@@ -1,6 +1,6 @@
 import ArgumentParser
+import BackOffice
 import Foundation
-import Records
 import RoomCore
 import Store
 

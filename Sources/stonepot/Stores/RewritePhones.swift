@@ -1,6 +1,7 @@
 import ArgumentParser
+import BackOffice
 import Ordering
-import Records
+import RecordCore
 import Store
 
 struct RewritePhones: AsyncParsableCommand {

@@ -1,5 +1,4 @@
 import JSONText
-import Records
 import RoomCore
 import Store
 

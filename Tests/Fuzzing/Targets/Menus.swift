@@ -1,5 +1,9 @@
 import JSONText
 import Ordering
+import RecordTypes
+
+@testable import MenuImport
+@testable import Tenants
 
 /// Any file is read as a menu or refused. Its dishes are valid and have different ids, and its preview is JSON.
 @_cdecl("LLVMFuzzerTestOneInput")

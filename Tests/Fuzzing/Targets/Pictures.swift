@@ -1,3 +1,5 @@
+@testable import Images
+
 /// The file of a dish's picture.
 ///
 /// What is published of it is a picture of the same size, from which nothing more is removed.

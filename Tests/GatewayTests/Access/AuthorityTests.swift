@@ -12,8 +12,13 @@ import Synchronization
 import TestSupport
 import Testing
 
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
 @testable import Gateway
-@testable import Records
+@testable import Orders
+@testable import RecordCore
+@testable import Tenants
 
 @Suite("Permissions", .timeLimit(.minutes(10)))
 struct AuthorityTests {

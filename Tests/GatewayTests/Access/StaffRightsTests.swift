@@ -2,10 +2,11 @@ import Foundation
 import Load
 import NIOCore
 import Ordering
-import Records
+import RecordCore
 import RoomCore
 import Rooms
 import Synchronization
+import Tenants
 import TestSupport
 import Testing
 

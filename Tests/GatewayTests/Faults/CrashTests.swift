@@ -1,7 +1,7 @@
+import BackOffice
 import Load
 import NIOPosix
 import Ordering
-import Records
 import RoomCore
 import Store
 import Synchronization

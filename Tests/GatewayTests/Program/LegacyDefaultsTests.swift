@@ -1,5 +1,5 @@
+import BackOffice
 import Load
-import Records
 import Store
 import TestSupport
 import Testing

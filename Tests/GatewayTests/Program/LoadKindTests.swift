@@ -1,9 +1,14 @@
+import Billing
+import Customers
 import Gateway
 import Load
 import Ordering
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
 import StoreTesting
+import Tenants
 import TestSupport
 import Testing
 

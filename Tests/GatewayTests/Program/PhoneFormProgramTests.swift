@@ -1,6 +1,8 @@
+import BackOffice
+import Customers
 import Load
 import Ordering
-import Records
+import RecordCore
 import RoomCore
 import Store
 import StoreTesting

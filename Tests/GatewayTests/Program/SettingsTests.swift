@@ -1,10 +1,11 @@
 import ArgumentParser
+import BackOffice
+import Dictation
 import Foundation
 import Gateway
 import Logging
 import Ordering
 import Outgoing
-import Records
 import RoomCore
 import StoreTesting
 import Testing

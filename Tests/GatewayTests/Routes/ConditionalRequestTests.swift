@@ -1,6 +1,5 @@
 import Load
 import Ordering
-import Records
 import Testing
 
 @testable import Gateway

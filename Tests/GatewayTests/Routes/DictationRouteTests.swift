@@ -1,9 +1,9 @@
+import Dictation
 import Gateway
 import Link
 import Load
 import NIOPosix
 import Outgoing
-import Records
 import RecordsTesting
 import RoomCore
 import Synchronization

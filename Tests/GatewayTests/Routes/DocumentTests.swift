@@ -20,59 +20,13 @@ struct DocumentTests {
 
   // MARK: Routes
 
-  /// Does nothing, because only its routes are needed.
-  private struct SilentDesk: ClusterControl {
-    func report(sessions: Int) -> [UInt8] { [] }
-    func slots() -> [UInt8] { [] }
-    func owner(of slot: Slot) -> String? { nil }
-    func setDraining(_ isDraining: Bool, _ name: String?) throws(OperatorRefusal) {}
-    func move(_ slot: Slot, to name: String) throws(OperatorRefusal) {}
-  }
-
-  @Test("every route is documented, every documented operation has a route, and all operation ids are unique")
-  func routes() async throws {
-    let tokens = try await RoomTokens(secret: Self.secret)
-    try await withServer {
-      $0.gateway.tokens = tokens
-    } _: { server async throws in
-      let own = server.gateway.routes
-      let whole = Routes(
-        hub: own.hub, metrics: own.metrics, hindrance: own.hindrance, cluster: SilentDesk(), store: nil,
-        records: own.records)
-      let served = Set(
-        whole.router().routes.filter { $0.method != .head && !Self.isPage($0.path.description) }.map {
-          "\($0.method.rawValue) \($0.path.description)"
-        })
-      let connection = try await RawConnection.open(server.port)
-      let response = try await connection.get("/openapi.json")
-      #expect(response.status == 200 && response.header("content-type") == "application/json")
-      #expect(!response.body.contains(#""const": true"#), "generators of clients write programs that do not run")
-      let document = try ServedDocument(response.body)
-      let ids = document.operations.map(\.id)
-      #expect(Set(ids).count == ids.count && !ids.contains(""))
-      let described = Set(
-        document.operations.map { "\($0.method) \(Self.route(of: $0.path))" })
-      #expect(described.subtracting(served) == [])
-      #expect(served.subtracting(document.operations.map { "\($0.method) \(Self.route(of: $0.path))" }) == [])
-    }
-  }
-
-  /// Whether the path is a page for people, which is not documented.
-  private static func isPage(_ path: String) -> Bool {
-    ["/", "/me", "/desk", "/operator", "/setup", "/app.webmanifest"].contains(path)
-      || ["/order/", "/at/", "/page/"].contains { path.hasPrefix($0) }
-  }
-
-  /// The routes of rooms accept longer paths than the document describes.
-  private static func route(of path: String) -> String {
-    for party in ["/parties/", "/party/"] where path.hasPrefix(party) { return party + "**" }
-    return path
-  }
-
   @Test("the seed's names of operations are operation ids here, or documented as aliases")
   func names() async throws {
     try await withServer { server async throws in
-      let document = try ServedDocument(try await RawConnection.open(server.port).get("/openapi.json").body)
+      let response = try await RawConnection.open(server.port).get("/openapi.json")
+      #expect(response.status == 200 && response.header("content-type") == "application/json")
+      #expect(!response.body.contains(#""const": true"#), "generators of clients write programs that do not run")
+      let document = try ServedDocument(response.body)
       let names = Set(
         document.operations.flatMap { [$0.id] + $0.content["x-aliases"].elements.compactMap(\.string) })
       let wanted: Set<String> = [

@@ -1,9 +1,9 @@
 import Load
 import NIOCore
-import Records
 import RoomCore
 import Store
 import Synchronization
+import Tenants
 import TestSupport
 import Testing
 

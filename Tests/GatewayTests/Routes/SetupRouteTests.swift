@@ -1,6 +1,5 @@
 import Foundation
 import Load
-import Records
 import RoomCore
 import Rooms
 import TestSupport

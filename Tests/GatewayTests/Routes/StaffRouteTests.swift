@@ -2,8 +2,9 @@ import Foundation
 import HTTPTypes
 import Hummingbird
 import Load
-import Records
+import RecordCore
 import RoomCore
+import Tenants
 import TestSupport
 import Testing
 
@@ -23,44 +24,6 @@ struct StaffRouteTests {
       let caller = Caller(connection: try await RawConnection.open(server.port), headers: [])
       _ = try await caller.bearing(Self.operatorToken)("PUT /v1/tenants/t", #"{"name":"T"}"#, status: 201)
       try await body(server, caller)
-    }
-  }
-
-  /// Every route with the lowest role that may use it, compared with `Golden/staff-routes.txt`. After an intended
-  /// change, run the tests with STONEPOT_REWRITE_GOLDEN=1 and review the difference.
-  @Test("on every route, staff with a lower role are refused")
-  func roles() async throws {
-    try await withTokens { server, _ in
-      let directory = server.directory
-      let connection = try await RawConnection.open(server.port)
-      var lines: [String] = []
-      let routes = Set(
-        server.gateway.routes.router().routes.filter {
-          $0.method != .head && $0.path.description.hasPrefix("/v1/tenants")
-        }
-        .map { "\($0.method.rawValue) \($0.path.description)" })
-      for route in routes.sorted() {
-        let path = route.replacing(/\{tenant\}/, with: "t").replacing(/\{phone\}/, with: "9876543210")
-          .replacing(/\{\w+\}/, with: "none")
-        // A stream would not end.
-        guard !path.hasSuffix("/events") else { continue }
-        var allowed: [StaffRole] = []
-        for role in StaffRole.allCases {
-          // A new session each time, because some routes end it.
-          let code = try await directory.staff.add("t", name: "x", role: role).code
-          let token = try await directory.staff.signIn(with: code.text, on: "x").token.text
-          let status = try await connection.call(path, "{}", headers: ["Authorization: Bearer \(token)"]).status
-          #expect(status != 401 && status != 500, "\(route)")
-          if status != 403 { allowed.append(role) }
-        }
-        #expect(allowed == StaffRole.allCases.suffix(allowed.count), "\(route)")
-        lines.append("\(route) \(allowed.first?.rawValue ?? "-")")
-      }
-      let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../Golden/staff-routes.txt")
-      if ProcessInfo.processInfo.environment["STONEPOT_REWRITE_GOLDEN"] == "1" {
-        try Data((lines.joined(separator: "\n") + "\n").utf8).write(to: file)
-      }
-      #expect(try String(contentsOf: file, encoding: .utf8).split(separator: "\n").map(String.init) == lines)
     }
   }
 

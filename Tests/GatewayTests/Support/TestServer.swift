@@ -1,5 +1,7 @@
 import Assistant
+import BackOffice
 import CoreMetrics
+import Dictation
 import Foundation
 import Gateway
 import Link
@@ -8,12 +10,14 @@ import Logging
 import NIOCore
 import NIOPosix
 import Ordering
+import Orders
 import Outgoing
-import Records
+import RecordCore
 import RoomCore
 import Rooms
 import Store
 import StoreTesting
+import Tenants
 import TestSupport
 import Testing
 import Voice

@@ -5,7 +5,7 @@ import Rooms
 import Testing
 
 @testable import Gateway
-@testable import Records
+@testable import Orders
 
 @Suite("Guests hear of their order over their WebSocket", .timeLimit(.minutes(10)))
 struct FollowTests {

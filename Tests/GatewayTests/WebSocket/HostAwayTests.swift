@@ -1,6 +1,8 @@
+import Billing
+import Customers
 import Load
 import Ordering
-import Records
+import Orders
 import RoomCore
 import Rooms
 import Synchronization

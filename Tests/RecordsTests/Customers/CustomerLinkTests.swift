@@ -4,7 +4,11 @@ import Store
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Customers' links, in each store", .timeLimit(.minutes(10)))
 struct CustomerLinkTests {

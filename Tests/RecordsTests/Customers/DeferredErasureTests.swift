@@ -5,7 +5,10 @@ import RoomCore
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
 
 @Suite("Erasing a customer whose order is open", .timeLimit(.minutes(10)))
 struct DeferredErasureTests {

@@ -10,7 +10,12 @@ import StoreTesting
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Searching the whole store for an erased customer", .timeLimit(.minutes(10)))
 struct ErasureSearchTests {

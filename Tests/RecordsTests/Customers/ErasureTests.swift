@@ -4,7 +4,12 @@ import Store
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Export and erasure of customers", .timeLimit(.minutes(10)))
 struct ErasureTests {

@@ -4,7 +4,11 @@ import Store
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
 
 @Suite("Changing the form of phone numbers", .timeLimit(.minutes(10)))
 struct PhoneFormTests {

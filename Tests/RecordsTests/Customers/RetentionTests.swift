@@ -4,7 +4,11 @@ import RoomCore
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordTypes
 
 @Suite("Deleting old carts and addresses", .timeLimit(.minutes(10)))
 struct RetentionTests {

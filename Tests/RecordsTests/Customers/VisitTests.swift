@@ -8,7 +8,10 @@ import StoreTesting
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import Billing
+@testable import Orders
+@testable import RecordTypes
+@testable import Tenants
 
 /// A family that has ordered once, each from their own browser.
 private struct Family {

@@ -9,7 +9,12 @@ import StoreTesting
 import Synchronization
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 /// A restaurant in India that is open from 18:00 to 01:00 and sells dal for 100, with a clock that the test sets.
 final class FulfilmentScene: Sendable {

@@ -7,7 +7,13 @@ import Store
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Where and when an order is wanted", .timeLimit(.minutes(10)))
 struct FulfilmentTests {

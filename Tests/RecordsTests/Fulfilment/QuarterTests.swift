@@ -7,7 +7,10 @@ import Store
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import Billing
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("The limit for a quarter of an hour", .timeLimit(.minutes(10)))
 struct QuarterTests {

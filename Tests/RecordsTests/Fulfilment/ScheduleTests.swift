@@ -5,7 +5,8 @@ import TestSupport
 import Testing
 import Wire
 
-@testable import Records
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("When a restaurant takes orders")
 struct ScheduleTests {

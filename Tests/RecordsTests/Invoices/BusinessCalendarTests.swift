@@ -2,7 +2,8 @@ import Foundation
 import RoomCore
 import Testing
 
-@testable import Records
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Business days and financial years")
 struct BusinessCalendarTests {

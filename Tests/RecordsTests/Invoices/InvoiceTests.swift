@@ -10,7 +10,13 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Invoices in the records", .timeLimit(.minutes(10)))
 struct InvoiceTests {

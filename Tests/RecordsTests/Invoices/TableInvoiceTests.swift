@@ -6,7 +6,11 @@ import Store
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Invoices of a table", .timeLimit(.minutes(10)))
 struct TableInvoiceTests {

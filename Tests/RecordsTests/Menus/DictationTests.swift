@@ -3,7 +3,7 @@ import RoomCore
 import Synchronization
 import Testing
 
-@testable import Records
+@testable import Dictation
 
 /// The texts are model-labelled.
 @Suite("Prompts, transcripts, and menus at hand", .timeLimit(.minutes(10)))

@@ -3,8 +3,9 @@ import Ordering
 import RoomCore
 import Testing
 
-@testable import Records
+@testable import MenuImport
 @testable import Spreadsheets
+@testable import Tenants
 
 @Suite("Menus as files")
 struct MenuExportTests {

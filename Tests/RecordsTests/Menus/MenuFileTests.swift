@@ -2,7 +2,8 @@ import Foundation
 import Ordering
 import Testing
 
-@testable import Records
+@testable import MenuImport
+@testable import RecordTypes
 
 @Suite("Menus from restaurants' files")
 struct MenuFileTests {

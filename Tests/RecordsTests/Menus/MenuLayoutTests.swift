@@ -1,7 +1,8 @@
 import Ordering
 import Testing
 
-@testable import Records
+@testable import MenuImport
+@testable import RecordTypes
 
 @Suite("The forms of restaurants' tables")
 struct MenuLayoutTests {

@@ -2,7 +2,7 @@ import Ordering
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import MenuImport
 
 @Suite("Which dishes of a file are vegetarian")
 struct MenuMarkTests {

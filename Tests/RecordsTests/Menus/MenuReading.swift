@@ -1,7 +1,8 @@
 import Ordering
 import RoomCore
 
-@testable import Records
+@testable import MenuImport
+@testable import RecordTypes
 
 extension MenuChoices {
   /// - Parameter query: such as `column=B:name`.

@@ -1,7 +1,8 @@
 import JSONText
 import Ordering
-import Records
+import RecordTypes
 import RoomCore
+import Tenants
 import Testing
 
 @Suite("Rules for menus")

@@ -2,7 +2,7 @@ import Ordering
 import RoomCore
 import Testing
 
-@testable import Records
+@testable import MenuImport
 
 @Suite("Invented dishes in the layouts of tills, allergens, and unlikely results")
 struct TillExportTests {

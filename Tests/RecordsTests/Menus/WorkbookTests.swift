@@ -3,7 +3,8 @@ import Ordering
 import RoomCore
 import Testing
 
-@testable import Records
+@testable import MenuImport
+@testable import RecordTypes
 @testable import Spreadsheets
 
 /// The files in `Workbooks` were saved by openpyxl 3.1.5 and LibreOffice 7.4.

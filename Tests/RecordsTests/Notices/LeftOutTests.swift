@@ -7,7 +7,11 @@ import StoreTesting
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("A dish that is sold out at the deadline", .timeLimit(.minutes(10)))
 struct LeftOutTests {

@@ -11,7 +11,11 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 /// Rooms and records with a clock that the test advances, a push service, and browsers that subscribe there.
 final class NoticeScene: Sendable {

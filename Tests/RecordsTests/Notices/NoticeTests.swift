@@ -9,7 +9,11 @@ import StoreTesting
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Notices, in each store", .timeLimit(.minutes(10)))
 struct NoticeTests {

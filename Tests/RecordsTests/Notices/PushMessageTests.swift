@@ -4,7 +4,9 @@ import Outgoing
 import RoomCore
 import Testing
 
-@testable import Records
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Messages to browsers")
 struct PushMessageTests {

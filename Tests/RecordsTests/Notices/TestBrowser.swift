@@ -4,7 +4,8 @@ import JSONText
 import RoomCore
 import Testing
 
-@testable import Records
+@testable import Orders
+@testable import RecordTypes
 
 /// A browser's side of a subscription: the keys, and reading messages as RFC 8291 says.
 struct TestBrowser: Sendable {

@@ -7,7 +7,13 @@ import Rooms
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 /// A restaurant with 5 % tax and a till, whose customers Asha, Ravi and Mina order together.
 struct ChangeScene {

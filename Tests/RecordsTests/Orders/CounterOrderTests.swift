@@ -4,7 +4,10 @@ import RoomCore
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import Billing
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Orders that staff take", .timeLimit(.minutes(10)))
 struct CounterOrderTests {

@@ -8,7 +8,12 @@ import StoreTesting
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Changing a line of a placed order", .timeLimit(.minutes(10)))
 struct LineChangeTests {

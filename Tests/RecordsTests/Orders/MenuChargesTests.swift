@@ -6,7 +6,13 @@ import Rooms
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("A tenant's charges", .timeLimit(.minutes(10)))
 struct MenuChargesTests {

@@ -6,7 +6,10 @@ import Rooms
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordTypes
 
 @Suite("Ticks, estimates and reasons", .timeLimit(.minutes(10)))
 struct OrderProgressTests {

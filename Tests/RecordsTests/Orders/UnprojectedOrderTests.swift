@@ -1,7 +1,12 @@
+import BackOffice
+import Billing
+import Customers
 import JSONText
 import Ordering
+import Orders
 import Outgoing
-import Records
+import RecordCore
+import RecordTypes
 import RecordsTesting
 import RoomCore
 import Rooms

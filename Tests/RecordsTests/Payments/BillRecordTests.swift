@@ -10,7 +10,13 @@ import StoreTesting
 import Synchronization
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Bills in the records", .timeLimit(.minutes(10)))
 struct BillRecordTests {

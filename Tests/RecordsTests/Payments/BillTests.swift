@@ -9,7 +9,12 @@ import StoreTesting
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Bills, in each store", .timeLimit(.minutes(10)))
 struct BillTests {

@@ -1,6 +1,7 @@
 import Testing
 
-@testable import Records
+@testable import PaymentProviders
+@testable import RecordTypes
 
 @Suite("The choice of a payment provider")
 struct PaymentProvidersTests {

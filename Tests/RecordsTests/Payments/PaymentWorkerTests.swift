@@ -12,8 +12,15 @@ import Synchronization
 import TestSupport
 import Testing
 
+@testable import BackOffice
+@testable import Billing
+@testable import BillingTests
+@testable import Customers
+@testable import Orders
 @testable import Outgoing
-@testable import Records
+@testable import PaymentProviders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Bills, their worker and a provider that fails", .timeLimit(.minutes(10)))
 struct PaymentWorkerTests {

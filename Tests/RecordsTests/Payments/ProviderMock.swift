@@ -3,7 +3,7 @@ import RoomCore
 import Synchronization
 
 @testable import Outgoing
-@testable import Records
+@testable import PaymentProviders
 
 /// Answers the requests of a provider's adapter, and remembers them.
 final class ProviderMock: Sendable {

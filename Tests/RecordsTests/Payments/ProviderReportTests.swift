@@ -2,7 +2,8 @@ import Ordering
 import Spreadsheets
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import RecordTypes
 
 @Suite("Reports that people download from payment providers")
 struct ProviderReportTests {

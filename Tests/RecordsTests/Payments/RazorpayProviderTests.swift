@@ -3,8 +3,10 @@ import Ordering
 import RoomCore
 import Testing
 
+@testable import BillingTests
 @testable import Outgoing
-@testable import Records
+@testable import PaymentProviders
+@testable import RecordTypes
 
 @Suite("Razorpay")
 struct RazorpayProviderTests {

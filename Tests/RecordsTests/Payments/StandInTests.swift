@@ -7,7 +7,9 @@ import RoomCore
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import PaymentProviders
+@testable import RecordCore
+@testable import RecordTypes
 
 /// A server in `Tests/Payments` that stands in for a provider. It refuses what the provider's own package does not know.
 private struct StandIn {

@@ -3,7 +3,9 @@ import Ordering
 import RoomCore
 import Testing
 
-@testable import Records
+@testable import BillingTests
+@testable import PaymentProviders
+@testable import RecordTypes
 
 @Suite("Messages from Stripe")
 struct StripeMessageTests {

@@ -2,8 +2,10 @@ import Ordering
 import RoomCore
 import Testing
 
+@testable import BillingTests
 @testable import Outgoing
-@testable import Records
+@testable import PaymentProviders
+@testable import RecordTypes
 
 @Suite("Requests to Stripe")
 struct StripeProviderTests {

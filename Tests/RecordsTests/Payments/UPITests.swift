@@ -1,7 +1,11 @@
 import Ordering
 import Testing
 
-@testable import Records
+@testable import Orders
+@testable import PaymentProviders
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("UPI")
 struct UPITests {

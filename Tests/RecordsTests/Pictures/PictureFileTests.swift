@@ -2,7 +2,9 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import Images
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Files of pictures")
 struct PictureFileTests {

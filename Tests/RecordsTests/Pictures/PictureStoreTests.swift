@@ -7,7 +7,12 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Images
+@testable import MenuImport
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 @Suite("Pictures in the store", .timeLimit(.minutes(10)))
 struct PictureStoreTests {

@@ -6,7 +6,12 @@ import Store
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import Billing
+@testable import BillingTests
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 /// A restaurant in which guests and staff do anything that changes a sale.
 struct RandomDay {

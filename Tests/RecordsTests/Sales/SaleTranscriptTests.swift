@@ -5,7 +5,7 @@ import StoreTesting
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import RecordTypes
 
 @Suite("Transcripts of seeded days", .timeLimit(.minutes(10)))
 struct SaleTranscriptTests {

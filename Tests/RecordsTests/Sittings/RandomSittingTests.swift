@@ -6,7 +6,11 @@ import Store
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Sittings to which anything happens in any order", .timeLimit(.minutes(10)))
 struct RandomSittingTests {

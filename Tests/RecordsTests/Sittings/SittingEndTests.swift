@@ -4,7 +4,10 @@ import RoomCore
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import Billing
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("How a sitting ends, and what comes too late for it", .timeLimit(.minutes(10)))
 struct SittingEndTests {

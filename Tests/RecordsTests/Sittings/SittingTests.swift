@@ -6,7 +6,12 @@ import Store
 import StoreTesting
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("The rounds of a sitting, and its one bill", .timeLimit(.minutes(10)))
 struct SittingTests {

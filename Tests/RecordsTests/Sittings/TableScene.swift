@@ -10,7 +10,13 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Records
+@testable import BackOffice
+@testable import Billing
+@testable import Customers
+@testable import Orders
+@testable import RecordCore
+@testable import RecordTypes
+@testable import Tenants
 
 /// Table 4 of a restaurant, with a clock that the test advances. A guest's name is the secret of their browser.
 struct TableScene: Sendable {

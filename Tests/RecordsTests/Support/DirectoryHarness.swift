@@ -1,6 +1,8 @@
+import BackOffice
 import Foundation
 import Ordering
-import Records
+import RecordCore
+import RecordTypes
 import RoomCore
 import Store
 import StoreTesting

@@ -1,7 +1,8 @@
 import Outgoing
 import Store
 
-@testable import Records
+@testable import Customers
+@testable import RecordCore
 
 extension DeliveryQueue {
   /// Claims up to `count` deliveries of each lane, for a minute.

@@ -1,10 +1,11 @@
+import BackOffice
 import Foundation
 import Logging
 import NIOCore
 import NIOPosix
 import Ordering
 import Outgoing
-import Records
+import RecordCore
 import RoomCore
 import Store
 import StoreTesting

@@ -3,7 +3,8 @@ import Outgoing
 import RoomCore
 import Testing
 
-@testable import Records
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Addresses and secrets of webhooks")
 struct WebhookAddressTests {

@@ -7,7 +7,8 @@ import StoreTesting
 import Synchronization
 import Testing
 
-@testable import Records
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Records of webhooks, in each store", .timeLimit(.minutes(10)))
 struct WebhookTests {

@@ -9,8 +9,12 @@ import Synchronization
 import TestSupport
 import Testing
 
+@testable import Billing
+@testable import Customers
+@testable import Orders
 @testable import Outgoing
-@testable import Records
+@testable import RecordCore
+@testable import RecordTypes
 
 @Suite("Sending webhooks, in each store", .timeLimit(.minutes(10)))
 struct WebhookWorkerTests {

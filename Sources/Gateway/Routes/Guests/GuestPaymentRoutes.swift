@@ -1,7 +1,12 @@
+import Billing
 import Hummingbird
 import Ordering
-import Records
+import Orders
+import PaymentProviders
+import RecordCore
+import RecordTypes
 import RoomCore
+import Tenants
 
 /// Bills for participants: what they owe, how they pay it, and what the host decides.
 struct GuestPaymentRoutes: Sendable {

@@ -1,11 +1,16 @@
 import Assistant
+import Billing
+import Customers
 import HTTPTypes
 import Hummingbird
 import JSONText
 import Ordering
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
 import Rooms
+import Tenants
 
 /// Guests and invitations.
 ///

@@ -1,7 +1,8 @@
 import HTTPTypes
 import Hummingbird
 import JSONText
-import Records
+import Orders
+import RecordTypes
 import RoomCore
 
 /// Subscriptions of participants' and customers' browsers, and the host's reminder.

@@ -1,9 +1,12 @@
 import Assistant
+import Billing
+import Customers
 import HTTPTypes
 import Hummingbird
 import JSONText
 import Ordering
-import Records
+import Orders
+import RecordCore
 import RoomCore
 import Rooms
 

@@ -1,9 +1,13 @@
+import Billing
 import HTTPTypes
 import Hummingbird
 import JSONText
 import Ordering
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
+import Tenants
 
 /// What becomes of an order after its cart: staff's own orders, ticks, estimates and changes, and what guests see of them.
 struct ChangeRoutes: Sendable {

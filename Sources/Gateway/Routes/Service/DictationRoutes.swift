@@ -1,10 +1,15 @@
+import BackOffice
+import Dictation
 import HTTPTypes
 import Hummingbird
 import JSONText
 import Ordering
+import Orders
 import Outgoing
-import Records
+import RecordCore
+import RecordTypes
 import RoomCore
+import Tenants
 import Understanding
 
 /// Orders that people say or type, and the menu's search. Nothing here changes an order.

@@ -2,8 +2,11 @@ import HTTPTypes
 import Hummingbird
 import JSONText
 import Ordering
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
+import Tenants
 
 /// Where and when an order is wanted, and pausing orders.
 struct FulfilmentRoutes: Sendable {

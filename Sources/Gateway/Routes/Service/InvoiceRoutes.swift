@@ -1,9 +1,15 @@
+import BackOffice
+import Billing
 import Hummingbird
 import JSONText
+import MenuImport
 import NIOCore
 import Ordering
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
+import Tenants
 
 /// Invoices and credit notes, for guests and for staff, and the figures that they add up to.
 struct InvoiceRoutes: Sendable {

@@ -1,7 +1,11 @@
+import Billing
 import Hummingbird
 import JSONText
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
+import Tenants
 
 /// The sittings at tables, for their guests and for staff.
 struct SittingRoutes: Sendable {

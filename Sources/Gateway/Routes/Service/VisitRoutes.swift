@@ -1,7 +1,9 @@
 import HTTPTypes
 import Hummingbird
 import JSONText
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
 
 /// What a browser has ordered before, and with whom. The browser's secret is the bearer token.

@@ -1,9 +1,12 @@
+import BackOffice
 import HTTPTypes
 import Hummingbird
 import JSONText
 import Ordering
-import Records
+import RecordCore
+import RecordTypes
 import RoomCore
+import Tenants
 
 /// Setting a restaurant up in the browser: the links that operators make, their use, and the checklist.
 ///

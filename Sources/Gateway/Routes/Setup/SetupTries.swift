@@ -1,6 +1,6 @@
 import HTTPTypes
 import Hummingbird
-import Records
+import RecordTypes
 import RoomCore
 import Rooms
 

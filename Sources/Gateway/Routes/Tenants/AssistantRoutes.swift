@@ -1,9 +1,11 @@
 import Assistant
+import BackOffice
+import Billing
 import HTTPTypes
 import Hummingbird
 import JSONText
 import Ordering
-import Records
+import RecordTypes
 import RoomCore
 
 /// The assistant over HTTP, for a tenant's servers: tool declarations, sessions and calls.

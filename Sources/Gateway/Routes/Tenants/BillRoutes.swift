@@ -1,7 +1,11 @@
+import Billing
 import Hummingbird
 import JSONText
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
+import Tenants
 
 /// Bills and the settings of payments, for a tenant's staff.
 struct BillRoutes: Sendable {

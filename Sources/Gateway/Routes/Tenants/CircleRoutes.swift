@@ -1,7 +1,10 @@
+import Customers
 import HTTPTypes
 import Hummingbird
 import Ordering
-import Records
+import Orders
+import RecordCore
+import Tenants
 
 /// The circles of a tenant's customers.
 struct CircleRoutes: Sendable {

@@ -1,9 +1,13 @@
+import Billing
 import HTTPTypes
 import Hummingbird
 import JSONText
 import Ordering
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
+import Tenants
 
 /// Collaborative orders over HTTP. Changes go to the order's room, on whichever node it is.
 ///

@@ -1,11 +1,16 @@
 import Assistant
+import BackOffice
+import Customers
 import HTTPTypes
 import Hummingbird
 import JSONText
 import Ordering
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
 import Rooms
+import Tenants
 
 /// A tenant's customers, with their personal data and their links.
 struct CustomerRoutes: Sendable {

@@ -2,7 +2,8 @@ import HTTPTypes
 import Hummingbird
 import JSONText
 import NIOCore
-import Records
+import RecordCore
+import Tenants
 
 /// A tenant's events as a stream of server-sent events (WHATWG HTML, section 9.2).
 struct EventRoutes: Sendable {

@@ -1,7 +1,10 @@
 import HTTPTypes
 import Hummingbird
+import MenuImport
 import Ordering
-import Records
+import RecordCore
+import RecordTypes
+import Tenants
 
 /// A tenant's menu over HTTP, under `/v1/tenants/{tenant}/menu`.
 struct MenuRoutes: Sendable {

@@ -1,8 +1,12 @@
+import Billing
 import HTTPTypes
 import Hummingbird
 import Ordering
-import Records
+import Orders
+import RecordCore
+import RecordTypes
 import RoomCore
+import Tenants
 
 /// A tenant's placed orders.
 struct OrderRoutes: Sendable {

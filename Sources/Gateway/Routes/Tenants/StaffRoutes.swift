@@ -1,7 +1,9 @@
 import HTTPTypes
 import Hummingbird
 import JSONText
-import Records
+import RecordCore
+import RecordTypes
+import Tenants
 
 /// A tenant's staff: who they are, how they sign in, and what they have done.
 ///

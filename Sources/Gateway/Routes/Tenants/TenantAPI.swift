@@ -1,5 +1,5 @@
 import Hummingbird
-import Records
+import Orders
 import Rooms
 
 /// All routes that need the records.

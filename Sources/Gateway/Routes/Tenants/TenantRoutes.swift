@@ -1,6 +1,8 @@
 import Hummingbird
 import Ordering
-import Records
+import RecordCore
+import RecordTypes
+import Tenants
 
 /// Tenants, their API keys and their settings. All but the settings are for operators.
 struct TenantRoutes: Sendable {

@@ -1,7 +1,8 @@
 import HTTPTypes
 import Hummingbird
 import Outgoing
-import Records
+import RecordCore
+import RecordTypes
 
 /// A tenant's webhooks and their deliveries.
 struct WebhookRoutes: Sendable {

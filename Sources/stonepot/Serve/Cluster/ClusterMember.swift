@@ -5,7 +5,7 @@ import Link
 import Logging
 import Membership
 import NIOCore
-import Records
+import RecordCore
 import RoomCore
 import Rooms
 import ServiceLifecycle

@@ -1,7 +1,8 @@
+import BackOffice
 import Gateway
 import Link
 import Membership
-import Records
+import RecordCore
 import RoomCore
 import Rooms
 import ServiceLifecycle

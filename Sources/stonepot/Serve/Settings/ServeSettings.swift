@@ -1,5 +1,6 @@
 import ArgumentParser
 import Configuration
+import Dictation
 import Foundation
 import Gateway
 import Link
@@ -7,7 +8,6 @@ import Logging
 import Membership
 import Ordering
 import Outgoing
-import Records
 import RoomCore
 import Rooms
 

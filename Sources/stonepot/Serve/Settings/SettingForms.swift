@@ -4,7 +4,7 @@ import Gateway
 import Link
 import Membership
 import Ordering
-import Records
+import RecordTypes
 
 /// Parses and normalizes single settings. Values that could never match are refused, with the option's name.
 enum SettingForms {

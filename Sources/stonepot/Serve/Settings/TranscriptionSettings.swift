@@ -1,9 +1,9 @@
 import ArgumentParser
 import Configuration
+import Dictation
 import Foundation
 import Link
 import Outgoing
-import Records
 
 /// The options for turning speech into text; see docs/dictation.md.
 struct TranscriptionOptions: ParsableArguments {

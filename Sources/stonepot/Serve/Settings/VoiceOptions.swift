@@ -1,7 +1,7 @@
 import ArgumentParser
+import BackOffice
 import Configuration
 import Link
-import Records
 import Voice
 
 /// The options for conversations; see docs/voice.md.

@@ -1,0 +1,252 @@
+package import JSONText
+import Ordering
+package import RecordTypes
+package import RoomCore
+
+extension OrderBill {
+  /// A payment of all that a participant owes. Who asks again gets the same one, so that nobody pays twice by mistake.
+  ///
+  /// - Parameters:
+  ///   - id: for a new payment.
+  ///   - isTest: whether the provider's keys are for tests.
+  /// - Throws: `nothing_owed`.
+  package mutating func beginPayment(
+    by person: ParticipantID, with method: PaymentMethod, id: String, isTest: Bool = false, at now: Timestamp
+  ) throws(RecordRejection) -> Payment {
+    let owed = owed(by: person)
+    guard owed > .zero else { throw RecordRejection(.nothingOwed, "there is nothing to pay for this participant") }
+    // Live keys do not find the page of a test.
+    for test in payments where test.method == method && test.isTest && !isTest && test.status == .open {
+      try changePayment(test.id, at: now) { $0.end() }
+    }
+    if let known = openPayment(by: person, method, at: now) { return known }
+    let payment = Payment(
+      id: id, participant: person, method: method, amount: owed, status: .open,
+      askAt: method.hasProvider ? now.advanced(by: Self.firstQuestion) : nil, isTest: isTest, createdAt: now,
+      updatedAt: now)
+    payments.append(payment)
+    return payment
+  }
+
+  /// Later than most messages come.
+  static let firstQuestion = Duration.seconds(60)
+
+  /// The payment with which a participant can pay what they owe now.
+  package func openPayment(by person: ParticipantID, _ method: PaymentMethod, at now: Timestamp) -> Payment? {
+    payments.last { payment in
+      payment.participant == person && payment.method == method && payment.amount == owed(by: person)
+        && [.open, .claimed].contains(payment.status) && !payment.isTooOld(at: now)
+    }
+  }
+
+  /// - Throws: `payment_not_found`.
+  package func payment(_ id: String) throws(RecordRejection) -> Payment {
+    guard let payment = payments.first(where: { $0.id == id }) else {
+      throw RecordRejection(.paymentNotFound, "there is no such payment")
+    }
+    return payment
+  }
+
+  package mutating func changePayment(
+    _ id: String, at now: Timestamp, _ change: (inout Payment) throws(RecordRejection) -> Void
+  ) throws(RecordRejection) {
+    guard let index = payments.firstIndex(where: { $0.id == id }) else {
+      throw RecordRejection(.paymentNotFound, "there is no such payment")
+    }
+    var payment = payments[index]
+    try change(&payment)
+    if payment != payments[index] { payment.updatedAt = now }
+    payments[index] = payment
+  }
+
+  /// The guest says that they have paid, with the bank's reference.
+  package mutating func claim(_ id: String, reference: String, at now: Timestamp) throws(RecordRejection) {
+    try changePayment(id, at: now) { payment throws(RecordRejection) in
+      guard payment.method == .upi, payment.status != .paid else {
+        throw RecordRejection(.invalidTransition, "only an open UPI payment has a reference")
+      }
+      payment.reference = reference
+      payment.status = .claimed
+    }
+  }
+
+  /// Staff have found the money of a UPI payment.
+  package mutating func confirm(_ id: String, at now: Timestamp) throws(RecordRejection) {
+    let payment = try payment(id)
+    guard !payment.method.hasProvider else {
+      throw RecordRejection(.invalidTransition, "the provider confirms this payment")
+    }
+    guard !entries.contains(where: { $0.cause == "payment/\(id)/back" }) else {
+      throw RecordRejection(.invalidTransition, "this payment was taken back; begin another one")
+    }
+    guard payment.status != .paid else { return }
+    try changePayment(id, at: now) { $0.status = .paid }
+    post(
+      .payment, "payment/\(id)", payment.amount, from: .person(payment.participant), to: .money(payment.method), at: now
+    )
+  }
+
+  /// Staff have not found the money, or have confirmed it by mistake.
+  package mutating func reject(_ id: String, at now: Timestamp) throws(RecordRejection) {
+    let payment = try payment(id)
+    guard !payment.method.hasProvider else {
+      throw RecordRejection(.invalidTransition, "the provider decides about this payment")
+    }
+    guard !refunds.contains(where: { $0.payment == id && $0.status == .done }) else {
+      throw RecordRejection(.invalidTransition, "this payment was paid back")
+    }
+    if payment.status == .paid {
+      post(
+        .payment, "payment/\(id)/back", payment.amount, from: .money(payment.method), to: .person(payment.participant),
+        at: now)
+    }
+    try changePayment(id, at: now) { $0.status = .ended }
+  }
+
+  /// Staff have taken what a participant owes.
+  ///
+  /// - Parameters:
+  ///   - amount: in major units; nil: what is owed now.
+  ///   - id: for the payment. A retry has the same one, and does not take the money twice.
+  /// - Throws: `nothing_owed`, `amount_changed`, or `idempotency_conflict` if the id is that of another payment.
+  package mutating func take(
+    _ amount: DecimalNumber? = nil, from person: ParticipantID, in method: PaymentMethod, id: String, at now: Timestamp
+  ) throws(RecordRejection) {
+    if let known = payments.first(where: { $0.id == id }) {
+      guard known.participant == person, known.method == method else {
+        throw RecordRejection(otherRequest: "a payment")
+      }
+      return
+    }
+    let owed = owed(by: person)
+    if let amount, amount.scaled(byDigits: currency.minorDigits) != owed.minorUnits {
+      throw RecordRejection(.amountChanged, "this participant now owes \(currency.text(of: owed))")
+    }
+    // What the guest has begun has another id, by which a retry would not be known.
+    for other in payments where other.participant == person && other.status == .open && !other.method.hasProvider {
+      try changePayment(other.id, at: now) { $0.status = .ended }
+    }
+    let payment = try beginPayment(by: person, with: method, id: id, at: now)
+    try confirm(payment.id, at: now)
+  }
+
+  /// Staff have taken all that is owed, except by those whose UPI payment waits to be checked.
+  ///
+  /// - Throws: as `take`.
+  package mutating func takeAll(
+    _ amount: DecimalNumber? = nil, in method: PaymentMethod, id: String, at now: Timestamp
+  ) throws(RecordRejection) {
+    func own(_ person: ParticipantID) -> String { shortDigest("\(id)\n\(person)") }
+    if let known = payments.first(where: { $0.id == id || $0.id == own($0.participant) }) {
+      guard known.id != id, known.method == method else { throw RecordRejection(otherRequest: "a payment") }
+      return
+    }
+    let owing = people.filter { person in
+      owed(by: person) > .zero && !payments.contains { $0.participant == person && $0.status == .claimed }
+    }
+    guard !owing.isEmpty else { throw RecordRejection(.nothingOwed, "there is nothing to pay") }
+    try require(amount, is: owing.reduce(.zero) { $0 + owed(by: $1) }, in: currency, of: "bill")
+    for person in owing { try take(from: person, in: method, id: own(person), at: now) }
+  }
+
+  /// A provider confirms a payment.
+  ///
+  /// - Parameters:
+  ///   - checkout: the provider's page, which belongs to a payment of this bill.
+  ///   - reference: the provider's id of the payment.
+  ///   - isAnswer: whether the provider has told all about the page. A message leaves out refunds.
+  mutating func paid(
+    at checkout: String, _ reference: String, _ amount: Money, fee: Money?, isAnswer: Bool = true, at now: Timestamp
+  ) throws(RecordRejection) {
+    guard var payment = payments.first(where: { $0.checkout == checkout }) else { return }
+    let cause = "\(payment.method.rawValue)/\(reference)"
+    if payment.status == .paid, payment.reference != reference {
+      // Somebody has paid twice on the same page.
+      let id = shortDigest(cause)
+      if let known = payments.first(where: { $0.id == id }) {
+        payment = known
+      } else {
+        payment = Payment(
+          id: id, participant: payment.participant, method: payment.method, amount: amount, status: .open,
+          isTest: payment.isTest, createdAt: now, updatedAt: now)
+        payments.append(payment)
+      }
+    }
+    try changePayment(payment.id, at: now) { payment in
+      if isAnswer, fee != nil {
+        payment.askAt = nil
+      } else if payment.status != .paid, payment.checkout != nil {
+        payment.askAt = payment.askAt ?? now.advanced(by: Self.firstQuestion)
+      }
+      // The ledger keeps the first amount, in which earlier releases have included a fee that the payer has borne.
+      if payment.status != .paid { payment.amount = amount }
+      payment.status = .paid
+      payment.reference = reference
+    }
+    let method = Account.money(payment.method)
+    post(.payment, cause, amount, from: .person(payment.participant), to: method, at: now)
+    if let fee { postSigned(.fee, "\(cause)/fee", fee, from: method, to: .fees, at: now) }
+  }
+
+  /// A provider confirms a payment in another currency than the bill's. It does not count, and staff must know of it.
+  mutating func paid(
+    at checkout: String, _ reference: String, _ amount: Money, in other: Currency, at now: Timestamp
+  ) throws(RecordRejection) {
+    guard let payment = payments.first(where: { $0.checkout == checkout }),
+      !incidents.contains(where: { $0.reference == reference })
+    else { return }
+    incidents.append(
+      Incident(
+        id: shortDigest("\(payment.method.rawValue)/\(reference)"), kind: .otherCurrency, payment: payment.id,
+        amount: amount, currency: other, reference: reference))
+    guard payment.status != .paid else { return }
+    try changePayment(payment.id, at: now) { payment in
+      payment.end()
+      payment.reference = reference
+    }
+  }
+
+  /// Lets a worker close the providers' pages whose money has been needed until this change. A refund costs their fee.
+  ///
+  /// - Parameter delay: how long the change can be taken back.
+  mutating func closePages(since old: OrderBill, at now: Timestamp, delay: Duration) {
+    let time = now.advanced(by: delay)
+    for (index, payment) in payments.enumerated()
+    where payment.status == .open && payment.checkout != nil && old.needsMoney(from: payment.participant)
+      && !needsMoney(from: payment.participant)
+    {
+      payments[index].askAt = time
+    }
+  }
+
+  /// The next question comes after as long as the payment is old, and after a day none.
+  package mutating func postponeQuestion(
+    _ id: String, at now: Timestamp, until limit: Duration
+  ) throws(RecordRejection) {
+    try changePayment(id, at: now) { payment in
+      let age = Duration.milliseconds(now.millis - payment.createdAt.millis)
+      payment.askAt = age < limit ? now.advanced(by: max(age, .seconds(60))) : nil
+      if age >= limit, payment.status == .open { payment.status = .ended }
+    }
+  }
+
+  /// Nobody can pay at this checkout any more.
+  mutating func ended(at checkout: String, at now: Timestamp) throws(RecordRejection) {
+    for payment in payments where payment.checkout == checkout && payment.status == .open {
+      try changePayment(payment.id, at: now) { $0.end() }
+    }
+  }
+}
+
+extension Payment {
+  fileprivate mutating func end() {
+    status = .ended
+    askAt = nil
+  }
+
+  /// Whether the provider's page is closed, or would close too soon because it was never created.
+  fileprivate func isTooOld(at now: Timestamp) -> Bool {
+    let time = checkout == nil ? CheckoutRequest.latestStart : CheckoutRequest.openTime
+    return method.hasProvider && now >= createdAt.advanced(by: time)
+  }
+}

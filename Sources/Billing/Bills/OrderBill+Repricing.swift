@@ -1,0 +1,51 @@
+import Ordering
+import RoomCore
+
+extension OrderBill {
+  /// The shares of the order have changed. `settle` then sends back what was paid too much.
+  ///
+  /// A lower share is first taken off what the participant pays, and then off what the host has taken over for them. A
+  /// higher one is the participant's: the host has only agreed to what was owed then.
+  ///
+  /// - Parameters:
+  ///   - differences: by participant, who may be new to the bill. No share of the order may become negative.
+  ///   - cause: unique in this bill. The same cause changes nothing again.
+  mutating func reprice(by differences: [ParticipantID: Money], cause: String, at now: Timestamp) {
+    beforeWriteOff(at: now) { $0.changeDues(by: differences, cause: cause, at: now) }
+  }
+
+  /// Replaces a long ledger in which no money has moved with each person's net due and cover. Otherwise each change of a
+  /// large table's split would make all later ones slower.
+  mutating func compactLedger(at now: Timestamp) {
+    guard entries.count > Self.maxUncompactedEntries, !hasMovedMoney else { return }
+    let (old, cause) = (self, "\(id)/compacted/\(version)")
+    entries = []
+    for person in old.people {
+      postSigned(.due, "\(cause)/due/\(person)", old.due(of: person), from: .sales, to: .person(person), at: now)
+    }
+    for person in old.people {
+      let cover = old.share(of: person) - old.due(of: person)
+      postSigned(.cover, "\(cause)/cover/\(person)", cover, from: .person(host), to: .person(person), at: now)
+    }
+  }
+
+  /// Whether this bill's ledger replaces that of `old`, instead of continuing it.
+  package func isCompaction(of old: OrderBill) -> Bool {
+    !old.hasMovedMoney && !entries.starts(with: old.entries.prefix(1))
+  }
+
+  private var hasMovedMoney: Bool { entries.contains { $0.kind != .due && $0.kind != .cover } }
+
+  private static let maxUncompactedEntries = 300
+
+  private mutating func changeDues(by differences: [ParticipantID: Money], cause: String, at now: Timestamp) {
+    let changed = differences.sorted { $0.key < $1.key }
+    for (person, difference) in changed {
+      postSigned(.due, "\(cause)/due/\(person)", difference, from: .sales, to: .person(person), at: now)
+    }
+    for (person, _) in changed where person != host {
+      let back = min(.zero - share(of: person), covered(for: person), share(of: host))
+      post(.cover, "\(cause)/uncover/\(person)", back, from: .person(host), to: .person(person), at: now)
+    }
+  }
+}

@@ -1,0 +1,302 @@
+package import Ordering
+package import RecordTypes
+package import RoomCore
+
+/// The money of a final order: what each participant owes and has paid, and what goes back.
+///
+/// Methods only change this value. `Sale.changeBill` calls `settle` after each change.
+package struct OrderBill: Versioned, Equatable, Sendable {
+  package enum Status: String, Sendable, CaseIterable {
+    case open
+    /// Nobody owes anything.
+    case settled
+    /// Nobody has to pay any more.
+    case cancelled
+  }
+
+  /// That of the collaborative order, or of the sitting.
+  package let id: String
+  package let tenant: TenantID
+  package let room: RoomID
+  package let currency: Currency
+  package let host: ParticipantID
+  package let terms: PaymentTerms
+  package internal(set) var status = Status.open
+  package internal(set) var vouchedAt: Timestamp?
+  /// When the kitchen got the order.
+  package internal(set) var placedAt: Timestamp?
+  /// When something happens to unpaid shares; nil if nothing does.
+  package internal(set) var dueAt: Timestamp?
+  package internal(set) var entries: [LedgerEntry] = []
+  package internal(set) var payments: [Payment] = []
+  package internal(set) var refunds: [Refund] = []
+  package internal(set) var incidents: [Incident] = []
+  package let createdAt: Timestamp
+  package var updatedAt: Timestamp
+  package var version: Int64 = 1
+
+  package init(
+    id: String, tenant: TenantID, room: RoomID, currency: Currency, host: ParticipantID, terms: PaymentTerms,
+    status: Status = .open, vouchedAt: Timestamp? = nil, placedAt: Timestamp? = nil, dueAt: Timestamp? = nil,
+    incidents: [Incident] = [], createdAt: Timestamp, updatedAt: Timestamp, version: Int64 = 1
+  ) {
+    self.id = id
+    self.tenant = tenant
+    self.room = room
+    self.currency = currency
+    self.host = host
+    self.terms = terms
+    self.status = status
+    self.vouchedAt = vouchedAt
+    self.placedAt = placedAt
+    self.dueAt = dueAt
+    self.incidents = incidents
+    self.createdAt = createdAt
+    self.updatedAt = updatedAt
+    self.version = version
+  }
+}
+
+extension OrderBill {
+  /// - Returns: nil if there is nothing to pay.
+  package init?(
+    of order: CollaborativeOrderRecord, _ shares: [Share], in currency: Currency, host: ParticipantID,
+    terms: PaymentTerms, at now: Timestamp
+  ) {
+    guard shares.contains(where: { $0.amount > .zero }) else { return nil }
+    self.init(
+      id: order.id, tenant: order.tenant, room: order.room, currency: currency, host: host, terms: terms,
+      dueAt: now.advanced(by: terms.time), createdAt: now, updatedAt: now)
+    for share in shares {
+      post(.due, "\(id)/due/\(share.participant)", share.amount, from: .sales, to: .person(share.participant), at: now)
+    }
+  }
+
+  /// Completes a stored bill with what other tables have of it.
+  package mutating func load(_ parts: (entries: [LedgerEntry], payments: [Payment], refunds: [Refund])) {
+    (entries, payments, refunds) = parts
+  }
+
+  // MARK: The ledger
+
+  /// Moves an amount between two accounts.
+  ///
+  /// - Returns: false if this cause was written before.
+  @discardableResult
+  mutating func post(
+    _ kind: LedgerEntry.Kind, _ cause: String, _ amount: Money, from: Account, to: Account, at now: Timestamp
+  ) -> Bool {
+    guard amount > .zero, from != to, !entries.contains(where: { $0.cause == cause }) else { return false }
+    entries += [
+      LedgerEntry(cause: cause, kind: kind, account: to, amount: amount, at: now),
+      LedgerEntry(cause: cause, kind: kind, account: from, amount: .zero - amount, at: now),
+    ]
+    return true
+  }
+
+  /// Moves a negative amount the other way.
+  mutating func postSigned(
+    _ kind: LedgerEntry.Kind, _ cause: String, _ amount: Money, from: Account, to: Account, at now: Timestamp
+  ) {
+    post(kind, cause, amount, from: from, to: to, at: now)
+    post(kind, cause, .zero - amount, from: to, to: from, at: now)
+  }
+
+  package func sum(_ isCounted: (LedgerEntry) -> Bool) -> Money {
+    entries.reduce(.zero) { isCounted($1) ? $0 + $1.amount : $0 }
+  }
+
+  /// Everybody who had to pay or has paid.
+  package var people: [ParticipantID] {
+    entries.reduce(into: []) { people, entry in
+      if case .person(let person) = entry.account, !people.contains(person) { people.append(person) }
+    }
+  }
+
+  /// What a participant has to pay in all, with what they cover for others.
+  package func share(of person: ParticipantID) -> Money {
+    sum { $0.account == .person(person) && [.due, .cover, .correction].contains($0.kind) }
+  }
+
+  /// A participant's share by the order, before covers and corrections.
+  func due(of person: ParticipantID) -> Money { sum { $0.kind == .due && $0.account == .person(person) } }
+
+  /// What a participant has paid and not got back.
+  package func paid(by person: ParticipantID) -> Money {
+    .zero - sum { $0.account == .person(person) && [.payment, .refund].contains($0.kind) }
+  }
+
+  /// What a participant has got back.
+  package func refunded(to person: ParticipantID) -> Money {
+    sum { $0.account == .person(person) && $0.kind == .refund }
+  }
+
+  package func owed(by person: ParticipantID) -> Money { max(.zero, share(of: person) - paid(by: person)) }
+
+  package var owed: Money { people.reduce(.zero) { $0 + owed(by: $1) } }
+
+  /// Who has taken over somebody's share.
+  package func coverer(of person: ParticipantID) -> ParticipantID? {
+    sum { $0.kind == .cover && $0.account == .person(person) } < .zero ? host : nil
+  }
+
+  /// How much of the host's share is this participant's.
+  func covered(for person: ParticipantID) -> Money {
+    let waived = sum { $0.account == .person(host) && $0.cause.hasSuffix(Self.mark(for: person)) }
+    return max(.zero, waived - sum { $0.kind == .cover && $0.account == .person(person) })
+  }
+
+  /// Ends the cause of a change to the host's share that is about another participant's order.
+  private static func mark(for person: ParticipantID) -> String { "/for/\(person)" }
+
+  /// Whether money from this participant would count. Otherwise it would only be sent back.
+  package func needsMoney(from person: ParticipantID) -> Bool {
+    owed(by: person) > .zero || covered(for: person) > .zero && owed(by: host) > .zero
+  }
+
+  /// What the restaurant keeps if all shares are paid, before fees.
+  var earned: Money { .zero - sum { $0.account == .sales } }
+
+  // MARK: What the host may do
+
+  /// The host takes over unpaid shares.
+  ///
+  /// - Parameter person: nil for everybody's.
+  package mutating func cover(_ person: ParticipantID? = nil, at now: Timestamp) {
+    for other in people where other != host && (person == nil || person == other) {
+      post(
+        .cover, "\(id)/cover/\(version)/\(other)", owed(by: other), from: .person(other), to: .person(host), at: now)
+    }
+  }
+
+  /// The kitchen begins, and unpaid shares become the host's in the end.
+  package mutating func vouch(at now: Timestamp) throws(RecordRejection) {
+    guard terms.start == .vouched else {
+      throw RecordRejection(.invalidTransition, "this restaurant's kitchen does not begin because somebody vouches")
+    }
+    if vouchedAt == nil { vouchedAt = now }
+  }
+
+  // MARK: Cancelling
+
+  /// Nobody has to pay any more. `settle` then sends everybody's money back.
+  package mutating func cancel(at now: Timestamp) {
+    let cause = "\(id)/cancelled/\(version)"
+    beforeWriteOff(at: now) { bill in
+      for person in bill.people { bill.waive(bill.share(of: person), of: person, cause, at: now) }
+    }
+    dueAt = nil
+  }
+
+  /// Takes back a part of the bill because a placed order was cancelled.
+  ///
+  /// - Parameter person: who has to pay this order; nil if it is everybody's.
+  mutating func waive(order: PlacedOrder, of person: ParticipantID?, at now: Timestamp) {
+    beforeWriteOff(at: now) { $0.waiveShares(in: order, of: person, at: now) }
+  }
+
+  private mutating func waiveShares(in order: PlacedOrder, of person: ParticipantID?, at now: Timestamp) {
+    let cause = "\(order.id)/cancelled/\(version)"
+    var rest = order.total
+    // What the host pays for others is not cancelled with the host's own order.
+    let others = person == host ? people.reduce(Money.zero) { $0 + covered(for: $1) } : .zero
+    for payer in person.map({ [$0] }) ?? people {
+      let part = min(rest, share(of: payer) - others)
+      if waive(part, of: payer, cause, at: now) { rest -= part }
+    }
+    guard let person else { return }
+    post(
+      .correction, "\(cause)\(Self.mark(for: person))", min(rest, covered(for: person), share(of: host)),
+      from: .person(host), to: .sales, at: now)
+  }
+
+  /// A cancelled order counts again.
+  ///
+  /// - Parameter person: who has to pay this order; nil if it is everybody's.
+  mutating func restore(order: PlacedOrder, of person: ParticipantID?, at now: Timestamp) {
+    for payer in people {
+      let waived = sum { $0.account == .person(payer) && $0.cause.hasPrefix("\(order.id)/cancelled/") }
+      let mark = person.flatMap { $0 == payer ? nil : Self.mark(for: $0) } ?? ""
+      post(
+        .correction, "\(order.id)/cancelled/\(version)/\(payer)/back\(mark)", .zero - waived, from: .sales,
+        to: .person(payer), at: now)
+    }
+  }
+
+  @discardableResult
+  private mutating func waive(
+    _ amount: Money, of person: ParticipantID, _ cause: String, at now: Timestamp
+  ) -> Bool {
+    post(.correction, "\(cause)/\(person)", amount, from: .person(person), to: .sales, at: now)
+  }
+
+  // MARK: Time
+
+  /// Decides about shares that are not paid in time.
+  ///
+  /// - Parameter isCertain: whether the providers have told about all open payments.
+  mutating func expire(at now: Timestamp, isCertain: Bool = true) {
+    guard let end = dueAt, end <= now else { return }
+    // Nobody could pay while the servers were down.
+    if end.advanced(by: Self.longestDelay) < now {
+      dueAt = now.advanced(by: terms.time)
+      return
+    }
+    // Nobody loses their order because staff have not looked yet, or a provider does not answer.
+    if !isCertain || payments.contains(where: { $0.isUnderReview(at: now) }) {
+      dueAt = now.advanced(by: Self.patience)
+      return
+    }
+    let late = people.filter { hasDeadline($0) }
+    guard !late.isEmpty else {
+      dueAt = nil
+      return
+    }
+    if placedAt == nil, terms.unpaid == .cancel || late == [host] { return cancel(at: now) }
+    for person in late { cover(person, at: now) }
+    // The host has the same time again.
+    dueAt = placedAt == nil ? now.advanced(by: terms.time) : nil
+  }
+
+  /// Who has chosen the till pays when they get there.
+  package func paysAtTill(_ person: ParticipantID) -> Bool {
+    payments.contains { $0.participant == person && $0.method == .cash && $0.status == .open }
+  }
+
+  package func hasDeadline(_ person: ParticipantID) -> Bool { owed(by: person) > .zero && !paysAtTill(person) }
+
+  private static let patience = Duration.seconds(300)
+  /// A worker looks every second.
+  private static let longestDelay = Duration.seconds(60)
+
+  /// Brings refunds and status up to date after any change.
+  ///
+  /// - Parameter refundDelay: how long refunds wait, because the change may be a mistake.
+  /// - Returns: whether the kitchen now gets the order.
+  mutating func settle(at now: Timestamp, refundDelay: Duration = .zero) -> Bool {
+    let isRepriced = entries.last { !isWriteOff($0) }?.kind == .due
+    beforeWriteOff(at: now) { $0.settleSurpluses(at: now, refundDelay: refundDelay) }
+    let before = status
+    status = earnedStatus
+    if status != .open { dueAt = nil }
+    // Somebody has taken back a payment, or a cancellation. A dearer dish has no deadline, or it would become the host's.
+    if status == .open, before != .open, !terms.isOfSitting, !isRepriced { dueAt = now.advanced(by: terms.time) }
+    guard placedAt == nil, status != .cancelled, mayBegin else { return false }
+    placedAt = now
+    return true
+  }
+
+  /// The status that the entries have led to.
+  var earnedStatus: Status {
+    if people.allSatisfy({ share(of: $0) == .zero }), writtenOff == .zero { return .cancelled }
+    return owed == .zero ? .settled : .open
+  }
+
+  private var mayBegin: Bool {
+    switch terms.start {
+    case .finalized: true
+    case .paid: owed == .zero
+    case .vouched: owed == .zero || vouchedAt != nil
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package import Ordering
+
+/// What was sold, as an invoice shows it. Supplies can be added and subtracted, so any amount may be negative.
+package struct Supply: Equatable, Sendable {
+  /// It has neither a note nor a name, so an invoice has no personal data.
+  package struct Line: Equatable, Sendable {
+    package internal(set) var dishName: String
+    package let choice: DishChoice?
+    package let price: Money
+    package internal(set) var quantity: Int
+
+    package var amount: Money { Money(minorUnits: price.minorUnits * Int64(quantity)) }
+  }
+
+  package struct Tax: Equatable, Sendable {
+    /// Nil for a fixed amount.
+    package let rate: TaxRate?
+    /// Whether the lines' prices include it.
+    package let isIncluded: Bool
+    package internal(set) var amount: Money
+  }
+
+  package internal(set) var lines: [Line] = []
+  package internal(set) var discount = Money.zero
+  /// What the dishes cost in the end, without any tax.
+  package internal(set) var taxableValue = Money.zero
+  package internal(set) var taxes: [Tax] = []
+  package internal(set) var delivery = Money.zero
+  package internal(set) var tip = Money.zero
+
+  package var itemsTotal: Money { lines.reduce(.zero) { $0 + $1.amount } }
+  package var tax: Money { taxes.reduce(.zero) { $0 + $1.amount } }
+  package var total: Money { taxableValue + tax + delivery + tip }
+
+  /// The part of the taxable value that lines and discount do not explain, such as money that was given back.
+  package var adjustment: Money {
+    taxes.reduce(taxableValue - itemsTotal + discount) { $1.isIncluded ? $0 + $1.amount : $0 }
+  }
+
+  /// Whether any money or tax is due, or is to be taken back.
+  package var hasValue: Bool { !taxes.isEmpty || [taxableValue, delivery, tip].contains { $0 != .zero } }
+}
+
+extension Supply: AdditiveArithmetic {
+  package static let zero = Supply()
+
+  /// The same dish at the same price becomes one line. Lines and taxes of which nothing is left are dropped.
+  package static func + (left: Supply, right: Supply) -> Supply {
+    var sum = left
+    for line in right.lines {
+      let same = sum.lines.firstIndex {
+        ($0.price, $0.dishName) == (line.price, line.dishName) && $0.choice == line.choice
+      }
+      if let same { sum.lines[same].quantity += line.quantity } else { sum.lines.append(line) }
+    }
+    for tax in right.taxes {
+      let same = sum.taxes.firstIndex { $0.rate == tax.rate && $0.isIncluded == tax.isIncluded }
+      if let same { sum.taxes[same].amount += tax.amount } else { sum.taxes.append(tax) }
+    }
+    sum.lines.removeAll { $0.quantity == 0 }
+    sum.taxes.removeAll { $0.amount == .zero }
+    sum.discount += right.discount
+    sum.taxableValue += right.taxableValue
+    sum.delivery += right.delivery
+    sum.tip += right.tip
+    return sum
+  }
+
+  package static func - (left: Supply, right: Supply) -> Supply { left + right.negated }
+
+  var negated: Supply {
+    Supply(
+      lines: lines.map { Line(dishName: $0.dishName, choice: $0.choice, price: $0.price, quantity: -$0.quantity) },
+      discount: .zero - discount, taxableValue: .zero - taxableValue,
+      taxes: taxes.map { Tax(rate: $0.rate, isIncluded: $0.isIncluded, amount: .zero - $0.amount) },
+      delivery: .zero - delivery, tip: .zero - tip)
+  }
+}
+
+extension Supply {
+  /// What one cart has sold.
+  ///
+  /// - Parameter kept: what the restaurant gets for it. If that is less than its price, the dishes with their tax bear the
+  ///   difference first, then the delivery, then the tip.
+  package init(_ items: [PlacedOrder.Item], _ charges: Charges, including includedTaxes: [TaxRate], for kept: Money) {
+    self.init(
+      lines: items.map { Line(dishName: $0.dishName, choice: $0.choice, price: $0.price, quantity: $0.quantity) },
+      discount: charges.discount.amount)
+    tip = min(charges.tip.amount, kept)
+    delivery = min(charges.delivery.amount, kept - tip)
+    let food = kept - tip - delivery
+    taxes =
+      charges.tax.isNone
+      ? Self.taxes(includedTaxes, within: food, areIncluded: true)
+      : Self.taxes(charges.tax, on: max(.zero, itemsTotal - discount), within: food)
+    taxableValue = food - tax
+  }
+
+  /// A tax that was added to a price: as it was charged if the price was paid, else its part of what was.
+  private static func taxes(_ charge: Charge, on price: Money, within food: Money) -> [Tax] {
+    let rates = charge.rates
+    guard let highest = rates.indices.max(by: { rates[$0].milliPercent < rates[$1].milliPercent }) else {
+      let part = food.part(charge.amount.minorUnits, of: (price + charge.amount).minorUnits)
+      return [Tax(rate: nil, isIncluded: false, amount: part)]
+    }
+    var charged = rates.map { Tax(rate: $0, isIncluded: false, amount: $0.tax(on: price)) }
+    // After a change, the tax may differ from its rates by what was rounded.
+    let rounded = charged.reduce(charge.amount) { $0 - $1.amount }
+    charged[highest].amount += rounded
+    let isAsCharged = food == price + charge.amount && charged[highest].amount >= .zero
+    return isAsCharged ? charged : taxes(rates, within: food, areIncluded: false)
+  }
+
+  /// Each is rounded by itself, so that equal rates have equal amounts.
+  private static func taxes(_ rates: [TaxRate], within gross: Money, areIncluded: Bool) -> [Tax] {
+    let whole = rates.reduce(TaxRate.range.upperBound) { $0 + $1.milliPercent }
+    var rest = gross
+    return rates.map { rate in
+      let amount = min(rest, gross.part(rate.milliPercent, of: whole))
+      rest -= amount
+      return Tax(rate: rate, isIncluded: areIncluded, amount: amount)
+    }
+  }
+}
+
+extension Money {
+  /// A fraction of at most 1, rounded half up.
+  fileprivate func part(_ weight: Int64, of whole: Int64) -> Money {
+    Money(minorUnits: Int64((Int128(minorUnits) * Int128(weight) + Int128(whole / 2)) / Int128(whole)))
+  }
+}
+
+/// The placed orders of one cart that are not cancelled. There are several if the kitchen gets one for each participant.
+package struct SoldCart: Sendable {
+  /// The id of the first of them.
+  package let order: String
+  /// The sum of their totals.
+  package let ordered: Money
+  package let supply: Supply
+
+  package init(order: String, ordered: Money, supply: Supply) {
+    self.order = order
+    self.ordered = ordered
+    self.supply = supply
+  }
+
+  /// - Parameters:
+  ///   - orders: all that share an invoice, oldest first.
+  ///   - salesEntries: those of their bill's account `sales`. The last carts bear what was taken off the bill.
+  package static func all(of orders: [PlacedOrder], salesEntries: [(kind: LedgerEntry.Kind, amount: Money)])
+    -> [SoldCart]
+  {
+    let standing = orders.filter { $0.status != .cancelled }
+    let carts = Dictionary(grouping: standing) { $0.collaborativeOrder ?? $0.id }
+    let isReduced = salesEntries.contains { $0.kind != .due }
+    var left = isReduced ? max(.zero, salesEntries.reduce(Money.zero) { $0 - $1.amount }) : nil
+    return standing.compactMap { first in
+      guard let parts = carts[first.collaborativeOrder ?? first.id], parts.first?.id == first.id else { return nil }
+      var charges = first.charges ?? Charges()
+      for other in parts.dropFirst().compactMap(\.charges) {
+        charges.tax.amount += other.tax.amount
+        charges.delivery.amount += other.delivery.amount
+        charges.tip.amount += other.tip.amount
+        charges.discount.amount += other.discount.amount
+      }
+      let ordered = parts.reduce(Money.zero) { $0 + $1.total }
+      let kept = min(ordered, left ?? ordered)
+      left = left.map { $0 - kept }
+      let supply = Supply(parts.flatMap(\.items), charges, including: first.includedTaxes, for: kept)
+      return SoldCart(order: first.id, ordered: ordered, supply: supply)
+    }
+  }
+}
+
+extension [SoldCart] {
+  package var supply: Supply { reduce(.zero) { $0 + $1.supply } }
+}
+
+extension [PlacedOrder] {
+  package var oldestFirst: [PlacedOrder] { sorted { ($0.createdAt, $0.id) < ($1.createdAt, $1.id) } }
+}

@@ -1,0 +1,50 @@
+import Ordering
+import RecordTypes
+package import RoomCore
+
+/// Nothing here knows what has happened to an order. It compares what is sold now with what was invoiced, and issues the
+/// difference. So a cancellation, a changed line and a refund need no rule of their own, and a second call does nothing.
+extension Sale {
+  package mutating func requestInvoice(_ invoicing: Invoicing = .issue) {
+    pending.invoicing = max(pending.invoicing, invoicing)
+  }
+
+  /// What the pending changes mean for its invoices.
+  package var invoicing: Invoicing {
+    let isLateRound = pending.placesOrders && sitting?.isOpen == false
+    return isLateRound ? .issue : max(pending.invoicing, invoicingOfBill)
+  }
+
+  package var invoicingOfBill: Invoicing {
+    guard let bill, let storedBill else { return .skip }
+    if bill.status == .settled, storedBill.status != .settled { return .issue }
+    return bill.earned == storedBill.earned ? .skip : .correct
+  }
+
+  /// What its invoices must add up to.
+  private var supply: Supply {
+    let sales = bill?.entries.filter { $0.account == .sales }.map { ($0.kind, $0.amount) } ?? []
+    return SoldCart.all(of: orders.oldestFirst, salesEntries: sales).supply
+  }
+
+  /// The invoice or credit note that the pending changes need, if any.
+  ///
+  /// - Parameter header: takes a number from the restaurant's series. It is only called if one is needed.
+  package func nextInvoice(
+    after earlier: [Invoice], header: (Invoice.Kind) throws -> (Invoice.Seller, Invoice.Number, issuedAt: Timestamp)
+  ) rethrows -> Invoice? {
+    let orders = orders.oldestFirst
+    guard invoicing >= (earlier.isEmpty ? .issue : .correct), let first = orders.first,
+      let (kind, difference) = earlier.next(toReach: supply)
+    else { return nil }
+    let (seller, number, issuedAt) = try header(kind)
+    let listed = orders.filter { kind == .creditNote || $0.status != .cancelled }
+    return Invoice(
+      id: shortDigest("\(first.tenant)\n\(id)\n\(earlier.count)"), tenant: first.tenant, subject: id,
+      place: earlier.count, kind: kind, number: number, issuedAt: issuedAt, orderedAt: first.createdAt, seller: seller,
+      orders: listed.map { Invoice.Order(id: $0.id, number: $0.number) }, orderType: first.kind,
+      table: orders.lazy.compactMap(\.table).first,
+      corrects: earlier.standing.map { Invoice.Reference(number: $0.number.text, issuedAt: $0.issuedAt) },
+      currency: first.currency, supply: difference)
+  }
+}

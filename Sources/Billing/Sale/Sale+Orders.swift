@@ -1,0 +1,144 @@
+import Ordering
+package import RecordTypes
+package import RoomCore
+
+extension Sale {
+  /// Staff can undo a cancellation before the money is on its way.
+  private static let undoTime = Duration.seconds(60)
+
+  /// Whether a new status matters to more than its order. Otherwise the sale need not be loaded.
+  package static func isAffected(by order: PlacedOrder, from previous: PlacedOrder.Status) -> Bool {
+    order.status == .cancelled || previous == .cancelled || order.isInvoiceDue
+  }
+
+  /// The order itself, and the others if its cart has become one for each participant.
+  package func ordersOfCart(with order: PlacedOrder) -> [PlacedOrder] {
+    orders.filter { $0.collaborativeOrder == order.collaborativeOrder }
+  }
+
+  /// Adds what the kitchen has got for `pending.placesOrders`.
+  package mutating func add(placed: [PlacedOrder]) { orders += placed.sorted { $0.id < $1.id } }
+
+  // MARK: Statuses
+
+  /// - Parameter order: one of its orders, with a new status.
+  package mutating func changeStatus(of order: PlacedOrder, at now: Timestamp) {
+    let (isCancelled, payer) = (order.status == .cancelled, payer(of: order))
+    let wasCancelled = orders.contains { $0.id == order.id && $0.status == .cancelled }
+    replace(order, .status)
+    pending.publishesBillFirst = true
+    if order.isInvoiceDue { requestInvoice() }
+    guard isCancelled != wasCancelled else { return }
+    pending.notifications.append(.order(isCancelled ? .cancelled : .placed, order))
+    reprice(at: now, refundDelay: Self.undoTime) { bill in
+      isCancelled ? bill.waive(order: order, of: payer, at: now) : bill.restore(order: order, of: payer, at: now)
+    }
+  }
+
+  /// Cancels orders together with what is owed for them, for the restaurant.
+  ///
+  /// - Parameter part: the sale's id, or that of one round's cart.
+  /// - Throws: `invalid_transition` if one of them is ready.
+  package mutating func cancel(_ part: String, because reason: String?, at now: Timestamp) throws(RecordRejection) {
+    for var order in orders where part == id || order.collaborativeOrder == part {
+      guard try order.transition(to: .cancelled, because: reason, at: now) else { continue }
+      replace(order, .status)
+      pending.notifications.append(.order(.cancelled, order))
+    }
+    if let bill, bill.placedAt == nil, bill.status != .cancelled { refuse(because: reason) }
+    let payers = orders.map { ($0, payer(of: $0)) }
+    reprice(at: now) { bill in
+      // One by one, so that each cancellation can be undone.
+      for (order, payer) in payers { bill.waive(order: order, of: payer, at: now) }
+      bill.cancel(at: now)
+    }
+  }
+
+  // MARK: Lines
+
+  /// The stored records contradict each other.
+  package struct MissingLine: Error {}
+
+  /// Removes, reduces or replaces a line. The change begins with the cart, which knows whose line it is and how the order
+  /// is split. The placed orders and the bill then get the differences.
+  ///
+  /// - Throws: `limit_exceeded`, or `MissingLine` if the cart lacks the line.
+  package mutating func changeLine(
+    _ index: Int, of order: PlacedOrder, to line: PlacedOrder.Item?, because reason: String, at now: Timestamp
+  ) throws {
+    var changed = order
+    try changed.record(LineChange(at: now, reason: reason, before: order.line(index), after: line), ofLine: index)
+    guard let cart = carts.firstIndex(where: { $0.id == order.collaborativeOrder }) else {
+      changed.follow(order)
+      changed.touch(at: now)
+      replace(changed, .details)
+      pending.notifications.append(.order(.changed, changed))
+      return requestInvoice(.correct)
+    }
+    guard var state = carts[cart].state, let position = state.places(of: order).dropFirst(index).first else {
+      throw MissingLine()
+    }
+    let item = state.items[position]
+    let amendment = state.amend(position, to: line.map { item.replaced(by: $0) })
+    carts[cart].state = state
+    carts[cart].touch(at: now)
+    pending.changedCarts.insert(carts[cart].id)
+    apply(amendment, of: state, to: changed, because: reason, at: now)
+    let affected = Set(amendment.shares.keys).union([state.eater(of: item)]).sorted()
+    pending.notifications.append(
+      carts[cart].isOfCounter ? .order(.changed, changed) : .participants(.changed, carts[cart], affected))
+  }
+
+  /// - Parameter changed: the order with the new line.
+  private mutating func apply(
+    _ amendment: Amendment, of state: CollaborativeOrder, to changed: PlacedOrder, because reason: String,
+    at now: Timestamp
+  ) {
+    var cancelled: [(order: PlacedOrder, payer: ParticipantID?)] = []
+    for old in ordersOfCart(with: changed) {
+      var order = old.id == changed.id ? changed : old
+      order.follow(amendment, of: state)
+      guard order != old else { continue }
+      order.touch(at: now)
+      replace(order, .details)
+      if order.status == .cancelled {
+        cancelled.append((order, payer(of: order)))
+      } else if order.items.isEmpty, order.total == .zero {
+        order.withdraw(because: reason, at: now)
+        replace(order, .status)
+      }
+    }
+    reprice(at: now) { bill in
+      // A cancelled order is taken off the bill with its total, so it must be taken off anew.
+      for (order, payer) in cancelled { bill.restore(order: order, of: payer, at: now) }
+      bill.reprice(by: amendment.shares, cause: "\(changed.id)/changed/\(changed.changes.count)", at: now)
+      for (order, payer) in cancelled { bill.waive(order: order, of: payer, at: now) }
+    }
+  }
+
+  // MARK: What all changes share
+
+  private mutating func replace(_ order: PlacedOrder, _ change: OrderChange) {
+    orders = orders.map { $0.id == order.id ? order : $0 }
+    pending.changedOrders.append((change, order))
+  }
+
+  /// Nil if the order is everybody's.
+  private func payer(of order: PlacedOrder) -> ParticipantID? {
+    carts.first { $0.id == order.collaborativeOrder }?.state?.share(of: order)?.participant
+  }
+
+  /// Lets the bill and the invoices follow the orders.
+  ///
+  /// - Parameter change: for the bill of a single cart. That of a sitting follows from its rounds.
+  private mutating func reprice(at now: Timestamp, refundDelay: Duration = .zero, _ change: (inout OrderBill) -> Void) {
+    requestInvoice(.correct)
+    guard sitting == nil else { return divide(at: now, refundDelay: refundDelay) }
+    changeBill(at: now, refundDelay: refundDelay, change)
+  }
+}
+
+extension PlacedOrder {
+  /// A sitting gets its invoice when it ends.
+  fileprivate var isInvoiceDue: Bool { status == .delivered && sitting == nil }
+}

@@ -1,0 +1,94 @@
+import Ordering
+package import RecordTypes
+package import RoomCore
+
+/// These do nothing to a sale without a sitting.
+extension Sale {
+  package init(_ view: SittingView) {
+    self.init(
+      id: view.sitting.id.name, carts: view.rounds.map(\.order), orders: view.rounds.flatMap(\.placed),
+      sitting: view.sitting, bill: view.bill)
+  }
+
+  package var rounds: [PlacedRound] {
+    guard let sitting else { return [] }
+    let placed = Dictionary(grouping: orders, by: \.collaborativeOrder)
+    return zip(sitting.rounds, carts).compactMap { round, cart in
+      cart.state.map {
+        PlacedRound(order: cart, state: $0, placed: placed[cart.id] ?? [], isTakenByStaff: round.isTakenByStaff)
+      }
+    }
+  }
+
+  package var sittingView: SittingView? { sitting.map { SittingView(sitting: $0, rounds: rounds, bill: bill) } }
+
+  /// For a change that leaves the shares as they are.
+  package mutating func changeSitting(_ change: (inout Sitting) throws -> Void) rethrows {
+    guard var changed = sitting else { return }
+    try change(&changed)
+    (sitting, pending.changesSitting) = (changed, true)
+  }
+
+  /// Frees the table. What is not paid stays on the bill.
+  package mutating func endSitting(as ending: Sitting.Ending, at now: Timestamp) {
+    guard sitting?.isOpen == true else { return }
+    changeSitting { ($0.ending, $0.endedAt) = (ending, now) }
+    pending.freesTable = true
+    requestInvoice()
+  }
+
+  /// Undoing a payment gives the party its table back only at once, because it may have gone.
+  package func reopensSitting(at now: Timestamp) -> Bool {
+    isBillChanged && bill?.status == .open && sitting?.wasPaid(within: .seconds(60), at: now) == true
+  }
+
+  /// Puts a final cart on the sitting's bill, and gives it to the kitchen.
+  ///
+  /// - Parameter takesPayments: whether the restaurant does.
+  package mutating func addRound(_ cart: CollaborativeOrderRecord, takesPayments: Bool, at now: Timestamp) {
+    guard sitting != nil else { return }
+    changeSitting { sitting in
+      sitting.add(Sitting.Round(order: cart.id, isTakenByStaff: cart.isOfCounter), at: now)
+      if takesPayments, cart.state?.total ?? .zero > .zero { sitting.hasBill = true }
+    }
+    carts.append(cart)
+    pending.placesOrders = true
+    divide(at: now)
+  }
+
+  /// - Throws: `split_fixed`.
+  package mutating func changeDivision(to division: Division, at now: Timestamp) throws(RecordRejection) {
+    guard sittingView?.isSplitFixed != true else {
+      throw RecordRejection(.splitFixed, "somebody has paid already, so the split stays as it is")
+    }
+    changeSitting { $0.division = division }
+    divide(at: now, compactsLedger: true)
+  }
+
+  /// Makes the bill ask for the current shares of the rounds.
+  mutating func divide(at now: Timestamp, refundDelay: Duration = .zero, compactsLedger: Bool = false) {
+    guard let view = sittingView else { return }
+    let rounds = view.rounds
+    changeSitting { if !view.isSplitFixed { $0.division.divide(rounds) } }
+    guard let sitting, sitting.hasBill, let host = rounds.guests.first ?? rounds.people.first else { return }
+    var bill = bill ?? OrderBill(of: sitting, in: rounds.currency, host: host, at: now)
+    let shares = sitting.division.shares(of: rounds)
+    // One by one, so that the bill lists people in the order in which they came.
+    for person in rounds.people {
+      let difference = (shares[person] ?? .zero) - bill.due(of: person)
+      guard difference != .zero else { continue }
+      bill.reprice(by: [person: difference], cause: "\(bill.id)/divided/\(bill.entries.count)", at: now)
+    }
+    if compactsLedger { bill.compactLedger(at: now) }
+    settle(bill, at: now, refundDelay: refundDelay)
+  }
+}
+
+extension OrderBill {
+  /// A sitting's bill, without dues. The kitchen does not wait for it.
+  fileprivate init(of sitting: Sitting, in currency: Currency, host: ParticipantID, at now: Timestamp) {
+    self.init(
+      id: sitting.id.name, tenant: sitting.tenant, room: sitting.id, currency: currency, host: host,
+      terms: PaymentTerms(isOfSitting: true), placedAt: now, createdAt: now, updatedAt: now)
+  }
+}

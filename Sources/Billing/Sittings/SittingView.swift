@@ -1,0 +1,56 @@
+package import Ordering
+package import RoomCore
+
+/// A sitting with its rounds and its bill, at one moment.
+package struct SittingView: Sendable {
+  package let sitting: Sitting
+  package let rounds: [PlacedRound]
+  /// Nil if the restaurant takes no payments, or nothing has cost anything yet.
+  package let bill: OrderBill?
+
+  package init(sitting: Sitting, rounds: [PlacedRound], bill: OrderBill?) {
+    self.sitting = sitting
+    self.rounds = rounds
+    self.bill = bill
+  }
+
+  package var shares: [ParticipantID: Money] { sitting.division.shares(of: rounds) }
+
+  package var roundCount: Int { rounds.count }
+  package var total: Money { rounds.total }
+  package var currency: Currency { rounds.currency }
+
+  /// What somebody pays of all rounds, and what is left of that; nil without a bill.
+  package func part(of person: ParticipantID) -> (share: Money, owed: Money?) {
+    (bill?.share(of: person) ?? shares[person] ?? .zero, bill?.owed(by: person))
+  }
+
+  /// Whether somebody has paid, or says so, or the bill was written off.
+  package var isSplitFixed: Bool {
+    guard let bill else { return false }
+    return bill.writtenOff > .zero || bill.payments.contains { $0.status == .paid || $0.status == .claimed }
+  }
+
+  /// Whether somebody with access to one of its rooms may see it. After the end that is only the party itself.
+  ///
+  /// - Parameter person: nil in open mode, if the caller has not said who they are.
+  package func isOpen(to person: ParticipantID?) -> Bool {
+    sitting.isOpen || !rounds.isEmpty && person.map { rounds.people.contains($0) } != false
+  }
+}
+
+extension SittingView {
+  /// What is wrong with it, for the audit of its bill.
+  var faults: [String] {
+    var faults: [String] = []
+    let currency = rounds.currency
+    let placed = rounds.flatMap(\.placed).reduce(Money.zero) { $1.status == .cancelled ? $0 : $0 + $1.total }
+    let shares = self.shares.values.reduce(Money.zero, +)
+    if shares != placed {
+      faults.append("its shares add up to \(currency.text(of: shares)), and its rounds to \(currency.text(of: placed))")
+    }
+    for round in rounds where round.placed.isEmpty { faults.append("the kitchen has not got \(round.order.id)") }
+    if sitting.isOpen, bill?.status == .settled { faults.append("it is paid, and its table is not free") }
+    return faults
+  }
+}

@@ -1,0 +1,121 @@
+import Link
+package import Ordering
+package import RecordCore
+package import RecordTypes
+package import RoomCore
+package import Store
+
+/// Something that one person is told, by their browsers and by the tenant's servers.
+package struct Notice: Sendable {
+  package let kind: NoticeKind
+  package let tenant: TenantID
+  /// The order or circle. A newer notice replaces the older ones of the same subject.
+  package let subject: String
+  /// Their place in a room; nil if they take part in none.
+  package let participant: (room: RoomID, id: ParticipantID)?
+  /// Nil for guests without an account.
+  package let phone: PhoneNumber?
+  /// For customers who can enter the order, or the circle, from their own page.
+  package let circle: String?
+  package let at: Timestamp
+  /// Why the order was cancelled. It is read from the order when the notice is passed on.
+  package var reason: String?
+
+  package init(
+    kind: NoticeKind, tenant: TenantID, subject: String, participant: (room: RoomID, id: ParticipantID)?,
+    phone: PhoneNumber?, circle: String?, at: Timestamp, reason: String? = nil
+  ) {
+    self.kind = kind
+    self.tenant = tenant
+    self.subject = subject
+    self.participant = participant
+    self.phone = phone
+    self.circle = circle
+    self.at = at
+    self.reason = reason
+  }
+
+  /// Sorted as the notices are told: by time, and then by this.
+  package var id: String {
+    let person = participant.map { "\($0.room.name)\n\($0.id.value)" } ?? phone?.text ?? ""
+    return "\(kind.rank)-\(shortDigest("\(subject)\n\(person)\n\(at.millis)"))"
+  }
+
+  /// The kind that a browser must have chosen. A circle of guests is told through their subscriptions for the order from
+  /// which it was saved, and an order invites nobody.
+  package var topic: NoticeKind { kind == .invited && participant != nil ? .choose : kind.topic }
+
+  /// After this time nobody is told any more.
+  package var end: Timestamp { at.advanced(by: kind.life) }
+
+  package func text(in language: NoticeLanguage) -> String {
+    let text = NoticeTexts.text(of: kind, isOfCircle: subject == circle, in: language)
+    return reason.map { "\(text) \(NoticeTexts.reason($0, in: language))" } ?? text
+  }
+
+  /// Where the reader can do something about it, on the restaurant's page.
+  ///
+  /// - Parameter asCustomer: whether the reader's browser, or a code in the link, opens the customer's own records.
+  ///   Other browsers only have a place in the room.
+  package func page(asCustomer: Bool) -> String {
+    if kind == .invited, let circle { return "me?circle=\(circle)" }
+    if let participant, !asCustomer || circle == nil { return "order/\(participant.room.name)" }
+    if participant != nil, let circle { return "me?circle=\(circle)&order=\(subject)" }
+    return circle.map { "me?circle=\($0)" } ?? "me"
+  }
+
+  package func path(to page: String) -> String { "/at/\(tenant)/\(page)" }
+}
+
+extension RecordTransaction {
+  /// Tells members of a circle who take no part in its order, unless they were told too much today.
+  ///
+  /// - Parameter order: nil if it is only about the circle.
+  package func notify(
+    _ tenant: TenantID, _ kind: NoticeKind, of circle: String, order: String?, to members: some Sequence<PhoneNumber>,
+    at now: Timestamp
+  ) throws {
+    for phone in members where try count(.notices(tenant, to: phone), at: now) == nil {
+      try add(
+        Notice(
+          kind: kind, tenant: tenant, subject: order ?? circle, participant: nil, phone: phone, circle: circle, at: now)
+      )
+    }
+  }
+
+  package func add(_ notice: Notice) throws {
+    try insert(notice, onConflict: .ignore)
+    tell(.notices)
+  }
+}
+
+extension Notice: StoredRecord {
+  package enum Column: Int, TableColumn {
+    case id, tenant, kind, subject, room, participant, phone, circle, at
+  }
+
+  package static let sqlTable = Table<Column>("notices", key: [.id])
+
+  package func value(of column: Column) -> any ColumnValue {
+    switch column {
+    case .id: id
+    case .tenant: tenant
+    case .kind: kind
+    case .subject: subject
+    case .room: participant?.room
+    case .participant: participant?.id
+    case .phone: phone
+    case .circle: circle
+    case .at: at
+    }
+  }
+
+  package init(_ row: Row<Column>) throws {
+    let room: RoomID? = try row[.room]
+    try self.init(
+      kind: row[.kind], tenant: row[.tenant], subject: row[.subject],
+      participant: room.map { ($0, try row[.participant]) }, phone: row[.phone], circle: row[.circle], at: row[.at])
+  }
+}
+
+extension NoticeKind: TextColumn {}

@@ -1,0 +1,141 @@
+package import Billing
+package import Ordering
+package import RecordCore
+import RecordTypes
+package import RoomCore
+import Store
+package import Tenants
+
+extension BillService {
+  /// Changes a bill, and does what follows from it: refunds, and the kitchen's order.
+  ///
+  /// - Parameter change: also gets the time. It may run more than once.
+  /// - Throws: `bill_not_found`, and what `change` throws.
+  package func change(
+    _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil, as action: StaffAction? = nil,
+    _ change: @escaping @Sendable (inout OrderBill, Timestamp) throws -> Void
+  ) async throws -> BillView {
+    try await changeSale(tenant, id, by: staff, as: action) { sale, now in
+      try sale.changeBill(at: now) { try change(&$0, now) }
+    }
+  }
+
+  private func changeSale(
+    _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil, as action: StaffAction? = nil,
+    _ change: @escaping @Sendable (inout Sale, Timestamp) throws -> Void
+  ) async throws -> BillView {
+    try await directory.writeNow(tenant) { records, now in
+      var sale = try records.sale(ofBill: id)
+      try change(&sale, now)
+      try records.save(&sale, at: now)
+      if let action { try records.log(action, by: staff, at: now) }
+      return try records.billView(of: sale)
+    }
+  }
+
+  /// - Throws: `bill_not_found`.
+  package func get(_ tenant: TenantID, _ id: String) async throws -> BillView {
+    try await directory.store.readRecords { try $0.view(of: try $0.requireBill(tenant, id)) }
+  }
+
+  package func find(_ tenant: TenantID, _ id: String) async throws -> OrderBill? {
+    try await directory.store.readRecords { try $0.bill(tenant, id) }
+  }
+
+  /// The bill of a room's order, or of its sitting.
+  ///
+  /// - Parameters:
+  ///   - state: the room's present order. The room may be deleted, and its name used again.
+  ///   - person: who asks, if that is known.
+  /// - Throws: `bill_not_found`.
+  package func get(in room: RoomID, _ state: CollaborativeOrder?, for person: ParticipantID? = nil) async throws
+    -> BillView
+  {
+    try await directory.store.readRecords { records in
+      let own = try state.flatMap { state in
+        let id = CollaborativeOrderRecord(room: room, state).id
+        try records.expectBillView(state.tenant, id)
+        return try records.bill(state.tenant, id)
+      }
+      guard let bill = try own ?? records.sitting(of: room, for: person)?.bill else { throw RecordRejection.noBill }
+      return try records.view(of: bill)
+    }
+  }
+
+  /// A tenant's bills, newest first.
+  ///
+  /// - Parameter status: nil for those in which staff must do something.
+  package func list(
+    _ tenant: TenantID, in status: OrderBill.Status?, size: Int = 20, after: PageToken? = nil
+  ) async throws -> Page<BillView> {
+    try await directory.store.readRecords { records in
+      let page =
+        if let status {
+          try records.page(OrderBill.inStatus, tenant, status, size: size, after: after)
+        } else {
+          try records.page(OrderBill.forStaff, tenant, size: size, after: after)
+        }
+      return try page.map { try records.view(of: records.withParts($0)) }
+    }
+  }
+
+  /// Cancels an order with its bill, for the restaurant.
+  ///
+  /// - Parameters:
+  ///   - id: the bill's, or that of the one round of a sitting that is to be cancelled.
+  ///   - reason: for the guests.
+  /// - Throws: `invalid_transition` if a part of it is ready; `invalid_field`.
+  package func cancel(
+    _ tenant: TenantID, _ id: String, because reason: String? = nil, by staff: StaffMember? = nil
+  ) async throws -> BillView {
+    if let reason { try TextRule.reason.require(reason, "reason") }
+    return try await changeSale(tenant, id, by: staff, as: StaffAction(.billCancelled, id)) { sale, now in
+      try sale.cancel(id, because: reason, at: now)
+    }
+  }
+
+  /// Cancels an order that the kitchen has not got, for its host.
+  ///
+  /// - Throws: `invalid_transition`.
+  package func cancelAsHost(_ tenant: TenantID, _ id: String) async throws -> BillView {
+    try await changeSale(tenant, id) { try $0.cancelAsHost(at: $1) }
+  }
+
+  /// - Throws: `payment_not_found`.
+  package func id(_ tenant: TenantID, ofPayment id: String) async throws -> String {
+    try await directory.store.readRecords { records in
+      guard let bill = try records.bill(tenant, of: id, in: "payments") else {
+        throw RecordRejection(.paymentNotFound, "there is no such payment")
+      }
+      return bill
+    }
+  }
+
+  /// - Throws: `refund_not_found`.
+  package func id(_ tenant: TenantID, ofRefund id: String) async throws -> String {
+    try await directory.store.readRecords { records in
+      guard let bill = try records.bill(tenant, of: id, in: "refunds") else {
+        throw RecordRejection(.refundNotFound, "there is no such refund")
+      }
+      return bill
+    }
+  }
+
+  /// Bills with shares that were not paid in time.
+  func listOverdue(of tenant: TenantID, atMost count: Int = 50) async throws -> [OrderBill] {
+    let now = directory.now()
+    return try await directory.store.readRecords { records in
+      try records.select(
+        OrderBill.self, "WHERE due_at <= $1 AND \(SQL.unindexedTenant) = $3 ORDER BY due_at LIMIT $2", now, count,
+        tenant
+      ).map(records.withParts)
+    }
+  }
+
+  /// Decides about shares that were not paid in time.
+  ///
+  /// - Parameter isCertain: whether the providers have told about all open payments.
+  func expire(_ tenant: TenantID, _ id: String, isCertain: Bool) async throws {
+    _ = try await changeSale(tenant, id) { try $0.expireBill(isCertain: isCertain, at: $1) }
+  }
+}

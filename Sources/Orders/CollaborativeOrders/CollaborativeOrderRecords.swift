@@ -1,0 +1,230 @@
+package import Billing
+import Customers
+package import Ordering
+package import RecordCore
+import RecordTypes
+package import RoomCore
+package import Store
+import Tenants
+
+/// A member's access to a collaborative order.
+package struct OrderAdmission: Sendable {
+  package let order: CollaborativeOrderRecord
+  /// Who has started the order, and joins its room first.
+  package let initiator: KnownParticipant
+  /// The member.
+  package let participant: KnownParticipant
+  /// Whether this request has started the order.
+  package var isNew = false
+}
+
+extension CartService {
+  /// Starts a circle's order, or returns the running one, and lets the member in.
+  ///
+  /// The order exists before its room does; see `unopenedOrders`.
+  ///
+  /// - Parameter isLimited: whether the member asks for it, and not the tenant.
+  /// - Throws: `circle_not_found`, `circle_closed`, `not_member`, `customer_not_found`, `too_many_orders`,
+  ///   `type_not_offered`, `outside_area`.
+  package func startOrder(
+    _ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: OrderType, isLimited: Bool = false
+  ) async throws -> OrderAdmission {
+    let (now, id, participant) = (directory.now(), directory.makeID(), directory.makeID())
+    guard let room = RoomID(id) else { preconditionFailure("'\(id)' is not a room's name") }
+    return try await directory.write(tenant) { records in
+      let circle = try records.requireCircle(tenant, circle)
+      try circle.requireMember(phone)
+      guard circle.status == .active else { throw RecordRejection(.circleClosed, "the circle is closed") }
+      if let running = try records.runningOrder(tenant, of: circle.id) {
+        return try records.admit(phone, to: running, as: ParticipantID(participant), at: now)
+      }
+      try records.settings(of: tenant).service.requireServes(try records.requireCustomer(tenant, phone), kind)
+      if isLimited, directory.hasGuestQuotas { try records.use(.orders(tenant, startedBy: phone), at: now) }
+      let order = CollaborativeOrderRecord(
+        id: id, tenant: tenant, circle: circle.id, room: room, initiatedBy: ParticipantID(participant), kind: kind,
+        isForMembers: true, isOpen: false, createdAt: now, updatedAt: now)
+      try records.insert(order)
+      try records.publish(RecordEvent(.collaborativeOrderStarted, of: order))
+      var admission = try records.admit(phone, to: order, as: order.initiatedBy, at: now)
+      try records.notifyAbsent(.invited, from: order, at: now)
+      admission.isNew = true
+      return admission
+    }
+  }
+
+  /// Lets a member of the circle into an order.
+  ///
+  /// - Throws: `order_not_found`, `order_ended`, `not_member`, `customer_not_found`.
+  package func joinOrder(_ tenant: TenantID, _ id: String, _ phone: PhoneNumber) async throws -> OrderAdmission {
+    let (now, participant) = (directory.now(), directory.makeID())
+    return try await directory.write(tenant) { records in
+      let order = try records.requireCollaborativeOrder(tenant, id, for: phone)
+      if order.status.isTerminal { throw RecordRejection(.orderEnded, "the order is \(order.status.rawValue)") }
+      return try records.admit(phone, to: order, as: ParticipantID(participant), at: now)
+    }
+  }
+
+  /// The access of a member who has joined before.
+  ///
+  /// - Throws: `order_not_found`, `not_member`, `not_joined`.
+  package func admission(_ tenant: TenantID, _ id: String, _ phone: PhoneNumber) async throws -> OrderAdmission {
+    try await directory.store.readRecords { records in
+      let order = try records.requireCollaborativeOrder(tenant, id, for: phone)
+      guard let participant = try records.participant(phone, of: order) else {
+        throw RecordRejection(.notJoined, "only participants of the order may do this")
+      }
+      return try records.admission(participant, order)
+    }
+  }
+
+  /// - Throws: `order_not_found`.
+  package func get(_ tenant: TenantID, _ id: String) async throws -> CollaborativeOrderRecord {
+    try await directory.store.readRecords { try $0.requireCollaborativeOrder(tenant, id) }
+  }
+
+  /// A circle's orders with a status, newest first.
+  package func list(
+    _ tenant: TenantID, of circle: String, in status: OrderStatus, size: Int = 20, after: PageToken? = nil
+  ) async throws -> Page<CollaborativeOrderRecord> {
+    try await directory.store.readRecords { records in
+      _ = try records.requireCircle(tenant, circle)
+      return try records.page(CollaborativeOrderRecord.ofCircle, tenant, circle, status, size: size, after: after)
+    }
+  }
+
+  /// A tenant's running orders, newest first.
+  package func runningOrders(
+    _ tenant: TenantID, size: Int = 20, after: PageToken? = nil
+  ) async throws -> Page<CollaborativeOrderRecord> {
+    try await directory.store.readRecords { records in
+      try records.page(CollaborativeOrderRecord.running, tenant, size: size, after: after)
+    }
+  }
+
+  /// The placed orders of a collaborative order.
+  package func orders(_ tenant: TenantID, placedBy id: String) async throws -> [PlacedOrder] {
+    try await directory.store.readRecords { records in
+      _ = try records.requireCollaborativeOrder(tenant, id)
+      return try records.ordersPlaced(tenant, by: id)
+    }
+  }
+
+  /// The number of orders placed by collaborative ones, for all tenants. Scans a whole index.
+  package func placedCount() async throws -> Int {
+    try await directory.store.readRecords { records in
+      try records.first(Int.self, "SELECT count(*) FROM orders WHERE collaborative_order IS NOT NULL") ?? 0
+    }
+  }
+
+  /// Records that an order's room exists.
+  package func opened(_ order: CollaborativeOrderRecord) async throws {
+    try await directory.write(order.tenant) { records in
+      try records.run("UPDATE collaborative_orders SET is_open = 1 WHERE id = $1", order.id)
+      return
+    }
+  }
+
+  /// Orders started before `$1` whose rooms do not exist yet, because whoever started them never got there.
+  private static let unopened = """
+    c WHERE is_open = 0 AND created_at < $1 AND status IN ('active', 'locked') AND EXISTS (
+      SELECT 1 FROM order_participants p WHERE p.collaborative_order = c.id AND p.participant = c.initiated_by)
+    """
+
+  /// Of this process's tenants.
+  func tenantsWithUnopenedOrders(before time: Timestamp) async throws -> [TenantID] {
+    try await directory.ownTenants(
+      "SELECT DISTINCT \(SQL.unindexedTenant) AS tenant FROM collaborative_orders \(Self.unopened)", time)
+  }
+
+  package func unopenedOrders(of tenant: TenantID, before time: Timestamp, limit: Int = 100) async throws
+    -> [OrderAdmission]
+  {
+    try await directory.store.readRecords { records in
+      try records.select(
+        CollaborativeOrderRecord.self, "\(Self.unopened) AND \(SQL.unindexedTenant) = $3 ORDER BY created_at LIMIT $2",
+        time,
+        limit, tenant
+      ).map { try records.admission(try records.initiator(of: $0), $0) }
+    }
+  }
+
+  /// The running orders in which somebody takes part.
+  ///
+  /// - Parameter circle: nil for all circles.
+  package func runningSeats(
+    _ tenant: TenantID, of phone: PhoneNumber, in circle: String?
+  ) async throws -> [(order: CollaborativeOrderRecord, participant: KnownParticipant)] {
+    try await directory.store.readRecords { records in
+      // At most one for each of their circles.
+      let orders = try records.select(
+        CollaborativeOrderRecord.self,
+        """
+        WHERE tenant = $1 AND for_members = 1 AND status IN ('active', 'locked')
+          AND id IN (SELECT collaborative_order FROM order_participants WHERE tenant = $1 AND phone = $2)
+        """, tenant, phone)
+      return try orders.filter { circle == nil || $0.circle == circle }.compactMap { order in
+        try records.participant(phone, of: order).map { (order, $0) }
+      }
+    }
+  }
+}
+
+extension CollaborativeOrderRecord {
+  static let ofCircle = pages(where: "tenant = $1 AND circle = $2 AND status = $3")
+  fileprivate static let running = pages(where: "tenant = $1 AND status IN ('active', 'locked')")
+}
+
+extension RecordTransaction {
+  package func collaborativeOrder(_ tenant: TenantID, _ id: String) throws -> CollaborativeOrderRecord? {
+    try select(CollaborativeOrderRecord.self, "WHERE tenant = $1 AND id = $2", tenant, id).first
+  }
+
+  /// At most one per participant.
+  package func ordersPlaced(_ tenant: TenantID, by id: String) throws -> [PlacedOrder] {
+    try select(PlacedOrder.self, "WHERE collaborative_order = $1 ORDER BY id", id).filter { $0.tenant == tenant }
+  }
+
+  fileprivate func requireCollaborativeOrder(_ tenant: TenantID, _ id: String) throws -> CollaborativeOrderRecord {
+    guard let order = try collaborativeOrder(tenant, id) else {
+      throw RecordRejection(.orderNotFound, "there is no such collaborative order")
+    }
+    return order
+  }
+
+  /// The order, if the customer is in its circle.
+  fileprivate func requireCollaborativeOrder(_ tenant: TenantID, _ id: String, for phone: PhoneNumber) throws
+    -> CollaborativeOrderRecord
+  {
+    let order = try requireCollaborativeOrder(tenant, id)
+    try requireCircle(tenant, order.circle).requireMember(phone)
+    return order
+  }
+
+  fileprivate func runningOrder(_ tenant: TenantID, of circle: String) throws -> CollaborativeOrderRecord? {
+    try select(
+      CollaborativeOrderRecord.self,
+      "WHERE circle = $1 AND for_members = 1 AND status IN ('active', 'locked') AND tenant = $2", circle, tenant
+    ).first
+  }
+
+  fileprivate func admit(
+    _ phone: PhoneNumber, to order: CollaborativeOrderRecord, as id: ParticipantID, at now: Timestamp
+  ) throws -> OrderAdmission {
+    if let known = try participant(phone, of: order) { return try admission(known, order) }
+    let name = try requireCustomer(order.tenant, phone).name
+    let new = KnownParticipant(order: order.id, tenant: order.tenant, phone: phone, id: id, name: name, joinedAt: now)
+    try insert(new)
+    return try admission(new, order)
+  }
+
+  fileprivate func initiator(of order: CollaborativeOrderRecord) throws -> KnownParticipant {
+    guard let initiator = try participant(order.initiatedBy, of: order) else {
+      throw RecordRejection(.orderNotFound, "it is not known any more who started this order")
+    }
+    return initiator
+  }
+
+  fileprivate func admission(_ known: KnownParticipant, _ order: CollaborativeOrderRecord) throws -> OrderAdmission {
+    OrderAdmission(order: order, initiator: order.isOpen ? known : try initiator(of: order), participant: known)
+  }
+}

@@ -1,0 +1,108 @@
+package import Ordering
+import RecordCore
+import RecordTypes
+package import RoomCore
+import Store
+package import Tenants
+
+/// Lets people without an account into orders.
+package struct GuestAccess: Sendable {
+  let orders: CollaborativeOrders
+  /// For tenants who have not set a rule.
+  private let rule: GuestRule
+  /// How many orders a table's code may start per hour; nil: no limit.
+  let ordersPerTable: Int?
+
+  var directory: Directory { orders.directory }
+
+  package init(_ orders: CollaborativeOrders, rule: GuestRule, ordersPerTable: Int? = nil) {
+    self.orders = orders
+    self.ordersPerTable = ordersPerTable
+    self.rule = rule
+  }
+
+  /// A tenant's rule for guests.
+  ///
+  /// - Parameter tenant: nil if it has no record.
+  package func rule(of tenant: Tenant?) -> GuestRule { tenant?.guests ?? rule }
+
+  private func rule(of tenant: TenantID) async throws -> GuestRule {
+    try await directory.store.readWithOneStatement {
+      try $0.first(GuestRule.self, "SELECT guests FROM tenants WHERE id = $1", tenant)
+    } ?? rule
+  }
+
+  /// Starts an order for a visitor of the tenant's page, with an invitation for others.
+  ///
+  /// - Parameters:
+  ///   - key: a secret of the visitor's browser.
+  ///   - isCustomer: whether they are a customer, who may always start an order.
+  /// - Throws: `no_guests`.
+  package func begin(
+    _ tenant: TenantID, key: String, isCustomer: Bool
+  ) async throws -> (entry: Entry, invitation: Invitation) {
+    guard isCustomer ? true : try await rule(of: tenant) == .anybody else {
+      throw RecordRejection(.noGuests, "only the restaurant and its customers may start an order")
+    }
+    let entry = directory.invitations.beginOrder(tenant, key: key)
+    return (entry, try await directory.invitations.invite(toNew: entry))
+  }
+
+  /// Lets in somebody with an invitation's code.
+  ///
+  /// - Parameter name: if given they join at once, which orders of a circle require.
+  /// - Throws: `invitation_not_found`, `invitation_ended`, `limit_exceeded`, `no_guests`, `table_closed`,
+  ///   `RefusalNotice`.
+  package func enter(
+    _ code: String, key: String, name: String?
+  ) async throws -> (entry: Entry, invitation: Invitation) {
+    if let name { try TextRule.name.require(name, "name") }
+    let (invitation, last) = try await directory.invitations.get(withCode: code)
+    try await requireGuests(at: invitation.tenant)
+    var room = last
+    if case .table = invitation.place { room = try await seat(invitation, last, .scanning(key: key)) }
+    guard let room else { throw RecordRejection(.invitationNotFound, "this invitation leads to no order") }
+    try await requireWelcome(Entry.participant(in: room, key: key), in: room, by: invitation)
+    let entry = try await directory.invitations.enter(room, by: invitation, key: key)
+    if let name { try await join(entry, called: name) }
+    return (entry, invitation)
+  }
+
+  func requireGuests(at tenant: TenantID) async throws {
+    guard try await rule(of: tenant) != .nobody else {
+      throw RecordRejection(.noGuests, "this restaurant only admits people with an account")
+    }
+  }
+
+  /// Who was removed needs an invitation from after that.
+  func requireWelcome(_ person: ParticipantID, in room: RoomID, by invitation: Invitation) async throws {
+    let order = try await order(in: room)
+    if order?.refuses(person, admittedAt: invitation.createdAt) == true { throw RefusalNotice.removed }
+  }
+
+  /// Lets a participant return to an order, even if the invitation has expired.
+  ///
+  /// - Throws: `not_joined`.
+  package func comeBack(to room: RoomID, key: String) async throws -> Entry {
+    let found = try await order(in: room)
+    if let entry = try await comeBack(toSittingOf: room, found, key: key) { return entry }
+    guard let order = found else {
+      throw RecordRejection(.orderNotFound, "nobody has started an order in this room")
+    }
+    let entry = Entry(tenant: order.tenant, room: room, key: key)
+    guard order.participants.contains(where: { $0.id == entry.participant }) else {
+      throw RecordRejection(.notJoined, "this browser does not take part in the order")
+    }
+    return entry
+  }
+
+  /// - Returns: nil if nobody has joined yet.
+  package func order(in room: RoomID) async throws -> CollaborativeOrder? {
+    try await orders.ask(nil, room).state
+  }
+
+  private func join(_ entry: Entry, called name: String) async throws {
+    let join = OrderCommand.Join(name: name, tenant: entry.tenant, authority: .membership)
+    _ = try await orders.ask(orders.operation(.join(join), by: entry.participant, from: .person), entry.room)
+  }
+}

@@ -1,0 +1,100 @@
+import Billing
+import JSONText
+import Ordering
+package import RecordCore
+import RecordTypes
+package import RoomCore
+import Spreadsheets
+import Store
+import Tenants
+
+/// Invoices and credit notes as a table for an accountant: a row for each, and a column for each tax. A credit note's amounts
+/// are negative, so that the columns can be summed.
+///
+/// The headings need all taxes, so invoices are read twice. Only their keys stay in memory.
+package struct InvoiceTable: Sendable {
+  fileprivate typealias Key = (issuedAt: Timestamp, serial: Int64, id: String)
+
+  private static let maxRows = 1_000_000
+  private static let maxTaxes = 100
+
+  private let directory: Directory
+  private let tenant: TenantID
+  private let calendar: BusinessCalendar
+  private let keys: [Key]
+  private let taxes: [String]
+
+  /// - Throws: `limit_exceeded`.
+  package init(of tenant: TenantID, _ selection: InvoiceSelection, in directory: Directory) async throws {
+    var (keys, taxes, token): ([Key], Set<String>, PageToken?) = ([], [], nil)
+    repeat {
+      let page = try await directory.asReport(of: tenant) {
+        try await directory.invoices.list(tenant, selection, size: Directory.batchSize, after: token)
+      }
+      keys += page.entries.map(\.sortKey)
+      taxes.formUnion(page.entries.flatMap(\.effect.taxes).map { Self.heading(of: $0.rate) })
+      guard keys.count <= Self.maxRows, taxes.count <= Self.maxTaxes else {
+        throw RecordRejection(
+          .limitExceeded,
+          "a file must have at most \(Self.maxRows) invoices with \(Self.maxTaxes) different taxes: choose a shorter time"
+        )
+      }
+      token = page.next
+    } while token != nil
+    (self.directory, self.tenant, self.keys, self.taxes) = (directory, tenant, keys.sorted(by: <), taxes.sorted())
+    calendar = try await directory.invoices.calendar(of: tenant)
+  }
+
+  /// Writes a CSV file in parts, oldest first.
+  package func write(to output: ([UInt8]) async throws -> Void) async throws {
+    try await output(TableText.file(of: [headings.map { .text($0) }]))
+    for start in stride(from: 0, to: keys.count, by: Directory.batchSize) {
+      let ids = RowList(keys[start...].prefix(Directory.batchSize).map { [$0.id] })
+      let lines = try await directory.asReport(of: tenant) {
+        try await directory.store.readWithOneStatement { records in
+          let invoices = try records.select(
+            Invoice.self, "WHERE id IN (\(RowList.select("$1", "wanted text")))", ids.text)
+          return TableText.lines(of: invoices.sorted { $0.sortKey < $1.sortKey }.map(row))
+        }
+      }
+      try await output(lines)
+    }
+  }
+
+  private func row(of invoice: Invoice) -> [TableCell] {
+    let (effect, currency) = (invoice.effect, invoice.currency)
+    let issued = calendar.in(zone: invoice.seller.timeZone).dateAndTime(at: invoice.issuedAt)
+    let texts: [String] = [
+      invoice.kind == .invoice ? "Invoice" : "Credit note", invoice.number.text, issued.date, issued.time,
+      calendar.businessDay(at: invoice.orderedAt), invoice.corrects.map(\.number).joined(separator: " "),
+      invoice.orders.compactMap { $0.number.map { "#\($0)" } }.joined(separator: " "), invoice.orderType.rawValue,
+      invoice.table ?? "", invoice.seller.taxNumber ?? "", currency.code,
+    ]
+    let byHeading = Dictionary(effect.taxes.map { (Self.heading(of: $0.rate), $0.amount) }, uniquingKeysWith: +)
+    var amounts = [effect.itemsTotal, effect.discount, effect.adjustment, effect.taxableValue]
+    amounts += taxes.map { byHeading[$0] ?? .zero } + [effect.delivery, effect.tip, effect.total]
+    return texts.map { .text($0) } + amounts.map { TableCell($0, currency) }
+  }
+
+  private static func heading(of rate: TaxRate?) -> String {
+    guard let rate else { return "Tax" }
+    return "\(rate.name) \(JSONWriter.text { $0.decimal(units: rate.milliPercent, digits: 3) })%"
+  }
+
+  private var headings: [String] {
+    [
+      "Type", "Number", "Date", "Time", "Business day", "Corrects", "Orders", "Order type", "Table", "Tax number",
+      "Currency", "Items", "Discount", "Adjustment", "Taxable value",
+    ] + taxes + ["Delivery", "Tip", "Total"]
+  }
+}
+
+extension TableCell {
+  fileprivate init(_ amount: Money, _ currency: Currency) {
+    self = .number(JSONWriter.text { $0.decimal(units: amount.minorUnits, digits: currency.minorDigits) })
+  }
+}
+
+extension Invoice {
+  fileprivate var sortKey: InvoiceTable.Key { (issuedAt, number.serial, id) }
+}

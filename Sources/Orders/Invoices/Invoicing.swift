@@ -1,0 +1,79 @@
+package import Billing
+package import Ordering
+import RecordCore
+package import RecordTypes
+package import RoomCore
+package import Store
+import Tenants
+
+extension TenantTurn {
+  /// For a change that may issue an invoice.
+  func expectInvoice(of subject: String) throws {
+    try expect { _ = try ($0.invoices(tenant, of: subject), $0.settings(of: tenant), $0.name(ofTenant: tenant)) }
+  }
+
+  /// Stores the difference between what was sold and what was invoiced.
+  ///
+  /// - Returns: the new invoice or credit note, if there is one.
+  func reconcileInvoices(of sale: Sale, at now: Timestamp) throws -> Invoice? {
+    guard sale.invoicing != .skip, !sale.orders.isEmpty else { return nil }
+    try expectInvoice(of: sale.id)
+    let invoice = try sale.nextInvoice(after: invoices(tenant, of: sale.id)) { kind in
+      let settings = try settings(of: tenant)
+      let seller = Invoice.Seller(
+        name: try name(ofTenant: tenant), address: settings.address, phone: settings.phone,
+        taxNumber: settings.taxNumber, timeZone: settings.timeZone, footer: settings.invoices.footer)
+      let (number, issuedAt) = try nextNumber(tenant, kind, settings, at: now)
+      return (seller, number, issuedAt)
+    }
+    if let invoice { try insert(invoice) }
+    return invoice
+  }
+
+  /// The counter changes in the transaction that stores the invoice, so no number is lost or given twice. A later number
+  /// never has an earlier time, whatever the nodes' clocks say.
+  private func nextNumber(
+    _ tenant: TenantID, _ kind: Invoice.Kind, _ settings: TenantSettings, at now: Timestamp
+  ) throws -> (Invoice.Number, Timestamp) {
+    let series = Invoice.Number.series(of: kind, in: BusinessCalendar(settings).financialYear(at: now))
+    let rows = try run(
+      """
+      INSERT INTO invoice_numbers (tenant, series, last, last_at) VALUES ($1, $2, 1, $3)
+      ON CONFLICT (tenant, series) DO UPDATE SET last = invoice_numbers.last + 1,
+        last_at = CASE WHEN invoice_numbers.last_at > excluded.last_at THEN invoice_numbers.last_at ELSE excluded.last_at END
+      RETURNING last, last_at
+      """, tenant, series, now)
+    guard let row = rows.first else { throw StoreError.corrupt("the series \(series) of invoices has no counter") }
+    return try (Invoice.Number(series: series, serial: row["last"], prefix: settings.invoices.prefix), row["last_at"])
+  }
+}
+
+extension RecordTransaction {
+  /// Oldest first.
+  package func invoices(_ tenant: TenantID, of subject: String) throws -> [Invoice] {
+    try select(Invoice.self, "WHERE subject = $1 AND tenant = $2 ORDER BY place", subject, tenant)
+  }
+
+  /// The orders that share an invoice with this one, as they are stored, oldest first.
+  package func ordersInvoiced(with order: PlacedOrder) throws -> [PlacedOrder] {
+    let column = order.sitting != nil ? "sitting" : order.collaborativeOrder != nil ? "collaborative_order" : "id"
+    return try select(PlacedOrder.self, "WHERE \(column) = $1", order.invoiceSubject)
+      .filter { $0.tenant == order.tenant && $0.invoiceSubject == order.invoiceSubject }.oldestFirst
+  }
+
+  /// What is left of the orders that share an invoice, after all that was taken off their bill.
+  package func sold(_ orders: [PlacedOrder]) throws -> [SoldCart] {
+    guard let first = orders.first else { return [] }
+    let rows = try run("SELECT kind, amount FROM ledger WHERE bill = $1 AND account = 'sales'", first.invoiceSubject)
+    return SoldCart.all(of: orders, salesEntries: try rows.map { try ($0["kind"], $0["amount"]) })
+  }
+
+  /// Replaces a customer's number in the invoices of an order.
+  package func redactInvoices(of order: PlacedOrder, _ phone: PhoneNumber, as pseudonym: Pseudonym) throws {
+    for old in try invoices(order.tenant, of: order.invoiceSubject) {
+      var invoice = old
+      invoice.redact(phone, as: pseudonym)
+      if invoice != old { try update(invoice) }
+    }
+  }
+}

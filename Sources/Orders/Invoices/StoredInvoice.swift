@@ -1,0 +1,48 @@
+package import Billing
+package import RecordCore
+package import Store
+
+extension Invoice: StoredRecord {
+  package enum Column: Int, TableColumn {
+    case id, tenant, subject, place, kind, series, serial, number, issuedAt, orderedAt, seller, orders, orderType
+    case tableName, corrects, currency, supply, total
+  }
+
+  package static let sqlTable = Table<Column>("invoices", key: [.id])
+
+  package func value(of column: Column) -> any ColumnValue {
+    switch column {
+    case .id: id
+    case .tenant: tenant
+    case .subject: subject
+    case .place: place
+    case .kind: kind
+    case .series: number.series
+    case .serial: number.serial
+    case .number: number.text
+    case .issuedAt: issuedAt
+    case .orderedAt: orderedAt
+    case .seller: seller
+    case .orders: orders
+    case .orderType: orderType
+    case .tableName: table
+    case .corrects: corrects
+    case .currency: currency
+    case .supply: supply
+    case .total: supply.total
+    }
+  }
+
+  package init(_ row: Row<Column>) throws {
+    try self.init(
+      id: row[.id], tenant: row[.tenant], subject: row[.subject], place: row[.place], kind: row[.kind],
+      number: Number(series: row[.series], serial: row[.serial], text: row[.number]), issuedAt: row[.issuedAt],
+      orderedAt: row[.orderedAt], seller: row[.seller], orders: row[.orders], orderType: row[.orderType],
+      table: row[.tableName], corrects: row[.corrects], currency: row[.currency], supply: row[.supply])
+  }
+}
+
+extension Invoice.Kind: TextColumn {}
+
+extension Invoice.Seller: JSONColumn {}
+extension Supply: JSONColumn {}

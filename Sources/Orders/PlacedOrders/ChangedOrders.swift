@@ -1,0 +1,56 @@
+package import Billing
+import Ordering
+import RecordCore
+package import RecordTypes
+package import RoomCore
+import Store
+package import Tenants
+
+extension OrderService {
+  /// Removes, reduces or replaces a line. Shares, bill and invoices follow. Removing the last line cancels the order.
+  ///
+  /// - Throws: `order_not_found`, `version_mismatch`, `invalid_transition`, `invalid_field`, `dish_unavailable`,
+  ///   `limit_exceeded`, `forbidden`.
+  package func changeLine(
+    _ tenant: TenantID, _ id: String, _ index: Int, _ asked: LineRequest, by staff: StaffMember? = nil,
+    if condition: Precondition = .none
+  ) async throws -> PlacedOrder {
+    try await directory.writeNow(tenant) { records, now in
+      let order = try records.requireOrder(tenant, id)
+      try condition.check(order.version)
+      try records.changeLine(index, of: order, asked, sample: directory.sampleMenu, by: staff, at: now)
+      return try records.requireOrder(tenant, id)
+    }
+  }
+}
+
+extension TenantTurn {
+  /// - Parameter sample: the menu of its tenant until that has its own.
+  func changeLine(
+    _ index: Int, of order: PlacedOrder, _ request: LineRequest, sample: Menu?, by staff: StaffMember?,
+    at now: Timestamp
+  ) throws {
+    var sale = try sale(of: order)
+    try staff?.requireMayChange(sale, to: "change it")
+    guard order.status != .cancelled else { throw RecordRejection(.invalidTransition, "the order is cancelled") }
+    let line = try order.line(index)
+    let menu = try menu(tenant, or: sample).flatMap { $0.currency == order.currency ? $0 : nil }
+    let replacement = try request.applied(to: line, menu: menu)
+    let active = sale.ordersOfCart(with: order).filter { $0.status != .cancelled }
+    if replacement == nil, active.flatMap(\.items).count == 1 {
+      for old in active {
+        var cancelled = old
+        cancelled.withdraw(because: request.reason, at: now)
+        try changeStatus(from: old, to: cancelled, by: staff, at: now)
+      }
+      return
+    }
+    do {
+      try sale.changeLine(index, of: order, to: replacement, because: request.reason, at: now)
+    } catch is Sale.MissingLine {
+      throw StoreError.corrupt("order \(order.id) has a line that its cart has not")
+    }
+    try save(&sale, at: now)
+    try log(StaffAction(.orderChanged, order.id), by: staff, at: now)
+  }
+}

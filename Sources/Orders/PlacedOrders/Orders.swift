@@ -1,0 +1,182 @@
+package import Billing
+import Customers
+import JSONText
+package import Ordering
+package import RecordCore
+import RecordTypes
+package import RoomCore
+package import Store
+package import Tenants
+
+extension OrderService {
+  /// - Parameter id: the order's id, derived from the idempotency key so that a retry places nothing; nil: a new one.
+  /// - Throws: `customer_not_found`, `idempotency_conflict`; for staff also `forbidden`, `dish_unavailable`; for
+  ///   others what `fulfilled(_:for:by:)` throws.
+  package func create(
+    _ tenant: TenantID, _ phone: PhoneNumber, _ draft: OrderDraft, currency: Currency, id: String? = nil,
+    by staff: StaffMember? = nil
+  ) async throws -> PlacedOrder {
+    let (number, now) = (id ?? directory.makeID(), directory.now())
+    return try await directory.write(tenant) { records in
+      try records.expectOrders()
+      try records.expect { _ = try $0.customer(tenant, phone) }
+      let menu = try records.menu(tenant, withDishes: false)
+      var order = try PlacedOrder.place(
+        tenant, draft, id: number, phone: phone, currency: currency,
+        charges: menu?.charges(of: draft.kind) ?? Charges(), at: now)
+      if id != nil, let known = try records.order(tenant, order.id) {
+        let isSame = known.draft == draft || !known.changes.isEmpty
+        guard known.orderer == order.orderer, known.currency == currency, isSame else {
+          throw RecordRejection(otherRequest: "an order")
+        }
+        return known
+      }
+      try records.requireMayPrice(order, by: staff, sample: directory.sampleMenu)
+      let customer = try records.requireCustomer(tenant, phone)
+      order.customerName = customer.name
+      try records.log(StaffAction(.orderCreated, order.id), by: staff, at: now)
+      return try records.place(try records.fulfilled(order, for: customer, by: staff), from: menu)
+    }
+  }
+
+  /// Places an earlier order again for its customer, at the present prices.
+  ///
+  /// - Parameters:
+  ///   - kind: nil: as before.
+  ///   - session: where it is ordered now.
+  ///   - id: as in `createOrder`.
+  /// - Throws: `order_not_found`, `customer_not_found`, `dish_unavailable`, `idempotency_conflict`.
+  package func reorder(
+    _ tenant: TenantID, _ earlier: String, kind: OrderType? = nil, session: String? = nil, id: String? = nil,
+    by staff: StaffMember? = nil
+  ) async throws -> PlacedOrder {
+    let (number, now) = (id ?? directory.makeID(), directory.now())
+    return try await directory.write(tenant) { records in
+      let before = try records.requireOrder(tenant, earlier)
+      if id != nil, let known = try records.order(tenant, number) {
+        guard known.repeats == earlier else { throw RecordRejection(otherRequest: "an order") }
+        return known
+      }
+      guard case .customer(let phone) = before.orderer else {
+        throw RecordRejection(.customerNotFound, "the order's customer is not known")
+      }
+      let customer = try records.requireCustomer(tenant, phone)
+      let menu = try records.menu(tenant)
+      var draft = before.draft
+      (draft.session, draft.kind) = (session, kind ?? before.kind)
+      draft.items = try draft.items.map { item in
+        var item = item
+        // The new order has a single customer.
+        item.addedBy = nil
+        return try menu?.renewed(item) ?? item
+      }
+      var order = try PlacedOrder.place(
+        tenant, draft, id: number, phone: phone, repeating: earlier, currency: menu?.currency ?? before.currency,
+        charges: menu?.charges(of: draft.kind) ?? Charges(), at: now)
+      order.customerName = customer.name
+      try records.log(StaffAction(.orderCreated, order.id), by: staff, at: now)
+      return try records.place(try records.fulfilled(order, for: customer, by: staff), from: menu)
+    }
+  }
+
+  package func get(_ tenant: TenantID, _ id: String) async throws -> PlacedOrder {
+    try await directory.store.readWithOneStatement { try $0.requireOrder(tenant, id) }
+  }
+
+  /// A customer's orders, newest first.
+  package func list(
+    _ tenant: TenantID, of phone: PhoneNumber, size: Int = 20, after: PageToken? = nil
+  ) async throws -> Page<PlacedOrder> {
+    let page = try await directory.store.readWithOneStatement { records in
+      try records.page(OrderQueries.ofKnownCustomer, tenant, phone, size: size, after: after)
+    }
+    if page.entries.isEmpty { _ = try await directory.customers.get(tenant, phone) }
+    return page
+  }
+
+  /// A customer's orders, and orders of others that contain dishes of theirs, newest first. They have no contacts,
+  /// because anybody may have typed the number with their own address.
+  package func ordersWithPart(
+    _ tenant: TenantID, of phone: PhoneNumber, size: Int = 20, after: PageToken? = nil
+  ) async throws -> Page<PlacedOrder> {
+    try await directory.store.readRecords { records in
+      _ = try records.requireCustomer(tenant, phone)
+      let own = try records.page(OrderQueries.ofCustomer, tenant, phone, size: size, after: after)
+      let all = (own.entries + (try records.ordersOfOthers(tenant, with: phone, after)))
+        .sorted { ($0.createdAt, $0.id) > ($1.createdAt, $1.id) }
+      let entries = all.prefix(size).map(\.withoutContact)
+      let hasMore = all.count > size || own.next != nil
+      return Page(
+        entries: entries, next: hasMore ? entries.last.map { PageToken(time: $0.createdAt.millis, id: $0.id) } : nil)
+    }
+  }
+
+  /// A tenant's orders with a status, newest first.
+  package func list(
+    _ tenant: TenantID, in status: PlacedOrder.Status, size: Int = 20, after: PageToken? = nil
+  ) async throws -> Page<PlacedOrder> {
+    try await directory.store.readWithOneStatement { records in
+      try records.page(OrderQueries.inStatus, tenant, status, size: size, after: after)
+    }
+  }
+}
+
+package enum OrderQueries {
+  static let inStatus = PlacedOrder.pages(where: "tenant = $1 AND status = $2")
+  package static let ofCustomer = PlacedOrder.pages(where: "tenant = $1 AND phone = $2")
+
+  /// None if there is no such customer.
+  static let ofKnownCustomer = PlacedOrder.pages(
+    where: "tenant = $1 AND phone = $2 AND EXISTS (SELECT 1 FROM customers WHERE tenant = $1 AND phone = $2)")
+
+  /// With the customer's name in the order. Reads all orders that they shared with others, not only a page.
+  static let ofOthers = """
+    SELECT \(PlacedOrder.sqlTable.columns), (
+      SELECT name FROM order_participants p WHERE p.collaborative_order = orders.collaborative_order AND p.phone = $2
+    ) AS own_name
+    FROM orders
+    WHERE \(SQL.unindexedTenant) = $1 AND phone <> $2 AND (created_at, id) < ($3, $4) AND collaborative_order IN (
+      SELECT collaborative_order FROM order_participants WHERE tenant = $1 AND phone = $2)
+    """
+}
+
+extension RecordTransaction {
+  /// Orders of others with dishes of a customer's, without the others' data.
+  fileprivate func ordersOfOthers(
+    _ tenant: TenantID, with phone: PhoneNumber, _ after: PageToken?
+  ) throws -> [PlacedOrder] {
+    try run(OrderQueries.ofOthers, tenant, phone, after?.time ?? Int64.max, after?.id ?? "").compactMap { row in
+      let (order, name) = try (PlacedOrder(row: row), row["own_name"] as String?)
+      return order.items.contains { $0.addedBy == name } ? order.withoutOrderer : nil
+    }
+  }
+
+  package func order(_ tenant: TenantID, _ id: String) throws -> PlacedOrder? {
+    try select(PlacedOrder.self, "WHERE tenant = $1 AND id = $2", tenant, id).first
+  }
+
+  /// Nil if the tenant has no orders.
+  package func firstOrderTime(of tenant: TenantID) throws -> Timestamp? {
+    func read(_ records: any RecordTransaction) throws -> [Timestamp] {
+      let sql = "SELECT created_at FROM orders WHERE tenant = $1 AND status = $2 ORDER BY created_at LIMIT 1"
+      return try PlacedOrder.Status.allCases.compactMap { try records.first(Timestamp.self, sql, tenant, $0) }
+    }
+    try expect { _ = try read($0) }
+    return try read(self).min()
+  }
+
+  package func requireOrder(_ tenant: TenantID, _ id: String) throws -> PlacedOrder {
+    guard let order = try order(tenant, id) else {
+      throw RecordRejection(.orderNotFound, "there is no such order")
+    }
+    return order
+  }
+}
+
+extension RecordEvent {
+  /// An event of an order, identified by the order's version.
+  package init(_ type: RecordEventType, of order: PlacedOrder) {
+    let data = JSONWriter.object { $0.order(order) }
+    self.init(type, tenant: order.tenant, key: "\(order.id)/\(order.version)", at: order.updatedAt, data: data)
+  }
+}

@@ -1,0 +1,29 @@
+import Billing
+import RecordCore
+
+extension TenantTurn {
+  /// - Parameter id: the bill's, or that of one of its rounds.
+  /// - Throws: `bill_not_found`.
+  func sale(ofBill id: String) throws -> Sale {
+    try expectEvents()
+    try expect { _ = try $0.ordersPlaced(tenant, by: id) }
+    let bill = try requireBill(tenant, id)
+    return try sitting(of: bill).map(Sale.init) ?? sale(ofCart: bill.id, with: bill)
+  }
+
+  func sale(of order: PlacedOrder) throws -> Sale {
+    if let id = order.sitting { return try sale(of: requireSitting(tenant, id)) }
+    guard let id = order.collaborativeOrder else { return Sale(id: order.id, orders: [order]) }
+    try expectBillView(tenant, id)
+    try expect { _ = try $0.ordersPlaced(tenant, by: id) }
+    return try sale(ofCart: id, with: bill(tenant, id))
+  }
+
+  func sale(of sitting: Sitting) throws -> Sale { Sale(try view(of: sitting)) }
+
+  private func sale(ofCart id: String, with bill: OrderBill?) throws -> Sale {
+    try Sale(
+      id: id, carts: collaborativeOrder(tenant, id).map { [$0] } ?? [], orders: ordersPlaced(tenant, by: id), bill: bill
+    )
+  }
+}

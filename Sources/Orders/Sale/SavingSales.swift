@@ -1,0 +1,82 @@
+import Billing
+import JSONText
+import RecordCore
+import RecordTypes
+import RoomCore
+
+extension TenantTurn {
+  /// Stores a changed sale, with all that follows from the change. No step calls another.
+  ///
+  /// - Returns: the new invoice or credit note, if there is one.
+  @discardableResult
+  func save(_ sale: inout Sale, at now: Timestamp) throws -> Invoice? {
+    for cart in sale.carts where sale.pending.changedCarts.contains(cart.id) { try update(cart) }
+    let billEvents = try saveBill(of: sale)
+    let orderEvents = try saveOrders(of: &sale, at: now)
+    let sittingEvents = try saveSitting(of: &sale, at: now)
+    let invoice = try reconcileInvoices(of: sale, at: now)
+
+    // An invoice's event follows those of its cause.
+    let (money, invoiceEvents) = (billEvents + sittingEvents, invoice.map { [RecordEvent(of: $0)] } ?? [])
+    let events =
+      switch (sale.pending.publishesBillFirst, sale.invoicingOfBill) {
+      case (false, _): [orderEvents, money, invoiceEvents]
+      case (true, .skip): [money, orderEvents, invoiceEvents]
+      case (true, _): [money, invoiceEvents, orderEvents]
+      }
+    for event in events.joined() { try publish(event) }
+    for notification in sale.pending.notifications { try send(notification, at: now) }
+    for case (.status, let order) in sale.pending.changedOrders { try finishErasure(after: order) }
+    sale.markSaved()
+    return invoice
+  }
+
+  private func saveBill(of sale: Sale) throws -> [RecordEvent] {
+    guard let bill = sale.bill, sale.isBillChanged else { return [] }
+    try write(bill, insteadOf: sale.storedBill)
+    return [RecordEvent(of: try billView(of: sale))]
+  }
+
+  private func saveOrders(of sale: inout Sale, at now: Timestamp) throws -> [RecordEvent] {
+    let updates = try sale.pending.changedOrders.map { try write($0.change, of: $0.order) }
+    guard sale.pending.placesOrders else { return updates }
+    let placed = try placeOrders(of: sale, at: now)
+    sale.add(placed: placed)
+    return updates + placed.map { RecordEvent(.orderCreated, of: $0) }
+  }
+
+  private func saveSitting(of sale: inout Sale, at now: Timestamp) throws -> [RecordEvent] {
+    guard sale.pending.changesSitting else { return [] }
+    if sale.reopensSitting(at: now) { try sale.changeSitting { try resume(&$0, in: nil) } }
+    sale.changeSitting { $0.touch(at: now) }
+    guard let view = sale.sittingView else { return [] }
+    if sale.pending.freesTable { try assign(nil, toTable: view.sitting.table, of: tenant) }
+    try update(view.sitting)
+    return [RecordEvent(of: view)]
+  }
+
+  private func send(_ notification: Sale.Notification, at now: Timestamp) throws {
+    switch notification {
+    case .order(let kind, let order): try notify(kind, of: order, at: now)
+    case .participants(let kind, let cart, let participants): try notify(kind, of: cart, to: participants, at: now)
+    }
+  }
+}
+
+extension RecordEvent {
+  fileprivate init(of view: BillView) {
+    let (bill, data) = (view.bill, JSONWriter.object { $0.bill(view, for: .staff) })
+    self.init(.billUpdated, tenant: bill.tenant, key: "\(bill.id)/\(bill.version)", at: bill.updatedAt, data: data)
+  }
+
+  init(of view: SittingView) {
+    let (sitting, data) = (view.sitting, JSONWriter.object { $0.sitting(view) })
+    let key = "\(sitting.id)/\(sitting.version)"
+    self.init(.sittingUpdated, tenant: sitting.tenant, key: key, at: sitting.updatedAt, data: data)
+  }
+
+  fileprivate init(of invoice: Invoice) {
+    let data = JSONWriter.object { $0.invoice(invoice) }
+    self.init(.invoiceIssued, tenant: invoice.tenant, key: invoice.id, at: invoice.issuedAt, data: data)
+  }
+}

@@ -1,0 +1,128 @@
+package import JSONText
+package import Ordering
+import RecordTypes
+import RoomCore
+package import Wire
+
+/// Postal codes to which a restaurant delivers on the same terms.
+package struct DeliveryArea: Equatable, Sendable {
+  let pincodes: [String]
+  package let fee: Amount
+  /// What the dishes must cost at least.
+  package let minimum: Amount
+
+  /// An amount in the menu's currency, which settings do not know.
+  package struct Amount: Equatable, Sendable {
+    /// No currency has smaller units.
+    let tenThousandths: Int64
+
+    fileprivate static let digits = 4
+    static let zero = Amount(tenThousandths: 0)
+
+    /// Rounded down.
+    package func money(in currency: Currency) -> Money {
+      Money(minorUnits: tenThousandths / Self.minorUnit(of: currency))
+    }
+
+    fileprivate static func minorUnit(of currency: Currency) -> Int64 {
+      (currency.minorDigits..<digits).reduce(1) { unit, _ in unit * 10 }
+    }
+  }
+
+  /// Of all areas together. Each guest's page has them.
+  private static let mostPincodes = 1000
+  private static let pincode = TextRule(maxLength: 16)
+
+  func contains(_ pincode: String) -> Bool {
+    let wanted = Self.plain(pincode)
+    return pincodes.contains { Self.plain($0) == wanted }
+  }
+
+  /// Without what people write in different ways: blanks, dashes, small letters, and the script of digits.
+  private static func plain(_ pincode: String) -> String {
+    pincode.filter { $0.isLetter || $0.isNumber }.map { $0.wholeNumberValue.map { String($0) } ?? $0.uppercased() }
+      .joined()
+  }
+
+  static func check(_ areas: [DeliveryArea]) throws(RecordRejection) {
+    var seen: Set<String> = []
+    for (index, area) in areas.enumerated() {
+      let field = "service.deliveryAreas[\(index)].pincodes"
+      guard !area.pincodes.isEmpty else { throw RecordRejection(.invalidField, "\(field) must have an entry") }
+      for code in area.pincodes {
+        try pincode.require(code, field)
+        guard !plain(code).isEmpty else { throw RecordRejection(.invalidField, "\(field) must have digits or letters") }
+        guard seen.insert(plain(code)).inserted else {
+          throw RecordRejection(.invalidField, "\(field) has \(code), which is listed already")
+        }
+      }
+    }
+    guard seen.count <= mostPincodes else {
+      throw RecordRejection(.invalidField, "service.deliveryAreas must have at most \(mostPincodes) postal codes")
+    }
+  }
+
+  /// Checks that the amounts can be paid.
+  static func check(_ areas: [DeliveryArea], in currency: Currency) throws(RecordRejection) {
+    for (index, area) in areas.enumerated() {
+      for (name, amount) in [("fee", area.fee), ("minimum", area.minimum)]
+      where !amount.tenThousandths.isMultiple(of: Amount.minorUnit(of: currency)) {
+        throw RecordRejection(
+          .invalidField, "service.deliveryAreas[\(index)].\(name) must have at most \(currency.minorDigits) decimals")
+      }
+    }
+  }
+}
+
+extension DeliveryArea: StorableObject {
+  package func writeFields(to writer: inout JSONWriter) {
+    writer.field("pincodes", pincodes)
+    writer.field("fee", fee)
+    writer.field("minimum", minimum)
+  }
+
+  package static func read(from object: inout StoredObject) throws(JSONError) -> DeliveryArea {
+    try DeliveryArea(
+      pincodes: object.required("pincodes"), fee: object.required("fee"), minimum: object.required("minimum"))
+  }
+}
+
+extension DeliveryArea {
+  init(request area: inout InputObject) throws(WireError) {
+    let codes: Pincodes = try area.required("pincodes")
+    try self.init(pincodes: codes.all, fee: area.optional("fee") ?? .zero, minimum: area.optional("minimum") ?? .zero)
+  }
+
+  private struct Pincodes: FieldValue {
+    static let rule = "an array of at most \(DeliveryArea.mostPincodes) strings, in quotes: numbers would lose zeros"
+    let all: [String]
+
+    static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> Pincodes? {
+      guard case .array = kind else { return nil }
+      let codes = try reader.elements(atMost: DeliveryArea.mostPincodes) { _, reader throws(WireError) -> String? in
+        try String.read(try reader.kind(), from: &reader)?.trimmed
+      }
+      return codes.map { Pincodes(all: $0) }
+    }
+  }
+}
+
+extension DeliveryArea.Amount: Storable, FieldValue {
+  package static let rule = "an amount from 0 to 10000000"
+
+  private static func of(_ number: DecimalNumber) -> Self? {
+    guard let units = number.scaled(byDigits: digits), (0...100_000_000_000).contains(units) else { return nil }
+    return Self(tenThousandths: units)
+  }
+
+  package func write(to writer: inout JSONWriter) { writer.decimal(units: tenThousandths, digits: Self.digits) }
+
+  package static func read(from reader: inout JSONReader) throws(JSONError) -> Self {
+    guard let amount = of(try reader.number()) else { throw reader.failure("this is not \(rule)") }
+    return amount
+  }
+
+  package static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> Self? {
+    try DecimalNumber.read(kind, from: &reader).flatMap { of($0) }
+  }
+}
