@@ -132,7 +132,8 @@ extension Sale {
   ///
   /// - Parameter change: for the bill of a single cart. That of a sitting follows from its rounds.
   private mutating func reprice(at now: Timestamp, refundDelay: Duration = .zero, _ change: (inout OrderBill) -> Void) {
-    requestInvoice(.correct)
+    // A sitting has ended without an invoice if all of its rounds were cancelled.
+    requestInvoice(sitting?.isOpen == false ? .issue : .correct)
     guard sitting == nil else { return divide(at: now, refundDelay: refundDelay) }
     changeBill(at: now, refundDelay: refundDelay, change)
   }
