@@ -134,6 +134,8 @@ struct StoreFaultTests {
       try await site.end(.fullDisk)
       await asha.leave()
       let again = try await ServingProcess(next)
+      let stored = try await site.run(["rooms", "export", "room"]).result().lines.joined()
+      #expect(stored.contains("Before") && !stored.contains(#""snapshot":{"#))
       #expect(try await asha.ask("During", again.port) == .accepted(at: 4))
       #expect(try await asha.ask("After", again.port) == .accepted(at: 5))
       again.child.kill(SIGKILL)
