@@ -1,3 +1,4 @@
+import RoomCore
 import Store
 import StoreTesting
 import Synchronization
@@ -26,6 +27,23 @@ struct QueryPlanTests {
     let store = WatchedPlans(harness.store) { report in reports.all.withLock { $0.append(report) } }
     _ = try await store.readRecords { try $0.run(sql, "t") }
     #expect(reports.all.withLock { $0.count } == (readsMuch ? 1 : 0))
+    await harness.store.close()
+  }
+
+  @Test("a room's reports are found by index, even if the plan is older than the backlog of other rooms")
+  func reportsInBacklog() async throws {
+    let harness = try await DirectoryHarness(.postgres)
+    let room = try #require(RoomID("room7"))
+    let rowsRead = try await harness.store.writeRecords(inTurnOf: "t") { records in
+      let turn = TenantTurn("t", in: records)
+      _ = try turn.reports(of: [room], limit: 10)
+      try turn.run(
+        "INSERT INTO outbox (room, sequence, at, text) SELECT 'room' || i, 1, 0, '' FROM generate_series(1, 2000) i")
+      _ = try turn.reports(of: [room], limit: 10)
+      return try turn.first(
+        Int.self, "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = 'outbox'")
+    }
+    #expect(rowsRead == 1)
     await harness.store.close()
   }
 

@@ -24,6 +24,8 @@ package final class TenantTurn: RecordTransaction {
 
   package func expect(_ reads: (any RecordTransaction) throws -> Void) throws { try records.expect(reads) }
 
+  package func indexedIn(_ subquery: String) -> String { records.indexedIn(subquery) }
+
   package func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
     let wasSpoiled = isSpoiled
     isSpoiled = true

@@ -48,6 +48,9 @@ final class PostgresTransaction: RecordTransaction {
     WHERE t.relnamespace = '\(PostgresSchema.name)'::regnamespace AND t.relkind = 'r' ORDER BY t.relname, c.attnum
     """
 
+  /// `IN` is a join. If its plan was made while the table was small, it scans the whole table later, too.
+  func indexedIn(_ subquery: String) -> String { "= ANY(ARRAY(\(subquery)))" }
+
   private var statements: RecordStatements { connection.recordStatements }
 
   func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {

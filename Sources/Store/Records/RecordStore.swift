@@ -72,10 +72,15 @@ public protocol RecordTransaction {
   ///
   /// - Parameter reads: may be called with a transaction that notes its statements and has no rows.
   func expect(_ reads: (any RecordTransaction) throws -> Void) throws
+
+  /// `IN (subquery)`, in a form for which the engine looks up each value in an index, whatever its statistics say.
+  func indexedIn(_ subquery: String) -> String
 }
 
 extension RecordTransaction {
   public func expect(_ reads: (any RecordTransaction) throws -> Void) throws {}
+
+  public func indexedIn(_ subquery: String) -> String { "IN (\(subquery))" }
 
   @discardableResult
   package func run(_ sql: String, _ parameters: any ColumnValue...) throws -> [RecordRow] {

@@ -9,11 +9,7 @@ public struct StoredReport: Sendable, Equatable {
   public let at: Timestamp
   public let text: [UInt8]
 
-  /// `+ 0` keeps the planner from scanning the whole backlog in the order of ids.
-  fileprivate static let ofRooms = """
-    SELECT id, room, sequence, at, text FROM outbox WHERE room IN (\(RowList.select("$1", "name text")))
-    ORDER BY id + 0 LIMIT $2
-    """
+  fileprivate static let rooms = RowList.select("$1", "name text")
 
   fileprivate init(_ row: RecordRow) throws {
     (number, room, sequence, at) = try (row["id"], row["room"], SequenceNumber(row["sequence"]), row["at"])
@@ -24,7 +20,11 @@ public struct StoredReport: Sendable, Equatable {
 extension RecordTransaction {
   /// The oldest reports of some rooms, in order.
   public func reports(of rooms: [RoomID], limit: Int) throws -> [StoredReport] {
-    try run(StoredReport.ofRooms, RowList(rooms.map { [$0] }).text, limit).map(StoredReport.init)
+    // `+ 0` keeps the planner from scanning the whole backlog in the order of ids.
+    let sql = """
+      SELECT id, room, sequence, at, text FROM outbox WHERE room \(indexedIn(StoredReport.rooms)) ORDER BY id + 0 LIMIT $2
+      """
+    return try run(sql, RowList(rooms.map { [$0] }).text, limit).map(StoredReport.init)
   }
 
   /// Removes a report. Call this in the transaction that processes it, so that it takes effect once.
