@@ -146,7 +146,7 @@ let package = Package(
     recordTarget("Images", ["RecordTypes"]),
     recordTarget("PaymentProviders", ["RecordTypes", "Outgoing", crypto]),
     recordTarget("Billing", ["RecordTypes"]),
-    // Floor 6: tenants' records in the store.
+    // Floor 6: tenants' records in the store. Each uses only those before it.
     recordTarget("RecordCore", ["RecordTypes", "Link", "Store", "Outgoing", "Traces", crypto, logging, metrics]),
     recordTarget(
       "Tenants", ["RecordCore", "PaymentProviders", "Images", "RecordTypes", "Rooms", "Store", crypto, logging]),

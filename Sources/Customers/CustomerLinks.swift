@@ -10,7 +10,7 @@ package import Tenants
 ///
 /// Codes are signed and not stored. Each repeats the customer's `linksBeginAt`, so all of them end when that changes.
 package struct CustomerLinks: Sendable {
-  /// What a code says. `Directory.owner(of:)` tells whether it is still true.
+  /// What a code says. `CustomerService.owner(of:)` tells whether it is still true.
   package struct Claim: Equatable, Sendable {
     let tenant: TenantID
     let phone: PhoneNumber

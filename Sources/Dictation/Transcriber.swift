@@ -54,7 +54,7 @@ package struct Transcriber: Sendable {
   /// - Throws: `menu_not_found`, `too_many_recordings`, `invalid_audio`, `provider_unavailable`.
   package func text(of recording: Recording, by speaker: Speaker, at tenant: TenantID) async throws -> String {
     guard let prompt = try await menus.preparedMenu(tenant)?.prompt else { throw RecordRejection.noMenu }
-    let allowances = server.recordingsPerDay.map { Allowance.recordings(tenant, by: speaker, perDay: $0) } ?? []
+    let allowances = server.recordingsPerDay.map { Quota.recordings(tenant, by: speaker, perDay: $0) } ?? []
     do {
       if !allowances.isEmpty {
         try await directory.writeNow(tenant) { records, now in

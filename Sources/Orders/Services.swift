@@ -1,6 +1,7 @@
 package import RecordCore
 
-/// The records of collaborative orders. `CollaborativeOrders` joins them with their rooms.
+/// The records of collaborative orders: their rooms' reports, their deadlines, and what is deleted after their end.
+/// `CollaborativeOrders` joins them with their rooms.
 package struct CartService: Sendable { let directory: Directory }
 
 /// Placed orders: what the kitchen gets.

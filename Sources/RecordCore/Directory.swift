@@ -4,7 +4,7 @@ package import Ordering
 package import RoomCore
 package import Store
 
-/// The records of all tenants: customers, circles, orders, menus, and the tenants themselves with their keys.
+/// The store, clock, ids and transactions that all services share. Each target adds its services in `Services.swift`.
 ///
 /// A change reads and writes in one transaction, in its tenant's turn, so none is lost. A record's `version` counts its changes, and a
 /// `Precondition` limits a change to a version that the caller has seen.

@@ -60,7 +60,7 @@ struct DeskTests {
       let id = try await Self.place(directory, asha).id
       func become(_ status: PlacedOrder.Status, takesBack: Bool = false) async throws -> RecordRejection.Code? {
         try await DirectoryHarness.refusal {
-          _ = try await directory.orders.updateStatus("t", id, to: status, takesBack: takesBack)
+          _ = try await directory.orders.updateStatus("t", id, to: status, isUndo: takesBack)
         }
       }
       #expect(try await become(.pending, takesBack: true) == nil)

@@ -118,7 +118,7 @@ struct StaffTests {
       { _ = try await directory.circles.invite("t", circle, mia, name: "Mia", by: asha, staff: meera) },
       { _ = try await directory.circles.acceptInvitation("t", circle, ravi, staff: meera) },
       { _ = try await directory.circles.removeMember("t", circle, ravi, by: asha, staff: meera) },
-      { try await directory.invitations.clearTable("t", "4", by: meera) },
+      { try await directory.sittings.clearTable("t", "4", by: meera) },
       { try await directory.personalData.eraseCustomer("t", asha, by: meera) },
     ]
     for change in changes { await #expect(throws: StoreError.self) { try await change() } }

@@ -31,11 +31,11 @@ def in_folder(folder: Path, texts: dict[str, str]) -> list[tuple[Path, str | Non
     return [(folder / name, texts.get(name)) for name in sorted(existing | texts.keys())]
 
 
-def main(only_check: bool) -> None:
+def main(check_only: bool) -> None:
     for file, text in outputs():
         if file.exists() and file.read_text() == text:
             continue
-        if only_check:
+        if check_only:
             sys.exit(f"{file} is out of date: run `make api`")
         if text is None:
             file.unlink()

@@ -20,7 +20,7 @@ def document(sources: Sources) -> JSON:
                 result[key] = expand(sources, definition.value)
         return result
 
-    for name in sources.sections["errors"].keys() & sources.sections["responses"].keys():
+    if name := min(sources.sections["errors"].keys() & sources.sections["responses"].keys(), default=None):
         raise SourceError(f"{sources.find('errors', name).file}: `{name}` is also the name of a response")
     shared = {
         "schemas": section("schemas", components.schema),

@@ -73,9 +73,9 @@ def basic_type(name: str, schema: JSON) -> str:
     return block(members) if members else f"Record<string, {type_of(values if isinstance(values, dict) else {})}>"
 
 
-def body_types(message: JSON, unless_json: str) -> list[str]:
+def body_types(message: JSON, fallback: str) -> list[str]:
     content = message.get("content", {})
-    return [type_of(content[name]["schema"]) if name.endswith("json") else unless_json for name in content]
+    return [type_of(content[name]["schema"]) if name.endswith("json") else fallback for name in content]
 
 
 def route_type(route: str, operation: JSON) -> str:

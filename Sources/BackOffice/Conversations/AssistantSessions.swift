@@ -118,7 +118,9 @@ extension ConversationService {
   ///   - age: the time since the last use. Thirty days, as a customer may come back.
   ///   - count: a limit, so that others can write in between.
   /// - Returns: the number of deleted sessions; fewer than `count` if none is left.
-  package func deleteSessions(unusedFor age: Duration = .seconds(30 * 24 * 3600), atMost count: Int = 200) async throws
+  package func deleteSessions(
+    unusedFor age: Duration = .seconds(30 * 24 * 3600), atMost count: Int = Directory.batchSize
+  ) async throws
     -> Int
   {
     let limit = directory.now().advanced(by: .zero - age)

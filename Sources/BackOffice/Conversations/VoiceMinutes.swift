@@ -39,8 +39,8 @@ package struct VoiceLease: Sendable {
     ConversationHolder(guest: shortDigest(guest), address: address.map { shortDigest("\(tenant)\n\($0)") })
   }
 
-  fileprivate func allowances(in settings: VoiceSettings) -> [(allowance: Allowance, refusal: VoiceRefusal)] {
-    var all: [(allowance: Allowance, refusal: VoiceRefusal)] = [(settings.tenantSeconds(on: day), .tenantMinutes)]
+  fileprivate func allowances(in settings: VoiceSettings) -> [(allowance: Quota, refusal: VoiceRefusal)] {
+    var all: [(allowance: Quota, refusal: VoiceRefusal)] = [(settings.tenantSeconds(on: day), .tenantMinutes)]
     all.append((.seconds(tenant, of: "guest \(guest)", on: day, minutes: settings.guestMinutes), .guestMinutes))
     if let address {
       all.append(
@@ -122,7 +122,7 @@ extension VoiceAccounts {
 }
 
 extension VoiceSettings {
-  func tenantSeconds(on day: String) -> Allowance { .seconds(tenant, of: "all", on: day, minutes: tenantMinutes) }
+  func tenantSeconds(on day: String) -> Quota { .seconds(tenant, of: "all", on: day, minutes: tenantMinutes) }
 }
 
 extension RecordTransaction {

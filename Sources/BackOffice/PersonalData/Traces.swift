@@ -46,7 +46,7 @@ extension PersonalDataService {
 }
 
 extension RecordTransaction {
-  /// The forms in which old texts may contain the number, which `Directory.rewritePhones` does not change. The longest
+  /// The forms in which old texts may contain the number, which `rewritePhones` does not change. The longest
   /// comes first, because it contains the other. Ten digits are left out if another customer's number ends with them.
   func formsOnceWritten(_ tenant: TenantID, of phone: PhoneNumber) throws -> [PhoneNumber] {
     guard phone.text.hasPrefix("+"), phone.text.utf8.count > 11 else { return [phone] }

@@ -187,3 +187,40 @@ extension LedgerEntry {
     return account == .money(refund.method) && cause.hasPrefix("\(refund.method.rawValue)/")
   }
 }
+
+extension CollaborativeOrderRecord {
+  /// Where the placed orders of a cart that staff have changed do not agree with it.
+  fileprivate func faults(ofChanged placed: [PlacedOrder]) -> [String] {
+    guard let state, placed.contains(where: { !$0.changes.isEmpty }) else { return [] }
+    let text = state.currency.text(of:)
+    let shares = (state.shares ?? []).reduce(Money.zero) { $0 + $1.amount }
+    var faults =
+      shares == state.total
+      ? [] : ["after its changes it costs \(text(state.total)), and its shares are \(text(shares))"]
+    for order in placed {
+      let total = state.share(of: order)?.amount ?? state.total
+      if order.total != total {
+        faults.append("\(order.id) costs \(text(order.total)), and by its cart \(text(total))")
+      }
+      if order.items.map(\.total) != state.places(of: order).map({ state.items[$0].total }) {
+        faults.append("\(order.id) has other lines than its cart")
+      }
+    }
+    return faults
+  }
+}
+
+extension SittingView {
+  fileprivate var faults: [String] {
+    var faults: [String] = []
+    let currency = rounds.currency
+    let placed = rounds.flatMap(\.placed).reduce(Money.zero) { $1.status == .cancelled ? $0 : $0 + $1.total }
+    let shares = self.shares.values.reduce(Money.zero, +)
+    if shares != placed {
+      faults.append("its shares add up to \(currency.text(of: shares)), and its rounds to \(currency.text(of: placed))")
+    }
+    for round in rounds where round.placed.isEmpty { faults.append("the kitchen has not got \(round.order.id)") }
+    if sitting.isOpen, bill?.status == .settled { faults.append("it is paid, and its table is not free") }
+    return faults
+  }
+}

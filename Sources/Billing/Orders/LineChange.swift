@@ -85,25 +85,3 @@ extension PlacedOrder {
     charges = own
   }
 }
-
-extension CollaborativeOrderRecord {
-  /// For the audit: where the placed orders of a cart that staff have changed do not agree with it.
-  func faults(ofChanged placed: [PlacedOrder]) -> [String] {
-    guard let state, placed.contains(where: { !$0.changes.isEmpty }) else { return [] }
-    let text = state.currency.text(of:)
-    let shares = (state.shares ?? []).reduce(Money.zero) { $0 + $1.amount }
-    var faults =
-      shares == state.total
-      ? [] : ["after its changes it costs \(text(state.total)), and its shares are \(text(shares))"]
-    for order in placed {
-      let total = state.share(of: order)?.amount ?? state.total
-      if order.total != total {
-        faults.append("\(order.id) costs \(text(order.total)), and by its cart \(text(total))")
-      }
-      if order.items.map(\.total) != state.places(of: order).map({ state.items[$0].total }) {
-        faults.append("\(order.id) has other lines than its cart")
-      }
-    }
-    return faults
-  }
-}

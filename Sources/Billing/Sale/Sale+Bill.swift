@@ -19,11 +19,11 @@ extension Sale {
   ) rethrows {
     guard var changed = bill else { return }
     try change(&changed)
-    settle(changed, at: now, refundDelay: refundDelay)
+    applyBill(changed, at: now, refundDelay: refundDelay)
   }
 
   /// Each new or changed bill passes here.
-  mutating func settle(_ changed: OrderBill, at now: Timestamp, refundDelay: Duration = .zero) {
+  mutating func applyBill(_ changed: OrderBill, at now: Timestamp, refundDelay: Duration = .zero) {
     var new = changed
     let startsKitchen = new.settle(at: now, refundDelay: refundDelay)
     guard new != bill else { return }
@@ -49,7 +49,7 @@ extension Sale {
     }
     // Who orders alone needs no reason, and has not heard of a host.
     if old.status != .cancelled, participants.count != 1 {
-      refuse(because: CommonReason.hostCancelled.rawValue, by: old.host)
+      recordCancellation(because: CommonReason.hostCancelled.rawValue, by: old.host)
     }
     changeBill(at: now) { $0.cancel(at: now) }
   }
@@ -61,12 +61,12 @@ extension Sale {
     let old = try requireBill()
     changeBill(at: now) { $0.expire(at: now, isCertain: isCertain) }
     let new = try requireBill()
-    if new.status == .cancelled, old.status != .cancelled { refuse(because: CommonReason.notPaid.rawValue) }
+    if new.status == .cancelled, old.status != .cancelled { recordCancellation(because: CommonReason.notPaid.rawValue) }
     if new.owed(by: new.host) > old.owed(by: new.host) { notify(.due, [new.host]) }
   }
 
   /// Tells the guests that the kitchen will not get their order.
-  mutating func refuse(because reason: String?, by host: ParticipantID? = nil) {
+  mutating func recordCancellation(because reason: String?, by host: ParticipantID? = nil) {
     guard !carts.isEmpty else { return }
     carts[0].reason = reason
     pending.changedCarts.insert(carts[0].id)

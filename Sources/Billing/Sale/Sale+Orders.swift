@@ -4,16 +4,16 @@ package import RoomCore
 
 extension Sale {
   /// Staff can undo a cancellation before the money is on its way.
-  private static let undoTime = Duration.seconds(60)
+  private static let undoWindow = Duration.seconds(60)
 
   /// Whether a new status matters to more than its order. Otherwise the sale need not be loaded.
   package static func isAffected(by order: PlacedOrder, from previous: PlacedOrder.Status) -> Bool {
     order.status == .cancelled || previous == .cancelled || order.isInvoiceDue
   }
 
-  /// The order itself, and the others if its cart has become one for each participant.
-  package func ordersOfCart(with order: PlacedOrder) -> [PlacedOrder] {
-    orders.filter { $0.collaborativeOrder == order.collaborativeOrder }
+  /// Those that are not cancelled. A cart may have become one order for each participant.
+  package func activeOrders(inCartOf order: PlacedOrder) -> [PlacedOrder] {
+    orders.filter { $0.collaborativeOrder == order.collaborativeOrder && $0.status != .cancelled }
   }
 
   /// Adds what the kitchen has got for `pending.placesOrders`.
@@ -30,7 +30,7 @@ extension Sale {
     if order.isInvoiceDue { requestInvoice() }
     guard isCancelled != wasCancelled else { return }
     pending.notifications.append(.order(isCancelled ? .cancelled : .placed, order))
-    reprice(at: now, refundDelay: Self.undoTime) { bill in
+    reprice(at: now, refundDelay: Self.undoWindow) { bill in
       isCancelled ? bill.waive(order: order, of: payer, at: now) : bill.restore(order: order, of: payer, at: now)
     }
   }
@@ -45,7 +45,7 @@ extension Sale {
       replace(order, .status)
       pending.notifications.append(.order(.cancelled, order))
     }
-    if let bill, bill.placedAt == nil, bill.status != .cancelled { refuse(because: reason) }
+    if let bill, bill.placedAt == nil, bill.status != .cancelled { recordCancellation(because: reason) }
     let payers = orders.map { ($0, payer(of: $0)) }
     reprice(at: now) { bill in
       // One by one, so that each cancellation can be undone.
@@ -68,25 +68,26 @@ extension Sale {
   ) throws {
     var changed = order
     try changed.record(LineChange(at: now, reason: reason, before: order.line(index), after: line), ofLine: index)
-    guard let cart = carts.firstIndex(where: { $0.id == order.collaborativeOrder }) else {
+    guard let cartIndex = carts.firstIndex(where: { $0.id == order.collaborativeOrder }) else {
+      // It was placed directly.
       changed.follow(order)
       changed.touch(at: now)
       replace(changed, .details)
       pending.notifications.append(.order(.changed, changed))
       return requestInvoice(.correct)
     }
-    guard var state = carts[cart].state, let position = state.places(of: order).dropFirst(index).first else {
+    guard var state = carts[cartIndex].state, let position = state.places(of: order).dropFirst(index).first else {
       throw MissingLine()
     }
     let item = state.items[position]
     let amendment = state.amend(position, to: line.map { item.replaced(by: $0) })
-    carts[cart].state = state
-    carts[cart].touch(at: now)
-    pending.changedCarts.insert(carts[cart].id)
+    carts[cartIndex].state = state
+    carts[cartIndex].touch(at: now)
+    pending.changedCarts.insert(carts[cartIndex].id)
     apply(amendment, of: state, to: changed, because: reason, at: now)
     let affected = Set(amendment.shares.keys).union([state.eater(of: item)]).sorted()
     pending.notifications.append(
-      carts[cart].isOfCounter ? .order(.changed, changed) : .participants(.changed, carts[cart], affected))
+      carts[cartIndex].isOfCounter ? .order(.changed, changed) : .participants(.changed, carts[cartIndex], affected))
   }
 
   /// - Parameter changed: the order with the new line.
@@ -95,7 +96,7 @@ extension Sale {
     at now: Timestamp
   ) {
     var cancelled: [(order: PlacedOrder, payer: ParticipantID?)] = []
-    for old in ordersOfCart(with: changed) {
+    for old in orders where old.collaborativeOrder == changed.collaborativeOrder {
       var order = old.id == changed.id ? changed : old
       order.follow(amendment, of: state)
       guard order != old else { continue }

@@ -29,6 +29,22 @@ extension Sale {
     (sitting, pending.changesSitting) = (changed, true)
   }
 
+  /// Tells the others at the table that somebody has begun a round.
+  package mutating func beginRound(_ cart: CollaborativeOrderRecord, by host: ParticipantID, at now: Timestamp) {
+    changeSitting { $0.noteActivity(at: now) }
+    pending.notifications.append(.participants(.round, cart, rounds.guests.filter { $0 != host }))
+  }
+
+  /// Asks staff for the bill, and tells the others who have to pay.
+  ///
+  /// - Throws: `sitting_ended`, `nothing_owed`.
+  package mutating func requestBill(by guest: ParticipantID, at now: Timestamp) throws {
+    try changeSitting { try $0.requestBill(at: now) }
+    guard let bill, let last = rounds.last(where: { !$0.isTakenByStaff }) else { return }
+    let owing = rounds.guests.filter { $0 != guest && bill.owed(by: $0) > .zero }
+    pending.notifications.append(.participants(.due, last.order, owing))
+  }
+
   /// Frees the table. What is not paid stays on the bill.
   package mutating func endSitting(as ending: Sitting.Ending, at now: Timestamp) {
     guard sitting?.isOpen == true else { return }
@@ -80,7 +96,7 @@ extension Sale {
       bill.reprice(by: [person: difference], cause: "\(bill.id)/divided/\(bill.entries.count)", at: now)
     }
     if compactsLedger { bill.compactLedger(at: now) }
-    settle(bill, at: now, refundDelay: refundDelay)
+    applyBill(bill, at: now, refundDelay: refundDelay)
   }
 }
 

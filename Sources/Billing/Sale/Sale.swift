@@ -65,8 +65,9 @@ package struct Sale: Sendable {
   /// The sale of a final cart that is no round of a sitting. The kitchen gets it when its bill's terms say so.
   ///
   /// - Parameter terms: nil if it gets no bill.
-  package init(finalizing cart: CollaborativeOrderRecord, terms: PaymentTerms?, table: String? = nil, at now: Timestamp)
-  {
+  package init(
+    finalizing cart: CollaborativeOrderRecord, terms: PaymentTerms?, table: String? = nil, at now: Timestamp
+  ) {
     self.init(id: cart.id, carts: [cart])
     (pending.table, pending.publishesBillFirst) = (table, !cart.isOfCounter)
     guard let terms, let state = cart.state,
@@ -76,7 +77,7 @@ package struct Sale: Sendable {
       return
     }
     if cart.isOfCounter { bill.dueAt = nil }
-    settle(bill, at: now)
+    applyBill(bill, at: now)
   }
 
   package mutating func markSaved() { (storedBill, pending) = (bill, Pending()) }

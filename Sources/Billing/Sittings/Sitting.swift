@@ -95,7 +95,7 @@ package struct Sitting: Versioned, Equatable, Sendable {
   package mutating func noteActivity(at time: Timestamp?) { activeAt = max(activeAt, time ?? activeAt) }
 
   /// - Throws: `sitting_ended`, `nothing_owed`.
-  package mutating func requestBill(at now: Timestamp) throws(RecordRejection) {
+  mutating func requestBill(at now: Timestamp) throws(RecordRejection) {
     try requireOpen()
     guard !rounds.isEmpty else { throw .nothingOrdered }
     guard billRequestedAt == nil else { return }

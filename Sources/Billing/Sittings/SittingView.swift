@@ -38,19 +38,3 @@ package struct SittingView: Sendable {
     sitting.isOpen || !rounds.isEmpty && person.map { rounds.people.contains($0) } != false
   }
 }
-
-extension SittingView {
-  /// What is wrong with it, for the audit of its bill.
-  var faults: [String] {
-    var faults: [String] = []
-    let currency = rounds.currency
-    let placed = rounds.flatMap(\.placed).reduce(Money.zero) { $1.status == .cancelled ? $0 : $0 + $1.total }
-    let shares = self.shares.values.reduce(Money.zero, +)
-    if shares != placed {
-      faults.append("its shares add up to \(currency.text(of: shares)), and its rounds to \(currency.text(of: placed))")
-    }
-    for round in rounds where round.placed.isEmpty { faults.append("the kitchen has not got \(round.order.id)") }
-    if sitting.isOpen, bill?.status == .settled { faults.append("it is paid, and its table is not free") }
-    return faults
-  }
-}

@@ -14,6 +14,12 @@ extension OrderBill: StoredRecord {
   package static let sqlTable = Table<Column>(
     "bills", key: [.id], fixed: [.tenant, .room, .currency, .host, .terms, .createdAt])
 
+  /// What is taken off a bill changes the sales of its orders. Each of them has a due, or was placed by the bill.
+  package var salesDays: ClosedRange<Int64>? {
+    let days = ([createdAt, placedAt ?? createdAt] + entries.filter { $0.kind == .due }.map(\.at)).map(\.utcDay)
+    return days.reduce(createdAt.utcDay, min)...days.reduce(createdAt.utcDay, max)
+  }
+
   package func value(of column: Column) -> any ColumnValue {
     switch column {
     case .id: id

@@ -57,10 +57,8 @@ extension CartService {
 
   /// The tenant of a room's first report; nil if it has none.
   func tenant(reportingIn room: RoomID) async throws -> TenantID? {
-    try await directory.store.readWithOneStatement { try $0.reports(of: [room], limit: 1) }.first.map {
-      try Report($0)
-    }?.state
-      .tenant
+    let reports = try await directory.store.readWithOneStatement { try $0.reports(of: [room], limit: 1) }
+    return try reports.first.map { try Report($0).state.tenant }
   }
 
   /// Rooms with reports, each with a number for continuing after it.

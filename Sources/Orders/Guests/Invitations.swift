@@ -91,17 +91,6 @@ extension InvitationService {
     return new
   }
 
-  /// Ends a table's sitting, and makes the next guests start a new order. A running one continues without the table.
-  ///
-  /// - Throws: `invitation_not_found` if the table has no code.
-  package func clearTable(_ tenant: TenantID, _ table: String, by staff: StaffMember? = nil) async throws {
-    try await directory.writeNow(tenant) { records, now in
-      _ = try records.requireInvitation(tenant, atTable: table)
-      try records.clear(tenant, table: table, at: now)
-      try records.log(StaffAction(.tableCleared, table), by: staff, at: now)
-    }
-  }
-
   private func make(_ tenant: TenantID, _ place: Invitation.Place, _ terms: Invitation.Terms) throws -> Invitation {
     let now = directory.now()
     try terms.check(at: now)
@@ -191,7 +180,7 @@ extension InvitationService {
   ///
   /// - Returns: the number of deleted invitations, at most `count`.
   package func deleteExpired(
-    olderThan age: Duration = .seconds(60 * 24 * 3600), atMost count: Int = 200
+    olderThan age: Duration = .seconds(60 * 24 * 3600), atMost count: Int = Directory.batchSize
   ) async throws -> Int {
     let limit = directory.now().advanced(by: .zero - age)
     return try await directory.store.writeRecords { records in
@@ -248,7 +237,7 @@ extension RecordTransaction {
 
 extension TenantTurn {
   fileprivate func withdraw(_ invitation: Invitation, at now: Timestamp) throws {
-    if case .table(let table) = invitation.place { try clear(invitation.tenant, table: table, at: now) }
+    if case .table(let table) = invitation.place { try clear(table: table, at: now) }
     try run("UPDATE invitations SET withdrawn_at = $1 WHERE id = $2", now, invitation.id)
   }
 }

@@ -23,7 +23,7 @@ extension TenantTurn {
       let seller = Invoice.Seller(
         name: try name(ofTenant: tenant), address: settings.address, phone: settings.phone,
         taxNumber: settings.taxNumber, timeZone: settings.timeZone, footer: settings.invoices.footer)
-      let (number, issuedAt) = try nextNumber(tenant, kind, settings, at: now)
+      let (number, issuedAt) = try nextNumber(kind, settings, at: now)
       return (seller, number, issuedAt)
     }
     if let invoice { try insert(invoice) }
@@ -33,7 +33,7 @@ extension TenantTurn {
   /// The counter changes in the transaction that stores the invoice, so no number is lost or given twice. A later number
   /// never has an earlier time, whatever the nodes' clocks say.
   private func nextNumber(
-    _ tenant: TenantID, _ kind: Invoice.Kind, _ settings: TenantSettings, at now: Timestamp
+    _ kind: Invoice.Kind, _ settings: TenantSettings, at now: Timestamp
   ) throws -> (Invoice.Number, Timestamp) {
     let series = Invoice.Number.series(of: kind, in: BusinessCalendar(settings).financialYear(at: now))
     let rows = try run(
@@ -52,20 +52,6 @@ extension RecordTransaction {
   /// Oldest first.
   package func invoices(_ tenant: TenantID, of subject: String) throws -> [Invoice] {
     try select(Invoice.self, "WHERE subject = $1 AND tenant = $2 ORDER BY place", subject, tenant)
-  }
-
-  /// The orders that share an invoice with this one, as they are stored, oldest first.
-  package func ordersInvoiced(with order: PlacedOrder) throws -> [PlacedOrder] {
-    let column = order.sitting != nil ? "sitting" : order.collaborativeOrder != nil ? "collaborative_order" : "id"
-    return try select(PlacedOrder.self, "WHERE \(column) = $1", order.invoiceSubject)
-      .filter { $0.tenant == order.tenant && $0.invoiceSubject == order.invoiceSubject }.oldestFirst
-  }
-
-  /// What is left of the orders that share an invoice, after all that was taken off their bill.
-  package func sold(_ orders: [PlacedOrder]) throws -> [SoldCart] {
-    guard let first = orders.first else { return [] }
-    let rows = try run("SELECT kind, amount FROM ledger WHERE bill = $1 AND account = 'sales'", first.invoiceSubject)
-    return SoldCart.all(of: orders, salesEntries: try rows.map { try ($0["kind"], $0["amount"]) })
   }
 
   /// Replaces a customer's number in the invoices of an order.

@@ -1,5 +1,7 @@
 package import Billing
 package import RecordCore
+import RecordTypes
+import RoomCore
 package import Store
 
 extension Invoice: StoredRecord {
@@ -9,6 +11,8 @@ extension Invoice: StoredRecord {
   }
 
   package static let sqlTable = Table<Column>("invoices", key: [.id])
+
+  package var salesDays: ClosedRange<Int64>? { orderedAt.utcDay...orderedAt.utcDay }
 
   package func value(of column: Column) -> any ColumnValue {
     switch column {

@@ -28,7 +28,7 @@ extension Payments {
     _ tenant: TenantID, _ body: [UInt8], _ headers: [String: String], from name: String
   ) async throws -> Outcome {
     // Without keys there is no secret that can have signed it.
-    guard let provider = try await providerIfAny(tenant, name) else { return .forged }
+    guard let provider = try await findProvider(tenant, name) else { return .forged }
     let facts: [PaymentFact]
     do throws(ProviderFailure) {
       facts = try provider.read(ProviderMessage(headers: headers, body: body), at: directory.now())

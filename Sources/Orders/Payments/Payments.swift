@@ -52,7 +52,7 @@ package struct Payments: Sendable {
     var settings = settings
     for name in settings.hints.keys {
       do {
-        if try await providerIfAny(tenant, name)?.isTest == true { settings.inTestMode.insert(name) }
+        if try await findProvider(tenant, name)?.isTest == true { settings.inTestMode.insert(name) }
       } catch is RecordRejection {
         // Keys that cannot be decrypted have no mode. The settings must open, so that new ones can be entered.
       }
@@ -120,13 +120,13 @@ package struct Payments: Sendable {
 
   /// - Throws: `provider_refused` if the tenant has no keys for it.
   func provider(_ tenant: TenantID, _ name: String) async throws -> any PaymentProvider {
-    guard let provider = try await providerIfAny(tenant, name) else {
+    guard let provider = try await findProvider(tenant, name) else {
       throw RecordRejection(.providerRefused, "the restaurant has no keys for \(name)")
     }
     return provider
   }
 
-  func providerIfAny(_ tenant: TenantID, _ name: String) async throws -> (any PaymentProvider)? {
+  func findProvider(_ tenant: TenantID, _ name: String) async throws -> (any PaymentProvider)? {
     let row = try await directory.store.readRecords { records in
       try records.first(String.self, "SELECT keys FROM payment_keys WHERE tenant = $1 AND provider = $2", tenant, name)
     }

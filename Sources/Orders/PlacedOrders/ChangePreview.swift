@@ -27,14 +27,14 @@ package struct ChangePreview: Sendable, Equatable {
 extension OrderService {
   /// What `changeLine` would do. It throws the same.
   package func previewChange(
-    _ tenant: TenantID, _ id: String, _ index: Int, _ asked: LineRequest, by staff: StaffMember? = nil
+    _ tenant: TenantID, _ id: String, _ index: Int, _ request: LineRequest, by staff: StaffMember? = nil
   ) async throws -> ChangePreview {
     try await preview(tenant, id) { records, order, now in
-      try records.changeLine(index, of: order, asked, sample: directory.sampleMenu, by: staff, at: now)
+      try records.changeLine(index, of: order, request, sample: directory.sampleMenu, by: staff, at: now)
     }
   }
 
-  /// What cancelling an order would do. It throws what `updateOrderStatus` throws.
+  /// What cancelling an order would do. It throws what `updateStatus` throws.
   package func previewCancellation(
     _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil
   ) async throws -> ChangePreview {
@@ -76,7 +76,7 @@ extension OrderService {
 extension TenantTurn {
   fileprivate func money(of order: PlacedOrder) throws -> (total: Money, bill: BillView?) {
     let sale = try sale(of: order)
-    let active = sale.ordersOfCart(with: order).filter { $0.status != .cancelled }
+    let active = sale.activeOrders(inCartOf: order)
     return (active.reduce(.zero) { $0 + $1.total }, sale.bill == nil ? nil : try billView(of: sale))
   }
 }

@@ -12,13 +12,13 @@ extension OrderService {
   /// - Throws: `order_not_found`, `version_mismatch`, `invalid_transition`, `invalid_field`, `dish_unavailable`,
   ///   `limit_exceeded`, `forbidden`.
   package func changeLine(
-    _ tenant: TenantID, _ id: String, _ index: Int, _ asked: LineRequest, by staff: StaffMember? = nil,
+    _ tenant: TenantID, _ id: String, _ index: Int, _ request: LineRequest, by staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> PlacedOrder {
     try await directory.writeNow(tenant) { records, now in
       let order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
-      try records.changeLine(index, of: order, asked, sample: directory.sampleMenu, by: staff, at: now)
+      try records.changeLine(index, of: order, request, sample: directory.sampleMenu, by: staff, at: now)
       return try records.requireOrder(tenant, id)
     }
   }
@@ -36,8 +36,9 @@ extension TenantTurn {
     let line = try order.line(index)
     let menu = try menu(tenant, or: sample).flatMap { $0.currency == order.currency ? $0 : nil }
     let replacement = try request.applied(to: line, menu: menu)
-    let active = sale.ordersOfCart(with: order).filter { $0.status != .cancelled }
+    let active = sale.activeOrders(inCartOf: order)
     if replacement == nil, active.flatMap(\.items).count == 1 {
+      // Each is a change of its own, with its own events.
       for old in active {
         var cancelled = old
         cancelled.withdraw(because: request.reason, at: now)

@@ -108,7 +108,7 @@ extension TenantTurn {
   fileprivate func take(
     _ asked: CounterRequest, for contact: Contact, from menu: Menu, id: String, sitting: String, at now: Timestamp
   ) throws {
-    let name = try requireComplete(contact, for: asked, of: tenant, at: now)
+    let name = try requireComplete(contact, for: asked, at: now)
     // Callers are apart on a table's bill, and all that staff add for nobody in particular is one share.
     let guest = Participant(
       id: ParticipantID(contact.phone == nil ? "counter" : "counter_\(id)"),
@@ -122,7 +122,7 @@ extension TenantTurn {
     }
     let (fulfilment, delivery) = try staffFulfilment(
       tenant, order: id, asked.type, wantedAt: asked.wantedAt, contact: contact, in: menu.currency, at: now)
-    let room = try room(tenant, atTable: asked.table, id: id, sitting: sitting, at: now)
+    let room = try room(atTable: asked.table, id: id, sitting: sitting, at: now)
     var charges = menu.charges
     charges.delivery = delivery
     var state = CollaborativeOrder(
@@ -144,7 +144,7 @@ extension TenantTurn {
 
   /// - Returns: the name to call out, if there is one.
   private func requireComplete(
-    _ contact: Contact, for asked: CounterRequest, of tenant: TenantID, at now: Timestamp
+    _ contact: Contact, for asked: CounterRequest, at now: Timestamp
   ) throws -> String? {
     let known = try contact.phone.flatMap { try customer(tenant, $0) }
     guard contact.phone == nil || known != nil || contact.name != nil else {
@@ -164,10 +164,10 @@ extension TenantTurn {
 
   /// The name of a room that never opens.
   private func room(
-    _ tenant: TenantID, atTable table: String?, id: String, sitting: String, at now: Timestamp
+    atTable table: String?, id: String, sitting: String, at now: Timestamp
   ) throws -> RoomID {
     if let table {
-      return try roomForStaffRound(tenant, atTable: table, id: sitting, at: now) ?? RoomID(table: table, id: id)
+      return try roomForStaffRound(atTable: table, id: sitting, at: now) ?? RoomID(table: table, id: id)
     }
     guard let room = RoomID("counter.\(id)") else { preconditionFailure("'\(id)' is not a room's name") }
     return room

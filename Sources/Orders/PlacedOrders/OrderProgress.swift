@@ -8,12 +8,12 @@ package import Tenants
 /// What the kitchen does with a placed order.
 extension OrderService {
   /// - Parameters:
-  ///   - takesBack: whether the order returns to this status, because the last step was a mistake.
+  ///   - isUndo: whether the order returns to this status, because the last step was a mistake.
   ///   - reason: why it is cancelled, for its guests.
   ///   - staff: who does it, if it is a member of the tenant's staff.
   /// - Throws: `order_not_found`, `invalid_transition`, `version_mismatch`, `forbidden`, `invalid_field`.
   package func updateStatus(
-    _ tenant: TenantID, _ id: String, to status: PlacedOrder.Status, takesBack: Bool = false,
+    _ tenant: TenantID, _ id: String, to status: PlacedOrder.Status, isUndo: Bool = false,
     because reason: String? = nil, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> PlacedOrder {
     if let reason, status == .cancelled { try TextRule.reason.require(reason, "reason") }
@@ -22,9 +22,9 @@ extension OrderService {
       var order = try records.requireOrder(tenant, id)
       try condition.check(order.version)
       let old = order
-      if try takesBack ? order.goBack(to: status, at: now) : order.transition(to: status, because: reason, at: now) {
+      if try isUndo ? order.goBack(to: status, at: now) : order.transition(to: status, because: reason, at: now) {
         try records.changeStatus(from: old, to: order, by: staff, at: now)
-        if order.status == .ready, !takesBack { try records.notify(.ready, of: order, at: now) }
+        if order.status == .ready, !isUndo { try records.notify(.ready, of: order, at: now) }
       }
       return order
     }
@@ -98,14 +98,5 @@ extension TenantTurn {
       try finishErasure(after: order)
     }
     try log(StaffAction(.orderStatus, order.id, order.status.rawValue), by: staff, at: now)
-  }
-
-  /// - Returns: the event to publish.
-  func write(_ change: Sale.OrderChange, of order: PlacedOrder) throws -> RecordEvent {
-    // The notes of an erased customer go when the order ends.
-    let isErased = if case .erased = order.orderer { true } else { false }
-    let hasErasedGuest = (order.items + order.changes.map(\.before)).contains(where: \.isOfErasedGuest)
-    try update(order, by: change == .status && !isErased && !hasErasedGuest ? PlacedOrder.statusUpdate : nil)
-    return RecordEvent(change == .status ? .orderStatusUpdated : .orderUpdated, of: order)
   }
 }

@@ -44,7 +44,7 @@ extension OrderService {
   /// - Parameters:
   ///   - kind: nil: as before.
   ///   - session: where it is ordered now.
-  ///   - id: as in `createOrder`.
+  ///   - id: as in `create`.
   /// - Throws: `order_not_found`, `customer_not_found`, `dish_unavailable`, `idempotency_conflict`.
   package func reorder(
     _ tenant: TenantID, _ earlier: String, kind: OrderType? = nil, session: String? = nil, id: String? = nil,

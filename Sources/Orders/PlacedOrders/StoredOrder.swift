@@ -1,5 +1,7 @@
 package import Billing
 package import RecordCore
+import RecordTypes
+import RoomCore
 package import Store
 
 extension PlacedOrder: StoredRecord {
@@ -11,6 +13,8 @@ extension PlacedOrder: StoredRecord {
 
   package static let sqlTable = Table<Column>("orders", key: [.id], fixed: [.tenant, .collaborativeOrder, .createdAt])
   static let statusUpdate = sqlTable.update(of: [.status, .statusUpdatedAt, .timeline, .reason, .updatedAt, .version])
+
+  package var salesDays: ClosedRange<Int64>? { createdAt.utcDay...createdAt.utcDay }
 
   package func value(of column: Column) -> any ColumnValue {
     switch column {

@@ -22,8 +22,7 @@ extension TenantTurn {
   func sale(of sitting: Sitting) throws -> Sale { Sale(try view(of: sitting)) }
 
   private func sale(ofCart id: String, with bill: OrderBill?) throws -> Sale {
-    try Sale(
-      id: id, carts: collaborativeOrder(tenant, id).map { [$0] } ?? [], orders: ordersPlaced(tenant, by: id), bill: bill
-    )
+    let carts = try collaborativeOrder(tenant, id).map { [$0] } ?? []
+    return Sale(id: id, carts: carts, orders: try ordersPlaced(tenant, by: id), bill: bill)
   }
 }

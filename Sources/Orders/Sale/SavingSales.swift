@@ -15,16 +15,7 @@ extension TenantTurn {
     let orderEvents = try saveOrders(of: &sale, at: now)
     let sittingEvents = try saveSitting(of: &sale, at: now)
     let invoice = try reconcileInvoices(of: sale, at: now)
-
-    // An invoice's event follows those of its cause.
-    let (money, invoiceEvents) = (billEvents + sittingEvents, invoice.map { [RecordEvent(of: $0)] } ?? [])
-    let events =
-      switch (sale.pending.publishesBillFirst, sale.invoicingOfBill) {
-      case (false, _): [orderEvents, money, invoiceEvents]
-      case (true, .skip): [money, orderEvents, invoiceEvents]
-      case (true, _): [money, invoiceEvents, orderEvents]
-      }
-    for event in events.joined() { try publish(event) }
+    try publishEvents(of: sale, orders: orderEvents, billAndSitting: billEvents + sittingEvents, invoice)
     for notification in sale.pending.notifications { try send(notification, at: now) }
     for case (.status, let order) in sale.pending.changedOrders { try finishErasure(after: order) }
     sale.markSaved()
@@ -45,14 +36,37 @@ extension TenantTurn {
     return updates + placed.map { RecordEvent(.orderCreated, of: $0) }
   }
 
+  /// - Returns: the event to publish.
+  func write(_ change: Sale.OrderChange, of order: PlacedOrder) throws -> RecordEvent {
+    // The notes of an erased customer go when the order ends.
+    let isErased = if case .erased = order.orderer { true } else { false }
+    let hasErasedGuest = (order.items + order.changes.map(\.before)).contains(where: \.isOfErasedGuest)
+    try update(order, by: change == .status && !isErased && !hasErasedGuest ? PlacedOrder.statusUpdate : nil)
+    return RecordEvent(change == .status ? .orderStatusUpdated : .orderUpdated, of: order)
+  }
+
   private func saveSitting(of sale: inout Sale, at now: Timestamp) throws -> [RecordEvent] {
     guard sale.pending.changesSitting else { return [] }
     if sale.reopensSitting(at: now) { try sale.changeSitting { try resume(&$0, in: nil) } }
     sale.changeSitting { $0.touch(at: now) }
     guard let view = sale.sittingView else { return [] }
-    if sale.pending.freesTable { try assign(nil, toTable: view.sitting.table, of: tenant) }
+    if sale.pending.freesTable { try assign(nil, toTable: view.sitting.table) }
     try update(view.sitting)
     return [RecordEvent(of: view)]
+  }
+
+  /// An invoice's event follows those of its cause.
+  private func publishEvents(of sale: Sale, orders: [RecordEvent], billAndSitting: [RecordEvent], _ invoice: Invoice?)
+    throws
+  {
+    let invoices = invoice.map { [RecordEvent(of: $0)] } ?? []
+    let groups =
+      switch (sale.pending.publishesBillFirst, sale.invoicingOfBill) {
+      case (false, _): [orders, billAndSitting, invoices]
+      case (true, .skip): [billAndSitting, orders, invoices]
+      case (true, _): [billAndSitting, invoices, orders]
+      }
+    for event in groups.joined() { try publish(event) }
   }
 
   private func send(_ notification: Sale.Notification, at now: Timestamp) throws {

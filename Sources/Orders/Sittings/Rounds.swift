@@ -10,13 +10,11 @@ import Tenants
 /// A room is finalized without asking the records, so a round can arrive at any time, also after its sitting has ended.
 /// It is never lost: it goes on its party's bill, or gets one of its own.
 extension TenantTurn {
-  /// Tells the others at a table that somebody has begun a round.
   func beginRound(_ cart: CollaborativeOrderRecord, _ state: CollaborativeOrder) throws {
     guard let sitting = try sitting(of: cart), sitting.isOpen else { return }
     var sale = try sale(of: sitting)
-    sale.changeSitting { $0.noteActivity(at: state.createdAt) }
+    sale.beginRound(cart, by: state.owner, at: state.createdAt)
     try save(&sale, at: state.createdAt)
-    try notify(.round, of: cart, to: sale.rounds.guests.filter { $0 != state.owner }, at: state.createdAt)
   }
 
   /// Gives a final cart to the kitchen as a round of its sitting, and puts it on the sitting's bill.
@@ -56,7 +54,7 @@ extension TenantTurn {
       code.invitation.createdAt <= sitting.createdAt, try openSitting(sitting.tenant, atTable: sitting.table) == nil
     else { return }
     sitting.reopen()
-    try assign(room, toTable: sitting.table, of: sitting.tenant)
+    try assign(room, toTable: sitting.table)
   }
 
   /// Who came to an earlier round as a customer is one in this round, too.

@@ -70,7 +70,7 @@ extension SittingService {
       guard sitting != nil || !service.staffOpenTables else {
         throw RecordRejection(.tableClosed, "this table is not open: please ask the staff")
       }
-      let beginsSitting = try sitting == nil && records.paysAtEnd(tenant)
+      let beginsSitting = try sitting == nil && records.paysAtEnd()
       // An order that runs without a sitting ends as it began.
       if let present, found != .over, found != .empty || !beginsSitting { return present }
       if present != nil, let perHour { try records.use(.orders(ofTableCode: invitation.id, perHour: perHour), at: now) }
@@ -80,9 +80,9 @@ extension SittingService {
         try sale.changeSitting { room = try $0.nextRoom() }
         try records.save(&sale, at: now)
       } else if beginsSitting {
-        try records.open(new, tenant, table, byStaff: false, at: now)
+        try records.open(new, table, byStaff: false, at: now)
       }
-      try records.assign(room, toTable: table, of: tenant)
+      try records.assign(room, toTable: table)
       return room
     }
   }
@@ -97,14 +97,25 @@ extension SittingService {
       _ = try records.requireInvitation(tenant, atTable: table)
       if let open = try records.openSitting(tenant, atTable: table) { return try records.view(of: open) }
       try records.log(StaffAction(.tableOpened, table), by: staff, at: now)
-      return try records.view(of: records.open(RoomID(table: table, id: id), tenant, table, byStaff: true, at: now))
+      return try records.view(of: records.open(RoomID(table: table, id: id), table, byStaff: true, at: now))
+    }
+  }
+
+  /// Ends a table's sitting, and makes the next guests start a new order. A running one continues without the table.
+  ///
+  /// - Throws: `invitation_not_found` if the table has no code.
+  package func clearTable(_ tenant: TenantID, _ table: String, by staff: StaffMember? = nil) async throws {
+    try await directory.writeNow(tenant) { records, now in
+      _ = try records.requireInvitation(tenant, atTable: table)
+      try records.clear(table: table, at: now)
+      try records.log(StaffAction(.tableCleared, table), by: staff, at: now)
     }
   }
 
   /// Open sittings whose time has passed, each with the room in which its guests order.
-  func listOverdue(of tenant: TenantID, atMost count: Int = 50) async throws -> [(
-    sitting: Sitting, present: RoomID?
-  )] {
+  func listOverdue(
+    of tenant: TenantID, atMost count: Int = 50
+  ) async throws -> [(sitting: Sitting, present: RoomID?)] {
     let now = directory.now()
     return try await directory.store.readRecords { records in
       try records.select(
@@ -127,6 +138,7 @@ extension SittingService {
       if sitting.isOverdue(at: now) {
         try records.end(sitting, as: .left, at: now)
       } else if sitting != old {
+        // No event: clients do not see the time of the last activity.
         try records.update(sitting)
       }
     }
@@ -139,24 +151,25 @@ extension TenantTurn {
   /// - Parameter id: a new one.
   /// - Returns: nil if the table has no code, or each round is paid by itself.
   /// - Throws: `limit_exceeded`.
-  func roomForStaffRound(_ tenant: TenantID, atTable table: String, id: String, at now: Timestamp) throws -> RoomID? {
+  func roomForStaffRound(atTable table: String, id: String, at now: Timestamp) throws -> RoomID? {
     guard try code(tenant, atTable: table) != nil else { return nil }
     guard var sitting = try openSitting(tenant, atTable: table) else {
-      guard try paysAtEnd(tenant) else { return nil }
-      let first = try open(RoomID(table: table, id: id), tenant, table, byStaff: true, at: now).id
-      try assign(nil, toTable: table, of: tenant)
+      guard try paysAtEnd() else { return nil }
+      let first = try open(RoomID(table: table, id: id), table, byStaff: true, at: now).id
+      try assign(nil, toTable: table)
       return first
     }
     guard sitting.hasRounds else { return nil }
     let room = try sitting.nextRoom()
+    // No event: the round that follows saves the sale.
     try update(sitting)
     return room
   }
 
   /// Ends what is going on at a table.
-  func clear(_ tenant: TenantID, table: String, at now: Timestamp) throws {
+  func clear(table: String, at now: Timestamp) throws {
     guard let sitting = try openSitting(tenant, atTable: table) else {
-      return try assign(nil, toTable: table, of: tenant)
+      return try assign(nil, toTable: table)
     }
     try end(sitting, as: .cleared, at: now)
   }
@@ -168,7 +181,7 @@ extension TenantTurn {
   }
 
   /// Sets the room to which a table's code leads; nil: a new one.
-  func assign(_ room: RoomID?, toTable table: String, of tenant: TenantID) throws {
+  func assign(_ room: RoomID?, toTable table: String) throws {
     try run(
       "UPDATE invitations SET session_id = $3 WHERE tenant = $1 AND table_name = $2 AND withdrawn_at IS NULL", tenant,
       table, room)
@@ -176,19 +189,19 @@ extension TenantTurn {
 
   @discardableResult
   fileprivate func open(
-    _ room: RoomID, _ tenant: TenantID, _ table: String, byStaff: Bool, at now: Timestamp
+    _ room: RoomID, _ table: String, byStaff: Bool, at now: Timestamp
   ) throws -> Sitting {
     let sitting = Sitting(
-      id: room, tenant: tenant, table: table, hasRounds: try paysAtEnd(tenant), isOpenedByStaff: byStaff, activeAt: now,
+      id: room, tenant: tenant, table: table, hasRounds: try paysAtEnd(), isOpenedByStaff: byStaff, activeAt: now,
       createdAt: now, updatedAt: now)
     try insert(sitting)
-    try assign(sitting.hasRounds ? room : nil, toTable: table, of: tenant)
+    try assign(sitting.hasRounds ? room : nil, toTable: table)
     try publish(RecordEvent(of: SittingView(sitting: sitting, rounds: [], bill: nil)))
     return sitting
   }
 
   /// A kitchen that waits for payments cannot cook on credit, unless the restaurant says so.
-  fileprivate func paysAtEnd(_ tenant: TenantID) throws -> Bool {
+  fileprivate func paysAtEnd() throws -> Bool {
     if let chosen = try settings(of: tenant).service.tablesPay { return chosen == .atEnd }
     if try hasLegacyDefaults() { return false }
     let payments = try paymentSettings(of: tenant)

@@ -44,14 +44,11 @@ extension SittingService {
   /// - Throws: `sitting_not_found`, `sitting_ended`, `nothing_owed`.
   package func requestBill(_ tenant: TenantID, ofSitting id: String, by guest: ParticipantID) async throws {
     try await directory.writeNow(tenant) { records, now in
-      let old = try records.requireSitting(tenant, id)
-      var sale = try records.sale(of: old)
-      try sale.changeSitting { try $0.requestBill(at: now) }
-      guard sale.sitting != old else { return }
+      let sitting = try records.requireSitting(tenant, id)
+      if sitting.isOpen, sitting.billRequestedAt != nil { return }
+      var sale = try records.sale(of: sitting)
+      try sale.requestBill(by: guest, at: now)
       try records.save(&sale, at: now)
-      guard let bill = sale.bill, let last = sale.rounds.last(where: { !$0.isTakenByStaff }) else { return }
-      let owing = sale.rounds.guests.filter { $0 != guest && bill.owed(by: $0) > .zero }
-      try records.notify(.due, of: last.order, to: owing, at: now)
     }
   }
 

@@ -124,7 +124,7 @@ extension EventService {
   ///
   /// - Returns: the number of deleted events, at most `count`.
   package func deleteExpired(
-    olderThan age: Duration = .seconds(24 * 3600), atMost count: Int = 200
+    olderThan age: Duration = .seconds(24 * 3600), atMost count: Int = Directory.batchSize
   ) async throws -> Int {
     let limit = directory.now().advanced(by: .zero - age)
     let deleted = try await directory.store.writeWithOneStatement {

@@ -50,7 +50,7 @@ extension MenuService {
   }
 
   /// The number of menus in each other currency, without those of tenants that have chosen it.
-  package func count(inOthersThan currency: Currency) async throws -> [(currency: String, count: Int)] {
+  package func countByCurrency(except currency: Currency) async throws -> [(currency: String, count: Int)] {
     try await directory.store.readRecords { records in
       try records.run(
         """

@@ -96,7 +96,7 @@ extension StaffService {
   /// Deletes what staff did, their ended sessions, and who has left, after a year.
   ///
   /// - Returns: the number of deleted actions, at most `count`.
-  package func deleteOldActions(atMost count: Int = 200) async throws -> Int {
+  package func deleteOldActions(atMost count: Int = Directory.batchSize) async throws -> Int {
     let limit = directory.now().advanced(by: .seconds(-365 * 24 * 3600))
     return try await directory.store.writeRecords { records in
       try records.run("DELETE FROM staff_sessions WHERE ended_at < $1", limit)

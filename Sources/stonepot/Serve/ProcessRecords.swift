@@ -89,7 +89,7 @@ struct ProcessRecords: Sendable {
     self.time = time
     let isAlone = if case .sqlite = settings.store { settings.peers == nil } else { false }
     upgrade = UpgradeWatch(directory, isAlone: isAlone)
-    for (currency, count) in try await directory.menus.count(inOthersThan: tenant.currency) {
+    for (currency, count) in try await directory.menus.countByCurrency(except: tenant.currency) {
       logger.notice(
         "menus keep the currency that they were put in; --currency is that of tenants without a menu",
         metadata: ["menus": "\(count)", "in": "\(currency)"])

@@ -124,7 +124,7 @@ struct QuarterTests {
     #expect(try await scene.isFull("19:30") == true)
     _ = try await scene.directory.orders.updateStatus("t", placed.id, to: .cancelled)
     #expect(try await scene.isFull("19:30") == false)
-    _ = try await scene.directory.orders.updateStatus("t", placed.id, to: .pending, takesBack: true)
+    _ = try await scene.directory.orders.updateStatus("t", placed.id, to: .pending, isUndo: true)
     #expect(try await scene.isFull("19:30") == true)
 
     try await scene.directory.fulfilment.deletePlaces()

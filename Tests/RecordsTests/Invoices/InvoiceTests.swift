@@ -101,7 +101,7 @@ struct InvoiceTests {
 
     func move(_ order: String, to statuses: PlacedOrder.Status..., takesBack: Bool = false) async throws {
       for status in statuses {
-        _ = try await directory.orders.updateStatus("t", order, to: status, takesBack: takesBack)
+        _ = try await directory.orders.updateStatus("t", order, to: status, isUndo: takesBack)
       }
     }
 

@@ -90,7 +90,7 @@ struct LineChangeTests {
       let order = try await scene.change("\(dinner.id)-1", 1, remove)
       #expect(order.items.map(\.dishName) == ["Dal"] && order.charges?.tax.amount.minorUnits == 5_00)
       #expect(try await scene.shares(dinner) == [105_00, 105_00, 0])
-      _ = try await scene.directory.orders.updateStatus("t", "\(dinner.id)-2", to: .pending, takesBack: true)
+      _ = try await scene.directory.orders.updateStatus("t", "\(dinner.id)-2", to: .pending, isUndo: true)
       #expect(try await scene.shares(dinner) == [105_00, 105_00, 105_00])
       #expect(try await scene.faults() == [])
     }
@@ -233,7 +233,7 @@ struct LineChangeTests {
           case 0: try await scene.pay(dinner.id, [person])
           case 1: _ = try await directory.bills.change("t", dinner.id) { $0.cover(person, at: $1) }
           case 2: _ = try await directory.orders.updateStatus("t", order.id, to: .cancelled)
-          case 3, 4: _ = try await directory.orders.updateStatus("t", order.id, to: .pending, takesBack: true)
+          case 3, 4: _ = try await directory.orders.updateStatus("t", order.id, to: .pending, isUndo: true)
           default: try await scene.change(order.id, line, fields)
           }
         }

@@ -91,8 +91,8 @@ struct MenuChargesTests {
     #expect(seat.view.state.currency == .inr)
     let view = try await node.orders.perform("t", seat.order.id, dal, by: phone, operation: "dal")
     #expect(view.state.itemsTotal.minorUnits == 100 * Self.rupee)
-    #expect(try await node.directory.menus.count(inOthersThan: yen).map(\.currency) == ["INR/2"])
-    #expect(try await node.directory.menus.count(inOthersThan: .inr).isEmpty)
+    #expect(try await node.directory.menus.countByCurrency(except: yen).map(\.currency) == ["INR/2"])
+    #expect(try await node.directory.menus.countByCurrency(except: .inr).isEmpty)
     // The currency of existing amounts cannot be changed.
     await #expect(throws: RecordRejection.self) { _ = try await node.directory.menus.put("t", [], currency: yen) }
     _ = try await node.directory.menus.putCharges("t", .init())

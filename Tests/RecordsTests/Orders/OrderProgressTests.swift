@@ -84,7 +84,7 @@ struct OrderProgressTests {
       let told = try scene.base.texts(minas, "/mina")
       #expect(told == ["Sorry, your order was cancelled. Reason: Too busy"])
 
-      _ = try await scene.directory.orders.updateStatus("t", id, to: .pending, takesBack: true)
+      _ = try await scene.directory.orders.updateStatus("t", id, to: .pending, isUndo: true)
       #expect(try await scene.directory.orders.get("t", id).reason == nil)
     }
   }

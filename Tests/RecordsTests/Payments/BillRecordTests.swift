@@ -138,13 +138,13 @@ struct BillRecordTests {
     _ = try await scene.directory.orders.updateStatus("t", ravis, to: .cancelled)
     var bill = try await scene.directory.bills.get("t", id).bill
     #expect(owed(bill, people) == [100, 0] && bill.refunds.map(\.participant) == [people[1]])
-    _ = try await scene.directory.orders.updateStatus("t", ravis, to: .pending, takesBack: true)
+    _ = try await scene.directory.orders.updateStatus("t", ravis, to: .pending, isUndo: true)
     bill = try await scene.directory.bills.get("t", id).bill
     #expect(owed(bill, people) == [100, 0] && bill.refunds.isEmpty && bill.share(of: people[1]).minorUnits == 25_000)
     let cancelled = try await scene.directory.bills.cancel("t", id).bill
     #expect(cancelled.status == .cancelled && cancelled.refunds.count == 1)
     #expect(try await scene.directory.carts.orders("t", placedBy: id).allSatisfy { $0.status == .cancelled })
-    _ = try await scene.directory.orders.updateStatus("t", ravis, to: .pending, takesBack: true)
+    _ = try await scene.directory.orders.updateStatus("t", ravis, to: .pending, isUndo: true)
     bill = try await scene.directory.bills.get("t", id).bill
     #expect(bill.status == .settled && bill.share(of: people[1]).minorUnits == 25_000 && bill.refunds.isEmpty)
     await scene.node.stop()

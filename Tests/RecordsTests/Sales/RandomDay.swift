@@ -57,7 +57,7 @@ struct RandomDay {
       try await scene.split(view.sitting.id, evening.split(of: view), by: pick(Evening.names))
     case .requestBill:
       try await directory.sittings.requestBill("t", ofSitting: recent("sittings"), by: ParticipantID("any"))
-    case .clearTable: try await directory.invitations.clearTable("t", "4")
+    case .clearTable: try await directory.sittings.clearTable("t", "4")
     case .wait:
       for _ in 0..<2 {
         scene.wait(minutes: pick([1, 1, 1, 1, 200]))
@@ -124,7 +124,7 @@ struct RandomDay {
     case .cancelOrder: _ = try await directory.orders.updateStatus("t", order.id, to: .cancelled, because: "sold out")
     case .undoStatus:
       let previous = order.timeline.dropLast().last?.status ?? .pending
-      _ = try await directory.orders.updateStatus("t", order.id, to: previous, takesBack: true)
+      _ = try await directory.orders.updateStatus("t", order.id, to: previous, isUndo: true)
     default: try await scene.change(line: 0, of: order, to: action == .removeLine ? nil : pick(Evening.prices))
     }
   }

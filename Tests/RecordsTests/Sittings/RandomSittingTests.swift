@@ -43,7 +43,7 @@ struct RandomSittingTests {
       case 12, 13, 14, 15: if let order = one(of: shown.rounds.flatMap(\.placed)) { try await change(order) }
       case 16: try await scene.takeRound(random.pick(Self.prices))
       default:
-        if random.once(in: 3) { try await scene.directory.invitations.clearTable("t", "4") }
+        if random.once(in: 3) { try await scene.directory.sittings.clearTable("t", "4") }
         scene.wait(minutes: random.pick([1, 10, 130]))
         try await scene.node.orders.endOverdueSittings(of: "t")
       }
@@ -97,7 +97,7 @@ struct RandomSittingTests {
         return try await scene.change(line: line, of: order, to: random.once(in: 3) ? nil : random.pick(Self.prices))
       }
       _ = try await scene.directory.orders.updateStatus(
-        "t", order.id, to: isCancelled ? .pending : .cancelled, takesBack: isCancelled)
+        "t", order.id, to: isCancelled ? .pending : .cancelled, isUndo: isCancelled)
     }
 
     func check() async throws {

@@ -36,7 +36,7 @@ struct SittingEndTests {
       try await scene.fill(second, [("asha", 40)])
       try await scene.take(from: nil, first)
       let next = try await scene.scan("esha")
-      if isCleared { try await scene.directory.invitations.clearTable("t", "4") }
+      if isCleared { try await scene.directory.sittings.clearTable("t", "4") }
       scene.wait(minutes: isCleared ? 15 : 1)
       try await scene.place(second, as: "asha")
       #expect(try await scene.owed(first, "asha") == [40])
@@ -97,7 +97,7 @@ struct SittingEndTests {
       let (sitting, asha) = (try await scene.sitting(room).sitting, scene.id("asha", in: room))
       let unused = try await scene.guests.nextRound(of: sitting, for: asha)
       switch way {
-      case "clear": try await scene.directory.invitations.clearTable("t", "4")
+      case "clear": try await scene.directory.sittings.clearTable("t", "4")
       case "replace": _ = try await scene.directory.invitations.replaceCode("t", ofTable: "4")
       default: _ = try await scene.directory.invitations.withdraw("t", scene.code.id)
       }

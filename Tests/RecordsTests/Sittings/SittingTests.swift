@@ -108,7 +108,7 @@ struct SittingTests {
       _ = try await scene.directory.orders.updateStatus("t", placed.id, to: .cancelled)
       #expect(try await scene.owed(first, "bela", "chitra") == [160, 100])
       #expect(try await scene.sitting(first).bill?.refunds.map(\.amount.minorUnits) == [3334])
-      _ = try await scene.directory.orders.updateStatus("t", placed.id, to: .pending, takesBack: true)
+      _ = try await scene.directory.orders.updateStatus("t", placed.id, to: .pending, isUndo: true)
       #expect(try await scene.sitting(first).bill?.refunds == [])
 
       let payment = try #require(paid.payments.first?.id)
@@ -347,7 +347,7 @@ struct SittingTests {
       #expect(try await scene.directory.sittings.openTable("t", "4").sitting == opened)
       try await scene.round(("asha", 100))
       #expect(try await scan() == nil)
-      try await scene.directory.invitations.clearTable("t", "4")
+      try await scene.directory.sittings.clearTable("t", "4")
       #expect(try await scan() == "table_closed")
       _ = try await scene.directory.sittings.openTable("t", "4")
       scene.wait(minutes: 239)

@@ -115,7 +115,7 @@ struct GuestRoutes: Sendable {
       return answer(new, call.request, status: .created)
     }
     router.answer(.post, "tables/{table}/clear", staff: .till) { call in
-      try await services.directory.invitations.clearTable(call.tenant, call.parameter("table"), by: call.member)
+      try await services.directory.sittings.clearTable(call.tenant, call.parameter("table"), by: call.member)
       return Response(status: .noContent)
     }
   }

@@ -48,7 +48,7 @@ struct OrderRoutes: Sendable {
     router.answer(.put, "orders/{order}/status", staff: .kitchen) { call in
       let asked = try StatusRequest(try await call.body())
       let order = try await directory.orders.updateStatus(
-        call.tenant, call.parameter("order"), to: asked.status, takesBack: asked.takesBack, because: asked.reason,
+        call.tenant, call.parameter("order"), to: asked.status, isUndo: asked.takesBack, because: asked.reason,
         by: call.member,
         if: call.condition)
       return call.answer(order)

@@ -13,7 +13,7 @@ import Testing
 @testable import RecordTypes
 
 @Suite("What guests and customers may create", .timeLimit(.minutes(10)))
-struct AllowanceTests {
+struct QuotaTests {
   private typealias Code = RecordRejection.Code
 
   /// How often something works until it is refused, and why.
@@ -34,7 +34,7 @@ struct AllowanceTests {
         _ = try await directory.sittings.seat(table, after: last, perHour: 3)
       }
       #expect(try await untilRefused { _ in try await next(table) } == (4, .tooManyOrders))
-      try await directory.invitations.clearTable("t", "12")
+      try await directory.sittings.clearTable("t", "12")
       #expect(try await untilRefused { _ in try await next(table) } == (1, .tooManyOrders))
       let other = try await directory.invitations.inviteToTable("t", "13").invitation
       #expect(try await untilRefused { _ in try await next(other) } == (4, .tooManyOrders))

@@ -6,7 +6,7 @@ package import Store
 /// How often a guest or customer may cause something. It is counted in the store, so it holds for a whole cluster.
 ///
 /// A period begins with the first use.
-package struct Allowance: Sendable {
+package struct Quota: Sendable {
   /// A digest, so that the table has no phone numbers.
   fileprivate let id: String
   package let most: Int
@@ -18,41 +18,41 @@ package struct Allowance: Sendable {
   private static let day = Duration.seconds(24 * 3600)
 
   /// Each goes to the kitchen.
-  package static func orders(ofTableCode invitation: String, perHour most: Int) -> Allowance {
-    Allowance(
+  package static func orders(ofTableCode invitation: String, perHour most: Int) -> Quota {
+    Quota(
       id: shortDigest("table\n\(invitation)"), most: most, period: hour, code: .tooManyOrders,
       rule: "a table's code starts at most \(most) orders per hour, unless staff clear the table")
   }
 
-  package static func orders(_ tenant: TenantID, startedBy phone: PhoneNumber) -> Allowance {
+  package static func orders(_ tenant: TenantID, startedBy phone: PhoneNumber) -> Quota {
     daily(tenant, 50, "orders", phone, .tooManyOrders, "orders")
   }
 
   /// Each notifies the other members.
-  package static func orders(ofGuestCircle order: String) -> Allowance {
-    Allowance(
+  package static func orders(ofGuestCircle order: String) -> Quota {
+    Quota(
       id: shortDigest("guest circle\n\(order)"), most: 10, period: day, code: .tooManyOrders,
       rule: "the people of one order start at most 10 more orders per day")
   }
 
-  package static func circles(_ tenant: TenantID, createdBy phone: PhoneNumber) -> Allowance {
+  package static func circles(_ tenant: TenantID, createdBy phone: PhoneNumber) -> Quota {
     daily(tenant, 20, "circles", phone, .tooManyCircles, "new circles")
   }
 
   /// Each may become a customer, and a text message that the tenant pays for.
-  package static func invitations(_ tenant: TenantID, by phone: PhoneNumber) -> Allowance {
+  package static func invitations(_ tenant: TenantID, by phone: PhoneNumber) -> Quota {
     daily(tenant, 50, "invitations", phone, .tooManyInvitations, "invitations to circles")
   }
 
   /// Notices of circles and orders in which the customer has not asked to take part.
-  package static func notices(_ tenant: TenantID, to phone: PhoneNumber) -> Allowance {
+  package static func notices(_ tenant: TenantID, to phone: PhoneNumber) -> Quota {
     daily(tenant, 20, "notices", phone, .limitExceeded, "notices from others")
   }
 
   /// The operator pays for each. One address gets a quarter of what all guests have, so it cannot silence the others.
-  package static func recordings(_ tenant: TenantID, by speaker: Speaker, perDay most: Int) -> [Allowance] {
-    func daily(_ key: String, _ most: Int, _ who: String) -> Allowance {
-      Allowance(
+  package static func recordings(_ tenant: TenantID, by speaker: Speaker, perDay most: Int) -> [Quota] {
+    func daily(_ key: String, _ most: Int, _ who: String) -> Quota {
+      Quota(
         id: shortDigest("recordings\n\(tenant)\n\(key)"), most: most, period: day, code: .tooManyRecordings,
         rule: "\(who) may send at most \(most) recordings per day")
     }
@@ -65,8 +65,8 @@ package struct Allowance: Sendable {
   }
 
   /// Each may add a payment or rows of the ledger.
-  package static func changes(ofBill bill: String, by participant: ParticipantID) -> Allowance {
-    Allowance(
+  package static func changes(ofBill bill: String, by participant: ParticipantID) -> Quota {
+    Quota(
       id: shortDigest("bill\n\(bill)\n\(participant.value)"), most: 200, period: day, code: .limitExceeded,
       rule: "a participant changes a bill at most 200 times per day")
   }
@@ -74,54 +74,54 @@ package struct Allowance: Sendable {
   /// Seconds of conversations. The business day is part of the name, and the period outlasts the longest day.
   ///
   /// - Parameter payer: who in the tenant has them.
-  package static func seconds(_ tenant: TenantID, of payer: String, on day: String, minutes: Int) -> Allowance {
-    Allowance(
+  package static func seconds(_ tenant: TenantID, of payer: String, on day: String, minutes: Int) -> Quota {
+    Quota(
       id: shortDigest("voice\n\(day)\n\(tenant)\n\(payer)"), most: minutes * 60, period: hour * 26,
       code: .limitExceeded, rule: "conversations take at most \(minutes) minutes per day")
   }
 
   private static func daily(
     _ tenant: TenantID, _ most: Int, _ name: String, _ phone: PhoneNumber, _ code: RecordRejection.Code, _ what: String
-  ) -> Allowance {
-    Allowance(
+  ) -> Quota {
+    Quota(
       id: shortDigest("\(name)\n\(tenant)\n\(phone.text)"), most: most, period: day, code: code,
       rule: "a customer has at most \(most) \(what) per day")
   }
 }
 
 extension RecordTransaction {
-  package func used(_ allowance: Allowance, at now: Timestamp) throws -> Int {
-    try first(Int.self, "SELECT used FROM allowances WHERE id = $1 AND ends_at > $2", allowance.id, now) ?? 0
+  package func used(_ quota: Quota, at now: Timestamp) throws -> Int {
+    try first(Int.self, "SELECT used FROM allowances WHERE id = $1 AND ends_at > $2", quota.id, now) ?? 0
   }
 
   /// Takes back uses that were counted ahead.
-  package func giveBack(_ uses: Int, of allowance: Allowance) throws {
-    try run("UPDATE allowances SET used = used - $2 WHERE id = $1 AND used >= $2", allowance.id, uses)
+  package func giveBack(_ uses: Int, of quota: Quota) throws {
+    try run("UPDATE allowances SET used = used - $2 WHERE id = $1 AND used >= $2", quota.id, uses)
   }
 
   /// Counts a use, unless none is left.
   ///
-  /// - Parameter times: what the use weighs. The last one may exceed the allowance.
+  /// - Parameter times: what the use weighs. The last one may exceed the quota.
   /// - Returns: nil if it was counted, or else when there are new ones.
-  package func count(_ allowance: Allowance, times: Int = 1, at now: Timestamp) throws -> Timestamp? {
-    let row = try run("SELECT used, ends_at FROM allowances WHERE id = $1 AND ends_at > $2", allowance.id, now).first
+  package func count(_ quota: Quota, times: Int = 1, at now: Timestamp) throws -> Timestamp? {
+    let row = try run("SELECT used, ends_at FROM allowances WHERE id = $1 AND ends_at > $2", quota.id, now).first
     let used: Int = try row.map { try $0["used"] } ?? 0
-    let end: Timestamp = try row.map { try $0["ends_at"] } ?? now.advanced(by: allowance.period)
-    guard used < allowance.most else { return end }
+    let end: Timestamp = try row.map { try $0["ends_at"] } ?? now.advanced(by: quota.period)
+    guard used < quota.most else { return end }
     try run(
       """
       INSERT INTO allowances (id, used, ends_at) VALUES ($1, $2, $3)
       ON CONFLICT (id) DO UPDATE SET used = excluded.used, ends_at = excluded.ends_at
-      """, allowance.id, used + times, end)
+      """, quota.id, used + times, end)
     return nil
   }
 
   /// Counts a use.
   ///
-  /// - Throws: the allowance's refusal if none is left.
-  package func use(_ allowance: Allowance, at now: Timestamp) throws {
-    guard let end = try count(allowance, at: now) else { return }
-    throw RecordRejection(allowance.code, "\(allowance.rule): try again in \(now.wait(until: end))")
+  /// - Throws: the quota's refusal if none is left.
+  package func use(_ quota: Quota, at now: Timestamp) throws {
+    guard let end = try count(quota, at: now) else { return }
+    throw RecordRejection(quota.code, "\(quota.rule): try again in \(now.wait(until: end))")
   }
 }
 
@@ -134,10 +134,10 @@ extension Timestamp {
 }
 
 extension QuotaService {
-  /// - Throws: the allowance's refusal if no use is left.
-  package func use(_ tenant: TenantID, _ allowance: Allowance) async throws {
+  /// - Throws: the quota's refusal if no use is left.
+  package func use(_ tenant: TenantID, _ quota: Quota) async throws {
     guard directory.hasGuestQuotas else { return }
-    try await directory.writeNow(tenant) { try $0.use(allowance, at: $1) }
+    try await directory.writeNow(tenant) { try $0.use(quota, at: $1) }
   }
 
   /// Deletes the counts of periods that have ended.
