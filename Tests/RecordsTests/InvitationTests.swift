@@ -107,7 +107,7 @@ struct InvitationTests {
     #expect(try await directory.invitations.get(withCode: new.code).room == nil)
     #expect(try await directory.invitations.tableInvitations(of: "t") == [new])
     #expect(try await directory.invitations.tableInvitations(of: "u") == [elsewhere])
-    #expect(try await directory.staff.actions(of: "t").entries.map(\.action.kind) == [.tableCodeReplaced])
+    #expect(try await directory.staff.actions(of: "t").entries.map(\.action.kind) == ["table.code_replaced"])
     #expect(
       try await DirectoryHarness.refusal { _ = try await directory.invitations.replaceCode("t", ofTable: "13") }
         == .invitationNotFound)

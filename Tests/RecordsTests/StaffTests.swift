@@ -125,4 +125,15 @@ struct StaffTests {
     #expect(try await harness.everything().map(\.row) == before)
     await harness.store.close()
   }
+
+  @Test("the log shows an action that only a later version knows")
+  func unknownAction() async throws {
+    let harness = try await DirectoryHarness(.sqlite)
+    _ = try await harness.store.writeRecords {
+      try $0.run(
+        "INSERT INTO staff_actions (id, tenant, staff, name, action, at) VALUES ('1', 't', 's', 'Ravi', 'bill.new', 1)")
+    }
+    #expect(try await harness.directory.staff.actions(of: "t").entries.map(\.action.kind) == ["bill.new"])
+    await harness.store.close()
+  }
 }

@@ -64,7 +64,7 @@ extension JSONWriter {
     field("id", entry.id)
     field("staffId", entry.staff)
     field("name", entry.name)
-    field("action", entry.action.kind.rawValue)
+    field("action", entry.action.kind)
     field("subject", entry.action.subject)
     field("detail", entry.action.detail)
     field("at", entry.at.millis)

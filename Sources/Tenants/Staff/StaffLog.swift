@@ -42,16 +42,19 @@ package struct StaffAction: Equatable, Sendable {
     case signedIn = "staff.signed_in"
   }
 
-  package let kind: Kind
+  /// The raw value of a `Kind`, which may be one that only a later version knows.
+  package let kind: String
   /// The id of the changed record; nil for a customer, whose id contains the phone number.
   package let subject: String?
   /// What it has become, without personal data of customers.
   package let detail: String?
 
   package init(_ kind: Kind, _ subject: String? = nil, _ detail: String? = nil) {
-    self.kind = kind
-    self.subject = subject
-    self.detail = detail
+    self.init(stored: kind.rawValue, subject, detail)
+  }
+
+  fileprivate init(stored kind: String, _ subject: String?, _ detail: String?) {
+    (self.kind, self.subject, self.detail) = (kind, subject, detail)
   }
 }
 
@@ -72,7 +75,7 @@ extension RecordTransaction {
   /// - Parameter staff: nil if the caller is no member of staff. Then nothing is written.
   package func log(_ action: StaffAction, by staff: StaffMember?, at now: Timestamp) throws {
     guard let staff else { return }
-    let parts = ["\(now.millis)", staff.id, action.kind.rawValue, action.subject ?? "", action.detail ?? ""]
+    let parts = ["\(now.millis)", staff.id, action.kind, action.subject ?? "", action.detail ?? ""]
     let id = shortDigest(parts.joined(separator: "\n"))
     let entry = LoggedAction(id: id, tenant: staff.tenant, staff: staff.id, name: staff.name, action: action, at: now)
     try insert(entry, onConflict: .ignore)
@@ -135,8 +138,6 @@ extension LoggedAction: StoredRecord {
   package init(_ row: Row<Column>) throws {
     try self.init(
       id: row[.id], tenant: row[.tenant], staff: row[.staff], name: row[.name],
-      action: StaffAction(row[.action], row[.subject], row[.detail]), at: row[.at])
+      action: StaffAction(stored: row[.action], row[.subject], row[.detail]), at: row[.at])
   }
 }
-
-extension StaffAction.Kind: TextColumn {}

@@ -73,7 +73,9 @@ struct StaffRouteTests {
       let logged = try await server.directory.staff.actions(of: "t").entries
       #expect(logged.allSatisfy { $0.name == "Meera" })
       #expect(
-        Set(logged.map(\.action.kind)) == [.signedIn, .customerChanged, .circleChanged, .tableCleared, .customerErased])
+        Set(logged.map(\.action.kind)) == [
+          "staff.signed_in", "customer.changed", "circle.changed", "table.cleared", "customer.erased",
+        ])
     }
   }
 
