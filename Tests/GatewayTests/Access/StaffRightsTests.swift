@@ -12,7 +12,7 @@ import Testing
 
 @testable import Gateway
 
-/// What `Golden/staff-routes.txt` cannot show: rights that depend on the request's body, on the order, or on time.
+/// What `RouteTableTests` cannot show: rights that depend on the request's body, on the order, or on time.
 @Suite("What staff may do on the routes that they may use", .timeLimit(.minutes(10)))
 struct StaffRightsTests {
   private static let operatorToken = "the operator's token of the tests"
