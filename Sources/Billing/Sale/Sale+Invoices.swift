@@ -11,20 +11,15 @@ extension Sale {
 
   /// What the pending changes mean for its invoices.
   package var invoicing: Invoicing {
-    let isLateRound = pending.placesOrders && sitting?.isOpen == false
-    return isLateRound ? .issue : max(pending.invoicing, invoicingOfBill)
+    // A sitting that has ended gets no later occasion. It has no invoice yet if all of its rounds were cancelled.
+    if sitting?.isOpen == false, pending.placesOrders || !pending.changedOrders.isEmpty { return .issue }
+    return max(pending.invoicing, invoicingOfBill)
   }
 
   package var invoicingOfBill: Invoicing {
     guard let bill, let storedBill else { return .skip }
     if bill.status == .settled, storedBill.status != .settled { return .issue }
     return bill.earned == storedBill.earned ? .skip : .correct
-  }
-
-  /// What its invoices must add up to.
-  private var supply: Supply {
-    let sales = bill?.entries.filter { $0.account == .sales }.map { ($0.kind, $0.amount) } ?? []
-    return SoldCart.all(of: orders.oldestFirst, salesEntries: sales).supply
   }
 
   /// The invoice or credit note that the pending changes need, if any.
@@ -34,8 +29,9 @@ extension Sale {
     after earlier: [Invoice], header: (Invoice.Kind) throws -> (Invoice.Seller, Invoice.Number, issuedAt: Timestamp)
   ) rethrows -> Invoice? {
     let orders = orders.oldestFirst
+    let sales = bill?.entries.filter { $0.account == .sales }.map { ($0.kind, $0.amount) } ?? []
     guard invoicing >= (earlier.isEmpty ? .issue : .correct), let first = orders.first,
-      let (kind, difference) = earlier.next(toReach: supply)
+      let (kind, difference) = earlier.next(toReach: SoldCart.all(of: orders, salesEntries: sales).supply)
     else { return nil }
     let (seller, number, issuedAt) = try header(kind)
     let listed = orders.filter { kind == .creditNote || $0.status != .cancelled }

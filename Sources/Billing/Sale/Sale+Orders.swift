@@ -133,8 +133,7 @@ extension Sale {
   ///
   /// - Parameter change: for the bill of a single cart. That of a sitting follows from its rounds.
   private mutating func reprice(at now: Timestamp, refundDelay: Duration = .zero, _ change: (inout OrderBill) -> Void) {
-    // A sitting has ended without an invoice if all of its rounds were cancelled.
-    requestInvoice(sitting?.isOpen == false ? .issue : .correct)
+    requestInvoice(.correct)
     guard sitting == nil else { return divide(at: now, refundDelay: refundDelay) }
     changeBill(at: now, refundDelay: refundDelay, change)
   }
