@@ -20,6 +20,18 @@ extension BillService {
     }
   }
 
+  /// Loads a bill's sale and saves what `change` does to it, for callers that need no view of the bill.
+  func withSale<Value: Sendable>(
+    _ tenant: TenantID, _ id: String, _ change: @escaping @Sendable (inout Sale, Timestamp) throws -> Value
+  ) async throws -> Value {
+    try await directory.writeNow(tenant) { records, now in
+      var sale = try records.sale(ofBill: id)
+      let value = try change(&sale, now)
+      try records.save(&sale, at: now)
+      return value
+    }
+  }
+
   private func changeSale(
     _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil, as action: StaffAction? = nil,
     _ change: @escaping @Sendable (inout Sale, Timestamp) throws -> Void
@@ -136,6 +148,6 @@ extension BillService {
   ///
   /// - Parameter isCertain: whether the providers have told about all open payments.
   func expire(_ tenant: TenantID, _ id: String, isCertain: Bool) async throws {
-    _ = try await changeSale(tenant, id) { try $0.expireBill(isCertain: isCertain, at: $1) }
+    try await withSale(tenant, id) { try $0.expireBill(isCertain: isCertain, at: $1) }
   }
 }

@@ -144,11 +144,9 @@ package struct PaymentWorker: Sendable {
   ///
   /// - Returns: its payment; nil if another worker was quicker.
   private func claim(_ refund: Due) async throws -> Payment? {
-    try await directory.writeNow(refund.tenant) { records, now -> Payment? in
-      var sale = try records.sale(ofBill: refund.bill)
+    try await directory.bills.withSale(refund.tenant, refund.bill) { sale, now -> Payment? in
       let old = try sale.requireBill()
       sale.changeBill(at: now) { $0.claimRefund(refund.id, at: now, lease: Self.lease) }
-      try records.save(&sale, at: now)
       let bill = try sale.requireBill()
       guard let claimed = bill.refunds.first(where: { $0.id == refund.id }), !old.refunds.contains(claimed) else {
         return nil
@@ -181,14 +179,12 @@ package struct PaymentWorker: Sendable {
 
   /// - Returns: nil if nothing is to be sent.
   private func begin(_ due: Due, of payment: String, unlessIn listed: [PaymentFact]) async throws -> RefundRequest? {
-    try await directory.writeNow(due.tenant) { records, now -> RefundRequest? in
-      var sale = try records.sale(ofBill: due.bill)
+    try await directory.bills.withSale(due.tenant, due.bill) { sale, now -> RefundRequest? in
       let old = try sale.requireBill()
       let reference = old.refunds.first { $0.id == due.id }?.reference
       for case .refund(let told) in listed where told.request == due.id || told.id == reference { return nil }
       var refund: Refund?
       sale.changeBill(at: now) { refund = $0.beginSending(due.id, at: now) }
-      try records.save(&sale, at: now)
       return refund.map { RefundRequest(id: $0.id, payment: payment, amount: $0.amount, currency: old.currency) }
     }
   }
@@ -227,12 +223,10 @@ package struct PaymentWorker: Sendable {
   ///
   /// - Returns: the payment's bill; nil if another worker was quicker.
   private func claimQuestion(_ open: Due) async throws -> OrderBill? {
-    try await directory.writeNow(open.tenant) { records, now -> OrderBill? in
-      var sale = try records.sale(ofBill: open.bill)
+    try await directory.bills.withSale(open.tenant, open.bill) { sale, now -> OrderBill? in
       let old = try sale.requireBill()
       guard let askAt = try old.payment(open.id).askAt, askAt <= now else { return nil }
       try sale.changeBill(at: now) { try $0.postponeQuestion(open.id, at: now, until: Self.pagesLast) }
-      try records.save(&sale, at: now)
       return sale.bill
     }
   }

@@ -139,16 +139,13 @@ extension Payments {
     guard
       let id = try await directory.store.readRecords({ try $0.bill(tenant, ofFact: fact, from: name) })
     else { return .unknown }
-    return try await directory.writeNow(tenant) { records, now in
-      var sale = try records.sale(ofBill: id)
-      let converted = fact.converted(to: try sale.requireBill().currency)
-      try sale.changeBill(at: now) { bill in
-        guard let converted else { return try bill.learn(inOtherCurrency: fact, at: now) }
-        try bill.learn(converted, isAnswer: isAnswer, at: now)
+    return try await directory.bills.withSale(tenant, id) { sale, now in
+      guard let fact = fact.converted(to: try sale.requireBill().currency) else {
+        try sale.changeBill(at: now) { try $0.learn(inOtherCurrency: fact, at: now) }
+        return .otherCurrency
       }
-      let outcome: Outcome = converted == nil ? .otherCurrency : sale.isBillChanged ? .applied : .repeated
-      try records.save(&sale, at: now)
-      return outcome
+      try sale.changeBill(at: now) { try $0.learn(fact, isAnswer: isAnswer, at: now) }
+      return sale.isBillChanged ? .applied : .repeated
     }
   }
 }

@@ -138,7 +138,7 @@ extension SittingService {
       if sitting.isOverdue(at: now) {
         try records.end(sitting, as: .left, at: now)
       } else if sitting != old {
-        // No event: clients do not see the time of the last activity.
+        // No event: it would not contain the time of the last activity.
         try records.update(sitting)
       }
     }
