@@ -33,11 +33,13 @@ enum Retention {
     "SELECT updated_at, phone FROM customers", where: "tenant = $1 AND addresses <> '[]'", by: "updated_at", "phone"
   ) { try $0["phone"] }
 
-  fileprivate static let deleteAddresses = """
+  fileprivate static func deleteAddresses(in records: TenantTurn) -> String {
+    """
     UPDATE customers SET addresses = '[]', version = version + 1
-    WHERE tenant = $1 AND phone IN (\(RowList.select("$3", "wanted text"))) AND NOT EXISTS (
+    WHERE tenant = $1 AND phone \(records.indexedIn(RowList.select("$3", "wanted text"))) AND NOT EXISTS (
       SELECT 1 FROM orders o WHERE o.tenant = $1 AND o.phone = customers.phone AND o.created_at >= $2)
     """
+  }
 }
 
 extension MaintenanceService {
@@ -54,7 +56,7 @@ extension MaintenanceService {
     while let current = token, !Task.isCancelled {
       token = try await directory.write(tenant) { records in
         let page = try records.page(Retention.customers, tenant, size: Directory.batchSize, after: current)
-        try records.run(Retention.deleteAddresses, tenant, cutoff, RowList(page.entries.map { [$0] }).text)
+        try records.run(Retention.deleteAddresses(in: records), tenant, cutoff, RowList(page.entries.map { [$0] }).text)
         return page.next
       }
     }
@@ -71,7 +73,7 @@ extension MaintenanceService {
         let carts = try records.values(String?.self, sql, tenant, cutoff, Directory.batchSize)
         for table in tables {
           try records.run(
-            "DELETE FROM \(table) WHERE collaborative_order IN (\(RowList.select("$1", "cart text")))",
+            "DELETE FROM \(table) WHERE collaborative_order \(records.indexedIn(RowList.select("$1", "cart text")))",
             RowList(carts.map { [$0] }).text)
         }
         return carts.count
