@@ -19,7 +19,7 @@ import Tenants
 /// creates nothing twice.
 package struct Assistant: Sendable {
   package private(set) var registry: ToolRegistry
-  private let namingRegistry: ToolRegistry
+  private var namingRegistry: ToolRegistry
   private(set) var services: ToolServices
   package var links: CustomerLinks { services.links }
   private let makeID: @Sendable () -> String
@@ -43,7 +43,7 @@ package struct Assistant: Sendable {
     namingRegistry = self.registry.namingConversations
     services = ToolServices(
       orders: orders, menuSearch: menuSearch, context: context, confirmations: ConfirmationTokens(secret: secret),
-      links: CustomerLinks(secret: secret, rule: context.phoneRule), guests: GuestAccess(orders, rule: .invited),
+      links: CustomerLinks(secret: secret), guests: GuestAccess(orders, rule: .invited),
       now: now)
     self.makeID = makeID
     self.logger = logger
@@ -58,6 +58,15 @@ package struct Assistant: Sendable {
     copy.services.pages = pages
     copy.services.guests = guests
     copy.services.roomURL = roomURL
+    return copy
+  }
+
+  /// The same assistant, whose declarations ask for phone numbers as a tenant takes them.
+  package func following(_ rule: PhoneRule) -> Assistant {
+    guard rule.wording != services.context.phoneRule.wording else { return self }
+    var copy = self
+    copy.registry = .standard(rule)
+    copy.namingRegistry = copy.registry.namingConversations
     return copy
   }
 
@@ -87,9 +96,9 @@ package struct Assistant: Sendable {
     var state = OrderState()
     var number: PhoneNumber?
     if let phone {
-      do throws(SpokenPhoneFault) {
-        number = try SpokenPhone.read(phone, rule: services.context.phoneRule)
-      } catch {
+      do {
+        number = try await services.phone(phone, of: tenant)
+      } catch let error as SpokenPhoneFault {
         throw RecordRejection(.invalidField, "phone: \(error.advice)")
       }
     }

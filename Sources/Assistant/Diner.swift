@@ -26,10 +26,10 @@ extension ToolCall {
   /// Who the customer is in the conversation's order.
   var knownParticipant: ParticipantID? { seat?.participant ?? state.order?.participant }
 
-  func diner() throws -> Diner {
+  func diner() async throws -> Diner {
     let named = text(Self.orderID.name)
     if let seat, named == nil || named == state.order?.id { return .guest(seat) }
-    return .member(try customer(), order: try order())
+    return .member(try await customer(), order: try order())
   }
 
   func participant(_ diner: Diner) async throws -> ParticipantID {
@@ -57,7 +57,7 @@ extension ToolCall {
   /// The order that the call is about. If there is none, the agent hears that before it is asked for a customer.
   func orderView() async throws -> CollaborativeOrderView {
     if seat == nil { _ = try order() }
-    return try await view(of: try diner())
+    return try await view(of: try await diner())
   }
 
   /// The same as `view(of:)`, after a guest who talks on their page has joined if need be.

@@ -36,7 +36,7 @@ enum Instructions {
     """
     **Collecting Customer Information:**
     - When collecting phone numbers, ask the customer to say each digit clearly
-    - CRITICAL: Store phone numbers as strings with all \(digits(rule)) intact (e.g., "\(rule.example)")
+    - CRITICAL: Store phone numbers as strings with all \(rule.wording.digits) intact (e.g., "\(rule.wording.example)")
     - After hearing the number, confirm it back digit-by-digit: "Let me confirm: nine, eight, seven, six..."
     - NEVER convert phone numbers to numerical format or spoken words like "nine million"
     - If collecting delivery address, ask for street, apartment/flat, landmark, and pincode separately
@@ -58,11 +58,4 @@ enum Instructions {
     - If retryable is true, make the same call again after a moment, at most three times
     - Never say that something was done unless success is true
     """
-
-  private static func digits(_ rule: PhoneRule) -> String {
-    switch rule {
-    case .tenDigits: "10 digits"
-    case .e164: "digits and the country code"
-    }
-  }
 }

@@ -34,8 +34,8 @@ package struct Parameter: Sendable {
     guard case .phone(let present) = kind else { return self }
     var copy = self
     copy.kind = .phone(rule)
-    copy.description = description?.replacing(present.form, with: rule.form)
-      .replacing(present.example, with: rule.example)
+    copy.description = description?.replacing(present.wording.form, with: rule.wording.form)
+      .replacing(present.wording.example, with: rule.wording.example)
     return copy
   }
 
@@ -64,7 +64,7 @@ extension Parameter.Kind {
     case (.phone(let rule), _):
       throw ToolFailure(
         "invalid_phone",
-        "\(name) must not be sent as a number, which loses digits: send it as a \(rule.form), in quotes.")
+        "\(name) must not be sent as a number, which loses digits: send it as a \(rule.wording.form), in quotes.")
     case (.number, .number(let number)):
       guard number != .beyondRange else { throw refuse("0 or more, with fewer digits") }
     case (.integer(let range), .number(let number)):
@@ -90,23 +90,6 @@ extension Parameter.Kind {
   /// Control characters except line breaks and tabs, which notes may contain.
   private static func isStray(_ scalar: Unicode.Scalar) -> Bool {
     scalar.properties.generalCategory == .control && scalar != "\n" && scalar != "\r" && scalar != "\t"
-  }
-}
-
-extension PhoneRule {
-  /// The form of a phone number, as agents are told.
-  var form: String {
-    switch self {
-    case .tenDigits: "string of exactly 10 digits"
-    case .e164: "string of a plus sign, the country code and all digits"
-    }
-  }
-
-  var example: String {
-    switch self {
-    case .tenDigits: "9876543210"
-    case .e164: "+919876543210"
-    }
   }
 }
 

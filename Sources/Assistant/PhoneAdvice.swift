@@ -6,6 +6,9 @@ extension SpokenPhoneFault {
     switch self {
     case .tooLong: "That is too long for a phone number. Ask for the number again, digit by digit."
     case .otherCountry: "After +91 there must be exactly 10 digits. Other country codes are not accepted here."
+    case .impossible:
+      "The phone number has too few or too many digits. Ask the customer to say each digit again, with the country "
+        + "code if it is from abroad."
     case .strayPlus: "A plus sign can only stand at the beginning of a phone number."
     case .strayRepetition: "After double or triple there must be a single digit. Ask for the number digit by digit."
     case .largeNumber:
@@ -23,4 +26,19 @@ extension SpokenPhoneFault {
 extension PhoneNumber {
   /// The number for reading back: `nine, eight, seven, …`.
   package var readBack: String { spoken.replacing(" ", with: ", ") }
+}
+
+extension PhoneRule {
+  /// What agents are told of phone numbers.
+  var wording: (form: String, digits: String, example: String) {
+    if let country, country.code != "IN" || form == .e164 {
+      let digits = "digits as said (a foreign number with + and its country code)"
+      return ("string of all \(digits)", digits, "0123456789")
+    }
+    return switch form {
+    case .tenDigits: ("string of exactly 10 digits", "10 digits", "9876543210")
+    case .e164:
+      ("string of a plus sign, the country code and all digits", "digits and the country code", "+919876543210")
+    }
+  }
 }

@@ -7,6 +7,7 @@ import Orders
 import RecordCore
 import RecordTypes
 import RoomCore
+import Tenants
 
 struct ToolServices: Sendable {
   let orders: CollaborativeOrders
@@ -26,6 +27,13 @@ struct ToolServices: Sendable {
   let now: @Sendable () -> Timestamp
 
   var directory: Directory { orders.directory }
+
+  /// - Throws: `SpokenPhoneFault`, `StoreError`.
+  func phone(_ text: String, of tenant: TenantID) async throws -> PhoneNumber {
+    let form = context.phoneRule.form
+    if let number = PhoneNumber(written: text, form: form) { return number }
+    return try SpokenPhone.read(text, rule: try await directory.tenants.settings(of: tenant).phoneRule(form))
+  }
 }
 
 /// The guest for whom an agent acts on their own page.
@@ -68,9 +76,9 @@ struct ToolCall: Sendable {
     if case .number(let number)? = arguments[name] { number } else { nil }
   }
 
-  func phone(_ name: String) throws(SpokenPhoneFault) -> PhoneNumber? {
+  func phone(_ name: String) async throws -> PhoneNumber? {
     guard let text = text(name) else { return nil }
-    return try SpokenPhone.read(text, rule: services.context.phoneRule)
+    return try await services.phone(text, of: tenant)
   }
 
   /// An argument that the tool's parameters require.
@@ -93,10 +101,10 @@ struct ToolCall: Sendable {
       + "was captured")
 
   /// The conversation's customer. No argument can change who acts.
-  func customer() throws -> PhoneNumber {
+  func customer() async throws -> PhoneNumber {
     // The number that a guest says proves nothing.
     guard services.guest == nil else { throw ToolFailure("forbidden", "A guest cannot do this.") }
-    let given = try phone(Self.customerPhone.name)
+    let given = try await phone(Self.customerPhone.name)
     guard let known = state.customer?.phone else {
       guard let given else {
         throw unknown(

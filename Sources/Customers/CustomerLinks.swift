@@ -25,11 +25,9 @@ package struct CustomerLinks: Sendable {
   private static let lifetime = Duration.seconds(30 * 24 * 3600)
 
   private let signer: Signer
-  private let rule: PhoneRule
 
-  package init(secret: String, rule: PhoneRule) {
+  package init(secret: String) {
     signer = Signer(secret: secret, purpose: "customer")
-    self.rule = rule
   }
 
   /// The link for the customer, and when it expires. Its code is `<fields>.<signature>`.
@@ -52,13 +50,12 @@ package struct CustomerLinks: Sendable {
     guard parts.count == 2, let fields = Self.fields(in: parts[0]), signer.hasSigned(fields, as: parts[1]),
       let end = Int64(fields[0]), now.millis < end
     else { return nil }
-    do throws(PhoneNumberFault) {
+    do throws(StoreError) {
       return Claim(
-        tenant: TenantID(fields[2]), phone: try PhoneNumber(fields[1], rule: rule),
+        tenant: TenantID(fields[2]), phone: try PhoneNumber(storedText: fields[1]),
         issuedAt: Timestamp(millis: end).advanced(by: .zero - Self.lifetime),
         linksBeginAt: fields.dropFirst(3).first.flatMap { Int64($0) }.map { Timestamp(millis: $0) })
     } catch {
-      // The stored form of numbers has changed since.
       return nil
     }
   }

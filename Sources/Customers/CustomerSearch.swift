@@ -18,13 +18,17 @@ extension CustomerService {
     // In a number only digits count.
     let digits = text.filter { $0.isASCII && $0.isNumber }
     let isNumber = !digits.isEmpty && text.allSatisfy { $0.isNumber || $0.isWhitespace || "+-().".contains($0) }
+    // A number in E.164 is stored without the 0 that is dialled before it at home.
+    let significant = digits.drop { $0 == "0" }
+    let international = isNumber && significant.count >= 3 ? "+%\(significant)%" : ""
     return try await directory.store.readRecords { records in
       try records.select(
         Customer.self,
         """
-        WHERE tenant = $1 AND (lower(name) LIKE $2 ESCAPE '\\' OR phone LIKE $3)
+        WHERE tenant = $1 AND (lower(name) LIKE $2 ESCAPE '\\' OR phone LIKE $3 OR phone LIKE $5)
         ORDER BY updated_at DESC, phone LIMIT $4
-        """, tenant, "%\(text.trimmed.lowercased().escapedForLike)%", isNumber ? "%\(digits)%" : "", limit)
+        """, tenant, "%\(text.trimmed.lowercased().escapedForLike)%", isNumber ? "%\(digits)%" : "", limit,
+        international)
     }
   }
 }

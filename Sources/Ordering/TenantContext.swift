@@ -8,7 +8,7 @@ public struct TenantContext: Sendable, Equatable {
   public var idleLimit: Duration
   /// How long after its start an order expires in any case; nil: never.
   public var deadlineAfterStart: Duration?
-  /// The form of phone numbers.
+  /// How phone numbers are read.
   public var phoneRule: PhoneRule
   /// Nil: no menu, so clients set names and prices.
   public var menu: Menu?

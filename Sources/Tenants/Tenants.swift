@@ -75,6 +75,11 @@ extension TenantService {
     try await directory.store.readRecords { try $0.tenant(id) }
   }
 
+  /// Without the logo.
+  package func settings(of id: TenantID) async throws -> TenantSettings {
+    try await directory.store.readWithOneStatement { try $0.settings(of: id) }
+  }
+
   /// Newest first.
   package func list(size: Int = 20, after: PageToken? = nil) async throws -> Page<Tenant> {
     try await directory.store.readRecords { try $0.page(Tenant.newest, size: size, after: after) }

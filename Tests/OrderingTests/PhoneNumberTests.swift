@@ -22,9 +22,9 @@ import Testing
     #expect(faultIn(text, .e164) == fault)
   }
 
-  private func faultIn(_ text: String, _ rule: PhoneRule) -> PhoneNumberFault? {
+  private func faultIn(_ text: String, _ form: PhoneForm) -> PhoneNumberFault? {
     do throws(PhoneNumberFault) {
-      _ = try PhoneNumber(text, rule: rule)
+      _ = try PhoneNumber(text, form: form)
       return nil
     } catch {
       return error
@@ -35,7 +35,7 @@ import Testing
     let phone = try PhoneNumber("9876543210")
     #expect(phone.spoken == "nine eight seven six five four three two one zero")
     #expect(phone.ending == "10")
-    #expect(try PhoneNumber("+2901234", rule: .e164).spoken == "plus two nine zero one two three four")
+    #expect(try PhoneNumber("+2901234", form: .e164).spoken == "plus two nine zero one two three four")
   }
 
   @Test(

@@ -76,7 +76,7 @@ private struct Watched: RecordTransaction {
     // Erasing a customer, or changing their number, finds it in the texts of others.
     "phone LIKE $2 LIMIT 2", "UNION SELECT room FROM outbox",
     // Commands of operators, and checks at the start: no request causes them.
-    "AS found FROM customers", "FROM customers AS other",
+    "AS international FROM customers", "AS total FROM customers WHERE phone LIKE", "FROM customers AS other",
     "count(*) FROM orders WHERE collaborative_order IS NOT NULL",
     // A tenant has a limited number of pictures, which are counted for a new one, and looked at once an hour.
     "AS bytes FROM pictures WHERE tenant = $1", "FROM pictures WHERE tenant = $1 AND needed_at < $2",

@@ -27,11 +27,12 @@ schemas:
 
   Phone:
     type: string
-    pattern: ^[0-9]{10}$
+    pattern: ^([0-9]{10}|\+[1-9][0-9]{6,14})$
     examples: ['9876543210']
     description: >-
-      A phone number, always in quotes: ten digits. With `--phone e164` it is `+` and 7 to 15 digits instead. It is
-      answered so; in a request it may also stand as people write it, such as `+91 98765-43210`.
+      A phone number, always in quotes: ten digits, or E.164 if it is foreign or has another length. With `--phone e164`
+      it is always E.164. A request may also have it as people write it in the restaurant's country, such as
+      `098765-43210`. See docs/records.md#phone-numbers.
 
   Time:
     type: integer

@@ -84,6 +84,9 @@ operations:
           properties:
             url: string
             expiresAt: Time
+            internationalPhone?:
+              type: string
+              description: Where to send it, in E.164. Missing if the number is none of the restaurant's country.
     errors: [CustomerNotFound]
 
   DELETE /v1/tenants/{tenant}/customers/{phone}/links:

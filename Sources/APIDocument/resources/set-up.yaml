@@ -70,6 +70,7 @@ operations:
               properties:
                 id: string
                 name: string
+                country?: {type: string, description: 'Its own, or that of its time zone.'}
                 currency: string
                 timeZone?: string
               description: Missing if the link creates a restaurant.
@@ -142,6 +143,9 @@ schemas:
         anyOf: [Name, {type: string | null, maxLength: 0}]
         description: The restaurant's. A new one needs it, and gets its id from it.
       ownerName?: {anyOf: [Name, {type: string | null, maxLength: 0}], description: "The manager's. Default: `Owner`."}
+      country?:
+        anyOf: [{type: string, pattern: '^[A-Z]{2}$'}, {type: string | null, maxLength: 0}]
+        description: 'As in the settings. Default: unchanged.'
       currency?:
         anyOf: [{type: string, pattern: '^[A-Z]{3}(/[0-3])?$'}, {type: string | null, maxLength: 0}]
         description: 'As in the settings. Default: unchanged, or `--currency`.'

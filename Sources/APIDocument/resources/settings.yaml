@@ -36,6 +36,10 @@ schemas:
         pattern: ^(https://[!-~]{1,1992}|data:image/(png|jpeg|webp|svg\+xml);base64,[!-~]*)$
         description: An `https` URL, or a PNG, JPEG, WebP or SVG picture as a data URL.
       colour?: {type: string, pattern: '^#[0-9A-Fa-f]{6}$', description: The main colour of the pages.}
+      country?:
+        type: string
+        pattern: ^[A-Z]{2}$
+        description: ISO 3166-1 alpha-2. Phone numbers and typed amounts are read as people write them there.
       timeZone?:
         type: string
         description: A name of the IANA time zone database, or an offset such as `GMT+5:30`.
@@ -89,6 +93,11 @@ schemas:
         anyOf:
           - {type: string, pattern: '^#[0-9A-Fa-f]{6}$', description: The main colour of the pages.}
           - {type: string | null, maxLength: 0}
+      country?:
+        anyOf:
+          - {type: string, enum: [IN, DE, US], description: Any code of ISO 3166-1 alpha-2.}
+          - {type: string | null, maxLength: 0}
+        description: Without one, phone numbers are read as in the country of `timeZone`.
       timeZone?:
         anyOf:
           - type: string

@@ -38,7 +38,8 @@ struct GuestBriefing {
     let order = try await services.orders.view(from: seat)?.state
     let tenant = try await services.directory.tenants.find(seat.tenant)
     let menu = try await services.menuSearch.menuIndex(seat.tenant)?.menu
-    let (settings, rule) = (tenant?.settings ?? .none, services.context.phoneRule)
+    let settings = tenant?.settings ?? .none
+    let rule = settings.phoneRule(services.context.phoneRule.form)
     let name = order?.name(of: seat.participant) ?? name
     let table = try await services.directory.sittings.tableName(of: seat.room, tenant: seat.tenant)
     let facts = JSONWriter.object { writer in

@@ -9,7 +9,7 @@ extension Tool {
     "List the family and friend circles that the customer is in.",
     parameters: [ToolCall.customerPhone], answers: [Parameter("circles", .list(of: .object([])))], effect: .reads
   ) { call in
-    let phone = try call.customer()
+    let phone = try await call.customer()
     let circles = try await call.directory.circles.list(call.tenant, of: phone, size: 200).entries
     let names = enumeration(circles.prefix(10).map(\.name))
     let message =
@@ -35,7 +35,7 @@ extension Tool {
     ],
     answers: [Parameter("circle", .object([])), Parameter("circleId", .text())], effect: .adds
   ) { call in
-    let phone = try call.customer()
+    let phone = try await call.customer()
     let kind = call.required(call.text("type").flatMap { Circle.Kind(typed: $0) }, "type")
     let circle = try await call.directory.circles.create(
       call.tenant, name: call.required(call.text("name"), "name"), kind: kind, owner: phone,
@@ -60,8 +60,8 @@ extension Tool {
       Parameter("phoneReadBack", .text(most: 400)),
     ], effect: .adds
   ) { call in
-    let phone = try call.customer()
-    let guest = call.required(try call.phone("phone"), "phone")
+    let phone = try await call.customer()
+    let guest = call.required(try await call.phone("phone"), "phone")
     let circle = try await call.circle(of: phone)
     let wasMember = circle[guest] != nil
     _ = try await call.directory.circles.invite(
@@ -82,7 +82,7 @@ extension Tool {
     parameters: [ToolCall.circleID, ToolCall.customerPhone],
     answers: [Parameter("circleId", .text()), Parameter("members", .list(of: .object([])))], effect: .reads
   ) { call in
-    let phone = try call.customer()
+    let phone = try await call.customer()
     let circle = try await call.circle(of: phone)
     let (now, names) = try await call.directory.circles.namedMembers(call.tenant, of: circle.id)
     let members = now.members.map { names[$0.phone] ?? "somebody" }

@@ -22,7 +22,7 @@ extension Tool {
     effect: .changes
   ) { call in
     let name = call.required(call.text("name"), "name")
-    let phone = call.required(try call.phone("phone"), "phone")
+    let phone = call.required(try await call.phone("phone"), "phone")
     let address = call.arguments["deliveryAddress"].flatMap { Address($0) }
     let change = CustomerChange(name: name, email: call.text("email"), deliveryAddress: address)
     try change.check()

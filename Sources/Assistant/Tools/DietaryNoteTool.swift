@@ -14,7 +14,7 @@ extension Tool {
     guard let note = call.text("dietaryNote") ?? (call.arguments["remove"] == .bool(true) ? "" : nil) else {
       throw ToolFailure("missing_argument", "Give dietaryNote, or set remove.")
     }
-    let view = try await call.perform(.setDietaryNote(note), as: try call.diner())
+    let view = try await call.perform(.setDietaryNote(note), as: try await call.diner())
     let message =
       note.isEmpty
       ? "The note is removed." : "The kitchen will read the note. Only the staff can say whether a dish is suitable."

@@ -29,7 +29,7 @@ extension Tool {
       Parameter("shares", .list(of: .object([]))), Parameter("order", .object([])), fulfilmentAnswer,
     ], effect: .changes
   ) { call in
-    let diner = try call.diner()
+    let diner = try await call.diner()
     let view = try await call.view(of: diner)
     guard let token = call.text("confirmationToken") else {
       // The room would refuse it after the customer has heard the summary.

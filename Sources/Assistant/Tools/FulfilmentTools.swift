@@ -28,7 +28,7 @@ extension Tool {
       ToolCall.orderID, ToolCall.customerPhone,
     ], answers: [fulfilmentAnswer, orderAnswer], effect: .changes
   ) { call in
-    let diner = try call.diner()
+    let diner = try await call.diner()
     let (before, host) = (try await call.joinedView(of: diner), try await call.participant(diner))
     let settings = try await call.settings()
     let times = LocalTimes(settings, now: call.services.now())

@@ -15,7 +15,7 @@ extension Tool {
     effect: .changes
   ) { call in
     let isLocked = call.arguments["locked"] != .bool(false)
-    let view = try await call.perform(isLocked ? .lock : .unlock, as: try call.diner())
+    let view = try await call.perform(isLocked ? .lock : .unlock, as: try await call.diner())
     return ToolOutcome(.done("updated", "The cart is \(isLocked ? "locked" : "open again").") { $0.order(view) })
   }
 
@@ -27,7 +27,7 @@ extension Tool {
   ) { call in
     let (minutes, now) = (call.required(call.number("minutes")?.integer, "minutes"), call.services.now())
     let wanted = minutes == 0 ? nil : now.advanced(by: .seconds(minutes * 60))
-    let order = try await call.perform(.setDeadline(wanted), as: try call.diner(), variant: "\(now.millis)").state
+    let order = try await call.perform(.setDeadline(wanted), as: try await call.diner(), variant: "\(now.millis)").state
     guard let deadline = order.deadline else { return ToolOutcome(.done("updated", "There is no deadline.")) }
     let wait = LocalTimes(try await call.settings(), now: now).spokenWait(until: deadline)
     let end = order.limits.atDeadline == .finalize ? "is placed by itself" : "expires"
@@ -53,7 +53,7 @@ extension Tool {
     guard limits != OrderCommand.LimitsRequest() else {
       throw ToolFailure("missing_argument", "Give the limits that are to change.")
     }
-    let order = try await call.perform(.setLimits(limits), as: try call.diner()).state
+    let order = try await call.perform(.setLimits(limits), as: try await call.diner()).state
     // The restaurant's own limits hold where the host has none.
     let parts: [String?] = [
       order.limits.maxPerPerson.map { "\(order.currency.text(of: $0)) per person" },
@@ -70,7 +70,7 @@ extension Tool {
     "take_over", title: "Take over as host", "Make the guest the host, if the host has been away for some minutes.",
     parameters: [], answers: [orderAnswer], effect: .changes
   ) { call in
-    let view = try await call.perform(.takeOver, as: try call.diner())
+    let view = try await call.perform(.takeOver, as: try await call.diner())
     return ToolOutcome(.done("updated", "You are the host now.") { $0.order(view) })
   }
 }

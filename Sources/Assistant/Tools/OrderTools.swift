@@ -20,7 +20,7 @@ extension Tool {
       + "in it.",
     parameters: [ToolCall.circleID, ToolCall.customerPhone], answers: seatAnswers, effect: .adds
   ) { call in
-    let phone = try call.customer()
+    let phone = try await call.customer()
     let circle = try await call.circle(of: phone)
     let seat = try await call.orders.start(call.tenant, circle: circle.id, by: phone, isLimited: true)
     let url = try await call.services.roomURL(seat.order, seat.participant.id)
@@ -37,7 +37,7 @@ extension Tool {
       ToolCall.circleID, ToolCall.customerPhone,
     ], answers: seatAnswers, effect: .adds
   ) { call in
-    let phone = try call.customer()
+    let phone = try await call.customer()
     let order: String
     if call.text("orderId") != nil {
       order = try call.order()
@@ -99,7 +99,7 @@ extension Tool {
       ToolCall.customerPhone,
     ], answers: [itemAnswer, orderAnswer], effect: .adds
   ) { call in
-    let diner = try call.diner()
+    let diner = try await call.diner()
     let new = try call.newItem(from: try await call.menu())
     let view = try await call.perform(.addItem(new), as: diner)
     let item = view.state.items.first { $0.id == new.id }
@@ -116,7 +116,7 @@ extension Tool {
     "remove_item", title: "Remove a dish", "Take a dish out of the order.",
     parameters: [itemID, ToolCall.orderID, ToolCall.customerPhone], answers: [orderAnswer], effect: .changes
   ) { call in
-    let diner = try call.diner()
+    let diner = try await call.diner()
     let item = try await call.item(of: diner)
     let view = try await call.perform(.removeItem(id: item.id), as: diner)
     let total = view.state.currency.text(of: view.state.total)
@@ -132,7 +132,7 @@ extension Tool {
       ToolCall.customerPhone,
     ], answers: [itemAnswer, orderAnswer], effect: .changes
   ) { call in
-    let diner = try call.diner()
+    let diner = try await call.diner()
     let quantity = call.required(call.number("quantity"), "quantity")
     let item = try await call.item(of: diner)
     let view = try await call.perform(.updateQuantity(id: item.id, quantity: quantity), as: diner)
@@ -156,7 +156,7 @@ extension Tool {
       ToolCall.customerPhone,
     ], answers: [itemAnswer, orderAnswer], effect: .changes
   ) { call in
-    let diner = try call.diner()
+    let diner = try await call.diner()
     let item = try await call.item(of: diner)
     let view = try await call.perform(.updateItem(id: item.id, try await call.change(of: item)), as: diner)
     let now = view.state.items.first { $0.id == item.id }
@@ -177,7 +177,7 @@ extension Tool {
     ], answers: [orderAnswer], effect: .changes
   ) { call in
     let isReady = call.arguments["ready"] != .bool(false)
-    let view = try await call.perform(.ready(isReady), as: try call.diner())
+    let view = try await call.perform(.ready(isReady), as: try await call.diner())
     let message = isReady ? "The others see that you are done." : "The others see that you are still choosing."
     return ToolOutcome(.done("updated", message) { $0.order(view) })
   }
@@ -190,7 +190,7 @@ extension Tool {
     ], answers: [orderAnswer], effect: .changes
   ) { call in
     let tip = OrderCommand.ChargesRequest.Charge(amount: call.required(call.number("amount"), "amount"))
-    let view = try await call.perform(.setCharges(OrderCommand.ChargesRequest(tip: tip)), as: try call.diner())
+    let view = try await call.perform(.setCharges(OrderCommand.ChargesRequest(tip: tip)), as: try await call.diner())
     let (currency, totals) = (view.state.currency, view.state.totals)
     let message = "The tip is \(currency.text(of: totals.tip)). The total is \(currency.text(of: totals.total))."
     return ToolOutcome(.done("updated", message) { $0.order(view) })

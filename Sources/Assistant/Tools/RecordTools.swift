@@ -17,7 +17,7 @@ extension Tool {
     answers: [Parameter("orders", .list(of: .object([])))], effect: .reads
   ) { call in
     let limit = Int(call.number("limit")?.integer ?? 5)
-    let orders = try await call.directory.orders.list(call.tenant, of: try call.customer(), size: limit).entries
+    let orders = try await call.directory.orders.list(call.tenant, of: try await call.customer(), size: limit).entries
     return ToolOutcome(
       .done("ok", orders.first.map { "Your last order was \($0.spoken)." } ?? "You have not ordered yet.") { writer in
         writer.objects("orders", orders) { writer, order in writer.order(order.withoutContact) }
@@ -34,7 +34,7 @@ extension Tool {
       ToolCall.customerPhone,
     ], answers: [Parameter("order", .object([]))], effect: .adds
   ) { call in
-    let phone = try call.customer()
+    let phone = try await call.customer()
     let order = try await call.orderAgain(for: phone)
     let delay = order.wantedAt.map {
       " The kitchen is busy, so it will take \(($0.millis - order.createdAt.millis) / 60_000) minutes."
@@ -51,7 +51,7 @@ extension Tool {
       + "message: whoever has it can see and use them. Never read it out.",
     parameters: [ToolCall.customerPhone], answers: [Parameter("url", .text(most: 2000))], effect: .reads
   ) { call in
-    let customer = try await call.directory.customers.get(call.tenant, try call.customer())
+    let customer = try await call.directory.customers.get(call.tenant, try await call.customer())
     let url = call.services.links.url(to: customer, on: call.services.pages, now: call.services.now()).text
     return ToolOutcome(.done("ok", "Here is the link to your orders and circles.") { $0.field("url", url) })
   }

@@ -29,7 +29,7 @@ extension Tool {
       ToolCall.customerPhone,
     ], answers: splitAnswers, effect: .changes
   ) { call in
-    let diner = try call.diner()
+    let diner = try await call.diner()
     let before = try await call.view(of: diner)
     let request = call.required(try call.split(in: before.state), "splitType")
     let view = try await call.perform(.updateSplit(request), as: diner)
@@ -43,7 +43,7 @@ extension Tool {
       Parameter("paying", .flag, "False if they pay for themselves again; true if left out"),
     ], answers: splitAnswers, effect: .changes
   ) { call in
-    let diner = try call.diner()
+    let diner = try await call.diner()
     let before = try await call.view(of: diner)
     let other = try call.participant(call.required(call.text("participant"), "participant"), in: before.state)
     let view = try await call.perform(.payFor(other, isPaying: call.arguments["paying"] != .bool(false)), as: diner)

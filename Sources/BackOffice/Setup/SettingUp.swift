@@ -77,6 +77,7 @@ extension RecordTransaction {
     }
     var tenant = try Tenant.make(id: id, name: name, at: now)
     tenant.currency = try request.currency.map { try Currency(named: $0, known: [usual]) } ?? usual
+    tenant.settings.country = request.country
     tenant.settings.timeZone = request.timeZone
     tenant.settings.invoices.yearBeginsIn = (tenant.currency ?? usual).usualFirstMonth
     try tenant.settings.check(replacing: .none)
@@ -89,6 +90,7 @@ extension RecordTransaction {
   fileprivate func change(_ id: TenantID, by request: SetupRequest, usual: Currency, at now: Timestamp) throws {
     try changeTenant(id, by: nil, as: StaffAction(.settingsChanged), at: now) { tenant, records in
       tenant.name = request.name ?? tenant.name
+      tenant.settings.country = request.country ?? tenant.settings.country
       tenant.settings.timeZone = request.timeZone ?? tenant.settings.timeZone
       guard let name = request.currency else { return }
       let former = tenant.currency

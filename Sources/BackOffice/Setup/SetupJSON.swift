@@ -23,15 +23,16 @@ package struct SetupCheckRequest: RecordRequest, Equatable {
   package init(from body: inout InputObject) throws(WireError) { code = try body.required("code") }
 }
 
-/// `{code, name?, ownerName?, currency?, timeZone?, device?}`; a new restaurant needs a name.
+/// `{code, name?, ownerName?, country?, currency?, timeZone?, device?}`; a new restaurant needs a name.
 package struct SetupRequest: RecordRequest, Equatable {
   let code, ownerName, device: String
-  let name, currency, timeZone: String?
+  let name, country, currency, timeZone: String?
 
   package init(from body: inout InputObject) throws(WireError) {
     code = try body.required("code")
     name = try body.optional("name", emptyIsAbsent: true)
     ownerName = try body.optional("ownerName", emptyIsAbsent: true) ?? "Owner"
+    country = try body.optional("country", emptyIsAbsent: true)
     currency = try body.optional("currency", emptyIsAbsent: true)
     timeZone = try body.optional("timeZone", emptyIsAbsent: true)
     device = try body.optional("device", emptyIsAbsent: true) ?? "browser"
@@ -101,13 +102,14 @@ extension JSONWriter {
   }
 
   /// - Parameter usual: the server's currency.
-  package mutating func setupOffer(_ offer: SetupOffer, usual: Currency, phones: PhoneRule) {
+  package mutating func setupOffer(_ offer: SetupOffer, usual: Currency, phones: PhoneForm) {
     field("expiresAt", offer.expiresAt.millis)
     field("phone", phones == .e164 ? "e164" : "ten-digits")
     if let tenant = offer.tenant {
       object("tenant") { writer in
         writer.field("id", tenant.id)
         writer.field("name", tenant.name)
+        writer.field("country", tenant.settings.phoneRule(phones).country?.code)
         writer.field("currency", (offer.currency ?? usual).code)
         writer.field("timeZone", tenant.settings.timeZone)
       }

@@ -189,16 +189,6 @@ extension RawRepresentable<String> where Self: CaseIterable {
   }
 }
 
-extension TenantContext {
-  func phone(_ text: String, _ field: String) throws(RecordRejection) -> PhoneNumber {
-    do throws(SpokenPhoneFault) {
-      return try SpokenPhone.read(text, rule: phoneRule)
-    } catch {
-      throw RecordRejection(.invalidField, "\(field) \(error.message)")
-    }
-  }
-}
-
 extension Request {
   /// A field of the query. Nil also if it is empty, as forms send it.
   func query(_ name: Substring) -> String? {

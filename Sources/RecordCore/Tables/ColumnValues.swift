@@ -53,7 +53,7 @@ extension PhoneNumber: TextColumn {
   /// In either form, because the rule may have changed since it was stored.
   package init(storedText: String) throws(StoreError) {
     do throws(PhoneNumberFault) {
-      self = try PhoneNumber(storedText, rule: storedText.hasPrefix("+") ? .e164 : .tenDigits)
+      self = try PhoneNumber(storedText, form: storedText.hasPrefix("+") ? .e164 : .tenDigits)
     } catch {
       throw Self.misfit
     }

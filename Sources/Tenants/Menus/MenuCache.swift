@@ -58,6 +58,7 @@ package final class MenuCache: Sendable {
       let known = try await directory.tenants.find(tenant)
       context.currency = context.menu?.currency ?? known?.currency ?? base.currency
       context.hasRecords = known != nil || context.menu != nil
+      if let known { context.phoneRule = known.settings.phoneRule(base.phoneRule.form) }
       let schedule = Schedule(known?.settings ?? .none)
       context.closure = schedule.closure(at: directory.now())
       entries.withLock { [context] entries in

@@ -11,7 +11,8 @@ package struct SettingsRequest: RecordRequest, Equatable {
   package let name: String?
   package let guests: GuestRule?
   package let currency: String?
-  private let address, phone, taxNumber, logo, colour, timeZone: String?
+  private let address, phone, taxNumber, logo, colour: String?
+  private let country, timeZone: String?
   private let openingHours: [TenantSettings.OpeningHours]?
   private let service: ServiceSettings?
   let invoices: InvoiceSettings?
@@ -26,6 +27,7 @@ package struct SettingsRequest: RecordRequest, Equatable {
     taxNumber = try body.optional("taxNumber")
     logo = try body.optional("logo")
     colour = try body.optional("colour")
+    country = try body.optional("country")
     timeZone = try body.optional("timeZone")
     service = try body.optional("service")
     invoices = try body.optional("invoices")
@@ -37,6 +39,9 @@ package struct SettingsRequest: RecordRequest, Equatable {
     }
   }
 
+  /// Whether rooms must know of it before the request is answered.
+  package var concernsRooms: Bool { currency != nil || country != nil || timeZone != nil }
+
   func apply(to settings: inout TenantSettings) {
     func take(_ text: String?, _ field: WritableKeyPath<TenantSettings, String?>) {
       if let text { settings[keyPath: field] = text.isEmpty ? nil : text }
@@ -46,6 +51,7 @@ package struct SettingsRequest: RecordRequest, Equatable {
     take(taxNumber, \.taxNumber)
     take(logo, \.logo)
     take(colour, \.colour)
+    take(country, \.country)
     take(timeZone, \.timeZone)
     if let openingHours { settings.openingHours = openingHours }
     if let service { settings.service = service }

@@ -1,6 +1,6 @@
 import FoundationEssentials
 package import JSONText
-import Ordering
+package import Ordering
 import RecordCore
 package import RecordTypes
 package import RoomCore
@@ -17,6 +17,8 @@ package struct TenantSettings: Equatable, Sendable {
   package var logo: String?
   /// The main colour of the page: `#b3261e`.
   package var colour: String?
+  /// A code of ISO 3166-1 alpha-2: `IN`.
+  package var country: String?
   /// A name of the IANA time zone database, or an offset such as `GMT+5:30`.
   package var timeZone: String?
   /// Empty: not set. They stop orders for now only if `service` says so.
@@ -57,6 +59,11 @@ package struct TenantSettings: Equatable, Sendable {
     return settings
   }
 
+  /// Without a country, numbers are read as in that of the time zone.
+  package func phoneRule(_ form: PhoneForm) -> PhoneRule {
+    PhoneRule(form: form, country: country.flatMap { Country(code: $0) } ?? timeZone.flatMap { Country(timeZone: $0) })
+  }
+
   static let maxLogoBytes = 128 * 1024
 
   /// - Parameter present: what is stored. Its time zone may stay, whatever it is.
@@ -73,6 +80,9 @@ package struct TenantSettings: Equatable, Sendable {
     }
     if let colour, !Self.isColour(colour) {
       throw RecordRejection(.invalidField, "colour must be # and six hexadecimal digits, as #b3261e")
+    }
+    if let country, country != present.country, Country(code: country) == nil {
+      throw RecordRejection(.invalidField, "country must be a code of ISO 3166 with two capitals, as IN")
     }
     if let timeZone, timeZone != present.timeZone, TimeZone(identifier: timeZone) == nil {
       throw RecordRejection(.invalidField, "timeZone must be a name as Asia/Kolkata")
@@ -118,6 +128,7 @@ extension TenantSettings: StorableObject {
     writer.field("taxNumber", taxNumber)
     writer.field("logo", logo)
     writer.field("colour", colour)
+    writer.field("country", country)
     writer.field("timeZone", timeZone)
     if !openingHours.isEmpty { writer.field("openingHours", openingHours) }
     if service != ServiceSettings() { writer.field("service", service) }
@@ -129,7 +140,8 @@ extension TenantSettings: StorableObject {
   package static func read(from object: inout StoredObject) throws(JSONError) -> TenantSettings {
     try TenantSettings(
       address: object.optional("address"), phone: object.optional("phone"), taxNumber: object.optional("taxNumber"),
-      logo: object.optional("logo"), colour: object.optional("colour"), timeZone: object.optional("timeZone"),
+      logo: object.optional("logo"), colour: object.optional("colour"), country: object.optional("country"),
+      timeZone: object.optional("timeZone"),
       openingHours: object.optional("openingHours") ?? [], service: object.optional("service") ?? ServiceSettings(),
       invoices: object.optional("invoices") ?? InvoiceSettings(),
       retention: object.optional("retention") ?? RetentionSettings(), pausedUntil: object.optional("pausedUntil"))

@@ -48,7 +48,7 @@ struct ProcessRecords: Sendable {
       store: store, now: { time.now() }, makeID: randomName, sampleMenu: (settings.gateway.page ?? .own).sample)
     try await directory.loadDefaults(guestQuotas: settings.hasGuestQuotas)
     self.directory = directory
-    try await directory.requireReach(of: settings.tenant.phoneRule, in: settings.store, logger: logger)
+    try await directory.requireReach(of: settings.tenant.phoneRule.form, in: settings.store, logger: logger)
     feed = EventFeed(directory: directory, history: store.identity.history, logger: logger)
     histories.listen { [feed] in feed.beginAnew(in: $0) }
     projector = Projector(directory: directory, logger: logger)
@@ -65,7 +65,7 @@ struct ProcessRecords: Sendable {
     )
     sharedSettings = [
       SharedSetting("--currency", value: "\(settings.tenant.currency.code)/\(settings.tenant.currency.minorDigits)"),
-      SharedSetting("--phone", value: settings.tenant.phoneRule.option), keys.sharedSetting,
+      SharedSetting("--phone", value: settings.tenant.phoneRule.form.option), keys.sharedSetting,
     ].compactMap(\.self)
     payments = Payments(
       directory, box: { try keys.keys() }, currency: settings.tenant.currency, servers: servers,
@@ -82,7 +82,7 @@ struct ProcessRecords: Sendable {
       throw StartFailure(message: "the key for push services in \(settings.store) is not valid")
     }
     notices = Notices(
-      directory, key: key, links: CustomerLinks(secret: assistantSecret, rule: settings.tenant.phoneRule),
+      directory, key: key, links: CustomerLinks(secret: assistantSecret),
       pages: settings.pagesURL, allowsPrivateAddresses: settings.outgoing.allowsPrivateAddresses)
     self.logger = logger
     tenant = settings.tenant
@@ -174,22 +174,25 @@ struct RecordsService: Service {
 
 extension Directory {
   /// - Throws: `StartFailure` if most customers could not be found by their numbers.
-  fileprivate func requireReach(of rule: PhoneRule, in store: StoreAddress, logger: Logger) async throws {
-    let (found, lost) = try await personalData.reach(of: rule)
-    guard lost > found else {
+  fileprivate func requireReach(of form: PhoneForm, in store: StoreAddress, logger: Logger) async throws {
+    let (found, lost) = try await personalData.reach(of: form)
+    // A restaurant that changes its country can lose numbers, too. That must not keep the server from starting.
+    let isUnchanged = try await personalData.lastPhoneForm() == form
+    guard lost > found, !isUnchanged else {
+      if !isUnchanged { try await personalData.recordPhoneForm(form) }
       if lost > 0 {
         logger.warning(
           "customers whose numbers are not as --phone has them cannot be found; stonepot store phones rewrites them",
-          metadata: ["customers": "\(lost)", "phone": "\(rule.option)"])
+          metadata: ["customers": "\(lost)", "phone": "\(form.option)"])
       }
       return
     }
-    let other = rule == .e164 ? PhoneRule.tenDigits : .e164
+    let other = form == .e164 ? PhoneForm.tenDigits : .e164
     throw StartFailure(
       message: """
-        --phone is \(rule.option), but the numbers of \(lost) of \(found + lost) customers in \(store) were written down \
+        --phone is \(form.option), but the numbers of \(lost) of \(found + lost) customers in \(store) were written down \
         with --phone \(other.option), so that they would not be found. Start with --phone \(other.option), or rewrite \
-        the numbers first: stonepot store phones --to \(rule.option) --country-code 91, or whichever country's they are
+        the numbers first: stonepot store phones --to \(form.option) --country-code 91, or whichever country's they are
         """)
   }
 }

@@ -242,7 +242,7 @@ struct ServeCommand: AsyncParsableCommand {
       "How long an order's host must be away before a guest can take over (default: 120).", valueName: "seconds"))
   var hostAway: Int?
 
-  @Option(help: ArgumentHelp("The form of phone numbers (default: ten-digits).", valueName: "ten-digits|e164"))
+  @Option(help: ArgumentHelp("How phone numbers are stored (default: ten-digits).", valueName: "ten-digits|e164"))
   var phone: String?
 
   @Flag(help: "Allow webhooks and push services on this machine and in private networks, and without TLS.")

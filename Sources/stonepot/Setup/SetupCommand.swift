@@ -39,7 +39,7 @@ struct SetupCommand: AsyncParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "The form of guests' phone numbers; e164 takes those of any country (default: the present one).",
+      "How phone numbers are stored (default: the present one).",
       valueName: "ten-digits|e164"))
   var phone: String?
 

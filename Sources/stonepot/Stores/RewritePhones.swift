@@ -23,17 +23,17 @@ struct RewritePhones: AsyncParsableCommand {
   var countryCode: String
 
   func validate() throws {
-    guard PhoneRule(option: to) != nil else { throw ValidationError("--to must be ten-digits or e164") }
+    guard PhoneForm(option: to) != nil else { throw ValidationError("--to must be ten-digits or e164") }
     guard (1...3).contains(countryCode.utf8.count), countryCode.utf8.allSatisfy({ 0x30...0x39 ~= $0 }),
       !countryCode.hasPrefix("0")
     else { throw ValidationError("--country-code must have 1 to 3 digits, as 91") }
   }
 
   func run() async throws {
-    guard let rule = PhoneRule(option: to) else { preconditionFailure("\(to) was validated") }
+    guard let form = PhoneForm(option: to) else { preconditionFailure("\(to) was validated") }
     try await store.withStore(mode: .exclusive, takesLong: true) { store in
       let directory = Directory(store: store, now: { WallClock().now() }, makeID: randomName)
-      let count = try await directory.personalData.rewritePhones(to: rule, countryCode: countryCode)
+      let count = try await directory.personalData.rewritePhones(to: form, countryCode: countryCode)
       print("customers whose number has the form \(to): \(count.found)")
       guard count.lost > 0 else { return }
       print(
@@ -43,13 +43,13 @@ struct RewritePhones: AsyncParsableCommand {
   }
 }
 
-extension PhoneRule {
-  private static let options = ["ten-digits": PhoneRule.tenDigits, "e164": .e164]
+extension PhoneForm {
+  private static let options = ["ten-digits": PhoneForm.tenDigits, "e164": .e164]
 
   /// - Parameter option: a value of `--phone`.
   init?(option: String) {
-    guard let rule = Self.options[option.lowercased()] else { return nil }
-    self = rule
+    guard let form = Self.options[option.lowercased()] else { return nil }
+    self = form
   }
 
   /// The value for `--phone`.

@@ -48,10 +48,7 @@ def test_an_owner_gets_from_the_link_to_a_trial_order_that_leaves_no_trace(serve
     page.reload()
     expect(page.get_by_label("Currency")).to_have_value("INR")
     expect(page.get_by_label("Time zone")).to_have_value("Asia/Kolkata")
-    page.get_by_label("Currency").select_option("EUR")
-    expect(page.get_by_text("--phone e164")).to_be_visible()
-    page.get_by_label("Currency").select_option("INR")
-    expect(page.get_by_text("--phone e164")).to_be_hidden()
+    expect(page.get_by_label("Country")).to_have_value("IN")
     start(page)
     page.get_by_label("Address").fill("12 Hill Road")
     go_on(page, "Your menu")
@@ -146,3 +143,12 @@ def test_a_used_link_says_what_to_do_and_skipped_steps_stay_on_the_desk(server, 
     press(page, "Remove the checklist")
     expect(page.get_by_role("link", name="Set-up")).to_be_hidden()
     expect(page.locator(".reminder")).to_be_hidden()
+
+
+def test_the_country_suggests_currency_and_time_zone(server, person):
+    meera = person("Meera", **TABLET, timezone_id="Asia/Kolkata")
+    open_link(server, meera)
+    meera.page.get_by_label("Country").select_option(label="Germany")
+    start(meera.page)
+    settings = server.ask("GET", "/v1/tenants/spice-garden/settings", None, OPERATOR)
+    assert [settings[name] for name in ("country", "currency", "timeZone")] == ["DE", "EUR", "Europe/Berlin"]

@@ -14,7 +14,7 @@ import Testing
 struct CustomerLinkTests {
   private let asha = DirectoryHarness.phone(1)
   private let ravi = DirectoryHarness.phone(2)
-  private let links = CustomerLinks(secret: "secret", rule: .tenDigits)
+  private let links = CustomerLinks(secret: "secret")
 
   private func withCustomers(_ engine: Engine, _ body: (DirectoryHarness) async throws -> Void) async throws {
     let harness = try await DirectoryHarness(engine)

@@ -121,7 +121,7 @@ struct ErasureSearchTests {
       try await day.catchUp()
       // A conversation that has gone on with somebody else.
       let session = try await directory.conversations.beginSession("t", phone: asha, orderState: "{}")
-      let link = CustomerLinks(secret: "secret", rule: .tenDigits).url(to: customer, on: "", now: directory.now()).text
+      let link = CustomerLinks(secret: "secret").url(to: customer, on: "", now: directory.now()).text
       for (id, result) in [("link", #"{"url":"\#(link)"}"#), ("who", #"{"message":"Zebulon has a Dal."}"#)] {
         _ = try await directory.conversations.answer(
           "t", AnsweredCall(id: id, fingerprint: "", result: result), in: session.id

@@ -61,7 +61,7 @@ struct ErasureTests {
     }
     for _ in 0..<203 { _ = try await order(asha, [dal]) }
     let notices = Notices(
-      directory, key: try #require(VapidKey(VapidKey.draw())), links: CustomerLinks(secret: "x", rule: .tenDigits),
+      directory, key: try #require(VapidKey(VapidKey.draw())), links: CustomerLinks(secret: "x"),
       pages: "", allowsPrivateAddresses: true)
     let browser = try TestBrowser().request(at: "https://push.example.com/1")
     _ = try await notices.subscribe(.customer(asha, of: "t"), browser, pages: "")

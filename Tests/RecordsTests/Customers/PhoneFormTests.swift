@@ -1,8 +1,11 @@
 import Ordering
+import RecordTypes
 import RoomCore
 import Store
 import StoreTesting
+import Tenants
 import Testing
+import Wire
 
 @testable import BackOffice
 @testable import Billing
@@ -41,7 +44,7 @@ struct PhoneFormTests {
       $0.row.contains("\"\(asha.text)\"") || $0.row.contains(",\(asha.text),")
     }
     #expect(old.isEmpty, "the old number still stands in \(old)")
-    let new = try PhoneNumber("+91" + asha.text, rule: .e164)
+    let new = try PhoneNumber("+91" + asha.text, form: .e164)
     #expect(try await directory.customers.get("t", new).name == "Somebody")
     #expect(try await directory.circles.list("t", of: new).entries.map(\.owner) == [new])
     #expect(try await directory.orders.list("t", of: new).entries.map(\.id) == [order.id])
@@ -58,7 +61,7 @@ struct PhoneFormTests {
   func twice(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
-    let new = try PhoneNumber("+91" + asha.text, rule: .e164)
+    let new = try PhoneNumber("+91" + asha.text, form: .e164)
     for phone in [asha, new, ravi] {
       _ = try await directory.customers.upsert("t", phone, CustomerChange(name: phone.text))
     }
@@ -83,13 +86,29 @@ struct PhoneFormTests {
         "t", phone, OrderDraft(session: nil, kind: .delivery, items: [dal]), currency: .inr)
     }
     _ = try await directory.personalData.rewritePhones(to: .e164, countryCode: "91")
-    let new = try PhoneNumber("+91" + asha.text, rule: .e164)
-    let foreign = try PhoneNumber("+44" + asha.text, rule: .e164)
+    let new = try PhoneNumber("+91" + asha.text, form: .e164)
+    let foreign = try PhoneNumber("+44" + asha.text, form: .e164)
     _ = try await directory.customers.upsert("t", foreign, CustomerChange(name: "Somebody else"))
     try await directory.personalData.eraseCustomer("t", foreign)
     #expect(try await harness.everything().contains { $0.row.contains("call \(asha.text)") }, "it is not theirs alone")
     try await directory.personalData.eraseCustomer("t", new)
     #expect(try await harness.everything().filter { $0.row.contains(asha.text) }.map(\.table) == [])
     await harness.store.close()
+  }
+
+  @Test("foreign numbers do not count as lost, and rewriting forgets the last form", arguments: Engine.allCases)
+  func tourists(engine: Engine) async throws {
+    let harness = try await DirectoryHarness(engine)
+    let directory = harness.directory
+    _ = try await directory.tenants.changeSettings(of: "t", try SettingsRequest(Array(#"{"country":"IN"}"#.utf8)))
+    for text in ["+447700900123", "+12025550143", "+919000012345"] {
+      _ = try await directory.customers.upsert("t", try PhoneNumber(text, form: .e164), CustomerChange(name: "Guest"))
+    }
+    #expect(try await directory.personalData.reach(of: .tenDigits) == (2, 1))
+    #expect(try await directory.customers.search("t", "07700 900").count == 1)
+    try await directory.personalData.recordPhoneForm(.e164)
+    #expect(try await directory.personalData.lastPhoneForm() == .e164)
+    #expect(try await directory.personalData.rewritePhones(to: .tenDigits, countryCode: "91") == (3, 0))
+    #expect(try await directory.personalData.lastPhoneForm() == nil)
   }
 }

@@ -38,7 +38,7 @@ final class NoticeScene: Sendable {
     service = try await Receiver.start()
     notices = Notices(
       node.directory, key: try #require(VapidKey(VapidKey.draw())),
-      links: CustomerLinks(secret: "secret", rule: .tenDigits), pages: "https://order.example.com",
+      links: CustomerLinks(secret: "secret"), pages: "https://order.example.com",
       allowsPrivateAddresses: true)
     webhooks = Webhooks(node.directory, allowsPrivateAddresses: true)
   }

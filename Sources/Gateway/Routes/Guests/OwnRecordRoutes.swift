@@ -51,7 +51,7 @@ struct OwnRecordRoutes: Sendable {
     }
     asCustomer(.post, "{circle}/members", router) { call, phone in
       let asked = try MemberRequest(try await call.body(), by: phone)
-      let guest = try services.tenant.phone(asked.phone, "phone")
+      let guest = try await services.phone(asked.phone, "phone", in: call)
       let circle = try await directory.circles.invite(
         call.tenant, call.parameter("circle"), guest, name: asked.name, by: phone, isLimited: true)
       return try await answer(circle, phone)

@@ -23,7 +23,7 @@ struct ChangeRoutes: Sendable {
     }
     tenant.answer(.post, "counter-orders", staff: .till) { call in
       let (order, bill) = try await directory.orders.placeAtCounter(
-        call.tenant, try CounterRequest(try await call.body()), rule: services.tenant.phoneRule,
+        call.tenant, try CounterRequest(try await call.body()), rule: try await services.phoneRule(of: call.tenant),
         id: try call.repeatable("counter order"), by: call.member)
       return .entity(order.version, status: .created) { writer in
         writer.order(order)

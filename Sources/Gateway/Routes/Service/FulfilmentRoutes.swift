@@ -46,7 +46,7 @@ struct FulfilmentRoutes: Sendable {
     }
     rooms.answer(.put, "fulfilment", in: router) { caller, body in
       let (order, participant) = (try caller.requireOrder(), try caller.requireParticipant())
-      let change = try FulfilmentRequest(body).change(rule: services.tenant.phoneRule)
+      let change = try FulfilmentRequest(body).change(rule: try await services.phoneRule(of: order.tenant))
       let shown = try await services.orders.setFulfilment(change, in: caller.room, order, by: participant)
       return .object { $0.fulfilment(shown: shown) }
     }

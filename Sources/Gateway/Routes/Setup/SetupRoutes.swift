@@ -65,7 +65,7 @@ struct SetupRoutes: Sendable {
   private func forOwners(_ router: Router<GatewayContext>) {
     withCode(router, "v1/setup/check") { body, key in
       let offer = try await directory.setup.checkLink(SetupTicket(code: try SetupCheckRequest(body).code, key: key))
-      return .object { $0.setupOffer(offer, usual: services.tenant.currency, phones: services.tenant.phoneRule) }
+      return .object { $0.setupOffer(offer, usual: services.tenant.currency, phones: services.tenant.phoneRule.form) }
     }
     withCode(router, "v1/setup") { body, key in
       let (session, token) = try await directory.setup.setUp(

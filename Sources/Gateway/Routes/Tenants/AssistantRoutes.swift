@@ -13,17 +13,22 @@ struct AssistantRoutes: Sendable {
   let services: RecordServices
   let urls: RoomURLs
 
-  private var registry: ToolRegistry { services.assistant.registry }
+  private func registry(for call: RecordCall) async throws -> ToolRegistry {
+    services.assistant.following(try await services.phoneRule(of: call.tenant)).registry
+  }
 
   func add(to router: RouteGroup) {
     router.answer(.get, "assistant/tools") { call in
-      Response(json: registry.declarations(try call.dialect() ?? .gemini, isBlocking: try call.isBlocking()))
+      let registry = try await registry(for: call)
+      return Response(json: registry.declarations(try call.dialect() ?? .gemini, isBlocking: try call.isBlocking()))
     }
-    router.answer(.get, "assistant/instructions") { _ in
-      .object { $0.field("instructions", registry.instructions) }
+    router.answer(.get, "assistant/instructions") { call in
+      let registry = try await registry(for: call)
+      return .object { $0.field("instructions", registry.instructions) }
     }
     router.answer(.post, "assistant/sessions") { call in
       let (dialect, isBlocking) = (try call.dialect() ?? .gemini, try call.isBlocking())
+      let registry = try await registry(for: call)
       let session = try await services.assistant.begin(call.tenant, phone: try Self.phone(in: try await call.body()))
       return .object(status: .created) { writer in
         writer.session(session)

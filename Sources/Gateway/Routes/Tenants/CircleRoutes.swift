@@ -11,13 +11,13 @@ struct CircleRoutes: Sendable {
   let services: RecordServices
 
   private var directory: Directory { services.directory }
-  private var tenant: TenantContext { services.tenant }
 
   func add(to router: RouteGroup) {
     router.answer(.post, "circles", staff: .till) { call in
       let asked = try CircleRequest(try await call.body())
       let circle = try await directory.circles.create(
-        call.tenant, name: asked.name, kind: asked.kind, owner: try tenant.phone(asked.owner, "owner"),
+        call.tenant, name: asked.name, kind: asked.kind,
+        owner: try await services.phone(asked.owner, "owner", in: call),
         id: try call.repeatable("circle"), staff: call.member)
       return .entity(circle.version, status: .created) { $0.circle(circle) }
     }
@@ -32,28 +32,30 @@ struct CircleRoutes: Sendable {
     router.answer(.post, "circles/{circle}/members", staff: .till) { call in
       let asked = try MemberRequest(try await call.body())
       let circle = try await directory.circles.invite(
-        call.tenant, call.parameter("circle"), try tenant.phone(asked.phone, "phone"), name: asked.name,
-        by: try tenant.phone(asked.by, "by"), staff: call.member, if: call.condition)
+        call.tenant, call.parameter("circle"), try await services.phone(asked.phone, "phone", in: call),
+        name: asked.name,
+        by: try await services.phone(asked.by, "by", in: call), staff: call.member, if: call.condition)
       return .entity(circle.version) { $0.circle(circle) }
     }
     router.answer(.post, "circles/{circle}/members/{phone}/accept", staff: .till) { call in
       let circle = try await directory.circles.acceptInvitation(
-        call.tenant, call.parameter("circle"), try tenant.phone(call.parameter("phone"), "phone"), staff: call.member,
+        call.tenant, call.parameter("circle"), try await services.phone(in: call), staff: call.member,
         if: call.condition)
       return .entity(circle.version) { $0.circle(circle) }
     }
     router.answer(.delete, "circles/{circle}/members/{phone}", staff: .till) { call in
-      let phone = try tenant.phone(call.parameter("phone"), "phone")
+      let phone = try await services.phone(in: call)
       let circle = try await services.orders.removeFromCircle(
-        call.tenant, call.parameter("circle"), phone, by: try tenant.phone(call.phoneQuery("by"), "by"),
+        call.tenant, call.parameter("circle"), phone,
+        by: try await services.phone(call.phoneQuery("by"), "by", in: call),
         staff: call.member, if: call.condition)
       return .entity(circle.version) { $0.circle(circle) }
     }
     router.answer(.post, "circles/{circle}/transfer", staff: .till) { call in
       let asked = try MemberRequest(try await call.body())
       let circle = try await directory.circles.transfer(
-        call.tenant, call.parameter("circle"), to: try tenant.phone(asked.phone, "phone"),
-        by: try tenant.phone(asked.by, "by"), staff: call.member, if: call.condition)
+        call.tenant, call.parameter("circle"), to: try await services.phone(asked.phone, "phone", in: call),
+        by: try await services.phone(asked.by, "by", in: call), staff: call.member, if: call.condition)
       return .entity(circle.version) { $0.circle(circle) }
     }
   }

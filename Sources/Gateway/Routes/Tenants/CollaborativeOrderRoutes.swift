@@ -31,7 +31,7 @@ struct CollaborativeOrderRoutes: Sendable {
     router.answer(.post, "circles/{circle}/collaborative-orders") { call in
       let asked = try StartRequest(try await call.body())
       let seat = try await orders.start(
-        call.tenant, circle: call.parameter("circle"), by: try services.tenant.phone(asked.phone, "phone"),
+        call.tenant, circle: call.parameter("circle"), by: try await services.phone(asked.phone, "phone", in: call),
         kind: asked.kind)
       return try await answer(seat, call.request, status: seat.isNew ? .created : .ok)
     }
@@ -62,7 +62,7 @@ struct CollaborativeOrderRoutes: Sendable {
     router.answer(.post, "participants") { call in
       let asked = try StartRequest(try await call.body())
       let seat = try await orders.join(
-        call.tenant, call.parameter("order"), by: try services.tenant.phone(asked.phone, "phone"))
+        call.tenant, call.parameter("order"), by: try await services.phone(asked.phone, "phone", in: call))
       return try await answer(seat, call.request)
     }
     router.answer(.post, "items") { call in try await addItem(call) }
@@ -123,7 +123,7 @@ struct CollaborativeOrderRoutes: Sendable {
     let (order, operation) = (call.parameter("order"), try call.operation(otherwise: services.makeName()))
     switch participant {
     case .phone(let text):
-      let phone = try services.tenant.phone(text, "phone")
+      let phone = try await services.phone(text, "phone", in: call)
       return answer(try await orders.perform(call.tenant, order, command, by: phone, operation: operation))
     case .id(let id):
       return answer(try await orders.perform(call.tenant, order, command, as: id, operation: operation))

@@ -18,7 +18,6 @@ struct CustomerRoutes: Sendable {
   let urls: RoomURLs
 
   private var directory: Directory { services.directory }
-  private var tenant: TenantContext { services.tenant }
 
   func add(to router: RouteGroup) {
     let group = router.group("customers")
@@ -31,7 +30,8 @@ struct CustomerRoutes: Sendable {
     router.answer(.post, "", staff: .till) { call in
       let asked = try CustomerRequest(try await call.body())
       let (customer, isNew) = try await directory.customers.upsert(
-        call.tenant, try tenant.phone(asked.phone, "phone"), asked.change, by: call.member, if: call.condition)
+        call.tenant, try await services.phone(asked.phone, "phone", in: call), asked.change, by: call.member,
+        if: call.condition)
       return .entity(customer.version, status: isNew ? .created : .ok) { writer in
         writer.field("customerId", customer.id)
         writer.field("isNew", isNew)
@@ -39,7 +39,7 @@ struct CustomerRoutes: Sendable {
       }
     }
     router.answer(.get, "{phone}", staff: .till) { call in
-      let customer = try await directory.customers.get(call.tenant, try tenant.phone(call.parameter("phone"), "phone"))
+      let customer = try await directory.customers.get(call.tenant, try await services.phone(in: call))
       return .entity(customer.version) { $0.customer(customer) }
     }
     // In a body, because addresses are logged.
@@ -51,19 +51,19 @@ struct CustomerRoutes: Sendable {
     router.answer(.put, "{phone}/phone", staff: .manager) { call in
       let asked = try NumberRequest(try await call.body())
       let customer = try await directory.personalData.changeNumber(
-        call.tenant, from: try tenant.phone(call.parameter("phone"), "phone"),
-        to: try tenant.phone(asked.phone, "phone"), by: call.member, if: call.condition)
+        call.tenant, from: try await services.phone(in: call),
+        to: try await services.phone(asked.phone, "phone", in: call), by: call.member, if: call.condition)
       return .entity(customer.version) { $0.customer(customer) }
     }
     router.answer(.get, "{phone}/orders", staff: .till) { call in
       let page = try await directory.orders.list(
-        call.tenant, of: try tenant.phone(call.parameter("phone"), "phone"), size: try call.pageSize(),
+        call.tenant, of: try await services.phone(in: call), size: try call.pageSize(),
         after: try call.pageToken())
       return .list("orders", page) { $0.order($1) }
     }
     router.answer(.get, "{phone}/circles", staff: .till) { call in
       let page = try await directory.circles.list(
-        call.tenant, of: try tenant.phone(call.parameter("phone"), "phone"), size: try call.pageSize(),
+        call.tenant, of: try await services.phone(in: call), size: try call.pageSize(),
         after: try call.pageToken())
       return .list("circles", page) { $0.circle($1) }
     }
@@ -71,7 +71,7 @@ struct CustomerRoutes: Sendable {
 
   private func personalData(_ router: RouteGroup) {
     router.answer(.get, "{phone}/export", staff: .manager) { call in
-      let phone = try tenant.phone(call.parameter("phone"), "phone")
+      let phone = try await services.phone(in: call)
       let export = try await directory.personalData.exportCustomer(call.tenant, phone)
       try await directory.staff.log(StaffAction(.customerExported), by: call.member)
       return .object { writer in
@@ -83,7 +83,7 @@ struct CustomerRoutes: Sendable {
       }
     }
     router.answer(.delete, "{phone}", staff: .manager) { call in
-      let phone = try tenant.phone(call.parameter("phone"), "phone")
+      let phone = try await services.phone(in: call)
       try await services.orders.eraseCustomer(call.tenant, phone, by: call.member, if: call.condition)
       return Response(status: .noContent)
     }
@@ -91,18 +91,20 @@ struct CustomerRoutes: Sendable {
 
   private func links(_ router: RouteGroup) {
     router.answer(.delete, "{phone}/links", staff: .till) { call in
-      let phone = try tenant.phone(call.parameter("phone"), "phone")
+      let phone = try await services.phone(in: call)
       try await directory.customers.revokeLinks(call.tenant, phone, by: call.member)
       return Response(status: .noContent)
     }
     router.answer(.post, "{phone}/links", staff: .till) { call in
-      let phone = try tenant.phone(call.parameter("phone"), "phone")
+      let phone = try await services.phone(in: call)
       let customer = try await directory.customers.get(call.tenant, phone)
+      let international = try await services.phoneRule(of: call.tenant).international(phone)
       let link = services.assistant.links.url(to: customer, on: urls.pages(of: call.request), now: urls.time.now())
       try await directory.staff.log(StaffAction(.customerLinked), by: call.member)
       return .object(status: .created) { writer in
         writer.field("url", link.text)
         writer.field("expiresAt", link.end.millis)
+        writer.field("internationalPhone", international)
       }
     }
   }

@@ -25,7 +25,11 @@ struct MCPRoutes: Sendable {
     asked.method = request.headers[.mcpMethod]
     asked.name = request.headers[.mcpName]
     asked.conversation = request.headers[.conversation]
-    let endpoint = MCPEndpoint(services.assistant(for: call, urls), server: MCPServerInfo(version: serverVersion))
+    // It only words the declarations. If the store fails, the endpoint says so in its own protocol.
+    let rule = try? await services.phoneRule(of: call.tenant)
+    let assistant = services.assistant(for: call, urls)
+    let endpoint = MCPEndpoint(
+      rule.map(assistant.following) ?? assistant, server: MCPServerInfo(version: serverVersion))
     return Response(await endpoint.answer(call.tenant, asked))
   }
 

@@ -22,7 +22,7 @@ struct OrderRoutes: Sendable {
       let order = try await NoteFallback.run {
         let request = try OrderRequest(body, currency: currency)
         return try await directory.orders.create(
-          call.tenant, try tenant.phone(request.phone, "phone"), request.draft, currency: currency,
+          call.tenant, try await services.phone(request.phone, "phone", in: call), request.draft, currency: currency,
           id: try call.repeatable("order"), by: call.member)
       } retryWithoutNotesIf: { error in
         // 0.2.0 may have placed the order without its notes.

@@ -42,7 +42,7 @@ struct TenantRoutes: Sendable {
       let asked = try SettingsRequest(try await call.body())
       let tenant = try await directory.tenants.changeSettings(
         of: call.tenant, asked, usual: services.tenant.currency, by: call.member, if: call.condition)
-      if asked.currency != nil { await services.menuCache.refresh(call.tenant) }
+      if asked.concernsRooms { await services.menuCache.refresh(call.tenant) }
       return .entity(tenant.version) { $0.settings(of: tenant) }
     }
   }

@@ -130,20 +130,19 @@ export async function save(customer) {
   });
 }
 
-/** WhatsApp needs the country code. Numbers of ten digits are Indian. @param {string} phone */
-const international = (phone) => phone.startsWith("+") ? phone.slice(1) : `91${phone}`;
-
 /** Shows the link to a customer's own page, to copy or send. @param {Customer} customer */
 export async function link(customer) {
   /** @type {string} */
   let url;
+  /** @type {string | undefined} */
+  let internationalPhone;
   try {
-    ({ url } = await ask(`${pathOf(customer)}/links`, { method: "POST" }));
+    ({ url, internationalPhone } = await ask(`${pathOf(customer)}/links`, { method: "POST" }));
   } catch (error) {
     return say(reason(error));
   }
   const shown = make("output.link", null, url);
-  const href = whatsApp(`${words.linkText(restaurant.name)} ${url}`, international(customer.phone));
+  const href = whatsApp(`${words.linkText(restaurant.name)} ${url}`, internationalPhone?.slice(1));
   await sheet(words.personalLink, () => [
     make("p.hint", null, words.personalLinkHint),
     loopbackNote(url),

@@ -7,6 +7,7 @@ import { words } from "../data/words.js";
 import { ownCurrencyField, radioField, textField } from "../parts/fields.js";
 import { RecordForm, section } from "../parts/record-form.js";
 import { chargesRecord } from "./charges.js";
+import { countryField } from "./country.js";
 import { hoursField, refusingField } from "./hours.js";
 import { invoicesField } from "./invoices.js";
 import { colourField, logoField, Preview } from "./look.js";
@@ -54,11 +55,12 @@ export function restaurantForm(member) {
   const { name, address, phone, taxNumber } = aboutFields();
   const [logo, colour, preview] = [logoField(), colourField(), new Preview()];
   const { hours, refusing, zone, update } = openingFields();
-  const guests = guestsField(member);
+  const [country, guests] = [countryField(), guestsField(member)];
   const [currency, invoices, retention] = [ownCurrencyField(), invoicesField(), retentionField()];
   const fields = [
     name,
     address,
+    country,
     phone,
     taxNumber,
     currency,
@@ -99,7 +101,7 @@ export function restaurantForm(member) {
     make(
       "div",
       null,
-      section(words.restaurant, name, address, phone, taxNumber, currency),
+      section(words.restaurant, name, address, country, phone, taxNumber, currency),
       section(words.openingHours, hours, refusing, zone),
       section(invoices.label, invoices),
     ),

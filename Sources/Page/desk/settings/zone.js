@@ -32,6 +32,18 @@ export function proposeZone(zone) {
   if (!zone.get()) zone.set(ofDevice());
 }
 
+/** @param {string} country @returns {string[]} None if the browser cannot tell. */
+export function zonesOf(country) {
+  const place = /** @type {any} */ (new Intl.Locale("und", { region: country }));
+  return place.getTimeZones?.() ?? place.timeZones ?? [];
+}
+
+/** Chooses a zone of a country, unless one is chosen. @param {Field} zone @param {string} country */
+export function proposeZoneOf(zone, country) {
+  const names = zonesOf(country).map((name) => present.get(name) ?? name);
+  if (names.length > 0 && !names.includes(zone.get())) zone.set(names.includes(ofDevice()) ? ofDevice() : names[0]);
+}
+
 /** The restaurant's time zone, by place. @returns {Field} */
 export function zoneField() {
   const names = Intl.supportedValuesOf("timeZone").map((name) => present.get(name) ?? name);

@@ -4,6 +4,7 @@
  * @module
  */
 
+import { currencies as currencyOf } from "../../shared/countries.js";
 import { button, make } from "../../shared/dom.js";
 import { call, reason, Refused, request } from "../../shared/http.js";
 import { languageSwitch } from "../../shared/languages.js";
@@ -12,8 +13,8 @@ import { deskPath, deviceName, keepTokenFor, signedInAt } from "../data/device.j
 import { speakDesk, words } from "../data/words.js";
 import { currencyField, textField } from "../parts/fields.js";
 import { sendForm } from "../parts/form.js";
-import { proposeZone, zoneField } from "../settings/zone.js";
-import { guessCurrency } from "./currency.js";
+import { countryField, guessCountry } from "../settings/country.js";
+import { proposeZone, proposeZoneOf, zoneField } from "../settings/zone.js";
 
 /** @typedef {import("../../client/api.d.ts").ServerRoutes["POST /v1/setup/check"]["response"]} Checked */
 
@@ -92,31 +93,36 @@ const firstView = (tenant, token) =>
     .then(({ isOpen, steps }) => isOpen || steps.menu !== "done" ? "setup" : "orders", () => "orders");
 
 /** @param {Checked} checked */
-function showForm({ tenant, currencies, phone }) {
+function showForm({ tenant, currencies }) {
   const needed = { required: true, maxLength: 100 };
   const name = textField("name", texts.name, { ...needed, autocomplete: "organization", value: tenant?.name });
   const owner = textField("ownerName", texts.ownerName, { ...needed, autocomplete: "name" });
-  const [currency, zone] = [currencyField(currencies), zoneField()];
-  currency.set(tenant?.currency ?? guessCurrency(currencies) ?? "");
-  currency.element.querySelector("select")?.setAttribute("required", "");
+  const [country, currency, zone] = [countryField(), currencyField(currencies), zoneField()];
+  const usualCurrency = () => currencies.find((code) => code === currencyOf.get(country.get())) ?? "";
+  country.set(tenant?.country ?? guessCountry());
+  currency.set(tenant?.currency ?? usualCurrency());
+  for (const { element } of [country, currency]) element.querySelector("select")?.setAttribute("required", "");
   if (tenant?.timeZone) zone.set(tenant.timeZone);
   proposeZone(zone);
   // The restaurant keeps a place of its own, wherever its owner's device goes.
   zone.element.querySelector("option")?.remove();
-  const phones = make("p.warning", { role: "status" }, texts.tenDigits, " ", make("code", null, "--phone e164"));
-  const notePhones = () => phones.hidden = phone !== "ten-digits" || ["", "INR"].includes(currency.get());
-  currency.element.addEventListener("change", notePhones);
-  notePhones();
+  // A restaurant that exists keeps the currency of its prices.
+  country.element.addEventListener("change", () => {
+    if (tenant || !country.get()) return;
+    currency.set(usualCurrency());
+    proposeZoneOf(zone, country.get());
+  });
   const content = [
     name.element,
     owner.element,
+    country.element,
     currency.element,
     zone.element,
     make("small.hint", null, tenant ? texts.check : texts.guessed),
-    phones,
   ];
   const form = sendForm("form.panel", content, texts.begin, async (typed) => {
-    const answers = Object.fromEntries(["name", "ownerName", "currency", "timeZone"].map((one) => [one, typed(one)]));
+    const asked = ["name", "ownerName", "country", "currency", "timeZone"];
+    const answers = Object.fromEntries(asked.map((one) => [one, typed(one)]));
     try {
       const { token, staff: { tenantId } } = await send("/v1/setup", { ...answers, device: deviceName() });
       keepTokenFor(tenantId, token);

@@ -193,10 +193,10 @@ struct ServeSettings {
     let deadline = try sources.limit("order.deadline", options.orderDeadline, default: "off")
     tenant.deadlineAfterStart = deadline.map { .seconds($0) }
     rooms.hostAwayLimit = .seconds(try sources.int("host.away", options.hostAway, default: 120, in: 1...31_536_000))
-    guard let phones = PhoneRule(option: sources.string("phone", options.phone, default: "ten-digits")) else {
+    guard let phones = PhoneForm(option: sources.string("phone", options.phone, default: "ten-digits")) else {
       throw ValidationError("--phone must be ten-digits or e164")
     }
-    tenant.phoneRule = phones
+    tenant.phoneRule.form = phones
     outgoing.allowsPrivateAddresses = try sources.flag("webhook.private.addresses", options.webhookPrivateAddresses)
     transcription = try TranscriptionServer(&sources, options.transcription)
     paymentKeyFile = try sources.optionalString("payment.key.file", options.paymentKeyFile)

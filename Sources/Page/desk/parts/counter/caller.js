@@ -67,7 +67,9 @@ export class Caller {
       const customers = text.length < 4 ? [] : (await ask("/customers/search", { body: { text } })).customers;
       if (turn !== this.#turn) return;
       const isWhole = text.length === 10;
-      if (isWhole && customers.length === 1) return this.take(customers[0]);
+      // Where numbers are longer, ten digits may be the beginning of somebody else's.
+      const isFound = isWhole && customers.length === 1 && customers[0].phone.endsWith(text.replace(/^0/, ""));
+      if (isFound) return this.take(customers[0]);
       write(this.#said, isWhole && customers.length === 0 ? words.newCaller : words.callerHint);
       this.#offers.replaceChildren(
         ...customers.slice(0, 4).map((customer) =>

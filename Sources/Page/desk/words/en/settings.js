@@ -17,6 +17,9 @@ export default {
   chooseDay: "Choose at least one day",
   addHours: "Add hours",
   removeHours: "Remove these hours",
+  country: "Country",
+  noCountry: "Not chosen",
+  countryHint: "Phone numbers and prices are read as people write them there.",
   timeZone: "Time zone",
   voiceSettings: {
     title: "Voice",

@@ -2,17 +2,15 @@
 export default {
   setupLink: {
     title: "Set up your restaurant",
-    lead: "Four answers now, and then a few short steps to your first order.",
+    lead: "Five answers now, and then a few short steps to your first order.",
     /** @param {string} restaurant */
     titleFor: (restaurant) => `Become the manager of ${restaurant}`,
     leadFor: "Menu and orders stay as they are. If you were its manager before, enter your name as you did then.",
     name: "Restaurant’s name",
     ownerName: "Your name",
     currency: "Currency",
-    guessed: "Currency and time zone are guessed from this device. Please check both.",
-    check: "Please check currency and time zone.",
-    tenDigits:
-      "This server takes only phone numbers of ten digits. If your guests have others, they cannot order takeaway or delivery. In that case, run the set-up command on the server again before your first order, with this at its end:",
+    guessed: "Country, currency and time zone are guessed from this device. Please check them.",
+    check: "Please check country, currency and time zone.",
     begin: "Start",
     once: "This link works once. It signs you in as the manager, in this browser.",
     /** By the server's code. */

@@ -17,6 +17,9 @@ export default {
   chooseDay: "कम से कम एक दिन चुनें",
   addHours: "समय जोड़ें",
   removeHours: "यह समय हटाएँ",
+  country: "देश",
+  noCountry: "चुना नहीं गया",
+  countryHint: "फ़ोन नंबर और दाम वैसे पढ़े जाते हैं जैसे वहाँ लिखे जाते हैं।",
   timeZone: "टाइम ज़ोन",
   voiceSettings: {
     title: "वॉइस",

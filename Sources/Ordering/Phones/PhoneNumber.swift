@@ -1,5 +1,5 @@
-/// The form of a tenant's phone numbers.
-public enum PhoneRule: String, Sendable {
+/// The form in which a server stores phone numbers.
+public enum PhoneForm: String, Sendable {
   /// Exactly ten digits.
   case tenDigits = "ten_digits"
   /// A plus sign and 7 to 15 digits, which include the country code (ITU-T E.164, section 6).
@@ -11,18 +11,18 @@ public struct PhoneNumber: Hashable, Sendable {
   public let text: String
 
   /// - Throws: what is wrong with `text`. The error never contains the number, so it may be logged.
-  public init(_ text: String, rule: PhoneRule = .tenDigits) throws(PhoneNumberFault) {
+  public init(_ text: String, form: PhoneForm = .tenDigits) throws(PhoneNumberFault) {
     guard !text.isEmpty else { throw .empty }
     var digits = text.utf8[...]
     let hasPlus = digits.first == UInt8(ascii: "+")
-    switch rule {
+    switch form {
     case .tenDigits: break
     case .e164:
       guard hasPlus else { throw .noPlus }
       digits = digits.dropFirst()
     }
-    guard digits.allSatisfy(Self.isDigit) else { throw Self.strayCharacter(in: text, startsWithPlus: rule == .e164) }
-    switch rule {
+    guard digits.allSatisfy(Self.isDigit) else { throw Self.strayCharacter(in: text, startsWithPlus: form == .e164) }
+    switch form {
     case .tenDigits:
       guard digits.count == 10 else { throw .wrongCount(digits.count, expected: 10...10) }
     case .e164:
@@ -30,6 +30,15 @@ public struct PhoneNumber: Hashable, Sendable {
       guard digits.first != UInt8(ascii: "0") else { throw .noCountryCode }
     }
     self.text = text
+  }
+
+  /// Nil if the text is not exactly of the form.
+  public init?(written text: String, form: PhoneForm) {
+    do throws(PhoneNumberFault) {
+      try self.init(text, form: form)
+    } catch {
+      return nil
+    }
   }
 
   /// The last two digits, which others may see.

@@ -26,15 +26,28 @@ public enum SpokenPhone {
   fileprivate static let countryCode = "91"
 
   public static func read(_ text: String, rule: PhoneRule) throws(SpokenPhoneFault) -> PhoneNumber {
-    if let number = PhoneNumber(written: text, rule: rule) { return number }
+    if let number = PhoneNumber(written: text, form: rule.form) { return number }
     guard text.utf8.count <= maxBytes else { throw .tooLong }
     guard !text.utf8.contains(0) else { throw .unknownWord }
     var number = try dialled(text)
+    if let known = rule.number(dialled: number) { return known }
     // The prefix for international calls in most countries.
-    if number.hasPrefix("00"), rule == .e164 || number.count > 11 { number = "+" + number.dropFirst(2) }
-    if rule == .tenDigits { number = try national(number) }
+    if number.hasPrefix("00"), rule.form == .e164 || number.count > 11 {
+      number = "+" + number.dropFirst(2)
+      if let known = rule.number(dialled: number) { return known }
+    }
+    do throws(SpokenPhoneFault) {
+      return try read(dialled: number, as: rule.form)
+    } catch {
+      throw rule.country == nil || number.isEmpty ? error : .impossible
+    }
+  }
+
+  /// What is accepted in any country, and without one.
+  private static func read(dialled: String, as form: PhoneForm) throws(SpokenPhoneFault) -> PhoneNumber {
+    let number = form == .tenDigits ? try national(dialled) : dialled
     do throws(PhoneNumberFault) {
-      return try PhoneNumber(number, rule: rule)
+      return try PhoneNumber(number, form: form)
     } catch {
       throw .number(error)
     }
@@ -146,22 +159,13 @@ public enum SpokenPhone {
 }
 
 extension PhoneNumber {
-  /// Nil if the text is not in the form in which numbers are stored. Most are, and need no closer look.
-  fileprivate init?(written text: String, rule: PhoneRule) {
-    do throws(PhoneNumberFault) {
-      try self.init(text, rule: rule)
-    } catch {
-      return nil
-    }
-  }
-
   /// The same number in the other form: `+91` and ten digits, or ten digits; nil if there is none.
   public var inOtherForm: PhoneNumber? {
     let code = "+" + SpokenPhone.countryCode
     do throws(PhoneNumberFault) {
       return text.hasPrefix("+")
         ? text.hasPrefix(code) ? try PhoneNumber(String(text.dropFirst(code.count))) : nil
-        : try PhoneNumber(code + text, rule: .e164)
+        : try PhoneNumber(code + text, form: .e164)
     } catch {
       return nil
     }
@@ -172,6 +176,8 @@ extension PhoneNumber {
 public enum SpokenPhoneFault: Error, Equatable, Sendable {
   case tooLong
   case otherCountry
+  /// No number of its country has that many digits, or there is no such country.
+  case impossible
   case strayPlus
   /// `double` or `triple` without a single digit after it.
   case strayRepetition
@@ -185,6 +191,7 @@ public enum SpokenPhoneFault: Error, Equatable, Sendable {
     switch self {
     case .tooLong: "is too long for a phone number"
     case .otherCountry: "must have exactly 10 digits after +91, and no other country code"
+    case .impossible: "must have the right number of digits, and + with a country code if it is from abroad"
     case .strayPlus: "may only have a plus sign at its beginning"
     case .strayRepetition: "must have a single digit after double or triple"
     case .largeNumber: "must have its digits one by one, not a large number in words"
