@@ -80,7 +80,9 @@ schemas:
               items: {type: string, minLength: 1}
               minItems: 1
               maxItems: 1000
-              description: Each has at most 16 characters, and is in one area only.
+              description: >-
+                Postal codes, prefixes (`560*`, `NG1`), ranges (`560001-560010`) or names of districts. Each has at most
+                60 characters, and is in one area only. The most specific entry decides.
             fee?:
               type: number
               minimum: 0

@@ -15,7 +15,7 @@ import { termsText } from "./plan.js";
 
 /** How browsers fill each field. */
 const fields = {
-  pincode: { autocomplete: "postal-code", maxLength: 16 },
+  pincode: { autocomplete: "postal-code", maxLength: 60 },
   street: { autocomplete: "address-line1" },
   apartment: { autocomplete: "address-line2" },
   landmark: { autocomplete: "address-line3" },
@@ -39,6 +39,8 @@ export async function askContact(plan, isDue = false) {
   await addWords();
   const isDelivery = plan.orderType === "delivery";
   const hasAreas = isDelivery && plan.service.deliveryAreas.length > 0;
+  const codes = plan.service.deliveryAreas.flatMap(({ pincodes }) => pincodes);
+  const districts = codes.filter((code) => /[\p{L}\p{M}]{3}/u.test(code));
   const before = plan.entered;
   /** @type {Partial<Record<Field, string>>} */
   const known = { ...before, ...before.deliveryAddress, name: before.name ?? ownName() };
@@ -52,6 +54,11 @@ export async function askContact(plan, isDue = false) {
       // Blanks alone are no answer.
       if (required) input.pattern = ".*\\S.*";
       inputs.set(name, input);
+      if (name === "pincode" && districts.length > 0) {
+        input.setAttribute("list", "districts");
+        const list = make("datalist", { id: "districts" }, districts.map((value) => make("option", { value })));
+        return make("label", null, make("span", null, words.districtOrCode), input, list);
+      }
       return make("label", null, make("span", null, words[`contact_${name}`]), input);
     };
     /** @param {Field} name */
@@ -73,14 +80,14 @@ export async function askContact(plan, isDue = false) {
       const pincode = typed("pincode") ?? "";
       const area = plan.areaOf(pincode);
       const refusal = pincode && !area ? words.notServed(pincode) : "";
-      const mayGoOn = !isWhole && codes.some((code) => code.length > pincode.length);
+      // Only an entry of digits alone says how long a code is.
+      const mayGoOn = !isWhole && codes.some((code) => /[^\d ]/.test(code) || code.length > pincode.length);
       inputs.get("pincode")?.setCustomValidity(refusal);
       const isOutside = !area && !mayGoOn && pincode !== "";
       terms.classList.toggle("danger", isOutside);
       pickUp.hidden = !isOutside || !plan.types.includes("takeaway");
       write(terms, area ? termsText(area, plan) : !mayGoOn && refusal || words.feeDepends);
     };
-    const codes = plan.service.deliveryAreas.flatMap(({ pincodes }) => pincodes);
 
     /** @param {SubmitEvent} event */
     const onsubmit = async (event) => {
@@ -129,7 +136,7 @@ export async function askContact(plan, isDue = false) {
       ownContact() && !plan.order?.isForeign && button(words.forgetDetails, forget, "quiet"),
       make("div.end", null, save),
     );
-    if (hasAreas && codes.every((code) => /^\d+$/.test(code))) form.elements.pincode.inputMode = "numeric";
+    if (hasAreas && codes.every((code) => /^\d+(-\d{5,})?$/.test(code))) form.elements.pincode.inputMode = "numeric";
     showArea(true);
     return [form];
   });

@@ -6,6 +6,7 @@ package import Wire
 
 /// Postal codes to which a restaurant delivers on the same terms.
 package struct DeliveryArea: Equatable, Sendable {
+  /// Whole codes, prefixes, ranges and names of districts: see `PostalCode`.
   let pincodes: [String]
   package let fee: Amount
   /// What the dishes must cost at least.
@@ -31,17 +32,15 @@ package struct DeliveryArea: Equatable, Sendable {
 
   /// Of all areas together. Each guest's page has them.
   private static let mostPincodes = 1000
-  private static let pincode = TextRule(maxLength: 16)
+  private static let pincode = TextRule(maxLength: 60)
 
-  func contains(_ pincode: String) -> Bool {
-    let wanted = Self.plain(pincode)
-    return pincodes.contains { Self.plain($0) == wanted }
-  }
-
-  /// Without what people write in different ways: blanks, dashes, small letters, and the script of digits.
-  private static func plain(_ pincode: String) -> String {
-    pincode.filter { $0.isLetter || $0.isNumber }.map { $0.wholeNumberValue.map { String($0) } ?? $0.uppercased() }
-      .joined()
+  /// The area with the most specific entry for a postal code; of equal ones, the first.
+  static func find(_ pincode: String, in areas: [DeliveryArea]) -> DeliveryArea? {
+    let code = PostalCode(pincode)
+    let matches = areas.compactMap { area in
+      area.pincodes.compactMap { code.specificity(of: $0) }.max().map { (area: area, specificity: $0) }
+    }
+    return matches.max { $0.specificity < $1.specificity }?.area
   }
 
   static func check(_ areas: [DeliveryArea]) throws(RecordRejection) {
@@ -51,8 +50,9 @@ package struct DeliveryArea: Equatable, Sendable {
       guard !area.pincodes.isEmpty else { throw RecordRejection(.invalidField, "\(field) must have an entry") }
       for code in area.pincodes {
         try pincode.require(code, field)
-        guard !plain(code).isEmpty else { throw RecordRejection(.invalidField, "\(field) must have digits or letters") }
-        guard seen.insert(plain(code)).inserted else {
+        let key = PostalCode.key(of: code)
+        guard !key.isEmpty else { throw RecordRejection(.invalidField, "\(field) must have digits or letters") }
+        guard seen.insert(key).inserted else {
           throw RecordRejection(.invalidField, "\(field) has \(code), which is listed already")
         }
       }

@@ -42,7 +42,7 @@ package struct ServiceSettings: Equatable, Sendable {
 
   /// Nil if the address is in none of the areas.
   package func area(of address: Address?) -> DeliveryArea? {
-    address?.pincode.flatMap { pincode in deliveryAreas.first { $0.contains(pincode) } }
+    address?.pincode.flatMap { DeliveryArea.find($0, in: deliveryAreas) }
   }
 
   /// Nil if the restaurant delivers everywhere.

@@ -198,7 +198,7 @@ def test_a_new_caller_is_added_and_orders_for_later(desk, staff):
     press(page, "Delivery")
     form.get_by_label("Street").fill("3 Hill Road")
     for code, terms in [("560099", "outside your delivery areas"), ("560 001", "Delivery fee ₹40")]:
-        form.get_by_label("PIN code").fill(code)
+        form.get_by_label("Postal code").fill(code)
         expect(form).to_contain_text(terms)
     [time] = form.get_by_label("Time").select_option(index=120)
     day = form.get_by_label("Time").locator(":checked").text_content()

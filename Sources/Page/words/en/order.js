@@ -25,6 +25,7 @@ export default {
   replacesContact: "What you enter here replaces the previous host's details.",
   deliveryDetails: "Delivery details",
   contactDetails: "Contact details",
+  districtOrCode: "District or postal code",
   contact_pincode: "Postal code",
   contact_street: "Street address",
   contact_apartment: "Flat or floor (optional)",

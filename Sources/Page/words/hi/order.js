@@ -21,6 +21,7 @@ export default {
   replacesContact: "आप जो लिखेंगे, वह पिछले होस्ट की जानकारी की जगह लेगा।",
   deliveryDetails: "डिलीवरी की जानकारी",
   contactDetails: "आपकी जानकारी",
+  districtOrCode: "इलाक़ा या पिन कोड",
   contact_pincode: "पिन कोड",
   contact_street: "मकान नंबर और सड़क",
   contact_apartment: "फ़्लैट या मंज़िल (वैकल्पिक)",

@@ -62,7 +62,7 @@ export default {
   counterNote: "Note for the rider",
   /** @param {string} fee @param {string} [minimum] */
   areaTerms: (fee, minimum) => `Delivery fee ${fee}${minimum ? `, minimum order ${minimum}` : ""}`,
-  areaUnknown: "The delivery fee depends on the PIN code.",
+  areaUnknown: "The delivery fee depends on the postal code.",
   outsideAreas: "This is outside your delivery areas, so no area’s fee is charged.",
   orderClosed: "You closed the new order",
   reopenOrder: "Reopen",

@@ -17,7 +17,7 @@ export default {
   landmark: "Landmark",
   city: "City",
   state: "State",
-  pincode: "PIN code",
+  pincode: "Postal code",
   save: "Save",
   saved: "Saved",
   cannotRemove: "An email or an address can be replaced, but not removed. Nothing has changed.",

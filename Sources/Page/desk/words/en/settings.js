@@ -72,8 +72,9 @@ export default {
     area: "Delivery area",
     /** @param {string} setting */
     everywhere: (setting) => `Without areas you deliver everywhere. The fee is “${setting}” under Restaurant.`,
-    onlyAreas: "You deliver only to these PIN codes. Separate them with commas.",
-    pincodes: "PIN codes",
+    onlyAreas:
+      "You deliver only to these places. Separate them with commas: codes (560001), prefixes (560*, NG1), ranges (560001-560010) or names of districts.",
+    pincodes: "Postal codes",
     fee: "Delivery fee",
     minimum: "Minimum order",
     addArea: "Add an area",
