@@ -1,4 +1,4 @@
-import Ordering
+package import Ordering
 package import RecordTypes
 import Spreadsheets
 
@@ -44,12 +44,17 @@ package struct MenuChoices: Sendable {
   var sizes: [Int: [String]] = [:]
   /// Whether numbers with another currency's sign count as amounts of the menu's.
   var ignoresCurrency = false
+  /// Where the prices were typed.
+  let country: Country?
 
-  package init() {}
+  package init(country: Country? = nil) { self.country = country }
 
   /// - Parameter values: the values of a query's parameter.
   /// - Throws: `invalid_field`.
-  package init(ignoresCurrency: Bool = false, _ values: (String) -> [String]) throws(RecordRejection) {
+  package init(ignoresCurrency: Bool = false, country: Country? = nil, _ values: (String) -> [String])
+    throws(RecordRejection)
+  {
+    self.country = country
     func list(_ name: String) throws(RecordRejection) -> [String] {
       let all = values(name).filter { !$0.isEmpty }
       guard all.count <= Menu.maxDishes, all.allSatisfy({ $0.utf8.count <= 1000 }) else {

@@ -14,14 +14,14 @@ enum OptionList {
     }.joined(separator: ", ")
   }
 
-  static func read(_ text: String, in currency: Currency) throws(Unclear) -> [Menu.Option] {
+  static func read(_ text: String, in currency: Currency, country: Country?) throws(Unclear) -> [Menu.Option] {
     var options: [Menu.Option] = []
     for part in text.split(separator: ",") where !String(part).isBlank {
       var rest = String(part).trimmed[...]
       let isAvailable = !rest.hasSuffix(soldOut)
       if !isAvailable { rest = String(rest.dropLast(soldOut.count)).trimmed[...] }
       guard let blank = rest.lastIndex(where: \.isWhitespace),
-        case .amount(let price) = TypedPrice(String(rest[blank...]), in: currency)
+        case .amount(let price) = TypedPrice(String(rest[blank...]), in: currency, country: country)
       else { throw Unclear(option: String(part).singleSpaced) }
       options.append(Menu.Option(name: String(rest[..<blank]).trimmed, price: price, isAvailable: isAvailable))
     }

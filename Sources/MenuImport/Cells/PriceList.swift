@@ -17,16 +17,16 @@ enum PriceList {
   private static let widestRatio: Int64 = 30
 
   /// - Returns: nothing if the cell has no number; nil if it is not clear.
-  static func read(_ text: String, in currency: Currency) -> [SizedPrice]? {
+  static func read(_ text: String, in currency: Currency, country: Country? = nil) -> [SizedPrice]? {
     guard text.hasDigit else { return [] }
     guard text.isShort else { return nil }
-    if !text.contains(where: \.isNewline), let price = TypedPrice(text, in: currency).amount {
+    if !text.contains(where: \.isNewline), let price = TypedPrice(text, in: currency, country: country).amount {
       return [SizedPrice(price: price)]
     }
     var (prices, parts, labels): ([Money], Set<Int>, [String]) = ([], [], [])
     var wasPrice: Bool?
     var takesTurns = true
-    for piece in pieces(of: text, currency) {
+    for piece in pieces(of: text, currency, country) {
       switch piece {
       case .price(let price, let part):
         prices.append(price)
@@ -56,14 +56,14 @@ enum PriceList {
     label.foldedWords.allSatisfy { $0 == "per" || $0 == "each" || SizeName.isUnit($0) }
   }
 
-  private static func pieces(of text: String, _ currency: Currency) -> [Piece] {
+  private static func pieces(of text: String, _ currency: Currency, _ country: Country?) -> [Piece] {
     let parts = text.replacing(", ", with: "/").split { $0.isNewline || "/|;\\".contains($0) }
     return parts.enumerated().flatMap { number, part in
       let words = part.split { $0.isWhitespace || "()[]:=-–@".contains($0) }.map { String($0) }
         .filter { CurrencySign($0, beside: currency) == nil && $0 != "?" && $0.folded != "or" }
       return words.indices.map { place -> Piece in
         let isQuantity = words.dropFirst(place + 1).first.map { SizeName.isUnit($0.folded) && $0.count > 1 } ?? false
-        guard !isQuantity, let price = TypedPrice(words[place], in: currency).amount else {
+        guard !isQuantity, let price = TypedPrice(words[place], in: currency, country: country).amount else {
           return .label(words[place])
         }
         return .price(price, part: number)

@@ -10,7 +10,7 @@ package enum TypedPrice: Equatable {
   case amount(Money)
 
   /// The sign of any currency is skipped: see `CurrencySign`.
-  package init(_ text: String, in currency: Currency) {
+  package init(_ text: String, in currency: Currency, country: Country? = nil) {
     guard text.hasDigit else {
       self = .missing
       return
@@ -33,7 +33,7 @@ package enum TypedPrice: Equatable {
       // `.50` is not 50, but `Rs.50` is.
       !before.hasSuffix(".") || before.dropLast().last?.isLetter == true,
       digits.allSatisfy({ $0.isASCII && $0.isNumber || ".,' ".contains($0) }),
-      let units = Self.number(digits, in: currency)?.scaled(byDigits: currency.minorDigits)
+      let units = Self.number(digits, in: currency, country)?.scaled(byDigits: currency.minorDigits)
     else { return }
     self = .amount(Money(minorUnits: units))
   }
@@ -52,7 +52,7 @@ package enum TypedPrice: Equatable {
   private static let groupedByPoints: Set = ["ARS", "CLP", "COP", "IDR", "TRY", "VND"]
 
   /// - Parameter text: digits, separated by commas, points, apostrophes or blanks.
-  private static func number(_ text: Substring, in currency: Currency) -> DecimalNumber? {
+  private static func number(_ text: Substring, in currency: Currency, _ country: Country?) -> DecimalNumber? {
     let minorDigits = currency.minorDigits
     var groups = text.split(omittingEmptySubsequences: false) { !$0.isNumber }
     let marks = text.filter { !$0.isNumber }
@@ -60,7 +60,10 @@ package enum TypedPrice: Equatable {
     if let last = marks.last, ",.".contains(last), marks.count(where: { $0 == last }) == 1 {
       // Where amounts have three decimals, `1.250` is how every price is written.
       let isSingle = marks.count == 1 && groups.last?.count == 3 && !(last == "." && minorDigits == 3)
-      if isSingle, last == "." && !groupedByPoints.contains(currency.code) || minorDigits == 3 { return nil }
+      let byPoints = country?.groupsByPoints == true
+      let marksThousands =
+        last == "," ? !byPoints : byPoints && groups[0] != "0" || groupedByPoints.contains(currency.code)
+      if isSingle, !marksThousands || minorDigits == 3 { return nil }
       if !isSingle { fraction = groups.removeLast() }
     }
     // Thousands, or as in India: 1,00,000.

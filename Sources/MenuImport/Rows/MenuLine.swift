@@ -35,11 +35,11 @@ struct MenuLine {
     }
     guard let first = cells.first else { return nil }
     // Some programs repeat the text of a title in each of its cells.
-    if cells.allSatisfy({ $0.text == first.text }), !hasPrice(currency),
-      cells.count > 1 || !areHeadings(block, currency)
+    if cells.allSatisfy({ $0.text == first.text }), !hasPrice(currency, table.country),
+      cells.count > 1 || !areHeadings(block, currency, table.country)
     {
       kind = .alone(first.text)
-    } else if areHeadings(block, currency) {
+    } else if areHeadings(block, currency, table.country) {
       kind = .headings
     }
   }
@@ -48,13 +48,15 @@ struct MenuLine {
 
   subscript(role: ColumnRole) -> String? { cells.first { $0.column.role == role }?.text }
 
-  private func hasPrice(_ currency: Currency) -> Bool {
-    texts(.price).contains { !SizeName.matches($0.text) && PriceList.read($0.text, in: currency)?.isEmpty == false }
+  private func hasPrice(_ currency: Currency, _ country: Country?) -> Bool {
+    texts(.price).contains {
+      !SizeName.matches($0.text) && PriceList.read($0.text, in: currency, country: country)?.isEmpty == false
+    }
   }
 
-  private func areHeadings(_ block: [MenuColumn], _ currency: Currency) -> Bool {
+  private func areHeadings(_ block: [MenuColumn], _ currency: Currency, _ country: Country?) -> Bool {
     let labels = texts(.price)
-    guard !labels.isEmpty, !hasPrice(currency) else { return false }
+    guard !labels.isEmpty, !hasPrice(currency, country) else { return false }
     let isTitle = self[.name]?.isInCapitals ?? true
     let areKnown = labels.allSatisfy { column, text in
       // `MRP` and `market price` stand in place of a price.

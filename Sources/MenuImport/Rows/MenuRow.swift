@@ -79,7 +79,7 @@ extension MenuRow {
     }
     guard context.block.contains(where: { $0.role == .options }) else { return }
     do throws(OptionList.Unclear) {
-      options = try OptionList.read(line[.options] ?? "", in: context.currency)
+      options = try OptionList.read(line[.options] ?? "", in: context.currency, country: context.table.country)
     } catch {
       throw Fault("the option \(error.option.excerpt) has no clear price")
     }
@@ -96,7 +96,7 @@ extension MenuRow {
   // MARK: Prices
 
   private mutating func readPrices(_ line: MenuLine, size: String?, _ context: Context) throws(Fault) {
-    let (sheet, currency) = (context.table.sheet, context.currency)
+    let (sheet, currency, country) = (context.table.sheet, context.currency, context.table.country)
     let cells = line.texts(.price)
     guard cells.count <= Menu.maxSizes else { throw Fault("it has more than \(Menu.maxSizes) prices") }
     let code = line.cells.first { $0.column.heading.meaning == .currency }?.text
@@ -105,7 +105,7 @@ extension MenuRow {
       let shown = sheet.rounded[place]
       let isMinor = column.heading.isInMinorUnits && !isExported
       let unit = isMinor ? Currency(code: currency.code, minorDigits: 0) : currency
-      guard var found = PriceList.read(shown ?? text, in: unit) else {
+      guard var found = PriceList.read(shown ?? text, in: unit, country: country) else {
         throw Fault("the price \(text.excerpt) is not clear")
       }
       if let shown { warn(.price, "the sheet shows the price \(text.excerpt) rounded to \(shown), which was taken") }
@@ -134,7 +134,7 @@ extension MenuRow {
     if let size {
       prices[0].size = SizeName.tidy(size.excerpt)
       isOneSize = true
-    } else if !isExported, TypedPrice(cells[0].text, in: currency).amount != nil || cells.count > 1 {
+    } else if !isExported, TypedPrice(cells[0].text, in: currency, country: country).amount != nil || cells.count > 1 {
       // A dish with one price in a table with sizes has no size.
       guard let heading = prices[0].size, DishMark(word: heading) == nil else { return }
       otherTexts.append(heading)

@@ -27,7 +27,7 @@ struct ColumnContents {
   private var last: (text: String, number: Int?) = ("", nil)
 
   /// - Parameter most: further cells are only counted.
-  mutating func add(_ text: String, row: Int, examining most: Int, _ currency: Currency) {
+  mutating func add(_ text: String, row: Int, examining most: Int, _ currency: Currency, _ country: Country?) {
     filled += 1
     if first == nil { first = (row, text.excerpt) }
     guard examined < most else { return }
@@ -43,7 +43,7 @@ struct ColumnContents {
     case .available: availabilities += 1
     case nil: if SizeName.matches(text) { sizes += 1 }
     }
-    if let price = PriceList.read(text, in: currency)?.first?.price, !SizeName.matches(text) {
+    if let price = PriceList.read(text, in: currency, country: country)?.first?.price, !SizeName.matches(text) {
       prices[row] = price
     } else if text.hasLetter, !Self.isAddress(text) {
       addText(text)

@@ -61,7 +61,9 @@ struct MenuColumns {
       let cells = row.prefix(Self.most).enumerated().filter { !$1.isBlank && !$1.isPlaceholder }
       guard cells.count > 1 else { continue }
       rowCount += 1
-      for (column, text) in cells { contents[column].add(text.trimmed, row: index, examining: sample, currency) }
+      for (column, text) in cells {
+        contents[column].add(text.trimmed, row: index, examining: sample, currency, choices.country)
+      }
     }
     self.rowCount = rowCount
     // Other programs write `Dish ID`, too, but not beside these.

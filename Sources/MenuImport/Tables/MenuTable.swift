@@ -13,18 +13,21 @@ struct MenuTable {
   /// Nil unless a known till has written it. Then `sheet` is rewritten.
   let till: TillExport?
   let original: Sheet
+  let country: Country?
 
   init(_ original: Sheet, _ choices: MenuChoices, _ currency: Currency) {
     let till = TillExport(original).flatMap {
       choices.headings == nil || choices.headings == $0.headingRow + 1 ? $0 : nil
     }
     let (sheet, choices) = (till?.sheet ?? original, till?.completing(choices, currency) ?? choices)
+    country = choices.country
     (self.sheet, self.till, self.original) = (sheet, till, original)
     headingRow =
-      choices.headings.map { $0 > 0 ? $0 - 1 : nil } ?? (till?.headingRow ?? TableTop(sheet.rows, currency).headingRow)
+      choices.headings.map { $0 > 0 ? $0 - 1 : nil }
+      ?? (till?.headingRow ?? TableTop(sheet.rows, currency, choices.country).headingRow)
     var headings = headingRow.map { sheet.cells(inRow: $0) } ?? []
     var start = headingRow.map { $0 + 1 } ?? 0
-    if let both = Self.joined(headings, sheet.cells(inRow: start), currency) {
+    if let both = Self.joined(headings, sheet.cells(inRow: start), currency, country) {
       headings = both
       start += 1
     }
@@ -33,14 +36,16 @@ struct MenuTable {
   }
 
   /// The headings if they take two rows: `Price` above `Half` and `Full`.
-  private static func joined(_ first: [String], _ second: [String], _ currency: Currency) -> [String]? {
+  private static func joined(_ first: [String], _ second: [String], _ currency: Currency, _ country: Country?)
+    -> [String]?
+  {
     let pairs = (0..<max(first.count, second.count)).map { column in
       (above: column < first.count ? first[column] : "", below: column < second.count ? second[column] : "")
     }
     guard let name = pairs.first(where: { ColumnHeading($0.above, currency).isAboutNames }),
       name.below.isEmpty || name.below == name.above,
       pairs.count(where: { !$0.below.isEmpty && $0.below != $0.above }) > 1,
-      !second.contains(where: { TypedPrice($0, in: currency).amount != nil })
+      !second.contains(where: { TypedPrice($0, in: currency, country: country).amount != nil })
     else { return nil }
     return pairs.map { $0 == $1 ? $0 : "\($0) \($1)".trimmed }
   }

@@ -27,8 +27,8 @@ struct MenuTables {
   // MARK: Texts
 
   private init(_ text: String, _ choices: MenuChoices, _ currency: Currency) throws(RecordRejection) {
-    let rows = try readable(try TableText.rows(in: text) { TableTop($0, currency).likeness })
-    guard let sheet = Sheet(name: "", rows: rows).asTable(currency) else {
+    let rows = try readable(try TableText.rows(in: text) { TableTop($0, currency, choices.country).likeness })
+    guard let sheet = Sheet(name: "", rows: rows).asTable(currency, choices.country) else {
       throw RecordRejection(.invalidField, "the file has no table with headings or prices: \(Self.advice)")
     }
     main = MenuTable(sheet, choices, currency)
@@ -49,8 +49,8 @@ struct MenuTables {
       cells += min(sheet.rows.reduce(0) { $0 + $1.count }, Self.mostExamined / 10)
       if !isExamined {
         unread.append((sheet: sheet.name, reason: "many large sheets are before it: choose it to read it"))
-      } else if let sheet = sheet.asTable(currency) {
-        tables.append(MenuTable(sheet, MenuChoices(), currency))
+      } else if let sheet = sheet.asTable(currency, choices.country) {
+        tables.append(MenuTable(sheet, MenuChoices(country: choices.country), currency))
       } else {
         unread.append((sheet: sheet.name, reason: "it has no table"))
       }
@@ -104,7 +104,7 @@ struct MenuTables {
 
 extension Sheet {
   /// Nil if it has no row with two cells. Lines such as `Dal ..... 120` are divided into name and price.
-  fileprivate func asTable(_ currency: Currency) -> Sheet? {
+  fileprivate func asTable(_ currency: Currency, _ country: Country?) -> Sheet? {
     func isOfTable(_ row: [String]) -> Bool { row.count(where: { !$0.isBlank }) > 1 }
     if rows.contains(where: isOfTable) { return self }
     var sheet = self
@@ -119,7 +119,9 @@ extension Sheet {
         price.insert(words.removeLast(), at: 0)
       }
       let text = price.filter { $0.hasDigit || CurrencySign($0, beside: currency) != nil }.joined(separator: " ")
-      guard !words.isEmpty, PriceList.read(text, in: currency)?.isEmpty == false else { return [line] }
+      guard !words.isEmpty, PriceList.read(text, in: currency, country: country)?.isEmpty == false else {
+        return [line]
+      }
       return [words.joined(separator: " "), text]
     }
     // A few lines of any text end with a number.

@@ -18,12 +18,12 @@ struct TableTop {
 
   private static let mostCells = 400
 
-  init(_ all: [[String]], _ currency: Currency) {
+  init(_ all: [[String]], _ currency: Currency, _ country: Country?) {
     var examined = 0
     for (index, cells) in all.prefix(TableText.mostRowsAbove).enumerated() {
       var row = Row(index: index)
       for (column, text) in cells.prefix(MenuColumns.most).enumerated() where !text.isBlank {
-        if PriceList.read(text, in: currency)?.isEmpty == false, !SizeName.matches(text) {
+        if PriceList.read(text, in: currency, country: country)?.isEmpty == false, !SizeName.matches(text) {
           row.prices.insert(column)
         } else {
           row.texts[column] = ColumnHeading(text, currency)

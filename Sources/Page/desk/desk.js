@@ -10,7 +10,7 @@ import { button, icon, make, pending, write } from "../shared/dom.js";
 import { languageSwitch } from "../shared/languages.js";
 import { loaded, sheet } from "../shared/sheet.js";
 import { steadyUnderFinger } from "../shared/steady.js";
-import { clock } from "../shared/text.js";
+import { clock, region } from "../shared/text.js";
 import { ask, base, forgetToken, may, restaurant, token } from "./data/api.js";
 import { Bills } from "./data/bills.js";
 import { Checklist } from "./data/checklist.js";
@@ -49,6 +49,7 @@ let shown;
 
 await pending(speakDesk());
 keepTimeOf(restaurant.about.timeZone);
+region.country = restaurant.about.country;
 document.title = restaurant.name;
 if (restaurant.about.colour) document.documentElement.style.setProperty("--brand", restaurant.about.colour);
 const member = await signIn();
@@ -240,9 +241,10 @@ new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.rol
   },
 }, token);
 
-/** @param {import("./data/settings.js").Settings & { timeZone?: string }} settings */
+/** @param {import("./data/settings.js").Settings & { country?: string, timeZone?: string }} settings */
 function takeSettings(settings) {
   keepTimeOf(settings.timeZone);
+  region.country = settings.country;
   board.takeSettings(settings);
 }
 

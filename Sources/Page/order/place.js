@@ -217,7 +217,7 @@ function tipField({ room }, redraw) {
     const order = /** @type {Order} */ (room.order);
     const [, percent] = text.match(/^(.*)%\s*$/) ?? [];
     if (!percent) return typedNumber(text);
-    return toMajor(Math.round(bill(order).items * typedNumber(percent) / 100) || 0, order.currency);
+    return toMajor(Math.round(bill(order).items * typedNumber(percent, false) / 100) || 0, order.currency);
   };
   /** @param {number} tip @param {() => void} show */
   const set = (tip, show) => {

@@ -4,9 +4,10 @@
  * @module
  */
 
+import { groupingByPoints } from "./countries.js";
 import { make } from "./dom.js";
 import { say } from "./sheet.js";
-import { words } from "./text.js";
+import { region, words } from "./text.js";
 
 /**
  * A field for a number that applies to the whole order. An invalid input is replaced by the present value.
@@ -33,17 +34,24 @@ export function numberField(text, placeholder, current, set, read = typedNumber)
   return make("label.switch", null, make("span", null, text), field);
 }
 
+/** Whether `15.000` is fifteen thousand in the restaurant's country. */
+export const groupsByPoints = () => groupingByPoints.includes(region.country ?? "");
+
 /**
  * An amount, such as `₹ 1,200.50`, `1200,5` or `१२००`. A single comma before one or two digits is a decimal comma.
  *
  * @param {string} text
+ * @param {boolean} [byPoints] Whether points may mark thousands. They never do in a percentage.
  * @returns {number} NaN if it is invalid.
  */
-export function typedNumber(text) {
+export function typedNumber(text, byPoints = groupsByPoints()) {
   const bare = text.replace(/[०-९]/g, (digit) => `${digit.charCodeAt(0) - 0x966}`).replace(
     /[\s\p{Sc}\u200e\u200f]|Rs\.?/giu,
     "",
   );
+  if (byPoints && /^-?[1-9]\d{0,2}(\.\d{3})+(,\d+)?$/.test(bare)) {
+    return Number(bare.replaceAll(".", "").replace(",", "."));
+  }
   const plain = /^-?\d+,\d{1,2}$/.test(bare) ? bare.replace(",", ".") : bare.replace(/,(?=\d{2,3}(\D|$))/g, "");
   return /^-?(\d+\.?\d*|\.\d+)$/.test(plain) ? Number(plain) : NaN;
 }

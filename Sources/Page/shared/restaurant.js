@@ -24,6 +24,7 @@
  * @property {string} [phone]
  * @property {string} [logo] The address of a picture.
  * @property {string} [colour] Such as `#b3261e`.
+ * @property {string} [country]
  * @property {string} [timeZone]
  * @property {import("./hours.js").Hours[]} [openingHours]
  * @property {import("../client/fulfilment.js").Service} [service]

@@ -1,7 +1,7 @@
 import { bill, missing, shares, toMajor, toMinor } from "../client/stonepot.js";
 import { face } from "../people/people.js";
 import { button, list, make, write } from "../shared/dom.js";
-import { typedNumber } from "../shared/number.js";
+import { groupsByPoints, typedNumber } from "../shared/number.js";
 import { whyNot } from "../shared/session.js";
 import { say, sheet } from "../shared/sheet.js";
 import { money, words } from "../shared/text.js";
@@ -127,7 +127,8 @@ class SplitForm {
 
   #numbers() {
     const people = this.#bill.state().people.filter(({ id }) => this.typed.has(id));
-    return Object.fromEntries(people.map(({ id }) => [id, typedNumber(this.typed.get(id) ?? "") || 0]));
+    const byPoints = this.kind === "custom" && groupsByPoints();
+    return Object.fromEntries(people.map(({ id }) => [id, typedNumber(this.typed.get(id) ?? "", byPoints) || 0]));
   }
 
   /** What is missing to the total, in the unit of the chosen way. */

@@ -206,3 +206,17 @@ def test_staff_sign_in_with_a_code(desk, manager, person):
     assert desk.ask("GET", "/v1/tenants/t/staff")["staff"] == []
     # His desk learns it by itself.
     expect(ravi.page.get_by_label("Code")).to_be_visible()
+
+
+def test_an_amount_is_asked_about_until_the_country_says_how_to_read_it(desk, manager):
+    charge = manager.get_by_label("Delivery charge")
+    charge.fill("15.000")
+    assert "two ways" in charge.evaluate("(input) => input.validationMessage")
+    charge.fill("")
+    manager.get_by_label("Country").select_option(label="Indonesia")
+    save(manager)
+    expect(manager.get_by_text("Saved: Country")).to_be_visible()
+    charge.fill("15.000")
+    save(manager)
+    expect(manager.get_by_text("Saved: Delivery charge")).to_be_visible()
+    assert desk.ask("GET", CHARGES)["delivery"]["amount"] == 15000

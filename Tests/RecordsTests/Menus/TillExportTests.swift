@@ -89,4 +89,18 @@ struct TillExportTests {
   func warns(file: String, warning: String) throws {
     #expect(try MenuFile(text: file).warningLines == [warning])
   }
+
+  @Test(
+    "a price is read as the restaurant's country writes it, or left out",
+    arguments: [
+      ("DK", "15.000", Int64?.some(15_000_00)), ("DK", "1.250,50", 1250_50), ("DK", "4.50", 450), ("DK", "15,000", nil),
+      ("DK", "0.500", nil), ("US", "15,000", 15_000_00), ("US", "15.000", nil), ("", "15.000", nil),
+    ])
+  func pricesByCountry(code: String, text: String, units: Int64?) throws {
+    let file = try MenuFile(
+      Array("Item\tPrice\nSoup\t90\nFeast\t\(text)".utf8), present: nil,
+      currency: Currency(code: "DKK", minorDigits: 2),
+      choices: MenuChoices(country: Country(code: code)))
+    #expect(file.dishes.first { $0.name == "Feast" }?.price.minorUnits == units)
+  }
 }

@@ -62,7 +62,8 @@ struct MenuRoutes: Sendable {
       let present = try await directory.menus.find(call.tenant)
       let currency = try await directory.tenants.currency(of: call.tenant) ?? tenant.currency
       let query = call.request.uri.queryParameters
-      let choices = try MenuChoices(ignoresCurrency: try call.flag("ignore_currency")) { name in
+      let country = try await directory.tenants.settings(of: call.tenant).country.flatMap { Country(code: $0) }
+      let choices = try MenuChoices(ignoresCurrency: try call.flag("ignore_currency"), country: country) { name in
         query[values: name[...]].map { String($0) }
       }
       let place = try queue.place(for: call.tenant)

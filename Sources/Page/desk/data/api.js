@@ -12,7 +12,7 @@ import { keepTokenFor, tokenFor } from "./device.js";
  * @property {string} tenant
  * @property {string} name
  * @property {string} path The order page's path, ending with a slash.
- * @property {{ logo?: string, colour?: string, timeZone?: string }} about
+ * @property {{ logo?: string, colour?: string, country?: string, timeZone?: string }} about
  * @property {"eachRound"} [defaultTablesPay] In a store from before 0.3.0.
  */
 

@@ -1,3 +1,5 @@
+import { typedNumber } from "../../shared/number.js";
+import { region } from "../../shared/text.js";
 import { same } from "../../shared/tests/testing.js";
 import { isUnclear, typed } from "../parts/price-field.js";
 
@@ -16,4 +18,16 @@ Deno.test("a price is filled in without rounding", () => {
     "4.500",
     "249.5",
   ]);
+});
+
+Deno.test("a price is read as the restaurant's country writes it", () => {
+  region.country = "ID";
+  try {
+    const texts = ["15.000", "1.250.000", "1.250,50", "4.50", "4,5", "15,000", "1500.000"];
+    const read = texts.map((text) => isUnclear(text, "IDR") ? "?" : typedNumber(text));
+    same(read, [15_000, 1_250_000, 1250.5, 4.5, 4.5, "?", "?"]);
+    same([typedNumber("8.875", false), typedNumber(typed(4.5, "KWD"))], [8.875, 4.5]);
+  } finally {
+    delete region.country;
+  }
 });

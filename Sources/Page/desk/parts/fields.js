@@ -5,9 +5,10 @@
  */
 
 import { button, icon, make } from "../../shared/dom.js";
-import { typedNumber } from "../../shared/number.js";
+import { groupsByPoints, typedNumber } from "../../shared/number.js";
 import { locale } from "../../shared/text.js";
 import { words } from "../data/words.js";
+import { isUnclear } from "./price-field.js";
 
 /** @import { Field } from "../data/shared-record.js" */
 
@@ -125,8 +126,13 @@ export function rowList(create, label, next) {
  */
 export function numberInput(label, value, unit = "") {
   const input = make("input.amount", { inputMode: "decimal", autocomplete: "off", value: value ? `${value}` : "" });
-  const read = () => input.value.trim() ? typedNumber(input.value) : 0;
-  input.addEventListener("input", () => input.setCustomValidity(read() >= 0 ? "" : words.noNumber));
+  const read = () => input.value.trim() ? typedNumber(input.value, unit !== "%" && groupsByPoints()) : 0;
+  const trouble = () => {
+    if (!(read() >= 0)) return words.noNumber;
+    // The sign of a currency with three decimals is its code.
+    return unit instanceof Text && isUnclear(input.value, unit.data) ? words.unclearPrice(input.value.trim()) : "";
+  };
+  input.addEventListener("input", () => input.setCustomValidity(trouble()));
   return {
     element: make(
       "label",

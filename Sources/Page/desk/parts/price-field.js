@@ -6,7 +6,7 @@
 
 import { minorDigits } from "../../client/money.js";
 import { make, write } from "../../shared/dom.js";
-import { typedNumber } from "../../shared/number.js";
+import { groupsByPoints, typedNumber } from "../../shared/number.js";
 import { say } from "../../shared/sheet.js";
 import { locale, money } from "../../shared/text.js";
 import { words } from "../data/words.js";
@@ -28,19 +28,27 @@ export function symbol(currency) {
 export function typed(price, currency) {
   // The server may give a currency more decimals than the browser does.
   const fixed = price.toFixed(minorDigits(currency));
-  return Number.isInteger(price) || Number(fixed) !== price ? `${price}` : fixed;
+  const text = Number.isInteger(price) || Number(fixed) !== price ? `${price}` : fixed;
+  // With a fourth decimal, `4.500` is not taken for thousands.
+  return typedNumber(text) > price ? `${text}0` : text;
 }
 
 /**
- * Whether a mark may be for thousands or for decimals, as in `45.000`. The server refuses the same in a menu's file.
+ * Whether a mark may be for thousands or for decimals, as in `45.000`, and the restaurant's country does not settle it.
+ * The server refuses the same in a menu's file.
  *
  * @param {string} text
  * @param {string} [currency]
  */
 export function isUnclear(text, currency) {
   const [shape = ""] = /0.*0/.exec(text.replace(/\s/g, "").replace(/\p{Nd}/gu, "0")) ?? [];
+  const hasThreeDecimals = Boolean(currency && minorDigits(currency) === 3);
+  if (groupsByPoints()) {
+    if (/^0{1,3}(\.000)+(,0+)?$/.test(shape)) return hasThreeDecimals;
+    if (/^0+,000$/.test(shape)) return true;
+  }
   // Where amounts have three decimals, `1.250` is how every price is written.
-  const single = currency && minorDigits(currency) === 3 ? /^0+,000$/ : /^0+\.000$/;
+  const single = hasThreeDecimals ? /^0+,000$/ : /^0+\.000$/;
   // `typedNumber` would read `45.000,00` as 45.
   return single.test(shape) || /\..*,/.test(shape);
 }

@@ -1,6 +1,7 @@
 import { make, write } from "../../shared/dom.js";
 import { reason, Refused } from "../../shared/http.js";
 import { attempt } from "../../shared/sheet.js";
+import { region } from "../../shared/text.js";
 import { ask, restaurant } from "../data/api.js";
 import { SharedRecord } from "../data/shared-record.js";
 import { words } from "../data/words.js";
@@ -122,6 +123,7 @@ export function restaurantForm(member) {
     },
     saved: (saved) => {
       if (saved.includes(name)) showName(name.get());
+      if (saved.includes(country)) region.country = country.get();
       // The charges show its sign.
       if (saved.includes(currency)) attempt(loadCharges);
       if (saved.includes(colour)) document.documentElement.style.setProperty("--brand", colour.get());
