@@ -54,7 +54,9 @@ region.country = about.country;
 const logo = about.logo && make("img", { src: about.logo, alt: "" });
 if (about.colour) document.documentElement.style.setProperty("--brand", about.colour);
 
-await Promise.all([
+const [closedDates] = await Promise.all([
+  // The menu is shown without them if they cannot be loaded.
+  about.closedDates && import("./shared/closed-dates.js").catch(() => undefined),
   speak(new URLSearchParams(location.search).get("lang")),
   // A picture within the page has its size before it is shown. Others get a fixed one.
   about.logo?.startsWith("data:") && logo.decode().catch(() => logo.hidden = true),
@@ -166,27 +168,33 @@ function lastOrder() {
 /** Shows whether the restaurant is open, and renews it every minute. */
 function showHours() {
   const closed = make("p.warning.closed", { role: "status", hidden: true });
-  const today = make("p");
+  const [today, upcoming] = [make("p"), make("p")];
   const renew = () => {
-    const now = minuteOfWeek(Date.now(), about.timeZone);
-    const { isOpen, next, today: hours } = opening(about.openingHours ?? [], now);
-    const times = hours.map(({ opens, closes }) =>
-      opens === closes ? words.allDay : `${timeOfDay(opens)} – ${timeOfDay(closes)}`.replaceAll(" ", "\u00a0")
-    );
-    write(today, times.length > 0 ? words.openToday(names(times)) : words.closedToday);
+    const dates = closedDates?.closures(about, Date.now());
+    let notice = dates?.current && words.closedOn(dates.current);
+    write(upcoming, dates?.upcoming.length ? words.closedOn(names(dates.upcoming)) : "");
+    if (about.openingHours) {
+      const now = minuteOfWeek(Date.now(), about.timeZone);
+      const { isOpen, next, today: hours } = opening(about.openingHours, now);
+      const times = hours.map(({ opens, closes }) =>
+        opens === closes ? words.allDay : `${timeOfDay(opens)} – ${timeOfDay(closes)}`.replaceAll(" ", "\u00a0")
+      );
+      write(today, times.length > 0 && !dates?.isToday ? words.openToday(names(times)) : words.closedToday);
+      const day = next.inDays > 0 ? dayAfter(next.inDays, now) : undefined;
+      if (!isOpen && !notice) notice = words.closedUntil(timeOfDay(next.opens), day);
+    }
     // Once there, the line keeps its place.
-    if (!isOpen) closed.hidden = false;
-    const day = next.inDays > 0 ? dayAfter(next.inDays, now) : undefined;
-    write(closed, isOpen ? words.openNow : words.closedUntil(timeOfDay(next.opens), day));
+    if (notice) closed.hidden = false;
+    write(closed, notice || words.openNow);
   };
   renew();
   setInterval(renew, 60_000);
-  return { closed, today };
+  return { closed, today, upcoming };
 }
 
 function showMenu() {
   const { address, phone, openingHours } = about;
-  const hours = openingHours && showHours();
+  const hours = (openingHours || closedDates) && showHours();
   const main = /** @type {HTMLElement} */ (document.querySelector("main"));
   if (hours) main.append(hours.closed);
   main.append(planPlace, make("div.columns", null, menu));
@@ -196,7 +204,8 @@ function showMenu() {
       null,
       address && make("p", null, address),
       phone && make("a", { href: `tel:${dialled(phone)}` }, phone),
-      hours?.today,
+      openingHours && hours?.today,
+      closedDates && hours?.upcoming,
     ));
   }
   const session = room || code ? openOrder() : undefined;

@@ -55,6 +55,7 @@ schemas:
               pattern: ^([01][0-9]|2[0-3]):[0-5][0-9]$
               description: 'Before `opens`: on the next day.'
         maxItems: 50
+      closedDates?: {type: array, items: ClosedDates, maxItems: 100}
       service?: ServiceSettings
       pausedUntil?: {allOf: [Time], description: Until when orders are paused. It may be past.}
       invoices?: InvoiceSettings
@@ -117,6 +118,7 @@ schemas:
               pattern: ^([01][0-9]|2[0-3]):[0-5][0-9]$
               description: 'Before `opens`: on the next day.'
         maxItems: 50
+      closedDates?: {type: array | null, items: ClosedDates, maxItems: 100}
       service?: ServiceSettings | null
       invoices?: InvoiceSettings | null
       retention?: RetentionSettings | null
@@ -124,6 +126,15 @@ schemas:
       - address: "12 MG Road\nBengaluru"
         colour: '#b3261e'
         openingHours: [{days: [sat, sun], opens: '12:00', closes: '23:30'}]
+
+  ClosedDates:
+    description: Up to 366 days in a row on which the restaurant does not open. They need a `timeZone`.
+    properties:
+      from: {type: string, format: date}
+      to?:
+        anyOf: [{type: string, format: date}, {type: string | null, maxLength: 0}]
+        description: 'The last closed day. Default: `from`.'
+    examples: [{from: '2026-12-24', to: '2026-12-26'}]
 
   RetentionSettings:
     description: After how many days data is deleted. Replaced as a whole. What is missing is kept for ever.

@@ -187,6 +187,8 @@ extension JSONWriter {
     if times.hasZone {
       let (date, clock) = times.dateAndTime(now)
       field("localTime", "\(date) \(clock)")
+      let closed = settings.closedDates.filter { $0.to ?? $0.from >= date }
+      if !closed.isEmpty { field("closedDates", closed) }
     }
     guard !settings.openingHours.isEmpty else { return }
     array("openingHours", settings.openingHours) { writer, hours in

@@ -85,7 +85,8 @@ export class Plan extends EventTarget {
   /** Whether the restaurant may refuse the order's time. */
   get hasRules() {
     const { ordersPerQuarter, refusesWhileClosed } = this.service;
-    return this.hasQuestions || Boolean(ordersPerQuarter || refusesWhileClosed || this.restaurant.about.pausedUntil);
+    const { pausedUntil, closedDates } = this.restaurant.about;
+    return this.hasQuestions || Boolean(ordersPerQuarter || refusesWhileClosed || pausedUntil || closedDates);
   }
 
   /** Why the order would be refused for its time. @returns {"closed" | "paused" | "full" | undefined} */

@@ -7,6 +7,7 @@ export default {
   openNow: "अब खुला है",
   openToday: (times) => `आज खुला है: ${times}`,
   allDay: "पूरे दिन",
+  closedOn: (dates) => `बंद: ${dates}`,
   closedToday: "आज बंद है",
   invite: "बुलाएँ",
   newOrder: "नया ऑर्डर शुरू करें",

@@ -3,7 +3,7 @@ import RecordCore
 package import RecordTypes
 package import RoomCore
 
-/// When a restaurant takes orders, by its opening hours and its pause.
+/// When a restaurant takes orders, by its opening hours, its closed dates and its pause.
 ///
 /// The time of an order is when its guests get their food. The kitchen starts earlier, by the lead time. Both must be
 /// within the same opening period.
@@ -11,17 +11,21 @@ package struct Schedule: Sendable {
   package let service: ServiceSettings
   /// Empty if it is always open.
   private let hours: [TenantSettings.OpeningHours]
+  /// Hours that begin on these days do not count.
+  private let closedDays: [ClosedRange<Int64>]
   private let clock: ZoneClock
   private var pausedUntil: Timestamp?
 
   /// How long a time can still be ordered after it has left the list, because a guest is looking at the old one.
   private static let grace = Duration.seconds(5 * 60)
+  private static let allDay = [0..<24 * 60]
 
   /// Opening hours say nothing without a time zone.
   package init(_ settings: TenantSettings) {
     let clock = ZoneClock(named: settings.timeZone)
     self.clock = clock ?? .utc
     hours = clock == nil ? [] : settings.openingHours
+    closedDays = settings.closedDates.compactMap(\.days)
     service = settings.service
     pausedUntil = settings.pausedUntil
   }
@@ -34,16 +38,27 @@ package struct Schedule: Sendable {
   /// Why an order for now is refused; nil if it is taken.
   package func closure(at now: Timestamp) -> Closure? {
     let resumes = max(now, pausedUntil ?? now)
-    guard service.refusesWhileClosed, !hours.isEmpty else {
-      return resumes > now ? Closure(.paused, until: resumes) : nil
-    }
-    // A pause lasts a day at most, and the hours repeat after a week.
-    let open = periods(at: now, daysAhead: 9)
-    guard let next = open.first(where: { $0.upperBound > resumes }) else { return nil }
-    let until = max(next.lowerBound, resumes)
+    let until = nextOpening(from: resumes)
     guard until > now else { return nil }
-    let isPaused = until == resumes || open.contains { $0.contains(now) }
+    let isPaused = until == resumes || nextOpening(from: now) == now
     return Closure(isPaused ? .paused : .closed, until: until)
+  }
+
+  /// The first time from this one on at which neither hours nor dates refuse an order for now.
+  private func nextOpening(from time: Timestamp) -> Timestamp {
+    guard service.refusesWhileClosed && !hours.isEmpty || !closedDays.isEmpty else { return time }
+    var day = clock.day(of: time) - 1
+    // The hours repeat after a week, which may begin anew after each closed range.
+    for _ in 0..<10 * (closedDays.count + 1) {
+      if let closed = closedDays.first(where: { $0.contains(day) }) {
+        day = closed.upperBound + 1
+        continue
+      }
+      let open = periods(on: day) + (service.refusesWhileClosed ? [] : periods(Self.allDay, on: day))
+      if let start = open.filter({ $0.upperBound > time }).map(\.lowerBound).min() { return max(start, time) }
+      day += 1
+    }
+    return time
   }
 
   /// The times for which an order can be placed, in order.
@@ -68,6 +83,8 @@ package struct Schedule: Sendable {
         "is past, or too soon for the kitchen" + wanted.adviceIfSeconds(at: now)
       } else if Quarter(until: wanted).end != wanted {
         "must be a full quarter of an hour"
+      } else if closedDays.contains(where: { $0.contains(clock.day(of: wanted)) }) {
+        "is on a date on which the restaurant is closed"
       } else {
         "must be within the opening hours, and at most \(service.daysAhead) days after today"
       }
@@ -99,10 +116,15 @@ package struct Schedule: Sendable {
   }
 
   private func periods(on day: Int64) -> [Range<Timestamp>] {
+    if closedDays.contains(where: { $0.contains(day) }) { return [] }
     // Day 0 was a Thursday.
     let weekday = TenantSettings.Day.allCases[Int((day + 3) % 7)]
-    let minutes = hours.isEmpty ? [0..<24 * 60] : hours.filter { $0.days.contains(weekday) }.compactMap(\.minutes)
-    return minutes.compactMap { minutes in
+    let minutes = hours.isEmpty ? Self.allDay : hours.filter { $0.days.contains(weekday) }.compactMap(\.minutes)
+    return periods(minutes, on: day)
+  }
+
+  private func periods(_ minutes: [Range<Int>], on day: Int64) -> [Range<Timestamp>] {
+    minutes.compactMap { minutes in
       let opens = clock.times(day: day, minute: minutes.lowerBound).lowerBound
       let closes = clock.times(day: day, minute: minutes.upperBound).upperBound
       return opens < closes ? opens..<closes : nil

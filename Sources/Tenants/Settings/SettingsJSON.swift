@@ -14,6 +14,7 @@ package struct SettingsRequest: RecordRequest, Equatable {
   private let address, phone, taxNumber, logo, colour: String?
   private let country, timeZone: String?
   private let openingHours: [TenantSettings.OpeningHours]?
+  private let closedDates: [ClosedDates]?
   private let service: ServiceSettings?
   let invoices: InvoiceSettings?
   private let retention: RetentionSettings?
@@ -32,6 +33,10 @@ package struct SettingsRequest: RecordRequest, Equatable {
     service = try body.optional("service")
     invoices = try body.optional("invoices")
     retention = try body.optional("retention")
+    closedDates = try body.objects("closedDates", atMost: ClosedDates.maxEntries, title: "from") {
+      dates throws(WireError) in
+      try ClosedDates(from: dates.required("from"), to: dates.optional("to", emptyIsAbsent: true))
+    }
     openingHours = try body.objects("openingHours", atMost: 50, title: "opens") { hours throws(WireError) in
       let days: WordList<TenantSettings.Day> = try hours.required("days")
       return TenantSettings.OpeningHours(
@@ -40,7 +45,7 @@ package struct SettingsRequest: RecordRequest, Equatable {
   }
 
   /// Whether rooms must know of it before the request is answered.
-  package var concernsRooms: Bool { currency != nil || country != nil || timeZone != nil }
+  package var concernsRooms: Bool { currency != nil || country != nil || timeZone != nil || closedDates != nil }
 
   func apply(to settings: inout TenantSettings) {
     func take(_ text: String?, _ field: WritableKeyPath<TenantSettings, String?>) {
@@ -54,6 +59,7 @@ package struct SettingsRequest: RecordRequest, Equatable {
     take(country, \.country)
     take(timeZone, \.timeZone)
     if let openingHours { settings.openingHours = openingHours }
+    if let closedDates { settings.closedDates = closedDates }
     if let service { settings.service = service }
     if let invoices { settings.invoices = invoices }
     if let retention { settings.retention = retention }

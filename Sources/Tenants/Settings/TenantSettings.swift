@@ -23,6 +23,8 @@ package struct TenantSettings: Equatable, Sendable {
   package var timeZone: String?
   /// Empty: not set. They stop orders for now only if `service` says so.
   package var openingHours: [OpeningHours] = []
+  /// They always stop orders.
+  package var closedDates: [ClosedDates] = []
   package var service = ServiceSettings()
   package var invoices = InvoiceSettings()
   package var retention = RetentionSettings()
@@ -93,6 +95,10 @@ package struct TenantSettings: Equatable, Sendable {
           .invalidField, "openingHours[\(index)] must have days, and opens and closes as times from 00:00 to 23:59")
       }
     }
+    try ClosedDates.check(closedDates)
+    if timeZone == nil, !closedDates.isEmpty {
+      throw RecordRejection(.invalidField, "timeZone must be set, because closedDates are days in it")
+    }
     try service.check()
     if timeZone == nil, !openingHours.isEmpty, service.hasChosenTypes || service.refusesWhileClosed {
       throw RecordRejection(
@@ -131,6 +137,7 @@ extension TenantSettings: StorableObject {
     writer.field("country", country)
     writer.field("timeZone", timeZone)
     if !openingHours.isEmpty { writer.field("openingHours", openingHours) }
+    if !closedDates.isEmpty { writer.field("closedDates", closedDates) }
     if service != ServiceSettings() { writer.field("service", service) }
     if invoices != InvoiceSettings() { writer.field("invoices", invoices) }
     if retention != RetentionSettings() { writer.field("retention", retention) }
@@ -141,8 +148,8 @@ extension TenantSettings: StorableObject {
     try TenantSettings(
       address: object.optional("address"), phone: object.optional("phone"), taxNumber: object.optional("taxNumber"),
       logo: object.optional("logo"), colour: object.optional("colour"), country: object.optional("country"),
-      timeZone: object.optional("timeZone"),
-      openingHours: object.optional("openingHours") ?? [], service: object.optional("service") ?? ServiceSettings(),
+      timeZone: object.optional("timeZone"), openingHours: object.optional("openingHours") ?? [],
+      closedDates: object.optional("closedDates") ?? [], service: object.optional("service") ?? ServiceSettings(),
       invoices: object.optional("invoices") ?? InvoiceSettings(),
       retention: object.optional("retention") ?? RetentionSettings(), pausedUntil: object.optional("pausedUntil"))
   }

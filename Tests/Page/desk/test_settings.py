@@ -4,6 +4,7 @@ import json
 import random
 import struct
 import zlib
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from playwright.sync_api import expect
@@ -220,3 +221,17 @@ def test_an_amount_is_asked_about_until_the_country_says_how_to_read_it(desk, ma
     save(manager)
     expect(manager.get_by_text("Saved: Delivery charge")).to_be_visible()
     assert desk.ask("GET", CHARGES)["delivery"]["amount"] == 15000
+
+
+def test_closed_dates_are_saved_and_shown_to_guests(desk, manager, person):
+    first, last = (f"{datetime.now(UTC) + timedelta(days):%F}" for days in (-1, 20))
+    press(manager, "Add dates")
+    manager.get_by_label("First day").fill(first)
+    manager.get_by_label("Last day").fill(last)
+    check(manager)
+    save(manager)
+    expect(manager.get_by_text("Saved: Closed dates")).to_be_visible()
+    assert desk.ask("GET", SETTINGS)["closedDates"] == [{"from": first, "to": last}]
+    guest = person("Asha").page
+    guest.goto(f"{desk.url}/at/t/")
+    expect(guest.locator("p.closed")).to_contain_text("Closed: ")

@@ -47,6 +47,32 @@ struct ScheduleTests {
     #expect(Schedule(settings).times(for: .takeaway, at: noon).first == Scene.time("12:30"))
   }
 
+  @Test(
+    "closed dates refuse orders until the next opening, but not in the night before them",
+    arguments: [
+      (true, "2026-12-27T00:30", String?.none), (false, "2026-12-27T00:30", nil), (false, "2026-12-26T12:00", nil),
+      (true, "2026-12-27T19:00", "2027-02-01T18:00"), (false, "2026-12-27T01:00", "2027-02-01T00:00"),
+      (true, "2027-02-01T00:30", "2027-02-01T18:00"), (true, "2027-02-01T18:00", nil),
+    ])
+  func closedDates(refuses: Bool, now: String, until: String?) throws {
+    let dates = #""closedDates":[{"from":"2026-12-28","to":"2027-01-31"},{"from":"2026-12-27"}]"#
+    let schedule = Schedule(
+      try Self.settings(#"\#(Scene.everyEvening),\#(dates),"service":{"refusesWhileClosed":\#(refuses)}"#))
+    let time = { (text: String) in Scene.time(text + ":00+05:30") }
+    #expect(schedule.closure(at: time(now)) == until.map { Closure(.closed, until: time($0)) })
+    #expect(schedule.times(for: .takeaway, at: time("2026-12-26T19:00")).last == time("2026-12-27T01:00"))
+  }
+
+  @Test(arguments: [
+    ("UTC", "2026-02-30", ""), ("UTC", "24.12.2026", ""), ("UTC", "2026-12-24", "2026-12-23"),
+    ("UTC", "2026-12-24", "2027-12-25"), ("", "2026-12-24", ""),
+  ])
+  func invalidClosedDates(zone: String, from: String, to: String) {
+    #expect(throws: RecordRejection.self) {
+      try Self.settings(#""timeZone":"\#(zone)","closedDates":[{"from":"\#(from)","to":"\#(to)"}]"#)
+    }
+  }
+
   @Test("times begin when the kitchen can keep them, and today's go on after midnight")
   func times() throws {
     let schedule = try Self.evenings(#","daysAhead":0"#)

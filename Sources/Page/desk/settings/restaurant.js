@@ -8,6 +8,7 @@ import { words } from "../data/words.js";
 import { ownCurrencyField, radioField, textField } from "../parts/fields.js";
 import { RecordForm, section } from "../parts/record-form.js";
 import { chargesRecord } from "./charges.js";
+import { closedDatesField } from "./closed-dates.js";
 import { countryField } from "./country.js";
 import { hoursField, refusingField } from "./hours.js";
 import { invoicesField } from "./invoices.js";
@@ -56,6 +57,8 @@ export function restaurantForm(member) {
   const { name, address, phone, taxNumber } = aboutFields();
   const [logo, colour, preview] = [logoField(), colourField(), new Preview()];
   const { hours, refusing, zone, update } = openingFields();
+  const closedDates = closedDatesField();
+  closedDates.element.addEventListener("input", () => proposeZone(zone));
   const [country, guests] = [countryField(), guestsField(member)];
   const [currency, invoices, retention] = [ownCurrencyField(), invoicesField(), retentionField()];
   const fields = [
@@ -70,6 +73,7 @@ export function restaurantForm(member) {
     colour,
     hours,
     refusing,
+    closedDates,
     zone,
     guests,
     retention,
@@ -104,6 +108,7 @@ export function restaurantForm(member) {
       null,
       section(words.restaurant, name, address, country, phone, taxNumber, currency),
       section(words.openingHours, hours, refusing, zone),
+      section(closedDates.label, closedDates),
       section(invoices.label, invoices),
     ),
     make(

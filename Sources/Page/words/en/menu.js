@@ -10,6 +10,8 @@ export default {
   /** @param {string} times */
   openToday: (times) => `Open today ${times}`,
   allDay: "all day",
+  /** @param {string} dates */
+  closedOn: (dates) => `Closed: ${dates}`,
   closedToday: "Closed today",
   invite: "Invite",
   newOrder: "Start a new order",
