@@ -13,7 +13,7 @@ export type Problem = {
   "detail"?: string;
 };
 
-/** A phone number, always in quotes: ten digits. With `--phone e164` it is `+` and 7 to 15 digits instead. It is answered so; in a request it may also stand as people write it, such as `+91 98765-43210`. */
+/** A phone number, always in quotes: ten digits, or E.164 if it is foreign or has another length. With `--phone e164` it is always E.164. A request may also have it as people write it in the restaurant's country, such as `098765-43210`. See docs/records.md#phone-numbers. */
 export type Phone = string;
 
 /** Milliseconds since 1970. */
@@ -1779,6 +1779,8 @@ export type SetupRequest = {
   "name"?: Name | string;
   /** The manager's. Default: `Owner`. */
   "ownerName"?: Name | string;
+  /** As in the settings. Default: unchanged. */
+  "country"?: string | string;
   /** As in the settings. Default: unchanged, or `--currency`. */
   "currency"?: string | string;
   /** A name of the IANA time zone database, or an offset such as `GMT+5:30`. */
@@ -1818,6 +1820,8 @@ export type Settings = {
   "logo"?: string;
   /** The main colour of the pages. */
   "colour"?: string;
+  /** ISO 3166-1 alpha-2. Phone numbers and typed amounts are read as people write them there. */
+  "country"?: string;
   /** A name of the IANA time zone database, or an offset such as `GMT+5:30`. */
   "timeZone"?: string;
   "openingHours"?: ({
@@ -1826,6 +1830,7 @@ export type Settings = {
     /** Before `opens`: on the next day. */
     "closes": string;
   })[];
+  "closedDates"?: ClosedDates[];
   "service"?: ServiceSettings;
   /** Until when orders are paused. It may be past. */
   "pausedUntil"?: Time;
@@ -1849,6 +1854,8 @@ export type SettingsChange = {
   "taxNumber"?: Name | string;
   "logo"?: string | string;
   "colour"?: string | string;
+  /** Without one, phone numbers are read as in the country of `timeZone`. */
+  "country"?: "IN" | "DE" | "US" | string;
   /** An IANA name such as `Asia/Kolkata`. With an offset such as `GMT+5:30`, pages show the device's time. */
   "timeZone"?: "Asia/Kolkata" | "Europe/Berlin" | "UTC" | string;
   "openingHours"?: ({
@@ -1857,9 +1864,17 @@ export type SettingsChange = {
     /** Before `opens`: on the next day. */
     "closes": string;
   })[];
+  "closedDates"?: ClosedDates[];
   "service"?: ServiceSettings;
   "invoices"?: InvoiceSettings;
   "retention"?: RetentionSettings;
+};
+
+/** Up to 366 days in a row on which the restaurant does not open. They need a `timeZone`. */
+export type ClosedDates = {
+  "from": string;
+  /** The last closed day. Default: `from`. */
+  "to"?: string | string;
 };
 
 /** After how many days data is deleted. Replaced as a whole. What is missing is kept for ever. */
@@ -2139,7 +2154,7 @@ export type ServiceSettings = {
   "orderTypes"?: OrderType[];
   /** None: everywhere, at the menu's delivery charge. */
   "deliveryAreas"?: {
-    /** Each has at most 16 characters, and is in one area only. */
+    /** Postal codes, prefixes (`560*`, `NG1`), ranges (`560001-560010`) or names of districts. Each has at most 60 characters, and is in one area only. The most specific entry decides. */
     "pincodes": string[];
     /** In major units of the menu's currency. */
     "fee"?: number;
@@ -2584,6 +2599,8 @@ export type TenantRoutes = {
     response: {
       "url": string;
       "expiresAt": Time;
+      /** Where to send it, in E.164. Missing if the number is none of the restaurant's country. */
+      "internationalPhone"?: string;
     };
   };
   /** Revoke all links to a customer's own page */
@@ -4153,6 +4170,8 @@ export type ServerRoutes = {
       "tenant"?: {
         "id": string;
         "name": string;
+        /** Its own, or that of its time zone. */
+        "country"?: string;
         "currency": string;
         "timeZone"?: string;
       };
