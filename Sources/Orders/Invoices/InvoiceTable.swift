@@ -53,7 +53,7 @@ package struct InvoiceTable: Sendable {
       let lines = try await directory.asReport(of: tenant) {
         try await directory.store.readWithOneStatement { records in
           let invoices = try records.select(
-            Invoice.self, "WHERE id IN (\(RowList.select("$1", "wanted text")))", ids.text)
+            Invoice.self, "WHERE id \(records.indexedIn(RowList.select("$1", "wanted text")))", ids.text)
           return TableText.lines(of: invoices.sorted { $0.sortKey < $1.sortKey }.map(row))
         }
       }

@@ -40,7 +40,8 @@ extension Webhooks: DeliveryQueue {
   package func claim(_ shares: [DeliveryLane: Int], lease: Duration) async throws -> [WebhookClaim] {
     let ids = RowList(shares.keys.map { [$0.receiver] }).text
     let found = try await directory.store.readWithOneStatement { records in
-      try records.select(WebhookEndpoint.self, "WHERE id IN (\(RowList.select("$1", "wanted text")))", ids)
+      try records.select(
+        WebhookEndpoint.self, "WHERE id \(records.indexedIn(RowList.select("$1", "wanted text")))", ids)
     }
     let endpoints = Dictionary(found.map { ($0.id, $0) }) { first, _ in first }
     let (now, owner) = (directory.now(), directory.makeID())
