@@ -1,6 +1,6 @@
 package import RoomCore
 
-/// What a change to one item of a final order means for each participant. Amounts are differences.
+/// What a change of a final order means for each participant. Amounts are differences.
 ///
 /// Only the difference is divided, by the order's split. To divide the whole order again would move a paisa between
 /// people whom the change does not concern, and who may have paid.
@@ -10,25 +10,6 @@ package struct Amendment: Sendable, Equatable {
   /// By who eats, as `OrderLogic.dividedCharges` has them.
   package fileprivate(set) var taxes: [ParticipantID: Money] = [:]
   package fileprivate(set) var discounts: [ParticipantID: Money] = [:]
-}
-
-extension Charges {
-  /// The charges of a placed order whose items change their price.
-  ///
-  /// What goes takes its part of the discount and of the tax with it. Delivery and tip stay, and no fixed amount grows.
-  package func following(_ before: Money, to after: Money) -> Charges {
-    func rest(of amount: Money) -> Money {
-      after < before ? Apportionment.divide(amount, by: [after.minorUnits, (before - after).minorUnits])[0] : amount
-    }
-    var charges = self
-    charges.discount.amount = rest(of: min(discount.amount, before))
-    if !tax.rates.isEmpty {
-      charges.tax.amount = max(.zero, tax.amount + charges.taxed(on: after).tax.amount - taxed(on: before).tax.amount)
-    } else if tax.allocation == .proportional {
-      charges.tax.amount = rest(of: tax.amount)
-    }
-    return charges
-  }
 }
 
 extension CollaborativeOrder {
@@ -42,7 +23,7 @@ extension CollaborativeOrder {
     guard let frozen = shares, !frozen.isEmpty else { preconditionFailure("an order that is \(status) has no shares") }
     let (before, eater) = (self, eater(of: items[index]))
     items.replaceSubrange(index...index, with: new.map { [$0] } ?? [])
-    charges = charges.following(before.itemsTotal, to: itemsTotal)
+    charges = charges.following(before.items, to: items)
     if split == .itemized, let share = frozen.first(where: { $0.participant == payer(of: eater) }) {
       fitCharges(to: share, before: before)
     }
@@ -54,7 +35,9 @@ extension CollaborativeOrder {
         .filter { $0.value != .zero }
     }
     let own = parts(total - before.total)
-    if case .custom(let amounts) = split { split = .custom(amounts.merging(own, uniquingKeysWith: +)) }
+    if case .custom(let amounts) = split {
+      split = .custom(amounts.merging(own, uniquingKeysWith: +).mapValues { max(.zero, $0) })
+    }
     var amendment = Amendment(
       taxes: parts(totals.tax - before.totals.tax), discounts: parts(totals.discount - before.totals.discount))
     // A share above zero needs a placed order that bears it.
@@ -67,6 +50,19 @@ extension CollaborativeOrder {
       amendment.shares[share.participant] = amount - share.amount
     }
     return amendment
+  }
+
+  /// Sets the discount that staff give on a final order. It concerns everybody, so the whole order is divided anew, and
+  /// no earlier discount leaves a trace.
+  package mutating func setStaffDiscount(_ amount: Money) -> Amendment {
+    let discounted = charges.discounted(by: amount, on: items)
+    charges.fixedAmounts = discounted.fixedAmounts
+    guard let frozen = shares, discounted.discount != charges.discount else { return Amendment() }
+    charges = discounted
+    let amounts = OrderLogic.redividedShares(of: self)
+    shares = zip(frozen, amounts).map { Share(participant: $0.participant, name: $0.name, amount: $1) }
+    return Amendment(
+      shares: Dictionary(zip(frozen, amounts).map { ($0.participant, $1 - $0.amount) }, uniquingKeysWith: +))
   }
 
   private func payer(of person: ParticipantID) -> ParticipantID {
@@ -119,19 +115,20 @@ extension Apportionment {
 }
 
 extension CollaborativeOrder {
-  /// A final order of one person that no room has seen, as staff take it.
+  /// A final order that no room has seen, as staff take it. Everybody pays for their own items.
   package init(
-    _ tenant: TenantID, circle: String, of guest: Participant, items: [OrderItem], charges: Charges,
+    _ tenant: TenantID, circle: String, of guest: Participant, with others: [Participant] = [], items: [OrderItem],
+    charges: Charges,
     currency: Currency, at now: Timestamp
-  ) {
+  ) throws(OrderRejection) {
     self.init(
       OrderEvent.Creation(
         tenant: tenant, circle: circle, currency: currency, owner: guest.id, isForMembers: false, isUnreported: false,
         limits: OrderLimits(), editing: .everyone, deadline: nil, idleLimitMillis: 0), at: now)
-    participants = [guest]
+    participants = [guest] + others
     self.items = items
-    self.charges = charges.taxed(on: itemsTotal)
+    self.charges = charges.taxed(on: items)
     split = .itemized
-    apply(.finalized([Share(participant: guest.id, name: guest.name, amount: total)], .group), by: guest.id, at: now)
+    apply(.finalized(try OrderLogic.previewShares(of: self), .group), by: guest.id, at: now)
   }
 }

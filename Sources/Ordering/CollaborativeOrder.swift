@@ -118,11 +118,13 @@ public struct OrderItem: Sendable, Equatable {
   public var addedBy: ParticipantID
   public var addedByName: String
   public var addedAt: Timestamp
+  /// Nil for the standard rates.
+  package var taxClass: String?
 
   public init(
     id: String, dishName: String, dishType: DishType, quantity: Int, price: Money, customization: String? = nil,
     choice: DishChoice? = nil, notedOptions: [String] = [], addedBy: ParticipantID, addedByName: String,
-    addedAt: Timestamp
+    addedAt: Timestamp, taxClass: String? = nil
   ) {
     self.id = id
     self.dishName = dishName
@@ -135,6 +137,7 @@ public struct OrderItem: Sendable, Equatable {
     self.addedBy = addedBy
     self.addedByName = addedByName
     self.addedAt = addedAt
+    self.taxClass = taxClass
   }
 
   /// The limits on price and quantity prevent overflows.
@@ -172,6 +175,10 @@ public struct Charges: Sendable, Equatable {
   public var delivery: Charge
   public var tip: Charge
   public var discount: Charge
+  /// In an order they replace the tax's rates.
+  package var taxRules: TaxRules?
+  /// Nil until staff change the placed order.
+  var fixedAmounts: FixedAmounts?
 
   public init(
     tax: Charge = Charge(amount: .zero, allocation: .proportional),
@@ -189,7 +196,7 @@ public struct Charges: Sendable, Equatable {
     tax.amount == .zero && delivery.amount == .zero && tip.amount == .zero && discount.amount == .zero
   }
 
-  public var areNone: Bool { areZero && tax.isNone }
+  public var areNone: Bool { areZero && tax.isNone && taxRules == nil }
 }
 
 /// How the bill is divided.

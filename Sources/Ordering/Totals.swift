@@ -35,7 +35,7 @@ extension Charges {
 }
 
 extension CollaborativeOrder {
-  public var itemsTotal: Money { items.reduce(.zero) { $0 + $1.total } }
+  public var itemsTotal: Money { items.subtotal }
   public var totals: Totals { Totals(items: itemsTotal, charges: charges) }
   public var total: Money { totals.total }
 }

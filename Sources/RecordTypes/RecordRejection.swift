@@ -1,3 +1,4 @@
+package import JSONText
 package import Ordering
 package import RoomCore
 
@@ -89,10 +90,14 @@ package struct RecordRejection: Error, Equatable, Sendable {
     case sittingNotFound = "sitting_not_found"
     /// Staff must open the table first.
     case tableClosed = "table_closed"
+    /// Another party has the table.
+    case tableOccupied = "table_occupied"
     /// Somebody has paid, so the split cannot change any more.
     case splitFixed = "split_fixed"
     case sittingEnded = "sitting_ended"
     case invoiceNotFound = "invoice_not_found"
+    /// Processes of an earlier release may still use the store.
+    case upgradePending = "upgrade_pending"
   }
 
   package let code: Code
@@ -133,6 +138,15 @@ extension RecordRejection {
 }
 
 extension Currency {
+  /// Reads an amount in major units.
+  package func money(_ number: DecimalNumber, _ field: String, atMost limit: Money) throws(RecordRejection) -> Money {
+    guard let units = number.scaled(byDigits: minorDigits), (0...limit.minorUnits).contains(units) else {
+      throw RecordRejection(
+        .invalidField, "\(field) must be from 0 to \(text(of: limit)), with at most \(minorDigits) decimals")
+    }
+    return Money(minorUnits: units)
+  }
+
   /// Checks the limits of a price.
   package func require(_ price: Money, _ field: String) throws(RecordRejection) {
     guard (0...maxAmount.minorUnits).contains(price.minorUnits) else {

@@ -95,26 +95,42 @@ extension JSONWriter {
     field("addedBy", item.addedBy.value)
     field("addedByName", item.addedByName)
     field("addedAt", item.addedAt.millis)
+    field("taxClass", item.taxClass)
     endObject()
   }
 
   package mutating func charges(_ charges: Charges, _ currency: Currency, withZeros: Bool = true) {
     let all: [(StaticString, Charge)] = [
-      ("tax", charges.tax), ("delivery", charges.delivery), ("tip", charges.tip), ("discount", charges.discount),
+      ("delivery", charges.delivery), ("tip", charges.tip), ("discount", charges.discount),
     ]
     key("charges")
     beginObject()
+    if withZeros || !charges.tax.isNone || charges.taxRules != nil {
+      charge("tax", charges.tax, currency, rules: charges.taxRules)
+    }
     for (name, charge) in all where withZeros || !charge.isNone { self.charge(name, charge, currency) }
     endObject()
   }
 
-  package mutating func charge(_ key: StaticString, _ charge: Charge, _ currency: Currency) {
+  package mutating func charge(_ key: StaticString, _ charge: Charge, _ currency: Currency, rules: TaxRules? = nil) {
     self.key(key)
     beginObject()
     money("amount", charge.amount, currency)
     field("allocation", charge.allocation.rawValue)
     if !charge.rates.isEmpty { rates("rates", charge.rates) }
+    if let rules { object("rules") { $0.fields(of: rules) } }
     endObject()
+  }
+
+  /// With the rates for this order's type.
+  private mutating func fields(of rules: TaxRules) {
+    rates("rates", rules.rates(ofClass: nil))
+    objects("classes", rules.classes) { writer, taxClass in
+      writer.field("name", taxClass.name)
+      writer.rates("rates", rules.rates(ofClass: taxClass.name))
+    }
+    field("deliveryFee", rules.deliveryFee.rawValue)
+    field("included", rules.isIncluded)
   }
 
   package mutating func rates(_ key: StaticString, _ rates: [TaxRate]) {

@@ -24,7 +24,7 @@ struct AmendmentTests {
     }
     order.charges.tax.rates = gst
     change(&order.charges)
-    order.charges = order.charges.taxed(on: order.itemsTotal)
+    order.charges = order.charges.taxedUniformly(on: order.itemsTotal)
     (order.split, order.payers) = (split, payers)
     order.shares = try OrderLogic.previewShares(of: order)
     return order
@@ -76,8 +76,9 @@ struct AmendmentTests {
     }
     #expect(change(&order, 1, to: nil) == [0, -84_00, 0])
     #expect(order.totals.discount == rupees(60) && order.shares?[1].amount == rupees(15))
-    #expect(change(&order, 0, to: 400_00) == [105_00, 0, 0])
-    #expect(order.totals.discount == rupees(60))
+    #expect(change(&order, 0, to: 400_00) == [84_00, 0, 0])
+    #expect(order.totals.discount == rupees(80))
+    #expect(change(&order, 0, to: 500_00) == [105_00, 0, 0])
   }
 
   @Test("nobody gets more back than they were charged, if an equal discount has paid for most of their dish")

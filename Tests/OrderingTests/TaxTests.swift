@@ -138,8 +138,8 @@ struct TaxTests {
 
   @Test("equal rates give equal parts", arguments: 0..<200)
   func equalParts(amount: Int64) {
-    let charges = Self.menu().charges.taxed(on: Money(minorUnits: amount))
-    let alone = Self.menu([Self.gst[0]]).charges.taxed(on: Money(minorUnits: amount))
+    let charges = Self.menu().charges.taxedUniformly(on: Money(minorUnits: amount))
+    let alone = Self.menu([Self.gst[0]]).charges.taxedUniformly(on: Money(minorUnits: amount))
     #expect(charges.tax.amount == alone.tax.amount + alone.tax.amount)
   }
 }

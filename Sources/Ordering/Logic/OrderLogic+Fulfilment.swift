@@ -9,7 +9,8 @@ extension Decision {
     }
     var charges = order.charges
     charges.delivery = Charge(amount: delivery.amount, allocation: delivery.allocation)
-    try requireTotal(items: order.itemsTotal, charges: charges)
+    charges.taxRules?.isTakeaway = fulfilment.type != .dineIn
+    try requireTotal(charges)
     var events: [OrderEvent] = []
     if fulfilment != order.fulfilment { events.append(.fulfilmentSet(fulfilment)) }
     if charges != order.charges { events.append(.chargesSet(charges)) }

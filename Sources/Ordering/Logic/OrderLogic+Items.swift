@@ -132,13 +132,13 @@ extension Decision {
       throw OrderRejection(.limitExceeded, "the order already has \(order.limits.maxItems) items, which is the limit")
     }
     try requirePart(of: item, before: .zero)
-    try requireTotal(items: order.itemsTotal + item.total, charges: order.charges)
+    try requireTotal(order.charges, adding: item)
   }
 
   private func change(_ before: OrderItem, to after: OrderItem) throws(OrderRejection) -> [OrderEvent] {
     guard before != after else { return [.unchanged] }
     try requirePart(of: after, before: before.total)
-    try requireTotal(items: order.itemsTotal - before.total + after.total, charges: order.charges)
+    try requireTotal(order.charges, adding: after, removing: before)
     return after.differsInQuantityAlone(from: before)
       ? [.quantityUpdated(id: after.id, quantity: after.quantity)] : [.itemUpdated(after)]
   }
@@ -154,8 +154,16 @@ extension Decision {
   }
 
   /// The total may grow up to the limit. If it is above already, it may only shrink.
-  func requireTotal(items: Money, charges: Charges) throws(OrderRejection) {
-    let total = Totals(items: items, charges: charges.taxed(on: items)).total
+  func requireTotal(_ charges: Charges, adding new: OrderItem? = nil, removing old: OrderItem? = nil)
+    throws(OrderRejection)
+  {
+    let items = order.itemsTotal + (new?.total ?? .zero) - (old?.total ?? .zero)
+    // Only tax rules need a copy of the items.
+    let taxed =
+      charges.taxRules == nil
+      ? charges.taxedUniformly(on: items)
+      : charges.taxed(on: order.items.filter { $0.id != old?.id } + (new.map { [$0] } ?? []))
+    let total = Totals(items: items, charges: taxed).total
     let limit = order.limits.maxTotal.map { min($0, Totals.ceiling) } ?? Totals.ceiling
     guard total <= limit || total <= order.total else {
       throw OrderRejection(

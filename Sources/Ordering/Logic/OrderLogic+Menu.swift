@@ -9,7 +9,8 @@ extension OrderLogic {
   /// The tenant's charges for a new order. The delivery fee comes with its fulfilment.
   static func charges(of context: TenantContext) -> [OrderEvent] {
     guard let menu = context.menu else { return [] }
-    let charges = Charges(tax: menu.charges.tax, discount: menu.charges.discount)
+    var charges = menu.charges(of: .dineIn)
+    charges.delivery = Charges().delivery
     return charges.areNone ? [] : [.chargesSet(charges)]
   }
 }
@@ -34,7 +35,7 @@ extension Decision {
   func bindToMenu(_ item: inout OrderItem) throws(OrderRejection) {
     guard let dish = try listedDish(item.dishName) else { return }
     let said = item.price
-    try item.become(dish)
+    try item.become(dish, of: context.menu)
     guard item.price == said else {
       throw OrderRejection(
         .invalidPrice, "data.price must be \(order.currency.text(of: item.price)), which is what \(dish.name) costs")
@@ -44,7 +45,7 @@ extension Decision {
   /// A restored or increased item gets the present price.
   func renew(_ item: OrderItem) throws(OrderRejection) -> OrderItem {
     var item = item
-    if let dish = try listedDish(item.dishName) { try item.become(dish) }
+    if let dish = try listedDish(item.dishName) { try item.become(dish, of: context.menu) }
     return item
   }
 
@@ -65,9 +66,10 @@ extension Decision {
 
 extension OrderItem {
   /// Takes over the dish with the chosen size and options.
-  fileprivate mutating func become(_ dish: Menu.Dish) throws(OrderRejection) {
+  fileprivate mutating func become(_ dish: Menu.Dish, of menu: Menu?) throws(OrderRejection) {
     dishName = dish.name
     dishType = dish.type
+    taxClass = menu?.taxClass(of: dish)
     (price, choice, notedOptions) = try dish.chosen(choice, with: customization, quantity: quantity)
   }
 }

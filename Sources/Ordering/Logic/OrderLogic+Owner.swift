@@ -107,15 +107,16 @@ extension Decision {
       delivery: try order.charges.delivery.changed(by: request.delivery, "data.delivery", in: order.currency),
       tip: try order.charges.tip.changed(by: request.tip, "data.tip", in: order.currency),
       discount: try order.charges.discount.changed(by: request.discount, "data.discount", in: order.currency))
+    charges.taxRules = charges.tax == order.charges.tax ? order.charges.taxRules : nil
     if request.isTenants {
       // The tenant's amount counts even if it is the present one: 0 for an order without items means no tax at all.
-      if request.tax != nil { charges.tax.rates = [] }
+      if request.tax != nil { (charges.tax.rates, charges.taxRules) = ([], nil) }
     } else {
       try requireMaySet(charges)
     }
-    charges = charges.taxed(on: order.itemsTotal)
+    charges = charges.taxed(on: order.items)
     guard charges != order.charges else { return [.unchanged] }
-    try requireTotal(items: order.itemsTotal, charges: charges)
+    try requireTotal(charges)
     return [.chargesSet(charges)]
   }
 }

@@ -22,11 +22,17 @@ extension OrderLogic {
       try require(parts, toBe: order.total, in: order.currency)
       amounts = order.participants.map { parts[$0.id] ?? .zero }
     } else {
-      amounts = divide(order.totals, among: order.weights, charges: order.charges)
+      amounts = divide(order, with: order.charges)
     }
     return zip(order.participants, order.paid(amounts)).map { participant, amount in
       Share(participant: participant.id, name: participant.name, amount: amount)
     }
+  }
+
+  /// The shares of a final order whose total has changed, in joining order. Custom amounts count as weights.
+  static func redividedShares(of order: CollaborativeOrder) -> [Money] {
+    guard case .custom(let parts) = order.split else { return order.paid(divide(order, with: order.charges)) }
+    return order.paid(Apportionment.divide(order.total, by: order.participants.map { parts[$0.id]?.minorUnits ?? 0 }))
   }
 
   /// Each participant's part of the charges, in joining order. The parts of a charge add up to it.
@@ -42,8 +48,10 @@ extension OrderLogic {
       ? parts(totals.discount, charges.discount)
       : Apportionment.take(
         totals.discount,
-        equallyFrom: divide(Totals(items: totals.items, charges: undiscounted), among: weights, charges: undiscounted))
-    let (taxes, deliveries) = (parts(totals.tax, charges.tax), parts(totals.delivery, charges.delivery))
+        equallyFrom: divide(order, with: undiscounted))
+    let (taxes, deliveries) = (
+      order.itemizedTaxes ?? parts(totals.tax, charges.tax), parts(totals.delivery, charges.delivery)
+    )
     let tips = parts(totals.tip, charges.tip)
     return order.participants.indices.map { index in
       var part = charges
@@ -53,6 +61,14 @@ extension OrderLogic {
       part.discount.amount = discounts[index]
       return part
     }
+  }
+
+  private static func divide(_ order: CollaborativeOrder, with charges: Charges) -> [Money] {
+    let taxes = order.itemizedTaxes
+    var charges = charges
+    if taxes != nil { charges.tax.amount = .zero }
+    let amounts = divide(Totals(items: order.itemsTotal, charges: charges), among: order.weights, charges: charges)
+    return taxes.map { zip(amounts, $0).map { $0 + $1 } } ?? amounts
   }
 
   private static func divide(_ totals: Totals, among weights: [Int64], charges: Charges) -> [Money] {
@@ -81,7 +97,7 @@ extension CollaborativeOrder {
   fileprivate var weights: [Int64] {
     switch split {
     case .equal, .custom: participants.map { _ in 1 }
-    case .itemized: itemCosts
+    case .itemized: sums(of: \.total)
     case .percentage(let parts), .shares(let parts): participants.map { Int64(parts[$0.id] ?? 0) }
     }
   }
@@ -99,14 +115,28 @@ extension CollaborativeOrder {
     return paid
   }
 
-  /// The price of each participant's items.
-  private var itemCosts: [Int64] {
+  /// With tax classes, who pays for their own dishes pays those dishes' tax. Nil if the tax follows its allocation.
+  fileprivate var itemizedTaxes: [Money]? {
+    guard charges.taxRules?.classes.isEmpty == false, split == .itemized, charges.tax.allocation == .proportional else {
+      return nil
+    }
+    return Apportionment.divide(charges.tax.amount, by: sums(of: classTax))
+  }
+
+  /// What tax rules add to an item, before any discount.
+  package func classTax(on item: OrderItem) -> Money {
+    guard let rules = charges.taxRules, !rules.isIncluded else { return .zero }
+    return rules.rates(ofClass: item.taxClass).tax(on: item.total)
+  }
+
+  /// An amount of each participant's items, in joining order.
+  private func sums(of amount: (OrderItem) -> Money) -> [Int64] {
     var indices: [ParticipantID: Int] = [:]
     for (index, participant) in participants.enumerated() { indices[participant.id] = index }
     var costs = participants.map { _ in Int64(0) }
     for item in items {
       guard let index = indices[item.addedBy] ?? indices[owner] else { continue }
-      costs[index] += item.total.minorUnits
+      costs[index] += amount(item).minorUnits
     }
     return costs
   }

@@ -11,7 +11,7 @@ extension CollaborativeOrder {
     var after = self
     // Who did it does not matter for the bill.
     for event in events { after.apply(event, by: nil, at: now) }
-    let charges = after.charges.taxed(on: after.itemsTotal)
+    let charges = after.charges.taxed(on: after.items)
     return charges == after.charges || after.status.isTerminal ? events : events + [.chargesSet(charges)]
   }
 }

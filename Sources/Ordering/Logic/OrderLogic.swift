@@ -17,7 +17,7 @@ public enum OrderLogic: RoomLogic {
     at moment: Moment
   ) throws(OrderRejection) -> [OrderEvent] {
     let events = try decideAlone(command, by: participant, state: state, context: context, at: moment)
-    guard let order = state.order, !order.charges.tax.rates.isEmpty else { return events }
+    guard let order = state.order, order.charges.calculatesTax else { return events }
     return order.withTax(after: events, at: moment.now)
   }
 

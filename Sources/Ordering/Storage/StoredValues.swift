@@ -30,6 +30,7 @@ extension OrderItem: StorableObject {
     writer.field("addedBy", addedBy)
     writer.field("addedByName", addedByName)
     writer.field("addedAt", addedAt)
+    writer.field("taxClass", taxClass)
   }
 
   public static func read(from object: inout StoredObject) throws(JSONError) -> OrderItem {
@@ -39,7 +40,7 @@ extension OrderItem: StorableObject {
       customization: object.optional("customization"), choice: object.optional("choice"),
       notedOptions: object.optional("notedOptions") ?? [], addedBy: object.required("addedBy"),
       addedByName: object.required("addedByName"),
-      addedAt: object.required("addedAt"))
+      addedAt: object.required("addedAt"), taxClass: object.optional("taxClass"))
   }
 }
 
@@ -59,51 +60,6 @@ extension DishChoice: StorableObject {
       options: try object.elements("options") { option throws(JSONError) in
         try Option(group: option.optional("group"), name: option.optional("name") ?? "")
       })
-  }
-}
-
-extension Charge: StorableObject {
-  public func writeFields(to writer: inout JSONWriter) {
-    writer.field("amountMinor", amount)
-    writer.field("allocation", allocation.rawValue)
-    if !rates.isEmpty { writer.field("rates", rates) }
-  }
-
-  public static func read(from object: inout StoredObject) throws(JSONError) -> Charge {
-    try Charge(
-      amount: object.required("amountMinor"), allocation: object.required("allocation"),
-      rates: object.optional("rates") ?? [])
-  }
-}
-
-extension TaxRate: StorableObject {
-  public func writeFields(to writer: inout JSONWriter) {
-    writer.field("name", name)
-    writer.field("milliPercent", milliPercent)
-  }
-
-  public static func read(from object: inout StoredObject) throws(JSONError) -> TaxRate {
-    let rate = try TaxRate(name: object.required("name"), milliPercent: object.required("milliPercent"))
-    guard range.contains(rate.milliPercent) else { throw object.failure("a tax rate is out of range") }
-    return rate
-  }
-}
-
-extension Charges: StorableObject {
-  public func writeFields(to writer: inout JSONWriter) {
-    writer.field("tax", tax)
-    writer.field("delivery", delivery)
-    writer.field("tip", tip)
-    writer.field("discount", discount)
-  }
-
-  public static func read(from object: inout StoredObject) throws(JSONError) -> Charges {
-    var charges = Charges()
-    if let tax: Charge = try object.optional("tax") { charges.tax = tax }
-    if let delivery: Charge = try object.optional("delivery") { charges.delivery = delivery }
-    if let tip: Charge = try object.optional("tip") { charges.tip = tip }
-    if let discount: Charge = try object.optional("discount") { charges.discount = discount }
-    return charges
   }
 }
 

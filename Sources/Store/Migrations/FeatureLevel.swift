@@ -7,9 +7,11 @@ public enum FeatureLevel: Int, Sendable {
   case initial = 1
   /// Writers delete the sales rollups that they outdate.
   case salesRollups = 2
+  /// Tax classes, discounts, tips on bills, shared rounds, and sittings that move.
+  case tableService = 3
 
   /// This program's, and that of a new store.
-  public static let current = salesRollups
+  public static let current = tableService
 }
 
 extension RecordTransaction {

@@ -4,7 +4,7 @@ import RecordTypes
 package import Wire
 
 /// The charges for a menu's orders: like `TenantsCharges`, but the tax may be
-/// `{rates: [{name, rate}], included?, allocation?}`, with rates in percent.
+/// `{rates: [{name, rate}], included?, allocation?, takeawayRates?, classes?, deliveryFee?}`, with rates in percent.
 package struct MenuChargesRequest: RecordRequest, Equatable {
   package static let isStrict = true
 
@@ -13,6 +13,7 @@ package struct MenuChargesRequest: RecordRequest, Equatable {
   package let taxRates: [TaxRate]
   /// Whether the prices include the rates.
   package let areIncluded: Bool
+  package let taxRules: TaxRules?
 
   package init(from body: inout InputObject) throws(WireError) {
     try body.requireOnlyCharges()
@@ -20,6 +21,7 @@ package struct MenuChargesRequest: RecordRequest, Equatable {
     amounts = try body.charges(withTax: tax?.charge)
     taxRates = tax?.rates ?? []
     areIncluded = tax?.isIncluded ?? false
+    taxRules = tax?.rules
   }
 }
 
@@ -28,6 +30,7 @@ private struct TaxRequest: FieldValue {
   let charge: OrderCommand.ChargesRequest.Charge
   let rates: [TaxRate]
   var isIncluded = false
+  var rules: TaxRules?
 
   static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> TaxRequest? {
     if let amount = try DecimalNumber.read(kind, from: &reader) {
@@ -36,11 +39,10 @@ private struct TaxRequest: FieldValue {
     guard case .object = kind else { return nil }
     return try reader.requestObject(in: "tax") { tax throws(WireError) in
       let allocation: Allocation? = try tax.optional("allocation", .invalidCharge, emptyIsAbsent: true)
-      let rates = try tax.objects("rates", atMost: TaxRate.maxCount) { rate throws(WireError) in
-        try TaxRate(name: rate.required("name", .invalidCharge), milliPercent: rate.milliPercent("rate"))
-      }
+      let rates = try tax.taxRates("rates") ?? []
       let isIncluded = try tax.optional("included", .invalidCharge) ?? false
-      guard let rates, !rates.isEmpty else {
+      let rules = try TaxRules(request: &tax, rates: rates, isIncluded: isIncluded)
+      guard !rates.isEmpty else {
         if isIncluded { throw WireError(.invalidCharge, "included must be missing if there are no rates") }
         return TaxRequest(
           charge: .init(amount: try tax.required("amount", .invalidCharge), allocation: allocation), rates: [])
@@ -49,7 +51,8 @@ private struct TaxRequest: FieldValue {
       guard try tax.optional("amount", .invalidCharge) ?? DecimalNumber(0) == 0 else {
         throw WireError(.invalidCharge, "amount must be missing if there are rates, because it follows from them")
       }
-      return TaxRequest(charge: .init(amount: 0, allocation: allocation), rates: rates, isIncluded: isIncluded)
+      return TaxRequest(
+        charge: .init(amount: 0, allocation: allocation), rates: rates, isIncluded: isIncluded, rules: rules)
     }
   }
 }
@@ -85,8 +88,14 @@ extension InputObject {
       isTenants: true)
   }
 
+  mutating func taxRates(_ name: StaticString) throws(WireError) -> [TaxRate]? {
+    try objects(name, atMost: TaxRate.maxCount) { rate throws(WireError) in
+      try TaxRate(name: rate.required("name", .invalidCharge), milliPercent: rate.milliPercent("rate"))
+    }
+  }
+
   /// A percentage in thousandths of a percent.
-  fileprivate mutating func milliPercent(_ name: StaticString) throws(WireError) -> Int64 {
+  private mutating func milliPercent(_ name: StaticString) throws(WireError) -> Int64 {
     let number: DecimalNumber = try required(name, .invalidCharge)
     guard let rate = number.scaled(byDigits: 3), TaxRate.range.contains(rate) else {
       throw WireError(.invalidCharge, "\(name) must be a percentage from 0 to 100, with at most 3 decimals")

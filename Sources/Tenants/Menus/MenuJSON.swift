@@ -170,15 +170,13 @@ extension JSONWriter {
   /// The charges for a menu's orders.
   package mutating func charges(of menu: Menu) {
     field("currency", menu.currency.code)
-    if menu.includedTaxes.isEmpty {
-      charge("tax", menu.charges.tax, menu.currency)
-    } else {
-      object("tax") { writer in
-        writer.money("amount", .zero, menu.currency)
-        writer.field("allocation", menu.charges.tax.allocation.rawValue)
-        writer.rates("rates", menu.includedTaxes)
-        writer.field("included", true)
-      }
+    object("tax") { writer in
+      let (tax, isIncluded) = (menu.charges.tax, !menu.includedTaxes.isEmpty)
+      writer.money("amount", tax.amount, menu.currency)
+      writer.field("allocation", tax.allocation.rawValue)
+      if isIncluded || !tax.rates.isEmpty { writer.rates("rates", isIncluded ? menu.includedTaxes : tax.rates) }
+      if isIncluded { writer.field("included", true) }
+      if let rules = menu.charges.taxRules { writer.menuFields(of: rules) }
     }
     charge("delivery", menu.charges.delivery, menu.currency)
     charge("discount", menu.charges.discount, menu.currency)

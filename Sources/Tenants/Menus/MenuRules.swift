@@ -135,13 +135,7 @@ extension Charges {
     } catch {
       throw RecordRejection(.invalidField, error.message)
     }
-    var names: Set<String> = []
-    for (index, rate) in taxRates.enumerated() {
-      try TextRule.name.require(rate.name, "tax.rates[\(index)].name")
-      guard names.insert(rate.name.folded).inserted else {
-        throw RecordRejection(.invalidField, "tax.rates[\(index)].name is used for another rate, too")
-      }
-    }
+    try taxRates.check("tax.rates")
     tax.rates = taxRates
   }
 }

@@ -33,6 +33,7 @@ extension MenuService {
   /// - Throws: `menu_not_found`, `version_mismatch`, `invalid_field`.
   package func putCharges(
     _ tenant: TenantID, _ request: OrderCommand.ChargesRequest, taxRates: [TaxRate] = [], areIncluded: Bool = false,
+    taxRules: TaxRules? = nil,
     by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Menu {
     try await directory.writeNow(tenant) { records, now in
@@ -40,6 +41,9 @@ extension MenuService {
       try condition.check(known.version)
       var charges = try Charges(ofMenu: request, taxRates, in: known.currency)
       if areIncluded { charges.tax.rates = [] }
+      if taxRules != nil { try records.require(.tableService) }
+      try taxRules?.check(for: known.dishes)
+      charges.taxRules = taxRules
       let menu = Menu(
         tenant: tenant, currency: known.currency, dishes: known.dishes, charges: charges,
         includedTaxes: areIncluded ? taxRates : [], updatedAt: max(known.updatedAt, now),
@@ -132,8 +136,10 @@ extension RecordTransaction {
     _ known: Menu?, of tenant: TenantID, with dishes: [Menu.Dish], in currency: Currency, by staff: StaffMember?,
     at now: Timestamp
   ) throws -> Menu {
+    var charges = known?.charges ?? Charges()
+    if let known { charges.taxRules?.follow(from: known, to: dishes) }
     let menu = Menu(
-      tenant: tenant, currency: currency, dishes: dishes, charges: known?.charges ?? Charges(),
+      tenant: tenant, currency: currency, dishes: dishes, charges: charges,
       includedTaxes: known?.includedTaxes ?? [],
       updatedAt: max(known?.updatedAt ?? now, now), version: (known?.version ?? 0) + 1)
     if let known, known.currency != currency, !known.charges.areZero {

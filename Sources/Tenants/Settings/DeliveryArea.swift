@@ -1,34 +1,16 @@
 package import JSONText
-package import Ordering
+import Ordering
 import RecordTypes
 import RoomCore
-package import Wire
+import Wire
 
 /// Postal codes to which a restaurant delivers on the same terms.
 package struct DeliveryArea: Equatable, Sendable {
   /// Whole codes, prefixes, ranges and names of districts: see `PostalCode`.
   let pincodes: [String]
-  package let fee: Amount
+  package let fee: SettingAmount
   /// What the dishes must cost at least.
-  package let minimum: Amount
-
-  /// An amount in the menu's currency, which settings do not know.
-  package struct Amount: Equatable, Sendable {
-    /// No currency has smaller units.
-    let tenThousandths: Int64
-
-    fileprivate static let digits = 4
-    static let zero = Amount(tenThousandths: 0)
-
-    /// Rounded down.
-    package func money(in currency: Currency) -> Money {
-      Money(minorUnits: tenThousandths / Self.minorUnit(of: currency))
-    }
-
-    fileprivate static func minorUnit(of currency: Currency) -> Int64 {
-      (currency.minorDigits..<digits).reduce(1) { unit, _ in unit * 10 }
-    }
-  }
+  package let minimum: SettingAmount
 
   /// Of all areas together. Each guest's page has them.
   private static let mostPincodes = 1000
@@ -66,7 +48,7 @@ package struct DeliveryArea: Equatable, Sendable {
   static func check(_ areas: [DeliveryArea], in currency: Currency) throws(RecordRejection) {
     for (index, area) in areas.enumerated() {
       for (name, amount) in [("fee", area.fee), ("minimum", area.minimum)]
-      where !amount.tenThousandths.isMultiple(of: Amount.minorUnit(of: currency)) {
+      where !amount.tenThousandths.isMultiple(of: SettingAmount.minorUnit(of: currency)) {
         throw RecordRejection(
           .invalidField, "service.deliveryAreas[\(index)].\(name) must have at most \(currency.minorDigits) decimals")
       }
@@ -104,25 +86,5 @@ extension DeliveryArea {
       }
       return codes.map { Pincodes(all: $0) }
     }
-  }
-}
-
-extension DeliveryArea.Amount: Storable, FieldValue {
-  package static let rule = "an amount from 0 to 10000000"
-
-  private static func of(_ number: DecimalNumber) -> Self? {
-    guard let units = number.scaled(byDigits: digits), (0...100_000_000_000).contains(units) else { return nil }
-    return Self(tenThousandths: units)
-  }
-
-  package func write(to writer: inout JSONWriter) { writer.decimal(units: tenThousandths, digits: Self.digits) }
-
-  package static func read(from reader: inout JSONReader) throws(JSONError) -> Self {
-    guard let amount = of(try reader.number()) else { throw reader.failure("this is not \(rule)") }
-    return amount
-  }
-
-  package static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> Self? {
-    try DecimalNumber.read(kind, from: &reader).flatMap { of($0) }
   }
 }

@@ -14,6 +14,10 @@ package struct InvoiceSettings: Equatable, Sendable {
   package var prefix: String?
   /// Free text at the end of each invoice.
   package var footer: String?
+  /// India's food licence.
+  package var fssaiNumber: String?
+  /// Whether the restaurant is under India's composition scheme, and issues bills of supply.
+  package var isComposition = false
 
   /// The hours at which a day may end.
   static let dayEnds = (0...12).map { "\($0 < 10 ? "0" : "")\($0):00" }
@@ -29,6 +33,9 @@ package struct InvoiceSettings: Equatable, Sendable {
       throw RecordRejection(.invalidField, "invoices.prefix must have at most 3 of the characters A-Z a-z 0-9")
     }
     if let footer { try TextRule.note.require(footer, "invoices.footer") }
+    if let digits = fssaiNumber?.utf8, digits.count != 14 || !digits.allSatisfy({ 0x30...0x39 ~= $0 }) {
+      throw RecordRejection(.invalidField, "invoices.fssaiNumber must have 14 digits")
+    }
   }
 }
 
@@ -38,12 +45,15 @@ extension InvoiceSettings: StorableObject {
     writer.field("yearBeginsIn", yearBeginsIn)
     writer.field("prefix", prefix)
     writer.field("footer", footer)
+    writer.field("fssaiNumber", fssaiNumber)
+    if isComposition { writer.field("isComposition", true) }
   }
 
   package static func read(from object: inout StoredObject) throws(JSONError) -> InvoiceSettings {
     try InvoiceSettings(
       dayEndsAt: object.optional("dayEndsAt"), yearBeginsIn: object.optional("yearBeginsIn") ?? Self().yearBeginsIn,
-      prefix: object.optional("prefix"), footer: object.optional("footer"))
+      prefix: object.optional("prefix"), footer: object.optional("footer"), fssaiNumber: object.optional("fssaiNumber"),
+      isComposition: object.optional("isComposition") ?? false)
   }
 }
 
@@ -57,7 +67,9 @@ extension InvoiceSettings: FieldValue {
       return try InvoiceSettings(
         dayEndsAt: body.optional("dayEndsAt", emptyIsAbsent: true),
         yearBeginsIn: month.map { Int($0) } ?? Self().yearBeginsIn,
-        prefix: body.optional("prefix", emptyIsAbsent: true), footer: body.optional("footer", emptyIsAbsent: true))
+        prefix: body.optional("prefix", emptyIsAbsent: true), footer: body.optional("footer", emptyIsAbsent: true),
+        fssaiNumber: body.optional("fssaiNumber", emptyIsAbsent: true),
+        isComposition: body.optional("isComposition") ?? false)
     }
   }
 }

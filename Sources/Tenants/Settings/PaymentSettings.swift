@@ -27,15 +27,18 @@ package struct PaymentSettings: Equatable, Sendable {
   package var ways: [PaymentWay] = []
   package var terms = PaymentTerms()
   package var upi: UPIAccount?
+  /// The step to which cash is rounded, such as 0.05; nil or zero: it is not.
+  package var cashRounding: SettingAmount?
   /// Counts changes; 0 if nothing is set.
   package var version: Int64 = 0
 
   package init() {}
 
-  fileprivate init(ways: [PaymentWay], terms: PaymentTerms, upi: UPIAccount?) {
+  fileprivate init(ways: [PaymentWay], terms: PaymentTerms, upi: UPIAccount?, cashRounding: SettingAmount?) {
     self.ways = ways
     self.terms = terms
     self.upi = upi
+    self.cashRounding = cashRounding
   }
 
   package func check() throws(RecordRejection) {
@@ -89,11 +92,13 @@ extension PaymentSettings: StorableObject {
     writer.field("ways", ways)
     writer.field("terms", terms)
     writer.field("upi", upi)
+    writer.field("cashRounding", cashRounding)
   }
 
   package static func read(from object: inout StoredObject) throws(JSONError) -> PaymentSettings {
     try PaymentSettings(
-      ways: object.required("ways"), terms: object.required("terms"), upi: object.optional("upi"))
+      ways: object.required("ways"), terms: object.required("terms"), upi: object.optional("upi"),
+      cashRounding: object.optional("cashRounding"))
   }
 }
 

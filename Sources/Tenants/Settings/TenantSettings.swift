@@ -84,7 +84,7 @@ package struct TenantSettings: Equatable, Sendable {
       throw RecordRejection(.invalidField, "colour must be # and six hexadecimal digits, as #b3261e")
     }
     if let country, country != present.country, Country(code: country) == nil {
-      throw RecordRejection(.invalidField, "country must be a code of ISO 3166 with two capitals, as IN")
+      throw RecordRejection(.invalidField, "country must be an ISO 3166-1 alpha-2 code, such as IN")
     }
     if let timeZone, timeZone != present.timeZone, TimeZone(identifier: timeZone) == nil {
       throw RecordRejection(.invalidField, "timeZone must be a name as Asia/Kolkata")

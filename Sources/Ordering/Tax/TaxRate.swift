@@ -24,13 +24,28 @@ public struct TaxRate: Sendable, Equatable {
   }
 }
 
+extension [TaxRate] {
+  /// Each rate is rounded by itself.
+  package func tax(on amount: Money) -> Money { reduce(.zero) { $0 + $1.tax(on: amount) } }
+}
+
 extension Charges {
-  /// The charges of an order with items of this price. If the tax has rates, its amount follows the items.
-  package func taxed(on items: Money) -> Charges {
-    guard !tax.rates.isEmpty else { return self }
-    let taxable = items - min(discount.amount, items)
+  /// Whether the tax follows the items, instead of being a fixed amount.
+  var calculatesTax: Bool { !tax.rates.isEmpty || taxRules?.isIncluded == false }
+
+  /// The charges of an order with these lines.
+  package func taxed(on lines: [some TaxableLine]) -> Charges {
+    guard let taxRules, !taxRules.isIncluded else { return taxedUniformly(on: lines.subtotal) }
     var charges = self
-    charges.tax.amount = tax.rates.reduce(.zero) { $0 + $1.tax(on: taxable) }
+    charges.tax.amount = taxRules.bases(of: lines, self).reduce(.zero) { $0 + $1.rates.tax(on: $1.amount) }
+    return charges
+  }
+
+  /// The same without tax rules, where only the price of the items matters.
+  package func taxedUniformly(on items: Money) -> Charges {
+    guard !tax.rates.isEmpty else { return self }
+    var charges = self
+    charges.tax.amount = tax.rates.tax(on: items - min(discount.amount, items))
     return charges
   }
 }
