@@ -196,11 +196,11 @@ struct BillTaskTests: BillTesting {
     scene.time = 15
     try scene.change { $0.expire(at: $1) }
     #expect(owed(scene.bill) == [500, 0, 0] && scene.bill.needsMoney(from: Self.bela))
-    if hasHostPaid { try scene.change { try $0.take(from: Self.asha, in: .cash, id: "2", at: $1) } }
+    if hasHostPaid { try scene.change { try $0.take(TillPayment(from: Self.asha, in: .cash), id: "2", at: $1) } }
     #expect(scene.bill.needsMoney(from: Self.bela) == !hasHostPaid)
     try scene.pay()
     #expect(owed(scene.bill) == [hasHostPaid ? 0 : 250, 0, 0] && scene.bill.refunds.count == (hasHostPaid ? 1 : 0))
-    #expect(scene.bill.coverer(of: Self.bela) == (hasHostPaid ? Self.asha : nil))
+    #expect(scene.bill.coverers[Self.bela] == (hasHostPaid ? Self.asha : nil))
   }
 
   @Test("staff look for a UPI payment that was open when its time ended", arguments: PaymentTerms.Unpaid.allCases)

@@ -22,10 +22,10 @@ struct OrderBillTests: BillTesting {
     begins = paid.settle(at: Self.at(0))
     #expect(!begins)
     #expect(throws: RecordRejection.self) { try paid.vouch(at: Self.at(0)) }
-    try paid.take(from: Self.asha, in: .cash, id: "1", at: Self.at(1))
+    try paid.take(TillPayment(from: Self.asha, in: .cash), id: "1", at: Self.at(1))
     begins = paid.settle(at: Self.at(1))
     #expect(!begins)
-    try paid.take(from: Self.bela, in: .card, id: "2", at: Self.at(2))
+    try paid.take(TillPayment(from: Self.bela, in: .card), id: "2", at: Self.at(2))
     begins = paid.settle(at: Self.at(2))
     #expect(begins && paid.status == .settled && paid.dueAt == nil)
 
@@ -40,13 +40,13 @@ struct OrderBillTests: BillTesting {
   @Test("shares that are not paid in time become the host's, and then the order is cancelled")
   func late() throws {
     var bill = try Self.bill([100, 200, 300], PaymentTerms(start: .paid))
-    try bill.take(from: Self.bela, in: .cash, id: "1", at: Self.at(1))
+    try bill.take(TillPayment(from: Self.bela, in: .cash), id: "1", at: Self.at(1))
     _ = bill.settle(at: Self.at(1))
     bill.expire(at: Self.at(14))
     #expect(owed(bill) == [100, 0, 300])
     bill.expire(at: Self.at(15))
     _ = bill.settle(at: Self.at(15))
-    #expect(owed(bill) == [400, 0, 0] && bill.dueAt == Self.at(30) && bill.coverer(of: Self.chitra) == Self.asha)
+    #expect(owed(bill) == [400, 0, 0] && bill.dueAt == Self.at(30) && bill.coverers[Self.chitra] == Self.asha)
     bill.expire(at: Self.at(30))
     let begins = bill.settle(at: Self.at(30))
     #expect(!begins)
@@ -60,9 +60,9 @@ struct OrderBillTests: BillTesting {
   func till(unpaid: PaymentTerms.Unpaid) throws {
     var bill = try Self.bill([100, 200, 300], PaymentTerms(start: .paid, unpaid: unpaid))
     _ = try bill.beginPayment(by: Self.bela, with: .cash, id: "1", at: Self.at(1))
-    try bill.take(from: Self.asha, in: .card, id: "2", at: Self.at(1))
+    try bill.take(TillPayment(from: Self.asha, in: .card), id: "2", at: Self.at(1))
     var late = bill
-    try bill.take(from: Self.chitra, in: .upi, id: "3", at: Self.at(1))
+    try bill.take(TillPayment(from: Self.chitra, in: .upi), id: "3", at: Self.at(1))
     bill.apply(at: Self.at(15)) { $0.expire(at: Self.at(15)) }
     #expect(owed(bill) == [0, 200, 0] && bill.status == .open && bill.dueAt == nil)
     // The deadline of the others holds.
@@ -146,7 +146,7 @@ struct OrderBillTests: BillTesting {
     var bill = try Self.bill([100, 0, 0])
     _ = try bill.beginPayment(by: Self.asha, with: .stripe, id: "1", at: Self.at(0))
     try bill.changePayment("1", at: Self.at(0)) { $0.checkout = "c" }
-    try bill.take(from: Self.asha, in: .cash, id: "2", at: Self.at(1))
+    try bill.take(TillPayment(from: Self.asha, in: .cash), id: "2", at: Self.at(1))
     try bill.paid(at: "c", "p", Money(minorUnits: 100), fee: nil, at: Self.at(2))
     _ = bill.settle(at: Self.at(2))
     #expect(bill.refunds.map(\.method) == [.stripe] && !bill.needsStaff)
@@ -156,11 +156,11 @@ struct OrderBillTests: BillTesting {
   func repeatedAtTheTill() throws {
     var bill = try Self.bill([100, 200, 0])
     _ = try bill.beginPayment(by: Self.asha, with: .cash, id: "1", at: Self.at(0))
-    try bill.take(from: Self.asha, in: .cash, id: "2", at: Self.at(1))
+    try bill.take(TillPayment(from: Self.asha, in: .cash), id: "2", at: Self.at(1))
     bill.cover(at: Self.at(2))
-    try bill.take(from: Self.asha, in: .cash, id: "2", at: Self.at(3))
+    try bill.take(TillPayment(from: Self.asha, in: .cash), id: "2", at: Self.at(3))
     #expect(owed(bill) == [200, 0, 0])
-    #expect { try bill.take(from: Self.asha, in: .card, id: "2", at: Self.at(3)) } throws: {
+    #expect { try bill.take(TillPayment(from: Self.asha, in: .card), id: "2", at: Self.at(3)) } throws: {
       ($0 as? RecordRejection)?.code == .idempotencyConflict
     }
   }
@@ -170,19 +170,19 @@ struct OrderBillTests: BillTesting {
     var bill = try Self.bill([100, 200, 0])
     // The guest has chosen the till before.
     _ = try bill.beginPayment(by: Self.asha, with: .cash, id: "guest", at: Self.at(0))
-    try bill.take(1, from: Self.asha, in: .cash, id: "staff", at: Self.at(1))
+    try bill.take(TillPayment(from: Self.asha, in: .cash, seen: 1), id: "staff", at: Self.at(1))
     bill.cover(at: Self.at(2))
-    try bill.take(1, from: Self.asha, in: .cash, id: "staff", at: Self.at(2))
+    try bill.take(TillPayment(from: Self.asha, in: .cash, seen: 1), id: "staff", at: Self.at(2))
     #expect(bill.paid(by: Self.asha).minorUnits == 100 && owed(bill) == [200, 0, 0])
     #expect(throws: RecordRejection(.amountChanged, "this participant now owes 2.00 INR")) {
-      try bill.take(1, from: Self.asha, in: .cash, id: "another", at: Self.at(3))
+      try bill.take(TillPayment(from: Self.asha, in: .cash, seen: 1), id: "another", at: Self.at(3))
     }
   }
 
   @Test("staff pay back what they see, once")
   func paidBack() throws {
     var bill = try Self.bill([100, 200, 0])
-    try bill.take(from: Self.asha, in: .cash, id: "1", at: Self.at(0))
+    try bill.take(TillPayment(from: Self.asha, in: .cash), id: "1", at: Self.at(0))
     bill.cancel(at: Self.at(1))
     _ = bill.settle(at: Self.at(1))
     let refund = try #require(bill.refunds.first?.id)
@@ -203,7 +203,7 @@ struct OrderBillTests: BillTesting {
     bill.expire(at: Self.at(35), isCertain: false)
     #expect(bill.dueAt == Self.at(40))
     for (id, person) in [("1", Self.asha), ("2", Self.bela)] {
-      try bill.take(from: person, in: .cash, id: id, at: Self.at(36))
+      try bill.take(TillPayment(from: person, in: .cash), id: id, at: Self.at(36))
     }
     _ = bill.settle(at: Self.at(36))
     #expect(bill.status == .settled && bill.dueAt == nil)

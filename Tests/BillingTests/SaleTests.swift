@@ -16,7 +16,7 @@ struct SaleTests: BillTesting {
         id: "\(price)", dishName: "Dish \(price)", dishType: .veg, quantity: 1, price: Money(minorUnits: price),
         customization: nil, choice: nil, addedBy: Self.asha, addedByName: "Asha", addedAt: now)
     }
-    let state = CollaborativeOrder(
+    let state = try CollaborativeOrder(
       "t", circle: "c", of: Participant(id: Self.asha, name: "Asha", joinedAt: now), items: items, charges: Charges(),
       currency: .inr, at: now)
     return CollaborativeOrderRecord(room: try #require(RoomID(room)), state)
@@ -43,7 +43,7 @@ struct SaleTests: BillTesting {
   }
 
   private func pay(_ sale: inout Sale) throws {
-    try sale.changeBill(at: now) { try $0.take(from: Self.asha, in: .cash, id: "payment", at: now) }
+    try sale.changeBill(at: now) { try $0.take(TillPayment(from: Self.asha, in: .cash), id: "payment", at: now) }
   }
 
   private func invoice(of sale: Sale, after earlier: [Invoice] = []) -> Invoice? {

@@ -16,7 +16,7 @@ struct SupplyTests {
     charges.discount.amount = Money(minorUnits: min(discount, price))
     charges.delivery.amount = Money(minorUnits: delivery)
     charges.tip.amount = Money(minorUnits: tip)
-    return charges.taxed(on: Money(minorUnits: price))
+    return charges.taxedUniformly(on: Money(minorUnits: price))
   }
 
   private static func supply(_ price: Int64, _ charges: Charges, including: [TaxRate] = [], less: Int64 = 0) -> Supply {

@@ -7,13 +7,13 @@ package struct LedgerEntry: Equatable, Sendable {
   package enum Kind: String, Sendable, CaseIterable {
     /// What a participant has to pay.
     case due
-    /// The host takes over somebody's share, or gives it back when they pay after all.
+    /// A guest takes over somebody's share, or gives it back when they pay after all.
     case cover
     case payment
-    /// What a provider keeps.
+    /// What a provider keeps, and the rounding of cash.
     case fee
     case refund
-    /// A due that is cancelled or counts again, or what a bank takes in a dispute.
+    /// A due that is cancelled or counts again, a tip, or what a bank takes in a dispute.
     case correction
   }
 

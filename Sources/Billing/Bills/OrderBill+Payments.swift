@@ -1,4 +1,4 @@
-package import JSONText
+import JSONText
 import Ordering
 package import RecordTypes
 package import RoomCore
@@ -14,7 +14,7 @@ extension OrderBill {
     by person: ParticipantID, with method: PaymentMethod, id: String, isTest: Bool = false, at now: Timestamp
   ) throws(RecordRejection) -> Payment {
     let owed = owed(by: person)
-    guard owed > .zero else { throw RecordRejection(.nothingOwed, "there is nothing to pay for this participant") }
+    guard owed > .zero else { throw .nothingOwedByParticipant }
     // Live keys do not find the page of a test.
     for test in payments where test.method == method && test.isTest && !isTest && test.status == .open {
       try changePayment(test.id, at: now) { $0.end() }
@@ -99,54 +99,10 @@ extension OrderBill {
       post(
         .payment, "payment/\(id)/back", payment.amount, from: .money(payment.method), to: .person(payment.participant),
         at: now)
+      postSigned(.fee, "rounding/\(id)/back", rounding(of: payment), from: .money(.cash), to: .fees, at: now)
+      undoTips(labelled: id, of: payment.participant, at: now)
     }
     try changePayment(id, at: now) { $0.status = .ended }
-  }
-
-  /// Staff have taken what a participant owes.
-  ///
-  /// - Parameters:
-  ///   - amount: in major units; nil: what is owed now.
-  ///   - id: for the payment. A retry has the same one, and does not take the money twice.
-  /// - Throws: `nothing_owed`, `amount_changed`, or `idempotency_conflict` if the id is that of another payment.
-  package mutating func take(
-    _ amount: DecimalNumber? = nil, from person: ParticipantID, in method: PaymentMethod, id: String, at now: Timestamp
-  ) throws(RecordRejection) {
-    if let known = payments.first(where: { $0.id == id }) {
-      guard known.participant == person, known.method == method else {
-        throw RecordRejection(otherRequest: "a payment")
-      }
-      return
-    }
-    let owed = owed(by: person)
-    if let amount, amount.scaled(byDigits: currency.minorDigits) != owed.minorUnits {
-      throw RecordRejection(.amountChanged, "this participant now owes \(currency.text(of: owed))")
-    }
-    // What the guest has begun has another id, by which a retry would not be known.
-    for other in payments where other.participant == person && other.status == .open && !other.method.hasProvider {
-      try changePayment(other.id, at: now) { $0.status = .ended }
-    }
-    let payment = try beginPayment(by: person, with: method, id: id, at: now)
-    try confirm(payment.id, at: now)
-  }
-
-  /// Staff have taken all that is owed, except by those whose UPI payment waits to be checked.
-  ///
-  /// - Throws: as `take`.
-  package mutating func takeAll(
-    _ amount: DecimalNumber? = nil, in method: PaymentMethod, id: String, at now: Timestamp
-  ) throws(RecordRejection) {
-    func own(_ person: ParticipantID) -> String { shortDigest("\(id)\n\(person)") }
-    if let known = payments.first(where: { $0.id == id || $0.id == own($0.participant) }) {
-      guard known.id != id, known.method == method else { throw RecordRejection(otherRequest: "a payment") }
-      return
-    }
-    let owing = people.filter { person in
-      owed(by: person) > .zero && !payments.contains { $0.participant == person && $0.status == .claimed }
-    }
-    guard !owing.isEmpty else { throw RecordRejection(.nothingOwed, "there is nothing to pay") }
-    try require(amount, is: owing.reduce(.zero) { $0 + owed(by: $1) }, in: currency, of: "bill")
-    for person in owing { try take(from: person, in: method, id: own(person), at: now) }
   }
 
   /// A provider confirms a payment.

@@ -4,8 +4,8 @@ import RoomCore
 extension OrderBill {
   /// The shares of the order have changed. `settle` then sends back what was paid too much.
   ///
-  /// A lower share is first taken off what the participant pays, and then off what the host has taken over for them. A
-  /// higher one is the participant's: the host has only agreed to what was owed then.
+  /// A lower share is first taken off what the participant pays, and then off what others have taken over for them. A
+  /// higher one is the participant's: the others have only agreed to what was owed then.
   ///
   /// - Parameters:
   ///   - differences: by participant, who may be new to the bill. No share of the order may become negative.
@@ -14,7 +14,18 @@ extension OrderBill {
     beforeWriteOff(at: now) { $0.changeDues(by: differences, cause: cause, at: now) }
   }
 
-  /// Replaces a long ledger in which no money has moved with each person's net due and cover. Otherwise each change of a
+  /// The same for one guest of a sitting.
+  ///
+  /// - Parameter round: the position of the round that has changed; nil if it is the split, or several rounds.
+  mutating func reprice(_ guest: ParticipantID, by difference: Money, inRound round: Int?, at now: Timestamp) {
+    let cause = (round.map(cause(ofRound:)) ?? "\(id)/divided/") + "\(entries.count)"
+    beforeWriteOff(at: now) { bill in
+      if let round { bill.moveCovers(of: guest, inRound: round, by: difference, at: now) }
+      bill.changeDues(by: [guest: difference], cause: cause, at: now)
+    }
+  }
+
+  /// Replaces a long ledger in which no money has moved with each person's due, covers and tip. Otherwise each change of a
   /// large table's split would make all later ones slower.
   mutating func compactLedger(at now: Timestamp) {
     guard entries.count > Self.maxUncompactedEntries, !hasMovedMoney else { return }
@@ -23,10 +34,12 @@ extension OrderBill {
     for person in old.people {
       postSigned(.due, "\(cause)/due/\(person)", old.due(of: person), from: .sales, to: .person(person), at: now)
     }
-    for person in old.people {
-      let cover = old.share(of: person) - old.due(of: person)
-      postSigned(.cover, "\(cause)/cover/\(person)", cover, from: .person(host), to: .person(person), at: now)
+    for cover in old.covers {
+      post(
+        .cover, "\(cause)/cover/\(entries.count)", cover.amount, from: .person(cover.guest), to: .person(cover.payer),
+        at: now)
     }
+    for person in old.people { addTip(old.tip(of: person), of: person, at: now) }
   }
 
   /// Whether this bill's ledger replaces that of `old`, instead of continuing it.
@@ -34,7 +47,7 @@ extension OrderBill {
     !old.hasMovedMoney && !entries.starts(with: old.entries.prefix(1))
   }
 
-  private var hasMovedMoney: Bool { entries.contains { $0.kind != .due && $0.kind != .cover } }
+  var hasMovedMoney: Bool { entries.contains { $0.kind != .due && $0.kind != .cover && !$0.isTip(of: id) } }
 
   private static let maxUncompactedEntries = 300
 
@@ -43,9 +56,6 @@ extension OrderBill {
     for (person, difference) in changed {
       postSigned(.due, "\(cause)/due/\(person)", difference, from: .sales, to: .person(person), at: now)
     }
-    for (person, _) in changed where person != host {
-      let back = min(.zero - share(of: person), covered(for: person), share(of: host))
-      post(.cover, "\(cause)/uncover/\(person)", back, from: .person(host), to: .person(person), at: now)
-    }
+    for (person, _) in changed { trimCovers(of: person, cause: cause, at: now) }
   }
 }

@@ -6,7 +6,7 @@ package import RoomCore
 ///
 /// Providers' reports are booked as they come, so any order of them must lead to the same end. Therefore nothing here
 /// remembers why there is a surplus: after each change, it is set against what the payer has got in other ways, then against
-/// their share that the host has taken over, and the rest is refunded.
+/// their share that another has taken over, and the rest is refunded.
 extension OrderBill {
   package func surplus(of person: ParticipantID) -> Money { max(.zero, paid(by: person) - share(of: person)) }
 
@@ -35,9 +35,9 @@ extension OrderBill {
       markTwice(.zero - paid(by: person), of: person, at: now)
       offsetSurplus(of: person, at: now)
     }
-    for person in people {
-      let back = min(freeSurplus(of: person), covered(for: person), owed(by: host))
-      post(.cover, "\(id)/uncover/\(entries.count)", back, from: .person(host), to: .person(person), at: now)
+    for cover in covers {
+      let back = min(freeSurplus(of: cover.guest), rest(of: cover), owed(by: cover.payer))
+      uncover(back, of: cover, "\(id)/uncover/\(entries.count)", at: now)
     }
     for person in people { refundSurplus(of: person, at: now, delay: refundDelay) }
   }

@@ -7,9 +7,13 @@ package import RoomCore
 extension OrderBill {
   /// The restaurant gives up what is still owed. Orders and payments stay as they are.
   ///
-  /// - Parameter amount: what staff have seen.
+  /// - Parameters:
+  ///   - amount: what staff have seen.
+  ///   - lowersSales: as in 0.3.0, whose processes would issue a credit note anyway.
   /// - Throws: `nothing_owed`, `amount_changed`, `invalid_transition`.
-  package mutating func writeOff(_ amount: DecimalNumber? = nil, at now: Timestamp) throws(RecordRejection) {
+  package mutating func writeOff(_ amount: DecimalNumber? = nil, lowersSales: Bool = false, at now: Timestamp)
+    throws(RecordRejection)
+  {
     guard owed > .zero else { throw RecordRejection(.nothingOwed, "there is nothing to pay") }
     guard placedAt != nil else {
       throw RecordRejection(.invalidTransition, "the kitchen has not got this order: cancel it instead")
@@ -18,7 +22,10 @@ extension OrderBill {
       throw RecordRejection(.invalidTransition, "a guest says they have paid: check that payment first")
     }
     try require(amount, is: owed, in: currency, of: "bill")
-    for person in people { writeOff(owed(by: person), of: person, at: now) }
+    for person in people {
+      dropUnpaidTip(of: person, at: now)
+      writeOff(owed(by: person), of: person, lowersSales: lowersSales, at: now)
+    }
   }
 
   package var writtenOff: Money { sum { $0.account == .sales && isWriteOff($0) } }
@@ -43,7 +50,23 @@ extension OrderBill {
 
   private var writeOffCause: String { "\(id)/written-off/" }
 
-  private mutating func writeOff(_ amount: Money, of person: ParticipantID, at now: Timestamp) {
-    postSigned(.correction, "\(writeOffCause)\(entries.count)", amount, from: .person(person), to: .sales, at: now)
+  private mutating func writeOff(
+    _ amount: Money, of person: ParticipantID, lowersSales: Bool = false, at now: Timestamp
+  ) {
+    // A bill that 0.3.0 has written off has credit notes for that, and goes on as it began.
+    let isCredited = lowersSales || entries.contains { isWriteOff($0) && !$0.isBadDebt(of: id) }
+    let cause = writeOffCause + (isCredited ? "" : "unpaid/")
+    postSigned(.correction, "\(cause)\(entries.count)", amount, from: .person(person), to: .sales, at: now)
+  }
+}
+
+extension LedgerEntry {
+  /// Whether it is a write-off that leaves the sale and its tax as they are.
+  func isBadDebt(of bill: String) -> Bool { cause.hasPrefix("\(bill)/written-off/unpaid/") }
+}
+
+extension [LedgerEntry] {
+  package func badDebt(of bill: String) -> Money {
+    reduce(.zero) { $1.account == .sales && $1.isBadDebt(of: bill) ? $0 + $1.amount : $0 }
   }
 }

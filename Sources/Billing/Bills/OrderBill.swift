@@ -133,41 +133,23 @@ extension OrderBill {
 
   package func owed(by person: ParticipantID) -> Money { max(.zero, share(of: person) - paid(by: person)) }
 
+  /// The positions of the entries since somebody last owed nothing.
+  func debtEntries(of person: ParticipantID) -> Range<Int> {
+    var (balance, start) = (Money.zero, 0)
+    for (index, entry) in entries.enumerated() where entry.account == .person(person) {
+      balance += entry.amount
+      // The two entries of a movement stay together.
+      if balance <= .zero { start = index + (entry.amount > .zero ? 2 : 1) }
+    }
+    return min(start, entries.count)..<entries.count
+  }
+
   package var owed: Money { people.reduce(.zero) { $0 + owed(by: $1) } }
-
-  /// Who has taken over somebody's share.
-  package func coverer(of person: ParticipantID) -> ParticipantID? {
-    sum { $0.kind == .cover && $0.account == .person(person) } < .zero ? host : nil
-  }
-
-  /// How much of the host's share is this participant's.
-  func covered(for person: ParticipantID) -> Money {
-    let waived = sum { $0.account == .person(host) && $0.cause.hasSuffix(Self.mark(for: person)) }
-    return max(.zero, waived - sum { $0.kind == .cover && $0.account == .person(person) })
-  }
-
-  /// Ends the cause of a change to the host's share that is about another participant's order.
-  private static func mark(for person: ParticipantID) -> String { "/for/\(person)" }
-
-  /// Whether money from this participant would count. Otherwise it would only be sent back.
-  package func needsMoney(from person: ParticipantID) -> Bool {
-    owed(by: person) > .zero || covered(for: person) > .zero && owed(by: host) > .zero
-  }
 
   /// What the restaurant keeps if all shares are paid, before fees.
   var earned: Money { .zero - sum { $0.account == .sales } }
 
   // MARK: What the host may do
-
-  /// The host takes over unpaid shares.
-  ///
-  /// - Parameter person: nil for everybody's.
-  package mutating func cover(_ person: ParticipantID? = nil, at now: Timestamp) {
-    for other in people where other != host && (person == nil || person == other) {
-      post(
-        .cover, "\(id)/cover/\(version)/\(other)", owed(by: other), from: .person(other), to: .person(host), at: now)
-    }
-  }
 
   /// The kitchen begins, and unpaid shares become the host's in the end.
   package mutating func vouch(at now: Timestamp) throws(RecordRejection) {
@@ -199,14 +181,14 @@ extension OrderBill {
     let cause = "\(order.id)/cancelled/\(version)"
     var rest = order.total
     // What the host pays for others is not cancelled with the host's own order.
-    let others = person == host ? people.reduce(Money.zero) { $0 + covered(for: $1) } : .zero
+    let others = person == host ? people.reduce(Money.zero) { $0 + covered(for: $1, by: host) } : .zero
     for payer in person.map({ [$0] }) ?? people {
       let part = min(rest, share(of: payer) - others)
       if waive(part, of: payer, cause, at: now) { rest -= part }
     }
     guard let person else { return }
     post(
-      .correction, "\(cause)\(Self.mark(for: person))", min(rest, covered(for: person), share(of: host)),
+      .correction, "\(cause)\(Self.mark(for: person))", min(rest, covered(for: person, by: host), share(of: host)),
       from: .person(host), to: .sales, at: now)
   }
 

@@ -2,7 +2,7 @@ package import JSONText
 import Ordering
 import RoomCore
 
-/// These three are the same in the store and in answers.
+/// These four are the same in the store and in answers.
 extension Invoice.Seller: StorableObject {
   package func writeFields(to writer: inout JSONWriter) {
     writer.field("name", name)
@@ -11,12 +11,28 @@ extension Invoice.Seller: StorableObject {
     writer.field("taxNumber", taxNumber)
     writer.field("timeZone", timeZone)
     writer.field("footer", footer)
+    writer.field("fssaiNumber", fssaiNumber)
+    if isComposition { writer.field("isComposition", true) }
   }
 
   package static func read(from object: inout StoredObject) throws(JSONError) -> Self {
     try Self(
       name: object.required("name"), address: object.optional("address"), phone: object.optional("phone"),
-      taxNumber: object.optional("taxNumber"), timeZone: object.optional("timeZone"), footer: object.optional("footer"))
+      taxNumber: object.optional("taxNumber"), timeZone: object.optional("timeZone"), footer: object.optional("footer"),
+      fssaiNumber: object.optional("fssaiNumber"), isComposition: object.optional("isComposition") ?? false)
+  }
+}
+
+extension Invoice.Buyer: StorableObject {
+  package func writeFields(to writer: inout JSONWriter) {
+    writer.field("name", name)
+    writer.field("taxNumber", taxNumber)
+    writer.field("address", address)
+  }
+
+  package static func read(from object: inout StoredObject) throws(JSONError) -> Self {
+    try Self(
+      name: object.required("name"), taxNumber: object.required("taxNumber"), address: object.optional("address"))
   }
 }
 
@@ -50,12 +66,29 @@ extension Supply: StorableObject {
     writer.field("taxes", taxes)
     writer.field("delivery", delivery)
     writer.field("tip", tip)
+    if !hasUniformTax { writer.field("taxGroups", taxGroups) }
+    if deliveryTax != .zero { writer.field("deliveryTax", deliveryTax) }
   }
 
   package static func read(from object: inout StoredObject) throws(JSONError) -> Self {
-    try Self(
+    var supply = try Self(
       lines: object.required("lines"), discount: object.signed("discount"), taxableValue: object.signed("taxableValue"),
       taxes: object.required("taxes"), delivery: object.signed("delivery"), tip: object.signed("tip"))
+    supply.taxGroups = try object.optional("taxGroups") ?? supply.uniformTaxGroups
+    supply.deliveryTax = Money(minorUnits: try object.optional("deliveryTax") ?? 0)
+    return supply
+  }
+}
+
+extension Supply.TaxGroup: StorableObject {
+  package func writeFields(to writer: inout JSONWriter) {
+    writer.field("rates", rates)
+    writer.field("taxableValue", taxableValue)
+    writer.field("tax", tax)
+  }
+
+  package static func read(from object: inout StoredObject) throws(JSONError) -> Self {
+    try Self(rates: object.required("rates"), taxableValue: object.signed("taxableValue"), tax: object.signed("tax"))
   }
 }
 

@@ -12,16 +12,22 @@ package struct Invoice: Equatable, Sendable {
   /// The restaurant when the invoice was issued.
   package struct Seller: Equatable, Sendable {
     package let name: String
-    package let address, phone, taxNumber, timeZone, footer: String?
+    package let address, phone, taxNumber, timeZone, footer, fssaiNumber: String?
+    /// Under India's composition scheme its invoices are bills of supply.
+    package let isComposition: Bool
 
-    package init(name: String, address: String?, phone: String?, taxNumber: String?, timeZone: String?, footer: String?)
-    {
+    package init(
+      name: String, address: String?, phone: String?, taxNumber: String?, timeZone: String?, footer: String?,
+      fssaiNumber: String? = nil, isComposition: Bool = false
+    ) {
       self.name = name
       self.address = address
       self.phone = phone
       self.taxNumber = taxNumber
       self.timeZone = timeZone
       self.footer = footer
+      self.fssaiNumber = fssaiNumber
+      self.isComposition = isComposition
     }
   }
 
@@ -64,6 +70,7 @@ package struct Invoice: Equatable, Sendable {
   /// When the first of its orders was placed.
   package let orderedAt: Timestamp
   package let seller: Seller
+  package let buyer: Buyer?
   package let orders: [Order]
   package let orderType: OrderType
   package let table: String?
@@ -75,7 +82,8 @@ package struct Invoice: Equatable, Sendable {
 
   package init(
     id: String, tenant: TenantID, subject: String, place: Int, kind: Kind, number: Number, issuedAt: Timestamp,
-    orderedAt: Timestamp, seller: Seller, orders: [Order], orderType: OrderType, table: String?, corrects: [Reference],
+    orderedAt: Timestamp, seller: Seller, buyer: Buyer? = nil, orders: [Order], orderType: OrderType, table: String?,
+    corrects: [Reference],
     currency: Currency, supply: Supply
   ) {
     self.id = id
@@ -87,6 +95,7 @@ package struct Invoice: Equatable, Sendable {
     self.issuedAt = issuedAt
     self.orderedAt = orderedAt
     self.seller = seller
+    self.buyer = buyer
     self.orders = orders
     self.orderType = orderType
     self.table = table

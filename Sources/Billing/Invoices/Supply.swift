@@ -20,13 +20,34 @@ package struct Supply: Equatable, Sendable {
     package internal(set) var amount: Money
   }
 
+  /// The dishes and fees that have the same rates.
+  package struct TaxGroup: Equatable, Sendable {
+    package let rates: [TaxRate]
+    package internal(set) var taxableValue: Money
+    package internal(set) var tax: Money
+
+    var isEmpty: Bool { taxableValue == .zero && tax == .zero }
+  }
+
   package internal(set) var lines: [Line] = []
   package internal(set) var discount = Money.zero
   /// What the dishes cost in the end, without any tax.
   package internal(set) var taxableValue = Money.zero
   package internal(set) var taxes: [Tax] = []
+  /// Without any tax.
   package internal(set) var delivery = Money.zero
   package internal(set) var tip = Money.zero
+  package internal(set) var taxGroups: [TaxGroup] = []
+  /// The tax that the delivery fee included.
+  package internal(set) var deliveryTax = Money.zero
+
+  /// Whether all taxes are on `taxableValue`, so that the groups say nothing new.
+  package var hasUniformTax: Bool { taxGroups == uniformTaxGroups }
+
+  var uniformTaxGroups: [TaxGroup] {
+    let rates = taxes.filter { $0.amount != .zero }.compactMap(\.rate)
+    return [TaxGroup(rates: rates, taxableValue: taxableValue, tax: tax)].filter { !$0.isEmpty }
+  }
 
   package var itemsTotal: Money { lines.reduce(.zero) { $0 + $1.amount } }
   package var tax: Money { taxes.reduce(.zero) { $0 + $1.amount } }
@@ -34,7 +55,7 @@ package struct Supply: Equatable, Sendable {
 
   /// The part of the taxable value that lines and discount do not explain, such as money that was given back.
   package var adjustment: Money {
-    taxes.reduce(taxableValue - itemsTotal + discount) { $1.isIncluded ? $0 + $1.amount : $0 }
+    taxes.reduce(taxableValue - itemsTotal + discount - deliveryTax) { $1.isIncluded ? $0 + $1.amount : $0 }
   }
 
   /// Whether any money or tax is due, or is to be taken back.
@@ -57,11 +78,21 @@ extension Supply: AdditiveArithmetic {
       let same = sum.taxes.firstIndex { $0.rate == tax.rate && $0.isIncluded == tax.isIncluded }
       if let same { sum.taxes[same].amount += tax.amount } else { sum.taxes.append(tax) }
     }
+    for group in right.taxGroups {
+      if let same = sum.taxGroups.firstIndex(where: { $0.rates == group.rates }) {
+        sum.taxGroups[same].taxableValue += group.taxableValue
+        sum.taxGroups[same].tax += group.tax
+      } else {
+        sum.taxGroups.append(group)
+      }
+    }
+    sum.taxGroups.removeAll(where: \.isEmpty)
     sum.lines.removeAll { $0.quantity == 0 }
     sum.taxes.removeAll { $0.amount == .zero }
     sum.discount += right.discount
     sum.taxableValue += right.taxableValue
     sum.delivery += right.delivery
+    sum.deliveryTax += right.deliveryTax
     sum.tip += right.tip
     return sum
   }
@@ -73,7 +104,10 @@ extension Supply: AdditiveArithmetic {
       lines: lines.map { Line(dishName: $0.dishName, choice: $0.choice, price: $0.price, quantity: -$0.quantity) },
       discount: .zero - discount, taxableValue: .zero - taxableValue,
       taxes: taxes.map { Tax(rate: $0.rate, isIncluded: $0.isIncluded, amount: .zero - $0.amount) },
-      delivery: .zero - delivery, tip: .zero - tip)
+      delivery: .zero - delivery, tip: .zero - tip,
+      taxGroups: taxGroups.map {
+        TaxGroup(rates: $0.rates, taxableValue: .zero - $0.taxableValue, tax: .zero - $0.tax)
+      }, deliveryTax: .zero - deliveryTax)
   }
 }
 
@@ -81,19 +115,45 @@ extension Supply {
   /// What one cart has sold.
   ///
   /// - Parameter kept: what the restaurant gets for it. If that is less than its price, the dishes with their tax bear the
-  ///   difference first, then the delivery, then the tip.
+  ///   difference first, then the delivery, then the tip. A taxed fee counts with the dishes.
   package init(_ items: [PlacedOrder.Item], _ charges: Charges, including includedTaxes: [TaxRate], for kept: Money) {
     self.init(
       lines: items.map { Line(dishName: $0.dishName, choice: $0.choice, price: $0.price, quantity: $0.quantity) },
       discount: charges.discount.amount)
     tip = min(charges.tip.amount, kept)
-    delivery = min(charges.delivery.amount, kept - tip)
+    if charges.taxRules?.deliveryFee ?? .untaxed == .untaxed { delivery = min(charges.delivery.amount, kept - tip) }
     let food = kept - tip - delivery
+    if let rules = charges.taxRules {
+      add(rules.bases(of: items, charges), charged: rules.isIncluded ? nil : charges.tax.amount, for: food)
+      return
+    }
     taxes =
       charges.tax.isNone
       ? Self.taxes(includedTaxes, within: food, areIncluded: true)
       : Self.taxes(charges.tax, on: max(.zero, itemsTotal - discount), within: food)
     taxableValue = food - tax
+    taxGroups = uniformTaxGroups
+  }
+
+  /// Divides what the restaurant gets among the parts with different rates.
+  ///
+  /// - Parameter charged: the tax that was added; nil if prices include it.
+  private mutating func add(_ bases: [TaxBase], charged: Money?, for kept: Money) {
+    let added = Apportionment.divide(charged ?? .zero, by: bases.map { $0.rates.tax(on: $0.amount).minorUnits })
+    let grosses = Apportionment.divide(kept, by: zip(bases, added).map { ($0.amount + $1).minorUnits })
+    for (index, base) in bases.enumerated() where grosses[index] > .zero {
+      let (gross, charge) = (grosses[index], Charge(amount: added[index], allocation: .proportional, rates: base.rates))
+      var part = Supply()
+      part.taxes =
+        charged == nil
+        ? Self.taxes(base.rates, within: gross, areIncluded: true) : Self.taxes(charge, on: base.amount, within: gross)
+      let net = gross - part.tax
+      let fee = { (whole: Money) in whole.part(base.fee.minorUnits, of: base.amount.minorUnits) }
+      (part.taxableValue, part.delivery) = (net - fee(net), fee(net))
+      if charged == nil { part.deliveryTax = fee(gross) - fee(net) }
+      part.taxGroups = [TaxGroup(rates: base.rates, taxableValue: net, tax: part.tax)]
+      self += part
+    }
   }
 
   /// A tax that was added to a price: as it was charged if the price was paid, else its part of what was.
@@ -125,57 +185,8 @@ extension Supply {
 
 extension Money {
   /// A fraction of at most 1, rounded half up.
-  fileprivate func part(_ weight: Int64, of whole: Int64) -> Money {
-    Money(minorUnits: Int64((Int128(minorUnits) * Int128(weight) + Int128(whole / 2)) / Int128(whole)))
+  func part(_ weight: Int64, of whole: Int64) -> Money {
+    guard weight > 0 else { return .zero }
+    return Money(minorUnits: Int64((Int128(minorUnits) * Int128(weight) + Int128(whole / 2)) / Int128(whole)))
   }
-}
-
-/// The placed orders of one cart that are not cancelled. There are several if the kitchen gets one for each participant.
-package struct SoldCart: Sendable {
-  /// The id of the first of them.
-  package let order: String
-  /// The sum of their totals.
-  package let ordered: Money
-  package let supply: Supply
-
-  package init(order: String, ordered: Money, supply: Supply) {
-    self.order = order
-    self.ordered = ordered
-    self.supply = supply
-  }
-
-  /// - Parameters:
-  ///   - orders: all that share an invoice, oldest first.
-  ///   - salesEntries: those of their bill's account `sales`. The last carts bear what was taken off the bill.
-  package static func all(of orders: [PlacedOrder], salesEntries: [(kind: LedgerEntry.Kind, amount: Money)])
-    -> [SoldCart]
-  {
-    let standing = orders.filter { $0.status != .cancelled }
-    let carts = Dictionary(grouping: standing) { $0.collaborativeOrder ?? $0.id }
-    let isReduced = salesEntries.contains { $0.kind != .due }
-    var left = isReduced ? max(.zero, salesEntries.reduce(Money.zero) { $0 - $1.amount }) : nil
-    return standing.compactMap { first in
-      guard let parts = carts[first.collaborativeOrder ?? first.id], parts.first?.id == first.id else { return nil }
-      var charges = first.charges ?? Charges()
-      for other in parts.dropFirst().compactMap(\.charges) {
-        charges.tax.amount += other.tax.amount
-        charges.delivery.amount += other.delivery.amount
-        charges.tip.amount += other.tip.amount
-        charges.discount.amount += other.discount.amount
-      }
-      let ordered = parts.reduce(Money.zero) { $0 + $1.total }
-      let kept = min(ordered, left ?? ordered)
-      left = left.map { $0 - kept }
-      let supply = Supply(parts.flatMap(\.items), charges, including: first.includedTaxes, for: kept)
-      return SoldCart(order: first.id, ordered: ordered, supply: supply)
-    }
-  }
-}
-
-extension [SoldCart] {
-  package var supply: Supply { reduce(.zero) { $0 + $1.supply } }
-}
-
-extension [PlacedOrder] {
-  package var oldestFirst: [PlacedOrder] { sorted { ($0.createdAt, $0.id) < ($1.createdAt, $1.id) } }
 }

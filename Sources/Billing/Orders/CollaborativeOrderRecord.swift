@@ -130,6 +130,6 @@ extension PlacedOrder.Item {
   fileprivate init(_ item: OrderItem) {
     self.init(
       dishName: item.dishName, dishType: item.dishType, quantity: item.quantity, price: item.price,
-      customization: item.customization, choice: item.choice, addedBy: item.addedByName)
+      customization: item.customization, choice: item.choice, addedBy: item.addedByName, taxClass: item.taxClass)
   }
 }

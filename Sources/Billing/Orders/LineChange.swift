@@ -43,7 +43,7 @@ extension OrderItem {
     // Nothing is called vegetarian by guess.
     item.dishType = line.dishType ?? .nonVeg
     (item.dishName, item.quantity, item.price) = (line.dishName, line.quantity, line.price)
-    (item.choice, item.customization) = (line.choice, line.customization)
+    (item.choice, item.customization, item.taxClass) = (line.choice, line.customization, line.taxClass)
     return item
   }
 }
@@ -67,8 +67,8 @@ extension PlacedOrder {
 
   /// Charges and total of an order that was placed directly follow its lines.
   mutating func follow(_ before: PlacedOrder) {
-    let (old, new) = (before.itemsTotal, itemsTotal)
-    charges = charges?.following(old, to: new)
+    let (old, new) = (before.items.subtotal, items.subtotal)
+    charges = charges?.following(before.items, to: items)
     total = charges.map { Totals(items: new, charges: $0).total } ?? total + new - old
   }
 

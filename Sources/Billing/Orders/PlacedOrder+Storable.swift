@@ -13,6 +13,7 @@ extension PlacedOrder.Item: StorableObject {
     writer.field("customization", customization)
     writer.field("choice", choice)
     writer.field("addedBy", addedBy)
+    writer.field("taxClass", taxClass)
     if isDone { writer.field("isDone", true) }
   }
 
@@ -21,7 +22,8 @@ extension PlacedOrder.Item: StorableObject {
       dishName: object.required("dishName"), dishType: object.optional("dishType"),
       quantity: object.required("quantity"), price: object.required("price"),
       customization: object.optional("customization"), choice: object.optional("choice"),
-      addedBy: object.optional("addedBy"), isDone: object.optional("isDone") ?? false)
+      addedBy: object.optional("addedBy"), isDone: object.optional("isDone") ?? false,
+      taxClass: object.optional("taxClass"))
   }
 }
 

@@ -38,7 +38,7 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
     fileprivate var previous: Status? { Self.allCases.first { $0.next.contains(self) && self != .cancelled } }
   }
 
-  package struct Item: Equatable, Sendable {
+  package struct Item: TaxableLine, Equatable, Sendable {
     package var dishName: String
     package var dishType: DishType?
     package var quantity: Int
@@ -49,10 +49,11 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
     package var addedBy: String?
     /// Whether the kitchen has ticked it off.
     package var isDone = false
+    package var taxClass: String?
 
     package init(
       dishName: String, dishType: DishType? = nil, quantity: Int, price: Money, customization: String? = nil,
-      choice: DishChoice? = nil, addedBy: String? = nil, isDone: Bool = false
+      choice: DishChoice? = nil, addedBy: String? = nil, isDone: Bool = false, taxClass: String? = nil
     ) {
       self.dishName = dishName
       self.dishType = dishType
@@ -62,6 +63,7 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
       self.choice = choice
       self.addedBy = addedBy
       self.isDone = isDone
+      self.taxClass = taxClass
     }
   }
 
@@ -130,6 +132,10 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
   package var expectedAt: Timestamp?
   /// Why it was cancelled.
   package internal(set) var reason: String?
+  /// Why a manager has given a discount.
+  package var discountReason: String?
+  /// For its invoice.
+  package var buyer: Invoice.Buyer?
   package internal(set) var status: Status
   /// The last entry is the present status.
   package internal(set) var timeline: [Moment]
@@ -176,20 +182,24 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
   }
 
   /// What was asked for. A retry must ask for the same, and ordering again begins with it.
-  package var draft: OrderDraft { OrderDraft(session: session, kind: kind, items: items.map(\.unticked)) }
+  package var draft: OrderDraft { OrderDraft(session: session, kind: kind, items: items.map(\.asRequested)) }
 
   /// Creates an order.
+  ///
+  /// - Parameter menu: for the charges. It needs its dishes only if it has tax classes.
   package static func place(
     _ tenant: TenantID, _ draft: OrderDraft, id: String, phone: PhoneNumber, repeating earlier: String? = nil,
-    currency: Currency, charges: Charges = Charges(), at now: Timestamp
+    currency: Currency, menu: Menu? = nil, at now: Timestamp
   ) throws(RecordRejection) -> PlacedOrder {
-    let items = draft.items
+    var items = draft.items
     // A repeated order may contain names that are not allowed any more.
     try check(items, currency: currency, withWords: earlier == nil)
     if let session = draft.session { try TextRule.identifier.require(session, "sessionId") }
-    let cost = items.reduce(Money.zero) { $0 + $1.total }
-    let charges = charges.taxed(on: cost)
-    let totals = Totals(items: cost, charges: charges)
+    for index in items.indices {
+      items[index].taxClass = menu?.dish(named: items[index].dishName).flatMap { menu?.taxClass(of: $0) }
+    }
+    let charges = (menu?.charges(of: draft.kind) ?? Charges()).taxed(on: items)
+    let totals = Totals(items: items.subtotal, charges: charges)
     return PlacedOrder(
       id: id, tenant: tenant, orderer: .customer(phone), session: draft.session, repeats: earlier, kind: draft.kind,
       currency: currency, items: items, charges: charges.taken(in: totals), total: totals.total, status: .pending,
@@ -206,9 +216,6 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
       if withWords { try item.checkWords(field) }
     }
   }
-
-  /// At most 500 × 99 × ten million major units, which cannot overflow.
-  var itemsTotal: Money { items.reduce(.zero) { $0 + $1.total } }
 
   /// - Parameter reason: kept if the order is cancelled.
   /// - Returns: whether the status has changed.
@@ -268,6 +275,7 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
     orderer = .erased(pseudonym)
     customerName = nil
     contact = nil
+    buyer = nil
     session = nil
     redact(phone.text, as: pseudonym)
     if status.isEnd {
@@ -319,6 +327,7 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
 
   package mutating func rewriteReasons(_ rewrite: (String) -> String) {
     reason = reason.map(rewrite)
+    discountReason = discountReason.map(rewrite)
     for index in changes.indices { changes[index].reason = rewrite(changes[index].reason) }
   }
 }
@@ -340,13 +349,6 @@ extension String {
 }
 
 extension Menu {
-  /// The charges for an order that is placed directly.
-  package func charges(of kind: OrderType) -> Charges {
-    var charges = charges
-    if kind != .delivery { charges.delivery.amount = .zero }
-    return charges
-  }
-
   /// An item with the present name and price.
   ///
   /// - Throws: `dish_unavailable`.
@@ -357,6 +359,7 @@ extension Menu {
     var item = item
     item.dishName = dish.name
     item.dishType = dish.type
+    item.taxClass = taxClass(of: dish)
     do throws(OrderRejection) {
       (item.price, item.choice, _) = try dish.chosen(item.choice, with: item.customization, quantity: item.quantity)
     } catch {
@@ -371,9 +374,9 @@ extension PlacedOrder.Item {
 
   package var isOfErasedGuest: Bool { addedBy.flatMap { Pseudonym(stored: $0) } != nil }
 
-  fileprivate var unticked: Self {
+  fileprivate var asRequested: Self {
     var item = self
-    item.isDone = false
+    (item.isDone, item.taxClass) = (false, nil)
     return item
   }
 

@@ -82,6 +82,7 @@ extension Sale {
 }
 
 extension RecordRejection {
+  static let nothingOwedByParticipant = RecordRejection(.nothingOwed, "there is nothing to pay for this participant")
   package static let noBill = RecordRejection(
     .billNotFound, "there is no bill: the order is not final, or nothing is paid here")
 }

@@ -30,7 +30,7 @@ extension Sale {
     if order.isInvoiceDue { requestInvoice() }
     guard isCancelled != wasCancelled else { return }
     pending.notifications.append(.order(isCancelled ? .cancelled : .placed, order))
-    reprice(at: now, refundDelay: Self.undoWindow) { bill in
+    reprice(order.collaborativeOrder, at: now, refundDelay: Self.undoWindow) { bill in
       isCancelled ? bill.waive(order: order, of: payer, at: now) : bill.restore(order: order, of: payer, at: now)
     }
   }
@@ -47,7 +47,7 @@ extension Sale {
     }
     if let bill, bill.placedAt == nil, bill.status != .cancelled { recordCancellation(because: reason) }
     let payers = orders.map { ($0, payer(of: $0)) }
-    reprice(at: now) { bill in
+    reprice(part, at: now) { bill in
       // One by one, so that each cancellation can be undone.
       for (order, payer) in payers { bill.waive(order: order, of: payer, at: now) }
       bill.cancel(at: now)
@@ -81,43 +81,63 @@ extension Sale {
     }
     let item = state.items[position]
     let amendment = state.amend(position, to: line.map { item.replaced(by: $0) })
-    carts[cartIndex].state = state
-    carts[cartIndex].touch(at: now)
-    pending.changedCarts.insert(carts[cartIndex].id)
-    apply(amendment, of: state, to: changed, because: reason, at: now)
+    let cause = "\(changed.id)/changed/\(changed.changes.count)"
+    apply(amendment, of: state, toCart: cartIndex, cause: cause, because: reason, at: now) {
+      if $0.id == changed.id { $0 = changed }
+    }
     let affected = Set(amendment.shares.keys).union([state.eater(of: item)]).sorted()
     pending.notifications.append(
       carts[cartIndex].isOfCounter ? .order(.changed, changed) : .participants(.changed, carts[cartIndex], affected))
   }
 
-  /// - Parameter changed: the order with the new line.
-  private mutating func apply(
-    _ amendment: Amendment, of state: CollaborativeOrder, to changed: PlacedOrder, because reason: String,
-    at now: Timestamp
+  /// Stores a cart's new state, and lets its orders and the bill follow.
+  ///
+  /// - Parameters:
+  ///   - reason: for cancelling an order of which nothing is left; nil: it stays.
+  ///   - change: what else happens to each of these orders.
+  mutating func apply(
+    _ amendment: Amendment, of state: CollaborativeOrder, toCart index: Int, cause: String,
+    because reason: String? = nil,
+    at now: Timestamp, _ change: (inout PlacedOrder) -> Void
   ) {
+    carts[index].state = state
+    carts[index].touch(at: now)
+    pending.changedCarts.insert(carts[index].id)
     var cancelled: [(order: PlacedOrder, payer: ParticipantID?)] = []
-    for old in orders where old.collaborativeOrder == changed.collaborativeOrder {
-      var order = old.id == changed.id ? changed : old
+    for old in orders where old.collaborativeOrder == carts[index].id {
+      var order = old
+      change(&order)
       order.follow(amendment, of: state)
       guard order != old else { continue }
       order.touch(at: now)
       replace(order, .details)
       if order.status == .cancelled {
         cancelled.append((order, payer(of: order)))
-      } else if order.items.isEmpty, order.total == .zero {
+      } else if let reason, order.items.isEmpty, order.total == .zero {
         order.withdraw(because: reason, at: now)
         replace(order, .status)
       }
     }
-    reprice(at: now) { bill in
+    reprice(carts[index].id, at: now) { bill in
       // A cancelled order is taken off the bill with its total, so it must be taken off anew.
       for (order, payer) in cancelled { bill.restore(order: order, of: payer, at: now) }
-      bill.reprice(by: amendment.shares, cause: "\(changed.id)/changed/\(changed.changes.count)", at: now)
+      bill.reprice(by: amendment.shares, cause: cause, at: now)
       for (order, payer) in cancelled { bill.waive(order: order, of: payer, at: now) }
     }
   }
 
   // MARK: What all changes share
+
+  /// Changes the details of all its orders.
+  mutating func changeOrders(at now: Timestamp, _ change: (inout PlacedOrder) -> Void) {
+    for old in orders {
+      var order = old
+      change(&order)
+      guard order != old else { continue }
+      order.touch(at: now)
+      replace(order, .details)
+    }
+  }
 
   private mutating func replace(_ order: PlacedOrder, _ change: OrderChange) {
     orders = orders.map { $0.id == order.id ? order : $0 }
@@ -131,11 +151,19 @@ extension Sale {
 
   /// Lets the bill and the invoices follow the orders.
   ///
-  /// - Parameter change: for the bill of a single cart. That of a sitting follows from its rounds.
-  private mutating func reprice(at now: Timestamp, refundDelay: Duration = .zero, _ change: (inout OrderBill) -> Void) {
+  /// - Parameters:
+  ///   - cart: the id of the one that has changed.
+  ///   - change: for the bill of a single cart. That of a sitting follows from its rounds.
+  private mutating func reprice(
+    _ cart: String?, at now: Timestamp, refundDelay: Duration = .zero, _ change: (inout OrderBill) -> Void
+  ) {
     requestInvoice(.correct)
-    guard sitting == nil else { return divide(at: now, refundDelay: refundDelay) }
-    changeBill(at: now, refundDelay: refundDelay, change)
+    guard sitting == nil else { return divide(after: cart, at: now, refundDelay: refundDelay) }
+    let isCancelled = orders.allSatisfy { $0.status == .cancelled }
+    changeBill(at: now, refundDelay: refundDelay) { bill in
+      bill.setTipsCancelled(isCancelled, at: now)
+      change(&bill)
+    }
   }
 }
 

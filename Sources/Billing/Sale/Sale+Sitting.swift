@@ -15,7 +15,7 @@ extension Sale {
     let placed = Dictionary(grouping: orders, by: \.collaborativeOrder)
     return zip(sitting.rounds, carts).compactMap { round, cart in
       cart.state.map {
-        PlacedRound(order: cart, state: $0, placed: placed[cart.id] ?? [], isTakenByStaff: round.isTakenByStaff)
+        PlacedRound(round, order: cart, state: $0, placed: placed[cart.id] ?? [])
       }
     }
   }
@@ -60,16 +60,21 @@ extension Sale {
 
   /// Puts a final cart on the sitting's bill, and gives it to the kitchen.
   ///
-  /// - Parameter takesPayments: whether the restaurant does.
-  package mutating func addRound(_ cart: CollaborativeOrderRecord, takesPayments: Bool, at now: Timestamp) {
+  /// - Parameters:
+  ///   - takesPayments: whether the restaurant does.
+  ///   - isShared: whether the guests share the lines of `ParticipantID.table`.
+  package mutating func addRound(
+    _ cart: CollaborativeOrderRecord, takesPayments: Bool, isShared: Bool = false, at now: Timestamp
+  ) {
     guard sitting != nil else { return }
+    let sharers = isShared ? sittingView?.stayingGuests : nil
     changeSitting { sitting in
-      sitting.add(Sitting.Round(order: cart.id, isTakenByStaff: cart.isOfCounter), at: now)
+      sitting.add(Sitting.Round(order: cart.id, isTakenByStaff: cart.isOfCounter, sharedBy: sharers), at: now)
       if takesPayments, cart.state?.total ?? .zero > .zero { sitting.hasBill = true }
     }
     carts.append(cart)
     pending.placesOrders = true
-    divide(at: now)
+    divide(after: cart.id, at: now)
   }
 
   /// - Throws: `split_fixed`.
@@ -82,18 +87,24 @@ extension Sale {
   }
 
   /// Makes the bill ask for the current shares of the rounds.
-  mutating func divide(at now: Timestamp, refundDelay: Duration = .zero, compactsLedger: Bool = false) {
+  ///
+  /// - Parameter cart: the id of the round that is new or has changed.
+  mutating func divide(
+    after cart: String? = nil, at now: Timestamp, refundDelay: Duration = .zero, compactsLedger: Bool = false
+  ) {
     guard let view = sittingView else { return }
-    let rounds = view.rounds
+    if !view.isSplitFixed { changeSitting { $0.shareRounds(among: view.rounds.presentGuests) } }
+    let (rounds, round) = (rounds, carts.firstIndex { $0.id == cart })
     changeSitting { if !view.isSplitFixed { $0.division.divide(rounds) } }
     guard let sitting, sitting.hasBill, let host = rounds.guests.first ?? rounds.people.first else { return }
     var bill = bill ?? OrderBill(of: sitting, in: rounds.currency, host: host, at: now)
     let shares = sitting.division.shares(of: rounds)
+    bill.setTipsCancelled(rounds.allSatisfy(\.isCancelled), at: now)
     // One by one, so that the bill lists people in the order in which they came.
     for person in rounds.people {
       let difference = (shares[person] ?? .zero) - bill.due(of: person)
       guard difference != .zero else { continue }
-      bill.reprice(by: [person: difference], cause: "\(bill.id)/divided/\(bill.entries.count)", at: now)
+      bill.reprice(person, by: difference, inRound: round, at: now)
     }
     if compactsLedger { bill.compactLedger(at: now) }
     applyBill(bill, at: now, refundDelay: refundDelay)

@@ -40,9 +40,8 @@ package struct Division: Equatable, Sendable {
       parts = costs.reduce(into: [:]) { $0.merge($1, uniquingKeysWith: +) }
       return
     case .equal:
-      // A round that staff have taken adds nobody to the party. Those of a cancelled one may have left.
-      let served = rounds.filter { !$0.isCancelled }.guests
-      let guests = Set(served.isEmpty ? rounds.guests : served)
+      // A round that staff have taken adds nobody to the party.
+      let guests = Set(rounds.presentGuests)
       weights = people.map { guests.contains($0) ? 1 : 0 }
     case .percentage(let numbers), .shares(let numbers): weights = people.map { Int64(numbers[$0] ?? 0) }
     }

@@ -7,15 +7,16 @@ package struct PlacedRound: Sendable {
   package let state: CollaborativeOrder
   /// Empty until the sale that has added the round is saved.
   package let placed: [PlacedOrder]
-  package internal(set) var isTakenByStaff = false
+  package let isTakenByStaff: Bool
+  package let sharedBy: [ParticipantID]
 
   package init(
-    order: CollaborativeOrderRecord, state: CollaborativeOrder, placed: [PlacedOrder], isTakenByStaff: Bool = false
+    _ round: Sitting.Round, order: CollaborativeOrderRecord, state: CollaborativeOrder, placed: [PlacedOrder]
   ) {
     self.order = order
     self.state = state
     self.placed = placed
-    self.isTakenByStaff = isTakenByStaff
+    (isTakenByStaff, sharedBy) = (round.isTakenByStaff, round.sharedBy ?? [])
   }
 
   package var isCancelled: Bool { !placed.isEmpty && placed.allSatisfy { $0.status == .cancelled } }
@@ -25,7 +26,9 @@ package struct PlacedRound: Sendable {
     guard !isCancelled else { return [:] }
     let cancelled = placed.filter { $0.status == .cancelled }.compactMap { state.share(of: $0)?.participant }
     let left = (state.shares ?? []).filter { !cancelled.contains($0.participant) }
-    return Dictionary(left.map { ($0.participant, $0.amount) }, uniquingKeysWith: +)
+    var shares = Dictionary(left.map { ($0.participant, $0.amount) }, uniquingKeysWith: +)
+    guard !sharedBy.isEmpty, let common = shares.updateValue(.zero, forKey: .table) else { return shares }
+    return shares.merging(zip(sharedBy, Apportionment.divide(common, by: sharedBy.map { _ in 1 })), uniquingKeysWith: +)
   }
 
   package var total: Money { shares.values.reduce(.zero, +) }
@@ -40,7 +43,9 @@ package struct PlacedRound: Sendable {
   var itemizedShares: [ParticipantID: Money] {
     guard state.split != .itemized else { return shares }
     let (people, items) = (state.participants.map(\.id), items)
-    let costs = people.map { person in items.reduce(0) { eater(of: $1) == person ? $0 + $1.total.minorUnits : $0 } }
+    let costs = people.map { person in
+      items.filter { eater(of: $0) == person }.reduce(Money.zero) { $0 + $1.total + state.classTax(on: $1) }.minorUnits
+    }
     guard costs.contains(where: { $0 > 0 }) else { return shares }
     return Dictionary(zip(people, Apportionment.divide(total, by: costs)), uniquingKeysWith: +)
   }
@@ -55,11 +60,17 @@ extension [PlacedRound] {
   /// Everybody who took part in one of them, in the order in which they came.
   package var people: [ParticipantID] {
     var seen: Set<ParticipantID> = []
-    return flatMap { $0.state.participants.map(\.id) }.filter { seen.insert($0).inserted }
+    return flatMap { $0.state.participants.map(\.id) + $0.sharedBy }.filter { seen.insert($0).inserted }
   }
 
   /// The same without staff.
   package var guests: [ParticipantID] { filter { !$0.isTakenByStaff }.people }
+
+  /// Those of a cancelled round may have left.
+  var presentGuests: [ParticipantID] {
+    let served = filter { !$0.isCancelled }.guests
+    return served.isEmpty ? guests : served
+  }
 
   /// What people were called last.
   package var names: [ParticipantID: String] {
@@ -81,4 +92,9 @@ extension [PlacedRound] {
     }
     return sum
   }
+}
+
+extension ParticipantID {
+  /// Has what staff add for nobody in particular.
+  package static let table = ParticipantID("counter")
 }

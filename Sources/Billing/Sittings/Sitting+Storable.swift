@@ -5,10 +5,14 @@ extension Sitting.Round: StorableObject {
   package func writeFields(to writer: inout JSONWriter) {
     writer.field("order", order)
     if isTakenByStaff { writer.field("byStaff", true) }
+    writer.field("sharedBy", sharedBy)
+    if isBeforeMerge { writer.field("beforeMerge", true) }
   }
 
   package static func read(from object: inout StoredObject) throws(JSONError) -> Sitting.Round {
-    try Sitting.Round(order: object.required("order"), isTakenByStaff: object.optional("byStaff") ?? false)
+    try Sitting.Round(
+      order: object.required("order"), isTakenByStaff: object.optional("byStaff") ?? false,
+      sharedBy: object.optional("sharedBy"), isBeforeMerge: object.optional("beforeMerge") ?? false)
   }
 }
 

@@ -1,3 +1,4 @@
+import Ordering
 package import RecordTypes
 package import RoomCore
 
@@ -8,7 +9,7 @@ package import RoomCore
 package struct Sitting: Versioned, Equatable, Sendable {
   package enum Ending: String, Sendable, CaseIterable {
     case paid
-    /// Staff have cleared the table, or withdrawn its code.
+    /// Staff have cleared the table, withdrawn its code, or merged it into another.
     case cleared
     /// Nothing has happened for so long that the party must have gone.
     case left
@@ -19,12 +20,17 @@ package struct Sitting: Versioned, Equatable, Sendable {
     /// The id of its collaborative order.
     package let order: String
     package let isTakenByStaff: Bool
+    /// The guests who share what staff have added for the whole table. Without any, that is paid at the till. Nil in guests'
+    /// rounds and those of earlier releases.
+    var sharedBy: [ParticipantID]?
+    /// Who comes with another table does not share it.
+    var isBeforeMerge = false
   }
 
   /// The first room. Its name is also the id of the bill.
   package let id: RoomID
   package let tenant: TenantID
-  package let table: String
+  package internal(set) var table: String
   /// False where each round is paid by itself. The sitting then only says that staff have opened the table.
   package let hasRounds: Bool
   package let isOpenedByStaff: Bool
@@ -38,6 +44,8 @@ package struct Sitting: Versioned, Equatable, Sendable {
   package internal(set) var activeAt: Timestamp
   package internal(set) var ending: Ending?
   package internal(set) var endedAt: Timestamp?
+  /// The sitting that has got its rounds.
+  package internal(set) var mergedInto: RoomID?
   package let createdAt: Timestamp
   package var updatedAt: Timestamp
   package var version: Int64 = 1
@@ -45,7 +53,8 @@ package struct Sitting: Versioned, Equatable, Sendable {
   package init(
     id: RoomID, tenant: TenantID, table: String, hasRounds: Bool, isOpenedByStaff: Bool, roomCount: Int = 1,
     rounds: [Round] = [], division: Division = Division(), hasBill: Bool = false, billRequestedAt: Timestamp? = nil,
-    activeAt: Timestamp, ending: Ending? = nil, endedAt: Timestamp? = nil, createdAt: Timestamp, updatedAt: Timestamp,
+    activeAt: Timestamp, ending: Ending? = nil, endedAt: Timestamp? = nil, mergedInto: RoomID? = nil,
+    createdAt: Timestamp, updatedAt: Timestamp,
     version: Int64 = 1
   ) {
     self.id = id
@@ -61,6 +70,7 @@ package struct Sitting: Versioned, Equatable, Sendable {
     self.activeAt = activeAt
     self.ending = ending
     self.endedAt = endedAt
+    self.mergedInto = mergedInto
     self.createdAt = createdAt
     self.updatedAt = updatedAt
     self.version = version
@@ -88,6 +98,18 @@ package struct Sitting: Versioned, Equatable, Sendable {
     rounds.append(round)
     billRequestedAt = nil
     noteActivity(at: now)
+  }
+
+  /// Guests who order later share what the table had before, unless the party has agreed on amounts.
+  mutating func shareRounds(among guests: [ParticipantID]) {
+    if case .custom? = division.split { return }
+    for index in rounds.indices where rounds[index].sharedBy != nil && !rounds[index].isBeforeMerge {
+      rounds[index].sharedBy = guests
+    }
+  }
+
+  package mutating func renameGuests(_ rename: (ParticipantID) -> ParticipantID) {
+    for index in rounds.indices { rounds[index].sharedBy = rounds[index].sharedBy?.map(rename) }
   }
 
   package mutating func reopen() { (ending, endedAt) = (nil, nil) }

@@ -16,6 +16,24 @@ package struct SittingView: Sendable {
 
   package var shares: [ParticipantID: Money] { sitting.division.shares(of: rounds) }
 
+  /// Those of the rounds, and who has only paid for them.
+  package var people: [ParticipantID] {
+    let seated = rounds.people
+    return seated + (bill?.people.filter { !seated.contains($0) } ?? [])
+  }
+
+  /// Who shares a new round for the whole table. Those who have paid, or were paid for, may have left.
+  var stayingGuests: [ParticipantID] {
+    let guests = rounds.presentGuests
+    guard let bill else { return guests }
+    let payers = bill.coverers.merging(sitting.division.payers) { $1 }
+    let staying = guests.filter { guest in
+      let payer = payers[guest] ?? guest
+      return bill.owed(by: guest) > .zero || bill.owed(by: payer) > .zero || bill.paid(by: payer) == .zero
+    }
+    return staying.isEmpty ? guests : staying
+  }
+
   package var roundCount: Int { rounds.count }
   package var total: Money { rounds.total }
   package var currency: Currency { rounds.currency }
@@ -35,6 +53,6 @@ package struct SittingView: Sendable {
   ///
   /// - Parameter person: nil in open mode, if the caller has not said who they are.
   package func isOpen(to person: ParticipantID?) -> Bool {
-    sitting.isOpen || !rounds.isEmpty && person.map { rounds.people.contains($0) } != false
+    sitting.isOpen || !rounds.isEmpty && person.map { people.contains($0) } != false
   }
 }

@@ -1,0 +1,97 @@
+import Ordering
+package import RoomCore
+
+/// A part of one guest's share that another has taken over.
+struct Cover {
+  let guest: ParticipantID
+  let payer: ParticipantID
+  /// Negative if it was given back.
+  var amount: Money
+}
+
+/// Two guests can cover each other, so the direction of an entry does not say whose share it is. Its cause does: `{bill}/cover/…`
+/// takes a share over, as does `{bill}/compacted/…` in a compacted ledger. Any other gives it back.
+extension OrderBill {
+  /// Takes over unpaid shares.
+  ///
+  /// - Parameters:
+  ///   - person: nil for everybody's.
+  ///   - payer: nil for the host. Others may only cover at a table.
+  package mutating func cover(_ person: ParticipantID? = nil, by payer: ParticipantID? = nil, at now: Timestamp) {
+    let payer = payer ?? host
+    for other in people where other != payer && (person == nil || person == other) {
+      dropUnpaidTip(of: other, at: now)
+      // What the other has taken over and not paid moves directly, so that covers never form a chain.
+      for cover in covers(in: debtEntries(of: other)) where cover.payer == other {
+        let amount = min(cover.amount, owed(by: other))
+        uncover(amount, of: cover, "\(id)/uncover/moved/\(entries.count)", at: now)
+        post(
+          .cover, "\(id)/cover/moved/\(entries.count)", amount, from: .person(cover.guest), to: .person(payer), at: now)
+      }
+      post(
+        .cover, "\(id)/cover/\(version)/\(other)", owed(by: other), from: .person(other), to: .person(payer), at: now)
+    }
+  }
+
+  mutating func uncover(_ amount: Money, of cover: Cover, _ cause: String, at now: Timestamp) {
+    post(.cover, cause, amount, from: .person(cover.payer), to: .person(cover.guest), at: now)
+  }
+
+  /// Those that stand, oldest first, one for each guest and payer.
+  var covers: [Cover] { covers(in: entries.indices) }
+
+  private func covers(in range: Range<Int>) -> [Cover] {
+    var sums: [Cover] = []
+    for cover in range.lazy.compactMap({ self.postedCover(at: $0) }) {
+      let same = sums.firstIndex { $0.guest == cover.guest && $0.payer == cover.payer }
+      if let same { sums[same].amount += cover.amount } else { sums.append(cover) }
+    }
+    return sums.filter { $0.amount > .zero }
+  }
+
+  /// Nil unless this entry is the second of a cover's two.
+  func postedCover(at index: Int) -> Cover? {
+    let entry = entries[index]
+    guard entry.kind == .cover, entry.amount < .zero, index > 0, case .person(let from) = entry.account,
+      case .person(let to) = entries[index - 1].account
+    else { return nil }
+    let isTaken = ["cover", "compacted"].contains { entry.cause.hasPrefix("\(id)/\($0)/") }
+    return isTaken
+      ? Cover(guest: from, payer: to, amount: .zero - entry.amount)
+      : Cover(guest: to, payer: from, amount: entry.amount)
+  }
+
+  /// Who has taken over each guest's share.
+  package var coverers: [ParticipantID: ParticipantID] { Dictionary(covers.map { ($0.guest, $0.payer) }) { $1 } }
+
+  /// How much of the payer's share is this guest's.
+  func covered(for guest: ParticipantID, by payer: ParticipantID) -> Money {
+    covers.first { $0.guest == guest && $0.payer == payer }.map(rest) ?? .zero
+  }
+
+  /// Without what was cancelled with the guest's order.
+  func rest(of cover: Cover) -> Money {
+    let mark = Self.mark(for: cover.guest)
+    return max(.zero, cover.amount + sum { $0.account == .person(cover.payer) && $0.cause.hasSuffix(mark) })
+  }
+
+  /// Ends the cause of a change to the host's share that is about another participant's order.
+  static func mark(for person: ParticipantID) -> String { "/for/\(person)" }
+
+  /// Whether money from this participant would count. Otherwise it would only be sent back.
+  package func needsMoney(from person: ParticipantID) -> Bool {
+    owed(by: person) > .zero
+      || covers.contains { $0.guest == person && rest(of: $0) > .zero && owed(by: $0.payer) > .zero }
+  }
+
+  /// Gives back what others have taken over beyond a guest's share.
+  mutating func trimCovers(of guest: ParticipantID, cause: String, at now: Timestamp) {
+    let all = covers
+    let forOthers = all.reduce(Money.zero) { $1.payer == guest ? $0 + $1.amount : $0 }
+    for cover in all.reversed() where cover.guest == guest {
+      let back = min(forOthers - share(of: guest), rest(of: cover), share(of: cover.payer))
+      uncover(back, of: cover, "\(cause)/uncover/\(entries.count)", at: now)
+    }
+  }
+
+}

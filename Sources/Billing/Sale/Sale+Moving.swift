@@ -1,0 +1,59 @@
+import Ordering
+package import RecordTypes
+package import RoomCore
+
+/// A party changes tables. Its rooms keep their names.
+extension Sale {
+  /// The kitchen's tickets follow.
+  package mutating func move(to table: String, at now: Timestamp) {
+    changeSitting { sitting in
+      sitting.table = table
+      sitting.noteActivity(at: now)
+    }
+    let id = id
+    changeOrders(at: now) { ($0.sitting, $0.tableName) = (id, table) }
+    // The bill's event has the table.
+    bill?.touch(at: now)
+  }
+
+  /// Whether money has moved or may be on its way, so that its bill must stay.
+  package var hasPayments: Bool {
+    guard let bill else { return false }
+    return bill.hasMovedMoney || bill.payments.contains { $0.method != .cash }
+  }
+
+  /// Takes over the rounds of another sitting, which ends. The other's bill is cancelled, and must then be deleted.
+  ///
+  /// - Parameter other: has neither payments nor invoices.
+  /// - Throws: `limit_exceeded`, `invalid_transition`.
+  package mutating func merge(_ other: inout Sale, at now: Timestamp) throws(RecordRejection) {
+    guard let own = sitting, let theirs = other.sitting, own.hasRounds, theirs.hasRounds,
+      Set((orders + other.orders).map(\.currency)).count <= 1
+    else {
+      throw RecordRejection(.invalidTransition, "only tables that pay at the end, in one currency, can be merged")
+    }
+    guard own.rounds.count + theirs.rounds.count <= Sitting.maxRounds else {
+      throw RecordRejection(.limitExceeded, "a sitting has at most \(Sitting.maxRounds) rounds")
+    }
+    let isSplitFixed = sittingView?.isSplitFixed == true
+    changeSitting { sitting in
+      // A split among one party would leave the other out.
+      if !isSplitFixed { sitting.division.split = nil }
+      sitting.roomCount += theirs.roomCount
+      sitting.hasBill = own.hasBill || theirs.hasBill
+      for index in sitting.rounds.indices { sitting.rounds[index].isBeforeMerge = true }
+    }
+    orders += other.orders
+    // One by one, so that the ledger has each round's dues.
+    for (var round, cart) in zip(theirs.rounds, other.carts) {
+      round.isBeforeMerge = true
+      changeSitting { $0.add(round, at: now) }
+      carts.append(cart)
+      divide(after: cart.id, at: now)
+    }
+    other.orders = []
+    other.changeBill(at: now) { $0.cancel(at: now) }
+    other.changeSitting { ($0.rounds, $0.division, $0.hasBill, $0.mergedInto) = ([], Division(), false, own.id) }
+    other.endSitting(as: .cleared, at: now)
+  }
+}
