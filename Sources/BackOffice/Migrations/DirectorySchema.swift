@@ -330,5 +330,15 @@ package enum DirectorySchema {
         ALTER TABLE voice_conversations ADD COLUMN address text;
         ALTER TABLE voice_conversations ADD COLUMN is_evicted int8 NOT NULL DEFAULT 0;
         """),
+    // `buyer` is JSON. Rollups are a cache, and lack the reconciliation.
+    RecordMigration(
+      number: 32,
+      sql: """
+        ALTER TABLE sittings ADD COLUMN merged_into text;
+        ALTER TABLE orders ADD COLUMN discount_reason text;
+        ALTER TABLE orders ADD COLUMN buyer text;
+        ALTER TABLE invoices ADD COLUMN buyer text;
+        DELETE FROM sales_rollups;
+        """),
   ]
 }

@@ -66,7 +66,8 @@ extension RecordTransaction {
       String.self,
       """
       SELECT id FROM orders WHERE tenant = $1 AND status IN (\(statuses)) AND created_at >= $2 AND created_at < $4
-        AND (items LIKE $3 OR session_id LIKE $3 OR contact LIKE $3 OR changes LIKE $3 OR reason LIKE $3)
+        AND (items LIKE $3 OR session_id LIKE $3 OR contact LIKE $3 OR changes LIKE $3 OR reason LIKE $3
+          OR discount_reason LIKE $3)
       """, tenant, since, pattern, until)
     traces.collaborativeOrders = try values(
       String.self,

@@ -22,13 +22,15 @@ struct FollowedRooms<Follower> {
     /// Nil until the room was asked, and while it has neither an order nor a sitting.
     var tenant: TenantID?
     var fixed: RoomRecords?
+    /// Its own, and those of the tables that its table was merged with.
+    var audiences: Set<Audience> = []
   }
 
   private struct Tenant {
     var isOpen = false
     var rooms: [Audience: Set<RoomID>] = [:]
 
-    var all: [RoomID] { rooms.values.flatMap(\.self) }
+    var all: [RoomID] { Array(Set(rooms.values.joined())) }
   }
 
   private let mostAtOnce: Int
@@ -139,6 +141,14 @@ struct FollowedRooms<Follower> {
     return isOpen(records.tenant)
   }
 
+  /// With a new audience the room is read again, because it may have missed an event.
+  mutating func subscribe(_ room: RoomID, to audiences: Set<Audience>) {
+    guard let known = rooms[room], let tenant = known.tenant, !audiences.isSubset(of: known.audiences) else { return }
+    rooms[room]?.audiences.formUnion(audiences)
+    for audience in audiences { tenants[tenant]?.rooms[audience, default: []].insert(room) }
+    outdate(room)
+  }
+
   /// Lets another room be read meanwhile. This one may be waiting for an owner.
   mutating func noteSlow(_ room: RoomID) {
     if beingRead.contains(room) { slow.insert(room) }
@@ -152,11 +162,14 @@ struct FollowedRooms<Follower> {
 
   private mutating func move(_ room: RoomID, to tenant: TenantID?) {
     let audience = Audience(room)
-    if let old = rooms[room]?.tenant {
-      tenants[old]?.rooms[audience]?.remove(room)
-      if tenants[old]?.rooms[audience]?.isEmpty == true { tenants[old]?.rooms[audience] = nil }
+    if let known = rooms[room], let old = known.tenant {
+      for audience in known.audiences {
+        tenants[old]?.rooms[audience]?.remove(room)
+        if tenants[old]?.rooms[audience]?.isEmpty == true { tenants[old]?.rooms[audience] = nil }
+      }
     }
     rooms[room]?.tenant = tenant
+    rooms[room]?.audiences = [audience]
     guard let tenant else { return }
     if tenants[tenant] == nil { newTenants.append(tenant) }
     tenants[tenant, default: Tenant()].rooms[audience, default: []].insert(room)

@@ -150,6 +150,7 @@ final class Followers: Sendable {
       return JSONWriter.object { $0.progress(progress, for: follower.reader, qr: QRCode.svg) }
     }
     state.withLock { state in
+      state.subscribe(room, to: progress.audiences)
       guard state.isOpen(records.tenant) else { return }
       for (follower, text) in zip(followers, texts) { Self.tell(follower, text, in: room) }
     }

@@ -63,7 +63,7 @@ extension Problem {
         409
       case .tooManyOrders, .tooManyCircles, .tooManyInvitations, .tooManyRecordings: 409
       case .typeNotOffered, .outsideArea, .timeUnavailable, .timeFull, .restaurantClosed, .ordersPaused: 409
-      case .tableClosed, .splitFixed, .sittingEnded: 409
+      case .tableClosed, .tableOccupied, .splitFixed, .sittingEnded, .upgradePending: 409
       case .providerUnavailable: 503
       case .notAPicture, .unsupportedPicture, .damagedPicture, .tooManyPixels: 422
       case .pictureTooLarge: 413

@@ -40,6 +40,8 @@ extension JSONWriter {
     money("total", bill.people.reduce(.zero) { $0 + bill.share(of: $1) }, currency)
     money("owed", bill.owed, currency)
     if bill.writtenOff > .zero { money("writtenOff", bill.writtenOff, currency) }
+    if shown.isFree { field("isFree", true) }
+    if shown.cashRounding > .zero { money("cashRounding", shown.cashRounding, currency) }
     field("isPlaced", bill.placedAt != nil)
     field("kitchenBegins", bill.terms.start.rawValue)
     field("unpaid", bill.terms.unpaid.rawValue)
@@ -49,6 +51,7 @@ extension JSONWriter {
     if let time = bill.dueAt ?? shown.endsAt { field("dueAt", time.millis) }
     field("hasDeadline", bill.dueAt != nil && reader.hasDeadline(in: bill))
     array("ways", shown.ways) { $0.string($1.rawValue) }
+    let (coverers, hasTips) = (bill.coverers, bill.tips > .zero)
     objects("shares", bill.people) { writer, person in
       writer.field("participantId", person.value)
       writer.field("participantName", shown.name(of: person))
@@ -56,7 +59,8 @@ extension JSONWriter {
       writer.money("paid", bill.paid(by: person), currency)
       writer.money("refunded", bill.refunded(to: person), currency)
       writer.money("owed", bill.owed(by: person), currency)
-      writer.field("coveredBy", bill.coverer(of: person)?.value)
+      writer.field("coveredBy", coverers[person])
+      if hasTips { writer.money("tip", bill.tip(of: person), currency) }
     }
     objects("payments", bill.payments.filter { reader.sees($0.participant) }) { writer, payment in
       writer.payment(payment, in: bill, qr: qr)
@@ -116,6 +120,8 @@ extension JSONWriter {
     field("participantId", payment.participant.value)
     field("way", payment.method.rawValue)
     money("amount", payment.amount, bill.currency)
+    let rounding = payment.method == .cash ? bill.rounding(of: payment) : .zero
+    if rounding != .zero { money("rounding", rounding, bill.currency) }
     field("status", payment.status.rawValue)
     if payment.status == .open, let url = payment.url {
       field("url", url)
@@ -134,7 +140,7 @@ extension BillView {
       if let guest = round.state.participants.first(where: { $0.id == person }) { return guest.name }
     }
     return order.state?.shares?.first { $0.participant == person }?.name
-      ?? order.state?.participants.first { $0.id == person }?.name
+      ?? order.state?.participants.first { $0.id == person }?.name ?? (rounds.isEmpty ? nil : Redaction.guest)
   }
 }
 
@@ -159,6 +165,19 @@ package struct BillRequest: RecordRequest, Equatable {
   }
 }
 
+/// `{amount, participantId?}`
+package struct TipRequest: RecordRequest, Equatable {
+  package static let isStrict = true
+
+  package let amount: DecimalNumber
+  package let participant: ParticipantID?
+
+  package init(from body: inout InputObject) throws(WireError) {
+    amount = try body.required("amount")
+    participant = try body.optional("participantId", emptyIsAbsent: true)
+  }
+}
+
 /// `{amount?}`: what staff have seen of a refund or a bill; missing: whatever it is.
 package struct SeenAmount: RecordRequest, Equatable {
   package let amount: DecimalNumber?
@@ -179,23 +198,20 @@ package struct EndedTask: RecordRequest, Equatable {
   }
 }
 
-/// `{participantId or all, method, amount?}`
+/// `{participantId or all, method, amount?, part?, tip?}`
 package struct TakenMoney: RecordRequest, Equatable {
-  /// Nil: everybody.
-  package let participant: ParticipantID?
-  package let method: PaymentMethod
-  /// What staff have taken; nil: whatever is owed.
-  package let amount: DecimalNumber?
+  package let payment: TillPayment
 
   package init(from body: inout InputObject) throws(WireError) {
     let isAll: Bool = try body.optional("all") ?? false
-    participant = try body.optional("participantId")
+    let participant: ParticipantID? = try body.optional("participantId")
     guard isAll == (participant == nil) else {
       throw WireError(.invalidMessage, isAll ? "participantId must be left out with all" : "participantId is missing")
     }
-    method = try body.required("method")
-    amount = try body.optional("amount", emptyIsAbsent: true)
-    guard !method.hasProvider else {
+    payment = try TillPayment(
+      from: participant, in: body.required("method"), seen: body.optional("amount", emptyIsAbsent: true),
+      part: body.optional("part"), tip: body.optional("tip"))
+    guard !payment.method.hasProvider else {
       throw WireError(.invalidMessage, "method must be 'cash', 'card' or 'upi'")
     }
   }

@@ -1,4 +1,5 @@
 package import Billing
+import Ordering
 import RecordCore
 import RecordTypes
 import RoomCore
@@ -44,6 +45,21 @@ extension RecordTransaction {
     )
   }
 
+  /// The entries of some bills, in any order.
+  ///
+  /// - Parameter condition: on the ledger's columns.
+  package func entries(ofBills ids: some Sequence<String>, where condition: String) throws -> [String: [LedgerEntry]] {
+    let rows = try select(
+      LedgerRow.self, "WHERE bill \(indexedIn(RowList.select("$1", "wanted text"))) AND (\(condition))",
+      RowList(ids.map { [$0] }).text)
+    return Dictionary(grouping: rows, by: \.bill).mapValues { $0.map(\.entry) }
+  }
+
+  func badDebts(ofBills ids: Set<String>) throws -> [String: Money] {
+    let corrections = try entries(ofBills: ids, where: "account = 'sales' AND kind = 'correction'")
+    return Dictionary(uniqueKeysWithValues: corrections.map { ($0, $1.badDebt(of: $0)) })
+  }
+
   /// Writes what differs from the stored bill.
   ///
   /// - Parameter old: the stored one; nil if it is new.
@@ -63,6 +79,12 @@ extension RecordTransaction {
     }
   }
 
+  /// For a bill in which no money has moved.
+  func deleteBill(_ id: String) throws {
+    for table in ["ledger", "payments"] { try run("DELETE FROM \(table) WHERE bill = $1", id) }
+    try run("DELETE FROM bills WHERE id = $1", id)
+  }
+
   /// Replaces a customer's number in the participants' ids of an order that began without the records.
   package func rewriteBill(_ order: String, from old: String, to new: String) throws {
     let id = try sitting(ofRound: order)?.id.name ?? order
@@ -74,6 +96,10 @@ extension RecordTransaction {
       "UPDATE refunds SET participant = replace(participant, $2, $3) WHERE bill = $1",
     ] {
       try run(sql, id, old, new)
+    }
+    if var sitting = try sitting(ofRound: order) {
+      sitting.renameGuests { ParticipantID($0.value.replacing(old, with: new)) }
+      try update(sitting)
     }
   }
 

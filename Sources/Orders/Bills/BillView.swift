@@ -1,4 +1,5 @@
 package import Billing
+import Ordering
 package import RecordTypes
 import RoomCore
 import Store
@@ -15,6 +16,13 @@ package struct BillView: Sendable {
   /// When its sitting ends unless something happens.
   var endsAt: Timestamp?
   var table: String?
+  var cashRounding = Money.zero
+
+  /// Whether nobody has to pay because all is on the house, and not because it was cancelled.
+  var isFree: Bool {
+    guard bill.status == .cancelled else { return false }
+    return rounds.isEmpty ? order.state?.total == .zero : rounds.total == .zero && !rounds.allSatisfy(\.isCancelled)
+  }
 }
 
 extension RecordTransaction {
@@ -30,10 +38,12 @@ extension RecordTransaction {
     guard let cart = try cart ?? sitting?.rounds.first?.order ?? collaborativeOrder(bill.tenant, bill.id) else {
       throw StoreError.corrupt("the order of bill \(bill.id) is missing")
     }
+    let settings = try paymentSettings(of: bill.tenant)
     return BillView(
-      bill: bill, order: cart, ways: try paymentSettings(of: bill.tenant).ways, rounds: sitting?.rounds ?? [],
+      bill: bill, order: cart, ways: settings.ways, rounds: sitting?.rounds ?? [],
       endsAt: bill.status == .open ? sitting?.sitting.endsAt : nil,
-      table: try sitting?.sitting.table ?? tableName(of: bill.room, tenant: bill.tenant))
+      table: try sitting?.sitting.table ?? tableName(of: bill.room, tenant: bill.tenant),
+      cashRounding: settings.cashRounding?.money(in: bill.currency) ?? .zero)
   }
 
   func expectBillView(_ tenant: TenantID, _ id: String) throws {

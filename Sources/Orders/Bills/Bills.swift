@@ -1,4 +1,5 @@
 package import Billing
+package import JSONText
 package import Ordering
 package import RecordCore
 import RecordTypes
@@ -15,8 +16,77 @@ extension BillService {
     _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil, as action: StaffAction? = nil,
     _ change: @escaping @Sendable (inout OrderBill, Timestamp) throws -> Void
   ) async throws -> BillView {
-    try await changeSale(tenant, id, by: staff, as: action) { sale, now in
+    try await changeSale(tenant, id, by: staff, as: action) { _, sale, now in
       try sale.changeBill(at: now) { try change(&$0, now) }
+    }
+  }
+
+  /// Books money that staff have taken.
+  ///
+  /// - Throws: `bill_not_found`, `upgrade_pending`, and what `OrderBill.take` throws.
+  package func take(
+    _ tenant: TenantID, _ id: String, _ payment: TillPayment, as paymentID: String, by staff: StaffMember? = nil
+  ) async throws -> BillView {
+    let action = StaffAction(.paymentTaken, id, payment.method.rawValue)
+    return try await changeSale(tenant, id, by: staff, as: action) { records, sale, now in
+      if payment.tip != nil { try records.require(.tableService) }
+      let step = try records.paymentSettings(of: tenant).cashRounding?.money(in: sale.requireBill().currency)
+      try sale.changeBill(at: now) { try $0.take(payment, id: paymentID, cashStep: step ?? .zero, at: now) }
+    }
+  }
+
+  /// - Throws: what `OrderBill.writeOff` throws.
+  package func writeOff(_ tenant: TenantID, _ id: String, _ amount: DecimalNumber?, by staff: StaffMember? = nil)
+    async throws -> BillView
+  {
+    try await changeSale(tenant, id, by: staff, as: StaffAction(.billWrittenOff, id)) { records, sale, now in
+      try sale.changeBill(at: now) { try $0.writeOff(amount, lowersSales: !records.supports(.tableService), at: now) }
+    }
+  }
+
+  /// Lets the host, or at a table anybody of the party, take over unpaid shares.
+  ///
+  /// - Parameter guest: nil for everybody's.
+  /// - Throws: `not_owner`, `upgrade_pending`.
+  package func cover(_ tenant: TenantID, _ id: String, _ guest: ParticipantID?, by payer: ParticipantID) async throws
+    -> BillView
+  {
+    try await changeSale(tenant, id) { records, sale, now in
+      if payer != sale.bill?.host {
+        // A party whose waiter has taken all orders has nobody else who could pay by phone.
+        guard sale.rounds.people.contains(payer) || sale.sitting?.isOpen == true && sale.rounds.guests.isEmpty else {
+          throw RecordRejection(.notOwner, "only the order's host, or a guest of its table, may do this")
+        }
+        try records.require(.tableService)
+        try sale.bill?.requireRoomForGuestChange()
+      }
+      sale.changeBill(at: now) { $0.cover(guest, by: payer, at: now) }
+    }
+  }
+
+  /// - Throws: `invalid_transition`, `nothing_owed`, `invalid_field`, `upgrade_pending`.
+  package func setTip(_ tenant: TenantID, _ id: String, _ amount: DecimalNumber, of guest: ParticipantID) async throws
+    -> BillView
+  {
+    try await changeSale(tenant, id) { records, sale, now in
+      guard sale.sitting != nil else {
+        throw RecordRejection(.invalidTransition, "only a table's bill takes a tip: this order has it in its cart")
+      }
+      try records.require(.tableService)
+      try sale.changeBill(at: now) { try $0.setTip(amount, of: guest, at: now) }
+    }
+  }
+
+  /// What is left to collect on an order's bill; nil if it has none.
+  ///
+  /// - Throws: `order_not_found`.
+  package func balance(_ tenant: TenantID, ofOrder id: String) async throws -> (owed: Money?, currency: Currency) {
+    try await directory.store.readRecords { records in
+      let order = try records.requireOrder(tenant, id)
+      guard let bill = try order.billID.flatMap({ try records.bill(tenant, $0) }) else { return (nil, order.currency) }
+      // With a ticket for each person, the tickets add up to the bill.
+      let share = order.sitting == nil ? try records.collaborativeOrder(tenant, bill.id)?.state?.share(of: order) : nil
+      return (share.map { bill.owed(by: $0.participant) } ?? bill.owed, order.currency)
     }
   }
 
@@ -34,11 +104,11 @@ extension BillService {
 
   private func changeSale(
     _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil, as action: StaffAction? = nil,
-    _ change: @escaping @Sendable (inout Sale, Timestamp) throws -> Void
+    _ change: @escaping @Sendable (TenantTurn, inout Sale, Timestamp) throws -> Void
   ) async throws -> BillView {
     try await directory.writeNow(tenant) { records, now in
       var sale = try records.sale(ofBill: id)
-      try change(&sale, now)
+      try change(records, &sale, now)
       try records.save(&sale, at: now)
       if let action { try records.log(action, by: staff, at: now) }
       return try records.billView(of: sale)
@@ -101,7 +171,7 @@ extension BillService {
     _ tenant: TenantID, _ id: String, because reason: String? = nil, by staff: StaffMember? = nil
   ) async throws -> BillView {
     if let reason { try TextRule.reason.require(reason, "reason") }
-    return try await changeSale(tenant, id, by: staff, as: StaffAction(.billCancelled, id)) { sale, now in
+    return try await changeSale(tenant, id, by: staff, as: StaffAction(.billCancelled, id)) { _, sale, now in
       try sale.cancel(id, because: reason, at: now)
     }
   }
@@ -110,7 +180,7 @@ extension BillService {
   ///
   /// - Throws: `invalid_transition`.
   package func cancelAsHost(_ tenant: TenantID, _ id: String) async throws -> BillView {
-    try await changeSale(tenant, id) { try $0.cancelAsHost(at: $1) }
+    try await changeSale(tenant, id) { try $1.cancelAsHost(at: $2) }
   }
 
   /// - Throws: `payment_not_found`.

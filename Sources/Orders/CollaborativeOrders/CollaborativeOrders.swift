@@ -85,24 +85,28 @@ package struct CollaborativeOrders: Sendable {
   /// Makes the order's room begin, if it has not yet.
   func open(_ admission: OrderAdmission) async throws {
     _ = try await ask(join(admission.initiator, .initiative, of: admission.order), admission.order)
-    try await addDelivery(admission)
+    try await applyOrderType(admission)
     try await directory.carts.opened(admission.order)
   }
 
-  /// Adds the delivery charge, because a room does not know the order's type.
-  private func addDelivery(_ admission: OrderAdmission) async throws {
-    guard admission.order.kind == .delivery, let menu = try await directory.menus.findOrSample(admission.order.tenant)
+  /// Adds the delivery charge and the rates for takeaway, because a room does not know the order's type.
+  private func applyOrderType(_ admission: OrderAdmission) async throws {
+    let type = admission.order.kind
+    guard type != .dineIn, let menu = try await directory.menus.findOrSample(admission.order.tenant)
     else {
       return
     }
-    let listed = menu.charges.delivery
-    let ofArea = try await areaCommand(for: admission, listed, in: menu.currency)
-    guard ofArea != nil || listed.amount > .zero else { return }
+    let listed = menu.charges(of: type).delivery
+    var fulfilment = type == .delivery ? try await areaCommand(for: admission, listed, in: menu.currency) : nil
+    if fulfilment == nil, menu.charges(of: type).taxRules != nil {
+      fulfilment = .setFulfilment(Fulfilment(type: type), delivery: listed)
+    }
+    guard fulfilment != nil || listed.amount > .zero else { return }
     let charges = OrderCommand.ChargesRequest(
       delivery: OrderCommand.ChargesRequest.Charge(listed, in: menu.currency), isTenants: true)
     // A fixed id, so that a later change by the tenant is not undone when the room is opened again.
     let id = OperationSource.records.id("delivery", by: admission.initiator.id)
-    _ = try await ask(Operation(id: id, after: nil, command: ofArea ?? .setCharges(charges)), admission.order)
+    _ = try await ask(Operation(id: id, after: nil, command: fulfilment ?? .setCharges(charges)), admission.order)
   }
 
   /// Opens the rooms of orders that were started some time ago and never opened, until the task is cancelled.

@@ -108,7 +108,7 @@ package struct Redaction: Sendable {
           new = pseudonym.text
         case "addedBy" where isTheirDish: new = pseudonym.text
         case "customization": new = keepsNotes || !(isTheirOrder || isAboutThem || isTheirDish) ? words(text) : nil
-        case "reason": new = isTheirOrder && !keepsNotes ? "" : words(text)
+        case "reason", "discountReason": new = isTheirOrder && !keepsNotes ? "" : words(text)
         // A notice may have a reason in it.
         case "text": new = words(text)
         // The last digits.

@@ -147,9 +147,9 @@ extension PlacedOrder {
   }
 
   fileprivate mutating func charge(feeOf area: DeliveryArea) {
-    guard let before = charges?.delivery else { return }
-    let after = before.replaced(by: area, in: currency)
-    charges?.delivery = after
-    total += after.amount - before.amount
+    guard var changed = charges else { return }
+    changed.delivery = changed.delivery.replaced(by: area, in: currency)
+    changed = changed.taxed(on: items)
+    (charges, total) = (changed, Totals(items: items.subtotal, charges: changed).total)
   }
 }

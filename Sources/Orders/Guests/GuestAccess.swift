@@ -62,8 +62,9 @@ package struct GuestAccess: Sendable {
     var room = last
     if case .table = invitation.place { room = try await seat(invitation, last, .scanning(key: key)) }
     guard let room else { throw RecordRejection(.invitationNotFound, "this invitation leads to no order") }
-    try await requireWelcome(Entry.participant(in: room, key: key), in: room, by: invitation)
-    let entry = try await directory.invitations.enter(room, by: invitation, key: key)
+    let entry = try await directory.sittings.entry(invitation.tenant, to: room, key: key)
+    try await requireWelcome(entry.participant, in: room, by: invitation)
+    try await directory.invitations.count(entry, for: invitation)
     if let name { try await join(entry, called: name) }
     return (entry, invitation)
   }
@@ -89,7 +90,7 @@ package struct GuestAccess: Sendable {
     guard let order = found else {
       throw RecordRejection(.orderNotFound, "nobody has started an order in this room")
     }
-    let entry = Entry(tenant: order.tenant, room: room, key: key)
+    let entry = try await directory.sittings.entry(order.tenant, to: room, key: key)
     guard order.participants.contains(where: { $0.id == entry.participant }) else {
       throw RecordRejection(.notJoined, "this browser does not take part in the order")
     }

@@ -23,6 +23,12 @@ package struct GuestProgress: Sendable {
   fileprivate var ownBill: BillView?
   fileprivate var sitting: GuestSitting?
   fileprivate var billOfSitting: BillView?
+
+  /// Whose events change its sitting. There are several after tables were merged.
+  package var audiences: Set<Audience> {
+    guard let shown = sitting?.shown else { return [] }
+    return Set(([shown.sitting.id] + shown.rounds.map(\.order.room)).map(Audience.init))
+  }
 }
 
 extension CollaborativeOrders {

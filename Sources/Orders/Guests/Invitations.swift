@@ -11,7 +11,7 @@ package struct Entry: Equatable, Sendable {
   package let tenant: TenantID
   package let room: RoomID
   /// The id in the room, the same for each visit of the same browser.
-  package let participant: ParticipantID
+  package internal(set) var participant: ParticipantID
 
   /// - Parameter key: a secret of the guest's browser.
   package init(tenant: TenantID, room: RoomID, key: String) {
@@ -157,11 +157,10 @@ extension InvitationService {
 
   /// Counts a guest, once per browser.
   ///
-  /// - Parameter key: a secret of the guest's browser.
   /// - Throws: `limit_exceeded` if the invitation has too many guests.
-  package func enter(_ room: RoomID, by invitation: Invitation, key: String) async throws -> Entry {
-    let (now, entry) = (directory.now(), Entry(tenant: invitation.tenant, room: room, key: key))
-    guard let most = invitation.mostGuests.map({ min($0, Invitation.maxCounted) }) else { return entry }
+  package func count(_ entry: Entry, for invitation: Invitation) async throws {
+    let now = directory.now()
+    guard let most = invitation.mostGuests.map({ min($0, Invitation.maxCounted) }) else { return }
     try await directory.write(invitation.tenant) { records in
       let guests = try records.values(
         ParticipantID.self, "SELECT participant FROM invitation_guests WHERE invitation = $1", invitation.id)
@@ -173,7 +172,6 @@ extension InvitationService {
         "INSERT INTO invitation_guests (invitation, participant, came_at) VALUES ($1, $2, $3)", invitation.id,
         entry.participant, now)
     }
-    return entry
   }
 
   /// Deletes invitations to orders that ended long ago.

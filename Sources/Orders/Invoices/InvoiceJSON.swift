@@ -1,20 +1,41 @@
 package import Billing
 package import JSONText
 import Ordering
+import RecordTypes
 import RoomCore
-import Wire
+package import Wire
+
+/// `{name, taxNumber, address?}`
+package struct BuyerRequest: RecordRequest, Equatable {
+  package static let isStrict = true
+
+  package let buyer: Invoice.Buyer
+
+  package init(from body: inout InputObject) throws(WireError) {
+    let number: String = try body.required("taxNumber")
+    buyer = try Invoice.Buyer(
+      name: body.required("name"), taxNumber: number.uppercased().filter { $0 != " " },
+      address: body.optional("address", emptyIsAbsent: true))
+  }
+}
 
 extension JSONWriter {
   /// The same for staff, guests and webhooks.
   package mutating func invoice(_ invoice: Invoice) {
-    let (supply, currency) = (invoice.supply, invoice.currency)
     field("id", invoice.id)
     field("tenantId", invoice.tenant)
     field("kind", invoice.kind.rawValue)
     field("number", invoice.number.text)
+    contents(of: invoice)
+  }
+
+  /// All that a pro forma has, too.
+  package mutating func contents(of invoice: Invoice) {
+    let (supply, currency) = (invoice.supply, invoice.currency)
     field("issuedAt", invoice.issuedAt)
     field("orderedAt", invoice.orderedAt)
     field("seller", invoice.seller)
+    field("buyer", invoice.buyer)
     field("orders", invoice.orders)
     field("orderType", invoice.orderType.rawValue)
     field("table", invoice.table)
@@ -36,7 +57,15 @@ extension JSONWriter {
       writer.field("included", tax.isIncluded)
       writer.money("amount", tax.amount, currency)
     }
+    if !supply.hasUniformTax {
+      objects("taxGroups", supply.taxGroups) { writer, group in
+        writer.rates("rates", group.rates)
+        writer.money("taxableValue", group.taxableValue, currency)
+        writer.money("tax", group.tax, currency)
+      }
+    }
     money("delivery", supply.delivery, currency)
+    if supply.deliveryTax != .zero { money("deliveryTax", supply.deliveryTax, currency) }
     money("tip", supply.tip, currency)
     money("total", supply.total, currency)
   }

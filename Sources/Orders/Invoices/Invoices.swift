@@ -41,6 +41,37 @@ extension InvoiceService {
     }
   }
 
+  /// The bill for guests to look at. Nothing is issued.
+  ///
+  /// - Throws: `order_not_found`, `invalid_transition`.
+  package func proForma(_ tenant: TenantID, for id: String) async throws -> Invoice {
+    try await directory.writeNow(tenant) { records, now in
+      let sale = try records.sale(of: records.requireOrder(tenant, id))
+      guard let draft = sale.proForma(by: try records.seller(records.settings(of: tenant)), at: now) else {
+        throw RecordRejection(.invalidTransition, "an order that is cancelled has no bill")
+      }
+      return draft
+    }
+  }
+
+  /// Names a business on an order's invoice; nil removes it.
+  ///
+  /// - Throws: `order_not_found`, `invalid_transition`, `invalid_field`, `upgrade_pending`.
+  package func setBuyer(_ tenant: TenantID, for id: String, _ buyer: Invoice.Buyer?, by staff: StaffMember? = nil)
+    async throws
+  {
+    try await directory.writeNow(tenant) { records, now in
+      try records.require(.tableService)
+      var sale = try records.sale(of: records.requireOrder(tenant, id))
+      guard try records.invoices(tenant, of: sale.id).isEmpty else {
+        throw RecordRejection(.invalidTransition, "the invoice is issued already, and never changes")
+      }
+      try sale.setBuyer(buyer, at: now)
+      try records.save(&sale, at: now)
+      try records.log(StaffAction(.orderChanged, id), by: staff, at: now)
+    }
+  }
+
   /// Oldest first.
   ///
   /// - Throws: `order_not_found`.

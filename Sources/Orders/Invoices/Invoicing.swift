@@ -20,14 +20,19 @@ extension TenantTurn {
     try expectInvoice(of: sale.id)
     let invoice = try sale.nextInvoice(after: invoices(tenant, of: sale.id)) { kind in
       let settings = try settings(of: tenant)
-      let seller = Invoice.Seller(
-        name: try name(ofTenant: tenant), address: settings.address, phone: settings.phone,
-        taxNumber: settings.taxNumber, timeZone: settings.timeZone, footer: settings.invoices.footer)
+      let seller = try seller(settings)
       let (number, issuedAt) = try nextNumber(kind, settings, at: now)
       return (seller, number, issuedAt)
     }
     if let invoice { try insert(invoice) }
     return invoice
+  }
+
+  func seller(_ settings: TenantSettings) throws -> Invoice.Seller {
+    Invoice.Seller(
+      name: try name(ofTenant: tenant), address: settings.address, phone: settings.phone, taxNumber: settings.taxNumber,
+      timeZone: settings.timeZone, footer: settings.invoices.footer, fssaiNumber: settings.invoices.fssaiNumber,
+      isComposition: settings.invoices.isComposition)
   }
 
   /// The counter changes in the transaction that stores the invoice, so no number is lost or given twice. A later number

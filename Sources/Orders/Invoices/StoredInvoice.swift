@@ -7,7 +7,7 @@ package import Store
 extension Invoice: StoredRecord {
   package enum Column: Int, TableColumn {
     case id, tenant, subject, place, kind, series, serial, number, issuedAt, orderedAt, seller, orders, orderType
-    case tableName, corrects, currency, supply, total
+    case tableName, corrects, currency, supply, total, buyer
   }
 
   package static let sqlTable = Table<Column>("invoices", key: [.id])
@@ -27,6 +27,7 @@ extension Invoice: StoredRecord {
     case .issuedAt: issuedAt
     case .orderedAt: orderedAt
     case .seller: seller
+    case .buyer: buyer
     case .orders: orders
     case .orderType: orderType
     case .tableName: table
@@ -41,7 +42,8 @@ extension Invoice: StoredRecord {
     try self.init(
       id: row[.id], tenant: row[.tenant], subject: row[.subject], place: row[.place], kind: row[.kind],
       number: Number(series: row[.series], serial: row[.serial], text: row[.number]), issuedAt: row[.issuedAt],
-      orderedAt: row[.orderedAt], seller: row[.seller], orders: row[.orders], orderType: row[.orderType],
+      orderedAt: row[.orderedAt], seller: row[.seller], buyer: row[.buyer], orders: row[.orders],
+      orderType: row[.orderType],
       table: row[.tableName], corrects: row[.corrects], currency: row[.currency], supply: row[.supply])
   }
 }
@@ -49,4 +51,5 @@ extension Invoice: StoredRecord {
 extension Invoice.Kind: TextColumn {}
 
 extension Invoice.Seller: JSONColumn {}
+extension Invoice.Buyer: JSONColumn {}
 extension Supply: JSONColumn {}

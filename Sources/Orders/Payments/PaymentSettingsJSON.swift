@@ -1,6 +1,7 @@
 package import JSONText
 import PaymentProviders
 import RecordTypes
+import RoomCore
 package import Tenants
 package import Wire
 
@@ -13,6 +14,7 @@ package struct PaymentSettingsRequest: RecordRequest, Equatable {
   private let start: PaymentTerms.Start?
   private let unpaid: PaymentTerms.Unpaid?
   private let minutes: Int64?
+  private let cashRounding: SettingAmount?
   private let upi: PaymentSettings.UPIAccount?
   /// New keys by provider.
   let keys: [String: [String: String]]
@@ -23,6 +25,7 @@ package struct PaymentSettingsRequest: RecordRequest, Equatable {
     start = try body.optional("kitchenBegins")
     unpaid = try body.optional("unpaid")
     minutes = try body.optional("minutes")
+    cashRounding = try body.optional("cashRounding")
     upi = try body.value("upi") { reader throws(WireError) in
       do throws(WireError) {
         return try reader.requestObject(in: "upi") { upi throws(WireError) in
@@ -48,6 +51,7 @@ package struct PaymentSettingsRequest: RecordRequest, Equatable {
     if let start { settings.terms.start = start }
     if let unpaid { settings.terms.unpaid = unpaid }
     if let minutes { settings.terms.minutes = Int(clamping: minutes) }
+    if let cashRounding { settings.cashRounding = cashRounding }
     if let upi { settings.upi = upi.replacing(settings.upi) }
   }
 }
@@ -92,6 +96,7 @@ extension JSONWriter {
   package mutating func paymentSettings(_ shown: ShownPaymentSettings, messagesURL: (String) -> String) {
     let settings = shown.settings
     paymentRules(settings)
+    field("cashRounding", settings.cashRounding)
     if let upi = settings.upi {
       object("upi") { writer in
         writer.field("address", upi.address)

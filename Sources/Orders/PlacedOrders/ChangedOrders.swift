@@ -22,6 +22,23 @@ extension OrderService {
       return try records.requireOrder(tenant, id)
     }
   }
+
+  /// Sets the discount on all that shares an order's bill.
+  ///
+  /// - Throws: `order_not_found`, `invalid_transition`, `invalid_field`, `upgrade_pending`.
+  package func setDiscount(_ tenant: TenantID, _ id: String, _ request: DiscountRequest, by staff: StaffMember? = nil)
+    async throws -> PlacedOrder
+  {
+    try TextRule.reason.require(request.reason, "reason")
+    return try await directory.writeNow(tenant) { records, now in
+      try records.require(.tableService)
+      var sale = try records.sale(of: records.requireOrder(tenant, id))
+      try sale.setDiscount(request.discount, because: request.reason, at: now)
+      try records.save(&sale, at: now)
+      try records.log(StaffAction(.orderDiscounted, id), by: staff, at: now)
+      return try records.requireOrder(tenant, id)
+    }
+  }
 }
 
 extension TenantTurn {
@@ -32,6 +49,9 @@ extension TenantTurn {
   ) throws {
     var sale = try sale(of: order)
     try staff?.requireMayChange(sale, to: "change it")
+    if request.isFree, let staff, staff.role < .manager {
+      throw RecordRejection(.forbidden, "only a manager may give a dish for free")
+    }
     guard order.status != .cancelled else { throw RecordRejection(.invalidTransition, "the order is cancelled") }
     let line = try order.line(index)
     let menu = try menu(tenant, or: sample).flatMap { $0.currency == order.currency ? $0 : nil }

@@ -10,11 +10,13 @@ package import Tenants
 package import Wire
 
 /// `{orderType, items, phone?, name?, contact?, wantedAt?, table?}`; an item is `{dishName, quantity?, size?, options?,
-/// customization?}`.
+/// customization?, participantId?}`.
 package struct CounterRequest: RecordRequest, Equatable {
   fileprivate let type: OrderType
   /// Without prices.
   fileprivate let items: [PlacedOrder.Item]
+  /// For each item the guest at the table whose it is, if any.
+  fileprivate let owners: [ParticipantID?]
   private let phone: String?
   private let name: String?
   private let contact: ContactRequest?
@@ -25,12 +27,14 @@ package struct CounterRequest: RecordRequest, Equatable {
     type = try body.required("orderType")
     let items = try body.objects("items", atMost: PlacedOrder.maxItems, title: "dishName") { item throws(WireError) in
       let quantity: Int64 = try item.optional("quantity", .invalidQuantity) ?? 1
-      return PlacedOrder.Item(
+      let owner: ParticipantID? = try item.optional("participantId", emptyIsAbsent: true)
+      let line = PlacedOrder.Item(
         dishName: try item.required("dishName", .invalidItem), quantity: Int(clamping: quantity), price: .zero,
         customization: try ItemNote.read(from: &item),
         choice: try DishChoice(from: &item))
+      return (line: line, owner: owner)
     }
-    self.items = items ?? []
+    (self.items, owners) = (items?.map(\.line) ?? [], items?.map(\.owner) ?? [])
     let phone: PhoneText? = try body.optional("phone", emptyIsAbsent: true)
     self.phone = phone?.text
     name = try body.optional("name", emptyIsAbsent: true)
@@ -109,24 +113,27 @@ extension TenantTurn {
     _ asked: CounterRequest, for contact: Contact, from menu: Menu, id: String, sitting: String, at now: Timestamp
   ) throws {
     let name = try requireComplete(contact, for: asked, at: now)
-    // Callers are apart on a table's bill, and all that staff add for nobody in particular is one share.
+    // Callers are apart on a table's bill.
     let guest = Participant(
-      id: ParticipantID(contact.phone == nil ? "counter" : "counter_\(id)"),
-      name: name ?? (asked.table == nil ? Redaction.guest : "Staff"), joinedAt: now)
+      id: contact.phone == nil ? .table : ParticipantID("counter_\(id)"),
+      name: name ?? (asked.table == nil ? Redaction.guest : "Whole table"), joinedAt: now)
+    let seated = try guests(namedIn: asked, at: now).filter { $0.id != guest.id }
     let items = try asked.items.enumerated().map { index, wanted in
       let line = try menu.renewed(wanted)
+      let owner = seated.first { $0.id == asked.owners[index] } ?? guest
       return OrderItem(
         id: "\(index)", dishName: line.dishName, dishType: line.dishType ?? .nonVeg, quantity: line.quantity,
-        price: line.price, customization: line.customization, choice: line.choice, addedBy: guest.id,
-        addedByName: guest.name, addedAt: now)
+        price: line.price, customization: line.customization, choice: line.choice, addedBy: owner.id,
+        addedByName: owner.name, addedAt: now, taxClass: line.taxClass)
     }
     let (fulfilment, delivery) = try staffFulfilment(
       tenant, order: id, asked.type, wantedAt: asked.wantedAt, contact: contact, in: menu.currency, at: now)
     let room = try room(atTable: asked.table, id: id, sitting: sitting, at: now)
-    var charges = menu.charges
+    var charges = menu.charges(of: asked.type)
     charges.delivery = delivery
-    var state = CollaborativeOrder(
-      tenant, circle: room.name, of: guest, items: items, charges: charges, currency: menu.currency, at: now)
+    var state = try CollaborativeOrder(
+      tenant, circle: room.name, of: guest, with: seated, items: items, charges: charges, currency: menu.currency,
+      at: now)
     state.fulfilment = fulfilment
     let order = CollaborativeOrderRecord(
       id: id, tenant: tenant, circle: room.name, room: room, initiatedBy: guest.id, kind: asked.type,
@@ -140,6 +147,16 @@ extension TenantTurn {
     let terms = try paymentSettings(of: tenant).ways.isEmpty ? nil : PaymentTerms()
     var sale = Sale(finalizing: order, terms: terms, table: asked.table, at: now)
     try save(&sale, at: now)
+  }
+
+  /// An id that no guest at the table has is ignored, as earlier releases did. The line is then the table's.
+  private func guests(namedIn asked: CounterRequest, at now: Timestamp) throws -> [Participant] {
+    guard asked.owners.contains(where: { $0 != nil }), let table = asked.table,
+      let sitting = try openSitting(tenant, atTable: table)
+    else { return [] }
+    return try rounds(of: sitting).names.filter { asked.owners.contains($0.key) }.sorted { $0.key < $1.key }.map {
+      Participant(id: $0, name: $1, joinedAt: now)
+    }
   }
 
   /// - Returns: the name to call out, if there is one.

@@ -32,9 +32,9 @@ struct DietaryNotes {
   }
 
   /// The order with each person's notes in the customizations of all their items.
-  func applied(to order: CollaborativeOrder) -> CollaborativeOrder {
+  func applied(to order: CollaborativeOrder, except person: ParticipantID? = nil) -> CollaborativeOrder {
     var order = order
-    for (index, item) in order.items.enumerated() {
+    for (index, item) in order.items.enumerated() where item.addedBy != person {
       guard let notes = notes[item.addedBy] else { continue }
       let own = item.customization.map { [$0] } ?? []
       let missing = notes.filter { [stated = own.flatMap(MenuIndex.dietaryNotes)] in !stated.contains($0) }

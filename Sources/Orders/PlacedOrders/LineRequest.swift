@@ -4,7 +4,7 @@ import Ordering
 import RecordTypes
 package import Wire
 
-/// `{reason, quantity?, dishName?, size?, options?, customization?, chargesExtra?}`: what becomes of a line.
+/// `{reason, quantity?, dishName?, size?, options?, customization?, chargesExtra?, isFree?}`: what becomes of a line.
 package struct LineRequest: RecordRequest, Equatable {
   let reason: String
   /// Zero removes the line.
@@ -15,6 +15,8 @@ package struct LineRequest: RecordRequest, Equatable {
   var customization: String?
   /// Whether the guest has agreed to pay more than before.
   var chargesExtra = false
+  /// Whether it is on the house.
+  var isFree = false
 }
 
 extension LineRequest {
@@ -27,7 +29,7 @@ extension LineRequest {
       reason: try body.required("reason"), quantity: quantity.map { Int($0) },
       dishName: try body.optional("dishName", .invalidItem, emptyIsAbsent: true), choice: try DishChoice(from: &body),
       customization: try body.optional("customization", .invalidItem),
-      chargesExtra: try body.optional("chargesExtra") ?? false)
+      chargesExtra: try body.optional("chargesExtra") ?? false, isFree: try body.optional("isFree") ?? false)
   }
 
   /// The line as it is wanted; nil if it is removed.
@@ -55,9 +57,11 @@ extension LineRequest {
     } else if new.quantity > line.quantity, !chargesExtra {
       throw RecordRejection(.invalidField, "quantity must be less than \(line.quantity), unless chargesExtra is true")
     }
+    if isFree { new.price = .zero }
     guard new != line else { throw RecordRejection(.invalidField, "the line is like this already") }
     var reduced = line
     reduced.quantity = min(line.quantity, new.quantity)
+    if isFree { reduced.price = .zero }
     new.isDone = line.isDone && new == reduced
     return new
   }

@@ -86,6 +86,7 @@ extension JSONWriter {
     money("total", order.total, order.currency)
     field("status", order.status.rawValue)
     field("reason", order.reason)
+    field("discountReason", order.discountReason)
     field("statusUpdatedAt", (order.timeline.last?.at ?? order.createdAt).millis)
     objects("timeline", order.timeline) { writer, moment in
       writer.field("status", moment.status.rawValue)
@@ -112,6 +113,7 @@ extension JSONWriter {
     choice(item.choice)
     field("customization", item.customization)
     field("addedBy", item.addedBy)
+    field("taxClass", item.taxClass)
     if item.isDone { field("isDone", true) }
   }
 }

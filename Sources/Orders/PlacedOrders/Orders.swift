@@ -20,10 +20,11 @@ extension OrderService {
     return try await directory.write(tenant) { records in
       try records.expectOrders()
       try records.expect { _ = try $0.customer(tenant, phone) }
-      let menu = try records.menu(tenant, withDishes: false)
+      var menu = try records.menu(tenant, withDishes: false)
+      if menu?.charges.taxRules?.classes.isEmpty == false { menu = try records.menu(tenant) }
       var order = try PlacedOrder.place(
         tenant, draft, id: number, phone: phone, currency: currency,
-        charges: menu?.charges(of: draft.kind) ?? Charges(), at: now)
+        menu: menu, at: now)
       if id != nil, let known = try records.order(tenant, order.id) {
         let isSame = known.draft == draft || !known.changes.isEmpty
         guard known.orderer == order.orderer, known.currency == currency, isSame else {
@@ -72,7 +73,7 @@ extension OrderService {
       }
       var order = try PlacedOrder.place(
         tenant, draft, id: number, phone: phone, repeating: earlier, currency: menu?.currency ?? before.currency,
-        charges: menu?.charges(of: draft.kind) ?? Charges(), at: now)
+        menu: menu, at: now)
       order.customerName = customer.name
       try records.log(StaffAction(.orderCreated, order.id), by: staff, at: now)
       return try records.place(try records.fulfilled(order, for: customer, by: staff), from: menu)

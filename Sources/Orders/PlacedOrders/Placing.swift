@@ -24,8 +24,8 @@ extension TenantTurn {
     let span = TraceParent.current.map { TraceSpan("place orders", parent: $0) }
     let people = try people(of: state, in: cart)
     // Staff order for several people under one name. The desk shows such notes above the whole order.
-    let marked =
-      cart.isOfCounter ? state : DietaryNotes(of: sale.carts.reversed().compactMap(\.state)).applied(to: state)
+    let marked = DietaryNotes(of: sale.carts.reversed().compactMap(\.state)).applied(
+      to: state, except: cart.isOfCounter ? cart.initiatedBy : nil)
     let table = try sale.sitting?.table ?? sale.pending.table ?? tableName(of: cart.room, tenant: tenant)
     let orders = PlacedOrder.placed(of: cart, marked, at: now) { people[$0].map { .customer($0) } ?? .unknown }
     let menu = try menu(tenant, withDishes: false)

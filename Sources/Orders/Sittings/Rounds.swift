@@ -3,6 +3,7 @@ import Ordering
 import RecordCore
 import RecordTypes
 import RoomCore
+import Store
 import Tenants
 
 /// How a cart joins its sitting.
@@ -35,7 +36,8 @@ extension TenantTurn {
       guard isSameParty || sale.sitting?.isOpen == true else { return false }
     }
     try takeOverCustomers(of: earlier, into: cart, state)
-    sale.addRound(cart, takesPayments: try !paymentSettings(of: tenant).ways.isEmpty, at: now)
+    let isShared = try cart.isOfCounter && state.owner == .table && supports(.tableService)
+    sale.addRound(cart, takesPayments: try !paymentSettings(of: tenant).ways.isEmpty, isShared: isShared, at: now)
     try save(&sale, at: now)
     return true
   }

@@ -216,7 +216,7 @@ extension TenantTurn {
     guard sitting.seemsLeft(at: now) || hasNothing && sitting.activeAt.advanced(by: .seconds(600)) <= now else {
       return false
     }
-    let party = rounds.people + (found.order?.participants.map(\.id) ?? [])
-    return !party.contains(Entry(tenant: sitting.tenant, room: sitting.id, key: key).participant)
+    let isChoosing = found.order?.participants.contains { $0.id == Entry.participant(in: sitting.id, key: key) }
+    return try isChoosing != true && view(of: sitting).guest(withKey: key, in: sitting.id) == nil
   }
 }

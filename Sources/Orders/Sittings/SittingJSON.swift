@@ -29,6 +29,19 @@ package struct PayForRequest: RecordRequest, Equatable {
   }
 }
 
+/// `{table, merge?}`
+package struct MoveRequest: RecordRequest, Equatable {
+  package static let isStrict = true
+
+  package let table: String
+  package let merges: Bool
+
+  package init(from body: inout InputObject) throws(WireError) {
+    table = try body.required("table")
+    merges = try body.optional("merge") ?? false
+  }
+}
+
 /// `{participantId?}`, which says in open mode who asks.
 package struct SittingRequest: RecordRequest, Equatable {
   package let participant: ParticipantID?
@@ -60,12 +73,14 @@ extension JSONWriter {
     field("billRequestedAt", sitting.billRequestedAt)
     field("endedAt", sitting.endedAt)
     field("ending", sitting.ending?.rawValue)
+    field("mergedInto", sitting.mergedInto?.name)
     if !rounds.isEmpty { field("currency", currency.code) }
     money("total", rounds.total, currency)
     charges(rounds.charges, currency, withZeros: false)
     if let bill = shown.bill {
       field("billId", bill.id)
       money("owed", bill.owed, currency)
+      if bill.tips > .zero { money("tips", bill.tips, currency) }
     }
     objects("rounds", rounds) { $0.round($1) }
     people(of: shown)
@@ -81,12 +96,14 @@ extension JSONWriter {
     field("sessionId", round.order.room.name)
     field("placedAt", round.placed.first?.createdAt)
     if round.isTakenByStaff { field("isTakenByStaff", true) }
+    if !round.sharedBy.isEmpty { field("sharedBy", round.sharedBy) }
     objects("orders", round.placed) { writer, order in
       writer.field("id", order.id)
       writer.field("number", order.number)
       writer.field("status", order.status.rawValue)
       writer.field("expectedAt", order.expectedAt)
       writer.field("reason", order.reason)
+      writer.field("discountReason", order.discountReason)
       writer.changes(of: order)
     }
     array("items", round.isCancelled ? round.state.items : round.items) { $0.item($1, currency) }
@@ -95,12 +112,12 @@ extension JSONWriter {
 
   private mutating func people(of shown: SittingView) {
     let (division, bill, currency) = (shown.sitting.division, shown.bill, shown.rounds.currency)
-    let (shares, names) = (shown.shares, shown.rounds.names)
-    objects("people", shown.rounds.people) { writer, person in
+    let (shares, names, coverers) = (shown.shares, shown.rounds.names, bill?.coverers)
+    objects("people", shown.people) { writer, person in
       writer.field("participantId", person.value)
-      writer.field("participantName", names[person])
+      writer.field("participantName", names[person] ?? Redaction.guest)
       writer.money("share", bill?.share(of: person) ?? shares[person] ?? .zero, currency)
-      writer.field("paidBy", division.payers[person] ?? bill?.coverer(of: person))
+      writer.field("paidBy", division.payers[person] ?? coverers?[person])
       guard let bill else { return }
       writer.money("paid", bill.paid(by: person), currency)
       writer.money("owed", bill.owed(by: person), currency)

@@ -8,11 +8,11 @@ package import Store
 extension Sitting: StoredRecord {
   package enum Column: Int, TableColumn {
     case id, tenant, tableName, hasRounds, openedByStaff, roomCount, rounds, division, hasBill, billRequestedAt
-    case activeAt, endsAt, ending, endedAt, createdAt, updatedAt, version
+    case activeAt, endsAt, ending, endedAt, createdAt, updatedAt, version, mergedInto
   }
 
   package static let sqlTable = Table<Column>(
-    "sittings", key: [.id], fixed: [.tenant, .tableName, .hasRounds, .openedByStaff, .createdAt])
+    "sittings", key: [.id], fixed: [.tenant, .hasRounds, .openedByStaff, .createdAt])
 
   package func value(of column: Column) -> any ColumnValue {
     switch column {
@@ -33,6 +33,7 @@ extension Sitting: StoredRecord {
     case .createdAt: createdAt
     case .updatedAt: updatedAt
     case .version: version
+    case .mergedInto: mergedInto
     }
   }
 
@@ -41,7 +42,8 @@ extension Sitting: StoredRecord {
       id: row[.id], tenant: row[.tenant], table: row[.tableName], hasRounds: row[.hasRounds],
       isOpenedByStaff: row[.openedByStaff], roomCount: row[.roomCount], rounds: row[.rounds], division: row[.division],
       hasBill: row[.hasBill], billRequestedAt: row[.billRequestedAt], activeAt: row[.activeAt], ending: row[.ending],
-      endedAt: row[.endedAt], createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
+      endedAt: row[.endedAt], mergedInto: row[.mergedInto], createdAt: row[.createdAt], updatedAt: row[.updatedAt],
+      version: row[.version])
   }
 
   static let open = pages(where: "tenant = $1 AND ended_at IS NULL")
@@ -51,10 +53,12 @@ extension Sitting.Ending: TextColumn {}
 extension Division: JSONColumn {}
 
 extension RecordTransaction {
-  /// The sitting that a room is named after, if it is one of rounds.
+  /// The sitting that a room is named after, or that this was merged into, if it is one of rounds.
   func sitting(of room: RoomID) throws -> Sitting? {
     guard let id = room.sitting else { return nil }
-    return try select(Sitting.self, "WHERE id = $1", id).first { $0.hasRounds }
+    var found = try select(Sitting.self, "WHERE id = $1", id).first { $0.hasRounds }
+    while let next = found?.mergedInto { found = try select(Sitting.self, "WHERE id = $1", next).first }
+    return found
   }
 
   /// The sitting of which a collaborative order is a round.
@@ -85,8 +89,7 @@ extension RecordTransaction {
         throw StoreError.corrupt("round \(round.order) of sitting \(sitting.id) is missing")
       }
       return PlacedRound(
-        order: order, state: state, placed: try ordersPlaced(sitting.tenant, by: order.id),
-        isTakenByStaff: round.isTakenByStaff)
+        round, order: order, state: state, placed: try ordersPlaced(sitting.tenant, by: order.id))
     }
   }
 

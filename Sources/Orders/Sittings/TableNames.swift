@@ -1,3 +1,4 @@
+import Billing
 import Ordering
 import RecordCore
 import RecordTypes
@@ -26,9 +27,12 @@ extension String {
 /// The names of a tenant's tables that have a code.
 package struct TableNames: Sendable {
   fileprivate var names: [String] = []
+  /// Where the parties of some rooms sit now.
+  fileprivate var seated: [RoomID: String] = [:]
 
   /// The name of a room's table, as long as that has a code; nil if the room is not at one.
   package subscript(room: RoomID) -> String? {
+    if let table = seated[room] { return table }
     guard room.needsTableLookup, let first = room.sitting, let slug = room.table else { return room.table }
     return names.first { $0.slug == slug && first.hasSuffix($0.digest) } ?? slug
   }
@@ -50,9 +54,16 @@ extension SittingService {
     try await tableNames(for: [room], tenant: tenant)[room]
   }
 
-  /// Reads the store only if one of these rooms needs it.
+  /// Reads the store only if one of these rooms is at a table.
   package func tableNames(for rooms: [RoomID], tenant: TenantID) async throws -> TableNames {
-    guard rooms.contains(where: \.needsTableLookup) else { return TableNames() }
-    return try await directory.store.readRecords { try $0.tableNames(of: tenant) }
+    guard rooms.contains(where: { $0.table != nil }) else { return TableNames() }
+    return try await directory.store.readRecords { records in
+      try records.expect { for room in rooms { _ = try $0.sitting(of: room) } }
+      var names = rooms.contains(where: \.needsTableLookup) ? try records.tableNames(of: tenant) : TableNames()
+      for room in rooms {
+        if let sitting = try records.sitting(of: room), sitting.tenant == tenant { names.seated[room] = sitting.table }
+      }
+      return names
+    }
   }
 }

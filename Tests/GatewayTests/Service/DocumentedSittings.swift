@@ -51,11 +51,31 @@ struct DocumentedSittings {
     try await caller.call("setPayerInSitting", 200, sitting, own)
     try await caller.call("splitSitting", 200, sitting, #"{"splitType":"itemized"}"#)
     let bill = ["tenant": "inn", "order": id]
+    try await serve(&caller, seen, bela)
     try await caller.call("takePayment", 200, bill, #"{"participantId":"\#(asha.id)","method":"upi"}"#)
     try await caller.call("splitSitting", 409, sitting, equal)
     try await caller.call("takePayment", 422, bill, #"{"participantId":"\#(bela.id)","all":true,"method":"card"}"#)
     try await caller.call("takePayment", 200, bill, #"{"all":true,"method":"card"}"#)
     #expect(try await caller.call("getSitting", 200, sitting)["ending"] == "paid")
     try await caller.call("enterNextRound", 409, asha.room, "{}", headers: asha.headers)
+  }
+
+  /// What staff and a guest do before anybody pays.
+  private func serve(_ caller: inout DocumentCaller, _ sitting: JSON, _ guest: DocumentedGuest) async throws {
+    let order = ["tenant": "inn", "order": try #require(sitting["rounds"][0]["orders"][0]["id"].string)]
+    let moving = ["tenant": "inn", "sitting": try #require(sitting["id"].string)]
+    try await caller.call("moveSitting", 404, moving, #"{"table":"5"}"#)
+    try await caller.call("putTable", 201, ["tenant": "inn", "table": "5"])
+    #expect(try await caller.call("moveSitting", 200, moving, #"{"table":"5"}"#)["table"] == "5")
+    try await caller.call("setDiscount", 422, order, #"{"percent":101,"reason":"Late"}"#)
+    try await caller.call("setDiscount", 200, order, #"{"percent":10,"reason":"Late"}"#)
+    try await caller.call("setTip", 422, guest.room, #"{"amount":-1}"#, headers: guest.headers)
+    try await caller.call("setTip", 200, guest.room, #"{"amount":5}"#, headers: guest.headers)
+    try await caller.call("removeBuyer", 204, order)
+    try await caller.call("setBuyer", 204, order, #"{"name":"Firm","taxNumber":"27aapfu0939f1zv"}"#)
+    let draft = try await caller.call("getProForma", 200, order)
+    #expect(
+      try await caller.call("getBalance", 200, order)["owed"] == draft["total"] && draft["buyer"]["name"] == "Firm")
+    #expect(try await caller.call("getInvoicesOfOrder", 200, order)["invoices"].elements.isEmpty)
   }
 }

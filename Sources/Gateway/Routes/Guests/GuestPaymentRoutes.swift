@@ -26,6 +26,13 @@ struct GuestPaymentRoutes: Sendable {
       let person = caller.participant()
       return answer(try await bill(of: caller, for: person), to: person)
     }
+    rooms.answer(.post, "bill/tip", in: router) { caller, body in
+      let request = try TipRequest(body)
+      let guest = try caller.requireParticipant(orSaid: request.participant)
+      let bill = try await bill(of: caller, for: guest).bill
+      try await directory.quotas.use(bill.tenant, .changes(ofBill: bill.id, by: guest))
+      return answer(try await directory.bills.setTip(bill.tenant, bill.id, request.amount, of: guest), to: guest)
+    }
     asPayer(router, "payments") { asked in
       guard let way = asked.body.way else { throw RecordRejection(.invalidField, "way is missing") }
       try await count(asked)
@@ -54,11 +61,11 @@ struct GuestPaymentRoutes: Sendable {
 
   private func host(_ router: Router<GatewayContext>) {
     asPayer(router, "bill/cover") { asked in
-      let (host, covered) = (asked.participant, asked.body.covers)
-      return try await change(asked) { bill, now in
-        try bill.requireHost(host)
-        bill.cover(covered, at: now)
-      }
+      try await count(asked)
+      let bill = asked.bill.bill
+      return answer(
+        try await directory.bills.cover(bill.tenant, bill.id, asked.body.covers, by: asked.participant),
+        to: asked.participant)
     }
     asPayer(router, "bill/vouch") { asked in
       let host = asked.participant

@@ -8,6 +8,7 @@ import RecordCore
 import RecordTypes
 import RoomCore
 import Tenants
+import Wire
 
 /// What becomes of an order after its cart: staff's own orders, ticks, estimates and changes, and what guests see of them.
 struct ChangeRoutes: Sendable {
@@ -53,6 +54,17 @@ struct ChangeRoutes: Sendable {
       let asked = try LineRequest(try await call.body())
       let preview = try await directory.orders.previewChange(call.tenant, call.order, call.line, asked, by: call.member)
       return .object { $0.preview(preview) }
+    }
+    router.answer(.put, "discount", staff: .manager) { call in
+      let request = try DiscountRequest(try await call.body())
+      return call.answer(try await directory.orders.setDiscount(call.tenant, call.order, request, by: call.member))
+    }
+    router.answer(.get, "balance", staff: .kitchen) { call in
+      let (owed, currency) = try await directory.bills.balance(call.tenant, ofOrder: call.order)
+      return .object { writer in
+        writer.field("currency", currency.code)
+        if let owed { writer.money("owed", owed, currency) }
+      }
     }
     router.answer(.get, "cancellation", staff: .kitchen) { call in
       let preview = try await directory.orders.previewCancellation(call.tenant, call.order, by: call.member)

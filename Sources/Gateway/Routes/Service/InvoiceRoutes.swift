@@ -37,6 +37,19 @@ struct InvoiceRoutes: Sendable {
     router.answer(.get, "orders/{order}/invoices", staff: .till) { call in
       Self.all(try await directory.invoices.list(call.tenant, ofOrder: call.parameter("order")))
     }
+    router.answer(.get, "orders/{order}/pro-forma", staff: .till) { call in
+      let draft = try await directory.invoices.proForma(call.tenant, for: call.parameter("order"))
+      return .object { $0.contents(of: draft) }
+    }
+    router.answer(.put, "orders/{order}/buyer", staff: .till) { call in
+      let buyer = try BuyerRequest(try await call.body()).buyer
+      try await directory.invoices.setBuyer(call.tenant, for: call.parameter("order"), buyer, by: call.member)
+      return Response(status: .noContent)
+    }
+    router.answer(.delete, "orders/{order}/buyer", staff: .till) { call in
+      try await directory.invoices.setBuyer(call.tenant, for: call.parameter("order"), nil, by: call.member)
+      return Response(status: .noContent)
+    }
     router.answer(.get, "invoices/{invoice}", staff: .till) { call in
       let invoice = try await directory.invoices.get(call.tenant, call.parameter("invoice"))
       return .object { $0.invoice(invoice) }
@@ -53,7 +66,8 @@ struct InvoiceRoutes: Sendable {
       let selection = try await selection(of: call)
       let place = try queue.place(for: call.tenant)
       call.allowLongResponse()
-      let table = try await InvoiceTable(of: call.tenant, selection, in: directory)
+      let table = try await InvoiceTable(
+        of: call.tenant, selection, hasDetails: call.query("details") == "true", in: directory)
       let body = ResponseBody { writer in
         // The download counts for the tenant until it ends.
         defer { withExtendedLifetime(place) {} }

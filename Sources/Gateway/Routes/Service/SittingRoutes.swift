@@ -77,6 +77,12 @@ struct SittingRoutes: Sendable {
           call.tenant, sitting: call.parameter("sitting"), for: asked.guest, as: payer, asked.isPaying,
           by: .staff(call.member)))
     }
+    router.answer(.post, "sittings/{sitting}/move", staff: .till) { call in
+      let request = try MoveRequest(try await call.body())
+      return answer(
+        try await directory.sittings.move(
+          call.tenant, sitting: call.parameter("sitting"), to: request.table, merges: request.merges, by: call.member))
+    }
     router.answer(.post, "tables/{table}/open", staff: .till) { call in
       answer(try await directory.sittings.openTable(call.tenant, call.parameter("table"), by: call.member))
     }

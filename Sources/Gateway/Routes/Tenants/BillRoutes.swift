@@ -35,13 +35,8 @@ struct BillRoutes: Sendable {
       let (order, asked) = (call.parameter("order"), try TakenMoney(try await call.body()))
       // Each bill has its own idempotency keys.
       let id = try call.repeatable("payment for \(order)") ?? directory.makeID()
-      return try await change(call, order, .paymentTaken, asked.method.rawValue) { bill, now in
-        if let person = asked.participant {
-          try bill.take(asked.amount, from: person, in: asked.method, id: id, at: now)
-        } else {
-          try bill.takeAll(asked.amount, in: asked.method, id: id, at: now)
-        }
-      }
+      let shown = try await directory.bills.take(call.tenant, order, asked.payment, as: id, by: call.member)
+      return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
     }
     router.answer(.post, "bills/{order}/cancel", staff: .till) { call in
       let body = try await call.body()
@@ -53,7 +48,8 @@ struct BillRoutes: Sendable {
     router.answer(.post, "bills/{order}/write-off", staff: .manager) { call in
       let body = try await call.body()
       let amount = body.isEmpty ? nil : try SeenAmount(body).amount
-      return try await change(call, call.parameter("order"), .billWrittenOff) { try $0.writeOff(amount, at: $1) }
+      let shown = try await directory.bills.writeOff(call.tenant, call.parameter("order"), amount, by: call.member)
+      return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
     }
     router.answer(.post, "payments/{payment}/confirm", staff: .till) { call in
       let payment = call.parameter("payment")

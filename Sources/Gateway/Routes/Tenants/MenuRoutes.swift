@@ -105,7 +105,8 @@ struct MenuRoutes: Sendable {
     router.answer(.put, "charges", staff: .manager) { call in
       let asked = try MenuChargesRequest(try await call.body())
       let menu = try await directory.menus.putCharges(
-        call.tenant, asked.amounts, taxRates: asked.taxRates, areIncluded: asked.areIncluded, by: call.member,
+        call.tenant, asked.amounts, taxRates: asked.taxRates, areIncluded: asked.areIncluded, taxRules: asked.taxRules,
+        by: call.member,
         if: call.condition)
       await services.menuCache.refresh(call.tenant)
       return .entity(menu.version) { $0.charges(of: menu) }
