@@ -14,6 +14,12 @@ struct InvitationTests {
   private static let room = StoreTesting.room("dinner")
   private static let (asha, ravi) = ("a secret of Asha's browser", "a secret of Ravi's browser")
 
+  private func enter(_ directory: Directory, by invitation: Invitation, key: String) async throws -> Entry {
+    let entry = try await directory.sittings.entry(invitation.tenant, to: Self.room, key: key)
+    try await directory.invitations.count(entry, for: invitation)
+    return entry
+  }
+
   @Test("an invitation admits as many guests as it allows, and counts each once", arguments: Engine.allCases)
   func guests(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)
@@ -21,17 +27,17 @@ struct InvitationTests {
     let made = try await directory.invitations.invite("t", to: Self.room, .init(mostGuests: 1))
     let (invitation, room) = try await directory.invitations.get(withCode: made.code)
     #expect(invitation == made && room == Self.room)
-    let entry = try await directory.invitations.enter(Self.room, by: invitation, key: Self.asha)
-    #expect(try await directory.invitations.enter(Self.room, by: invitation, key: Self.asha) == entry)
+    let entry = try await enter(directory, by: invitation, key: Self.asha)
+    #expect(try await enter(directory, by: invitation, key: Self.asha) == entry)
     #expect(
       try await DirectoryHarness.refusal {
-        _ = try await directory.invitations.enter(Self.room, by: invitation, key: Self.ravi)
+        _ = try await enter(directory, by: invitation, key: Self.ravi)
       } == .limitExceeded)
     // A guest who uses a second invitation is still the same participant.
     let second = try await directory.invitations.invite("t", to: Self.room)
-    #expect(try await directory.invitations.enter(Self.room, by: second, key: Self.asha) == entry)
+    #expect(try await enter(directory, by: second, key: Self.asha) == entry)
     #expect(
-      try await directory.invitations.enter(Self.room, by: second, key: Self.ravi).participant != entry.participant)
+      try await enter(directory, by: second, key: Self.ravi).participant != entry.participant)
     #expect(try await directory.invitations.list(to: Self.room).map(\.guests) == [1, 0])
     #expect(entry.participant.value.contains(Self.asha) == false)
     await harness.store.close()

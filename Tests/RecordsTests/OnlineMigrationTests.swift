@@ -59,7 +59,8 @@ struct OnlineMigrationTests {
         try await directory.processes.write(stats: #"{"rooms":\#(round)}"#, of: NodeID("old"), named: "old")
       }
       try await directory.processes.write(
-        stats: #"{"featureLevel":2,"rooms":\#(round)}"#, of: NodeID("new"), named: "new")
+        stats: #"{"featureLevel":\#(FeatureLevel.current.rawValue),"rooms":\#(round)}"#, of: NodeID("new"), named: "new"
+      )
       _ = try await watch.check(logger: Logger(label: "test"))
       #expect(try await harness.directory.store.readRecords { try $0.supports(.salesRollups) } == (round == 16))
     }

@@ -15,7 +15,7 @@ package struct Sales: Equatable, Sendable {
     package fileprivate(set) var tax = Money.zero
     package fileprivate(set) var delivery = Money.zero
     package fileprivate(set) var tips = Money.zero
-    /// What was written off, and what guests have got back: from a provider's dashboard, in disputes, or twice.
+    /// What 0.3.0 has written off, and what guests have got back: from a provider's dashboard, in disputes, or twice.
     package fileprivate(set) var refunded = Money.zero
     package fileprivate(set) var cancelled = 0
     /// All refunds that are done, also for cancelled orders and changed lines.
@@ -57,6 +57,7 @@ package struct Sales: Equatable, Sendable {
   package fileprivate(set) var dishes: [Dish] = []
   /// The money that came in this time, less what was paid back in it, and before fees.
   package fileprivate(set) var received: [PaymentMethod: Money] = [:]
+  package fileprivate(set) var differences: [SalesDifference: Money] = [:]
 }
 
 extension ReportService {
@@ -124,11 +125,8 @@ private struct SalesTotals {
         sales.steps[Int((time - period.lowerBound) / stepMillis)].add(value, to: measure)
       }
     }
-    for (method, series) in facts.received {
-      var sum: Int64 = 0
-      series.forEach(in: period) { sum += $1 }
-      sales.received[method, default: .zero] += Money(minorUnits: sum)
-    }
+    for (method, series) in facts.received { sales.received[method, default: .zero] += series.sum(in: period) }
+    for (reason, series) in facts.differences { sales.differences[reason, default: .zero] += series.sum(in: period) }
     if withDishes { for dish in facts.dishes.values { dishes.add(dish) } }
   }
 }

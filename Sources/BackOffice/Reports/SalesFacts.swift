@@ -29,6 +29,12 @@ struct SalesFacts: Sendable {
       lastMillis = millis
     }
 
+    func sum(in period: Range<Int64>) -> Money {
+      var sum: Int64 = 0
+      forEach(in: period) { sum += $1 }
+      return Money(minorUnits: sum)
+    }
+
     func forEach(in period: Range<Int64>, _ body: (_ millis: Int64, _ value: Int64) -> Void) {
       var millis: Int64 = 0
       for index in stride(from: 1, to: numbers.count, by: 2) {
@@ -40,6 +46,7 @@ struct SalesFacts: Sendable {
 
   var measures: [SalesMeasure: Series] = [:]
   var received: [PaymentMethod: Series] = [:]
+  var differences: [SalesDifference: Series] = [:]
   var dishes: [String: Sales.Dish] = [:]
 
   mutating func add(_ value: Int64, to measure: SalesMeasure, at time: Timestamp) {
@@ -49,6 +56,7 @@ struct SalesFacts: Sendable {
   mutating func add(_ other: SalesFacts) {
     for (key, series) in other.measures { measures[key, default: Series()].append(contentsOf: series) }
     for (key, series) in other.received { received[key, default: Series()].append(contentsOf: series) }
+    for (key, series) in other.differences { differences[key, default: Series()].append(contentsOf: series) }
     for dish in other.dishes.values { dishes.add(dish) }
   }
 }
@@ -62,7 +70,8 @@ extension [String: Sales.Dish] {
 
 extension SalesFacts: StorableObject, JSONColumn {
   func writeFields(to writer: inout JSONWriter) {
-    let series = measures.map { ($0.key.rawValue, $0.value) } + received.map { ($0.key.rawValue, $0.value) }
+    var series = measures.map { ($0.key.rawValue, $0.value) } + received.map { ($0.key.rawValue, $0.value) }
+    series += differences.map { ($0.key.rawValue, $0.value) }
     writer.objects("series", series) { writer, entry in
       writer.field("name", entry.0)
       writer.field("numbers", entry.1.numbers)
@@ -81,6 +90,7 @@ extension SalesFacts: StorableObject, JSONColumn {
     }
     for (name, numbers) in series {
       if let measure = SalesMeasure(rawValue: name) { facts.measures[measure] = Series(numbers) }
+      if let reason = SalesDifference(rawValue: name) { facts.differences[reason] = Series(numbers) }
       if let method = PaymentMethod(rawValue: name) { facts.received[method] = Series(numbers) }
     }
     let dishes = try object.elements("dishes") { dish throws(JSONError) in

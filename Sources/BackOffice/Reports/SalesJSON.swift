@@ -23,6 +23,13 @@ extension JSONWriter {
       writer.field("method", method.rawValue)
       writer.money("amount", sales.received[method] ?? .zero, sales.currency)
     }
+    object("reconciliation") { writer in
+      for reason in SalesDifference.allCases {
+        writer.key(dynamic: reason.rawValue)
+        writer.decimal(units: sales.differences[reason]?.minorUnits ?? 0, digits: sales.currency.minorDigits)
+      }
+      writer.money("otherPeriods", sales.otherPeriods, sales.currency)
+    }
     objects("dishes", sales.dishes) { writer, dish in
       writer.field("dishName", dish.name)
       writer.field("quantity", dish.quantity)

@@ -72,18 +72,24 @@ struct SalesSource: Sendable {
     return page.next
   }
 
-  private static let bills = PageQuery<(id: String, at: Timestamp, paidBack: Int64)>(
+  private static let bills = PageQuery<ReportedBill>(
     """
-    SELECT created_at, id, (
+    SELECT created_at, id, placed_at, (
       SELECT CAST(coalesce(sum(amount), 0) AS int8) FROM refunds WHERE bill = bills.id AND refunds.status = 'done'
     ) AS paid_back FROM bills
     """, where: "tenant = $1 AND currency = $2 AND status = $3 AND created_at >= $4 AND updated_at >= $5",
     by: "created_at", "id"
-  ) { try ($0["id"], $0["created_at"], $0["paid_back"]) }
+  ) {
+    try ReportedBill(
+      id: $0["id"], createdAt: $0["created_at"], isPlaced: $0["placed_at"] as Timestamp? != nil,
+      paidBack: $0["paid_back"])
+  }
 
-  private static let payments = """
-    SELECT page.day, account, amount, at FROM (\(RowList.select("$1", "id text", "day int8"))) AS page CROSS JOIN ledger
-    WHERE ledger.bill = page.id AND account LIKE 'money/%' AND kind IN ('payment', 'refund')
+  private static let balances = """
+    SELECT bill, account, CAST(sum(amount) AS int8) AS balance
+    FROM (\(RowList.select("$1", "id text"))) AS page CROSS JOIN ledger
+    WHERE ledger.bill = page.id AND (account = 'sales' OR account LIKE 'person/%')
+    GROUP BY bill, account HAVING sum(amount) <> 0
     """
 
   private func addBills(
@@ -93,13 +99,16 @@ struct SalesSource: Sendable {
     let page = try records.page(
       Self.bills, tenant, currency, status, start, changedSince, size: SoldOrder.pageSize, after: token)
     guard !page.entries.isEmpty else { return nil }
-    for (_, at, paidBack) in page.entries {
-      days[at.utcDay, default: SalesFacts()].add(paidBack, to: .paidBack, at: at)
+    let ids = page.entries.map(\.id)
+    let entries = try records.entries(ofBills: ids, where: "account LIKE 'money/%' OR kind = 'correction'")
+    var balances: [String: [Account: Money]] = [:]
+    for row in try records.run(Self.balances, RowList(ids.map { [$0] }).text) {
+      let (bill, name, balance): (String, String, Money) = try (row["bill"], row["account"], row["balance"])
+      if let account = Account(name) { balances[bill, default: [:]][account] = balance }
     }
-    for row in try records.run(Self.payments, RowList(page.entries.map { [$0.id, $0.at.utcDay] }).text) {
-      guard case .money(let method) = Account(try row["account"] as String) else { continue }
-      let (day, amount, at): (Int64, Int64, Int64) = try (row["day"], row["amount"], row["at"])
-      days[day, default: SalesFacts()].received[method, default: .init()].append(amount, at: at)
+    for bill in page.entries {
+      days[bill.createdAt.utcDay, default: SalesFacts()].add(
+        bill, entries: entries[bill.id] ?? [], balances: balances[bill.id] ?? [:])
     }
     return page.next
   }
@@ -114,6 +123,7 @@ extension SalesFacts {
       dishes.add(Sales.Dish(name: item.dishName, quantity: item.quantity, total: total))
     }
     guard let cart = sale.cart else { return }
+    if sale.bill == nil { add(.zero - cart.supply.total, as: .notBilled, at: sale.at) }
     let amounts: [(SalesMeasure, Money)] = [
       (.sales, cart.supply.taxableValue), (.tax, cart.supply.tax), (.delivery, cart.supply.delivery),
       (.tips, cart.supply.tip), (.refunded, cart.ordered - cart.supply.total),
@@ -129,6 +139,7 @@ private struct SoldOrder: Sendable {
   let items: [PlacedOrder.Item]
   /// Nil if the order is cancelled, or its cart is counted with another order.
   let cart: SoldCart?
+  let bill: String?
 
   static let pageSize = 1000
 
@@ -140,7 +151,9 @@ private struct SoldOrder: Sendable {
     ) AS other, (
       SELECT bill FROM ledger
       WHERE bill = coalesce(orders.sitting, orders.collaborative_order) AND account = 'sales' AND kind <> 'due' LIMIT 1
-    ) AS reduction FROM orders
+    ) AS reduction, (
+      SELECT b.id FROM bills b WHERE b.id = coalesce(orders.sitting, orders.collaborative_order)
+    ) AS bill FROM orders
     """, where: "tenant = $1 AND status = $2 AND created_at >= $3", by: "created_at", "id"
   ) { $0 }
 }
@@ -171,7 +184,7 @@ extension RecordTransaction {
       let items: [PlacedOrder.Item] = try row["items"]
       return try SoldOrder(
         at: row["created_at"], currency: row["currency"], items: items,
-        cart: status == .cancelled ? nil : cart(row, items))
+        cart: status == .cancelled ? nil : cart(row, items), bill: row["bill"])
     }
   }
 }

@@ -15,8 +15,7 @@ extension RecordTransaction {
 
   /// What is left of the orders that share an invoice, after all that was taken off their bill.
   func sold(_ orders: [PlacedOrder]) throws -> [SoldCart] {
-    guard let first = orders.first else { return [] }
-    let rows = try run("SELECT kind, amount FROM ledger WHERE bill = $1 AND account = 'sales'", first.invoiceSubject)
-    return SoldCart.all(of: orders, salesEntries: try rows.map { try ($0["kind"], $0["amount"]) })
+    guard let bill = orders.first?.invoiceSubject else { return [] }
+    return SoldCart.all(of: orders, entries: try entries(ofBills: [bill], where: "account = 'sales'")[bill] ?? [])
   }
 }

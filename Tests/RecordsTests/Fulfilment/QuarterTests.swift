@@ -166,7 +166,7 @@ struct QuarterTests {
     #expect(try await scene.isFull("19:30") == true)
     let paid = try await scene.id(rooms[0])
     _ = try await scene.directory.bills.change("t", paid) {
-      try $0.take(from: Scene.host, in: .cash, id: "cash", at: $1)
+      try $0.take(TillPayment(from: Scene.host, in: .cash), id: "cash", at: $1)
     }
     let placed = try #require(try await scene.directory.carts.orders("t", placedBy: paid).first)
     #expect(placed.expectedAt == Scene.time("19:30") && placed.contact?.name == "Meera")

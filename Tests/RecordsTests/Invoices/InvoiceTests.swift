@@ -83,7 +83,7 @@ struct InvoiceTests {
     func pay(_ bill: String) async throws {
       _ = try await directory.bills.change("t", bill) { bill, now in
         for person in bill.people where bill.owed(by: person) > .zero {
-          try bill.take(from: person, in: .card, id: "\(bill.id)/\(person)/\(bill.version)", at: now)
+          try bill.take(TillPayment(from: person, in: .card), id: "\(bill.id)/\(person)/\(bill.version)", at: now)
         }
       }
     }

@@ -41,7 +41,7 @@ struct TableInvoiceTests {
   }
 
   @Test(
-    "a bill that is written off frees its table, and invoice and figures have only what was paid",
+    "a bill that is written off frees its table, is invoiced in full, and is reported as unpaid",
     arguments: Engine.allCases, [true, false])
   func writtenOff(engine: Engine, onePays: Bool) async throws {
     try await TableScene.with(engine) { scene in
@@ -60,7 +60,8 @@ struct TableInvoiceTests {
       #expect(try await scene.refusal { try await scene.split(room, .equal) } != nil)
       let (shown, paid) = (try await scene.sitting(room), Money(minorUnits: onePays ? 10000 : 0))
       #expect(shown.sitting.ending == .cleared && shown.bill?.status == .settled && shown.bill?.refunds == [])
-      #expect(try await scene.directory.invoices.list("t", in: room, nil, for: nil).map(\.supply.total) == [paid])
+      #expect(
+        try await scene.directory.invoices.list("t", in: room, nil, for: nil).map(\.supply.total.minorUnits) == [35000])
       #expect(try await scene.faults() == [])
 
       // A sale counts when it was ordered, and money when it came.
@@ -69,7 +70,9 @@ struct TableInvoiceTests {
         return try await scene.directory.reports.sales(of: "t", from: from, to: to, stepMillis: 3_600_000, in: .inr)
       }
       let (first, second) = (try await figures(ofHour: 0), try await figures(ofHour: 1))
-      #expect(first.steps.map(\.total) == [paid] && first.steps.map(\.refunded) == [Money(minorUnits: 35000) - paid])
+      #expect(first.steps.map(\.total.minorUnits) == [35000] && first.steps.map(\.refunded) == [.zero])
+      #expect(first.differences[.writtenOff] == paid - Money(minorUnits: 35000))
+      #expect(first.otherPeriods == .zero - paid && second.otherPeriods == paid)
       #expect(first.received.values.allSatisfy { $0 == .zero } && second.received[.card, default: .zero] == paid)
     }
   }

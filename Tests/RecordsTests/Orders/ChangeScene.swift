@@ -97,7 +97,7 @@ struct ChangeScene {
   func pay(_ bill: String, _ people: [ParticipantID]) async throws {
     _ = try await directory.bills.change("t", bill) { bill, now in
       for person in people where bill.owed(by: person) > .zero {
-        try bill.take(from: person, in: .cash, id: "\(bill.id)/\(bill.payments.count)", at: now)
+        try bill.take(TillPayment(from: person, in: .cash), id: "\(bill.id)/\(bill.payments.count)", at: now)
       }
     }
   }

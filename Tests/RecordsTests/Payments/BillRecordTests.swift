@@ -87,7 +87,7 @@ struct BillRecordTests {
     #expect(try await directory.carts.orders("t", placedBy: id).isEmpty)
     for (number, person) in people.enumerated() {
       _ = try await directory.bills.change("t", id) { bill, now in
-        try bill.take(from: person, in: .cash, id: "payment-\(number)", at: now)
+        try bill.take(TillPayment(from: person, in: .cash), id: "payment-\(number)", at: now)
       }
     }
     let shown = try await directory.bills.get("t", id)
@@ -105,7 +105,7 @@ struct BillRecordTests {
       engine, #"{"ways": ["till"], "kitchenBegins": "paid", "unpaid": "cancel", "minutes": 20}"#)
     let (id, people) = try await order(scene)
     _ = try await scene.directory.bills.change("t", id) { bill, now in
-      try bill.take(from: people[1], in: .card, id: "payment", at: now)
+      try bill.take(TillPayment(from: people[1], in: .card), id: "payment", at: now)
     }
     let worker = PaymentWorker(
       Payments(scene.directory, box: { nil }, send: { _ in .failure(.cancelled) }),
@@ -132,7 +132,7 @@ struct BillRecordTests {
     let scene = try await Scene(.sqlite, #"{"ways": ["till"]}"#)
     let (id, people) = try await order(scene, kitchenOrders: .individual)
     _ = try await scene.directory.bills.change("t", id) { bill, now in
-      try bill.take(from: people[1], in: .cash, id: "payment", at: now)
+      try bill.take(TillPayment(from: people[1], in: .cash), id: "payment", at: now)
     }
     let ravis = "\(id)-1"
     _ = try await scene.directory.orders.updateStatus("t", ravis, to: .cancelled)

@@ -80,7 +80,7 @@ struct BillTests {
     #expect(try await directory.bills.get("t", id).bill.paid(by: guest).minorUnits == 12_000)
 
     _ = try await directory.bills.change("t", id) { bill, now in
-      try bill.take(from: host.participant.id, in: .cash, id: "till", at: now)
+      try bill.take(TillPayment(from: host.participant.id, in: .cash), id: "till", at: now)
     }
     #expect(try await directory.bills.list("t", in: .settled).entries.map(\.bill.id) == [id])
     #expect(try await faults(directory) == [])

@@ -99,8 +99,8 @@ struct RandomDay {
     let (id, paysAll) = (directory.makeID(), pick([true, false]))
     _ = try await directory.bills.change("t", old.id) { bill, now in
       switch action {
-      case .payCash where paysAll: try bill.takeAll(in: .cash, id: id, at: now)
-      case .payCash: try bill.take(from: person, in: .cash, id: id, at: now)
+      case .payCash where paysAll: try bill.take(TillPayment(in: .cash), id: id, at: now)
+      case .payCash: try bill.take(TillPayment(from: person, in: .cash), id: id, at: now)
       case .payOnline:
         let new = try bill.beginPayment(by: person, with: .stripe, id: id, at: now)
         try bill.changePayment(new.id, at: now) { $0.checkout = new.id }

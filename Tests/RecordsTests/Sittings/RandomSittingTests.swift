@@ -27,7 +27,7 @@ struct RandomSittingTests {
     mutating func one<Element>(of elements: [Element]) -> Element? { elements.isEmpty ? nil : random.pick(elements) }
 
     mutating func step() async throws {
-      let choice = random.below(18)
+      let choice = random.below(20)
       guard choice > 2, let id = random.once(in: 4) ? one(of: sittings) : sittings.last else {
         return try await choose()
       }
@@ -42,6 +42,13 @@ struct RandomSittingTests {
       case 11: try await changeBill(of: shown)
       case 12, 13, 14, 15: if let order = one(of: shown.rounds.flatMap(\.placed)) { try await change(order) }
       case 16: try await scene.takeRound(random.pick(Self.prices))
+      case 17:
+        guard let order = one(of: shown.rounds.flatMap(\.placed)) else { return }
+        let request = try DiscountRequest(Array(#"{"percent": \#(random.pick([0, 15, 100])), "reason": "late"}"#.utf8))
+        _ = try await scene.directory.orders.setDiscount("t", order.id, request)
+      case 18:
+        let payment = TillPayment(in: .cash, part: random.pick([nil, 5]), tip: random.pick([nil, 3]))
+        _ = try await scene.directory.bills.take("t", id, payment, as: scene.directory.makeID())
       default:
         if random.once(in: 3) { try await scene.directory.sittings.clearTable("t", "4") }
         scene.wait(minutes: random.pick([1, 10, 130]))
@@ -107,9 +114,13 @@ struct RandomSittingTests {
         for order in try await scene.directory.orders.list("t", in: status, size: 200).entries { sold += order.total }
       }
       let bills = try await scene.directory.audits.bills(of: nil, after: "").map(\.bill)
-      let asked = bills.reduce(Money.zero) { $0 + $1.earned + $1.writtenOff }
+      let asked = bills.reduce(Money.zero) { $0 + $1.earned + $1.writtenOff - $1.tips }
       try #require(asked == sold, "the bills ask for what the kitchen has got")
       try #require(bills.allSatisfy { !$0.terms.isOfSitting || $0.dueAt == nil })
+      let (now, days) = (scene.directory.now(), Duration.seconds(10 * 86400))
+      let report = try await scene.directory.reports.sales(
+        of: "t", from: now.advanced(by: .zero - days), to: now.advanced(by: days), stepMillis: 86_400_000, in: .inr)
+      try #require(report.otherPeriods == .zero, "the report explains all that was not received")
       if let id = sittings.last {
         let shown = try await scene.directory.sittings.get("t", id)
         let (key, data) = ("\(id)/\(shown.sitting.version)", JSONWriter.object { $0.sitting(shown) })
@@ -130,7 +141,7 @@ struct RandomSittingTests {
     "bills and invoices add up to what was ordered, and a code never leads to an ended sitting",
     arguments: 0..<(6 * rounds))
   func walk(seed: Int) async throws {
-    try await TableScene.with { scene in
+    try await TableScene.with(payments: #"{"ways": ["till"], "cashRounding": 1}"#) { scene in
       try await scene.offer(Evening.prices)
       var evening = Evening(scene: scene, random: SplitMix64(seed: UInt64(seed)))
       for _ in 0..<60 {

@@ -232,7 +232,7 @@ struct SittingTests {
       let chitra = scene.id("chitra", in: room)
       func take(_ amount: DecimalNumber, in method: PaymentMethod = .card) async throws {
         _ = try await scene.directory.bills.change("t", room.name) {
-          try $0.takeAll(amount, in: method, id: "all", at: $1)
+          try $0.take(TillPayment(in: method, seen: amount), id: "all", at: $1)
         }
       }
       _ = try await scene.directory.bills.change("t", room.name) { bill, now in

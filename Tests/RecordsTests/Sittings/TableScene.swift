@@ -140,11 +140,7 @@ struct TableScene: Sendable {
   func take(from name: String?, _ room: RoomID, in method: PaymentMethod = .cash) async throws -> OrderBill {
     let (person, payment) = (name.map { id($0, in: room) }, directory.makeID())
     return try await directory.bills.change("t", room.sitting ?? "") { bill, now in
-      if let person {
-        try bill.take(from: person, in: method, id: payment, at: now)
-      } else {
-        try bill.takeAll(in: method, id: payment, at: now)
-      }
+      try bill.take(TillPayment(from: person, in: method), id: payment, at: now)
     }.bill
   }
 
