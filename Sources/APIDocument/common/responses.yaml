@@ -43,6 +43,10 @@ errors:
   CustomerNotFound: {status: 404, codes: [customer_not_found, not_found], description: Not found.}
   CircleNotFound: {status: 404, codes: [circle_not_found, not_found], description: Not found.}
   OrderNotFound: {status: 404, codes: [order_not_found, not_found], description: Not found.}
+  NotNow:
+    status: 409
+    codes: [invalid_transition, upgrade_pending]
+    description: The order's state does not allow it, or an upgrade of the servers is not complete.
   LimitExceeded: {status: 409, codes: [limit_exceeded], description: A limit would be exceeded.}
   InvalidTransition: {status: 409, codes: [invalid_transition], description: This status cannot follow the present one.}
   VersionMismatch:

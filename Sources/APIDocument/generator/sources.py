@@ -48,7 +48,9 @@ def parse(node: yaml.Node) -> object:
         return [parse(item) for item in node.value]
     if isinstance(node, yaml.MappingNode):
         mapping = {}
-        for key, value in node.value:
+        # `<<: *anchor` repeats the entries of another mapping.
+        merged = (value.value if key.value == "<<" else [(key, value)] for key, value in node.value)
+        for key, value in (entry for entries in merged for entry in entries):
             if key.value in mapping:
                 raise SourceError(f"line {key.start_mark.line + 1}: duplicate key `{key.value}`")
             mapping[key.value] = parse(value)

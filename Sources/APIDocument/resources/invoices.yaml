@@ -16,6 +16,27 @@ operations:
     responses: {200: Invoices}
     errors: [OrderNotFound]
 
+  GET /v1/tenants/{tenant}/orders/{order}/pro-forma:
+    id: getProForma
+    summary: Read an order's bill without issuing an invoice
+    responses:
+      200: {description: What one invoice for the order or its table would show now., body: ProForma}
+    errors: [OrderNotFound, InvalidTransition]
+
+  PUT /v1/tenants/{tenant}/orders/{order}/buyer:
+    id: setBuyer
+    summary: Name a business on an order's invoice
+    description: Only before the invoice is issued.
+    body: BuyerRequest
+    responses: {204: Done}
+    errors: [OrderNotFound, NotNow]
+
+  DELETE /v1/tenants/{tenant}/orders/{order}/buyer:
+    id: removeBuyer
+    summary: Remove the business before the invoice is issued
+    responses: {204: Done}
+    errors: [OrderNotFound, NotNow]
+
   GET /v1/tenants/{tenant}/invoices:
     id: listInvoices
     summary: List invoices and credit notes, newest first
@@ -32,7 +53,7 @@ operations:
     id: exportInvoices
     summary: Save invoices and credit notes as a CSV file
     description: At most 1 000 000, oldest first. The amounts of credit notes are negative. The file is streamed.
-    parameters: [from, to, day, invoiceTime]
+    parameters: [from, to, day, invoiceTime, invoiceDetails]
     responses:
       200: {description: The file., headers: [Content-Disposition], body: {text/csv: string}}
     errors: [LimitExceeded, Invalid, FilesWaiting]
@@ -52,6 +73,13 @@ operations:
 
 parameters:
   invoice: {name: invoice, in: path, schema: Id}
+  invoiceDetails:
+    name: details
+    in: query
+    schema: {type: string}
+    description: '`true` adds columns for the taxable value at each rate, write-offs and the buyer.'
+    example: 'true'
+    allowEmptyValue: true
   invoiceTime:
     name: by
     in: query
@@ -71,18 +99,16 @@ errors:
   InvoiceNotFound: {status: 404, codes: [invoice_not_found, not_found], description: There is no such invoice.}
 
 schemas:
-  Invoice:
-    description: >-
-      An invoice or a credit note. It never changes. Amounts are in major units; a credit note's are what it takes back.
+  BuyerRequest:
     properties:
-      id: Id
-      tenantId: string
-      kind: {type: string, enum: [invoice, credit_note]}
-      number:
-        type: string
-        pattern: ^[A-Za-z0-9/-]{1,16}$
-        examples: [26-27/000123]
-        description: Such as `26-27/000123`.
+      name: Name
+      taxNumber: {type: string, minLength: 1, description: For INR a GSTIN with its check digit.}
+      address?: {anyOf: [Note, {type: string | null, maxLength: 0}]}
+    examples: [{name: Example Traders, taxNumber: 29AAAAA0000A1ZY}]
+
+  ProForma:
+    description: An invoice's contents, without a number.
+    properties: &contents
       issuedAt: Time
       orderedAt: {allOf: [Time], description: When the first of its orders was placed.}
       seller:
@@ -93,7 +119,14 @@ schemas:
           taxNumber?: string
           timeZone?: string
           footer?: string
+          fssaiNumber?: string
+          isComposition?: {type: boolean, description: Without taxes it is a bill of supply.}
         description: The restaurant when it was issued.
+      buyer?:
+        properties:
+          name: string
+          taxNumber: string
+          address?: string
       orders:
         type: array
         items:
@@ -127,7 +160,7 @@ schemas:
         description: What no line explains, such as money given back in a provider's dashboard.
       taxableValue:
         type: number
-        description: '`itemsTotal` − `discount` + `adjustment` − the taxes that prices include.'
+        description: '`itemsTotal` − `discount` + `adjustment` − the taxes that the dishes include.'
       taxes:
         type: array
         items:
@@ -136,6 +169,29 @@ schemas:
             rate?: {type: number, description: In percent.}
             included: {type: boolean, description: Whether the prices include it.}
             amount: number
-      delivery: number
+      taxGroups?:
+        type: array
+        description: The dishes and fees by their rates. Missing if all taxes are on `taxableValue`.
+        items:
+          properties:
+            rates: {type: array, items: TaxRate}
+            taxableValue: number
+            tax: number
+      delivery: {type: number, description: Without tax.}
+      deliveryTax?: {type: number, description: The part of the taxes that the delivery fee included.}
       tip: number
       total: {allOf: [Amount], description: '`taxableValue` + all taxes + `delivery` + `tip`.'}
+
+  Invoice:
+    description: >-
+      An invoice or a credit note. It never changes. Amounts are in major units; a credit note's are what it takes back.
+    properties:
+      id: Id
+      tenantId: string
+      kind: {type: string, enum: [invoice, credit_note]}
+      number:
+        type: string
+        pattern: ^[A-Za-z0-9/-]{1,16}$
+        examples: [26-27/000123]
+        description: Such as `26-27/000123`.
+      <<: *contents

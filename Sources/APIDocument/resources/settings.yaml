@@ -160,3 +160,5 @@ schemas:
         description: The first month of the financial year.
       prefix?: {type: string | null, pattern: '^[A-Za-z0-9]{0,3}$', description: What each number begins with.}
       footer?: {anyOf: [Note, {type: string | null, maxLength: 0}], description: Free text at the end of each invoice.}
+      fssaiNumber?: {type: string | null, pattern: '^([0-9]{14})?$', description: India's food licence.}
+      isComposition?: {type: boolean | null, description: Whether invoices without tax are bills of supply.}

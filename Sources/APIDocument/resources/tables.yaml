@@ -42,6 +42,14 @@ operations:
     responses: {200: Sitting}
     errors: [SittingNotFound, SittingRefused]
 
+  POST /v1/tenants/{tenant}/sittings/{sitting}/move:
+    id: moveSitting
+    summary: Move a party to another table, or merge it with the party there
+    description: The response is the sitting at that table. See docs/tables.md#a-party-that-changes-tables.
+    body: SittingMoveRequest
+    responses: {200: Sitting}
+    errors: [SittingOrTableNotFound, NotMoved]
+
   GET /v1/rooms/{room}/sitting:
     id: getSittingOfRoom
     summary: Read the sitting at a room's table
@@ -97,6 +105,14 @@ errors:
     status: 404
     codes: [sitting_not_found, participant_not_found, not_found]
     description: There is no such sitting or guest.
+  SittingOrTableNotFound:
+    status: 404
+    codes: [sitting_not_found, invitation_not_found, not_found]
+    description: There is no such sitting, or the table has no code.
+  NotMoved:
+    status: 409
+    codes: [sitting_ended, table_occupied, invalid_transition, limit_exceeded, upgrade_pending]
+    description: The sitting has ended, the table is occupied, or the two cannot be merged.
   SittingRefused:
     status: 409
     codes: [sitting_ended, nothing_owed, split_fixed, too_many_orders, limit_exceeded, invitation_ended]
@@ -114,6 +130,7 @@ schemas:
       openedAt: Time
       billRequestedAt?: Time
       endedAt?: Time
+      mergedInto?: {allOf: [Id], description: The sitting that has got its rounds.}
       currency?: {allOf: [Currency], description: From the first round on.}
       total: Amount
       charges:
@@ -124,6 +141,7 @@ schemas:
           discount?: Charge
       billId?: {allOf: [Id], description: Missing if there is nothing to pay here.}
       owed?: Amount
+      tips?: {allOf: [Amount], description: Given with the bill. They are in the shares and not in `total`.}
       rounds: {type: array, items: Round}
       nextRound?:
         description: 'For guests: the round that somebody has begun.'
@@ -165,6 +183,7 @@ schemas:
       sessionId: {type: string, description: Its room.}
       placedAt: Time
       isTakenByStaff?: boolean
+      sharedBy?: {type: array, items: ParticipantId, description: Who shares the lines for the whole table.}
       orders:
         type: array
         items:
@@ -172,6 +191,7 @@ schemas:
             id: Id
             number?: integer
             status: OrderStatus
+            discountReason?: string
             expectedAt?: Time
             reason?: string
             changes?:
@@ -198,6 +218,12 @@ schemas:
             shares?: {type: integer, minimum: 0, maximum: 1000000}
       participantId?: {type: string | null, description: 'Who asks, if the server uses no tokens.'}
     examples: [{splitType: itemized}]
+
+  SittingMoveRequest:
+    properties:
+      table: string
+      merge?: {type: boolean | null, default: false, description: Whether it may join a party that sits there.}
+    examples: [{table: '5'}]
 
   SittingPayerRequest:
     properties:

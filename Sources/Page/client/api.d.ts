@@ -442,6 +442,7 @@ export type CartItem = {
   "options"?: Choice[];
   /** The menu's options that `customization` asks for, and that the price includes. */
   "notedOptions"?: string[];
+  "taxClass"?: string;
   "addedBy": ParticipantId;
   "addedByName": string;
   "addedAt": Time;
@@ -459,7 +460,34 @@ export type Tax = {
   "rates"?: TaxRate[];
   /** Only in a menu's charges: the prices include the rates, and orders get no tax. */
   "included"?: boolean;
+  /** Only in a menu's charges. */
+  "takeawayRates"?: TaxRate[];
+  /** Only in a menu's charges. */
+  "classes"?: TaxClass[];
+  /** Only in a menu's charges. */
+  "deliveryFee"?: DeliveryFeeTax;
+  /** In place of `rates` in an order with tax classes or a taxed fee. The rates are for the order's type. */
+  "rules"?: {
+    "rates": TaxRate[];
+    "classes": TaxClass[];
+    "deliveryFee": DeliveryFeeTax;
+    "included": boolean;
+  };
 };
+
+/** See docs/taxes.md. */
+export type TaxClass = {
+  "name": Name;
+  /** Empty if it is exempt. */
+  "rates": TaxRate[];
+  /** Also for deliveries. */
+  "takeawayRates"?: TaxRate[];
+  "sections"?: string[];
+  /** Their ids. */
+  "dishes"?: string[];
+};
+
+export type DeliveryFeeTax = "untaxed" | "standard" | "proportional";
 
 /** A tax in percent of the dishes minus the discount, rounded half up to a minor unit. */
 export type TaxRate = {
@@ -912,13 +940,15 @@ export type Invitations = {
   "invitations": Invitation[];
 };
 
-/** An invoice or a credit note. It never changes. Amounts are in major units; a credit note's are what it takes back. */
-export type Invoice = {
-  "id": Id;
-  "tenantId": string;
-  "kind": "invoice" | "credit_note";
-  /** Such as `26-27/000123`. */
-  "number": string;
+export type BuyerRequest = {
+  "name": Name;
+  /** For INR a GSTIN with its check digit. */
+  "taxNumber": string;
+  "address"?: Note | string;
+};
+
+/** An invoice's contents, without a number. */
+export type ProForma = {
   "issuedAt": Time;
   /** When the first of its orders was placed. */
   "orderedAt": Time;
@@ -930,6 +960,14 @@ export type Invoice = {
     "taxNumber"?: string;
     "timeZone"?: string;
     "footer"?: string;
+    "fssaiNumber"?: string;
+    /** Without taxes it is a bill of supply. */
+    "isComposition"?: boolean;
+  };
+  "buyer"?: {
+    "name": string;
+    "taxNumber": string;
+    "address"?: string;
   };
   "orders": {
     "id": string;
@@ -956,7 +994,7 @@ export type Invoice = {
   "discount": number;
   /** What no line explains, such as money given back in a provider's dashboard. */
   "adjustment": number;
-  /** `itemsTotal` − `discount` + `adjustment` − the taxes that prices include. */
+  /** `itemsTotal` − `discount` + `adjustment` − the taxes that the dishes include. */
   "taxableValue": number;
   "taxes": {
     /** Missing for a tax that is a fixed amount. */
@@ -967,7 +1005,94 @@ export type Invoice = {
     "included": boolean;
     "amount": number;
   }[];
+  /** The dishes and fees by their rates. Missing if all taxes are on `taxableValue`. */
+  "taxGroups"?: {
+    "rates": TaxRate[];
+    "taxableValue": number;
+    "tax": number;
+  }[];
+  /** Without tax. */
   "delivery": number;
+  /** The part of the taxes that the delivery fee included. */
+  "deliveryTax"?: number;
+  "tip": number;
+  /** `taxableValue` + all taxes + `delivery` + `tip`. */
+  "total": Amount;
+};
+
+/** An invoice or a credit note. It never changes. Amounts are in major units; a credit note's are what it takes back. */
+export type Invoice = {
+  "id": Id;
+  "tenantId": string;
+  "kind": "invoice" | "credit_note";
+  /** Such as `26-27/000123`. */
+  "number": string;
+  "issuedAt": Time;
+  /** When the first of its orders was placed. */
+  "orderedAt": Time;
+  /** The restaurant when it was issued. */
+  "seller": {
+    "name": string;
+    "address"?: string;
+    "phone"?: string;
+    "taxNumber"?: string;
+    "timeZone"?: string;
+    "footer"?: string;
+    "fssaiNumber"?: string;
+    /** Without taxes it is a bill of supply. */
+    "isComposition"?: boolean;
+  };
+  "buyer"?: {
+    "name": string;
+    "taxNumber": string;
+    "address"?: string;
+  };
+  "orders": {
+    "id": string;
+    "number"?: number;
+  }[];
+  "orderType": OrderType;
+  "table"?: string;
+  /** The invoices that it takes from or adds to. */
+  "corrects"?: {
+    "number": string;
+    "issuedAt": Time;
+  }[];
+  "currency": Currency;
+  "items": {
+    "dishName": string;
+    "size"?: string;
+    "options"?: Choice[];
+    /** Negative for a dish that is set against the others. */
+    "quantity": number;
+    "price": Amount;
+    "amount": number;
+  }[];
+  "itemsTotal": number;
+  "discount": number;
+  /** What no line explains, such as money given back in a provider's dashboard. */
+  "adjustment": number;
+  /** `itemsTotal` − `discount` + `adjustment` − the taxes that the dishes include. */
+  "taxableValue": number;
+  "taxes": {
+    /** Missing for a tax that is a fixed amount. */
+    "name"?: string;
+    /** In percent. */
+    "rate"?: number;
+    /** Whether the prices include it. */
+    "included": boolean;
+    "amount": number;
+  }[];
+  /** The dishes and fees by their rates. Missing if all taxes are on `taxableValue`. */
+  "taxGroups"?: {
+    "rates": TaxRate[];
+    "taxableValue": number;
+    "tax": number;
+  }[];
+  /** Without tax. */
+  "delivery": number;
+  /** The part of the taxes that the delivery fee included. */
+  "deliveryTax"?: number;
   "tip": number;
   /** `taxableValue` + all taxes + `delivery` + `tip`. */
   "total": Amount;
@@ -1103,6 +1228,9 @@ export type MenuTaxRequest = ChargeRequest | {
   "rates": TaxRate[];
   /** Whether the prices include the rates. */
   "included"?: boolean;
+  "takeawayRates"?: TaxRate[];
+  "classes"?: TaxClass[];
+  "deliveryFee"?: DeliveryFeeTax;
   /** Follows from the rates. */
   "amount"?: 0;
   "allocation"?: "proportional" | "equal";
@@ -1230,6 +1358,7 @@ export type Item = {
   "options"?: Choice[];
   /** The name of who has chosen it. */
   "addedBy"?: string;
+  "taxClass"?: string;
   /** Only if the kitchen has ticked it off. */
   "isDone"?: boolean;
 };
@@ -1292,6 +1421,8 @@ export type Order = {
   /** Only in the answer to `createCounterOrder`, if the order has a bill. */
   "billId"?: Id;
   "statusUpdatedAt": Time;
+  /** Why a manager has given a discount. */
+  "discountReason"?: string;
   "timeline": {
     "status": OrderStatus;
     "at": Time;
@@ -1322,6 +1453,15 @@ export type Reason = string;
 
 export type CancelRequest = {
   "reason"?: Reason | string;
+};
+
+/** Either `amount` or `percent`. */
+export type DiscountRequest = {
+  /** At most the price of the dishes. */
+  "amount"?: Amount;
+  /** With at most 2 decimals. */
+  "percent"?: number;
+  "reason": Reason;
 };
 
 export type EstimateRequest = {
@@ -1358,6 +1498,8 @@ export type LineChangeRequest = {
   "customization"?: Note | string;
   /** Whether the line may cost more than before. Otherwise a dearer replacement gets the old price. */
   "chargesExtra"?: boolean;
+  /** Sets the price to 0. Among staff only for managers. */
+  "isFree"?: boolean;
 };
 
 export type ChangePreview = {
@@ -1382,6 +1524,8 @@ export type CounterOrderRequest = {
   "items": ({
     "dishName": Name;
     "quantity"?: number;
+    /** A guest at the table. Otherwise all guests share the line. */
+    "participantId"?: string;
     "size"?: SizeRequest;
     "options"?: ChoiceRequest[];
     "customization"?: Note | string;
@@ -1427,6 +1571,16 @@ export type Figures = {
     "method": "cash" | "card" | "upi" | "stripe" | "razorpay";
     "amount": number;
   })[];
+  /** These and the steps' `total` add up to `received`. See docs/invoices.md#sales-and-money-received. */
+  "reconciliation": {
+    "notBilled": number;
+    "unpaid": number;
+    "writtenOff": number;
+    "heldForGuests": number;
+    "chargebacks": number;
+    "cashRounding": number;
+    "otherPeriods": number;
+  };
   "steps": {
     "from": Time;
     /** Without cancelled ones. */
@@ -1444,7 +1598,7 @@ export type Figures = {
     "invoiced": Amount;
     /** Their credit notes. */
     "credited": Amount;
-    /** What guests have got back for these orders, and what was written off. It is not in `total`. */
+    /** What guests have got back for these orders, and what 0.3.0 wrote off. It is not in `total`. */
     "refunded": Amount;
     "cancelled": number;
   }[];
@@ -1499,12 +1653,23 @@ export type PayerRequest = {
   "participantId"?: string;
 };
 
+export type TipRequest = {
+  /** At most the table's total. */
+  "amount": Amount;
+  /** Who asks, if the server uses no tokens. */
+  "participantId"?: string;
+};
+
 /** Either `participantId` or `all`. */
 export type TakenPaymentRequest = {
   "participantId"?: ParticipantId;
   "method": "cash" | "card" | "upi";
-  /** What staff have taken. The request is refused if another amount is owed now. */
+  /** What staff have seen as owed. The request is refused if another amount is owed now. */
   "amount"?: number;
+  /** How much of that is paid; all if it is missing. */
+  "part"?: Amount;
+  /** Paid on top. */
+  "tip"?: Amount;
   /** All that is owed, except by those whose UPI payment waits to be checked. */
   "all"?: boolean;
 };
@@ -1537,6 +1702,8 @@ export type Payment = {
   "amount": Amount;
   /** `claimed`: a reference was entered. `ended`: nothing was paid. */
   "status": "open" | "claimed" | "paid" | "ended";
+  /** What the till has got beyond `amount`; negative if cash was rounded down. */
+  "rounding"?: number;
   /** Where the guest pays; only while it is open. */
   "url"?: string;
   /** The same for UPI, as a QR code in SVG; only for guests. */
@@ -1610,6 +1777,8 @@ export type BillShare = {
   "refunded": Amount;
   /** What is missing. */
   "owed": Amount;
+  /** The part of the share that they have given with the bill. */
+  "tip"?: Amount;
   /** The participant who has taken the share over. */
   "coveredBy"?: string;
 };
@@ -1646,6 +1815,10 @@ export type Bill = {
   "kitchenBegins": KitchenStart;
   "unpaid": UnpaidRule;
   "isVouched": boolean;
+  /** The status is `cancelled` because all is on the house, and the order stands. */
+  "isFree"?: boolean;
+  /** The step to which the till rounds cash. */
+  "cashRounding"?: Amount;
   /** What the restaurant has given up; missing if nothing. It is not in `total`. */
   "writtenOff"?: Amount;
   /** When something happens to unpaid shares, or when an unpaid sitting ends by itself; missing if nothing does. */
@@ -1673,6 +1846,8 @@ export type PaymentSettings = {
   "ways": PaymentWay[];
   "kitchenBegins": KitchenStart;
   "unpaid": UnpaidRule;
+  /** The step to which the till rounds cash. */
+  "cashRounding"?: Amount;
   /** How long guests have to pay. */
   "minutes": number;
   "upi"?: {
@@ -1710,6 +1885,8 @@ export type PaymentSettingsChange = {
   "kitchenBegins"?: KitchenStart;
   /** `cancel` needs a kitchen that waits. */
   "unpaid"?: UnpaidRule;
+  /** Such as 0.05 or 1; 0 turns it off. */
+  "cashRounding"?: Amount;
   "minutes"?: number;
   "upi"?: {
     /** Such as `spicegarden@okbank`, or the text of a UPI QR code, which also gives the `merchantCode`. */
@@ -1893,6 +2070,10 @@ export type InvoiceSettings = {
   "prefix"?: string;
   /** Free text at the end of each invoice. */
   "footer"?: Note | string;
+  /** India's food licence. */
+  "fssaiNumber"?: string;
+  /** Whether invoices without tax are bills of supply. */
+  "isComposition"?: boolean;
 };
 
 /** Each role may do what those before it may. */
@@ -1967,6 +2148,8 @@ export type Sitting = {
   "openedAt": Time;
   "billRequestedAt"?: Time;
   "endedAt"?: Time;
+  /** The sitting that has got its rounds. */
+  "mergedInto"?: Id;
   /** From the first round on. */
   "currency"?: Currency;
   "total": Amount;
@@ -1979,6 +2162,8 @@ export type Sitting = {
   /** Missing if there is nothing to pay here. */
   "billId"?: Id;
   "owed"?: Amount;
+  /** Given with the bill. They are in the shares and not in `total`. */
+  "tips"?: Amount;
   "rounds": Round[];
   /** For guests: the round that somebody has begun. */
   "nextRound"?: {
@@ -2020,10 +2205,13 @@ export type Round = {
   "sessionId": string;
   "placedAt": Time;
   "isTakenByStaff"?: boolean;
+  /** Who shares the lines for the whole table. */
+  "sharedBy"?: ParticipantId[];
   "orders": {
     "id": Id;
     "number"?: number;
     "status": OrderStatus;
+    "discountReason"?: string;
     "expectedAt"?: Time;
     "reason"?: string;
     /** What staff have changed, oldest first. `items`, `charges` and `total` are the present ones. */
@@ -2047,6 +2235,12 @@ export type SittingSplitRequest = {
   }[];
   /** Who asks, if the server uses no tokens. */
   "participantId"?: string;
+};
+
+export type SittingMoveRequest = {
+  "table": string;
+  /** Whether it may join a party that sits there. */
+  "merge"?: boolean;
 };
 
 export type SittingPayerRequest = {
@@ -2748,6 +2942,34 @@ export type TenantRoutes = {
       "invoices": Invoice[];
     };
   };
+  /** Read an order's bill without issuing an invoice */
+  "GET /orders/{order}/pro-forma": {
+    request: {
+      path: {
+        "order": Id;
+      };
+    };
+    response: ProForma;
+  };
+  /** Name a business on an order's invoice */
+  "PUT /orders/{order}/buyer": {
+    request: {
+      path: {
+        "order": Id;
+      };
+      body: BuyerRequest;
+    };
+    response: undefined;
+  };
+  /** Remove the business before the invoice is issued */
+  "DELETE /orders/{order}/buyer": {
+    request: {
+      path: {
+        "order": Id;
+      };
+    };
+    response: undefined;
+  };
   /** List invoices and credit notes, newest first */
   "GET /invoices": {
     request: {
@@ -2774,6 +2996,7 @@ export type TenantRoutes = {
         "to"?: number;
         "day"?: string;
         "by"?: "issued" | "ordered";
+        "details"?: string;
       };
     };
     response: string;
@@ -2979,6 +3202,29 @@ export type TenantRoutes = {
     };
     response: ChangePreview;
   };
+  /** Give a discount on an order, or on its table */
+  "PUT /orders/{order}/discount": {
+    request: {
+      path: {
+        "order": Id;
+      };
+      body: DiscountRequest;
+    };
+    response: Order;
+  };
+  /** Read what is left to collect for an order */
+  "GET /orders/{order}/balance": {
+    request: {
+      path: {
+        "order": Id;
+      };
+    };
+    response: {
+      "currency": Currency;
+      /** Missing if the order has no bill. */
+      "owed"?: Amount;
+    };
+  };
   /** Place an order for a caller or a walk-in */
   "POST /counter-orders": {
     request: {
@@ -3022,7 +3268,7 @@ export type TenantRoutes = {
     };
     response: Bill;
   };
-  /** Take one share or everything, in cash, by card or by UPI */
+  /** Take one share, everything or a part, in cash, by card or by UPI */
   "POST /bills/{order}/payments": {
     request: {
       path: {
@@ -3299,6 +3545,16 @@ export type TenantRoutes = {
         "sitting": Id;
       };
       body: SittingPayerRequest;
+    };
+    response: Sitting;
+  };
+  /** Move a party to another table, or merge it with the party there */
+  "POST /sittings/{sitting}/move": {
+    request: {
+      path: {
+        "sitting": Id;
+      };
+      body: SittingMoveRequest;
     };
     response: Sitting;
   };
@@ -3625,13 +3881,23 @@ export type RoomRoutes = {
     };
     response: Bill;
   };
-  /** Take over unpaid shares, as the host */
+  /** Take over unpaid shares, as the host or a guest at the table */
   "POST /bill/cover": {
     request: {
       query?: {
         "participantId"?: string;
       };
       body?: CoverRequest;
+    };
+    response: Bill;
+  };
+  /** Set one's own tip on a table's bill */
+  "POST /bill/tip": {
+    request: {
+      query?: {
+        "participantId"?: string;
+      };
+      body: TipRequest;
     };
     response: Bill;
   };

@@ -46,10 +46,35 @@ function taxOn(amount, rate) {
   return (amount - rest) / 100_000 * units + Math.floor((rest * units + 50_000) / 100_000);
 }
 
-/** @param {Order} order */
+/** The rates that are added to a class of dishes. @param {Order} order @param {string} [taxClass] */
+function ratesOf({ charges }, taxClass) {
+  const { rules, rates = [] } = charges?.tax ?? {};
+  if (!rules || rules.included) return rates;
+  return (rules.classes.find(({ name }) => name === taxClass) ?? rules).rates;
+}
+
+/** The dishes and the fee are divided by their rates, and each rate is rounded by itself. @param {Order} order */
 function taxesByRate(order) {
-  const { items, discount } = bill(order);
-  return (order.charges?.tax?.rates ?? []).map(({ rate }) => taxOn(items - discount, rate));
+  const { items, discount, delivery } = bill(order);
+  const { classes = [], deliveryFee = "untaxed" } = order.charges?.tax?.rules ?? {};
+  const key = (/** @type {string | undefined} */ name) => JSON.stringify(ratesOf(order, name));
+  const sets = [...new Map([undefined, ...classes.map(({ name }) => name)].map((name) => [key(name), name]))];
+  const prices = sets.map(([set]) =>
+    sum(order.items.filter(({ taxClass }) => key(taxClass) === set).map((item) => itemCost(item, order.currency)))
+  );
+  const dishes = divide(items - discount, prices);
+  const fees = deliveryFee === "untaxed"
+    ? []
+    : deliveryFee === "standard" || !items
+    ? [delivery]
+    : divide(delivery, prices);
+  return sets.flatMap(([, taxClass], index) =>
+    ratesOf(order, taxClass).map(({ name, rate }) => ({
+      name,
+      rate,
+      amount: taxOn(dishes[index] + (fees[index] ?? 0), rate),
+    }))
+  );
 }
 
 /**
@@ -60,8 +85,8 @@ function taxesByRate(order) {
  */
 export function taxed(order) {
   const tax = order.charges?.tax;
-  if (!tax?.rates?.length) return order.charges;
-  const amount = toMajor(sum(taxesByRate(order)), order.currency);
+  if (!tax?.rates?.length && tax?.rules?.included !== false) return order.charges;
+  const amount = toMajor(sum(taxesByRate(order).map(({ amount }) => amount)), order.currency);
   return amount === tax.amount ? order.charges : { ...order.charges, tax: { ...tax, amount } };
 }
 
@@ -73,10 +98,10 @@ export function taxed(order) {
  * @returns {TaxPart[]} They add up to the amount; empty if the tax has no rates.
  */
 export function taxParts(order, amount = bill(order).tax) {
-  const rates = order.charges?.tax?.rates ?? [];
+  const rates = taxesByRate(order);
   if (rates.length === 0) return [];
   // Rounding can make a participant's part negative.
-  const parts = divide(Math.abs(amount), taxesByRate(order));
+  const parts = divide(Math.abs(amount), rates.map(({ amount }) => amount));
   return rates.map(({ name, rate }, index) => ({ name, rate, amount: amount < 0 ? -parts[index] : parts[index] }));
 }
 
@@ -126,9 +151,10 @@ function takeEqually(amount, pots) {
  * Each participant's part of the items.
  *
  * @param {Order} order
+ * @param {(item: Item) => number} [amountOf] For an itemized split.
  * @returns {number[]}
  */
-function weights(order) {
+function weights(order, amountOf = (item) => itemCost(item, order.currency)) {
   switch (order.splitType) {
     case "itemized": {
       const costs = new Map(order.participants.map(({ id }) => [id, 0]));
@@ -136,7 +162,7 @@ function weights(order) {
         // The owner pays for participants who have left.
         const payer = costs.has(item.addedBy) ? item.addedBy : order.ownerId;
         const cost = costs.get(payer);
-        if (cost !== undefined) costs.set(payer, cost + itemCost(item, order.currency));
+        if (cost !== undefined) costs.set(payer, cost + amountOf(item));
       }
       return [...costs.values()];
     }
@@ -243,6 +269,15 @@ function sharesAlone(order) {
   };
   const kind = order.splitType === "itemized" ? "items" : "part";
   add(kind, ones.map(() => 0), divide(costs.items, parts));
+  if (kind === "items" && order.charges?.tax?.rules?.classes.length && !isEqual("tax")) {
+    // Each pays the tax of their own dishes.
+    const own = weights(
+      order,
+      (item) => sum(ratesOf(order, item.taxClass).map(({ rate }) => taxOn(itemCost(item, order.currency), rate))),
+    );
+    add("tax", ones.map(() => 0), divide(costs.tax, own));
+    costs.tax = 0;
+  }
   follow(parts, false, costs.items);
   if (!areSame) {
     follow(ones, true, 0);

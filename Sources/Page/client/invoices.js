@@ -25,10 +25,10 @@
 /**
  * A period, and which time of an invoice must be in it: that of its issue, which is the default, or of its order.
  *
- * @typedef {Period & { by?: "issued" | "ordered" }} Selection
+ * @typedef {Period & { by?: "issued" | "ordered", details?: boolean }} Selection
  */
 
-/** @param {Record<string, string | number | undefined>} fields */
+/** @param {Record<string, string | number | boolean | undefined>} fields */
 const query = (fields) =>
   new URLSearchParams(
     Object.entries(fields).flatMap(([name, value]) => value === undefined ? [] : [[name, `${value}`]]),

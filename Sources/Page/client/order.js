@@ -132,7 +132,7 @@ const changes = {
   split_updated: (_, { splitType, splitDetails, payers }) => ({ splitType, splitDetails, payers }),
   charges_set: (_, { charges }) => {
     // Like the server's state, without zeros. A tax with rates is 0 only as long as the order is empty.
-    const set = Object.entries(charges).filter(([, charge]) => charge.amount !== 0 || charge.rates);
+    const set = Object.entries(charges).filter(([, charge]) => charge.amount !== 0 || charge.rates || charge.rules);
     return { charges: set.length > 0 ? Object.fromEntries(set) : undefined };
   },
   limits_set: (_, { editing, ...limits }) => ({ limits, editing }),

@@ -69,6 +69,16 @@ export const openTable = (send, table) => send(`/tables/${encodeURIComponent(tab
 /** For staff: ends a table's sitting. What is not paid stays on its bill. @param {Send} send @param {string} table */
 export const clearTable = (send, table) => send(`/tables/${encodeURIComponent(table)}/clear`, { method: "POST" });
 
+/**
+ * For staff: moves a party.
+ *
+ * @param {Send} send
+ * @param {string} id
+ * @param {API.SittingMoveRequest} target
+ * @returns {Promise<Sitting>} The one at that table.
+ */
+export const moveSitting = (send, id, target) => send(`/sittings/${encodeURIComponent(id)}/move`, { body: target });
+
 /** For staff: divides all rounds. @param {Send} send @param {string} id @param {SplitChoice} split @returns {Promise<Sitting>} */
 export const splitSitting = (send, id, split) =>
   send(`/sittings/${encodeURIComponent(id)}/split`, {

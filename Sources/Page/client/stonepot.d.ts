@@ -19,6 +19,8 @@ export interface Item {
   /** Per piece, in major units. */
   price: number;
   itemTotal: number;
+  /** Missing for the standard rates. */
+  taxClass?: string;
   size?: string;
   options?: { group?: string; name: string }[];
   customization?: string;
@@ -43,6 +45,13 @@ export interface TaxRate {
 }
 
 export interface Tax extends Charge {
+  /** In place of `rates` if the restaurant has tax classes, or taxes its delivery fee. */
+  rules?: {
+    rates: TaxRate[];
+    classes: { name: string; rates: TaxRate[] }[];
+    deliveryFee: "untaxed" | "standard" | "proportional";
+    included: boolean;
+  };
   /** The amount follows from them; missing if it was set. */
   rates?: TaxRate[];
 }

@@ -21,7 +21,7 @@ Deno.test("a till takes a payment, takes it back, writes the bill off, and cance
   equal(paid.status, "settled");
   equal((await undoPayment(send, paid.payments[0].id)).owed, 200);
   equal((await writeOff(send, billId, 200)).writtenOff, 200);
-  equal((await invoicesOf(send, id)).map(({ total }) => total), [200, 200]);
+  equal((await invoicesOf(send, id)).map(({ total }) => total), [200]);
 
   const other = await take();
   equal((await cancelBill(send, other.billId ?? "", "Sold out")).status, "cancelled");

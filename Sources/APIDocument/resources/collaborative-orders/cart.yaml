@@ -24,6 +24,7 @@ schemas:
         type: array
         items: string
         description: The menu's options that `customization` asks for, and that the price includes.
+      taxClass?: string
       addedBy: ParticipantId
       addedByName: string
       addedAt: Time
@@ -46,6 +47,27 @@ schemas:
       included?:
         type: boolean
         description: "Only in a menu's charges: the prices include the rates, and orders get no tax."
+      takeawayRates?: {type: array, items: TaxRate, description: Only in a menu's charges.}
+      classes?: {type: array, items: TaxClass, description: Only in a menu's charges.}
+      deliveryFee?: {allOf: [DeliveryFeeTax], description: Only in a menu's charges.}
+      rules?:
+        description: In place of `rates` in an order with tax classes or a taxed fee. The rates are for the order's type.
+        properties:
+          rates: {type: array, items: TaxRate}
+          classes: {type: array, items: TaxClass}
+          deliveryFee: DeliveryFeeTax
+          included: boolean
+
+  TaxClass:
+    description: See docs/taxes.md.
+    properties:
+      name: Name
+      rates: {type: array, items: TaxRate, maxItems: 10, description: Empty if it is exempt.}
+      takeawayRates?: {type: array | null, items: TaxRate, maxItems: 10, description: Also for deliveries.}
+      sections?: {type: array | null, items: string, maxItems: 2000}
+      dishes?: {type: array | null, items: string, maxItems: 2000, description: Their ids.}
+
+  DeliveryFeeTax: {type: string, enum: [untaxed, standard, proportional]}
 
   TaxRate:
     description: A tax in percent of the dishes minus the discount, rounded half up to a minor unit.

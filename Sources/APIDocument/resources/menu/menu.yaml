@@ -34,7 +34,7 @@ operations:
     parameters: [ifMatch]
     body: MenuChargesRequest
     responses: {200: MenuCharges}
-    errors: [MenuNotFound]
+    errors: [MenuNotFound, NotNow]
 
   GET /v1/tenants/{tenant}/menu/charges:
     id: getMenuCharges
@@ -229,6 +229,9 @@ schemas:
       - properties:
           rates: {type: array, items: TaxRate, minItems: 1, maxItems: 10}
           included?: {type: boolean | null, description: Whether the prices include the rates.}
+          takeawayRates?: {type: array | null, items: TaxRate, maxItems: 10}
+          classes?: {type: array | null, items: TaxClass, maxItems: 10}
+          deliveryFee?: DeliveryFeeTax | null
           amount?: {enum: [0, null], description: Follows from the rates.}
           allocation?: {type: string | null, enum: [proportional, equal, null]}
 

@@ -44,6 +44,26 @@ operations:
     responses: {200: ChangePreview}
     errors: [OrderNotFound, LineNotChanged]
 
+  PUT /v1/tenants/{tenant}/orders/{order}/discount:
+    id: setDiscount
+    summary: Give a discount on an order, or on its table
+    description: It replaces an earlier one, and 0 removes it. See docs/changes.md#discounts-and-free-dishes.
+    body: DiscountRequest
+    responses: {200: Order}
+    errors: [OrderNotFound, NotNow]
+
+  GET /v1/tenants/{tenant}/orders/{order}/balance:
+    id: getBalance
+    summary: Read what is left to collect for an order
+    responses:
+      200:
+        description: The amount.
+        body:
+          properties:
+            currency: Currency
+            owed?: {allOf: [Amount], description: Missing if the order has no bill.}
+    errors: [OrderNotFound]
+
   POST /v1/tenants/{tenant}/counter-orders:
     id: createCounterOrder
     summary: Place an order for a caller or a walk-in
@@ -82,6 +102,14 @@ schemas:
       reason?: {anyOf: [Reason, {type: string | null, maxLength: 0}]}
     examples: [{reason: The kitchen is too busy}]
 
+  DiscountRequest:
+    description: Either `amount` or `percent`.
+    properties:
+      amount?: {type: Amount | null, description: At most the price of the dishes.}
+      percent?: {type: number | null, minimum: 0, maximum: 100, description: With at most 2 decimals.}
+      reason: Reason
+    examples: [{percent: 10, reason: Long wait}]
+
   EstimateRequest:
     properties:
       expectedAt: {allOf: [Time], description: 'After the order was placed, and within a day of when it is wanted.'}
@@ -117,6 +145,7 @@ schemas:
         type: boolean | null
         default: false
         description: Whether the line may cost more than before. Otherwise a dearer replacement gets the old price.
+      isFree?: {type: boolean | null, default: false, description: Sets the price to 0. Among staff only for managers.}
     examples: [{reason: Sold out, quantity: 0}]
 
   ChangePreview:
@@ -145,6 +174,7 @@ schemas:
           properties:
             dishName: Name
             quantity?: {type: integer | null, minimum: 1, maximum: 99, default: 1}
+            participantId?: {type: string | null, description: 'A guest at the table. Otherwise all guests share the line.'}
             size?: SizeRequest
             options?: {type: array | null, items: ChoiceRequest, maxItems: 50}
             customization?: {anyOf: [Note, {type: string | null, maxLength: 0}]}

@@ -31,6 +31,17 @@ schemas:
           properties:
             method: {type: string, enum: [cash, card, upi, stripe, razorpay]}
             amount: number
+      reconciliation:
+        description: >-
+          These and the steps' `total` add up to `received`. See docs/invoices.md#sales-and-money-received.
+        properties:
+          notBilled: number
+          unpaid: number
+          writtenOff: number
+          heldForGuests: number
+          chargebacks: number
+          cashRounding: number
+          otherPeriods: number
       steps:
         type: array
         maxItems: 400
@@ -54,7 +65,7 @@ schemas:
             credited: {allOf: [Amount], description: Their credit notes.}
             refunded:
               allOf: [Amount]
-              description: What guests have got back for these orders, and what was written off. It is not in `total`.
+              description: What guests have got back for these orders, and what 0.3.0 wrote off. It is not in `total`.
             cancelled: {type: integer, minimum: 0}
       dishes:
         type: array

@@ -81,6 +81,7 @@ schemas:
       size?: string
       options?: {type: array, items: Choice}
       addedBy?: {type: string, description: The name of who has chosen it.}
+      taxClass?: string
       isDone?: {type: boolean, description: Only if the kitchen has ticked it off.}
 
   ItemRequest:
@@ -143,6 +144,7 @@ schemas:
       reason?: {type: string, description: Why it was cancelled.}
       billId?: {allOf: [Id], description: 'Only in the answer to `createCounterOrder`, if the order has a bill.'}
       statusUpdatedAt: Time
+      discountReason?: {type: string, description: Why a manager has given a discount.}
       timeline:
         type: array
         items:

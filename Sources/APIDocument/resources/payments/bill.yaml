@@ -27,6 +27,7 @@ schemas:
         type: string
         enum: [open, claimed, paid, ended]
         description: '`claimed`: a reference was entered. `ended`: nothing was paid.'
+      rounding?: {type: number, description: What the till has got beyond `amount`; negative if cash was rounded down.}
       url?: {type: string, description: Where the guest pays; only while it is open.}
       qr?: {type: string, description: 'The same for UPI, as a QR code in SVG; only for guests.'}
       reference?: {type: string, description: The bank's or the provider's.}
@@ -94,6 +95,7 @@ schemas:
       paid: {allOf: [Amount], description: What the participant has paid and not got back.}
       refunded: {allOf: [Amount], description: What the participant has got back.}
       owed: {type: Amount, description: What is missing.}
+      tip?: {allOf: [Amount], description: The part of the share that they have given with the bill.}
       coveredBy?: {type: string, description: The participant who has taken the share over.}
 
   LedgerEntry:
@@ -124,6 +126,8 @@ schemas:
       kitchenBegins: KitchenStart
       unpaid: UnpaidRule
       isVouched: boolean
+      isFree?: {type: boolean, description: 'The status is `cancelled` because all is on the house, and the order stands.'}
+      cashRounding?: {allOf: [Amount], description: The step to which the till rounds cash.}
       writtenOff?:
         allOf: [Amount]
         description: What the restaurant has given up; missing if nothing. It is not in `total`.

@@ -38,11 +38,20 @@ operations:
 
   POST /v1/rooms/{room}/bill/cover:
     id: coverShares
-    summary: Take over unpaid shares, as the host
+    summary: Take over unpaid shares, as the host or a guest at the table
     parameters: [participantQuery]
     body?: CoverRequest
     responses: {200: Bill}
-    errors: [NotParticipant, BillNotFound, LimitExceeded]
+    errors: [NotParticipant, BillNotFound, BillNotChanged]
+
+  POST /v1/rooms/{room}/bill/tip:
+    id: setTip
+    summary: Set one's own tip on a table's bill
+    description: It replaces the earlier one, as far as that is not paid.
+    parameters: [participantQuery]
+    body: TipRequest
+    responses: {200: Bill}
+    errors: [NotParticipant, BillNotFound, BillNotChanged]
 
   POST /v1/rooms/{room}/bill/vouch:
     id: vouchForShares
@@ -90,7 +99,7 @@ operations:
 
   POST /v1/tenants/{tenant}/bills/{order}/payments:
     id: takePayment
-    summary: Take one share or everything, in cash, by card or by UPI
+    summary: Take one share, everything or a part, in cash, by card or by UPI
     parameters: [idempotencyKey]
     body: TakenPaymentRequest
     responses: {200: StaffBill}
@@ -183,10 +192,14 @@ errors:
     status: 409
     codes: [invalid_transition, amount_changed, nothing_owed]
     description: Nothing or another amount is owed, the kitchen has not got the order, or a payment waits to be checked.
+  BillNotChanged:
+    status: 409
+    codes: [nothing_owed, invalid_transition, limit_exceeded, upgrade_pending]
+    description: The guest owes nothing, the bill is no table's, a quota is used up, or an upgrade is not complete.
   NothingOwed:
     status: 409
-    codes: [nothing_owed, amount_changed]
-    description: The participant owes nothing, or another amount.
+    codes: [nothing_owed, amount_changed, limit_exceeded, upgrade_pending]
+    description: The participant owes nothing or another amount, the bill has too many parts, or an upgrade is not complete.
   PaymentRefused:
     status: 409
     codes: [limit_exceeded, nothing_owed, provider_refused]
@@ -222,13 +235,21 @@ schemas:
     properties:
       participantId?: {type: string | null, description: 'Who asks, if the server uses no tokens.'}
 
+  TipRequest:
+    properties:
+      amount: {allOf: [Amount], description: At most the table's total.}
+      participantId?: {type: string | null, description: 'Who asks, if the server uses no tokens.'}
+    examples: [{amount: 50}]
+
   TakenPaymentRequest:
     properties:
       participantId?: ParticipantId
       method: {type: string, enum: [cash, card, upi]}
       amount?:
         type: number | null
-        description: What staff have taken. The request is refused if another amount is owed now.
+        description: What staff have seen as owed. The request is refused if another amount is owed now.
+      part?: {type: Amount | null, description: How much of that is paid; all if it is missing.}
+      tip?: {type: Amount | null, description: Paid on top.}
       all?:
         type: boolean | null
         description: All that is owed, except by those whose UPI payment waits to be checked.

@@ -42,6 +42,7 @@ schemas:
       ways: {type: array, items: PaymentWay, description: 'In the order in which guests see them; empty: no payments.'}
       kitchenBegins: KitchenStart
       unpaid: UnpaidRule
+      cashRounding?: {allOf: [Amount], description: The step to which the till rounds cash.}
       minutes: {type: integer, minimum: 1, maximum: 1440, description: How long guests have to pay.}
       upi?:
         properties:
@@ -73,6 +74,7 @@ schemas:
         description: 'In the order in which guests see them; empty: no payments.'
       kitchenBegins?: KitchenStart | null
       unpaid?: {type: UnpaidRule | null, description: '`cancel` needs a kitchen that waits.'}
+      cashRounding?: {type: Amount | null, description: 'Such as 0.05 or 1; 0 turns it off.'}
       minutes?: {type: integer | null, minimum: 1, maximum: 1440}
       upi?:
         type: object | null

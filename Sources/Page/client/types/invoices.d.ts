@@ -34,6 +34,7 @@ export type Period = {
  */
 export type Selection = Period & {
     by?: "issued" | "ordered";
+    details?: boolean;
 };
 import type { Send } from "./requests.d.ts";
 import type * as API from "../api.d.ts";

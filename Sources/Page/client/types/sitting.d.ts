@@ -16,6 +16,7 @@ export function payFor(send: Send, guestId: string, isPaying?: boolean): Promise
 export function readSitting(send: Send, id: string): Promise<Sitting>;
 export function openTable(send: Send, table: string): Promise<Sitting>;
 export function clearTable(send: Send, table: string): Promise<any>;
+export function moveSitting(send: Send, id: string, target: API.SittingMoveRequest): Promise<Sitting>;
 export function splitSitting(send: Send, id: string, split: SplitChoice): Promise<Sitting>;
 export function setPayer(send: Send, id: string, who: {
     participantId: string;
