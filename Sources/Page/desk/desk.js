@@ -8,9 +8,10 @@ import "../compat/polyfills.js";
 import { keepTimeOf } from "../shared/days.js";
 import { button, icon, make, pending, write } from "../shared/dom.js";
 import { languageSwitch } from "../shared/languages.js";
+import { region } from "../shared/region.js";
 import { loaded, sheet } from "../shared/sheet.js";
 import { steadyUnderFinger } from "../shared/steady.js";
-import { clock, region } from "../shared/text.js";
+import { clock } from "../shared/text.js";
 import { ask, base, forgetToken, may, restaurant, token } from "./data/api.js";
 import { Bills } from "./data/bills.js";
 import { Checklist } from "./data/checklist.js";
@@ -101,6 +102,9 @@ checklist.listen(async () => {
   showCount("setup", words.setup.tab, checklist.left.length);
   if (checklist.isOpen) (await loaded(import("./setup/reminder.js")))?.remind(reminder, checklist);
   showChecklist();
+  if (checklist.stateOf("menu") === "done" && checklist.stateOf("tax") === "done") {
+    (await loaded(import("./settings/tax/notice.js")))?.showTaxNotice(main);
+  }
 });
 
 const top = make(
@@ -122,6 +126,7 @@ new ResizeObserver(() => main.style.setProperty("--top", `${top.offsetHeight}px`
 main.replaceChildren(away, lostOrders(orders.losses), calls.element, soldOut.element, reminder);
 // Below the view, so that nothing moves. An idle desk shows it, and only that one locks.
 main.after(keepAwake());
+
 showSound();
 
 /** Whether new orders are heard. The first tap anywhere wakes the sound, so nothing may move then. */

@@ -11,6 +11,7 @@ import { make } from "./dom.js";
 import { locale, percent, wishes, words } from "./text.js";
 
 /** @import { Invoice } from "../client/invoices.js" */
+/** An invoice, or a bill that has neither kind nor number. @typedef {import("../client/api.d.ts").ProForma & Partial<Invoice>} Paper */
 
 /**
  * What an invoice does not keep, because it may be erased.
@@ -46,9 +47,18 @@ export const effect = ({ kind, total }) => kind === "invoice" ? total : -total;
 /** What invoices less credit notes come to. @param {Invoice[]} invoices */
 export const balance = (invoices) => sum(invoices.map(effect), invoices[0].currency);
 
-/** @param {Invoice} invoice */
-export const titleOf = ({ kind, seller }) =>
-  words.invoice[kind === "credit_note" ? "creditNote" : seller.taxNumber ? "taxInvoice" : "plain"];
+/** @param {Paper} invoice */
+const isBillOfSupply = ({ seller, taxes }) => Boolean(seller.isComposition) && taxes.length === 0;
+
+/** @param {Paper} invoice */
+export function titleOf(invoice) {
+  const { invoice: texts } = words;
+  if (invoice.kind !== "invoice") return invoice.kind ? texts.creditNote : texts.proForma;
+  return isBillOfSupply(invoice) ? texts.billOfSupply : invoice.seller.taxNumber ? texts.taxInvoice : texts.plain;
+}
+
+/** @param {string} number */
+const taxNumberLine = (number) => `${isGSTIN(number) ? "GSTIN" : words.invoice.taxNumber}: ${number}`;
 
 /** @param {string} name @param {number} amount @param {string} currency @param {string} [detail] */
 export const amountRow = (name, amount, currency, detail) =>
@@ -59,9 +69,9 @@ export const amountRow = (name, amount, currency, detail) =>
     make("td", null, exactly(amount, currency)),
   );
 
-/** The dishes, the way from them to the taxable value, and from that to the total. @param {Invoice} invoice */
+/** The dishes, the way from them to the taxable value, and from that to the total. @param {Paper} invoice */
 function amounts(invoice) {
-  const { currency, items, taxes, discount, adjustment } = invoice;
+  const { currency, items, taxes, discount, adjustment, taxGroups, deliveryTax = 0 } = invoice;
   const { invoice: texts } = words;
   /** @param {string} name @param {number} amount */
   const unlessZero = (name, amount) => amount !== 0 && amountRow(name, amount, currency);
@@ -72,6 +82,13 @@ function amounts(invoice) {
     return amountRow(`${item.quantity} × ${item.dishName}`, item.amount, currency, detail);
   });
   const isTaxed = taxes.length > 0;
+  const fee = unlessZero(texts.deliveryFee, sum([invoice.delivery, deliveryTax], currency));
+  const groups = taxGroups?.map(({ rates, taxableValue }) => {
+    const names = rates.map(({ name, rate }) => `${name} ${percent(rate)}`).join(" + ");
+    return amountRow(names ? `${texts.taxableValue} (${names})` : texts.exempt, taxableValue, currency);
+  });
+  const isFeeTaxed = taxGroups &&
+    sum(taxGroups.map(({ taxableValue }) => taxableValue), currency) !== invoice.taxableValue;
   return make(
     "table",
     null,
@@ -79,29 +96,34 @@ function amounts(invoice) {
     make(
       "tbody",
       null,
-      dishes.length > 0 && (!isTaxed || invoice.itemsTotal !== invoice.taxableValue) &&
+      dishes.length > 0 && (!isTaxed || Boolean(groups) || invoice.itemsTotal !== invoice.taxableValue) &&
         amountRow(texts.items, invoice.itemsTotal, currency),
       unlessZero(words.discount, -discount),
       unlessZero(dishes.length > 0 ? texts.adjustment : texts.refund, adjustment),
+      isFeeTaxed && fee,
       unlessZero(texts.lessIncluded, -included),
-      isTaxed && amountRow(texts.taxableValue, invoice.taxableValue, currency),
+      groups ?? (isTaxed && amountRow(texts.taxableValue, invoice.taxableValue, currency)),
       taxes.map(({ name, rate = 0, amount }) =>
         amountRow(name ? `${name} ${percent(rate)}` : words.tax, amount, currency)
       ),
-      unlessZero(texts.deliveryFee, invoice.delivery),
+      !isFeeTaxed && fee,
       unlessZero(words.tip, invoice.tip),
     ),
-    make("tfoot", null, amountRow(invoice.kind === "invoice" ? words.total : texts.credited, invoice.total, currency)),
+    make(
+      "tfoot",
+      null,
+      amountRow(invoice.kind === "credit_note" ? texts.credited : words.total, invoice.total, currency),
+    ),
   );
 }
 
 /**
- * @param {Invoice} invoice
+ * @param {Paper} invoice
  * @param {Recipient} [recipient]
  * @returns {HTMLElement}
  */
 export function invoiceSheet(invoice, { name, phone, address, wantedAt } = {}) {
-  const { seller, table, corrects = [] } = invoice;
+  const { seller, buyer, table, corrects = [] } = invoice;
   const { invoice: texts } = words;
   /** @param {number} time @param {"short"} [timeStyle] */
   const date = (time, timeStyle) =>
@@ -114,11 +136,15 @@ export function invoiceSheet(invoice, { name, phone, address, wantedAt } = {}) {
     [texts.against, corrects.map(({ number, issuedAt }) => `${number}, ${date(issuedAt)}`).join("\n")],
     [texts.order, [numbers, table ? texts.table(table) : texts[invoice.orderType]].filter(Boolean).join(" · ")],
     [texts.wantedAt, wantedAt && date(wantedAt, "short")],
+    [texts.buyer, buyer && [buyer.name, buyer.address, taxNumberLine(buyer.taxNumber)].filter(Boolean).join("\n")],
     [texts.to, [name, address, phone].filter(Boolean).join("\n")],
   ];
   return make(
     "section.invoice",
     null,
+    // Rule 5 of the CGST Rules prescribes these words, at the top.
+    isBillOfSupply(invoice) &&
+      make("p", { lang: "en" }, "Composition taxable person, not eligible to collect tax on supplies"),
     make(
       "div.seller",
       null,
@@ -126,7 +152,8 @@ export function invoiceSheet(invoice, { name, phone, address, wantedAt } = {}) {
       [
         seller.address,
         seller.phone,
-        seller.taxNumber && `${isGSTIN(seller.taxNumber) ? "GSTIN" : texts.taxNumber}: ${seller.taxNumber}`,
+        seller.taxNumber && taxNumberLine(seller.taxNumber),
+        seller.fssaiNumber && `FSSAI: ${seller.fssaiNumber}`,
       ]
         .map((text) => text && make("p", null, text)),
     ),

@@ -57,3 +57,10 @@ export const claims = ({ payments }) => payments.filter(({ status }) => status =
 
 /** Whether some of what has come is no real money. @param {Bill} bill */
 export const hasTestMoney = ({ payments }) => payments.some(({ isTest, status }) => isTest && status === "paid");
+
+/** Whether somebody says that they have paid. @param {Bill} bill @param {string} id */
+export const hasClaimed = (bill, id) => claims(bill).some(({ participantId }) => participantId === id);
+
+/** The shares that the till can take. @param {Bill} bill */
+export const payable = (bill) =>
+  bill.shares.filter(({ owed, participantId }) => owed > 0 && !hasClaimed(bill, participantId));

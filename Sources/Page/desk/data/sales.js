@@ -20,6 +20,7 @@ import { ask } from "./api.js";
  * @property {Sums} before The same time a week earlier: until this moment, if the day or week is not over.
  * @property {Dish[]} dishes
  * @property {Figures["received"]} received
+ * @property {Figures["reconciliation"]} reconciliation
  * @property {{ from: number, to: number }} period
  */
 
@@ -109,7 +110,7 @@ export async function readSales(span, start, zone, now = Date.now()) {
     return { ...found, steps, end };
   };
   const [present, past] = await Promise.all([read(start), read(start - week)]);
-  const { currency, dishes, received } = present;
+  const { currency, dishes, received, reconciliation } = present;
   const isOver = present.end <= now;
   const [from, to] = [past.steps[0].from, instantOf(wallTime(now, zone) - week, zone)];
   const before = isOver ? past.steps : to - from < 60_000 ? [] : (await figures(ask, { from, to }, to - from)).steps;
@@ -125,5 +126,14 @@ export async function readSales(span, start, zone, now = Date.now()) {
     return { ...step, before: sum(same, currency) };
   });
   const period = { from: steps[0].from, to: present.end };
-  return { currency, steps, sum: sum(steps, currency), before: sum(before, currency), dishes, received, period };
+  return {
+    currency,
+    steps,
+    sum: sum(steps, currency),
+    before: sum(before, currency),
+    dishes,
+    received,
+    reconciliation,
+    period,
+  };
 }

@@ -24,14 +24,26 @@ import { saveFile } from "../parts/save-file.js";
 
 const pageSize = 10;
 
-/** @param {Sums} sums @param {Sales["received"]} received @param {string} currency */
-export function takings(sums, received, currency) {
+/**
+ * @param {Sums} sums
+ * @param {Sales["received"]} received
+ * @param {Sales["reconciliation"]} reconciliation
+ * @param {string} currency
+ */
+export function takings(sums, received, reconciliation, currency) {
   const { takings: texts } = words;
   /** @param {keyof Sums & keyof typeof texts} name */
   const row = (name) => amountRow(texts[name], sums[name], currency);
   const open = sum([sums.total, -sums.invoiced, sums.credited], currency);
   /** @param {(HTMLElement | false)[]} parts @param {HTMLElement} [total] */
   const table = (parts, total) => make("table", null, make("tbody", null, parts), total && make("tfoot", null, total));
+  const differences = /** @type {(keyof typeof reconciliation)[]} */ (Object.keys(texts.differences))
+    .filter((name) => reconciliation[name]).map((name) =>
+      amountRow(texts.differences[name], reconciliation[name], currency)
+    );
+  // A restaurant that takes no payments here has nothing to reconcile.
+  const showsReconciliation = differences.length > 0 &&
+    (received.length > 0 || reconciliation.notBilled !== -sums.total);
   return [
     make("h3", null, texts.title),
     table([row("sales"), row("tax"), row("delivery"), row("tips")], row("total")),
@@ -44,6 +56,13 @@ export function takings(sums, received, currency) {
     ...received.length === 0 ? [] : [
       make("h3", null, texts.received, make("small", null, texts.receivedHint)),
       table(received.map(({ method, amount }) => amountRow(words[`method_${method}`], amount, currency))),
+    ],
+    ...!showsReconciliation ? [] : [
+      make("h3", null, texts.reconciliation),
+      table(
+        [amountRow(words.sold, sums.total, currency), ...differences],
+        amountRow(texts.received, sum(received.map(({ amount }) => amount), currency), currency),
+      ),
     ],
   ];
 }
@@ -71,7 +90,7 @@ function saveForAccountant(zone) {
       const [start, end] = [first.value, last.value].sort();
       const [from, to] = [Date.parse(start), Date.parse(end) + day].map((wall) => instantOf(wall, zone));
       try {
-        const file = /** @type {Blob} */ (await invoiceFile(ask, { from, to }));
+        const file = /** @type {Blob} */ (await invoiceFile(ask, { from, to, details: true }));
         saveFile(file, `${restaurant.tenant}-invoices-${start}-${end}.csv`);
         close();
       } catch (error) {

@@ -1,5 +1,5 @@
 import { typedNumber } from "../../shared/number.js";
-import { region } from "../../shared/text.js";
+import { region } from "../../shared/region.js";
 import { same } from "../../shared/tests/testing.js";
 import { isUnclear, typed } from "../parts/price-field.js";
 

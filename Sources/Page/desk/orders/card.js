@@ -76,6 +76,7 @@ const changeRow = ({ before, after, reason }) =>
     null,
     make("del", null, lineText(before)),
     make("ins", null, after ? `→ ${lineText(after)}` : words.lineRemoved),
+    after?.price === 0 && before.price > 0 && make("small", null, words.till.free),
     reason && make("small", null, words.commonReason(reason)),
   );
 

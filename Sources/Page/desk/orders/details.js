@@ -47,7 +47,7 @@ export async function show(order, board) {
   // The bill may arrive after the sheet has opened.
   const [partPlace, linkPlace] = [new Text(), new Text()];
   let endWaiting = () => {};
-  /** @param {"ticket" | "labels" | "bill"} kind */
+  /** @param {"ticket" | "labels" | "bill" | "invoice"} kind */
   const print = async (kind) =>
     (await pending(import("../parts/paper.js"))).print(
       kind,
@@ -55,8 +55,12 @@ export async function show(order, board) {
       board.bills.of(order),
       order.sittingId ? board.orders.of(order.sittingId) : [],
     );
+  const isBillable = may(board.member, "till") && order.status !== "cancelled";
+  const discount = async () =>
+    (await loaded(import("../parts/till/discount.js")))?.giveDiscount(order.id, order.currency);
   const facts = [
     placeOf(order),
+    order.discountReason && `${words.discount}: ${order.discountReason}`,
     order.round && words.roundNumber(order.round),
     dayAndTime(order.createdAt),
     order.wantedAt && words.wantedFor(when(order.wantedAt)),
@@ -93,7 +97,11 @@ export async function show(order, board) {
         null,
         button(words.printTicket, () => print("ticket")),
         button(words.printLabels, () => print("labels")),
-        may(board.member, "till") && button(words.printBill, () => print("bill")),
+        isBillable && button(words.printBill, () => print("bill")),
+        may(board.member, "till") && button(words.invoice.plain, () => print("invoice")),
+        isBillable &&
+          button(words.till.buyer, async () => (await loaded(import("../parts/till/buyer.js")))?.editBuyer(order.id)),
+        isBillable && may(board.member, "manager") && button(words.discount, closing(discount)),
         bill ? billLink(bill.orderId, close) : linkPlace,
       ),
       make(
@@ -139,7 +147,11 @@ function estimate(order, board) {
 
 /** @param {PlacedOrder} order @param {number} index @param {Board} board */
 async function changeLine(order, index, board) {
-  const changed = await (await loaded(import("../parts/change-line.js")))?.changeLine(order, index);
+  const changed = await (await loaded(import("../parts/change-line.js")))?.changeLine(
+    order,
+    index,
+    may(board.member, "manager"),
+  );
   if (!changed) return;
   board.acknowledge(changed);
   board.orders.take(changed);

@@ -1,11 +1,14 @@
 import { sum } from "../../client/money.js";
 import { button, list, make, write } from "../../shared/dom.js";
+import { isListed } from "../../shared/party.js";
+import { loaded } from "../../shared/sheet.js";
 import { clock, money } from "../../shared/text.js";
-import { claims, hasTestMoney, hostIn, nameIn } from "../data/bill-facts.js";
+import { hasClaimed, hasTestMoney, hostIn, nameIn, payable } from "../data/bill-facts.js";
 import { words } from "../data/words.js";
 import { acting, tasks, undoPayment } from "./bill-tasks.js";
 import { withoutDoubleTaps } from "./double-taps.js";
 import { refill } from "./refill.js";
+import { inCash, methodsIn } from "./till/cash.js";
 
 /**
  * @import { Bill, Method, Share } from "../../pay/bill.js"
@@ -15,7 +18,7 @@ import { refill } from "./refill.js";
 
 /** Such as `₹580 of ₹870 to pay`. @param {Bill} bill */
 export function stateOf(bill) {
-  if (bill.status === "cancelled") return words.status_cancelled;
+  if (bill.status === "cancelled") return bill.isFree ? words.till.free : words.status_cancelled;
   const { owed, total, currency } = bill;
   if (owed === 0 && bill.writtenOff) return words.writtenOff(money(bill.writtenOff, currency));
   if (owed === 0) return hasTestMoney(bill) ? words.testMode : words.isPaid;
@@ -43,9 +46,6 @@ function nextOf(bill) {
   ].filter(Boolean).join(" ");
 }
 
-/** Whether somebody says that they have paid. @param {Bill} bill @param {string} id */
-const hasClaimed = (bill, id) => claims(bill).some(({ participantId }) => participantId === id);
-
 /** Whether somebody has paid, and how. @param {Bill} bill @param {Share} share */
 function shareText(bill, { participantId, share, owed, paid, coveredBy }) {
   const isDisputed = bill.disputes?.some(({ paymentId, status }) =>
@@ -53,7 +53,7 @@ function shareText(bill, { participantId, share, owed, paid, coveredBy }) {
   );
   if (isDisputed) return words.dispute_open;
   if (paid > share) return words.getsBack(money(paid - share, bill.currency));
-  if (coveredBy && bill.status !== "cancelled") return words.paidBy(nameIn(bill, coveredBy));
+  if (coveredBy && owed === 0 && bill.status !== "cancelled") return words.paidBy(nameIn(bill, coveredBy));
   if (owed === 0 && paid === 0) return words.nothingToPay;
   if (owed > 0 && hasClaimed(bill, participantId)) return words.payment_claimed;
   const methods = bill.payments.filter((one) => one.participantId === participantId && one.status === "paid")
@@ -66,10 +66,6 @@ function shareText(bill, { participantId, share, owed, paid, coveredBy }) {
   ].filter(Boolean).join(" · ");
 }
 
-/** Whether the till can take somebody's money. @param {Bill} bill @param {Share} share */
-const canPay = (bill, { owed, participantId }) =>
-  owed > 0 && !hasClaimed(bill, participantId) && bill.status !== "cancelled";
-
 /**
  * A button for each way in which the till takes what one person owes, or what all owe.
  *
@@ -77,25 +73,25 @@ const canPay = (bill, { owed, participantId }) =>
  * @param {Share[]} shares
  * @param {Act} act
  */
-function ways({ orderId, currency }, shares, act) {
+function ways(bill, shares, act) {
+  const { orderId, currency } = bill;
   const amount = sum(shares.map(({ owed }) => owed), currency);
-  const [text, [{ participantId, participantName: name }]] = [money(amount, currency), shares];
-  const [who, from, done] = shares.length > 1
-    ? [{ all: true }, words.fromEverybody(text), words.allPaid(text)]
-    : [{ participantId }, words.moneyFrom(text, name), words.hasPaid(name, text)];
-  const buttons = /** @type {const} */ (["cash", "card", "upi"]).filter((method) =>
-    method !== "upi" || currency === "INR"
-  )
-    .map((method) =>
-      button(
-        [words[`method_${method}`], make("span.unseen", null, from)],
-        () =>
-          act(`/bills/${encodeURIComponent(orderId)}/payments`, `${done} · ${words[`method_${method}`]}`, {
-            body: { ...who, method, amount },
-            payers: shares.map(({ participantId }) => participantId),
-          }),
-      )
+  const [{ participantId, participantName: name }] = shares;
+  const buttons = methodsIn(currency).map((method) => {
+    const due = method === "cash" ? inCash(amount, bill) : amount;
+    const [text, way] = [money(due, currency), words[`method_${method}`]];
+    const [who, from, done] = shares.length > 1
+      ? [{ all: true }, words.fromEverybody(text), words.allPaid(text)]
+      : [{ participantId }, words.moneyFrom(text, name), words.hasPaid(name, text)];
+    return button(
+      [way, due !== amount && make("span", { "aria-hidden": "true" }, ` ${text}`), make("span.unseen", null, from)],
+      () =>
+        act(`/bills/${encodeURIComponent(orderId)}/payments`, `${done} · ${way}`, {
+          body: { ...who, method, amount },
+          payers: shares.map(({ participantId }) => participantId),
+        }),
     );
+  });
   return make("div.ways", null, buttons);
 }
 
@@ -105,12 +101,12 @@ const person = (bill, share, act) => [
   make("span", null, money(share.share, bill.currency)),
   make(share.owed > 0 ? "strong" : "small", null, shareText(bill, share)),
   undoPayment(bill, share, act),
-  canPay(bill, share) && ways(bill, [share], act),
+  payable(bill).includes(share) && ways(bill, [share], act),
 ];
 
 /** One payment for all who still owe something. @param {Bill} bill @param {Act} act */
 function everybody(bill, act) {
-  const owing = bill.shares.filter((share) => canPay(bill, share));
+  const owing = payable(bill);
   if (owing.length < 2) return [];
   const amount = money(sum(owing.map(({ owed }) => owed), bill.currency), bill.currency);
   return [make("b", null, words.everybody), make("span", null, amount), ways(bill, owing, act)];
@@ -130,6 +126,11 @@ export function billPart(id, bills) {
   const toDo = make("ul.tasks");
   const all = make("div.everybody");
   const people = make("ul.shares");
+  const custom = button(
+    words.till.open,
+    async () => (await loaded(import("./till/payment.js")))?.takePayment(id, bills),
+  );
+  custom.hidden = true;
   const row = () => make("li");
   const update = () => {
     const bill = bills.get(id);
@@ -138,15 +139,16 @@ export function billPart(id, bills) {
     write(next, nextOf(bill));
     list(toDo, tasks(bill, act), ({ id }) => id, row, (row, { content }) => refill(row, content));
     refill(all, everybody(bill, act));
+    custom.hidden = payable(bill).length === 0;
     list(
       people,
-      bill.shares,
+      bill.shares.filter(isListed),
       ({ participantId }) => participantId,
       row,
       (row, share) => refill(row, person(bill, share, act)),
     );
   };
   update();
-  const element = withoutDoubleTaps(make("div.bill-part", null, state, next, toDo, all, people));
+  const element = withoutDoubleTaps(make("div.bill-part", null, state, next, toDo, all, people, custom));
   return { element, end: bills.listen(update) };
 }

@@ -20,14 +20,16 @@ import { effects, reasonField, storedReason, whyNot } from "./reason.js";
  *
  * @param {Placed} order
  * @param {number} index
+ * @param {boolean} [mayComp] Whether the line can be given for free.
  * @returns {Promise<Placed | undefined>} The changed order.
  */
-export function changeLine(order, index) {
+export function changeLine(order, index, mayComp = false) {
   const line = order.items[index];
   let quantity = line.quantity - 1;
   /** @type {Replacement | undefined} */
   let replacement;
   let chargesExtra = false;
+  let isFree = false;
 
   const result = make("p.result");
   const counter = stepper({ fewer: words.fewer, more: words.oneMore }, (step) => {
@@ -41,17 +43,21 @@ export function changeLine(order, index) {
     const picked = await pickReplacement(line);
     if (picked) take(picked, picked.quantity);
   });
+  const comp = button(words.till.free, () => take(undefined, line.quantity, true));
   const extra = make("div");
+  const reasons = make("div", null, reasonsFor(false));
   const outcome = make("ul.effects", { "aria-live": "polite" });
 
   /** @param {Replacement | undefined} dish @param {number} count */
-  const take = (dish, count) => {
-    [replacement, quantity] = [dish, count];
+  const take = (dish, count, free = false) => {
+    if (free !== isFree) reasons.replaceChildren(reasonsFor(free));
+    [replacement, quantity, isFree] = [dish, count, free];
     update();
   };
 
   /** @param {string} reason @returns {WantedChange} */
   const wanted = (reason) => {
+    if (isFree) return { reason, isFree };
     if (!replacement) return { reason, quantity };
     const { dishName, size, options, customization = "" } = replacement;
     return { reason, quantity, dishName, size, options, customization, chargesExtra };
@@ -68,9 +74,9 @@ export function changeLine(order, index) {
   };
 
   const update = () => {
-    const pressed = replacement ? replace : quantity === 0 ? remove : reduce;
-    for (const one of [remove, reduce, replace]) one.setAttribute("aria-pressed", `${one === pressed}`);
-    counter.hidden = quantity === 0;
+    const pressed = isFree ? comp : replacement ? replace : quantity === 0 ? remove : reduce;
+    for (const one of [remove, reduce, replace, comp]) one.setAttribute("aria-pressed", `${one === pressed}`);
+    counter.hidden = quantity === 0 || isFree;
     write(counter.children[1], `${quantity}`);
     write(result, quantity === 0 ? "" : described({ ...(replacement ?? line), quantity }));
     const more = replacement ? replacement.price * quantity - line.price * line.quantity : 0;
@@ -94,10 +100,11 @@ export function changeLine(order, index) {
         remove,
         line.quantity > 1 && reduce,
         replace,
+        mayComp && line.price > 0 && comp,
       ),
       make("div.becomes", null, result, counter),
       extra,
-      reasonField(words.changeReasons, { required: true, value: words.commonReason(words.changeReasons[0]) }),
+      reasons,
       outcome,
     ];
     return [sendForm("form.change-line", content, words.saveChange, async (typed) => {
@@ -113,6 +120,12 @@ export function changeLine(order, index) {
       }
     }, whyNot)];
   });
+}
+
+/** @param {boolean} isFree */
+function reasonsFor(isFree) {
+  const common = isFree ? words.till.reasons : words.changeReasons;
+  return reasonField(common, { required: true, value: words.commonReason(common[0]) });
 }
 
 /** @param {Pick<Line, "quantity" | "dishName" | "size" | "customization"> & Pick<WantedChange, "options">} line */

@@ -1,6 +1,7 @@
 import { placeAtCounter } from "../../client/placed.js";
 import { button, make } from "../../shared/dom.js";
 import { Refused } from "../../shared/http.js";
+import { wholeTable } from "../../shared/party.js";
 import { attempt, say, sheet } from "../../shared/sheet.js";
 import { money } from "../../shared/text.js";
 import { ask, may } from "../data/api.js";
@@ -16,7 +17,8 @@ import { sendForm } from "./form.js";
 import { readMenu } from "./pick-dish.js";
 
 /**
- * @import { Placed } from "../../client/placed.js"
+ * @import { CounterOrder, Placed } from "../../client/placed.js"
+ * @import { Sitting } from "../../client/sitting.js"
  * @import { Member } from "../data/api.js"
  * @import { Customer } from "../data/customers.js"
  */
@@ -41,16 +43,45 @@ export async function newOrder(member, customer) {
     destination.suggest(last.contact?.deliveryAddress);
   });
   if (customer) caller.take(customer);
+  return takeOrder(words.counterOrder, tray, [caller.element, tray.element, destination.element], async () => {
+    await destination.saveAddress();
+    return { ...caller.wanted, ...destination.wanted, items: tray.items };
+  });
+}
+
+/** Takes a round for one guest of a table, or for all. @param {Sitting} sitting */
+export async function newRound({ table, people }) {
+  const menu = await readMenu();
+  if (!menu) return;
+  const tray = new Tray(menu);
+  const guests = people.filter(({ participantId }) => participantId !== wholeTable).map((
+    { participantName, participantId },
+  ) => new Option(participantName, participantId));
+  const owner = make("select", null, new Option(words.sitting.wholeTable, ""), guests);
+  const parts = [guests.length > 0 && make("label", null, words.sitting.forWhom, owner), tray.element];
+  await takeOrder(`${words.atTable(table)}: ${words.sitting.addItems}`, tray, parts, () => ({
+    orderType: "dine-in",
+    table,
+    items: tray.items.map((item) => ({ ...item, participantId: owner.value || undefined })),
+  }));
+}
+
+/**
+ * @param {string} title
+ * @param {Tray} tray
+ * @param {HTMLElement[]} parts The form's.
+ * @param {() => CounterOrder | Promise<CounterOrder>} request
+ */
+function takeOrder(title, tray, parts, request) {
   const key = crypto.getRandomValues(new Uint32Array(4)).join("-");
 
   const fill = async () => {
     tray.dictation.open(words.sayCallersOrder);
-    const order = await sheet(words.counterOrder, (/** @type {(order?: Taken) => void} */ close) => [
-      sendForm("form.counter", [caller.element, tray.element, destination.element], words.sendOrder, async () => {
+    const order = await sheet(title, (/** @type {(order?: Taken) => void} */ close) => [
+      sendForm("form.counter", parts, words.sendOrder, async () => {
         if (!tray.dictation.isSettled) throw new Refused({ detail: words.dictationWaits });
         if (tray.items.length === 0) throw new Refused({ detail: words.noDishYet });
-        await destination.saveAddress();
-        close(await placeAtCounter(ask, { ...caller.wanted, ...destination.wanted, items: tray.items }, key));
+        close(await placeAtCounter(ask, await request(), key));
       }),
     ]);
     tray.dictation.close();

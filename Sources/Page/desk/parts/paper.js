@@ -5,11 +5,12 @@
  */
 
 import { issueInvoice } from "../../client/invoices.js";
+import { sum } from "../../client/money.js";
 import { isSameDay, zones } from "../../shared/days.js";
 import { make } from "../../shared/dom.js";
 import { amountRow, balance, invoiceSheet, recipientOf } from "../../shared/invoice.js";
 import { attempt } from "../../shared/sheet.js";
-import { dayAndTime, locale, wishes } from "../../shared/text.js";
+import { dayAndTime, locale, money, wishes } from "../../shared/text.js";
 import { otherAllergies } from "../data/allergies.js";
 import { ask } from "../data/api.js";
 import { overpaid, paid } from "../data/bill-facts.js";
@@ -103,8 +104,27 @@ const allergies = (items, rounds) =>
     make("strong.remark", null, `${[words.allergy, name].filter(Boolean).join(" · ")}: ${note}`)
   );
 
-/** For the kitchen: large, without prices. @param {PlacedOrder} order @param {Recipient} to @param {PlacedOrder[]} rounds */
-const ticket = (order, to, rounds) =>
+/** What the rider must collect. Without a bill that is the total. @param {PlacedOrder} order */
+async function toCollect({ id, orderType, status, total, currency }) {
+  if (orderType !== "delivery" || status === "cancelled") return "";
+  try {
+    const { owed = total } = await ask(`/orders/${encodeURIComponent(id)}/balance`);
+    return owed > 0 ? words.paper.collect(money(owed, currency)) : words.paper.prepaid;
+  } catch {
+    // The kitchen needs its ticket even without a connection.
+    return words.paper.checkPayment;
+  }
+}
+
+/**
+ * For the kitchen: large, without prices.
+ *
+ * @param {PlacedOrder} order
+ * @param {Recipient} to
+ * @param {PlacedOrder[]} rounds
+ * @param {string} payment
+ */
+const ticket = (order, to, rounds, payment) =>
   make(
     "section.ticket",
     null,
@@ -116,6 +136,7 @@ const ticket = (order, to, rounds) =>
       whereAndWhen(order),
       order.startAt && make("p", null, words.paper.startAt(clock(order.startAt))),
       reach(order, to),
+      payment && make("p.where", null, payment),
       make("time", null, dayAndTime(order.createdAt)),
     ),
     allergies(order.items, rounds),
@@ -145,6 +166,19 @@ const labels = (order, to, rounds) =>
     )
   );
 
+/** What is paid, and what is not. @param {Bill} [bill] */
+function paymentRows(bill) {
+  if (!bill || paid(bill) === 0 && !bill.writtenOff) return [];
+  const { currency, owed, writtenOff, payments } = bill;
+  const rounding = sum(payments.map(({ status, rounding = 0 }) => status === "paid" ? rounding : 0), currency);
+  return [
+    rounding !== 0 && amountRow(words.till.rounding, rounding, currency),
+    amountRow(words.isPaid, sum([paid(bill), rounding], currency), currency),
+    overpaid(bill) > 0 && amountRow(words.toRefund, overpaid(bill), currency),
+    writtenOff ? amountRow(words.paper.unpaid, writtenOff, currency) : amountRow(words.toPay, owed, currency),
+  ].filter(Boolean);
+}
+
 /**
  * Invoices and credit notes of one order or table, each with the logo and room for a signature.
  *
@@ -160,13 +194,7 @@ async function invoicePages(invoices, order, bill) {
     if (logo) page.prepend(make("img", { src: logo, alt: "" }));
     const rows = index < invoices.length - 1 ? [] : [
       ...index > 0 ? [amountRow(words.invoice.balance, balance(invoices), currency)] : [],
-      ...bill && paid(bill) > 0
-        ? [
-          amountRow(words.isPaid, paid(bill), currency),
-          ...overpaid(bill) > 0 ? [amountRow(words.toRefund, overpaid(bill), currency)] : [],
-          amountRow(words.toPay, bill.owed, currency),
-        ]
-        : [],
+      ...paymentRows(bill),
     ];
     page.querySelector("tfoot")?.append(...rows);
     if (invoice.seller.taxNumber) page.append(make("p.signature", null, words.paper.signature));
@@ -176,19 +204,24 @@ async function invoicePages(invoices, order, bill) {
 }
 
 /**
- * Opens the browser's print dialog with a paper. A bill is the order's invoice, which is issued if there is none yet, with its
- * credit notes.
+ * Opens the browser's print dialog with a paper. An invoice is issued if there is none yet, and comes with its credit notes. A
+ * bill issues nothing.
  *
- * @param {"ticket" | "labels" | "bill"} kind
+ * @param {"ticket" | "labels" | "bill" | "invoice"} kind
  * @param {PlacedOrder} order
  * @param {Bill} [bill] What is paid already.
  * @param {PlacedOrder[]} [rounds] Those of the order's sitting.
  */
 export async function print(kind, order, bill, rounds = []) {
-  if (kind === "bill") return printPages(await invoicePages(await issueInvoice(ask, order.id), order, bill));
+  if (kind === "bill") {
+    const page = invoiceSheet(await ask(`/orders/${encodeURIComponent(order.id)}/pro-forma`), await recipient(order));
+    page.querySelector("tfoot")?.append(...paymentRows(bill));
+    return printPages([page]);
+  }
+  if (kind === "invoice") return printPages(await invoicePages(await issueInvoice(ask, order.id), order, bill));
   const to = await recipient(order);
   const all = [order, ...rounds];
-  return printPages(kind === "ticket" ? [ticket(order, to, all)] : labels(order, to, all));
+  return printPages(kind === "ticket" ? [ticket(order, to, all, await toCollect(order))] : labels(order, to, all));
 }
 
 /** Opens the browser's print dialog with one invoice or credit note. @param {Invoice} invoice */

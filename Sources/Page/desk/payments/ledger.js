@@ -59,6 +59,8 @@ function unusual(giver, { cause, kind, account }, from, to) {
   if (cause.startsWith("dispute/") && kind === "correction") {
     return account === "sales" ? words.bankTook : words.bankReturned;
   }
+  if (cause.startsWith("rounding/")) return words.till.rounding;
+  if (cause.includes("/tip/")) return words.tip;
   if (cause.endsWith("/waived")) return words.needNotPayAgain(from);
   if (cause.includes("/written-off/")) return words.writtenOffFor(from);
   if (cause.includes("/uncover/")) return words.paysAfterAll(to);

@@ -4,22 +4,35 @@
  * @module
  */
 
-import { icon, make } from "../../shared/dom.js";
+import { make } from "../../shared/dom.js";
 import { ask } from "../data/api.js";
 import { SharedRecord } from "../data/shared-record.js";
 import { words } from "../data/words.js";
-import { numberInput, rowList } from "../parts/fields.js";
+import { labelled, numberInput } from "../parts/fields.js";
 import { symbol } from "../parts/price-field.js";
+import { classList } from "./tax/classes.js";
+import { rateList, takeawayRates } from "./tax/rates.js";
 
 /** @import { Field } from "../data/shared-record.js" */
-/** @typedef {import("../../client/api.d.ts").TaxRate} Rate */
-/** @typedef {{ amount?: number, allocation?: string, rates?: Rate[], included?: boolean }} Charge */
+/** @typedef {Partial<Omit<import("../../client/api.d.ts").Tax, "allocation">> & { allocation?: string }} Charge */
 
 /** @param {Charge} [charge] @returns {Charge} */
-const clean = ({ amount, allocation, rates, included } = {}) =>
-  rates && rates.length > 0
-    ? { rates: rates.map(({ name, rate }) => ({ name, rate })), included: included || undefined }
-    : { amount: amount ?? 0, allocation };
+function clean({ amount, allocation, rates, included, takeawayRates, deliveryFee, classes } = {}) {
+  if (!rates?.length) return { amount: amount ?? 0, allocation };
+  // The server sorts some scripts otherwise.
+  const sorted = classes?.map((one) => ({
+    ...one,
+    sections: one.sections?.toSorted(),
+    dishes: one.dishes?.toSorted(),
+  }));
+  return {
+    rates,
+    included: included || undefined,
+    takeawayRates,
+    deliveryFee,
+    classes: sorted?.length ? sorted : undefined,
+  };
+}
 
 /**
  * The same amount on every order.
@@ -46,38 +59,40 @@ function amountField(name, label, currency) {
   };
 }
 
-/** @param {Rate} rate @param {() => void} remove */
-function row({ name, rate }, remove) {
-  const title = make("input", { required: true, maxLength: 40, placeholder: "GST", value: name });
-  const number = numberInput(words.rate, rate, "%");
-  number.input.required = true;
-  return {
-    element: make(
-      "div.rate",
-      { role: "group", "aria-label": words.tax },
-      make("label", null, make("span", null, words.taxName), title),
-      number.element,
-      make("button.round", { type: "button", "aria-label": words.removeTax, onclick: remove }, icon("cross")),
-    ),
-    read: () => ({ name: title.value.trim(), rate: number.read() }),
-  };
-}
-
 /**
  * Taxes in percent. An amount from before there were rates can stay, until there is a rate.
  *
  * @param {Text} currency
+ * @param {Parameters<typeof classList>[0]} menu
  * @returns {Field}
  */
-function taxField(currency) {
+function taxField(currency, menu) {
   /** @type {string | undefined} */
   let allocation;
-  const rates = rowList(row, words.addTax, () => ({ name: "", rate: 0 }));
+  const rates = rateList();
+  const [takeaway, classes] = [takeawayRates(rates.read), classList(menu)];
+  const fee = make(
+    "select",
+    null,
+    new Option("", ""),
+    Object.entries(words.taxes.fees).map(([value, name]) => new Option(name, value)),
+  );
+  const notChosen = make("p.hint", null, words.taxes.notChosen);
   const fixed = numberInput(words.fixedTax, 0, currency);
   const box = make("input", { type: "checkbox" });
   const included = make("label.option", null, box, make("b", null, words.taxIncluded));
+  const rules = make(
+    "fieldset.tax-rules",
+    null,
+    included,
+    takeaway.element,
+    notChosen,
+    labelled(words.taxes.fee, fee),
+    classes.list,
+    classes.add,
+  );
   const show = () => {
-    included.hidden = rates.read().length === 0;
+    rules.hidden = rules.disabled = rates.read().length === 0;
     fixed.element.hidden = fixed.read() === 0 || rates.read().length > 0;
     // A hidden field must not keep the form from being saved.
     fixed.input.disabled = fixed.element.hidden;
@@ -86,13 +101,27 @@ function taxField(currency) {
   return {
     name: "tax",
     label: words.tax,
-    element: make("div.all", null, rates.list, fixed.element, rates.add, included),
-    get: () => clean({ amount: fixed.read(), allocation, rates: rates.read(), included: box.checked }),
+    element: make("div.all", null, rates.list, fixed.element, rates.add, rules),
+    get: () =>
+      clean({
+        amount: fixed.read(),
+        allocation,
+        rates: rates.read(),
+        included: box.checked,
+        takeawayRates: takeaway.get(),
+        deliveryFee: fee.value || undefined,
+        classes: classes.read(),
+      }),
     set: (/** @type {Charge} */ charge) => {
       allocation = charge.allocation;
       fixed.write(charge.amount ?? 0);
       rates.write(charge.rates ?? []);
       box.checked = charge.included ?? false;
+      takeaway.set(charge.takeawayRates);
+      classes.write(charge.classes ?? []);
+      // Only who has no rates yet gets the usual rule without choosing it.
+      fee.value = charge.deliveryFee ?? (charge.rates ? "" : "standard");
+      notChosen.hidden = fee.options[0].hidden = Boolean(fee.value);
       show();
     },
     clean,
@@ -102,14 +131,16 @@ function taxField(currency) {
 /** The charges of the restaurant's menu, as fields. */
 export function chargesRecord() {
   const [first, second, third] = ["", "", ""].map((text) => new Text(text));
+  const menu = { dishes: [] };
   const fields = [
-    taxField(first),
+    taxField(first, menu),
     amountField("delivery", words.deliveryCharge, second),
     amountField("discount", words.eachDiscount, third),
   ];
   const read = async () => {
     // Only the menu contains the version, which is older than the charges if both change in between.
-    const { version } = await ask("/menu");
+    const { version, dishes } = await ask("/menu");
+    menu.dishes = dishes;
     const charges = await ask("/menu/charges");
     for (const text of [first, second, third]) text.data = symbol(charges.currency);
     return { ...charges, version };

@@ -3,23 +3,34 @@ import { make } from "../../shared/dom.js";
 import { locale } from "../../shared/text.js";
 import { latestDayEnd } from "../data/sales.js";
 import { words } from "../data/words.js";
-import { labelled } from "../parts/fields.js";
+import { checkOption, labelled } from "../parts/fields.js";
 
 /** @import { Field } from "../data/shared-record.js" */
 /** @typedef {import("../../client/api.d.ts").InvoiceSettings} InvoiceSettings */
 
 /** @param {Partial<InvoiceSettings>} [settings] @returns {InvoiceSettings} */
-const clean = ({ dayEndsAt = "", yearBeginsIn = 4, prefix = "", footer = "" } = {}) => ({
+const clean = (
+  { dayEndsAt = "", yearBeginsIn = 4, prefix = "", footer = "", fssaiNumber = "", isComposition = false } = {},
+) => ({
   dayEndsAt,
   yearBeginsIn,
   prefix,
   footer,
+  fssaiNumber,
+  isComposition,
 });
 
 /** @param {number} wall @param {Intl.DateTimeFormatOptions} options */
 const text = (wall, options) => new Intl.DateTimeFormat(locale, { timeZone: "UTC", ...options }).format(wall);
 
-/** When the business day ends, and how invoices are numbered and end. @returns {Field} */
+/** The service code of restaurants, and the statement that rule 46 of the CGST Rules asks for. */
+const gstFooter = "SAC 996331. Tax is not payable on reverse charge.";
+
+/**
+ * When the business day ends, and how invoices are numbered and end. `india` has the fields that only India needs.
+ *
+ * @returns {Field & { india: HTMLElement, proposeFooter: () => void }}
+ */
 export function invoicesField() {
   const { invoiceSettings: texts } = words;
   const hours = Array.from(
@@ -34,7 +45,17 @@ export function invoicesField() {
   const month = make("select", null, months);
   const prefix = make("input", { maxLength: 3, pattern: "[A-Za-z0-9]*", autocapitalize: "characters" });
   const footer = make("textarea", { rows: 2, maxLength: 500 });
+  const fssai = make("input", { name: "fssaiNumber", inputMode: "numeric", pattern: "[0-9]{14}", maxLength: 14 });
+  const composition = checkOption(texts.composition, texts.compositionHint);
+  const india = make(
+    "div.tax-rules",
+    { hidden: true },
+    labelled(texts.fssai, fssai, texts.fssaiHint),
+    composition.element,
+  );
   return {
+    india,
+    proposeFooter: () => footer.value ||= gstFooter,
     name: "invoices",
     label: words.takings.invoices,
     element: make(
@@ -44,18 +65,23 @@ export function invoicesField() {
       labelled(texts.yearBeginsIn, month),
       labelled(texts.prefix, prefix, texts.prefixHint),
       labelled(texts.footer, footer, texts.footerHint),
+      india,
     ),
     get: () => ({
       dayEndsAt: dayEnd.value,
       yearBeginsIn: Number(month.value),
       prefix: prefix.value.trim(),
       footer: footer.value.trim(),
+      fssaiNumber: fssai.value,
+      isComposition: composition.input.checked,
     }),
     set: (/** @type {InvoiceSettings} */ settings) => {
       dayEnd.value = settings.dayEndsAt;
       month.value = `${settings.yearBeginsIn}`;
       prefix.value = settings.prefix;
       footer.value = settings.footer;
+      fssai.value = settings.fssaiNumber;
+      composition.input.checked = settings.isComposition;
     },
     clean,
   };

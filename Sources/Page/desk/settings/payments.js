@@ -43,8 +43,8 @@ export function paymentsRecord(...rules) {
 export function paymentsForm() {
   const begins = radioField("kitchenBegins", words.kitchenBegins, words.kitchenRules, "finalized");
   const unpaid = radioField("unpaid", words.unpaidShares, words.unpaidRules, "host");
-  const minutes = minutesField();
-  const { record, ways, about } = paymentsRecord(begins, unpaid, minutes);
+  const [minutes, rounding] = [minutesField(), roundingField()];
+  const { record, ways, about } = paymentsRecord(begins, unpaid, minutes, rounding);
   const cancel = /** @type {HTMLInputElement} */ (unpaid.element.querySelector("[value=cancel]"));
   const noWays = make("p.hint", null, words.noWays);
   const rules = make(
@@ -52,6 +52,7 @@ export function paymentsForm() {
     null,
     make("section", null, begins.element),
     make("section", null, unpaid.element, minutes.element),
+    section(words.till.rounding, rounding),
   );
   return new RecordForm([record], make("div.parts", null, section(words.waysToPay, noWays, ways), rules), {
     load: () => record.load(),
@@ -71,4 +72,17 @@ function minutesField() {
   const { element, input, read, write } = numberInput(words.timeToPay, 15, words.minutes);
   input.required = true;
   return { name: "minutes", label: words.timeToPay, element, get: read, set: write, clean: (value) => value ?? 15 };
+}
+
+/** The smallest coin at the till. @returns {Field} */
+function roundingField() {
+  const { element, read, write } = numberInput(words.till.roundingStep, 0);
+  return {
+    name: "cashRounding",
+    label: words.till.rounding,
+    element,
+    get: read,
+    set: write,
+    clean: (step) => step ?? 0,
+  };
 }

@@ -1,7 +1,7 @@
 import { make, write } from "../../shared/dom.js";
 import { reason, Refused } from "../../shared/http.js";
+import { region } from "../../shared/region.js";
 import { attempt } from "../../shared/sheet.js";
-import { region } from "../../shared/text.js";
 import { ask, restaurant } from "../data/api.js";
 import { SharedRecord } from "../data/shared-record.js";
 import { words } from "../data/words.js";
@@ -124,6 +124,7 @@ export function restaurantForm(member) {
     load: async () => [...await settings.load(), ...await loadCharges()],
     changed: () => {
       preview.show({ name: name.get(), logo: logo.get(), colour: colour.get() });
+      invoices.india.hidden = country.get() ? country.get() !== "IN" : !["", "INR"].includes(currency.get());
       update();
     },
     saved: (saved) => {

@@ -12,6 +12,7 @@ import { words } from "../data/words.js";
 import { changed, ownCurrencyField } from "../parts/fields.js";
 import { RecordForm } from "../parts/record-form.js";
 import { chargesRecord } from "../settings/charges.js";
+import { invoicesField } from "../settings/invoices.js";
 import { paymentsRecord } from "../settings/payments.js";
 import { aboutFields, guestsField, openingFields, showName } from "../settings/restaurant.js";
 import { readSymbol, serviceField } from "../settings/service.js";
@@ -68,16 +69,18 @@ export function restaurant(_, submit) {
 /** @param {Desk} _ @param {() => void} submit */
 export function tax(_, submit) {
   const { taxNumber } = aboutFields();
-  const [settings, charges] = [settingsRecord([taxNumber]), chargesRecord()];
+  const invoices = invoicesField();
+  const [settings, charges] = [settingsRecord([taxNumber, invoices]), chargesRecord()];
   const [rates] = charges.fields;
   const gst = button(texts.tax.gst, () => {
-    rates.set({ rates: [{ name: "CGST", rate: 2.5 }, { name: "SGST", rate: 2.5 }] });
+    rates.set({ rates: [{ name: "CGST", rate: 2.5 }, { name: "SGST", rate: 2.5 }], deliveryFee: "standard" });
+    invoices.proposeFooter();
     changed(rates.element);
     rates.element.querySelector("input")?.focus();
   });
   const [noMenu, amounts] = [needsMenu(texts.tax.needsMenu), panel(gst, rates.element)];
   let currency = "";
-  return formStep([settings, charges], [noMenu, amounts, panel(taxNumber.element)], {
+  return formStep([settings, charges], [noMenu, amounts, panel(taxNumber.element, invoices.india)], {
     submit,
     load: async () => {
       try {
@@ -86,6 +89,7 @@ export function tax(_, submit) {
         if (!(error instanceof Refused) || error.code !== "menu_not_found") throw error;
       }
       [noMenu.hidden, amounts.hidden] = [Boolean(currency), !currency];
+      invoices.india.hidden = currency !== "INR";
       return [...await settings.load(), ...currency ? await charges.load() : []];
     },
     changed: () => gst.hidden = currency !== "INR" || Boolean(rates.get().rates),

@@ -1,15 +1,17 @@
+import { sum } from "../../client/money.js";
 import { readSitting } from "../../client/sitting.js";
 import { button, list, make, write } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
+import { isListed, roundsInOrder, totalWithTips } from "../../shared/party.js";
 import { attempt, loaded, say } from "../../shared/sheet.js";
 import { clock, money, wishes } from "../../shared/text.js";
-import { ask } from "../data/api.js";
+import { ask, may } from "../data/api.js";
 import { when } from "../data/bill-facts.js";
 import { words } from "../data/words.js";
 import { billPart } from "../parts/bill-shares.js";
 import { billLink, canWriteOff, writeOffButton } from "../parts/bill-sheet.js";
-import { print } from "../parts/paper.js";
 import { refill } from "../parts/refill.js";
+import { tableActions } from "./actions.js";
 import { clear } from "./clear.js";
 import { showSplit } from "./split.js";
 
@@ -38,8 +40,9 @@ function stateOf({ status, ending, openedAt, billRequestedAt = 0 }) {
  *
  * @param {Round["orders"]} placed
  * @param {Round["items"][number]} item
+ * @param {Member} member
  */
-async function change(placed, { dishName, addedByName, ...item }) {
+async function change(placed, { dishName, addedByName, ...item }, member) {
   const file = await loaded(import("../parts/change-line.js"));
   for (const { id } of placed) {
     /** @type {PlacedOrder} */
@@ -48,17 +51,18 @@ async function change(placed, { dishName, addedByName, ...item }) {
       line.dishName === dishName && line.quantity === item.quantity && (line.addedBy ?? addedByName) === addedByName &&
       wishes(line) === wishes(item)
     );
-    if (index >= 0) return file?.changeLine(order, index);
+    if (index >= 0) return file?.changeLine(order, index, may(member, "manager"));
   }
   say(words.changedElsewhere(dishName));
 }
 
-/** @param {Round} round @param {string} currency @param {Orders} orders */
-function roundOf({ round, placedAt, orders: placed, items, total }, currency, orders) {
+/** @param {Round} round @param {string} currency @param {Orders} orders @param {Member} member */
+function roundOf({ round, placedAt, orders: placed, items }, currency, orders, member) {
   // A sitting's events leave out the kitchen's progress.
   const progress = placed.map(({ id, number, status }) =>
     `#${number} ${words[`status_${orders.all.get(id)?.status ?? /** @type {PlacedStatus} */ (status)}`]}`
   );
+  const isCancelled = placed.every(({ status }) => status === "cancelled");
   const dishes = items.map((item) => {
     const row = line(
       `${item.quantity} × ${item.dishName}`,
@@ -66,27 +70,31 @@ function roundOf({ round, placedAt, orders: placed, items, total }, currency, or
       [item.addedByName, wishes(item)].filter(Boolean).join(" · "),
     );
     const label = [words.changeIt, make("span.unseen", null, item.dishName)];
-    if (total > 0) row.append(button(label, () => attempt(() => change(placed, item)), "quiet"));
+    if (!isCancelled) row.append(button(label, () => attempt(() => change(placed, item, member)), "quiet"));
     return row;
   });
   return [
     make("h3", null, words.sitting.round(round), make("small", null, [clock(placedAt), ...progress].join(" · "))),
-    make(total === 0 ? "ul.lines.void" : "ul.lines", null, ...dishes),
+    make(isCancelled ? "ul.lines.void" : "ul.lines", null, ...dishes),
   ];
 }
 
 /** What is between the dishes and the total, and the total. @param {Sitting} sitting */
-function sumsOf({ charges, total, currency = "" }) {
+function sumsOf(sitting) {
+  const { charges, tips = 0, rounds, currency = "" } = sitting;
+  const why = rounds.flatMap(({ orders }) => orders).find(({ discountReason }) => discountReason)?.discountReason;
   const rows = /** @type {const} */ (["discount", "tax", "tip"]).flatMap((name) => {
-    const amount = charges[name]?.amount;
-    return amount ? [line(words[name], money(name === "discount" ? -amount : amount, currency))] : [];
+    const amount = sum([charges[name]?.amount ?? 0, name === "tip" ? tips : 0], currency);
+    return amount
+      ? [line(words[name], money(name === "discount" ? -amount : amount, currency), name === "discount" && why)]
+      : [];
   });
-  return [...rows, line(words.total, money(total, currency))];
+  return [...rows, line(words.total, money(totalWithTips(sitting), currency))];
 }
 
 /** Who owes what where the restaurant takes no payments. @param {Sitting} sitting */
 const sharesOf = ({ people, currency = "" }) =>
-  people.map(({ participantName, share, paidBy }) => {
+  people.filter(isListed).map(({ participantName, share, paidBy }) => {
     const payer = people.find(({ participantId }) => participantId === paidBy);
     return line(participantName, money(share, currency), payer && words.paidBy(payer.participantName));
   });
@@ -107,30 +115,33 @@ export function sittingPage(id, member, { bills, orders, sittings }) {
   const part = billPart(id, bills);
   const ledger = billLink(id);
   const split = button(words.split, () => showSplit(id, sittings));
-  const paper = button(words.sitting.print, () =>
-    attempt(async () => {
-      const first = sittings.get(id)?.rounds[0].orders[0].id ?? "";
-      await print("bill", await ask(`/orders/${encodeURIComponent(first)}`), bills.get(id));
-    }));
+  const actions = tableActions(id, member, { bills, sittings });
   const free = button(words.sitting.clear, () => clear(sittings.get(id)?.table ?? "", sittings));
   const paying = make("section.paying", null, split, part.element, shares, ledger);
   const content = make("div.columns", { hidden: true }, paying, make("section", null, rounds, sums));
   const writeOff = writeOffButton(id, bills);
-  paper.hidden = free.hidden = writeOff.hidden = true;
+  free.hidden = writeOff.hidden = true;
 
   const update = () => {
     const sitting = sittings.get(id);
     if (!sitting) return;
+    if (sitting.mergedInto && location.hash === `#tables/${id}`) {
+      return location.replace(`#tables/${sitting.mergedInto}`);
+    }
     write(title, words.atTable(sitting.table));
     write(state, stateOf(sitting));
     nothing.hidden = sitting.rounds.length > 0;
-    content.hidden = paper.hidden = !nothing.hidden;
+    content.hidden = !nothing.hidden;
+    actions.update();
     free.hidden = sitting.status === "ended";
     writeOff.hidden = !free.hidden || !canWriteOff(member, bills.get(id));
-    split.hidden = !sitting.canChangeSplit || sitting.people.length < 2;
+    split.hidden = !sitting.canChangeSplit || sitting.people.filter(isListed).length < 2;
     part.element.hidden = ledger.hidden = !sitting.billId;
     refill(shares, sitting.billId ? [] : sharesOf(sitting));
-    const parts = sitting.rounds.map((round) => ({ round, content: roundOf(round, sitting.currency ?? "", orders) }));
+    const parts = roundsInOrder(sitting).map((round) => ({
+      round,
+      content: roundOf(round, sitting.currency ?? "", orders, member),
+    }));
     list(rounds, parts, ({ round }) => round.sessionId, () => make("div"), (row, { content }) => refill(row, content));
     if (parts.length > 0) refill(sums, sumsOf(sitting));
   };
@@ -146,9 +157,9 @@ export function sittingPage(id, member, { bills, orders, sittings }) {
   const ends = [sittings.listen(update), bills.listen(update)];
   update();
   read();
-  const header = make("header", null, make("a.button", { href: "#tables" }, words.sitting.all), paper, free, writeOff);
+  const header = make("header", null, make("a.button", { href: "#tables" }, words.sitting.all), free, writeOff);
   return {
-    element: make("article.sitting", null, header, title, state, trouble, nothing, content),
+    element: make("article.sitting", null, header, title, state, trouble, actions.element, nothing, content),
     update,
     end: () => {
       part.end();

@@ -3,6 +3,7 @@ import { setPayer, splitSitting } from "../../client/sitting.js";
 import { button, list, make, write } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
 import { typedNumber } from "../../shared/number.js";
+import { isListed } from "../../shared/party.js";
 import { sheet } from "../../shared/sheet.js";
 import { money } from "../../shared/text.js";
 import { ask } from "../data/api.js";
@@ -59,7 +60,8 @@ class SplitForm {
   }
 
   draw() {
-    const { people, splitType = "itemized", canChangeSplit, currency = "" } = this.#read();
+    const { splitType = "itemized", canChangeSplit, currency = "" } = this.#read();
+    const people = this.#read().people.filter(isListed);
     const chosen = this.#typed ? "custom" : splitType;
     for (const [index, kind] of kinds.entries()) this.#kinds[index].setAttribute("aria-pressed", `${kind === chosen}`);
     list(

@@ -36,7 +36,7 @@ export default {
   /** @param {string} amount */
   chargeExtra: (amount) => `The guest agrees to pay ${amount} more`,
   lastLine: "This is the last item, so the order will be cancelled.",
-  saveChange: "Change the order",
+  saveChange: "Update order",
   lineChanged: "Changed",
   /** @param {string} dishes @param {number} count */
   soldOutIn: (dishes, count) => `Sold out, but in ${count === 1 ? "1 open order" : `${count} open orders`}: ${dishes}`,

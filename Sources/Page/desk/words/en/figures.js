@@ -22,10 +22,20 @@ export default {
   moreDishes: "More dishes",
   nothingSold: "No orders yet",
   /** @param {string} time */
-  figuresOf: (time) => `No connection. These figures are from ${time}.`,
+  figuresOf: (time) => `No connection. This report is from ${time}.`,
   /** @param {string} time */
   dayUntil: (time) => `until ${time}`,
   takings: {
+    reconciliation: "Reconciliation",
+    differences: {
+      notBilled: "Orders without a bill",
+      unpaid: "Open bills",
+      writtenOff: "Written off",
+      heldForGuests: "Refunds due and prepayments",
+      chargebacks: "Chargebacks and duplicate refunds",
+      cashRounding: "Cash rounding",
+      otherPeriods: "Paid on other days, or for them",
+    },
     title: "Breakdown",
     sales: "Net sales",
     tax: "Taxes",
@@ -41,7 +51,7 @@ export default {
     receivedHint: "By the time of the payment, less refunds.",
     invoices: "Invoices",
     noInvoices: "An order gets its invoice when it is paid or served.",
-    download: "Download for the accountant",
+    download: "Export invoices",
     downloadHint: "A CSV file with all invoices and credit notes issued on these dates.",
     from: "From",
     to: "To",

@@ -17,7 +17,7 @@ export default {
   payments: "Payments",
   menu: "Menu",
   customers: "Customers",
-  figures: "Figures",
+  figures: "Reports",
   settings: "Settings",
   /** @param {string} time */
   away: (time) => `No connection since ${time}. Orders may be out of date.`,

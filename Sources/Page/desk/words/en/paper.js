@@ -10,6 +10,11 @@ export default {
   taxNumber: "Tax number",
   thanks: "Thank you!",
   paper: {
+    /** @param {string} amount */
+    collect: (amount) => `Collect ${amount}`,
+    prepaid: "Paid: collect nothing",
+    checkPayment: "Ask the till what to collect",
+    unpaid: "Unpaid (written off)",
     /** @param {number} round */
     round: (round) => `Round ${round}`,
     /** @param {string} time */

@@ -45,7 +45,7 @@ export default {
   writeOff: "Write off",
   /** @param {string} amount */
   sureToWriteOff: (amount) =>
-    `Nobody will owe the missing ${amount} any more. It is taken off your sales, with a credit note if there is an invoice.`,
+    `The balance of ${amount} will be written off. The invoice and its tax stay, and reports show it as written off.`,
   /** @param {string} amount */
   writtenOff: (amount) => `${amount} written off`,
   /** @param {string} name */
@@ -115,12 +115,12 @@ export default {
   dispute_open: "Disputed: do not refund",
   dispute_won: "Dispute won",
   dispute_lost: "Dispute lost",
-  bankTook: "The bank has taken disputed money",
-  bankReturned: "The bank has returned disputed money",
+  bankTook: "Chargeback",
+  bankReturned: "Chargeback reversed",
   /** @param {string} name */
   needNotPayAgain: (name) => `${name} need not pay it again`,
   /** @param {string} name */
-  paysAfterAll: (name) => `${name} has paid after all, and takes the share back`,
+  paysAfterAll: (name) => `Share moved back to ${name}`,
   /** @param {string} name */
   refundReturned: (name) => `The refund has not reached ${name}`,
   /** @param {string} name */
@@ -156,14 +156,14 @@ export default {
   /** @param {string} name */
   entry_payment: (name) => `${name} has paid`,
   /** @param {string} provider */
-  entry_fee: (provider) => `${provider} has kept its fee`,
+  entry_fee: (provider) => `${provider} processing fee`,
   /** @param {string} _ @param {string} name */
   entry_refund: (_, name) => `Refund to ${name}`,
   /** @param {string} from @param {string} to @param {boolean} isWaived */
   entry_correction: (from, to, isWaived) => isWaived ? `${from} need not pay: cancelled` : `${to} has to pay again`,
   /** @param {string} amounts */
   received: (amounts) => `Received: ${amounts}`,
-  waysToPay: "How guests pay",
+  waysToPay: "Payment methods",
   noWays: "Choose at least one way, and guests see what each of them has to pay. Until then they pay as before.",
   ways: {
     till: { title: "At the restaurant", hint: "In cash or by card. You take it with one tap." },
@@ -222,4 +222,33 @@ export default {
   },
   timeToPay: "Time to pay",
   minutes: "minutes",
+  till: {
+    open: "Split payment, tip or change",
+    title: "Payment",
+    payer: "Payment from",
+    evenly: "Split evenly by",
+    method: "Payment method",
+    amount: "Amount",
+    tendered: "Cash received",
+    take: "Take payment",
+    /** @param {string} amount */
+    due: (amount) => `Charge ${amount}`,
+    /** @param {string} amount */
+    change: (amount) => `Change due ${amount}`,
+    /** @param {string} amount */
+    short: (amount) => `The cash is ${amount} short`,
+    /** @param {string} amount */
+    changed: (amount) => `The bill has changed: ${amount} is left to pay. Check it before you take more.`,
+    rounding: "Cash rounding",
+    roundingStep: "Round cash to the nearest",
+    free: "On the house",
+    percent: "Percent",
+    reasons: ["Complaint", "Long wait", "Regular guest"],
+    discountHint: "It applies to all items ordered so far, and replaces an earlier discount. Enter 0 to remove it.",
+    applyDiscount: "Apply discount",
+    discountSaved: "Discount saved",
+    buyer: "Business details",
+    company: "Company name",
+    alreadyInvoiced: "The invoice is already issued, and can’t be changed.",
+  },
 };

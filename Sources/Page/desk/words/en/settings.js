@@ -140,6 +140,10 @@ export default {
     hint: "What is older is deleted within an hour, for good. Orders, bills and invoices stay.",
   },
   invoiceSettings: {
+    fssai: "FSSAI licence number",
+    fssaiHint: "14 digits. It is printed on each bill.",
+    composition: "GST composition scheme",
+    compositionHint: "You issue bills of supply and collect no GST, so remove all taxes.",
     dayEndsAt: "Business day ends at",
     afterClosing: "Midnight, or after a later closing",
     dayHint: "Orders before this time count in the evening before.",
@@ -161,4 +165,19 @@ export default {
   settingsMayBeOld: "No connection. Somebody may have changed this meanwhile.",
   saveFirst: "Save the changes?",
   dropChanges: "Leave without saving",
+  taxes: {
+    notChosen:
+      "All items are taxed at the same rates, and delivery fees are not taxed. This stays so until you change it.",
+    review: "Review taxes",
+    dismiss: "Dismiss",
+    takeaway: "Takeaway and delivery are taxed differently",
+    fee: "Tax on delivery fees",
+    fees: { standard: "Standard", proportional: "Same as the items, in proportion", untaxed: "None" },
+    add: "New tax class",
+    name: "Tax class",
+    example: "Alcohol",
+    addSection: "Apply to a section…",
+    addDish: "Apply to an item…",
+    remove: "Delete this class",
+  },
 };

@@ -137,7 +137,7 @@ export default {
       lead: "Order a dish on your own phone, and see it arrive here.",
       needsMenu: "There is nothing to order yet.",
       harmless:
-        "The trial has a table of its own. It is cancelled afterwards, so it counts in no figures and takes no invoice number.",
+        "The trial has a table of its own. It is cancelled afterwards, so it stays out of your reports and takes no invoice number.",
       begin: "Start the trial",
       again: "Try again",
       howTo: [
@@ -151,7 +151,7 @@ export default {
       arrivedHint: "“Finish” cancels it. Do not pay it, because then it gets an invoice.",
       toBoard: "See it under Orders",
       cancel: "Cancel the trial",
-      cancelled: "The trial is cancelled. It counts in no figures, and has taken no invoice number.",
+      cancelled: "The trial is cancelled. It stays out of your reports, and has taken no invoice number.",
       credited: "The trial is cancelled. It had an invoice already, so it has a credit note, too.",
       lacks: "No order has arrived yet. Place one, or skip this step.",
     },

@@ -5,7 +5,7 @@ export default {
   roleRules: {
     kitchen: { title: "Kitchen", hint: "See and prepare orders. No customer list, no payments." },
     till: { title: "Till", hint: "Also serve customers: their orders, tables and bills." },
-    manager: { title: "Manager", hint: "Everything: also the menu, figures, settings and staff." },
+    manager: { title: "Manager", hint: "Everything: also the menu, reports, settings and staff." },
   },
   you: "(you)",
   addStaff: "Add staff member",
@@ -45,6 +45,8 @@ export default {
     "order.created": (_, order) => `took ${order}`,
     /** @param {string} _ @param {string} order */
     "order.changed": (_, order) => `changed an item of ${order}`,
+    /** @param {string} _ @param {string} order */
+    "order.discounted": (_, order) => `changed the discount on ${order}`,
     "cart.changed": "changed a group’s cart",
     "customer.changed": "changed a customer’s details",
     "customer.linked": "created a link to a customer’s orders",
@@ -54,6 +56,7 @@ export default {
     "customer.merged": "moved a customer to another number",
     "circle.changed": "changed a customer’s family or friends",
     "table.cleared": "cleared a table",
+    "table.moved": "moved a party to another table",
     "table.opened": "opened a table",
     "split.changed": "changed how a table’s bill is split",
     /** @param {string} table */

@@ -20,6 +20,18 @@ export default {
   sureToClear: "The next guests who scan the code see an empty table. A cart that is open now can still be ordered.",
   cleared: "The next guests start a new order",
   sitting: {
+    addItems: "Add items",
+    forWhom: "For",
+    wholeTable: "Whole table (shared equally)",
+    move: "Move or merge",
+    moveHint: "The bill, the kitchen’s tickets and the guests’ phones follow.",
+    noOtherTable: "No other table has a code.",
+    merge: "Merge",
+    sureToMerge: "Both parties get one bill. Check the split afterwards.",
+    cannotMerge: "These tables can’t be merged. If both have a payment or an invoice, settle one bill first.",
+    /** @param {string} table */
+    moved: (table) => `Moved to ${table}`,
+    printInvoice: "Print invoice",
     all: "All tables",
     noTables: "No tables yet. A manager adds them under Table codes.",
     free: "Free",
@@ -27,7 +39,7 @@ export default {
     clear: "Clear table",
     nothingYet: "Nothing ordered yet",
     billPlease: "Bill, please",
-    calls: "Tables that want the bill",
+    calls: "Bill requests",
     /** @param {string} time */
     since: (time) => `Since ${time}`,
     /** @param {string} time */
@@ -36,7 +48,7 @@ export default {
     round: (round) => `Round ${round}`,
     /** @param {number} count */
     rounds: (count) => count === 1 ? "1 round" : `${count} rounds`,
-    endings: { paid: "Ended with payment", cleared: "Table cleared", left: "Ended after a long time without orders" },
+    endings: { paid: "Paid", cleared: "Table cleared", left: "Closed automatically" },
     unpaid: "Left without paying",
     /** @param {string} amount */
     staysUnpaid: (amount) => `${amount} is not paid. The bill stays open under Left without paying.`,

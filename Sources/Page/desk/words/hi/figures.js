@@ -21,6 +21,16 @@ export default {
   figuresOf: (time) => `इंटरनेट नहीं है। यह ${time} का हिसाब है।`,
   dayUntil: (time) => `${time} तक`,
   takings: {
+    reconciliation: "मिलान",
+    differences: {
+      notBilled: "बिना बिल के ऑर्डर",
+      unpaid: "बाक़ी बिल",
+      writtenOff: "राइट ऑफ़",
+      heldForGuests: "लौटाना बाक़ी और एडवांस",
+      chargebacks: "चार्जबैक और दोहरे रिफ़ंड",
+      cashRounding: "राउंड ऑफ़",
+      otherPeriods: "दूसरे दिनों में या उनके लिए भुगतान",
+    },
     title: "ब्योरा",
     sales: "नेट बिक्री",
     tax: "टैक्स",

@@ -9,6 +9,10 @@ export default {
   taxNumber: "GST नंबर",
   thanks: "धन्यवाद!",
   paper: {
+    collect: (amount) => `${amount} लेने हैं`,
+    prepaid: "भुगतान हो चुका: कुछ न लें",
+    checkPayment: "काउंटर से पूछें कि कितना लेना है",
+    unpaid: "भुगतान नहीं मिला (राइट ऑफ़)",
     round: (round) => `राउंड ${round}`,
     wantedAt: (time) => `${time} के लिए`,
     startAt: (time) => `${time} पर शुरू करें`,
