@@ -13,7 +13,7 @@ import { keepTimeOf } from "./shared/days.js";
 import { button, icon, make, pending, write } from "./shared/dom.js";
 import { dayAfter, minuteOfWeek, opening, timeOfDay } from "./shared/hours.js";
 import { languageSwitch } from "./shared/languages.js";
-import { dialled, names, readStorage, region, speak, words } from "./shared/text.js";
+import { dialled, names, readStorage, speak, words } from "./shared/text.js";
 import english from "./words/en/menu.js";
 
 /** @import { Restaurant } from "./shared/restaurant.js" */
@@ -50,7 +50,6 @@ Object.assign(words, { ...english, ...words });
 
 const { about } = restaurant;
 keepTimeOf(about.timeZone);
-region.country = about.country;
 const logo = about.logo && make("img", { src: about.logo, alt: "" });
 if (about.colour) document.documentElement.style.setProperty("--brand", about.colour);
 

@@ -15,6 +15,7 @@ function nameOf(line, other) {
 function sentence({ before, after }) {
   if (!after) return words.lineRemoved(nameOf(before));
   const isSame = before.dishName === after.dishName && wishes(before) === wishes(after);
+  if (isSame && after.price === 0 && before.price > 0) return words.onTheHouse(before.dishName);
   return isSame
     ? words.quantityChanged(before.dishName, before.quantity, after.quantity)
     : words.lineReplaced(nameOf(before, after), nameOf(after, before));

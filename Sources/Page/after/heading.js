@@ -52,7 +52,7 @@ export class Heading {
     const first = slowest(orders);
     const bill = watch?.bill;
     const isFinal = order.status === "finalized";
-    const isCancelled = !isFinal || placed.isCancelled || bill?.status === "cancelled";
+    const isCancelled = !isFinal || placed.isCancelled || bill?.status === "cancelled" && !bill.isFree;
     const isWaiting = !isCancelled && !first && watch !== undefined && makesWait(restaurant.payments) &&
       (bill ? bill.status === "open" && !bill.isPlaced : !watch.isMissing);
     const numbers = orders.flatMap(({ number }) => number ?? []);
@@ -61,7 +61,7 @@ export class Heading {
     write(this.title, numbers.length > 0 ? words.orderNumber(numbers) : state);
 
     const { orderType = "dine-in", wantedAt } = first ?? order.fulfilment ?? {};
-    const table = this.#session.table ?? first?.table;
+    const table = first?.table ?? this.#session.table;
     const round = first?.round && words.round(first.round);
     write(this.#place, [table ? words.atTable(table) : words.servedAs[orderType], round].filter(Boolean).join(" · "));
     this.#place.hidden = !isFinal;

@@ -108,8 +108,11 @@ export async function askContact(plan, isDue = false) {
         const isOutside = error instanceof Refused && error.code === "outside_area";
         const input = inputs.get(isOutside ? "pincode" : refusedField(error)?.path.at(-1) ?? "");
         (input?.parentElement ?? save).after(warning);
-        const lacksCode = refusedField(error)?.rule.startsWith("must start with '+'");
-        write(warning, lacksCode ? words.needsCountryCode : reason(error, input?.parentElement?.textContent));
+        const rule = refusedField(error)?.rule ?? "";
+        const hint = rule.startsWith("must start with '+'")
+          ? words.needsCountryCode
+          : rule.startsWith("must have the right number of digits") && words.checkPhone;
+        write(warning, hint || reason(error, input?.parentElement?.textContent));
         input?.focus();
       }
     };

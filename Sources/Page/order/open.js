@@ -28,6 +28,7 @@ export const orderFiles = [
   "shared/dietary",
   "shared/entry",
   "shared/lines",
+  "shared/region",
   "shared/session",
   "shared/steady",
   "words/en/after",

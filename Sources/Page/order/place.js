@@ -62,7 +62,7 @@ async function review(session, plan) {
       const order = /** @type {Order} */ (room.order);
       warnings.replaceChildren(...warningsOf(session, order, () => close("split"), draw));
       warnings.hidden = !warnings.firstChild;
-      const byName = [...Map.groupBy(order.items, ({ dishName }) => dishName)];
+      const byName = [...Map.groupBy(order.items, ({ dishName, size }) => size ? `${dishName} (${size})` : dishName)];
       write(dishes, byName.map(([name, items]) => `${countOf(items)} × ${name}`).join(", "));
       showCosts(costs, order, session);
       main.hidden = missing(order) !== 0 || order.items.length === 0 || unavailable(session).length > 0;
@@ -82,7 +82,8 @@ async function review(session, plan) {
       dishes,
       session.dietaryNote.button().element,
       new OrderPlan(plan),
-      tipField(session, draw),
+      // A table is asked once, with its bill.
+      !(session.isRound && payments) && tipField(session, draw),
       costs,
       payments && !session.isRound && make(
         "section.hint",

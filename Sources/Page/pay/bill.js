@@ -75,3 +75,6 @@ export const refer = (entry, payment, reference) =>
  * @returns {Promise<Bill>}
  */
 export const decide = (entry, deed, covers) => ofRoom(entry)(`/bill/${deed}`, { body: { covers } });
+
+/** Replaces the reader's tip on a table's bill. @param {Entry} entry @param {number} amount @returns {Promise<Bill>} */
+export const setTip = (entry, amount) => ofRoom(entry)("/bill/tip", { body: { amount } });

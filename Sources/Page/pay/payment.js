@@ -75,6 +75,9 @@ export class OrderPayment extends HTMLElement {
     if (kind === "owes" && isAtTable) return words.payWhenReady;
     // Only a kitchen that waits makes the time matter to somebody who has nobody to take their share over.
     const dueAt = !bill.hasDeadline || isAlone && bill.isPlaced ? undefined : bill.dueAt;
+    if (kind === "owes" && !dueAt && this.#isAtDoor(bill) && bill.ways.includes("till")) {
+      return bill.ways.length > 1 ? words.payNowOrAtDoor : words.payAtDoor;
+    }
     return words.shareIs[kind](name, dueAt ? clock(dueAt) : undefined);
   }
 
@@ -99,7 +102,8 @@ export class OrderPayment extends HTMLElement {
     write(this.#said, [said, late && aboutLate(late, currency)].filter(Boolean).join(" "));
     const returned = refunds.filter(({ participantId }) => participantId === this.#me);
     write(this.#back, back(returned, currency));
-    this.hidden = kind === "cancelled" && returned.length === 0 && !late;
+    // Who has only come to pay for a table has no share yet.
+    this.hidden = kind === "cancelled" && returned.length === 0 && !late || !own && Boolean(this.#setting.isAtTable);
 
     // The money may be on its way, and only the reference is missing.
     const lacksReference = kind === "upi" || kind === "notFound";

@@ -30,9 +30,9 @@ export const debtors = ({ shares }) => shares.filter(({ owed }) => owed > 0);
  * @param {boolean} [isBack] Whether they may just have paid it at a provider's.
  * @returns {{ kind: Kind, amount: number, payment?: string }} With what they still have to pay, and their last payment.
  */
-export function standing({ status, currency, shares, payments }, me, chosen, isBack) {
+export function standing({ status, isFree, currency, shares, payments }, me, chosen, isBack) {
   const own = shares.find(({ participantId }) => participantId === me);
-  if (status === "cancelled") return { kind: "cancelled", amount: 0 };
+  if (status === "cancelled") return { kind: isFree ? "free" : "cancelled", amount: 0 };
   if (own?.coveredBy && !own.owed) return { kind: "covered", amount: 0 };
   if (!own?.owed) return { kind: own?.share ? "paid" : "free", amount: 0 };
   const mine = payments.filter(({ participantId }) => participantId === me);

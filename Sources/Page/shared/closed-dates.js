@@ -8,10 +8,10 @@ import { day, wallTime, zoneNamed } from "./days.js";
 import { minuteOfWeek, opening, week } from "./hours.js";
 import { locale } from "./text.js";
 
-/** @typedef {{ from: string, to?: string }} ClosedDates Such as `2026-12-24`; `to` is the last closed day. */
+/** @typedef {NonNullable<import("./restaurant.js").About["closedDates"]>[number]} ClosedDates Such as `2026-12-24`; `to` is the last closed day. */
 
 /** How many days before they begin they are announced. */
-const notice = 30;
+const noticeDays = 30;
 
 /** @param {ClosedDates} dates */
 const named = ({ from, to = from }) =>
@@ -38,6 +38,6 @@ export function closures({ closedDates = [], openingHours, timeZone }, now) {
   return {
     isToday: Boolean(present),
     current: isOpen ? present : present ?? within(next.inDays)[0],
-    upcoming: within(0, notice),
+    upcoming: within(0, noticeDays),
   };
 }

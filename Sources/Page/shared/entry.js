@@ -30,6 +30,7 @@ import { call } from "./http.js";
  * @property {string} participantId
  * @property {string} roomUrl
  * @property {Invitation} [invitation]
+ * @property {string} [table] Where its party has moved to.
  * @property {number} [at] When it was issued.
  * @property {string} [circle] The circle, if they joined as one of its members.
  * @property {string} [circleName] What the people are called whose order they have opened.

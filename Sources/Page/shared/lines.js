@@ -33,8 +33,9 @@ const line = (key, amount) => amount === 0 ? [] : [{ key, text: words[key], amou
 function taxLines(order, amount) {
   const parts = taxParts(order, amount);
   const rates = parts.reduce((sum, { rate }) => sum + Math.round(rate * 1000), 0);
-  if (rates === 0) return line("tax", amount);
   const isWhole = amount === bill(order).tax && taxed(order) === order.charges;
+  // With classes, a part of the tax does not say which rates it is of.
+  if (rates === 0 || !isWhole && order.charges?.tax?.rules?.classes.length) return line("tax", amount);
   return parts.map((part, index) => ({
     key: `tax ${index}`,
     text: `${part.name} ${percent(part.rate)}`,

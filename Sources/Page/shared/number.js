@@ -6,8 +6,9 @@
 
 import { groupingByPoints } from "./countries.js";
 import { make } from "./dom.js";
+import { region } from "./region.js";
 import { say } from "./sheet.js";
-import { region, words } from "./text.js";
+import { words } from "./text.js";
 
 /**
  * A field for a number that applies to the whole order. An invalid input is replaced by the present value.

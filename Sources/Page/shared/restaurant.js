@@ -27,7 +27,7 @@
  * @property {string} [country]
  * @property {string} [timeZone]
  * @property {import("./hours.js").Hours[]} [openingHours]
- * @property {import("./closed-dates.js").ClosedDates[]} [closedDates]
+ * @property {{ from: string, to?: string }[]} [closedDates]
  * @property {import("../client/fulfilment.js").Service} [service]
  * @property {number} [pausedUntil]
  */

@@ -5,6 +5,7 @@ import { itemOf } from "./dishes.js";
 import { pending } from "./dom.js";
 import { introduce, ofRoom, ownName, tableOf, token } from "./entry.js";
 import { reason, Refused } from "./http.js";
+import { region } from "./region.js";
 import { hush, say } from "./sheet.js";
 import { words } from "./text.js";
 
@@ -53,6 +54,7 @@ export class Session {
   constructor(restaurant, entry) {
     this.restaurant = restaurant;
     this.entry = entry;
+    region.country = restaurant.about.country;
     /** Whether the host is placing the order. */
     this.isPlacing = false;
     /** Whether the host has removed this person. */
@@ -91,7 +93,7 @@ export class Session {
 
   /** The table's name, if the order is at one. */
   get table() {
-    return this.entry.invitation?.table ?? tableOf(this.entry.sessionId);
+    return this.entry.table ?? this.entry.invitation?.table ?? tableOf(this.entry.sessionId);
   }
 
   /** Whether the order is a round of a sitting, which has the split and the bill. */

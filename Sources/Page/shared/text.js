@@ -113,6 +113,3 @@ export function clock(time) {
 
 /** The first number of a text, for a link that calls it. @param {string} phone Such as `(080) 4123-4567, 4123 4568`. */
 export const dialled = (phone) => phone.match(/[+(\d][\d\s().-]*/)?.[0].replace(/[^+\d]/g, "") ?? "";
-
-/** Where the restaurant is, for reading typed amounts. @type {{ country?: string }} */
-export const region = {};

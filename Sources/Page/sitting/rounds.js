@@ -7,9 +7,11 @@
 import { billLines, dishLines } from "../after/costs.js";
 import { stepName } from "../after/progress.js";
 import { slowest } from "../after/steps.js";
+import { sum } from "../client/money.js";
 import { stateOf } from "../pay/share.js";
 import { face, ownFirst } from "../people/people.js";
 import { icon, make } from "../shared/dom.js";
+import { isListed, roundsInOrder, totalWithTips, wholeTable } from "../shared/party.js";
 import { money, words } from "../shared/text.js";
 
 /**
@@ -24,10 +26,11 @@ const isCancelled = ({ orders }) => slowest(orders)?.status === "cancelled";
 export const dishesOf = ({ rounds }) => rounds.filter((round) => !isCancelled(round)).flatMap(({ items }) => items);
 
 /** @param {Sitting} sitting @param {string} me */
-export const isAloneAt = ({ people }, me) => people.every(({ participantId }) => participantId === me);
+export const isAloneAt = ({ people }, me) => people.filter(isListed).every(({ participantId }) => participantId === me);
 
 /** @param {Sitting["people"][number]} person */
-export const nameOf = ({ participantName }) => participantName || words.byStaff;
+export const nameOf = ({ participantId, participantName }) =>
+  participantId === wholeTable ? words.wholeTable : participantName || words.byStaff;
 
 /**
  * @param {Sitting} sitting
@@ -36,10 +39,12 @@ export const nameOf = ({ participantName }) => participantName || words.byStaff;
  */
 export function roundsOf(sitting, session) {
   const { me, restaurant, entry, currency: usual } = session;
-  const { currency = usual, charges, total, status: state } = sitting;
+  const { currency = usual, tips = 0, status: state } = sitting;
+  const total = totalWithTips(sitting);
+  const charges = { ...sitting.charges, tip: { amount: sum([sitting.charges.tip?.amount ?? 0, tips], currency) } };
   const isAlone = isAloneAt(sitting, me.id);
   const isOfParty = sitting.people.some(({ participantId }) => participantId === me.id);
-  const rounds = sitting.rounds.map((round) => {
+  const rounds = roundsInOrder(sitting).map((round) => {
     const { number, status = "pending" } = slowest(round.orders) ?? {};
     const title = words.round(round.round);
     const hasReceipt = isOfParty && !round.isTakenByStaff && round.sessionId !== entry.sessionId;
@@ -57,7 +62,13 @@ export function roundsOf(sitting, session) {
       make(
         "ul.ordered",
         null,
-        dishLines(round.items, currency, (item) => !isAlone && (item.addedBy === me.id ? words.you : item.addedByName)),
+        dishLines(
+          round.items,
+          currency,
+          (item) =>
+            !isAlone &&
+            (item.addedBy === me.id ? words.you : item.addedBy === wholeTable ? words.wholeTable : item.addedByName),
+        ),
       ),
     );
   });
@@ -77,7 +88,7 @@ export function roundsOf(sitting, session) {
 function peopleOf({ people, status, billId }, me, currency) {
   // While they eat, nobody is told that they have not paid.
   const isDue = billId !== undefined && status !== "open";
-  const shares = people.map((person) => {
+  const shares = people.filter(isListed).map((person) => {
     const { participantId, share, paid = 0, owed = share, paidBy } = person;
     return { participantId, participantName: nameOf(person), share, paid, owed, coveredBy: paidBy, refunded: 0 };
   });

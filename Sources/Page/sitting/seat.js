@@ -6,7 +6,7 @@
 
 import { nextRound } from "../client/sitting.js";
 import { pauses, Poll } from "../pay/poll.js";
-import { button, make } from "../shared/dom.js";
+import { button, make, write } from "../shared/dom.js";
 import { keep, ofRoom } from "../shared/entry.js";
 import { Refused, Unanswered } from "../shared/http.js";
 import { words } from "../shared/text.js";
@@ -23,7 +23,7 @@ const patience = 5 * 60_000;
  * @returns {Promise<Entry>}
  */
 export async function enterNextRound(entry) {
-  const place = { ...await nextRound(ofRoom(entry)), invitation: entry.invitation, at: Date.now() };
+  const place = { ...await nextRound(ofRoom(entry)), invitation: entry.invitation, table: entry.table, at: Date.now() };
   keep(place);
   return place;
 }
@@ -56,4 +56,11 @@ export function whenOpened(enter) {
   document.querySelector("main")?.prepend(notice);
   const first = setTimeout(() => poll.look(), pauses.usual);
   return promise.finally(() => notice.remove());
+}
+
+/** The old table's code now belongs to the next party. @param {{ entry: Entry }} session @param {string} table */
+export function followMove({ entry }, table) {
+  keep(Object.assign(entry, { invitation: undefined, table }));
+  const title = document.querySelector(".at-table");
+  if (title) write(title, words.atTable(table));
 }

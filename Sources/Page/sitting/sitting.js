@@ -9,11 +9,14 @@ import { BillWatch } from "../pay/watch.js";
 import { chosenPayment } from "../pay/ways.js";
 import { countOf } from "../shared/dishes.js";
 import { button, make, write } from "../shared/dom.js";
+import { totalWithTips } from "../shared/party.js";
 import { loaded } from "../shared/sheet.js";
 import { money, words } from "../shared/text.js";
 import { comeBack } from "../visits/offer.js";
+import { restButton } from "./pay-rest.js";
 import { dishesOf, isAloneAt, roundsOf } from "./rounds.js";
-import { enterNextRound } from "./seat.js";
+import { enterNextRound, followMove } from "./seat.js";
+import { tipChoice } from "./tip.js";
 import { SittingWatch } from "./watch.js";
 
 /**
@@ -122,11 +125,16 @@ export class TableSitting extends HTMLElement {
     const shown = JSON.stringify(sitting && { ...sitting, nextRound: undefined });
     if (sitting && shown !== this.#shown) {
       this.#shown = shown;
+      if (sitting.table !== this.#session.table) followMove(this.#session, sitting.table);
       this.#setting.isAlone = isAloneAt(sitting, me.id);
       this.#contents.replaceChildren(...roundsOf(sitting, this.#session));
       this.#bill?.look();
       const own = sitting.people.find(({ participantId }) => participantId === me.id);
-      if (sitting.billId && own && (sitting.status !== "open" || own.paid || chosenPayment(entry))) this.#followBill();
+      // If the waiter has taken all orders, whoever scans the code can pay.
+      const mayPay = own || sitting.rounds.every(({ isTakenByStaff }) => isTakenByStaff);
+      if (sitting.billId && mayPay && (sitting.status !== "open" || own?.paid || chosenPayment(entry))) {
+        this.#followBill();
+      }
     }
     this.#draw();
   }
@@ -136,7 +144,7 @@ export class TableSitting extends HTMLElement {
     const { entry } = this.#session;
     const bill = this.#bill = new BillWatch(this.#session, () => this.#watch.sitting?.people ?? []);
     keepFocus(bill, this.#title);
-    this.#next.after(new OrderPayment(entry, bill, this.#setting));
+    this.#next.after(tipChoice(entry, bill), new OrderPayment(entry, bill, this.#setting), restButton(entry, bill));
     bill.addEventListener("change", () => {
       // A payment that has arrived is shown to the reader at once, and may end the sitting.
       const { owed, status } = this.#watch.sitting ?? {};
@@ -160,7 +168,10 @@ export class TableSitting extends HTMLElement {
     // A cart that somebody is filling can still be sent.
     this.classList.toggle("over", isEnded && !room.order?.items.length);
     write(this.#title, words.tableBill(sitting?.table ?? table));
-    write(this.#total, sitting && hasRounds ? money(sitting.total, sitting.currency ?? currency) : "");
+    write(
+      this.#total,
+      sitting && hasRounds ? money(totalWithTips(sitting), sitting.currency ?? currency) : "",
+    );
     write(this.#state, stateOf(sitting, isEnded));
 
     const next = !isEnded && sitting?.nextRound?.sessionId !== entry.sessionId ? sitting?.nextRound : undefined;

@@ -1,5 +1,6 @@
 import { payFor, setSplit } from "../client/sitting.js";
 import { reason } from "../shared/http.js";
+import { isListed } from "../shared/party.js";
 import { showSplit } from "../split/split.js";
 import { nameOf } from "./rounds.js";
 
@@ -22,7 +23,7 @@ export function splitRounds(session, watch) {
     state: () => {
       sitting = watch.sitting ?? sitting;
       const { currency = session.currency, total, splitType = "itemized", splitDetails } = sitting;
-      const people = sitting.people.map((person) => ({
+      const people = sitting.people.filter(isListed).map((person) => ({
         id: person.participantId,
         name: nameOf(person),
         amount: person.share,

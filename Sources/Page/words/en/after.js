@@ -2,6 +2,10 @@
 export default {
   // The invoice
   invoice: {
+    proForma: "Bill (not an invoice)",
+    billOfSupply: "Bill of supply",
+    buyer: "Buyer",
+    exempt: "Not taxed",
     plain: "Invoice",
     taxInvoice: "Tax invoice",
     creditNote: "Credit note",
@@ -300,4 +304,9 @@ export default {
   leftOut: (dishes) => `Sold out, so removed and not charged: ${dishes}`,
   noteHasExtra: "Your note asks for an add-on. Select add-ons above, and use the note for other requests.",
   noteSoldOut: "Your note asks for an add-on that is sold out.",
+  payNowOrAtDoor: "Pay here, or when your order arrives.",
+  noTip: "No tip",
+  wholeTable: "Whole table",
+  /** @param {string} dish */
+  onTheHouse: (dish) => `${dish} is on the house`,
 };

@@ -45,7 +45,7 @@ export default {
 
   /** By the server's reason, or the page's. @type {Record<string, string>} */
   talkEndings: {
-    insecure: "The microphone needs an address that begins with https. You can type to the assistant.",
+    insecure: "The microphone is not available on this page. You can type to the assistant.",
     unsupported: "This browser cannot use the microphone here. Update it, or type to the assistant.",
     blocked: "The microphone is blocked. Allow it in your browser's settings for this site, or type instead.",
     no_microphone: "No microphone was found, or another app is using it. You can type instead.",

@@ -21,7 +21,7 @@ export default {
   audioGoesToBrowser: "If you dictate, your browser may send the audio to its maker, such as Google or Apple.",
   /** Why nothing can be dictated, or why a dictation gave no text. */
   dictationTroubles: {
-    insecure: "The microphone needs an address that begins with https. You can type your order.",
+    insecure: "The microphone is not available on this page. You can type your order.",
     unsupported: "This browser cannot take dictation. Type your order, or use the microphone on your keyboard.",
     blocked: "The microphone is blocked. Allow it in your browser's settings for this site, or type your order.",
     no_microphone: "No microphone was found, or another app is using it. You can type your order.",
@@ -46,7 +46,7 @@ export default {
     ambiguous: (text) => `Which do you mean by “${text}”?`,
     sold_out: (text) => `Sold out: “${text}”`,
     choice_needed: (text) => `How would you like “${text}”?`,
-    not_offered: (text) => `Not offered this way: “${text}”`,
+    not_offered: (text) => `Option not available: “${text}”`,
     quantity: (text) => `This quantity cannot be ordered: “${text}”`,
     too_long: (text) => `Too much at once, so not read: “${text}”`,
   },

@@ -98,7 +98,7 @@ export default {
   ofOthers: "Share of others' items",
   byOthers: "Paid by others",
   items: "Your items",
-  part: "Your part of the items",
+  part: "Your subtotal",
   amount: "Agreed amount",
   /** @param {string} name */
   paysFor: (name) => `For ${name}`,
@@ -172,8 +172,8 @@ export default {
   notice_due: "my payment is due",
   notice_ready: "the order is ready",
   notAllowed: "Notifications are blocked. Allow them in your browser's settings for this site.",
-  keepOpen: "Keep this page open to follow your order. Notifications need an address that begins with https.",
-  pushesNeedHTTPS: "Notifications need an address that begins with https.",
+  keepOpen: "Keep this page open to follow your order.",
+  pushesNeedHTTPS: "Notifications are not available on this page.",
   noPushes: "Notifications are not available right now",
 
   // The host
@@ -266,4 +266,5 @@ export default {
   takenOut: "The host removed you from this order",
   /** @param {string} dishes */
   tooLate: (dishes) => `Added too late, so not ordered: ${dishes}`,
+  checkPhone: "Check your phone number. If it is from abroad, add + and the country code.",
 };

@@ -1,6 +1,10 @@
 /** @type {Partial<typeof import("../en/after.js").default>} */
 export default {
   invoice: {
+    proForma: "बिल (इनवॉइस नहीं)",
+    billOfSupply: "बिल ऑफ़ सप्लाई",
+    buyer: "ख़रीदार",
+    exempt: "बिना टैक्स",
     plain: "इनवॉइस",
     taxInvoice: "टैक्स इनवॉइस",
     creditNote: "क्रेडिट नोट",
@@ -237,4 +241,8 @@ export default {
   leftOut: (dishes) => `ख़त्म होने से ऑर्डर में नहीं है, इसका पैसा नहीं लगा: ${dishes}`,
   noteHasExtra: "आपके नोट में कुछ अतिरिक्त माँगा गया है। उसे ऊपर चुनें, और नोट में बाक़ी बातें लिखें।",
   noteSoldOut: "आपके नोट में माँगी गई चीज़ ख़त्म हो गई है।",
+  payNowOrAtDoor: "यहाँ भुगतान करें, या ऑर्डर पहुँचने पर।",
+  noTip: "टिप नहीं",
+  wholeTable: "पूरी टेबल",
+  onTheHouse: (dish) => `${dish} हमारी ओर से मुफ़्त है`,
 };

@@ -1,0 +1,2 @@
+/** Where the restaurant is, for reading typed amounts. @type {{ country?: string }} */
+export const region = {};
