@@ -59,7 +59,7 @@ def test_the_till_replaces_what_the_cook_marks_as_sold_out(desk, staff, person):
     pick(till, "Chicken")
     expect(till.locator(".effects li")).to_have_text(["Asha pays ₹40 less.", "Ravi gets ₹40 back."])
     check(till)
-    press(till, "Change the order")
+    press(till, "Update order")
     expect(till.locator(".sold-out")).to_be_hidden()
     expect(till.locator("dialog")).to_have_count(0)
     expect(till.locator(".card")).to_contain_text("Chicken")
@@ -91,7 +91,7 @@ def test_a_line_is_reduced_although_a_cook_has_ticked_another_meanwhile(desk, st
     press(page, "The guest asked for it")
     desk.ask("PUT", f"{BASE}/orders/{order['id']}/lines/1/done", {"isDone": True})
     staff.expects(412)
-    press(page, "Change the order")
+    press(page, "Update order")
     expect(page.locator(".toast")).to_contain_text("#1 · Changed")
     changed = read(desk, order)
     assert [(item["quantity"], "isDone" in item) for item in changed["items"]] == [(1, False), (1, True)]
@@ -106,7 +106,7 @@ def test_a_line_that_somebody_else_has_removed_is_not_mistaken_for_the_next(desk
     expect(page.locator(".effects")).to_contain_text("₹100 less")
     desk.ask("POST", f"{BASE}/orders/{order['id']}/lines/0/change", {"reason": "Sold out", "quantity": 0})
     staff.expects(412)
-    press(page, "Change the order")
+    press(page, "Update order")
     expect(page.locator(".toast")).to_contain_text("just changed #1")
     assert [item["dishName"] for item in read(desk, order)["items"]] == ["Soup", "Mutton"]
 
@@ -122,7 +122,7 @@ def test_a_dearer_dish_costs_more_only_if_the_guest_agrees(desk, staff):
     expect(page.locator(".effects")).to_have_text("The total stays the same.")
     page.get_by_role("switch", name="The guest agrees to pay ₹80 more").check()
     expect(page.locator(".effects")).to_have_text("Meera pays ₹80 more.")
-    press(page, "Change the order")
+    press(page, "Update order")
     expect(page.locator(".card")).to_contain_text("Prawns")
     assert read(desk, order)["total"] == 500
 

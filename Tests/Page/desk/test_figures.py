@@ -91,6 +91,6 @@ def test_figures_stay_without_a_network(desk, person):
     manager.wait_for_worker()
     manager.context.set_offline(True)
     manager.page.get_by_role("link", name="Orders").click()
-    manager.page.get_by_role("link", name="Figures").click()
-    expect(manager.page.get_by_text("These figures are from")).to_be_visible()
+    manager.page.get_by_role("link", name="Reports").click()
+    expect(manager.page.get_by_text("This report is from")).to_be_visible()
     expect(tile(manager.page, "Orders")).to_be_visible()

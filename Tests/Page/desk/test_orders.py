@@ -151,7 +151,7 @@ def test_tickets_labels_and_bills_fit_on_paper_of_80_mm(server, person):
     ravi.page.evaluate("() => { window.print = () => window.isPrinted = true; }")
     ravi.page.get_by_role("button", name="More: #1").click()
     found = {}
-    for name in ["Kitchen ticket", "Bag labels", "Bill"]:
+    for name in ["Kitchen ticket", "Bag labels", "Invoice"]:
         ravi.page.get_by_role("button", name=name, exact=True).click()
         ravi.wait("window.isPrinted")
         pages = PdfReader(io.BytesIO(ravi.page.pdf(prefer_css_page_size=True))).pages

@@ -153,7 +153,7 @@ def test_a_manager_chooses_how_guests_pay(desk, staff):
     expect(page.get_by_label("Your UPI ID")).to_be_focused()
     page.get_by_label("Your UPI ID").fill("spice@okbank")
     press(page, "Save")
-    expect(page.get_by_text(re.compile("Saved: How guests pay, UPI"))).to_be_visible()
+    expect(page.get_by_text(re.compile("Saved: Payment methods, UPI"))).to_be_visible()
     settings = desk.ask("GET", SETTINGS)
     assert settings["ways"] == ["upi", "till"]
     assert settings["upi"]["address"] == "spice@okbank"

@@ -83,12 +83,12 @@ def test_a_table_asks_for_the_bill_and_pays_in_three_ways(inn, four, till):
     expect(page.get_by_role("button", name="Split the bill")).to_be_hidden()
     press(page, "Cash ₹500 from Bela")
     press(page, "UPI ₹100 from Chitra")
-    expect(page.get_by_text("Ended with payment")).to_be_visible()
+    expect(page.get_by_text(re.compile("^Since .* · Paid$"))).to_be_visible()
     expect(page.locator(".bill-calls")).to_be_hidden()
     [bill] = inn.ask("GET", "/bills?status=settled")["bills"]
     assert sorted(payment["way"] for payment in bill["payments"]) == ["card", "cash", "upi"]
     page.evaluate("window.print = () => {}")
-    press(page, "Print bill")
+    press(page, "Print invoice")
     expect(page.locator(".paper")).to_contain_text("640.00")
     page.get_by_role("link", name="All tables").click()
     expect(tile(page, "4")).to_have_text("Table 4Free")
@@ -108,7 +108,7 @@ def test_the_till_divides_by_amounts_takes_everything_and_undoes_it(inn, four, t
     press(page, "Done")
     expect(page.locator(".shares li > span")).to_have_text(["₹100", "₹140"])
     press(page, "Card ₹240 from everybody")
-    expect(page.get_by_text("Ended with payment")).to_be_visible()
+    expect(page.get_by_text(re.compile("^Since .* · Paid$"))).to_be_visible()
     press(page, "Undo")
     expect(page.get_by_role("button", name="Cash ₹240 from everybody")).to_be_visible()
     assert [sitting["owed"] for sitting in inn.ask("GET", "/sittings")["sittings"]] == [240]
@@ -141,7 +141,7 @@ def test_a_served_line_is_changed_after_a_payment(inn, four, till):
     expect(page.locator(".shares")).to_contain_text("Paid · Cash")
     press(page, "Change Samosa")
     expect(page.locator(".effects")).to_have_text("Asha gets ₹40 back.")
-    press(page, "Change the order")
+    press(page, "Update order")
     expect(page.locator(".tasks")).to_contain_text("₹40 back to Asha")
     page.evaluate("window.print = () => {}")
     press(page, "Print bill")
@@ -184,11 +184,11 @@ def test_a_manager_writes_off_what_was_not_paid_and_counts_the_till(inn, four, s
     expect(page.locator(".shares")).to_contain_text("Paid · Cash")
     inn.ask("POST", "/tables/4/clear")
     press(page, "Write off")
-    expect(page.locator("dialog")).to_contain_text("the missing ₹200")
+    expect(page.locator("dialog")).to_contain_text("balance of ₹200")
     press(page, "Write off")
     expect(page.locator(".bill-part > p").first).to_have_text("₹200 written off")
-    page.get_by_role("link", name="Figures").click()
-    sums = ["Total₹40.00", "Invoices₹240.00", "Credit notes-₹200.00", "Cash₹40.00"]
+    page.get_by_role("link", name="Reports").click()
+    sums = ["Total₹240.00", "Invoices₹240.00", "Credit notes₹0.00", "Cash₹40.00", "Written off-₹200.00"]
     expect(page.locator(".takings tr")).to_contain_text(sums)
     check(page)
 

@@ -213,13 +213,13 @@ class Evening:
         press(till, "Replace")
         till.locator(".pick").get_by_role("button", name="Chicken").click()
         expect(till.locator(".effects")).to_have_text("Bela pays ₹105 less.")
-        press(till, "Change the order")
+        press(till, "Update order")
         expect(hill.card(self.mains).locator("ins")).to_contain_text("Chicken")
         expect(total(bela)).to_have_text("₹777")
         press(till, f"More: #{self.family['number']}")
         press(till, "Change Mutton")
         expect(till.locator(".effects")).to_have_text("Ravi gets ₹420 back.")
-        press(till, "Change the order")
+        press(till, "Update order")
         expect(payment(self.brother)).to_contain_text("The restaurant will refund you ₹420.")
         hill.tasks("Refunded", 1)
         shares = hill.ask("GET", f"/bills/{self.family['collaborativeOrderId']}")["shares"]
@@ -326,7 +326,7 @@ class Evening:
         hill.till.get_by_role("link", name=re.compile("Table 4 Bill, please ₹777")).click()
         for taken in ["Card ₹42 from Anil", "Cash ₹420 from Bela", "UPI ₹315 from Chitra"]:
             press(hill.till, taken)
-        expect(hill.till.get_by_text("Ended with payment")).to_be_visible()
+        expect(hill.till.get_by_text(re.compile("^Since .* · Paid$"))).to_be_visible()
         press(anil.page, "View invoice")
         sums = r"Taxable value₹740\.00.*CGST.*₹18\.50.*SGST.*₹18\.50.*Total₹777\.00"
         expect(anil.page.get_by_role("dialog")).to_contain_text(re.compile(sums))
@@ -354,7 +354,7 @@ class Evening:
         papers = hill.ask("GET", f"/invoices?{day}&page_size=200")["invoices"]
         signs = {"invoice": 1, "credit_note": -1}
         assert sum(signs[paper["kind"]] * Decimal(str(paper["total"])) for paper in papers) == sold
-        expect(hill.tab("Figures").locator(".takings")).to_contain_text(f"Total₹{sold:,.2f}")
+        expect(hill.tab("Reports").locator(".takings")).to_contain_text(f"Total₹{sold:,.2f}")
         ledger = self.stage.audit("records")
         assert re.search(rf"sales\W+-{sold:.2f}", ledger), ledger
         self.stage.audit("rooms")

@@ -85,13 +85,13 @@ def test_over_plain_http_everything_works_or_says_why_not(serve, person, staff):
         field.fill("")
 
         press(page, "Say or type your order")
-        expect(page.get_by_role("dialog")).to_contain_text("The microphone needs an address that begins with https")
+        expect(page.get_by_role("dialog")).to_contain_text("The microphone is not available on this page")
         press(page, "Close")
         asha.add("Samosa")
         expect(asha.cart).to_contain_text("Samosa")
         press(page, "Talk")
         talk = page.get_by_role("region", name="Voice assistant")
-        expect(talk).to_contain_text("The microphone needs an address that begins with https")
+        expect(talk).to_contain_text("The microphone is not available on this page")
         press(page, "End the conversation")
         expect(place(asha)).to_contain_text("Keep this page open")
 

@@ -77,7 +77,7 @@ def test_amounts_that_no_longer_add_up(server, person):
     asha.page.get_by_text("By percentage").click()
     for name, part in [("Asha", "66.66"), ("Ravi", "33.33")]:
         asha.page.get_by_role("textbox", name=name).fill(part)
-    expect(ravi.cart).to_contain_text("Your part")
+    expect(ravi.cart).to_contain_text("Your subtotal")
     press(asha.page, "I'll pay for everyone")
     expect(ravi.page.locator(".bar output")).to_have_text("₹0")
     asha.page.get_by_text("By item").click()

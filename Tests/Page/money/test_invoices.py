@@ -67,14 +67,14 @@ def test_the_bill_is_a_tax_invoice_with_one_number(kitchen, staff):
     order(kitchen, Mutton=1, Naan=2)
     staff.open(f"{kitchen.url}/at/t/desk")
     press(staff.page, "More: #1")
-    [invoice] = printed(staff, "Bill")
+    [invoice] = printed(staff, "Invoice")
     has_in_order(
         invoice,
         *["Hill Kitchen", "12 MG Road", "GSTIN: 29ABCDE1234F1Z5", "Tax invoice", "/000001", "#1 · Delivery", "Asha"],
         *["Flat 4, 3 Church Street", "9876543210", "Item total ₹500.00", "Discount -₹50.00", "Taxable value ₹450.00"],
         *["CGST 2.5 % ₹11.25", "SGST 2.5 % ₹11.25", "Delivery fee ₹40.00", "Total ₹512.50", "SAC 996331", "signatory"],
     )
-    assert printed(staff, "Bill") == [invoice]
+    assert printed(staff, "Invoice") == [invoice]
 
 
 def test_paper_says_where_when_and_what_has_changed(kitchen, staff):
@@ -87,7 +87,7 @@ def test_paper_says_where_when_and_what_has_changed(kitchen, staff):
     staff.open(f"{kitchen.url}/at/t/desk")
     press(staff.page, "Later 1")
     press(staff.page, "More: #1")
-    [ticket], [label], [invoice, note] = (printed(staff, name) for name in ["Kitchen ticket", "Bag labels", "Bill"])
+    [ticket], [label], [invoice, note] = (printed(staff, name) for name in ["Kitchen ticket", "Bag labels", "Invoice"])
     for paper in [ticket, label, invoice]:
         for part in ["Delivery", ":00 pm", "9876543210", "Flat 4, 3 Church Street"]:
             assert part in paper, paper
@@ -103,7 +103,7 @@ def test_each_round_has_a_ticket_and_the_table_one_invoice(kitchen, staff):
         kitchen.ask("POST", f"{BASE}/counter-orders", body)
     staff.open(f"{kitchen.url}/at/t/desk")
     press(staff.page, "More: #2")
-    [ticket], [invoice] = printed(staff, "Kitchen ticket"), printed(staff, "Bill")
+    [ticket], [invoice] = printed(staff, "Kitchen ticket"), printed(staff, "Invoice")
     assert "Table 4 · Round 2" in ticket
     assert "Naan" not in ticket
     has_in_order(invoice, "#1, #2 · Table 4", "1 × Naan", "1 × Mutton")
@@ -131,7 +131,7 @@ def test_after_midnight_the_figures_count_the_evening_and_agree_with_the_invoice
     [note] = printed(staff, "Print")
     has_in_order(note, "Credit note", "Against", "/000003", "3 × Mutton", "Total credited ₹932.50")
     press(page, "Close")
-    press(page, "Download for the accountant")
+    press(page, "Export invoices")
     with page.expect_download() as download:
         press(page, "Download")
     rows = csv.DictReader(download.value.path().read_text("utf-8-sig").splitlines())
