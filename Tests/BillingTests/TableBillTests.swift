@@ -169,6 +169,15 @@ struct TableBillTests: BillTesting {
     #expect(try table.owed == [111, 221, 0])
   }
 
+  @Test("the bill follows the reset split, also if the other party has not ordered yet")
+  func mergedEmpty() throws {
+    var table = try TestTable()
+    try table.order([asha: 100, bela: 300])
+    try table.change { try $0.changeDivision(to: Division(split: .equal), at: $1) }
+    try table.merge(TestTable("5"))
+    #expect(try table.owed == [100, 300, 0])
+  }
+
   @Test("each pays the tax on their own dishes")
   func classes() throws {
     var table = try TestTable()

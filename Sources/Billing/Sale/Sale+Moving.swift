@@ -43,6 +43,7 @@ extension Sale {
       sitting.hasBill = own.hasBill || theirs.hasBill
       for index in sitting.rounds.indices { sitting.rounds[index].isBeforeMerge = true }
     }
+    divide(at: now)
     orders += other.orders
     // One by one, so that the ledger has each round's dues.
     for (var round, cart) in zip(theirs.rounds, other.carts) {
