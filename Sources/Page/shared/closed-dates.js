@@ -8,7 +8,11 @@ import { day, wallTime, zoneNamed } from "./days.js";
 import { minuteOfWeek, opening, week } from "./hours.js";
 import { locale } from "./text.js";
 
-/** @typedef {NonNullable<import("./restaurant.js").About["closedDates"]>[number]} ClosedDates Such as `2026-12-24`; `to` is the last closed day. */
+/**
+ * Such as `2026-12-24`; `to` is the last closed day.
+ *
+ * @typedef {NonNullable<import("./restaurant.js").About["closedDates"]>[number]} ClosedDates
+ */
 
 /** How many days before they begin they are announced. */
 const noticeDays = 30;

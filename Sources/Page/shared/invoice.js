@@ -11,7 +11,11 @@ import { make } from "./dom.js";
 import { locale, percent, wishes, words } from "./text.js";
 
 /** @import { Invoice } from "../client/invoices.js" */
-/** An invoice, or a bill that has neither kind nor number. @typedef {import("../client/api.d.ts").ProForma & Partial<Invoice>} Paper */
+/**
+ * An invoice, or a bill that has neither kind nor number.
+ *
+ * @typedef {import("../client/api.d.ts").ProForma & Partial<Invoice>} Paper
+ */
 
 /**
  * What an invoice does not keep, because it may be erased.

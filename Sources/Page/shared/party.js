@@ -11,7 +11,11 @@ import { sum } from "../client/money.js";
 /** The participant who has what staff add for the whole table. */
 export const wholeTable = "counter";
 
-/** Everybody but the table itself once its guests share its lines. @param {{ participantId: string, share: number, paid?: number }} person */
+/**
+ * Everybody but the table itself once its guests share its lines.
+ *
+ * @param {{ participantId: string, share: number, paid?: number }} person
+ */
 export const isListed = ({ participantId, share, paid }) => participantId !== wholeTable || share > 0 || Boolean(paid);
 
 /** The server lists rounds as they were placed, but a round gets its number when it begins. @param {Sitting} sitting */
