@@ -24,7 +24,9 @@ private func checkRoute(_ path: Substring) {
   let plain = RoomRoute(path: path, servesEcho: false)
   let withEcho = RoomRoute(path: path, servesEcho: true)
   promise(plain == withEcho || (plain == nil && withEcho == .echo), "\(path) leads elsewhere where there is an echo")
-  promise(withEcho == nil || path.hasPrefix("/party/") || path.hasPrefix("/parties/"), "\(path) leads to a room")
+  // By bytes, because a combining mark makes one character with the slash before it.
+  let hasPrefix = ["/party/", "/parties/"].contains { path.utf8.starts(with: $0.utf8) }
+  promise(withEcho == nil || hasPrefix, "\(path) leads to a room")
   guard let plain, plain != .misnamed else { return }
   guard case .room(let named) = plain else { fatalError("\(path) is an echo where there is none") }
   promise(RoomID(named.name) == named, "\(named) is not a room's name")
