@@ -108,7 +108,7 @@ def known(name, value, path):
 def phone(value):
     """Usually replaces the number by that of an existing customer."""
     # The schema cannot say which lengths a country's numbers have.
-    if isinstance(value, str) and re.fullmatch(r"\+[1-9][0-9]{6,14}", value):
+    if isinstance(value, str) and re.fullmatch(r"(\+|%2B)[1-9][0-9]{6,14}", value):
         return SCENE["phones"][0]
     if isinstance(value, str) and value.isascii() and PHONE.fullmatch(value) and value[-1] != "9":
         return SCENE["phones"][int(value[-1]) % len(SCENE["phones"])]
@@ -170,6 +170,4 @@ def distinct(dishes):
 def folded(name):
     """Folds at least as much as the server does, so that names that differ here also differ there."""
     name = unicodedata.normalize("NFKC", name).casefold()
-    return "".join(
-        character for character in name if unicodedata.category(character)[0] in "LMN" or ord(character) > 0xFFFF
-    )
+    return "".join(character for character in name if unicodedata.category(character)[0] in "LMN" or ord(character) > 0xFFFF)
