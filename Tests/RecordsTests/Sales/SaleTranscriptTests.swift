@@ -1,4 +1,5 @@
 import Foundation
+import Ordering
 import RecordsTesting
 import Store
 import StoreTesting
@@ -31,6 +32,7 @@ struct SaleTranscriptTests {
       try await transcript.addTables()
       try GoldenFile("../Golden/day-\(seed).txt").compare(transcript.text)
       #expect(try await scene.faults() == [])
+      #expect(try await scene.unexplainedSales() == .zero)
     }
   }
 }

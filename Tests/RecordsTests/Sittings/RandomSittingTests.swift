@@ -117,10 +117,7 @@ struct RandomSittingTests {
       let asked = bills.reduce(Money.zero) { $0 + $1.earned + $1.writtenOff - $1.tips }
       try #require(asked == sold, "the bills ask for what the kitchen has got")
       try #require(bills.allSatisfy { !$0.terms.isOfSitting || $0.dueAt == nil })
-      let (now, days) = (scene.directory.now(), Duration.seconds(10 * 86400))
-      let report = try await scene.directory.reports.sales(
-        of: "t", from: now.advanced(by: .zero - days), to: now.advanced(by: days), stepMillis: 86_400_000, in: .inr)
-      try #require(report.otherPeriods == .zero, "the report explains all that was not received")
+      try #require(try await scene.unexplainedSales() == .zero, "the report explains all that was not received")
       if let id = sittings.last {
         let shown = try await scene.directory.sittings.get("t", id)
         let (key, data) = ("\(id)/\(shown.sitting.version)", JSONWriter.object { $0.sitting(shown) })

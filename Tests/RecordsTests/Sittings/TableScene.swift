@@ -160,6 +160,14 @@ struct TableScene: Sendable {
     return Set(notices.filter { $0.kind == kind }.compactMap { $0.participant?.id })
   }
 
+  /// What the report of all its days leaves unexplained between sales and money received.
+  func unexplainedSales() async throws -> Money {
+    let (now, days) = (directory.now(), Duration.seconds(10 * 86400))
+    let report = try await directory.reports.sales(
+      of: "t", from: now.advanced(by: .zero - days), to: now.advanced(by: days), stepMillis: 86_400_000, in: .inr)
+    return report.otherPeriods
+  }
+
   func faults() async throws -> [String] {
     let ofBills = try await directory.audits.bills(of: nil, after: "").flatMap(\.faults)
     return ofBills + (try await directory.audits.invoices(of: nil).faults)
