@@ -21,7 +21,7 @@ function row(dates, remove) {
     "div.hours",
     { role: "group", "aria-label": texts.title },
     make(
-      "div.times",
+      "div.dates",
       null,
       make("label", null, make("span", null, texts.from), from),
       make("label", null, make("span", null, texts.to), to),
