@@ -1,4 +1,4 @@
-import JSONText
+package import JSONText
 package import RoomCore
 
 /// A rule for texts from clients.
@@ -67,7 +67,7 @@ extension Currency {
   }
 
   /// Converts an amount from major to minor units, exactly.
-  func amount(
+  package func amount(
     _ number: DecimalNumber, _ field: String, atMost limit: Money? = nil, else kind: OrderRejection.Kind
   ) throws(OrderRejection) -> Money {
     let limit = limit ?? maxAmount

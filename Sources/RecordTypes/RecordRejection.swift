@@ -140,11 +140,11 @@ extension RecordRejection {
 extension Currency {
   /// Reads an amount in major units.
   package func money(_ number: DecimalNumber, _ field: String, atMost limit: Money) throws(RecordRejection) -> Money {
-    guard let units = number.scaled(byDigits: minorDigits), (0...limit.minorUnits).contains(units) else {
-      throw RecordRejection(
-        .invalidField, "\(field) must be from 0 to \(text(of: limit)), with at most \(minorDigits) decimals")
+    do throws(OrderRejection) {
+      return try amount(number, field, atMost: limit, else: .invalidCharge)
+    } catch {
+      throw RecordRejection(.invalidField, error.message)
     }
-    return Money(minorUnits: units)
   }
 
   /// Checks the limits of a price.
