@@ -87,7 +87,13 @@ extension RecordTransaction {
 
   /// Replaces a customer's number in the participants' ids of an order that began without the records.
   package func rewriteBill(_ order: String, from old: String, to new: String) throws {
-    let id = try sitting(ofRound: order)?.id.name ?? order
+    let sitting = try sitting(ofRound: order)
+    let id = sitting?.id.name ?? order
+    // Before the division is rewritten, because this writes the whole row.
+    if var sitting {
+      sitting.renameGuests { ParticipantID($0.value.replacing(old, with: new)) }
+      try update(sitting)
+    }
     for sql in [
       "UPDATE sittings SET division = replace(division, $2, $3) WHERE id = $1",
       "UPDATE bills SET host = replace(host, $2, $3) WHERE id = $1",
@@ -96,10 +102,6 @@ extension RecordTransaction {
       "UPDATE refunds SET participant = replace(participant, $2, $3) WHERE bill = $1",
     ] {
       try run(sql, id, old, new)
-    }
-    if var sitting = try sitting(ofRound: order) {
-      sitting.renameGuests { ParticipantID($0.value.replacing(old, with: new)) }
-      try update(sitting)
     }
   }
 
