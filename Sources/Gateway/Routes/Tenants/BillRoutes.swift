@@ -29,27 +29,27 @@ struct BillRoutes: Sendable {
     }
     router.answer(.get, "bills/{order}", staff: .till) { call in
       let shown = try await directory.bills.get(call.tenant, call.parameter("order"))
-      return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
+      return response(shown)
     }
     router.answer(.post, "bills/{order}/payments", staff: .till) { call in
       let (order, asked) = (call.parameter("order"), try TakenMoney(try await call.body()))
       // Each bill has its own idempotency keys.
       let id = try call.repeatable("payment for \(order)") ?? directory.makeID()
       let shown = try await directory.bills.take(call.tenant, order, asked.payment, as: id, by: call.member)
-      return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
+      return response(shown)
     }
     router.answer(.post, "bills/{order}/cancel", staff: .till) { call in
       let body = try await call.body()
       let reason = body.isEmpty ? nil : try CancelRequest(body).reason
       let shown = try await directory.bills.cancel(
         call.tenant, call.parameter("order"), because: reason, by: call.member)
-      return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
+      return response(shown)
     }
     router.answer(.post, "bills/{order}/write-off", staff: .manager) { call in
       let body = try await call.body()
       let amount = body.isEmpty ? nil : try SeenAmount(body).amount
       let shown = try await directory.bills.writeOff(call.tenant, call.parameter("order"), amount, by: call.member)
-      return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
+      return response(shown)
     }
     router.answer(.post, "payments/{payment}/confirm", staff: .till) { call in
       let payment = call.parameter("payment")
@@ -88,8 +88,10 @@ struct BillRoutes: Sendable {
   ) async throws -> Response {
     let shown = try await directory.bills.change(
       call.tenant, order, by: call.member, as: StaffAction(action, order, detail), change)
-    return .entity(shown.bill.version) { $0.bill(shown, for: .auditor) }
+    return response(shown)
   }
+
+  private func response(_ shown: BillView) -> Response { .entity(shown.bill.version) { $0.bill(shown, for: .auditor) } }
 
   private func settings(_ router: RouteGroup) {
     router.answer(.get, "", staff: .manager) { call in
