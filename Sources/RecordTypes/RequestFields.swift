@@ -57,15 +57,34 @@ package struct WordList<Word: RawRepresentable<String> & CaseIterable & Equatabl
   package static var rule: String { "an array of " + Word.allCases.map { "'\($0.rawValue)'" }.joined(separator: ", ") }
 
   package static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> WordList? {
-    guard case .array = kind else { return nil }
-    let words = try reader.elements { _, reader throws(WireError) -> Word? in
-      try String.read(try reader.kind(), from: &reader).flatMap { Word(rawValue: $0) }
-    }
+    let words = try reader.strings { Word(rawValue: $0) }
     return words.map { words in WordList(words: words.reduce(into: []) { if !$0.contains($1) { $0.append($1) } }) }
   }
 }
 
+extension JSONReader {
+  /// Nil unless the value is an array of at most `limit` strings, all of which `parse` accepts.
+  package mutating func strings<Element>(
+    atMost limit: Int = .max, _ parse: (String) -> Element?
+  ) throws(WireError) -> [Element]? {
+    guard case .array = try kind() else { return nil }
+    return try elements(atMost: limit) { _, reader throws(WireError) -> Element? in
+      try String.read(try reader.kind(), from: &reader).flatMap(parse)
+    }
+  }
+}
+
 extension InputObject {
+  /// The strings in an array; nil if the field is missing.
+  package mutating func strings(_ name: StaticString, atMost limit: Int) throws(WireError) -> [String]? {
+    try value(name) { reader throws(WireError) -> [String] in
+      guard let strings = try reader.strings(atMost: limit, { $0 }) else {
+        throw WireError(.invalidMessage, "\(name) must be an array of at most \(limit) strings")
+      }
+      return strings
+    }
+  }
+
   /// Its form is checked later, because it depends on the tenant.
   package mutating func phone(_ name: StaticString = "phone") throws(WireError) -> String {
     let phone: PhoneText = try required(name)

@@ -20,11 +20,7 @@ package struct VisitsRequest: RecordRequest {
     static let rule = "an array of at most \(Visit.maxAtOnce) rooms' names"
 
     static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> RoomNames? {
-      guard case .array = kind else { return nil }
-      let rooms = try reader.elements(atMost: Visit.maxAtOnce) { _, reader throws(WireError) -> RoomID? in
-        try String.read(try reader.kind(), from: &reader).flatMap { RoomID($0) }
-      }
-      return rooms.map { RoomNames(rooms: $0) }
+      try reader.strings(atMost: Visit.maxAtOnce) { RoomID($0) }.map { RoomNames(rooms: $0) }
     }
   }
 }

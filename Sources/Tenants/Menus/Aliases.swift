@@ -62,22 +62,6 @@ extension [String] {
   }
 }
 
-private struct AliasList: FieldValue {
-  static let rule = "an array of at most \(Menu.maxAliases) strings"
-  let aliases: [String]
-
-  static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> AliasList? {
-    guard case .array = kind else { return nil }
-    let aliases = try reader.elements(atMost: Menu.maxAliases) { _, reader throws(WireError) -> String? in
-      try String.read(try reader.kind(), from: &reader)
-    }
-    return aliases.map { AliasList(aliases: $0) }
-  }
-}
-
 extension InputObject {
-  mutating func aliases() throws(WireError) -> [String]? {
-    let list: AliasList? = try optional("aliases")
-    return list?.aliases
-  }
+  mutating func aliases() throws(WireError) -> [String]? { try strings("aliases", atMost: Menu.maxAliases) }
 }

@@ -10,11 +10,12 @@ extension TaxRules {
     let takeaway = try tax.taxRates("takeawayRates")
     let fee: DeliveryFee? = try tax.optional("deliveryFee", .invalidCharge)
     let classes = try tax.objects("classes", atMost: TaxClass.maxCount) { entry throws(WireError) in
-      let (sections, dishes): (Members?, Members?) = try (entry.optional("sections"), entry.optional("dishes"))
+      let sections = try entry.strings("sections", atMost: Menu.maxDishes) ?? []
+      let dishes = try entry.strings("dishes", atMost: Menu.maxDishes) ?? []
       guard let rates = try entry.taxRates("rates") else { throw WireError(.invalidCharge, "rates is missing") }
       return try TaxClass(
         name: entry.required("name", .invalidCharge), rates: rates, takeawayRates: entry.taxRates("takeawayRates"),
-        sections: sections?.names ?? [], dishIDs: dishes?.names ?? [])
+        sections: Set(sections), dishIDs: Set(dishes))
     }
     guard takeaway != nil || fee != nil || classes?.isEmpty == false else { return nil }
     guard !rates.isEmpty else {
@@ -23,20 +24,6 @@ extension TaxRules {
     self.init(
       standard: TaxClass(name: "", rates: rates, takeawayRates: takeaway), classes: classes ?? [],
       deliveryFee: fee ?? .untaxed, isIncluded: isIncluded)
-  }
-
-  private struct Members: FieldValue {
-    static let rule = "an array of at most \(Menu.maxDishes) strings"
-
-    let names: Set<String>
-
-    static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> Members? {
-      guard case .array = kind else { return nil }
-      let names = try reader.elements(atMost: Menu.maxDishes) { _, reader throws(WireError) -> String? in
-        try String.read(try reader.kind(), from: &reader)
-      }
-      return names.map { Members(names: Set($0)) }
-    }
   }
 
   /// - Throws: `invalid_field` unless each section and dish is on the menu, and in one class only.

@@ -80,11 +80,7 @@ extension DeliveryArea {
     let all: [String]
 
     static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> Pincodes? {
-      guard case .array = kind else { return nil }
-      let codes = try reader.elements(atMost: DeliveryArea.mostPincodes) { _, reader throws(WireError) -> String? in
-        try String.read(try reader.kind(), from: &reader)?.trimmed
-      }
-      return codes.map { Pincodes(all: $0) }
+      try reader.strings(atMost: DeliveryArea.mostPincodes) { $0.trimmed }.map { Pincodes(all: $0) }
     }
   }
 }
