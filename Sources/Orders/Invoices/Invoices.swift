@@ -45,9 +45,10 @@ extension InvoiceService {
   ///
   /// - Throws: `order_not_found`, `invalid_transition`.
   package func proForma(_ tenant: TenantID, for id: String) async throws -> Invoice {
-    try await directory.writeNow(tenant) { records, now in
+    let now = directory.now()
+    return try await directory.store.readRecords { records in
       let sale = try records.sale(of: records.requireOrder(tenant, id))
-      guard let draft = sale.proForma(by: try records.seller(records.settings(of: tenant)), at: now) else {
+      guard let draft = sale.proForma(by: try records.seller(tenant, records.settings(of: tenant)), at: now) else {
         throw RecordRejection(.invalidTransition, "an order that is cancelled has no bill")
       }
       return draft

@@ -20,19 +20,12 @@ extension TenantTurn {
     try expectInvoice(of: sale.id)
     let invoice = try sale.nextInvoice(after: invoices(tenant, of: sale.id)) { kind in
       let settings = try settings(of: tenant)
-      let seller = try seller(settings)
+      let seller = try seller(tenant, settings)
       let (number, issuedAt) = try nextNumber(kind, settings, at: now)
       return (seller, number, issuedAt)
     }
     if let invoice { try insert(invoice) }
     return invoice
-  }
-
-  func seller(_ settings: TenantSettings) throws -> Invoice.Seller {
-    Invoice.Seller(
-      name: try name(ofTenant: tenant), address: settings.address, phone: settings.phone, taxNumber: settings.taxNumber,
-      timeZone: settings.timeZone, footer: settings.invoices.footer, fssaiNumber: settings.invoices.fssaiNumber,
-      isComposition: settings.invoices.isComposition)
   }
 
   /// The counter changes in the transaction that stores the invoice, so no number is lost or given twice. A later number
@@ -54,6 +47,13 @@ extension TenantTurn {
 }
 
 extension RecordTransaction {
+  func seller(_ tenant: TenantID, _ settings: TenantSettings) throws -> Invoice.Seller {
+    Invoice.Seller(
+      name: try name(ofTenant: tenant), address: settings.address, phone: settings.phone, taxNumber: settings.taxNumber,
+      timeZone: settings.timeZone, footer: settings.invoices.footer, fssaiNumber: settings.invoices.fssaiNumber,
+      isComposition: settings.invoices.isComposition)
+  }
+
   /// Oldest first.
   package func invoices(_ tenant: TenantID, of subject: String) throws -> [Invoice] {
     try select(Invoice.self, "WHERE subject = $1 AND tenant = $2 ORDER BY place", subject, tenant)
