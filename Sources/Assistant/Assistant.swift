@@ -10,6 +10,7 @@ import RecordCore
 import RecordTypes
 package import RoomCore
 import Store
+import Synchronization
 import Tenants
 
 /// Runs the tools that voice agents call.
@@ -65,10 +66,18 @@ package struct Assistant: Sendable {
   package func following(_ rule: PhoneRule) -> Assistant {
     guard rule.wording != services.context.phoneRule.wording else { return self }
     var copy = self
-    copy.registry = .standard(rule)
-    copy.namingRegistry = copy.registry.namingConversations
+    (copy.registry, copy.namingRegistry) = Self.registries.withLock { registries in
+      if let cached = registries[rule.wording] { return cached }
+      let plain = ToolRegistry.standard(rule)
+      let built = (plain, plain.namingConversations)
+      registries[rule.wording] = built
+      return built
+    }
     return copy
   }
+
+  /// Countries share them, because a registry takes only the wording from its rule.
+  private static let registries = Mutex<[PhoneWording: (plain: ToolRegistry, naming: ToolRegistry)]>([:])
 
   /// The same assistant, with the rights of one guest.
   func serving(_ guest: Guest, guests: GuestAccess, with registry: ToolRegistry) -> Assistant {

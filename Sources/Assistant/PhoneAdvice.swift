@@ -28,17 +28,25 @@ extension PhoneNumber {
   package var readBack: String { spoken.replacing(" ", with: ", ") }
 }
 
+/// What agents are told of phone numbers.
+struct PhoneWording: Hashable {
+  let form: String
+  let digits: String
+  let example: String
+}
+
 extension PhoneRule {
-  /// What agents are told of phone numbers.
-  var wording: (form: String, digits: String, example: String) {
+  var wording: PhoneWording {
     if let country, country.code != "IN" || form == .e164 {
       let digits = "digits as said (a foreign number with + and its country code)"
-      return ("string of all \(digits)", digits, "0123456789")
+      return PhoneWording(form: "string of all \(digits)", digits: digits, example: "0123456789")
     }
     return switch form {
-    case .tenDigits: ("string of exactly 10 digits", "10 digits", "9876543210")
+    case .tenDigits: PhoneWording(form: "string of exactly 10 digits", digits: "10 digits", example: "9876543210")
     case .e164:
-      ("string of a plus sign, the country code and all digits", "digits and the country code", "+919876543210")
+      PhoneWording(
+        form: "string of a plus sign, the country code and all digits", digits: "digits and the country code",
+        example: "+919876543210")
     }
   }
 }

@@ -1,6 +1,7 @@
 import Assistant
 import HTTPTypes
 import Hummingbird
+import Logging
 import NIOCore
 
 /// The Model Context Protocol for each tenant, at `/v1/tenants/{tenant}/mcp`.
@@ -25,11 +26,14 @@ struct MCPRoutes: Sendable {
     asked.method = request.headers[.mcpMethod]
     asked.name = request.headers[.mcpName]
     asked.conversation = request.headers[.conversation]
-    // It only words the declarations. If the store fails, the endpoint says so in its own protocol.
-    let rule = try? await services.phoneRule(of: call.tenant)
-    let assistant = services.assistant(for: call, urls)
-    let endpoint = MCPEndpoint(
-      rule.map(assistant.following) ?? assistant, server: MCPServerInfo(version: serverVersion))
+    var assistant = services.assistant(for: call, urls)
+    do {
+      assistant = assistant.following(try await services.phoneRule(of: call.tenant))
+    } catch {
+      // The rule only words the declarations. If the store stays down, the endpoint says so in its own protocol.
+      context.logger.warning("a tenant's phone rule was not read", metadata: ["error": "\(error)"])
+    }
+    let endpoint = MCPEndpoint(assistant, server: MCPServerInfo(version: serverVersion))
     return Response(await endpoint.answer(call.tenant, asked))
   }
 
