@@ -9,8 +9,8 @@ struct Cover {
   var amount: Money
 }
 
-/// Two guests can cover each other, so the direction of an entry does not say whose share it is. Its cause does: `{bill}/cover/…`
-/// takes a share over, as does `{bill}/compacted/…` in a compacted ledger. Any other gives it back.
+/// Two guests can cover each other, so the direction of an entry does not say whose share it is. Its cause does: the prefix `cover`
+/// takes a share over, as does `compacted` in a compacted ledger. Any other gives it back.
 extension OrderBill {
   /// Takes over unpaid shares.
   ///
@@ -24,12 +24,11 @@ extension OrderBill {
       // What the other has taken over and not paid moves directly, so that covers never form a chain.
       for cover in covers(in: debtEntries(of: other)) where cover.payer == other {
         let amount = min(cover.amount, owed(by: other))
-        uncover(amount, of: cover, "\(id)/uncover/moved/\(entries.count)", at: now)
-        post(
-          .cover, "\(id)/cover/moved/\(entries.count)", amount, from: .person(cover.guest), to: .person(payer), at: now)
+        uncover(amount, of: cover, newCause(.movedUncover), at: now)
+        post(.cover, newCause(.movedCover), amount, from: .person(cover.guest), to: .person(payer), at: now)
       }
-      post(
-        .cover, "\(id)/cover/\(version)/\(other)", owed(by: other), from: .person(other), to: .person(payer), at: now)
+      let cause = newCause(.cover, key: "\(version)/\(other)")
+      post(.cover, cause, owed(by: other), from: .person(other), to: .person(payer), at: now)
     }
   }
 
@@ -55,7 +54,7 @@ extension OrderBill {
     guard entry.kind == .cover, entry.amount < .zero, index > 0, case .person(let from) = entry.account,
       case .person(let to) = entries[index - 1].account
     else { return nil }
-    let isTaken = ["cover", "compacted"].contains { entry.cause.hasPrefix("\(id)/\($0)/") }
+    let isTaken = entry.has(.cover, in: id) || entry.has(.compacted, in: id)
     return isTaken
       ? Cover(guest: from, payer: to, amount: .zero - entry.amount)
       : Cover(guest: to, payer: from, amount: entry.amount)

@@ -100,7 +100,7 @@ extension OrderBill {
         .payment, "payment/\(id)/back", payment.amount, from: .money(payment.method), to: .person(payment.participant),
         at: now)
       postSigned(.fee, "rounding/\(id)/back", rounding(of: payment), from: .money(.cash), to: .fees, at: now)
-      undoTips(labelled: id, of: payment.participant, at: now)
+      undoTips(.tillTip(payment: id), of: payment.participant, at: now)
     }
     try changePayment(id, at: now) { $0.status = .ended }
   }

@@ -18,7 +18,7 @@ extension OrderBill {
   ///
   /// - Parameter round: the position of the round that has changed; nil if it is the split, or several rounds.
   mutating func reprice(_ guest: ParticipantID, by difference: Money, inRound round: Int?, at now: Timestamp) {
-    let cause = (round.map(cause(ofRound:)) ?? "\(id)/divided/") + "\(entries.count)"
+    let cause = round.map { newCause(.round($0)) } ?? "\(id)/divided/\(entries.count)"
     beforeWriteOff(at: now) { bill in
       if let round { bill.moveCovers(of: guest, inRound: round, by: difference, at: now) }
       bill.changeDues(by: [guest: difference], cause: cause, at: now)
@@ -29,7 +29,7 @@ extension OrderBill {
   /// large table's split would make all later ones slower.
   mutating func compactLedger(at now: Timestamp) {
     guard entries.count > Self.maxUncompactedEntries, !hasMovedMoney else { return }
-    let (old, cause) = (self, "\(id)/compacted/\(version)")
+    let (old, cause) = (self, newCause(.compacted, key: "\(version)"))
     entries = []
     for person in old.people {
       postSigned(.due, "\(cause)/due/\(person)", old.due(of: person), from: .sales, to: .person(person), at: now)

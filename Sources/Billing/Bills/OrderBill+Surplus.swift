@@ -37,7 +37,7 @@ extension OrderBill {
     }
     for cover in covers {
       let back = min(freeSurplus(of: cover.guest), rest(of: cover), owed(by: cover.payer))
-      uncover(back, of: cover, "\(id)/uncover/\(entries.count)", at: now)
+      uncover(back, of: cover, newCause(.uncover), at: now)
     }
     for person in people { refundSurplus(of: person, at: now, delay: refundDelay) }
   }

@@ -51,7 +51,7 @@ extension OrderBill {
     var rounding = taken.method == .cash && rest == owed ? (rest + tip).rounding(to: cashStep) : .zero
     for person in debtors where rest > .zero {
       let (amount, own) = (min(rest, self.owed(by: person)), taken.participant == nil ? partID(person) : id)
-      addTip(tip, of: person, label: own, at: now)
+      addTip(tip, of: person, as: .tillTip(payment: own), at: now)
       try book(amount + tip, from: person, in: taken.method, id: own, at: now)
       postSigned(.fee, "rounding/\(own)", rounding, from: .fees, to: .money(.cash), at: now)
       (rest, tip, rounding) = (rest - amount, .zero, .zero)

@@ -29,7 +29,7 @@ extension OrderBill {
   /// What a guest has added since they last owed nothing. A tip at the till is paid at once.
   private func unpaidTip(of person: ParticipantID) -> Money {
     let added = entries[debtEntries(of: person)].filter {
-      $0.account == .person(person) && $0.cause.hasPrefix("\(id)/tip/guest/")
+      $0.account == .person(person) && $0.has(.guestTip, in: id)
     }
     return max(.zero, min(added.reduce(.zero) { $0 + $1.amount }, owed(by: person)))
   }
@@ -46,20 +46,19 @@ extension OrderBill {
 
   /// - Parameters:
   ///   - amount: may be negative.
-  ///   - label: by which `undoTips` finds it.
-  mutating func addTip(_ amount: Money, of person: ParticipantID, label: String = "guest", at now: Timestamp) {
+  ///   - prefix: by which `undoTips` finds it.
+  mutating func addTip(_ amount: Money, of person: ParticipantID, as prefix: CausePrefix = .guestTip, at now: Timestamp)
+  {
     guard amount != .zero else { return }
     // A refund from a provider's dashboard may have waived it already.
     let whole = covers.reduce(share(of: person)) { $1.guest == person ? $0 + rest(of: $1) : $0 }
     let change = max(amount, .zero - min(tip(of: person), whole))
-    postSigned(.correction, "\(id)/tip/\(label)/\(entries.count)", change, from: .sales, to: .person(person), at: now)
+    postSigned(.correction, newCause(prefix), change, from: .sales, to: .person(person), at: now)
     trimCovers(of: person, cause: id, at: now)
   }
 
-  mutating func undoTips(labelled label: String, of person: ParticipantID, at now: Timestamp) {
-    let prefix = "\(id)/tip/\(label)/"
-    addTip(
-      .zero - sum { $0.account == .person(person) && $0.cause.hasPrefix(prefix) }, of: person, label: label, at: now)
+  mutating func undoTips(_ prefix: CausePrefix, of person: ParticipantID, at now: Timestamp) {
+    addTip(.zero - sum { $0.account == .person(person) && $0.has(prefix, in: id) }, of: person, as: prefix, at: now)
   }
 
   /// Tips go with the last order, and come back if that is undone before they are refunded.
@@ -67,14 +66,10 @@ extension OrderBill {
     guard entries.contains(where: { $0.isTip(of: id) }) else { return }
     for person in people {
       if isCancelled {
-        addTip(.zero - tip(of: person), of: person, label: "cancelled", at: now)
+        addTip(.zero - tip(of: person), of: person, as: .cancelledTip, at: now)
       } else if surplus(of: person) > .zero {
-        undoTips(labelled: "cancelled", of: person, at: now)
+        undoTips(.cancelledTip, of: person, at: now)
       }
     }
   }
-}
-
-extension LedgerEntry {
-  func isTip(of bill: String) -> Bool { kind == .correction && cause.hasPrefix("\(bill)/tip/") }
 }

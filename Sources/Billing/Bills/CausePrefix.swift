@@ -1,0 +1,44 @@
+/// The part of a ledger entry's cause, after the bill's id, that tells covers, tips and rounds apart. The paths are stored,
+/// so they never change. They nest: an entry with `movedCover` also has `cover`.
+struct CausePrefix {
+  private let path: String
+
+  /// A share is taken over.
+  static let cover = Self(path: "cover")
+  /// A share is given back.
+  static let uncover = Self(path: "uncover")
+  /// An unpaid cover leaves a payer whose own share is taken over.
+  static let movedUncover = Self(path: "uncover/moved")
+  /// That cover reaches its new payer.
+  static let movedCover = Self(path: "cover/moved")
+  /// The dues and covers with which a compacted ledger begins.
+  static let compacted = Self(path: "compacted")
+
+  /// What a round of a sitting has added to the dues, or taken off.
+  static func round(_ round: Int) -> Self { Self(path: "round/\(round)") }
+  /// A cover shrinks with the due for a round.
+  static func roundUncover(_ round: Int) -> Self { Self(path: "uncover/round/\(round)") }
+  /// That cover grows again.
+  static func roundCover(_ round: Int) -> Self { Self(path: "\(anyRoundCover.path)/\(round)") }
+  static let anyRoundCover = Self(path: "cover/round")
+
+  static let anyTip = Self(path: "tip")
+  static let guestTip = Self(path: "tip/guest")
+  static let cancelledTip = Self(path: "tip/cancelled")
+  static func tillTip(payment: String) -> Self { Self(path: "tip/\(payment)") }
+
+  func text(in bill: String) -> String { "\(bill)/\(path)/" }
+}
+
+extension LedgerEntry {
+  func has(_ prefix: CausePrefix, in bill: String) -> Bool { cause.hasPrefix(prefix.text(in: bill)) }
+
+  func isTip(of bill: String) -> Bool { kind == .correction && has(.anyTip, in: bill) }
+}
+
+extension OrderBill {
+  /// - Parameter key: makes the cause unique; by default the position of the next entry.
+  func newCause(_ prefix: CausePrefix, key: String? = nil) -> String {
+    prefix.text(in: id) + (key ?? "\(entries.count)")
+  }
+}
