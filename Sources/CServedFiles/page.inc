@@ -119,6 +119,8 @@
 #include "file.inc"
 #define FILE "../Page/desk/data/api.js"
 #include "file.inc"
+#define FILE "../Page/desk/data/balance.js"
+#include "file.inc"
 #define FILE "../Page/desk/data/bill-facts.js"
 #include "file.inc"
 #define FILE "../Page/desk/data/bills.js"

@@ -13,7 +13,7 @@ import { words } from "./words.js";
 
 /**
  * @import { Bill } from "../../pay/bill.js"
- * @import { Orders, PlacedOrder } from "./orders.js"
+ * @import { Orders } from "./orders.js"
  */
 
 /** What has come. @param {Bill} bill */
@@ -22,15 +22,6 @@ export const paid = ({ shares, currency }) => sum(shares.map(({ paid }) => paid)
 /** What has come too much, and has not gone back yet. @param {Bill} bill */
 export const overpaid = ({ shares, currency }) =>
   sum(shares.flatMap(({ paid, share }) => paid > share ? [paid, -share] : []), currency);
-
-/** What is missing for an order in the kitchen. @param {Bill} bill @param {PlacedOrder} order */
-export function missingFor({ shares, owed, total }, order) {
-  // In some groups everybody has an order of their own.
-  const own = order.total < total && shares.find(({ participantName }) => participantName === order.customerName);
-  if (!own) return owed;
-  const payer = shares.find(({ participantId }) => participantId === own.coveredBy);
-  return payer ? Math.min(payer.owed, order.total) : own.owed;
-}
 
 /** @param {Bill} bill @param {string} [id] A participant's. */
 export const nameIn = ({ shares }, id) =>

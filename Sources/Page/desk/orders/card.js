@@ -3,7 +3,8 @@ import { zones } from "../../shared/days.js";
 import { button, icon, list, make, write } from "../../shared/dom.js";
 import { locale, money, wishes } from "../../shared/text.js";
 import { isAllergy, otherAllergies } from "../data/allergies.js";
-import { hasTestMoney, missingFor, when } from "../data/bill-facts.js";
+import { missingFor, pendingPayer } from "../data/balance.js";
+import { hasTestMoney, when } from "../data/bill-facts.js";
 import { after, nameOf, phoneOf, placeOf } from "../data/orders.js";
 import {
   estimateOf,
@@ -286,10 +287,12 @@ export class Card {
     this.#paid.hidden = !bill || bill.status === "cancelled" || Boolean(this.#order.sittingId);
     if (!bill || this.#paid.hidden) return;
     const rest = missingFor(bill, this.#order);
+    const payer = pendingPayer(bill, this.#order);
     const isTest = hasTestMoney(bill);
-    this.#paid.classList.toggle("missing", rest > 0 || isTest);
+    this.#paid.classList.toggle("missing", rest > 0 || isTest || Boolean(payer));
     const done = bill.writtenOff ? stateOf(bill) : isTest ? words.testMode : words.isPaid;
-    write(this.#paid, rest > 0 ? words.missing(money(rest, bill.currency)) : done);
+    const state = payer ? words.paidBy(payer.participantName ?? "") : done;
+    write(this.#paid, rest > 0 ? words.missing(money(rest, bill.currency)) : state);
   }
 }
 
