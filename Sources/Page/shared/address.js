@@ -9,8 +9,11 @@ export const addressText = (address = {}) => addressParts.map((part) => address[
 /** Digits of Arabic and Persian begin at a multiple of 16, those of India's scripts 6 later. @param {string} digit */
 const latin = (digit) => `${(digit.charCodeAt(0) - (digit > "\u0900" && digit < "\u0e00" ? 6 : 0)) % 16}`;
 
+/** Limbu digits and those beyond 16 bits follow other rules, and stay. @param {string} text */
+export const latinDigits = (text) => text.replace(/[^\P{Nd}\u1946-\u194f\u{10000}-\u{10ffff}]/gu, latin);
+
 /** @param {string} text @returns {string[]} */
-const wordsOf = (text) => text.normalize().replace(/\p{Nd}/gu, latin).toUpperCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+const wordsOf = (text) => latinDigits(text.normalize()).toUpperCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 
 /** @param {string} text */
 const plain = (text) => wordsOf(text).join("");

@@ -4,6 +4,7 @@
  * @module
  */
 
+import { latinDigits } from "./address.js";
 import { groupingByPoints } from "./countries.js";
 import { make } from "./dom.js";
 import { region } from "./region.js";
@@ -46,10 +47,7 @@ export const groupsByPoints = () => groupingByPoints.includes(region.country ?? 
  * @returns {number} NaN if it is invalid.
  */
 export function typedNumber(text, byPoints = groupsByPoints()) {
-  const bare = text.replace(/[०-९]/g, (digit) => `${digit.charCodeAt(0) - 0x966}`).replace(
-    /[\s\p{Sc}\u200e\u200f]|Rs\.?/giu,
-    "",
-  );
+  const bare = latinDigits(text).replace(/[\s\p{Sc}\u200e\u200f]|Rs\.?/giu, "");
   if (byPoints && /^-?[1-9]\d{0,2}(\.\d{3})+(,\d+)?$/.test(bare)) {
     return Number(bare.replaceAll(".", "").replace(",", "."));
   }
