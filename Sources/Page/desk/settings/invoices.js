@@ -23,6 +23,9 @@ const clean = (
 /** @param {number} wall @param {Intl.DateTimeFormatOptions} options */
 const text = (wall, options) => new Intl.DateTimeFormat(locale, { timeZone: "UTC", ...options }).format(wall);
 
+/** Without a country the currency decides. @param {string | undefined} country @param {string} currency */
+export const isInIndia = (country, currency) => country ? country === "IN" : ["", "INR"].includes(currency);
+
 /** The service code of restaurants, and the statement that rule 46 of the CGST Rules asks for. */
 const gstFooter = "SAC 996331. Tax is not payable on reverse charge.";
 

@@ -11,7 +11,7 @@ import { chargesRecord } from "./charges.js";
 import { closedDatesField } from "./closed-dates.js";
 import { countryField } from "./country.js";
 import { hoursField, refusingField } from "./hours.js";
-import { invoicesField } from "./invoices.js";
+import { invoicesField, isInIndia } from "./invoices.js";
 import { colourField, logoField, Preview } from "./look.js";
 import { retentionField } from "./retention.js";
 import { proposeZone, zoneField } from "./zone.js";
@@ -124,7 +124,7 @@ export function restaurantForm(member) {
     load: async () => [...await settings.load(), ...await loadCharges()],
     changed: () => {
       preview.show({ name: name.get(), logo: logo.get(), colour: colour.get() });
-      invoices.india.hidden = country.get() ? country.get() !== "IN" : !["", "INR"].includes(currency.get());
+      invoices.india.hidden = !isInIndia(country.get(), currency.get());
       update();
     },
     saved: (saved) => {

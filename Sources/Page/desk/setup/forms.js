@@ -6,13 +6,14 @@
 
 import { button, make, write } from "../../shared/dom.js";
 import { Refused } from "../../shared/http.js";
+import { region } from "../../shared/region.js";
 import { ask } from "../data/api.js";
 import { SharedRecord } from "../data/shared-record.js";
 import { words } from "../data/words.js";
 import { changed, ownCurrencyField } from "../parts/fields.js";
 import { RecordForm } from "../parts/record-form.js";
 import { chargesRecord } from "../settings/charges.js";
-import { invoicesField } from "../settings/invoices.js";
+import { invoicesField, isInIndia } from "../settings/invoices.js";
 import { paymentsRecord } from "../settings/payments.js";
 import { aboutFields, guestsField, openingFields, showName } from "../settings/restaurant.js";
 import { readSymbol, serviceField } from "../settings/service.js";
@@ -89,10 +90,10 @@ export function tax(_, submit) {
         if (!(error instanceof Refused) || error.code !== "menu_not_found") throw error;
       }
       [noMenu.hidden, amounts.hidden] = [Boolean(currency), !currency];
-      invoices.india.hidden = currency !== "INR";
+      invoices.india.hidden = !currency || !isInIndia(region.country, currency);
       return [...await settings.load(), ...currency ? await charges.load() : []];
     },
-    changed: () => gst.hidden = currency !== "INR" || Boolean(rates.get().rates),
+    changed: () => gst.hidden = invoices.india.hidden || Boolean(rates.get().rates),
     lacks: () => !currency && words.setup.needsMenu,
   });
 }
