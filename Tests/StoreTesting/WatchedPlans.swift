@@ -105,6 +105,16 @@ private struct Watched: RecordTransaction {
   func expect(_ reads: (any RecordTransaction) throws -> Void) throws { try records.expect(reads) }
 
   func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow] {
+    try check(sql, parameters)
+    return try records.execute(sql, parameters)
+  }
+
+  func execute(_ sql: String, _ parameters: [RecordValue], ifChanged next: DependentWrite) throws -> [RecordRow] {
+    try check(sql, parameters)
+    return try records.execute(sql, parameters, ifChanged: next)
+  }
+
+  private func check(_ sql: String, _ parameters: [RecordValue]) throws {
     if catalog.contains("sqlite_schema"), sql != catalog, Self.seen.withLock({ $0.insert(sql).inserted }),
       !Self.searches.contains(where: { sql.contains($0) })
     {
@@ -113,7 +123,6 @@ private struct Watched: RecordTransaction {
         findings.all.withLock { $0.append("this reads too many rows (\(step)): \(sql)") }
       }
     }
-    return try records.execute(sql, parameters)
   }
 
   /// - Parameter step: such as `SEARCH orders USING INDEX orders_by_status (tenant=? AND status=?)`.

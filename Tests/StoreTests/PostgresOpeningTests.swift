@@ -184,7 +184,13 @@ struct PostgresOpeningTests {
     await store.close()
   }
 
-  @Test func slotsThatAFailoverHasTakenBackAreReadAgain() async throws {
+  @Test(
+    "slots are read again after a failover has taken them back, and while an earlier release may change them",
+    arguments: [
+      "UPDATE meta SET key = key || '.' WHERE key LIKE 'slots %'",
+      "UPDATE meta SET value = '1' WHERE key = 'feature_level'",
+    ])
+  func slotsAreReadAgain(cause: String) async throws {
     let store = try await open()
     _ = try await store.claim([1, 2].map { SlotClaim(slot: Slot($0), expected: .zero) }, for: NodeID("a"))
     var expected = try await store.slots()
@@ -194,9 +200,22 @@ struct PostgresOpeningTests {
         try RawPostgres(url).query("UPDATE slots SET epoch = \(epoch), owner = '\(owner)' WHERE slot = \(slot)")
         expected[slot] = SlotRecord(slot: Slot(slot), epoch: Epoch(epoch), owner: NodeID(owner))
       }
+      try RawPostgres(url).query(cause)
       #expect(try await store.slots() == expected)
     }
     await store.close()
+  }
+
+  @Test func claimsAndReleasesOfOthersReplaceTheToken() async throws {
+    let (reader, writer) = try await (open(), open())
+    for epoch: Int64 in 0..<3 {
+      let won = try await writer.claim([SlotClaim(slot: Slot(1), expected: Epoch(epoch))], for: NodeID("a"))
+      #expect(try await reader.slots()[1].owner == NodeID("a"))
+      try await writer.release(won)
+      #expect(try await reader.slots()[1].owner == nil)
+    }
+    #expect(try RawPostgres(url).query("SELECT key FROM meta WHERE key LIKE 'slots %'").count == 1)
+    for store in [reader, writer] { await store.close() }
   }
 
   @Test func aFullServerIsUsedWithTheConnectionsThatThereAre() async throws {

@@ -37,8 +37,12 @@ enum CopiedSchema {
   ]
   /// The beginning of the keys of `PostgresMark`s.
   static let markPrefix = "mark "
+  /// Of the tokens that changes of slots leave in PostgreSQL.
+  static let slotTokenPrefix = "slots "
 
-  static func isOwn(word: String) -> Bool { ownWords.contains(word) || word.hasPrefix(markPrefix) }
+  static func isOwn(word: String) -> Bool {
+    ownWords.contains(word) || word.hasPrefix(markPrefix) || word.hasPrefix(slotTokenPrefix)
+  }
 
   static func isCopied(_ table: StoredTable) -> Bool { !rooms.contains(table.name) && !own.contains(table.name) }
 }

@@ -9,9 +9,11 @@ public enum FeatureLevel: Int, Sendable {
   case salesRollups = 2
   /// Tax classes, discounts, tips on bills, shared rounds, and sittings that move.
   case tableService = 3
+  /// Events and their deliveries share one body, and each change of slots leaves a token.
+  case sharedEventBodies = 4
 
   /// This program's, and that of a new store.
-  public static let current = tableService
+  public static let current = sharedEventBodies
 }
 
 extension RecordTransaction {

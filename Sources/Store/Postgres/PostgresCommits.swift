@@ -61,6 +61,18 @@ enum PostgresCommits {
     WHERE f.place IS NULL
     """)
 
+  /// The same for the usual case under light load: one commit that only adds to a room's journal. Starting the large
+  /// statement costs more than running it. Returns a row if the commit was written.
+  private static let append = PostgresStatement(
+    "append",
+    """
+    INSERT INTO journal (room, first, count, epoch, at, slot, text)
+    SELECT r.id, $3::int8, $4::int8, $2::int8, $5::int8, r.slot, $6::text FROM rooms r
+    WHERE r.name = $1 AND r.slot = (SELECT slot FROM slots WHERE slot = $7 AND epoch = $2::int8 FOR SHARE)
+      AND $3::int8 - 1 = (SELECT h.first - 1 + h.count FROM journal h WHERE h.room = r.id ORDER BY h.first DESC LIMIT 1)
+    ON CONFLICT (room, first) DO NOTHING RETURNING room
+    """)
+
   /// Returns the indexes of the commits whose rows are in the journal.
   private static let find = PostgresStatement(
     "find",
@@ -78,6 +90,7 @@ enum PostgresCommits {
   static func add(
     _ commits: ArraySlice<RoomCommit>, on connection: PostgresConnection
   ) throws(PostgresFailure) -> [CommitOutcome] {
+    if commits.count == 1, try append(commits[commits.startIndex], on: connection) { return [.committed] }
     var claimed: [Slot: Set<Epoch>] = [:]
     for commit in commits { claimed[commit.slot, default: []].insert(commit.epoch) }
     let pairs = claimed.flatMap { slot, epochs in epochs.map { (slot, $0) } }
@@ -114,6 +127,19 @@ enum PostgresCommits {
     let places = try self.places(of: doubtful.map { commits[commits.startIndex + $0] }[...], on: connection)
     for place in places { outcomes[doubtful[place]] = .committed }
     return outcomes
+  }
+
+  /// - Returns: false if nothing was written, for whatever reason.
+  private static func append(_ commit: RoomCommit, on connection: PostgresConnection) throws(PostgresFailure) -> Bool {
+    guard case .keep = commit.timer, commit.reports.isEmpty, commit.first.number > 1 else { return false }
+    var parameters = PostgresParameters(reserving: commit.textBytes + 256)
+    parameters.add(commit.room.name)
+    for number in [commit.epoch.number, commit.first.number, Int64(commit.count), commit.at.millis] {
+      parameters.add(number)
+    }
+    parameters.add(commit.text)
+    parameters.add(Int32(commit.slot.number))
+    return try connection.run(append, parameters).count == 1
   }
 
   /// The indexes of the commits that are in the journal.

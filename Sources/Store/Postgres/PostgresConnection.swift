@@ -124,7 +124,7 @@ final class PostgresConnection {
 
   // MARK: Waiting
 
-  private func send(_ statement: () -> Int32) throws(PostgresFailure) -> PostgresResult {
+  func send(_ statement: () -> Int32) throws(PostgresFailure) -> PostgresResult {
     let deadline = clock.now + answerTimeout
     guard statement() == 1 else { throw lost }
     try flush(until: deadline)

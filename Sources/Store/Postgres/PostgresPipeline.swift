@@ -27,7 +27,8 @@ extension PostgresConnection {
       try answer()
     } catch {
       if let failure = error as? PostgresFailure, failure.isConnectionLost { throw failure }
-      try rollBack()
+      try rollBack(followedBy: begin.cleanup)
+      // Again, because `rollBack` may send nothing, and ignores errors.
       if let cleanup = begin.cleanup { try clean(by: cleanup) }
       try leavePipeline()
       throw error
@@ -46,6 +47,20 @@ extension PostgresConnection {
     }
     guard send(statement, parameters) == 1 else { throw lost }
     unanswered.append(.statement)
+  }
+
+  /// The names of a query's columns, without running it. It works inside and outside of a pipeline.
+  func columnNames(of sql: String) throws(PostgresFailure) -> [String] {
+    let result: PostgresResult
+    if PQpipelineStatus(pointer) == PQ_PIPELINE_OFF {
+      _ = try send { PQsendPrepare(pointer, "", sql, 0, nil) }
+      result = try send { PQsendDescribePrepared(pointer, "") }
+    } else {
+      guard PQsendPrepare(pointer, "", sql, 0, nil) == 1, PQsendDescribePrepared(pointer, "") == 1 else { throw lost }
+      unanswered += [.statement, .statement]
+      result = try answer()
+    }
+    return result.names
   }
 
   /// Waits for the answers to everything that was sent.
@@ -90,11 +105,13 @@ extension PostgresConnection {
     unanswered.append(.sync)
   }
 
-  private func rollBack() throws(PostgresFailure) {
+  /// - Parameter cleanup: is sent at once, so that a process that hangs now holds no lock.
+  private func rollBack(followedBy cleanup: PostgresStatement?) throws(PostgresFailure) {
     if unanswered.isEmpty, PQtransactionStatus(pointer) == PQTRANS_IDLE { return }
     // An error of what was sent before must not skip the ROLLBACK, and does not matter any more.
     try sync()
     try post(Self.rollback)
+    if let cleanup { try post(cleanup) }
     do throws(PostgresFailure) {
       try answer()
     } catch {

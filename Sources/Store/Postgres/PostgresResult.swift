@@ -17,27 +17,15 @@ final class PostgresResult {
 
   var columns: Int32 { PQnfields(pointer) }
 
-  func name(_ column: Int32) -> String { PQfname(pointer, column).map { String(cString: $0) } ?? "" }
+  var names: [String] { (0..<columns).map { PQfname(pointer, $0).map { String(cString: $0) } ?? "" } }
 
-  /// - Throws: if the column is neither an integer nor text.
-  func value(_ row: Int32, _ column: Int32) throws(StoreError) -> RecordValue {
-    if isNull(row, column) { return .null }
-    switch PQftype(pointer, column) {
-    case 20, 21, 23: return .integer(int64(row, column))
-    case 25, 1043, 19: return .text(string(row, column))
-    case let type: throw .refused("a column has the unsupported type \(type)")
-    }
-  }
+  func type(_ column: Int32) -> Int64 { Int64(PQftype(pointer, column)) }
 
   func isNull(_ row: Int32, _ column: Int32) -> Bool { PQgetisnull(pointer, row, column) != 0 }
 
   /// An integer of any width.
   func int64(_ row: Int32, _ column: Int32) -> Int64 {
-    var value: UInt64 = 0
-    let bytes = bytes(row, column)
-    for byte in bytes { value = value << 8 | UInt64(byte) }
-    let unused = UInt64(64 - 8 * min(8, bytes.count))
-    return bytes.isEmpty ? 0 : Int64(bitPattern: value << unused) >> Int64(unused)
+    bytes(row, column).bigEndianInteger
   }
 
   func optional(_ row: Int32, _ column: Int32) -> Int64? { isNull(row, column) ? nil : int64(row, column) }
@@ -47,7 +35,7 @@ final class PostgresResult {
   func string(_ row: Int32, _ column: Int32) -> String { String(decoding: bytes(row, column), as: UTF8.self) }
 
   /// Valid as long as the result.
-  private func bytes(_ row: Int32, _ column: Int32) -> UnsafeRawBufferPointer {
+  func bytes(_ row: Int32, _ column: Int32) -> UnsafeRawBufferPointer {
     UnsafeRawBufferPointer(start: PQgetvalue(pointer, row, column), count: Int(PQgetlength(pointer, row, column)))
   }
 }
@@ -56,5 +44,14 @@ extension PostgresResult {
   /// A column of the first row, from a result in text format.
   func asText(_ column: Int32) -> String? {
     count > 0 && !isNull(0, column) ? string(0, column) : nil
+  }
+}
+
+extension UnsafeRawBufferPointer {
+  /// Signed, of any width up to 8 bytes.
+  var bigEndianInteger: Int64 {
+    let value = reduce(0 as UInt64) { $0 << 8 | UInt64($1) }
+    let unused = 64 - 8 * Swift.min(8, count)
+    return Int64(bitPattern: value << unused) >> unused
   }
 }

@@ -3,15 +3,19 @@ internal import Synchronization
 
 /// Reads slots and heartbeats, which every node does several times a second, without fetching what it knows.
 ///
-/// Each row comes with a hash of its content. A read first asks for the sum of all hashes, and is done if the rows
-/// that it remembers have the same sum. No writer has to mark its changes. So this also notices claims of earlier
-/// versions, and changes that a failover has taken back. The remembered rows may be of any age, so concurrent reads
-/// need no order.
+/// Each row comes with a hash of its content. Nothing is fetched if the remembered rows have the same sum of hashes as the
+/// table. That needs no help from writers, so it also notices claims of earlier versions, and changes that a failover has taken
+/// back. The remembered rows may be of any age, so concurrent reads need no order.
+///
+/// Each claim and release also replaces a token. Once no earlier version is left, unchanged tokens save hashing the slots.
 final class PostgresRoster: Sendable {
   private struct Slots {
     var records = Slot.all.map { SlotRecord(slot: $0, epoch: .zero, owner: nil) }
     /// No row has a negative one.
     var hashes = [Int64](repeating: -1, count: Slot.count)
+    /// Read before the rows.
+    var tokens: String?
+    var hashedAt = ContinuousClock.now
   }
 
   private struct Heartbeat {
@@ -35,9 +39,38 @@ final class PostgresRoster: Sendable {
   private static let changedSlots = PostgresStatement(
     "changed_slots", "SELECT slot, epoch, owner, \(slotHash) FROM slots WHERE \(slotHash) <> ($1::int8[])[slot + 1]")
 
+  private static let tokenRows = "meta WHERE key LIKE '\(CopiedSchema.slotTokenPrefix)%'"
+
+  /// Common table expressions for a statement that changes slots. Unlike a counter, a token makes no writer wait for
+  /// another, and does not return after a failover.
+  static let replaceToken = """
+    old_tokens AS (DELETE FROM meta WHERE key IN (SELECT key FROM \(tokenRows) FOR UPDATE SKIP LOCKED)),
+    new_token AS (INSERT INTO meta VALUES ('\(CopiedSchema.slotTokenPrefix)' || random() || clock_timestamp(), ''))
+    """
+
+  private static let readTokens = PostgresStatement(
+    "slot_tokens",
+    """
+    SELECT string_agg(key, '') FROM \(tokenRows)
+      AND (SELECT value::int FROM meta WHERE key = 'feature_level') >= \(FeatureLevel.sharedEventBodies.rawValue)
+    """)
+
+  /// Finds changes that have left no token, such as an operator's own SQL.
+  private static let hashInterval = Duration.seconds(10)
+
   func slots(from connection: PostgresConnection) throws -> [SlotRecord] {
     var known = slots.withLock { $0 }
-    if try connection.run(Self.slotSum).int64(0, 0) == known.hashes.reduce(0, +) { return known.records }
+    let (tokens, now) = (try connection.run(Self.readTokens).asText(0), connection.clock.now)
+    if tokens != nil, tokens == known.tokens, now < known.hashedAt + Self.hashInterval { return known.records }
+    (known.tokens, known.hashedAt) = (tokens, now)
+    if try connection.run(Self.slotSum).int64(0, 0) != known.hashes.reduce(0, +) {
+      try Self.update(&known, from: connection)
+    }
+    slots.withLock { $0 = known }
+    return known.records
+  }
+
+  private static func update(_ known: inout Slots, from connection: PostgresConnection) throws {
     var parameters = PostgresParameters()
     parameters.add(known.hashes)
     let result = try connection.run(Self.changedSlots, parameters)
@@ -48,16 +81,15 @@ final class PostgresRoster: Sendable {
         owner: result.isNull(row, 2) ? nil : NodeID(result.string(row, 2)))
       known.hashes[slot.number] = result.int64(row, 3)
     }
-    slots.withLock { $0 = known }
-    return known.records
   }
 
   // MARK: Heartbeats
 
-  /// All ages are measured at the same moment. `$1` is the greatest age that is punctual.
+  /// All ages are measured at the same moment. `$1` is the greatest age that is punctual. In a subquery its value
+  /// cannot make a plan look cheaper, so the server keeps one.
   private static let beats = """
     (SELECT *, \(PostgresSchema.micros("heartbeat")) AS written,
-       heartbeat > statement_timestamp() - $1::int8 * interval '1 millisecond' AS is_punctual FROM nodes) AS beats
+       heartbeat > (SELECT statement_timestamp() - $1::int8 * interval '1 millisecond') AS is_punctual FROM nodes) AS beats
     """
   /// The time of a punctual heartbeat is left out, because it changes all the time.
   private static let beatHash = hash(

@@ -41,18 +41,17 @@ final class PostgresSessions: Sendable {
     var waiting: FairQueue<Job>
     var underWay = 0
     var journalsUnderWay = 0
-    var sleepers = 0
+    /// Idle threads. The last one is woken first, because it and its server process are still in the processor's caches.
+    var sleepers: [DispatchSemaphore] = []
     /// Threads that have a connection.
     var connected = 0
     var isClosing = false
     var running: Int
     var closers: [UnsafeContinuation<Void, Never>] = []
 
-    /// - Returns: whether there is work for a sleeping thread. The caller must then wake one.
-    mutating func takeSleeper() -> Bool {
-      guard sleepers > 0, !urgent.isEmpty || waiting.hasRunnable else { return false }
-      sleepers -= 1
-      return true
+    /// - Returns: the thread that the caller must wake, if there is work for one.
+    mutating func takeSleeper() -> DispatchSemaphore? {
+      !urgent.isEmpty || waiting.hasRunnable ? sleepers.popLast() : nil
     }
   }
 
@@ -60,7 +59,6 @@ final class PostgresSessions: Sendable {
   private let history: PostgresHistory
   private let counters: PostgresCounters
   private let state: Mutex<State>
-  private let wake = DispatchSemaphore(value: 0)
 
   init(_ settings: PostgresConfiguration, _ history: PostgresHistory, _ counters: PostgresCounters) {
     self.settings = settings
@@ -111,15 +109,15 @@ final class PostgresSessions: Sendable {
 
   /// - Returns: why the job is refused; nil if it is accepted.
   private func admit(_ job: Job) -> StoreError? {
-    let (refusal, wakes) = state.withLock { state -> (StoreError?, Bool) in
-      guard !state.isClosing else { return (.closed, false) }
+    let (refusal, sleeper) = state.withLock { state -> (StoreError?, DispatchSemaphore?) in
+      guard !state.isClosing else { return (.closed, nil) }
       if !job.kind.isUrgent {
-        guard state.underWay < settings.callQueue else { return (Self.full(state.underWay), false) }
-        if let refusal = state.waiting.refusal(of: job.workload, now: .now) { return (refusal, false) }
+        guard state.underWay < settings.callQueue else { return (Self.full(state.underWay), nil) }
+        if let refusal = state.waiting.refusal(of: job.workload, now: .now) { return (refusal, nil) }
       }
       if job.kind == .journal {
         guard state.journalsUnderWay < settings.journalReadQueue else {
-          return (Self.full(state.journalsUnderWay), false)
+          return (Self.full(state.journalsUnderWay), nil)
         }
         state.journalsUnderWay += 1
       }
@@ -128,7 +126,7 @@ final class PostgresSessions: Sendable {
       return (nil, state.takeSleeper())
     }
     // After the lock was released, or the thread would wait for it.
-    if wakes { wake.signal() }
+    sleeper?.signal()
     return refusal
   }
 
@@ -161,8 +159,8 @@ final class PostgresSessions: Sendable {
 
   private func beginClosing(_ state: inout State) {
     state.isClosing = true
-    for _ in 0..<state.sleepers { wake.signal() }
-    state.sleepers = 0
+    for sleeper in state.sleepers { sleeper.signal() }
+    state.sleepers = []
   }
 
   // MARK: The threads' side
@@ -170,15 +168,15 @@ final class PostgresSessions: Sendable {
   /// The next job; nil when closed.
   ///
   /// - Parameter last: the workload of the thread's previous job, unless that was urgent.
-  private func next(after last: StoreWorkload?) -> Job? {
+  private func next(after last: StoreWorkload?, isConnected: Bool, wake: DispatchSemaphore) -> Job? {
     if let last { state.withLock { $0.waiting.finish(last) } }
     while true {
-      let (job, wakes, isEnd) = state.withLock { state -> (Job?, Bool, Bool) in
+      let (job, sleeper, isEnd) = state.withLock { state -> (Job?, DispatchSemaphore?, Bool) in
         if let job = state.urgent.popFirst() ?? state.waiting.take() { return (job, state.takeSleeper(), false) }
-        if !state.isClosing { state.sleepers += 1 }
-        return (nil, false, state.isClosing)
+        if !state.isClosing { state.sleepers.insert(wake, at: isConnected ? state.sleepers.count : 0) }
+        return (nil, nil, state.isClosing)
       }
-      if wakes { wake.signal() }
+      sleeper?.signal()
       if let job { return job }
       if isEnd { return nil }
       wake.wait()
@@ -190,7 +188,8 @@ final class PostgresSessions: Sendable {
       didSet { state.withLock { $0.connected += (connection == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) } }
     }
     var last: StoreWorkload?
-    while let job = next(after: last) {
+    let wake = DispatchSemaphore(value: 0)
+    while let job = next(after: last, isConnected: connection != nil, wake: wake) {
       last = job.kind.isUrgent ? nil : job.workload
       if connection?.isSound != true || connection?.timeline != history.timeline {
         connection = nil
@@ -198,7 +197,7 @@ final class PostgresSessions: Sendable {
         defer {
           state.withLock { state in
             state.waiting.connections += 1
-            if state.takeSleeper() { wake.signal() }
+            state.takeSleeper()?.signal()
           }
         }
         // A full server refuses, and a full pooler lets connections wait. Neither must delay the job.
@@ -273,7 +272,7 @@ final class PostgresSessions: Sendable {
         state.waiting.finish(job.workload)
         state.waiting.append(job, of: job.workload, now: .now)
       }
-      if state.takeSleeper() { wake.signal() }
+      state.takeSleeper()?.signal()
       return true
     }
   }

@@ -12,7 +12,7 @@ enum PostgresWrites {
       SELECT s.slot FROM slots s JOIN unnest($1::int4[], $2::int8[]) AS w(slot, epoch)
         ON s.slot = w.slot AND s.epoch = w.epoch
       ORDER BY s.slot FOR UPDATE OF s
-    )
+    ), \(PostgresRoster.replaceToken)
     UPDATE slots s SET epoch = s.epoch + 1, owner = $3 FROM held h WHERE s.slot = h.slot RETURNING s.slot, s.epoch
     """)
 
@@ -34,7 +34,7 @@ enum PostgresWrites {
       SELECT s.slot FROM slots s JOIN unnest($1::int4[], $2::int8[]) AS w(slot, epoch)
         ON s.slot = w.slot AND s.epoch = w.epoch
       ORDER BY s.slot FOR UPDATE OF s
-    )
+    ), \(PostgresRoster.replaceToken)
     UPDATE slots s SET owner = NULL FROM held h WHERE s.slot = h.slot
     """)
 

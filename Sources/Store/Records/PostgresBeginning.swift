@@ -3,7 +3,10 @@ internal import RoomCore
 /// How a transaction for records begins.
 struct PostgresBeginning: Sendable {
   let statements: [(statement: PostgresStatement, parameters: PostgresParameters)]
-  var isTurn = false
+  /// The advisory lock of a tenant's turn.
+  var lock: Int64?
+
+  var isTurn: Bool { lock != nil }
 
   /// Frees what a transaction that has failed may still hold.
   var cleanup: PostgresStatement? { isTurn ? Self.unlock : nil }
@@ -27,10 +30,11 @@ struct PostgresBeginning: Sendable {
   static func turn(of tenant: TenantID) -> Self {
     var hasher = StableHasher()
     hasher.combine(bytesOf: "tenant \(tenant)")
-    let key = PostgresParameters([.integer(Int64(bitPattern: hasher.finish()))])
+    let lock = Int64(bitPattern: hasher.finish())
     return Self(
-      statements: [(beginTurn, PostgresParameters()), (wait, key), (chain, PostgresParameters()), (hold, key)],
-      isTurn: true)
+      statements: [
+        (beginTurn, PostgresParameters()), (wait, PostgresParameters([.integer(lock)])), (chain, PostgresParameters()),
+      ], lock: lock)
   }
 
   private static func begin(_ level: String) -> PostgresStatement {
@@ -40,14 +44,22 @@ struct PostgresBeginning: Sendable {
   private static let beginTurn = begin("REPEATABLE READ")
   /// Waits briefly, because other tenants need the connection.
   private static let wait = PostgresStatement(
-    "wait", "SELECT set_config('lock_timeout', '500', true), pg_advisory_lock($1)")
+    "wait", "SELECT set_config('lock_timeout', '500', true), pg_advisory_lock($1), \(indexPlans(isLocal: false))")
   private static let chain = PostgresStatement("chain", "COMMIT AND CHAIN")
-  /// Plans use indexes and are kept: a queue's table is empty when it is analyzed, and long when it matters.
-  private static let hold = PostgresStatement(
-    "hold",
+
+  /// Moves the lock `$1` and the planner's settings from the session to the transaction, so that they end with it. It must run
+  /// once before the commit, and is sent as a part of the first read.
+  static let handOver = """
+    SELECT concat(pg_advisory_xact_lock($1), pg_advisory_unlock($1), \(defaultPlans), \(indexPlans(isLocal: true)))
     """
-    SELECT pg_advisory_xact_lock($1), pg_advisory_unlock($1), set_config('enable_seqscan', 'off', true),
-      set_config('plan_cache_mode', 'force_generic_plan', true)
-    """)
-  private static let unlock = PostgresStatement("unlock", "SELECT pg_advisory_unlock_all()")
+
+  private static let unlock = PostgresStatement("unlock", "SELECT pg_advisory_unlock_all(), \(defaultPlans)")
+
+  /// Plans use indexes and are kept: a queue's table is empty when it is analyzed, and long when it matters.
+  private static func indexPlans(isLocal: Bool) -> String {
+    "set_config('enable_seqscan', 'off', \(isLocal)), set_config('plan_cache_mode', 'force_generic_plan', \(isLocal))"
+  }
+
+  private static let defaultPlans =
+    "set_config('enable_seqscan', 'on', false), set_config('plan_cache_mode', 'auto', false)"
 }

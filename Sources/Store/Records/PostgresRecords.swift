@@ -71,10 +71,10 @@ extension PostgresStore: RecordStore {
     var pause = 0.001
     while true {
       do {
-        let records = PostgresTransaction(connection, isPipelined: begin != nil, isWriting: !kind.isRead)
+        let records = PostgresTransaction(connection, begin, isWriting: !kind.isRead)
         let run = {
           let value = try body.run(records) { $0 is PostgresFailure }
-          try records.sendWrites()
+          try records.finish()
           return value
         }
         let value = try begin.map { try connection.pipelinedTransaction($0, run) } ?? run()

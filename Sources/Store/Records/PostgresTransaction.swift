@@ -22,6 +22,8 @@ final class PostgresTransaction: RecordTransaction {
   private let isPipelined: Bool
   private let isWriting: Bool
   private var hasRun = false
+  /// `PostgresBeginning.handOver`, until it has been sent.
+  private var handOver: Read?
   private var held = HeldWrites()
   private var expected: [Read] = []
   private var known: [Read: [RecordRow]] = [:]
@@ -31,13 +33,15 @@ final class PostgresTransaction: RecordTransaction {
   private static let mostExpected = 16
   private static let mostKnown = 64
   private static let mostKnownRows = 100
-  /// The column before those of each read in a combination. It numbers that read's rows.
-  private static let mark = "#"
 
-  init(_ connection: PostgresConnection, isPipelined: Bool, isWriting: Bool) {
+  /// - Parameter beginning: nil for a single statement.
+  init(_ connection: PostgresConnection, _ beginning: PostgresBeginning?, isWriting: Bool) {
     self.connection = connection
-    self.isPipelined = isPipelined
+    isPipelined = beginning != nil
     self.isWriting = isWriting
+    handOver = beginning?.lock.map {
+      Read(statement: statements[PostgresBeginning.handOver], parameters: [.integer($0)])
+    }
   }
 
   let catalog = """
@@ -121,33 +125,52 @@ final class PostgresTransaction: RecordTransaction {
     return results[0]
   }
 
-  /// A join in which no rows match has the rows of all its sides, each in columns of its own.
+  /// Each read is a column with an array of its rows.
   ///
   /// - Returns: nil if they cannot be one statement.
   private func fetchTogether(_ reads: [Read]) throws -> [[RecordRow]]? {
-    guard reads.count > 1 else { return nil }
-    let combination = statements.combination(of: reads.map(\.statement), isWriting: isWriting) {
+    let parts = reads + (handOver.map { [$0] } ?? [])
+    guard parts.count > 1 else { return nil }
+    let combination = statements.combination(of: parts.map(\.statement), isWriting: isWriting) {
       var offset = 0
-      return reads.enumerated().reduce(into: "SELECT * FROM") { text, entry in
-        let sql = SQLOutline.shifting(entry.element.statement.sql, by: offset)
-        let side = "(SELECT row_number() OVER () AS \"\(Self.mark)\", * FROM (\(sql)) r) r\(entry.offset)"
-        text += entry.offset == 0 ? " \(side)" : " FULL JOIN \(side) ON false"
-        offset += entry.element.parameters.count
+      let columns = parts.map { read in
+        defer { offset += read.parameters.count }
+        return "ARRAY(SELECT whole_row FROM (\(SQLOutline.shifting(read.statement.sql, by: offset))) whole_row)"
       }
+      return "SELECT \(columns.joined(separator: ", "))"
     }
     guard let combination else { return nil }
-    let result = try answer(to: combination, reads.flatMap(\.parameters))
-    let marks = (0..<result.columns).filter { result.name($0) == Self.mark }
-    return try zip(marks, marks.dropFirst() + [result.columns]).map { mark, end in
-      let rows = result.rows.filter { !result.isNull($0, mark) }
-      return try result.records(rows.sorted { result.int64($0, mark) < result.int64($1, mark) }, mark + 1..<end)
+    handOver = nil
+    let result = try answer(to: combination, parts.flatMap(\.parameters))
+    return try reads.enumerated().map { column, read in
+      try result.rowArray(Int32(column)).map { RecordRow(names: try columnNames(of: read.statement), values: $0) }
     }
+  }
+
+  private func columnNames(of statement: RecordStatements.Statement) throws -> [String] {
+    let names = try statement.columnNames ?? connection.columnNames(of: statement.sql)
+    statement.columnNames = names
+    return names
   }
 
   // MARK: Writes
 
+  func execute(_ sql: String, _ parameters: [RecordValue], ifChanged next: DependentWrite) throws -> [RecordRow] {
+    let second = SQLOutline.shifting(next.sql("EXISTS (SELECT FROM first)"), by: parameters.count)
+    return try execute(
+      "WITH first AS (\(sql)), second AS (\(second)) SELECT * FROM first", parameters + next.parameters)
+  }
+
+  /// Sends all that must precede the commit.
+  func finish() throws {
+    try sendWrites()
+    if let read = handOver.take() {
+      try post(read.statement.prepared(isWriting: true), PostgresParameters(read.parameters))
+    }
+  }
+
   /// Sends what is held back, without waiting for the answer.
-  func sendWrites() throws {
+  private func sendWrites() throws {
     let (writes, sent) = (held.writes, held)
     held = HeldWrites()
     if writes.count > 1 || writes.contains(where: { $0.rows.count > 1 }) {
@@ -176,16 +199,5 @@ final class PostgresTransaction: RecordTransaction {
     }
     statements.integerColumns = columns
     return columns
-  }
-}
-
-extension PostgresResult {
-  fileprivate func records() throws(StoreError) -> [RecordRow] { try records(rows, 0..<columns) }
-
-  fileprivate func records(_ rows: some Collection<Int32>, _ columns: Range<Int32>) throws(StoreError) -> [RecordRow] {
-    let names = rows.isEmpty ? [] : columns.map { name($0) }
-    return try rows.map { row throws(StoreError) in
-      RecordRow(names: names, values: try columns.map { column throws(StoreError) in try value(row, column) })
-    }
   }
 }

@@ -12,6 +12,8 @@ public struct RecordRow: Sendable, Hashable {
   package let names: [String]
   public let values: [RecordValue]
 
+  package init(names: [String], values: [RecordValue]) { (self.names, self.values) = (names, values) }
+
   /// - Throws: `.corrupt` if there is no such column, or if it holds something else.
   package subscript<Value: ColumnValue>(_ name: String) -> Value {
     get throws(StoreError) {

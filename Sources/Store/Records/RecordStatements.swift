@@ -5,6 +5,8 @@ final class RecordStatements {
     let sql: String
     let outline: SQLOutline
     fileprivate let prepared: Prepared
+    /// Nil until it has been part of a combined read.
+    var columnNames: [String]?
 
     fileprivate init(_ sql: String, number: Int) {
       (self.number, self.sql, outline, prepared) = (number, sql, SQLOutline(sql), Prepared(sql))

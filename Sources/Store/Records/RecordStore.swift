@@ -61,6 +61,10 @@ public protocol RecordTransaction {
   /// - Returns: the resulting rows.
   func execute(_ sql: String, _ parameters: [RecordValue]) throws -> [RecordRow]
 
+  /// Runs a write with `RETURNING`, and a second one if it has changed a row. Together they count as one statement, so the
+  /// second must not read the first one's table.
+  func execute(_ sql: String, _ parameters: [RecordValue], ifChanged next: DependentWrite) throws -> [RecordRow]
+
   /// A query for the columns of all tables: `table_name`, `column_name`, `is_integer`, and `key_place`, which is the
   /// position in the primary key or 0.
   var catalog: String { get }
@@ -77,7 +81,25 @@ public protocol RecordTransaction {
   func indexedIn(_ subquery: String) -> String
 }
 
+/// A write that only takes place if the one before it has changed a row.
+public struct DependentWrite {
+  /// Gets a condition for its `WHERE`.
+  let sql: (_ condition: String) -> String
+  let parameters: [RecordValue]
+
+  package init(_ parameters: any ColumnValue..., sql: @escaping (_ condition: String) -> String) {
+    (self.sql, self.parameters) = (sql, parameters.map { $0.stored })
+  }
+}
+
 extension RecordTransaction {
+  public func execute(_ sql: String, _ parameters: [RecordValue], ifChanged next: DependentWrite) throws -> [RecordRow]
+  {
+    let rows = try execute(sql, parameters)
+    if !rows.isEmpty { _ = try execute(next.sql("true"), next.parameters) }
+    return rows
+  }
+
   public func expect(_ reads: (any RecordTransaction) throws -> Void) throws {}
 
   public func indexedIn(_ subquery: String) -> String { "IN (\(subquery))" }

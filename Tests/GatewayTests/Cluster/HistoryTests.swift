@@ -75,7 +75,7 @@ struct HistoryTests {
       BEGIN;
       LOCK TABLE meta;
       DELETE FROM journal WHERE first > \(last) AND room = (SELECT id FROM rooms WHERE name = '\(room)');
-      DELETE FROM meta WHERE key LIKE 'mark %';
+      DELETE FROM meta WHERE key LIKE 'mark %' OR key LIKE 'slots %';
       DELETE FROM nodes;
       -- Claims may be lost as well.
       UPDATE slots SET epoch = 0, owner = NULL;
