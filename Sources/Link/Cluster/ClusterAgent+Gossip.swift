@@ -38,6 +38,7 @@ extension ClusterAgent {
   }
 
   func carryOut(_ directives: [SwimDirective]) {
+    defer { scheduleTick() }
     for directive in directives {
       switch directive {
       case .send(let message, let address, let node): send(message, to: address, node)
@@ -81,6 +82,7 @@ extension ClusterAgent {
     }
     // The table is updated under the lock, so that later news cannot overtake it.
     let isAtItsAddress = state.withLock { state in
+      state.isAtRest = false
       if record.status.isLive {
         state.addresses[record.member.address] = record.node
       } else {
@@ -102,7 +104,7 @@ extension ClusterAgent {
 
   private func ownersChanged(_ slots: [Slot]) {
     let isNew = state.withLock { state in
-      state.isDecisionDue = true
+      (state.isDecisionDue, state.isAtRest) = (true, false)
       return table.update(slots.map { state.swim.ownership[$0] })
     }
     if isNew { link.ownersChanged(in: slots) }

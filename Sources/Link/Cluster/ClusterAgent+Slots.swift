@@ -11,13 +11,14 @@ extension ClusterAgent {
   func decide(isDue: Bool) {
     let now = clock()
     let directives = state.withLock { state -> [SlotDirective] in
-      guard isDue || state.isDecisionDue || now - state.lastDecision >= .milliseconds(100) else { return [] }
+      guard isDue || now >= state.nextDecision else { return [] }
       state.lastDecision = now
       state.isDecisionDue = false
       metrics.owned.set(state.swim.ownership.slots(of: state.swim.me).count)
       return state.governor?.decide(view: state.swim.view, ownership: state.swim.ownership, now: now) ?? []
     }
     carryOut(directives)
+    scheduleTick()
   }
 
   func carryOut(_ directives: [SlotDirective]) {

@@ -48,6 +48,7 @@ extension ClusterAgent {
         }
       }
     }
+    scheduleTick()
     for remote in replaced { lost(remote) }
     for line in revoked { line.cut(.closedByUs("the peer has another store or history")) }
     guard isAdded else { return }
@@ -86,7 +87,10 @@ extension ClusterAgent {
 
   private func readHeartbeats(from store: any RoomStore, punctualWithin limit: Duration, startedAt: MonotonicTime) async
   {
-    defer { state.withLock { $0.isReadingHeartbeats = false } }
+    defer {
+      state.withLock { $0.isReadingHeartbeats = false }
+      scheduleTick()
+    }
     do throws(StoreError) {
       let table = try await store.heartbeats(punctualWithin: limit)
       verdictsChanged(state.withLock { $0.trust.verifier.take(table, startedAt: startedAt, now: clock()) })
@@ -106,6 +110,7 @@ extension ClusterAgent {
       return state.trust.receive(response, from: node, now: clock())
     }
     if store == nil { verdictsChanged(directives) } else { decideYielding() }
+    scheduleTick()
   }
 
   /// Also joins the store's nodes, whatever the seeds are.

@@ -36,8 +36,13 @@ package final class ClusterAgent: Sendable {
     var settings = SettingsExchange()
     var warnings: [String] = []
     var lastDecision = MonotonicTime.zero
+    var lastTick = MonotonicTime.zero
+    /// When the timer fires: `distantPast` during a tick, `distantFuture` if it is not set, nil while the agent does not run.
+    var nextTick: MonotonicTime?
     /// Owners have changed since the last decision. Many such changes arrive together, so they are handled together.
     var isDecisionDue = false
+    /// No timeout of the governor is near, so the decision after each read of the store is enough.
+    var isAtRest = false
     var isLeaving = false
     /// When each member was last heard from directly.
     var heardAt: [NodeID: MonotonicTime] = [:]
@@ -101,25 +106,16 @@ package final class ClusterAgent: Sendable {
   /// Runs until the task is cancelled. The network must be listening, with this agent's `PeerRouter` as its delegate.
   package func run(on network: any PeerLines) async {
     self.network.withLock { $0 = network }
+    state.withLock { $0.nextTick = .distantFuture }
+    defer { state.withLock { $0.nextTick = nil } }
     carryOut(state.withLock { $0.swim.start(now: clock()) })
     await withTaskGroup { group in
-      group.addTask { await self.alarm.repeatEvery(.milliseconds(10)) { self.tick() } }
       group.addTask { await self.alarm.repeatEvery(self.deadlines.verificationInterval) { self.compareWithPeers() } }
       if let rooms {
         group.addTask { await self.alarm.repeatEvery(self.deadlines.readingInterval) { await self.readStore(rooms) } }
         group.addTask { await self.alarm.repeatEvery(self.deadlines.heartbeatInterval) { await self.beat(rooms) } }
       }
     }
-  }
-
-  private func tick() {
-    let now = clock()
-    let directives = state.withLock { state in
-      state.swim.nextWake <= now ? state.swim.tick(now: now) : []
-    }
-    carryOut(directives)
-    verifyPeers(now: now)
-    decide(isDue: false)
   }
 
   private func compareWithPeers() {
@@ -164,6 +160,9 @@ package final class ClusterAgent: Sendable {
       return table.update(state.swim.ownership.records)
     }
     if isNew { link.ownersChanged() }
+    let isSettled = isCalm && table.unchangedFor > deadlines.contentionWindow && table.unreachableSlots == 0
+    let hasLateNode = nodes.contains { $0.age > deadlines.heartbeatPunctual && $0.age <= deadlines.contentionWindow }
+    state.withLock { $0.isAtRest = isSettled && !hasLateNode && $0.governor?.isDraining == false }
     decide(isDue: true)
     // After the decision: slots that it found lost are no longer this node's.
     let isServing = state.withLock { $0.governor.map { !$0.hasSteppedDown } ?? false }

@@ -13,6 +13,8 @@ package final class RoutingTable: RoomRouting {
     var doubts: [Slot: (epoch: Epoch, until: MonotonicTime)] = [:]
     /// Members that are considered dead.
     var gone: Set<NodeID> = []
+    /// The last change of an owner or a member, or loss of a connection.
+    var changedAt = MonotonicTime.zero
   }
 
   private let me: NodeID
@@ -63,6 +65,8 @@ package final class RoutingTable: RoomRouting {
 
   func isOwn(_ slot: Slot) -> Bool { state.withLock { $0.records[slot.number]?.owner == me } }
 
+  var unchangedFor: Duration { clock() - state.withLock { $0.changedAt } }
+
   func line(toOwnerOf slot: Slot) -> (any PeerLine)? {
     state.withLock { state in
       guard let owner = state.records[slot.number]?.owner, !state.gone.contains(owner) else { return nil }
@@ -83,13 +87,14 @@ package final class RoutingTable: RoomRouting {
         state.records[record.slot.number] = record
         isNew = true
       }
-      if isNew { state.slotCounts = state.slotCounts.filter { $0.value > 0 } }
+      if isNew { (state.slotCounts, state.changedAt) = (state.slotCounts.filter { $0.value > 0 }, clock()) }
       return isNew
     }
   }
 
   package func update(_ node: NodeID, isGone: Bool) {
     state.withLock { state in
+      state.changedAt = clock()
       if isGone { state.gone.insert(node) } else { state.gone.remove(node) }
     }
   }
@@ -102,6 +107,7 @@ package final class RoutingTable: RoomRouting {
   /// - Returns: the node at the other end, if this was its present connection.
   package func remove(_ connection: any PeerLine) -> RemoteNode? {
     state.withLock { state in
+      state.changedAt = clock()
       guard let remote = state.remotes[connection.peer.node], remote.connection === connection else { return nil }
       state.remotes[connection.peer.node] = nil
       return remote

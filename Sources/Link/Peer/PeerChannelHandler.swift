@@ -20,7 +20,7 @@ final class PeerChannelHandler: ChannelInboundHandler {
   /// Why the connection failed before the handshake was complete.
   private var failure: PeerDialFailure?
   private var deadline: Scheduled<Void>?
-  private var ticks: RepeatedTask?
+  private var ticks: Scheduled<Void>?
 
   private var isReading = true
   private var isDelivering = false
@@ -177,10 +177,7 @@ final class PeerChannelHandler: ChannelInboundHandler {
     guard network.established(new, on: channel, dial: dial, said: handshake.own.features) else { return fail(.stopped) }
     connection = new
     decoder.maxFrameBytes = PeerLimits.maxFrameBytes
-    let bound = NIOLoopBound(self, eventLoop: channel.eventLoop)
-    ticks = channel.eventLoop.scheduleRepeatedTask(
-      initialDelay: settings.pingInterval, delay: settings.pingInterval
-    ) { _ in bound.value.tick() }
+    scheduleTick(on: channel.eventLoop)
     network.delegate.connected(new)
   }
 
@@ -194,6 +191,18 @@ final class PeerChannelHandler: ChannelInboundHandler {
   }
 
   // MARK: - Signs of life
+
+  /// At a multiple of the interval, so that all connections share one wake-up, and at least half an interval from now.
+  private func scheduleTick(on loop: any EventLoop) {
+    let interval = UInt64(settings.pingInterval.nanoseconds)
+    let time = (loop.now.uptimeNanoseconds + interval * 3 / 2) / interval * interval
+    ticks = loop.assumeIsolated().scheduleTask(deadline: .uptimeNanoseconds(time)) { [self] in
+      // A timer that is due may still run after it was cancelled.
+      guard channel?.isActive == true else { return }
+      scheduleTick(on: loop)
+      tick()
+    }
+  }
 
   /// Silence is counted in checks, not in time. A process that was stopped runs one check when it continues, not all
   /// that it missed, so it does not mistake its own pause for its peer's.

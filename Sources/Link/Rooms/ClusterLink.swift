@@ -53,7 +53,7 @@ package final class ClusterLink: RoomLink {
   }
 
   private let routing: any RoomRouting
-  private let scheduler: any LinkScheduler
+  let scheduler: any LinkScheduler
   private let settings: LinkSettings
   private let metrics = LinkMetrics()
   private let routes = Mutex(RoomTable<Route>())

@@ -31,7 +31,7 @@ public struct StoreVerifier: Sendable {
   private var evidence: [NodeID: Evidence] = [:]
   public private(set) var table: HeartbeatTable?
   private var tableReadAt = MonotonicTime.distantPast
-  private var nextReadAt = MonotonicTime.distantPast
+  public private(set) var nextReadAt = MonotonicTime.distantPast
 
   public init(deadlines: Deadlines = Deadlines()) { self.deadlines = deadlines }
 
@@ -67,7 +67,7 @@ public struct StoreVerifier: Sendable {
     self.peers = peers
   }
 
-  /// Call it often, except while a read of the own store is under way.
+  /// Call it at `nextReadAt`, except while a read of the own store is under way.
   public mutating func tick(now: MonotonicTime) -> [Directive] {
     guard now >= nextReadAt else { return [] }
     let isJoining = peers.keys.contains { !wasVerified($0) && !isForeign($0) }

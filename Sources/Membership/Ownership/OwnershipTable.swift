@@ -20,6 +20,8 @@ public struct OwnershipTable: Sendable {
   }
 
   private var entries = Array(repeating: Entry(), count: Slot.count)
+  /// The same by owner.
+  private var owned: [NodeID: Set<Slot>] = [:]
 
   public init() {}
 
@@ -37,9 +39,7 @@ public struct OwnershipTable: Sendable {
   /// Whether every slot has a known owner.
   public var isComplete: Bool { entries.allSatisfy { $0.owner != nil } }
 
-  public func slots(of node: NodeID) -> [Slot] {
-    entries.indices.lazy.filter { entries[$0].owner == node }.map(Slot.init)
-  }
+  public func slots(of node: NodeID) -> Set<Slot> { owned[node] ?? [] }
 
   /// All slots that were ever claimed, in order.
   public var records: [SlotRecord] {
@@ -51,7 +51,7 @@ public struct OwnershipTable: Sendable {
   /// - Returns: whether it was new.
   public mutating func merge(_ record: SlotRecord, now: MonotonicTime) -> Bool {
     guard record.overrides(self[record.slot]) else { return false }
-    entries[record.slot.number] = Entry(epoch: record.epoch, owner: record.owner, learnedAt: now)
+    set(record, learnedAt: now)
     return true
   }
 
@@ -65,9 +65,19 @@ public struct OwnershipTable: Sendable {
       let present = self[row.slot]
       let isTruth = entries[row.slot.number].learnedAt < startedAt
       guard isTruth || row.overrides(present) else { continue }
-      entries[row.slot.number] = Entry(epoch: row.epoch, owner: row.owner, learnedAt: startedAt)
+      set(row, learnedAt: startedAt)
       if present != row { changed.append(row.slot) }
     }
     return changed
+  }
+
+  private mutating func set(_ record: SlotRecord, learnedAt: MonotonicTime) {
+    let previous = owner(of: record.slot)
+    entries[record.slot.number] = Entry(epoch: record.epoch, owner: record.owner, learnedAt: learnedAt)
+    guard previous != record.owner else { return }
+    if let owner = record.owner { owned[owner, default: []].insert(record.slot) }
+    guard let previous else { return }
+    owned[previous]?.remove(record.slot)
+    if owned[previous]?.isEmpty == true { owned[previous] = nil }
   }
 }

@@ -213,10 +213,10 @@ extension SlotGovernor {
   /// an unknown outcome. Nobody else may claim them while this node lives.
   mutating func strays(_ ownership: OwnershipTable, now: MonotonicTime) -> [SlotDirective] {
     guard claiming.isEmpty else { return [] }
-    let strays = held.indices.map { ownership[Slot($0)] }.filter { record in
-      record.owner == me && held[record.slot.number] == nil && wantedOwner(of: record.slot) != me
-        && !isLeftAlone(record.slot, now: now)
+    let strays = ownership.slots(of: me).filter {
+      held[$0.number] == nil && wantedOwner(of: $0) != me && !isLeftAlone($0, now: now)
     }
+    .sorted().map { ownership[$0] }
     for record in strays { contend(record.slot, now: now) }
     return strays.isEmpty ? [] : [.release(strays)]
   }

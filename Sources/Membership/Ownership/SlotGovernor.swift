@@ -16,7 +16,8 @@ public import RoomCore
 ///   doubles.
 ///
 /// The caller passes in each read of the store (`take`, after `Swim.mergeStore`) and the ends of claims and hand-offs.
-/// It calls `decide` after each of these, after changes of the view or the table, and about every 100 ms.
+/// It calls `decide` after each of these, after changes of the view or the table, and about every 100 ms
+/// while anything is changing or a heartbeat is late.
 public struct SlotGovernor: Sendable {
   struct Holding: Sendable {
     let epoch: Epoch
