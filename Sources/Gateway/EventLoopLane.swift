@@ -4,7 +4,7 @@ import Rooms
 
 /// An event loop as the executor of rooms: their jobs run on its thread, between its reads and writes.
 package final class EventLoopLane: RoomLane {
-  private let loop: any EventLoop
+  package let loop: any EventLoop
 
   package init(_ loop: any EventLoop) { self.loop = loop }
 

@@ -88,8 +88,9 @@ package struct Gateway: Sendable {
       throw CannotListen(description: "cannot listen on \(settings.host):\(settings.port): \(error)")
     }
     let looks = scheduleLooks()
-    let feeding = Task { await routes.records?.services.feed.run(clock: ContinuousClock()) }
-    let following = Task { await hub.followers?.run(clock: ContinuousClock()) }
+    let executor = LoopExecutor(group.next())
+    let feeding = Task { await executor.run { await routes.records?.services.feed.run(clock: $0) } }
+    let following = Task { await executor.run { await hub.followers?.run(clock: $0) } }
     defer {
       following.cancel()
       for look in looks { look.cancel() }

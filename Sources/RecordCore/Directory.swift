@@ -24,11 +24,13 @@ package struct Directory: Sendable {
   package let rollupLocks = TenantLocks()
   private let turns: TenantTurns
 
-  /// - Parameter makeSecret: returns 32 unpredictable bytes.
+  /// - Parameters:
+  ///   - makeSecret: returns 32 unpredictable bytes.
+  ///   - executor: for the tasks that wait for transactions and pass on their results.
   package init(
     store: any RecordStore, now: @escaping @Sendable () -> Timestamp, makeID: @escaping @Sendable () -> String,
     makeSecret: @escaping @Sendable () -> [UInt8] = Directory.drawSecret, sampleMenu: Menu? = nil,
-    news: NewsExchange = NewsExchange()
+    news: NewsExchange = NewsExchange(), executor: (any TaskExecutor)? = nil
   ) {
     self.store = store
     self.now = now
@@ -36,7 +38,7 @@ package struct Directory: Sendable {
     self.makeSecret = makeSecret
     self.sampleMenu = sampleMenu
     self.news = news
-    turns = TenantTurns(store: store, news: news, now: now)
+    turns = TenantTurns(store: store, news: news, executor: executor, now: now)
   }
 
   /// From the system's random number generator.

@@ -121,9 +121,10 @@ public struct BinaryReader: Sendable {
   }
 
   public mutating func text(maxBytes: Int = .max) throws(BinaryError) -> String {
-    guard let text = String(validating: try content(maxBytes: maxBytes), as: UTF8.self) else {
-      throw BinaryError("a text is not UTF-8")
-    }
+    // `String(validating:)` is generic at run time, and several times slower. Decoding changes all that is invalid.
+    let bytes = try content(maxBytes: maxBytes)
+    var text = String(decoding: bytes, as: UTF8.self)
+    guard text.withUTF8({ $0.elementsEqual(bytes) }) else { throw BinaryError("a text is not UTF-8") }
     return text
   }
 

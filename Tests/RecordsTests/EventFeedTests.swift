@@ -89,6 +89,58 @@ struct EventFeedTests {
     }
   }
 
+  @Test("news brings events without a read, unless one before them is missing", arguments: Engine.allCases)
+  func news(engine: Engine) async throws {
+    let harness = try await DirectoryHarness(engine)
+    let (directory, events) = (harness.directory, ["a", "b", "c", "d"].map { Self.event($0) })
+    // It reads nothing until it runs.
+    let feed = Self.feed(directory)
+    try await feed.following("t", after: nil) { stream in
+      try await directory.write("t") { for event in events[..<2] { try $0.publish(event) } }
+      #expect(try await stream.next() == Array(events[..<2]))
+      let other = Directory(store: directory.store, now: directory.now, makeID: directory.makeID)
+      try await other.write("t") { try $0.publish(events[2]) }
+      try await directory.write("t") { try $0.publish(events[3]) }
+      async let _ = feed.run(clock: ContinuousClock())
+      #expect(try await Self.read(2, from: stream) == Array(events[2...]))
+    }
+    await harness.store.close()
+  }
+
+  @Test("an erasure shows in a stream, so that followers forget what they have cached")
+  func erasure() async throws {
+    try await withFeed(.sqlite) { directory, feed in
+      try await feed.following("t", after: nil) { stream in
+        _ = try await directory.personalData.eraseCustomer("t", Self.asha)
+        while !stream.hasHiddenChange { try #require(try await stream.next() == []) }
+      }
+    }
+  }
+
+  @Test("a tail takes each event once, in whatever order news and reads come")
+  func overlapping() {
+    let all = EventBatch(previous: .start, events: ["a", "b", "c"].map { Self.event($0) }).logged
+    let tail = EventTail(of: "t", at: .start)
+    #expect(!tail.add([all[1]], after: all[0].mark))
+    #expect(tail.add([all[0]], after: .start))
+    #expect(!tail.add([all[1]], after: EventMark(position: 1, id: "of another history")))
+    #expect(tail.add(all, after: .start))
+    #expect(!tail.add([all[1]], after: all[0].mark))
+    let taken: [LoggedEvent] = if case .ready(let events) = tail.step(after: 0) { Array(events) } else { [] }
+    #expect(taken == all)
+  }
+
+  @Test("a batch that is cut off is refused, and one that is too large for news is left out")
+  func batches() throws {
+    var batch = EventBatch(previous: EventMark(position: 7, id: "evt_7"), events: [Self.event("a")])
+    batch.events[0].attachment = [1, 2]
+    let bytes = batch.encoded()
+    #expect(try EventBatch(bytes, of: "t") == batch)
+    for count in bytes.indices { #expect(throws: BinaryError.self) { try EventBatch(Array(bytes[..<count]), of: "t") } }
+    batch.events[0].attachment = Array(repeating: 0, count: 1 << 18)
+    #expect(batch.encoded().isEmpty)
+  }
+
   @Test("a stream gets more events than one read has, live and afterwards")
   func many() async throws {
     try await withFeed(.sqlite) { directory, feed in

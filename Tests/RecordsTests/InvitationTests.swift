@@ -25,7 +25,7 @@ struct InvitationTests {
     let harness = try await DirectoryHarness(engine)
     let directory = harness.directory
     let made = try await directory.invitations.invite("t", to: Self.room, .init(mostGuests: 1))
-    let (invitation, room) = try await directory.invitations.get(withCode: made.code)
+    let (invitation, room, _) = try await directory.invitations.get(withCode: made.code)
     #expect(invitation == made && room == Self.room)
     let entry = try await enter(directory, by: invitation, key: Self.asha)
     #expect(try await enter(directory, by: invitation, key: Self.asha) == entry)

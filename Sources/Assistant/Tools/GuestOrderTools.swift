@@ -114,7 +114,7 @@ extension ToolCall {
   }
 
   private func enter(by code: String, from present: Taken?) async throws -> Taken {
-    let (invitation, room) = try await directory.invitations.get(withCode: code)
+    let (invitation, room, _) = try await directory.invitations.get(withCode: code)
     guard invitation.tenant == tenant else {
       throw RecordRejection(.invitationNotFound, "there is no such invitation: ask for a new link")
     }

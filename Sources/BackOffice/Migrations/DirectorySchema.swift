@@ -340,5 +340,6 @@ package enum DirectorySchema {
         ALTER TABLE invoices ADD COLUMN buyer text;
         DELETE FROM sales_rollups;
         """),
+    EventSchema.bodies,
   ]
 }

@@ -22,6 +22,20 @@ enum EventSchema {
       .backfill(Backfill("events", by: "at", where: "number IS NULL", update: appendPositions)),
     ])
 
+  /// The data that an event shares with its deliveries.
+  static let bodies = RecordMigration(
+    number: 33,
+    sql: """
+      CREATE TABLE event_bodies (
+        id text PRIMARY KEY,
+        tenant text NOT NULL,
+        at int8 NOT NULL,
+        body text NOT NULL
+      );
+      CREATE INDEX event_bodies_by_age ON event_bodies (at);
+      CREATE INDEX event_bodies_by_tenant ON event_bodies (tenant, at);
+      """)
+
   private static let column = "ALTER TABLE events ADD COLUMN position int8"
   private static let index = "CREATE UNIQUE INDEX events_by_position ON events (tenant, position)"
   /// If events have been deleted, positions begin with 2, which says that there were earlier ones.

@@ -93,6 +93,10 @@ extension RecordTransaction {
     for id in traces.copies.events {
       try run("UPDATE events SET data = replace(data, $1, $2) WHERE id = $3", old, new, id)
     }
+    for id in traces.copies.bodies {
+      try run("UPDATE event_bodies SET body = replace(body, $1, $2) WHERE id = $3", old, new, id)
+    }
+    noteRewrite()
     for id in traces.sessions {
       try run("UPDATE assistant_sessions SET order_state = replace(order_state, $1, $2) WHERE id = $3", old, new, id)
     }

@@ -6,7 +6,7 @@ package struct PlacedRound: Sendable {
   package let order: CollaborativeOrderRecord
   package let state: CollaborativeOrder
   /// Empty until the sale that has added the round is saved.
-  package let placed: [PlacedOrder]
+  package var placed: [PlacedOrder]
   package let isTakenByStaff: Bool
   package let sharedBy: [ParticipantID]
 

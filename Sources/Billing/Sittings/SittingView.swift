@@ -4,7 +4,7 @@ package import RoomCore
 /// A sitting with its rounds and its bill, at one moment.
 package struct SittingView: Sendable {
   package let sitting: Sitting
-  package let rounds: [PlacedRound]
+  package var rounds: [PlacedRound]
   /// Nil if the restaurant takes no payments, or nothing has cost anything yet.
   package let bill: OrderBill?
 

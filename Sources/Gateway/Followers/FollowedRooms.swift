@@ -1,5 +1,6 @@
 import DequeModule
 import Orders
+import RecordCore
 import RoomCore
 import Rooms
 
@@ -15,6 +16,10 @@ struct FollowedRooms<Follower> {
     let room: RoomID
     /// Nil: the room must be asked first.
     let records: RoomRecords?
+    /// The result of the last reading, if nothing but `events` has happened since it began.
+    var previous: GuestProgress?
+    var events: [RecordEvent] = []
+    var followers: [Follower] = []
   }
 
   private struct Room {
@@ -22,6 +27,9 @@ struct FollowedRooms<Follower> {
     /// Nil until the room was asked, and while it has neither an order nor a sitting.
     var tenant: TenantID?
     var fixed: RoomRecords?
+    var progress: GuestProgress?
+    /// Since the last reading began; nil if the store must be read anyway.
+    var events: [RecordEvent]?
     /// Its own, and those of the tables that its table was merged with.
     var audiences: Set<Audience> = []
   }
@@ -33,6 +41,8 @@ struct FollowedRooms<Follower> {
     var all: [RoomID] { Array(Set(rooms.values.joined())) }
   }
 
+  private static var maxPendingEvents: Int { 64 }
+
   private let mostAtOnce: Int
   private var rooms: [RoomID: Room] = [:]
   /// Each has a task that follows its events, or is in `newTenants`.
@@ -43,7 +53,7 @@ struct FollowedRooms<Follower> {
   private var queue: Deque<RoomID> = []
   private var beingRead: Set<RoomID> = []
   /// Those of them that do not count any more.
-  private var slow: Set<RoomID> = []
+  private var yielded: Set<RoomID> = []
 
   /// - Parameter mostAtOnce: how many rooms are read at a time.
   init(mostAtOnce: Int) { self.mostAtOnce = mostAtOnce }
@@ -92,9 +102,9 @@ struct FollowedRooms<Follower> {
     for room in rooms(of: tenant) { rooms[room]?.fixed = nil }
   }
 
-  mutating func changed(_ audience: Audience, of tenant: TenantID) {
+  mutating func changed(_ audience: Audience, of tenant: TenantID, by event: RecordEvent? = nil) {
     let changed = audience == .wholeTenant ? rooms(of: tenant) : Array(tenants[tenant]?.rooms[audience] ?? [])
-    for room in changed { outdate(room) }
+    for room in changed { outdate(room, by: event) }
   }
 
   /// Forgets a tenant without followers.
@@ -108,18 +118,27 @@ struct FollowedRooms<Follower> {
 
   // MARK: Reading
 
-  mutating func outdate(_ room: RoomID) {
+  mutating func outdate(_ room: RoomID, by event: RecordEvent? = nil) {
+    if let event, rooms[room]?.events?.count ?? 0 < Self.maxPendingEvents {
+      rooms[room]?.events?.append(event)
+    } else {
+      rooms[room]?.events = nil
+    }
     guard rooms[room] != nil, outdated.insert(room).inserted, !beingRead.contains(room) else { return }
     queue.append(room)
   }
 
   /// Each must be followed by `endReading`.
   mutating func takeReading() -> Reading? {
-    while beingRead.count - slow.count < mostAtOnce, let next = queue.popFirst() {
+    while beingRead.count - yielded.count < mostAtOnce, let next = queue.popFirst() {
       outdated.remove(next)
       guard let room = rooms[next], room.tenant.map(isOpen) != false else { continue }
       beingRead.insert(next)
-      return Reading(room: next, records: room.fixed)
+      rooms[next]?.progress = nil
+      rooms[next]?.events = []
+      return Reading(
+        room: next, records: room.fixed, previous: room.events == nil ? nil : room.progress, events: room.events ?? [],
+        followers: Array(room.followers.values))
     }
     return nil
   }
@@ -141,6 +160,13 @@ struct FollowedRooms<Follower> {
     return isOpen(records.tenant)
   }
 
+  /// Keeps the result of a reading for the next one, unless the room itself can still change.
+  mutating func keep(_ progress: GuestProgress, of room: RoomID) {
+    if rooms[room]?.fixed != nil { rooms[room]?.progress = progress }
+  }
+
+  func hasProgress(_ room: RoomID) -> Bool { rooms[room]?.progress != nil }
+
   /// With a new audience the room is read again, because it may have missed an event.
   mutating func subscribe(_ room: RoomID, to audiences: Set<Audience>) {
     guard let known = rooms[room], let tenant = known.tenant, !audiences.isSubset(of: known.audiences) else { return }
@@ -149,13 +175,13 @@ struct FollowedRooms<Follower> {
     outdate(room)
   }
 
-  /// Lets another room be read meanwhile. This one may be waiting for an owner.
-  mutating func noteSlow(_ room: RoomID) {
-    if beingRead.contains(room) { slow.insert(room) }
+  /// Lets another room be read meanwhile. This one may be waiting for an owner, or pausing.
+  mutating func yieldPlace(_ room: RoomID) {
+    if beingRead.contains(room) { yielded.insert(room) }
   }
 
   mutating func endReading(_ room: RoomID) {
-    slow.remove(room)
+    yielded.remove(room)
     beingRead.remove(room)
     if outdated.contains(room) { queue.append(room) }
   }

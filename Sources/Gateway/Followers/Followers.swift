@@ -35,7 +35,13 @@ final class Followers: Sendable {
 
   /// How long a reading keeps others waiting.
   private static let patience = Duration.milliseconds(250)
+  /// The least time between two messages about a final order. Each has all of it, so changes in a burst share one.
+  private static let updateInterval = Duration.milliseconds(100)
   private static let retryPause = Duration.seconds(1)
+  /// A stream outlives its last follower by up to this many pauses, so that the next party finds it open.
+  private static let pausesBetweenReleases = 30
+  /// The messages of a larger party are written on the thread pool, so that the event loop is not held up.
+  private static let maxFollowersOnLoop = 8
 
   init(_ services: RecordServices, logger: Logger) {
     orders = services.orders
@@ -68,7 +74,8 @@ final class Followers: Sendable {
           group.addTask { await self.follow(tenant, clock: clock) }
         }
         while let reading = state.withLock({ $0.takeReading() }) {
-          group.addTask { await self.attempt(reading, clock: clock) }
+          let executor = reading.followers.count > Self.maxFollowersOnLoop ? globalConcurrentExecutor : nil
+          group.addTask(executorPreference: executor) { await self.attempt(reading, clock: clock) }
         }
       }
       group.cancelAll()
@@ -105,9 +112,16 @@ final class Followers: Sendable {
   private func listen(to tenant: TenantID) async throws -> Bool {
     try await feed.following(tenant, after: nil) { stream in
       change { $0.streamOpened(tenant) }
+      var pauses = 0
       while let events = try await stream.next() {
-        let audiences = Set(events.compactMap { Audience($0) })
-        if !audiences.isEmpty { change { for audience in audiences { $0.changed(audience, of: tenant) } } }
+        if stream.hasHiddenChange { change { $0.changed(.wholeTenant, of: tenant) } }
+        let changes = events.compactMap { event in Audience(event).map { ($0, event) } }
+        if !changes.isEmpty {
+          change { for (audience, event) in changes { $0.changed(audience, of: tenant, by: event) } }
+        }
+        if events.isEmpty { pauses += 1 }
+        guard pauses == Self.pausesBetweenReleases else { continue }
+        pauses = 0
         if state.withLock({ $0.release(tenant) }) { return true }
       }
       return false
@@ -116,13 +130,17 @@ final class Followers: Sendable {
 
   private func attempt(_ reading: State.Reading, clock: some Clock<Duration>) async {
     let room = reading.room
-    let timer = Task {
-      try await clock.sleep(for: Self.patience)
-      change { $0.noteSlow(room) }
-    }
     do {
-      defer { timer.cancel() }
-      try await read(reading)
+      if let records = reading.records, let progress = updatedProgress(reading) {
+        publish(progress, of: records.tenant, to: reading.followers, in: room)
+      } else {
+        async let _ = yieldPlaceIfSlow(room, on: clock)
+        try await read(reading)
+      }
+      if state.withLock({ $0.hasProgress(room) }) {
+        change { $0.yieldPlace(room) }
+        try await clock.sleep(for: Self.updateInterval)
+      }
       change { $0.endReading(room) }
     } catch {
       guard !Task.isCancelled else { return }
@@ -136,6 +154,21 @@ final class Followers: Sendable {
     }
   }
 
+  private func yieldPlaceIfSlow(_ room: RoomID, on clock: some Clock<Duration>) async throws {
+    try await clock.sleep(for: Self.patience)
+    change { $0.yieldPlace(room) }
+  }
+
+  /// - Returns: nil if the store must be read.
+  private func updatedProgress(_ reading: State.Reading) -> GuestProgress? {
+    do {
+      return try reading.previous?.applying(reading.events)
+    } catch {
+      logger.debug("an event's attachment cannot be decoded", metadata: ["reason": "\(error)"])
+      return nil
+    }
+  }
+
   private func read(_ reading: State.Reading) async throws {
     let room = reading.room
     let found = if let known = reading.records { known } else { try await orders.records(of: room) }
@@ -145,13 +178,18 @@ final class Followers: Sendable {
     guard !followers.isEmpty else { return }
     let progress = try await orders.progress(in: room, records)
     reads.increment()
+    publish(progress, of: records.tenant, to: followers, in: room)
+  }
+
+  private func publish(_ progress: GuestProgress, of tenant: TenantID, to followers: [Follower], in room: RoomID) {
     let texts = followers.map { follower -> [UInt8]? in
-      guard follower.tenant == nil || follower.tenant == records.tenant else { return nil }
+      guard follower.tenant == nil || follower.tenant == tenant else { return nil }
       return JSONWriter.object { $0.progress(progress, for: follower.reader, qr: QRCode.svg) }
     }
     state.withLock { state in
+      state.keep(progress, of: room)
       state.subscribe(room, to: progress.audiences)
-      guard state.isOpen(records.tenant) else { return }
+      guard state.isOpen(tenant) else { return }
       for (follower, text) in zip(followers, texts) { Self.tell(follower, text, in: room) }
     }
   }

@@ -6,6 +6,9 @@ struct ProgressFeed {
   struct Content: Hashable {
     /// Nil: the client must ask the routes.
     let text: [UInt8]?
+
+    /// An array would be hashed byte by byte.
+    func hash(into hasher: inout Hasher) { text?.withUnsafeBytes { hasher.combine(bytes: $0) } }
   }
 
   /// A hash of what was sent last, which saves some kilobytes for each session.

@@ -107,7 +107,7 @@ final class FirstRequest: ChannelDuplexHandler, RemovableChannelHandler, Watched
       isDeciding = true
       let loop = context.eventLoop
       let this = NIOLoopBound(self, eventLoop: loop)
-      loop.makeFutureWithTask { await token.decide() }.whenSuccess { decision in
+      loop.makeFutureOnLoop { await token.decide() }.whenSuccess { decision in
         this.value.conclude(decision, on: head, rest: rest)
       }
     }

@@ -39,14 +39,18 @@ struct HTTPService: HTTPChannelHandler {
       if request.headers[.expect]?.lowercased() == "100-continue" {
         try await writer.writeInformationalHead(HTTPResponse(status: .continue))
       }
-      let response = try await respond(request, channel)
-      try await writer.write(response: response.head, body: response.body)
+      // A closure cannot consume what it captures.
+      var pendingWriter: ResponseWriter? = consume writer
+      try await withTaskExecutorPreference(request.isLight ? nil : globalConcurrentExecutor) {
+        let response = try await respond(request, channel)
+        try await pendingWriter.take()?.write(response: response.head, body: response.body)
+      }
     }
   }
 
   /// Answers a request in a new task.
   func answer(_ request: Request, on channel: any Channel) {
-    Task {
+    Task(executorPreference: request.isLight ? LoopExecutor(channel.eventLoop) : nil) {
       do {
         let response = try await respond(request, channel)
         try await response.body.write(ResponseParts(response, to: channel))
@@ -59,7 +63,9 @@ struct HTTPService: HTTPChannelHandler {
 
   /// Serves a channel in a new task until it closes.
   func start(on channel: AsyncChannel) {
-    Task { await handleHTTP(asyncChannel: channel, logger: logger) }
+    Task(executorPreference: LoopExecutor(channel.channel.eventLoop)) {
+      await handleHTTP(asyncChannel: channel, logger: logger)
+    }
   }
 
   // MARK: - What the protocol asks for beside its responder

@@ -222,7 +222,7 @@ final class UpgradeGate: ChannelDuplexHandler, RemovableChannelHandler, Watched 
     case .check(let token):
       let context = NIOLoopBound(context, eventLoop: context.eventLoop)
       let gate = NIOLoopBound(self, eventLoop: context.value.eventLoop)
-      context.value.eventLoop.makeFutureWithTask { await token.decide() }
+      context.value.eventLoop.makeFutureOnLoop { await token.decide() }
         .whenSuccess { decision in gate.value.conclude(decision, context: context.value) }
     }
   }

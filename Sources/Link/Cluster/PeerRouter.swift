@@ -45,7 +45,9 @@ package final class PeerRouter: PeerDelegate {
     case .heartbeatRequest(let time): agent.received(heartbeatRequestAt: time, on: connection)
     case .heartbeatResponse(let response): agent.received(response, from: connection.peer.node)
     case .settings(let settings): agent.received(settings, on: connection)
-    case .news(let told): news.receive(told)
+    case .news(var told):
+      if !told.events.isEmpty, !agent.trusts(connection) { told.events = [] }
+      news.receive(told)
     case .output, .full, .reply, .reading, .notOwner: receivedAnswer(frame, on: connection)
     case .hello, .authenticate, .refused, .ping, .pong, .goodbye: break
     }

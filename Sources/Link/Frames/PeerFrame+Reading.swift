@@ -36,6 +36,9 @@ extension PeerFrame {
     case .news:
       var news = try TenantNews(tenant: TenantID(reader.name()), topics: TenantNews.Topics(rawValue: reader.byte()))
       for _ in 0..<(try reader.int(in: 0...TenantNews.mostRooms)) { news.rooms.append(try reader.room()) }
+      if reader.isAtEnd { return .news(news) }
+      for _ in 0..<(try reader.int(in: 0...TenantNews.maxLanes)) { news.lanes.append(try reader.name()) }
+      news.events = Array(try reader.content(maxBytes: TenantNews.maxEventBytes))
       return .news(news)
     case .heartbeatRequest: return .heartbeatRequest(at: MonotonicTime(nanoseconds: try reader.signed()))
     case .heartbeatResponse: return .heartbeatResponse(try HeartbeatResponse(from: &reader))

@@ -124,6 +124,11 @@ extension PeerFrame {
       bounds.check(news.rooms.count, atMost: TenantNews.mostRooms, "news of rooms")
       writer.write(UInt64(news.rooms.count))
       for room in news.rooms { writer.write(room.name) }
+      bounds.check(news.lanes.count, atMost: TenantNews.maxLanes, "news of lanes")
+      writer.write(count: news.lanes.count)
+      for lane in news.lanes { writer.write(name: lane, &bounds) }
+      bounds.check(news.events.count, atMost: TenantNews.maxEventBytes, "news of events")
+      writer.write(bytes: news.events)
     case .heartbeatRequest(let time):
       writer.write(type: .heartbeatRequest)
       writer.write(signed: time.nanoseconds)

@@ -18,13 +18,18 @@ package final class NewsExchange: Sendable {
   package init(owns: @escaping @Sendable (Slot) -> Bool = { _ in true }) { ownsAlone = owns }
 
   /// From now on the cluster decides what this process owns, and gets its news.
-  package func join(_ table: RoutingTable, _ network: PeerNetwork) {
-    state.withLock { $0.peers = NewsPeers(table: table, network: network) }
+  package func join(_ agent: ClusterAgent, _ network: PeerNetwork) {
+    state.withLock { $0.peers = NewsPeers(agent: agent, network: network) }
   }
 
   package func owns(_ slot: Slot) -> Bool { state.withLock { $0.peers }?.table.isOwn(slot) ?? ownsAlone(slot) }
   package func owns(_ tenant: TenantID) -> Bool { owns(Slot(ofTenant: tenant)) }
   package func owns(_ room: RoomID) -> Bool { owns(Slot(of: room)) }
+
+  /// It skips no poll while news is likely to be missing: the cluster has just changed, or a peer is of an earlier release.
+  package func makePollThrottle() -> PollThrottle {
+    PollThrottle { [weak self] in self?.state.withLock { $0.peers }?.isUnreliable ?? false }
+  }
 
   /// - Parameter handler: is called on any thread, and must not block.
   package func listen(to topics: TenantNews.Topics, _ handler: @escaping @Sendable (TenantNews) -> Void) {
@@ -35,9 +40,10 @@ package final class NewsExchange: Sendable {
   package func tell(_ news: TenantNews) {
     let peers = state.withLock { $0.peers }
     var own = news
-    if news.topics.contains(.events) { peers?.sendToClients(TenantNews(tenant: news.tenant, topics: .events)) }
+    if news.topics.contains(.events) { peers?.sendToClients(news.events, of: news.tenant) }
     var work = news
     work.topics.remove(.events)
+    work.events = []
     if !work.topics.isEmpty, !owns(news.tenant) {
       // An order must not wait for a slot to get its next owner.
       own.topics.formIntersection(peers?.sendToOwner(work) == true ? .events : [.events, .reports])
@@ -54,19 +60,31 @@ package final class NewsExchange: Sendable {
 
   /// What a process tells its peers, because released ones ignore news.
   package static func features(takesClients: Bool) -> [String] {
-    [NewsPeers.worksOnNews] + (takesClients ? [NewsPeers.wantsEvents] : [])
+    [NewsPeers.worksOnNews, NewsPeers.hasDetails] + (takesClients ? [NewsPeers.wantsEvents] : [])
   }
 }
 
 private struct NewsPeers {
   static let worksOnNews = "news"
   static let wantsEvents = "events"
+  static let hasDetails = "news-details"
+  private static let settlingTime = Duration.seconds(5)
 
-  let table: RoutingTable
+  let agent: ClusterAgent
   let network: PeerNetwork
 
-  func sendToClients(_ news: TenantNews) {
+  var table: RoutingTable { agent.table }
+
+  var isUnreliable: Bool {
+    table.unchangedFor < Self.settlingTime
+      || network.connections.contains { !$0.peer.features.contains(Self.hasDetails) }
+  }
+
+  func sendToClients(_ events: [UInt8], of tenant: TenantID) {
+    var news = TenantNews(tenant: tenant, topics: .events)
     for line in network.connections where line.direction != .incoming && line.peer.features.contains(Self.wantsEvents) {
+      // A process on a copy of the store must not show them.
+      news.events = line.peer.features.contains(Self.hasDetails) && agent.trusts(line) ? events : []
       if !line.isOverloaded { line.send(.news(news)) }
     }
   }

@@ -1,4 +1,5 @@
 package import Billing
+import Link
 import Ordering
 import RecordCore
 import RecordTypes
@@ -65,6 +66,11 @@ extension RecordTransaction {
   /// - Parameter old: the stored one; nil if it is new.
   func write(_ bill: OrderBill, insteadOf old: OrderBill?) throws {
     try insert(bill, onConflict: .update)
+    // The worker's own polls find what is due later.
+    let times = [bill.dueAt] + bill.payments.map(\.askAt) + bill.refunds.map(\.sendAt)
+    if let first = times.compactMap(\.self).min(), first <= bill.updatedAt.advanced(by: PaymentWorker.lookAhead * 2) {
+      tell(.payments)
+    }
     let isCompacted = old.map(bill.isCompaction) ?? false
     if isCompacted { try run("DELETE FROM ledger WHERE bill = $1", bill.id) }
     for (number, entry) in bill.entries.enumerated().dropFirst(isCompacted ? 0 : old?.entries.count ?? 0) {

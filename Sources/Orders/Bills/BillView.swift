@@ -7,7 +7,7 @@ import Tenants
 
 /// A bill, and the order that it is for.
 package struct BillView: Sendable {
-  package let bill: OrderBill
+  package internal(set) var bill: OrderBill
   /// With the participants' names. For a sitting it is the first round.
   package let order: CollaborativeOrderRecord
   package let ways: [PaymentWay]

@@ -43,7 +43,11 @@ extension KnownParticipant: StoredRecord {
 
 extension RecordTransaction {
   func participants(of order: CollaborativeOrderRecord) throws -> [KnownParticipant] {
-    try select(KnownParticipant.self, "WHERE collaborative_order = $1", order.id)
+    try participants(ofCart: order.id)
+  }
+
+  func participants(ofCart id: String) throws -> [KnownParticipant] {
+    try select(KnownParticipant.self, "WHERE collaborative_order = $1", id)
   }
 
   func participant(_ phone: PhoneNumber, of order: CollaborativeOrderRecord) throws -> KnownParticipant? {

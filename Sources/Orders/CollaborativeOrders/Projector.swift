@@ -32,6 +32,7 @@ package final class Projector: Sendable {
   private let logger: Logger
   private let waiting = Mutex<[TenantID: Queue]>([:])
   private let work: TenantWork
+  private let throttle: PollThrottle
   /// Rooms that have begun, whose news is not told yet.
   private let begun = Mutex<[TenantID: [RoomID]]>([:])
   private let (beginnings, markBegun) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
@@ -49,12 +50,14 @@ package final class Projector: Sendable {
   package init(directory: Directory, logger: Logger) {
     self.directory = directory
     self.logger = logger
+    throttle = directory.news.makePollThrottle()
     // Kitchens wait for this, and the store shares its connections among tenants by itself.
     work = TenantWork("reports", mostAtOnce: .max, pause: .zero, logger: logger)
   }
 
   /// A room has written a report. Called on the room's executor.
   package func reported(_ room: RoomID, of tenant: TenantID?, isBeginning: Bool) {
+    throttle.force()
     guard let tenant else { return }
     guard isBeginning else { return tell(of: [room], tenant) }
     begun.withLock { begun in
@@ -84,7 +87,9 @@ package final class Projector: Sendable {
     await withDiscardingTaskGroup { group in
       group.addTask {
         var last = Look()
-        await clock.repeatEvery(Self.lookInterval) { last = await self.look(after: last) }
+        await clock.repeatEvery(Self.lookInterval) {
+          if self.throttle.shouldPoll() { last = await self.look(after: last) }
+        }
       }
       group.addTask { await self.tellBeginnings(clock: clock) }
       await work.run(clock: clock) { await self.processBatch(of: $0) }
@@ -160,10 +165,12 @@ package final class Projector: Sendable {
           if let tenant = look.tenants[report.number] { tell(of: [report.room], tenant) }
         }
       }
+      if !rooms.isEmpty { throttle.force() }
       oldest.record(Double(now.millis - first.millis) / 1000)
       return look
     } catch {
       logger.warning("reports of rooms cannot be read", metadata: ["reason": "\(error)"])
+      throttle.force()
       return Look()
     }
   }

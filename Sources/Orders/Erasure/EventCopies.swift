@@ -9,6 +9,8 @@ package struct EventCopies: Sendable {
   package var deliveries: [(endpoint: String, event: String)] = []
   /// For streams.
   package var events: [String] = []
+  /// What events share with their deliveries.
+  package var bodies: [String] = []
 
   package init() {}
 }
@@ -21,30 +23,40 @@ extension RecordTransaction {
     copies.deliveries = try run(
       """
       SELECT d.endpoint, d.event FROM webhook_deliveries d JOIN webhook_endpoints e ON e.id = d.endpoint
-      WHERE e.tenant = $1 AND d.at >= $2 AND d.at <= $3 AND (d.data LIKE $4 OR d.attempts LIKE $4)
+      WHERE e.tenant = $1 AND d.at >= $2 AND d.at <= $3
+        AND (d.data LIKE $4 OR d.attempts LIKE $4 OR (SELECT body FROM event_bodies WHERE id = d.event) LIKE $4)
       """, tenant, from, to, pattern
     ).map { try ($0["endpoint"], $0["event"]) }
     copies.events = try values(
       String.self, "SELECT id FROM events WHERE \(SQL.unindexedTenant) = $1 AND at >= $2 AND at <= $3 AND data LIKE $4",
       tenant, from, to, pattern)
+    copies.bodies = try values(
+      String.self, "SELECT id FROM event_bodies WHERE tenant = $1 AND at >= $2 AND at <= $3 AND body LIKE $4", tenant,
+      from, to, pattern)
     return copies
   }
 
   /// Also removes what receivers have answered, which may repeat the event.
   package func redact(_ copies: EventCopies, with redaction: Redaction) throws {
+    noteRewrite()
     for (endpoint, event) in copies.deliveries {
       let rows = try run(
         "SELECT data, attempts FROM webhook_deliveries WHERE endpoint = $1 AND event = $2", endpoint, event)
       guard let row = rows.first else { continue }
+      let data: String = try row["data"]
       var attempts: [DeliveryAttempt] = try row["attempts"]
       for index in attempts.indices { attempts[index].response = nil }
       try run(
         "UPDATE webhook_deliveries SET data = $3, attempts = $4 WHERE endpoint = $1 AND event = $2", endpoint, event,
-        redaction.event(row["data"]), attempts)
+        data.isEmpty ? data : redaction.event(data), attempts)
     }
     for id in copies.events {
       guard let data = try first(String.self, "SELECT data FROM events WHERE id = $1", id) else { continue }
       try run("UPDATE events SET data = $2 WHERE id = $1", id, redaction.event(data))
+    }
+    for id in copies.bodies {
+      guard let body = try first(String.self, "SELECT body FROM event_bodies WHERE id = $1", id) else { continue }
+      try run("UPDATE event_bodies SET body = $2 WHERE id = $1", id, redaction.event(body))
     }
   }
 }

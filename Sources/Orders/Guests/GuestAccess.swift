@@ -57,8 +57,8 @@ package struct GuestAccess: Sendable {
     _ code: String, key: String, name: String?
   ) async throws -> (entry: Entry, invitation: Invitation) {
     if let name { try TextRule.name.require(name, "name") }
-    let (invitation, last) = try await directory.invitations.get(withCode: code)
-    try await requireGuests(at: invitation.tenant)
+    let (invitation, last, ownRule) = try await directory.invitations.get(withCode: code)
+    try requireGuests(under: ownRule ?? rule)
     var room = last
     if case .table = invitation.place { room = try await seat(invitation, last, .scanning(key: key)) }
     guard let room else { throw RecordRejection(.invitationNotFound, "this invitation leads to no order") }
@@ -70,7 +70,11 @@ package struct GuestAccess: Sendable {
   }
 
   func requireGuests(at tenant: TenantID) async throws {
-    guard try await rule(of: tenant) != .nobody else {
+    try requireGuests(under: await rule(of: tenant))
+  }
+
+  private func requireGuests(under rule: GuestRule) throws {
+    guard rule != .nobody else {
       throw RecordRejection(.noGuests, "this restaurant only admits people with an account")
     }
   }

@@ -19,10 +19,10 @@ package struct RoomRecords: Equatable, Sendable {
 
 /// What the routes for a room's orders, bill and sitting would answer at one moment, for all who may ask.
 package struct GuestProgress: Sendable {
-  fileprivate var outcome: OrderOutcome?
-  fileprivate var ownBill: BillView?
-  fileprivate var sitting: GuestSitting?
-  fileprivate var billOfSitting: BillView?
+  var outcome: OrderOutcome?
+  var ownBill: BillView?
+  var sitting: GuestSitting?
+  var billOfSitting: BillView?
 
   /// Whose events change its sitting. There are several after tables were merged.
   package var audiences: Set<Audience> {

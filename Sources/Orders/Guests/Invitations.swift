@@ -144,14 +144,17 @@ extension InvitationService {
   /// The invitation with this code and its room; nil for a table without an order yet.
   ///
   /// - Throws: `invitation_not_found`, `invitation_ended`.
-  package func get(withCode code: String) async throws -> (invitation: Invitation, room: RoomID?) {
+  package func get(withCode code: String) async throws -> (invitation: Invitation, room: RoomID?, guestRule: GuestRule?)
+  {
     let now = directory.now()
     return try await directory.store.readWithOneStatement { records in
+      let ruleQuery = "SELECT guests FROM tenants WHERE id = (SELECT tenant FROM invitations WHERE code = $1)"
+      try records.expect { try $0.run(ruleQuery, code) }
       guard let found = try records.invitations("code = $1", code).first else {
         throw RecordRejection(.invitationNotFound, "there is no such invitation: ask for a new link")
       }
       try found.invitation.requireGood(at: now)
-      return (found.invitation, found.room)
+      return (found.invitation, found.room, try records.first(GuestRule.self, ruleQuery, code))
     }
   }
 

@@ -9,7 +9,12 @@ import Tenants
 extension TenantTurn {
   /// For a change that may issue an invoice.
   func expectInvoice(of subject: String) throws {
-    try expect { _ = try ($0.invoices(tenant, of: subject), $0.settings(of: tenant), $0.name(ofTenant: tenant)) }
+    try expect {
+      _ = try (
+        $0.invoices(tenant, of: subject), $0.settings(of: tenant), $0.name(ofTenant: tenant),
+        $0.invoiceCounters(of: tenant)
+      )
+    }
   }
 
   /// Stores the difference between what was sold and what was invoiced.
@@ -34,19 +39,26 @@ extension TenantTurn {
     _ kind: Invoice.Kind, _ settings: TenantSettings, at now: Timestamp
   ) throws -> (Invoice.Number, Timestamp) {
     let series = Invoice.Number.series(of: kind, in: BusinessCalendar(settings).financialYear(at: now))
-    let rows = try run(
+    let last = try invoiceCounters(of: tenant).first { $0.series == series }
+    let (serial, issuedAt) = ((last?.serial ?? 0) + 1, max(now, last?.issuedAt ?? now))
+    try run(
       """
-      INSERT INTO invoice_numbers (tenant, series, last, last_at) VALUES ($1, $2, 1, $3)
-      ON CONFLICT (tenant, series) DO UPDATE SET last = invoice_numbers.last + 1,
-        last_at = CASE WHEN invoice_numbers.last_at > excluded.last_at THEN invoice_numbers.last_at ELSE excluded.last_at END
-      RETURNING last, last_at
-      """, tenant, series, now)
-    guard let row = rows.first else { throw StoreError.corrupt("the series \(series) of invoices has no counter") }
-    return try (Invoice.Number(series: series, serial: row["last"], prefix: settings.invoices.prefix), row["last_at"])
+      INSERT INTO invoice_numbers (tenant, series, last, last_at) VALUES ($1, $2, $3, $4)
+      ON CONFLICT (tenant, series) DO UPDATE SET last = excluded.last, last_at = excluded.last_at
+      """, tenant, series, serial, issuedAt)
+    return (Invoice.Number(series: series, serial: serial, prefix: settings.invoices.prefix), issuedAt)
   }
 }
 
 extension RecordTransaction {
+  /// Two for each year.
+  fileprivate func invoiceCounters(of tenant: TenantID) throws -> [(series: String, serial: Int64, issuedAt: Timestamp)]
+  {
+    try run("SELECT series, last, last_at FROM invoice_numbers WHERE tenant = $1", tenant).map {
+      try ($0["series"], $0["last"], $0["last_at"])
+    }
+  }
+
   func seller(_ tenant: TenantID, _ settings: TenantSettings) throws -> Invoice.Seller {
     Invoice.Seller(
       name: try name(ofTenant: tenant), address: settings.address, phone: settings.phone, taxNumber: settings.taxNumber,

@@ -41,10 +41,16 @@ package struct Notices: Sendable {
     // Each turn takes a connection to the store, which orders need more.
     let work = TenantWork("notices", mostAtOnce: 2, logger: logger)
     directory.news.listen(to: .notices) { [weak work] in work?.wake($0.tenant) }
+    let throttle = directory.news.makePollThrottle()
     await work.run(clock: clock, every: .seconds(1)) {
-      try await directory.ownTenants(NoticeQueries.tenants)
+      throttle.shouldPoll() ? try await directory.ownTenants(NoticeQueries.tenants) : []
     } work: {
-      try await passOn($0)
+      do {
+        return try await passOn($0)
+      } catch {
+        throttle.force()
+        throw error
+      }
     }
   }
 
@@ -55,29 +61,28 @@ package struct Notices: Sendable {
   @discardableResult
   func passOn(_ tenant: TenantID) async throws -> Bool {
     guard gate.enter([tenant]) == [tenant] else { return true }
-    var hasPushes = false
+    var (count, hosts) = (0, Set<String>())
     defer {
       gate.leave([tenant])
-      if hasPushes { tellOfPushes(tenant) }
+      if !hosts.isEmpty { tellOfPushes(tenant, to: hosts) }
     }
-    let (notices, pushes) = try await directory.writeNow(tenant) { records, now in
+    (count, hosts) = try await directory.writeNow(tenant) { records, now in
       try passOn(tenant, in: records, at: now)
     }
-    hasPushes = pushes > 0
-    return notices == Directory.batchSize
+    return count == Directory.batchSize
   }
 
   private func passOn(
     _ tenant: TenantID, in records: any RecordTransaction, at now: Timestamp
-  ) throws -> (notices: Int, pushes: Int) {
+  ) throws -> (notices: Int, pushHosts: Set<String>) {
     try records.expect { _ = try ($0.name(ofTenant: tenant), $0.webhooks(of: tenant)) }
     let all = try records.select(Notice.self, NoticeQueries.oldest, tenant)
-    guard !all.isEmpty else { return (0, 0) }
+    guard !all.isEmpty else { return (0, []) }
     let notices = all.filter { now < $0.end }
-    let browsers = try records.subscriptions(of: Set(notices.flatMap(\.readers)))
     let (restaurant, isEventWanted) = try (
       records.name(ofTenant: tenant), records.isEventWanted(tenant, .guestNotified)
     )
+    let browsers = try records.subscriptions(of: Set(notices.flatMap(\.readers)))
     var pushes: [(notice: Notice, to: PushSubscription)] = []
     var events: [RecordEvent] = []
     for var notice in notices {
@@ -93,7 +98,7 @@ package struct Notices: Sendable {
     try records.run(NoticeQueries.delete, tenant)
     if !pushes.isEmpty { try records.add(pushes, from: restaurant, at: now) }
     for event in events { try records.deliver(event) }
-    return (all.count, pushes.count)
+    return (all.count, Set(pushes.map(\.to.host)))
   }
 
   private func event(

@@ -25,6 +25,7 @@ extension RecordTransaction {
 
   /// Tells everybody who gets something from a placed order.
   func notify(_ kind: NoticeKind, of placed: PlacedOrder, at now: Timestamp) throws {
+    try expect { _ = try placed.collaborativeOrder.map($0.participants(ofCart:)) }
     if let id = placed.collaborativeOrder, let order = try collaborativeOrder(placed.tenant, id), !order.isOfCounter {
       return try notify(kind, of: order, to: order.eaters(of: placed), at: now)
     }

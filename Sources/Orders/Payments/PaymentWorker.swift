@@ -43,6 +43,9 @@ package struct PaymentWorker: Sendable {
     case openPayments = "open payments"
   }
 
+  /// While work is due within this time, no poll is skipped.
+  static let lookAhead = interval * PollThrottle.idleTicks
+
   /// Runs until the task is cancelled.
   package func run(clock: some Clock<Duration>) async {
     let queues = Dictionary(
@@ -62,10 +65,16 @@ package struct PaymentWorker: Sendable {
           }
         }
       }
+      let throttle = directory.news.makePollThrottle()
+      directory.news.listen(to: .payments) { _ in throttle.force() }
       await clock.repeatEvery(Self.interval) {
+        guard throttle.shouldPoll() else { return }
         do {
+          guard try await !dueWork(within: Self.lookAhead).isEmpty else { return }
+          throttle.force()
           for (work, tenant) in try await dueWork() { queues[work]?.wake(tenant) }
         } catch {
+          throttle.force()
           logger.warning("payments that are due cannot be read now", metadata: ["reason": "\(error)"])
         }
       }
@@ -73,15 +82,15 @@ package struct PaymentWorker: Sendable {
   }
 
   /// What is due for this process's tenants. Like `ownTenants`, for all kinds of work with one statement.
-  func dueWork() async throws -> [(work: Work, tenant: TenantID)] {
-    let now = directory.now()
+  func dueWork(within period: Duration = .zero) async throws -> [(work: Work, tenant: TenantID)] {
+    let time = directory.now().advanced(by: period)
     let rows = try await directory.store.readWithOneStatement { records in
       try records.run(
         """
         SELECT DISTINCT 0 AS work, \(SQL.unindexedTenant) AS tenant FROM bills WHERE due_at <= $1
         UNION ALL SELECT DISTINCT 1, \(SQL.unindexedTenant) FROM refunds WHERE send_at <= $1
         UNION ALL SELECT DISTINCT 2, \(SQL.unindexedTenant) FROM payments WHERE ask_at <= $1
-        """, now)
+        """, time)
     }
     return try rows.map { try (work: Work.allCases[$0["work"] as Int], tenant: $0["tenant"] as TenantID) }
       .filter { directory.news.owns($0.tenant) }

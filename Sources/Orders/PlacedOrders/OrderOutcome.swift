@@ -19,7 +19,7 @@ package struct OrderOutcome: Sendable {
   let reason: String?
   /// After all changes.
   let cart: CollaborativeOrder
-  fileprivate(set) var placed: [PlacedOrder]
+  var placed: [PlacedOrder]
   /// Who has entered the contact.
   let enteredBy: ParticipantID?
 

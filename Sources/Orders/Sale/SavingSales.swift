@@ -25,11 +25,15 @@ extension TenantTurn {
   private func saveBill(of sale: Sale) throws -> [RecordEvent] {
     guard let bill = sale.bill, sale.isBillChanged else { return [] }
     try write(bill, insteadOf: sale.storedBill)
-    return [RecordEvent(of: try billView(of: sale))]
+    var event = RecordEvent(of: try billView(of: sale))
+    event.attachment = ProgressUpdate(billOf: sale)?.encoded ?? []
+    return [event]
   }
 
   private func saveOrders(of sale: inout Sale, at now: Timestamp) throws -> [RecordEvent] {
-    let updates = try sale.pending.changedOrders.map { try write($0.change, of: $0.order) }
+    let updates = try sale.pending.changedOrders.map {
+      try write($0.change, of: $0.order, changesCart: !sale.pending.changedCarts.isEmpty)
+    }
     guard sale.pending.placesOrders else { return updates }
     let placed = try placeOrders(of: sale, at: now)
     sale.add(placed: placed)
@@ -37,12 +41,14 @@ extension TenantTurn {
   }
 
   /// - Returns: the event to publish.
-  func write(_ change: Sale.OrderChange, of order: PlacedOrder) throws -> RecordEvent {
+  func write(_ change: Sale.OrderChange, of order: PlacedOrder, changesCart: Bool = false) throws -> RecordEvent {
     // The notes of an erased customer go when the order ends.
     let isErased = if case .erased = order.orderer { true } else { false }
     let hasErasedGuest = (order.items + order.changes.map(\.before)).contains(where: \.isOfErasedGuest)
     try update(order, by: change == .status && !isErased && !hasErasedGuest ? PlacedOrder.statusUpdate : nil)
-    return RecordEvent(change == .status ? .orderStatusUpdated : .orderUpdated, of: order)
+    var event = RecordEvent(change == .status ? .orderStatusUpdated : .orderUpdated, of: order)
+    if !changesCart { event.attachment = ProgressUpdate.order(order).encoded }
+    return event
   }
 
   private func saveSitting(of sale: inout Sale, at now: Timestamp) throws -> [RecordEvent] {

@@ -12,8 +12,10 @@ package protocol DeliveryQueue: Sendable {
   /// Whether this process counts what waits and deletes what has ended, for all tenants.
   var doesChores: Bool { get }
 
-  /// Calls `wake` when deliveries may have been added. It must not block.
-  func listen(_ wake: @escaping @Sendable () -> Void)
+  func makePollThrottle() -> PollThrottle
+
+  /// Calls `wake` with the lanes that have new deliveries, or with none if they are unknown. It must not block.
+  func listen(_ wake: @escaping @Sendable ([DeliveryLane]) -> Void)
 
   /// The lanes of this process's tenants in which something is due.
   func dueLanes() async throws -> [DeliveryLane]

@@ -22,6 +22,7 @@ package struct DeliverySettings: Sendable {
   /// statements. More: deliveries are later.
   package var gathering: Duration = .milliseconds(250)
   /// How often a worker looks for due deliveries without having been told of any: for retries, and if news is lost.
+  /// `PollThrottle` skips most of these at rest.
   package var pollInterval: Duration = .seconds(1)
   /// How long attempts may continue when the worker stops. It is part of the node's shutdown time.
   package var stopLimit: Duration = .seconds(3)

@@ -12,8 +12,10 @@ import Synchronization
 package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
   private struct State {
     var plan: DeliveryPlan<Queue.Claim>
-    /// Whether something may be due that the last look has not claimed.
-    var mustLook = true
+    /// Whether something may be due in any lane.
+    var mustPoll = true
+    /// The lanes that are known to have due deliveries.
+    var dueLanes: Set<DeliveryLane> = []
     var isStopping = false
     /// Attempts in progress are cancelled.
     var isLate = false
@@ -30,6 +32,7 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
   private let logger: Logger
   private let metrics = DeliveryMetrics(of: Queue.item)
   private let state: Mutex<State>
+  private let throttle: PollThrottle
   // One pending signal is enough, because each turn of a loop does all that there is.
   private let sending = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
   private let visiting = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
@@ -48,6 +51,7 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
     precondition(
       settings.requests.attemptLimit < settings.lease, "a lease of \(settings.lease) ends before an attempt does")
     self.queue = queue
+    throttle = queue.makePollThrottle()
     self.client = client
     self.settings = settings
     self.now = now
@@ -61,10 +65,10 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
   package func run(clock: some Clock<Duration>) async {
     let begin = clock.now
     let elapsed: Elapsed = { begin.duration(to: clock.now) }
-    queue.listen { [weak self] in self?.wake() }
+    queue.listen { [weak self] in self?.wake($0) }
     await withDiscardingTaskGroup { group in
       // Cancelled when the worker has finished.
-      group.addTask { await clock.repeatEvery(self.settings.pollInterval) { self.wake() } }
+      group.addTask { await clock.repeatEvery(self.settings.pollInterval) { self.tick() } }
       group.addTask { await self.runHousekeeping(clock) }
       async let visits: Void = visitStore(clock, elapsed)
       await send(clock, elapsed)
@@ -82,8 +86,14 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
     sending.continuation.yield()
   }
 
-  private func wake() {
-    state.withLock { $0.mustLook = true }
+  private func tick() {
+    // A full lane is only offered again when an attempt ends, and claims that wait must be released in time.
+    let isBusy = state.withLock { !$0.dueLanes.isEmpty || $0.plan.underWay > 0 }
+    if throttle.shouldPoll() { wake([]) } else if isBusy { visiting.continuation.yield() }
+  }
+
+  private func wake(_ lanes: [DeliveryLane]) {
+    state.withLock { if lanes.isEmpty { $0.mustPoll = true } else { $0.dueLanes.formUnion(lanes) } }
     visiting.continuation.yield()
   }
 
@@ -103,6 +113,7 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
           logger.warning("deliveries cannot be made now", metadata: ["of": "\(Queue.item)", "reason": "\(error)"])
         }
         isTroubled = true
+        throttle.force()
       }
       if isBehind { visiting.continuation.yield() }
       let isShort = isBehind || state.withLock { $0.isStopping }
@@ -123,10 +134,13 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
     for (result, settlement) in zip(results, try await queue.settle(results)) {
       switch (settlement, result.outcome) {
       case (.later, _): later.append(result)
-      case (_, .released): break
+      case (_, .released): throttle.force()
       // The delivery itself may have ended with its receiver.
       case (_, .attempted(_, .gone)): metrics.count(.gone)
-      case (.stored, .attempted(_, let verdict)): metrics.count(verdict)
+      case (.stored, .attempted(_, let verdict)):
+        metrics.count(verdict)
+        // A few seconds only matter for the first retries.
+        if case .retry = verdict { throttle.force(ticks: 10) }
       case (.lost, .attempted): metrics.countLostLease()
       }
     }
@@ -148,23 +162,26 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
 
   /// - Returns: whether it has claimed some, and had to leave others.
   private func claim(_ elapsed: Elapsed) async throws -> Bool {
-    let looks = state.withLock { state in
-      defer { state.mustLook = false }
-      return state.mustLook && !state.isStopping
+    let (mustPoll, known, isStopping) = state.withLock { state in
+      defer { (state.mustPoll, state.dueLanes) = (false, []) }
+      return (state.mustPoll, state.dueLanes, state.isStopping)
     }
-    guard looks else { return false }
-    let due = try await queue.dueLanes()
+    guard !isStopping else { return false }
+    let due = Array(known.union(mustPoll ? try await queue.dueLanes() : []))
+    guard !due.isEmpty else { return false }
     let begin = elapsed()
     let shares = state.withLock { $0.plan.shares(of: due, at: begin) }
     let claims = shares.isEmpty ? [] : try await queue.claim(shares, lease: settings.lease)
     let counts = Dictionary(claims.map { ($0.lane, 1) }, uniquingKeysWith: +)
-    let hasLeft = due.contains { counts[$0] ?? 0 >= shares[$0] ?? 0 }
+    let left = due.filter { counts[$0] ?? 0 >= shares[$0] ?? 0 }
     state.withLock { state in
       state.plan.add(claims, askedAt: begin, at: elapsed())
-      if hasLeft { state.mustLook = true }
+      state.dueLanes.formUnion(left)
     }
+    // By this clock they may not be due yet.
+    if shares.keys.contains(where: { counts[$0] == nil && known.contains($0) }) { throttle.force() }
     sending.continuation.yield()
-    return hasLeft && !claims.isEmpty
+    return !left.isEmpty && !claims.isEmpty
   }
 
   // MARK: Attempts

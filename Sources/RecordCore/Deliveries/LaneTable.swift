@@ -1,4 +1,5 @@
-import Outgoing
+package import Link
+package import Outgoing
 package import RoomCore
 package import Store
 
@@ -90,4 +91,8 @@ package struct LaneTable: Sendable {
       [now.stored, owner.stored, now.advanced(by: lease).stored] + padded.flatMap { [$0.lane.stored, $0.count.stored] }
     return try await store.writeWithOneStatement { try $0.execute(sql, parameters) }
   }
+}
+
+extension TenantNews {
+  package var deliveryLanes: [DeliveryLane] { lanes.map { DeliveryLane(tenant: tenant, receiver: $0) } }
 }

@@ -6,8 +6,8 @@ import Synchronization
 
 /// Passes events on to the streams of this process, in order.
 ///
-/// It reads only the events of tenants that have streams here, once for all of a tenant's streams. It reads when it gets
-/// news, and until there is no more. News can be lost, so it also asks every second which of these tenants have some.
+/// It keeps the events of tenants that have streams here, once for all of a tenant's streams. News brings them. If that does
+/// not continue what it has, it reads the store. News can be lost, so it also asks every second which of these tenants have some.
 package final class EventFeed: Sendable {
   /// Where a stream begins.
   package struct Beginning: Sendable {
@@ -53,7 +53,7 @@ package final class EventFeed: Sendable {
     self.directory = directory
     self.logger = logger
     state = Mutex(State(history: history, answeredAt: directory.now()))
-    directory.news.listen(to: .events) { [weak self] in self?.wake($0.tenant) }
+    directory.news.listen(to: .events) { [weak self] in self?.receive($0) }
   }
 
   // MARK: Streams
@@ -122,6 +122,25 @@ package final class EventFeed: Sendable {
     finish()
   }
 
+  private func receive(_ news: TenantNews) {
+    guard let tail = state.withLock({ $0.tails[news.tenant] }) else { return }
+    if !news.events.isEmpty {
+      do {
+        let batch = try EventBatch(news.events, of: news.tenant)
+        if tail.add(batch.logged, after: batch.previous) { return recordLag(of: batch.events) }
+      } catch {
+        logger.debug("events in news cannot be decoded", metadata: ["reason": "\(error)"])
+      }
+    }
+    wake(news.tenant)
+  }
+
+  private func recordLag(of events: [RecordEvent]) {
+    guard let oldest = events.map(\.at).min() else { return }
+    let millis = directory.now().millis - oldest.millis
+    state.withLock { $0.lags[0] = max($0.lags[0], millis) }
+  }
+
   private func wake(_ tenant: TenantID, lacksPositions: Bool = false) {
     if let tail = state.withLock({ $0.tails[tenant] }), tail.hearNews(lacksPositions: lacksPositions) {
       markStale.yield(tail)
@@ -137,11 +156,8 @@ package final class EventFeed: Sendable {
           return tail.end(.gap)
         }
         let isDone = events.count < Self.mostAtOnce
-        tail.add(events, hasMore: !isDone)
-        if let oldest = events.compactMap(\.event?.at).min() {
-          let millis = directory.now().millis - oldest.millis
-          state.withLock { $0.lags[0] = max($0.lags[0], millis) }
-        }
+        tail.add(events, after: last, hasMore: !isDone)
+        recordLag(of: events.compactMap(\.event))
         if isDone, !events.isEmpty { try await clock.sleep(for: Self.readingPause) }
       } catch {
         // The next look finds the events, or that the store is gone.

@@ -1,4 +1,5 @@
 import Link
+import RecordTypes
 import RoomCore
 import Store
 
@@ -13,7 +14,7 @@ struct EventMark: Equatable, Sendable {
 
 struct LoggedEvent: Equatable, Sendable {
   let mark: EventMark
-  /// Nil for a type of a later version, and for what is left of an old event.
+  /// Nil for a type of a later version, for the marker of a rewrite, and for what is left of an old event.
   let event: RecordEvent?
 }
 
@@ -22,13 +23,22 @@ struct LoggedEvent: Equatable, Sendable {
 /// An event gets its position in its tenant's turn, so none can appear before one that was already sent. An event that a
 /// released program has written gets one with the next event, or when a stream finds it.
 extension RecordTransaction {
-  func append(_ event: RecordEvent) throws {
+  /// - Parameter data: as it is stored.
+  func append(_ event: RecordEvent, data: String) throws {
     try run(
       """
       INSERT INTO events (id, tenant, type, at, data, position) VALUES ($1, $2, $3, $4, $5, $6)
       ON CONFLICT (id) DO NOTHING
-      """, event.id, event.tenant, event.type.rawValue, event.at, event.data,
-      turn?.tenant == event.tenant ? try turn?.takePosition() : nil)
+      """, event.id, event.tenant, event.type.rawValue, event.at, data,
+      turn?.tenant == event.tenant ? try turn?.takePosition(for: event) : nil)
+    tell(.events)
+  }
+
+  /// An event of a type that no client is sent.
+  func appendRewriteMarker(of tenant: TenantID, position: Int64, at now: Timestamp) throws {
+    try run(
+      "INSERT INTO events (id, tenant, type, at, data, position) VALUES ($1, $2, 'records.rewritten', $3, '{}', $4)",
+      "evt_" + shortDigest("\(tenant)\n\(position)\n\(now.millis)"), tenant, now, position)
     tell(.events)
   }
 
@@ -127,24 +137,21 @@ extension EventService {
     olderThan age: Duration = .seconds(24 * 3600), atMost count: Int = Directory.batchSize
   ) async throws -> Int {
     let limit = directory.now().advanced(by: .zero - age)
-    let deleted = try await directory.store.writeWithOneStatement {
-      try $0.run(EventQueries.deleteOld, limit, count).count
-    }
+    let deleted = try await directory.releaseEventBodies(EventQueries.deleteOld, limit, count)
     guard deleted < count else { return deleted }
-    let emptied = try await directory.store.writeWithOneStatement {
-      try $0.run(EventQueries.emptyOld, limit, count - deleted)
-    }
-    return deleted + emptied.count
+    return try await deleted + directory.releaseEventBodies(EventQueries.emptyOld, limit, count - deleted)
   }
 }
 
 enum EventQueries {
   static let noType = ""
 
-  /// Begins with the event at the position, without its data.
+  /// Begins with the event at the position, without its data. The subqueries hide the values from PostgreSQL, which would
+  /// otherwise plan it anew each time.
   static let from = """
-    SELECT position, id, type, at, CASE WHEN position = $2 THEN '' ELSE data END AS data FROM events
-    WHERE tenant = $1 AND position >= $2 ORDER BY position LIMIT $3
+    SELECT position, id, type, at, CASE WHEN position = $2 THEN '' ELSE \(SharedEventBodies.data(of: "events.id")) END AS data
+    FROM events WHERE tenant = (SELECT CAST($1 AS text)) AND position >= (SELECT CAST($2 AS int8))
+    ORDER BY position LIMIT (SELECT CAST($3 AS int8))
     """
 
   static let withoutPosition = """

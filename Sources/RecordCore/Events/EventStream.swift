@@ -7,6 +7,8 @@ package final class EventStream {
   private var mark: EventMark
   /// Whether events are missing: before the first one, or after the end why it has ended.
   package private(set) var hasGap: Bool
+  /// Whether the last result of `next` has left out a change, such as an erasure. Cached records may then be outdated.
+  package private(set) var hasHiddenChange = false
 
   init(_ beginning: EventFeed.Beginning, _ tail: EventTail, _ directory: Directory) {
     (self.tail, self.directory, mark, hasGap) = (tail, directory, beginning.mark, beginning.hasGap)
@@ -16,6 +18,7 @@ package final class EventStream {
   ///
   /// - Returns: nil if the stream must end: the process stops, or the store does not answer or has lost commits.
   package func next() async throws -> [RecordEvent]? {
+    hasHiddenChange = false
     while true {
       switch tail.step(after: mark.position) {
       case .over(let ending): return end(ending)
@@ -34,6 +37,7 @@ package final class EventStream {
 
   private func pass(_ events: ArraySlice<LoggedEvent>) -> [RecordEvent] {
     mark = events.last?.mark ?? mark
+    hasHiddenChange = events.contains { $0.event == nil }
     return events.compactMap(\.event)
   }
 

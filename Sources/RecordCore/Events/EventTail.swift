@@ -103,14 +103,22 @@ final class EventTail: Sendable {
     }
   }
 
-  func add(_ events: [LoggedEvent], hasMore: Bool) {
-    guard let last = events.last else { return }
+  /// News and reads overtake each other, so the first events may be known already.
+  ///
+  /// - Returns: false if they do not continue the tail.
+  @discardableResult
+  func add(_ events: [LoggedEvent], after previous: EventMark, hasMore: Bool = false) -> Bool {
+    guard let last = events.last else { return true }
+    var fits = false
     wake(.news) { state in
-      state.recent += events
-      state.last = last.mark
       if hasMore { state.hasNews = true }
+      guard let known = ([previous] + events.map(\.mark)).firstIndex(of: state.last) else { return }
+      fits = true
+      state.recent += events.dropFirst(known)
+      state.last = last.mark
       if let old = state.recent.dropLast(Self.mostRecent).last { state.forget(through: old.mark.position) }
     }
+    return fits
   }
 
   /// Also forgets events from before the previous pause. They are read from the store, where erasing reaches them.

@@ -49,6 +49,8 @@ package struct RecordEvent: Equatable, Sendable {
   package let at: Timestamp
   /// JSON text of an object.
   package let data: String
+  /// The changed records, for followers. Only news carries it: an event from the store has none.
+  package var attachment: [UInt8] = []
 
   /// - Parameter key: identifies the event among those of its type: a room with `seq` and index, or a record's id and
   ///   version.
@@ -72,10 +74,13 @@ extension RecordEvent {
 
 extension RecordTransaction {
   /// Adds an event for the tenant's streams, and for each webhook that subscribes to it. Call this in the transaction
-  /// that causes the event, so that it is sent if and only if that transaction commits. An event is added once.
+  /// that causes the event, so that it is sent if and only if that transaction commits. An event whose id is stored
+  /// already is not added again, but open streams then end with a gap.
   package func publish(_ event: RecordEvent, toWebhooks: Bool = true) throws {
-    try append(event)
-    if toWebhooks { try deliver(event) }
+    guard toWebhooks, try isEventWanted(event.tenant, event.type) else { return try append(event, data: event.data) }
+    let data = try shareBody(of: event)
+    try append(event, data: data)
+    try deliver(event, storedData: data)
   }
 
   /// Whether one of the tenant's webhooks gets events of this type.
@@ -84,14 +89,14 @@ extension RecordTransaction {
   }
 
   /// Adds an event for each webhook that subscribes to it, and not for streams.
-  package func deliver(_ event: RecordEvent) throws {
+  package func deliver(_ event: RecordEvent, storedData: String? = nil) throws {
     for endpoint in try webhooks(of: event.tenant) where endpoint.isEnabled && endpoint.wants(event.type) {
       let delivery = WebhookDelivery(
-        endpoint: endpoint.id, event: event.id, type: event.type.rawValue, at: event.at, data: event.data,
+        endpoint: endpoint.id, event: event.id, type: event.type.rawValue, at: event.at, data: storedData ?? event.data,
         status: .waiting,
         nextAttemptAt: event.at, attemptCount: 0, attempts: [], trace: .current)
       try insert(delivery, onConflict: .ignore)
-      tell(.deliveries)
+      turn?.tellOfDelivery(to: endpoint.id)
     }
   }
 }

@@ -1,3 +1,4 @@
+import RoomCore
 package import Store
 
 /// A type whose values are the rows of a table. `Column` is the one list of its columns: statements follow from it, and
@@ -54,7 +55,8 @@ package struct Table<Column: TableColumn>: Sendable {
   /// All names, with commas.
   package let columns: String
   package let select: String
-  fileprivate let names = Column.allCases.map(\.sqlName)
+  let columnsHash: UInt64
+  let names = Column.allCases.map(\.sqlName)
   fileprivate let insert, insertOrIgnore, insertOrUpdate: String
   fileprivate var whole = Update(sql: "", parameters: [])
   private let key: [Column]
@@ -63,6 +65,9 @@ package struct Table<Column: TableColumn>: Sendable {
   package init(_ name: String, key: [Column], fixed: [Column] = []) {
     (self.name, self.key, columns) = (name, key, names.joined(separator: ", "))
     select = "SELECT \(columns) FROM \(name)"
+    var hasher = StableHasher()
+    hasher.combine(bytesOf: columns)
+    columnsHash = hasher.finish()
     let changing = Column.allCases.filter { !key.contains($0) && !fixed.contains($0) }
     insert = "INSERT INTO \(name) (\(columns)) VALUES (\(Column.allCases.list { "$\($1)" }))"
     let conflict = "\(insert) ON CONFLICT (\(key.list { column, _ in column })) DO"

@@ -8,14 +8,20 @@ package final class TenantTurn: RecordTransaction {
   package let tenant: TenantID
   private let records: any RecordTransaction
   /// What others are told after the commit.
-  fileprivate(set) var topics: TenantNews.Topics = []
+  fileprivate var topics: TenantNews.Topics = []
+  private var deliveryLanes: Set<String> = []
+  /// Nil if others must read the new events from the store.
+  private var newEvents: EventBatch?
+  fileprivate var hasRewritten = false
+  private(set) var isKnownToShareBodies: Bool
   /// Whether a change that throws now leaves something behind: it has written, or a statement has failed.
   var isSpoiled = false
   var changedSalesDays: Set<ClosedRange<Int64>> = []
   private var lastPosition: Int64?
   private var lastOrderNumber: Int64?
 
-  init(_ tenant: TenantID, in records: any RecordTransaction) {
+  init(_ tenant: TenantID, in records: any RecordTransaction, isKnownToShareBodies: Bool = false) {
+    self.isKnownToShareBodies = isKnownToShareBodies
     self.tenant = tenant
     self.records = records
   }
@@ -46,9 +52,26 @@ package final class TenantTurn: RecordTransaction {
     if lastOrderNumber == nil { try expect { _ = try $0.storedOrderNumber(of: tenant) } }
   }
 
-  /// The position of the tenant's next event.
-  func takePosition() throws -> Int64 {
-    let position = try (lastPosition ?? positionEvents()) + 1
+  func sharesEventBodies() throws -> Bool {
+    if !isKnownToShareBodies { isKnownToShareBodies = try supports(.sharedEventBodies) }
+    return isKnownToShareBodies
+  }
+
+  func tellOfDelivery(to endpoint: String) {
+    topics.insert(.deliveries)
+    deliveryLanes.insert(endpoint)
+  }
+
+  var news: TenantNews {
+    var news = TenantNews(tenant: tenant, topics: topics, lanes: Array(deliveryLanes))
+    news.events = newEvents?.encoded() ?? []
+    return news
+  }
+
+  /// Also adds the event to the news.
+  func takePosition(for event: RecordEvent) throws -> Int64 {
+    let position = try positionEvents() + 1
+    newEvents?.events.append(event)
     lastPosition = position
     return position
   }
@@ -58,13 +81,17 @@ package final class TenantTurn: RecordTransaction {
   /// - Returns: the last position.
   @discardableResult
   func positionEvents() throws -> Int64 {
-    var position = try lastPosition ?? lastEvent(of: tenant).position
+    if let lastPosition { return lastPosition }
+    let last = try lastEvent(of: tenant)
+    var position = last.position
+    newEvents = EventBatch(previous: last)
     while case let ids = try eventsWithoutPosition(of: tenant), !ids.isEmpty {
       for id in ids {
         position += 1
         try run("UPDATE events SET position = $2 WHERE id = $1", id, position)
       }
       topics.insert(.events)
+      newEvents = nil
     }
     lastPosition = position
     return position
@@ -78,6 +105,11 @@ package final class TenantTurn: RecordTransaction {
   }
 
   func finish(now: () -> Timestamp) throws {
+    if hasRewritten {
+      try appendRewriteMarker(of: tenant, position: positionEvents() + 1, at: now())
+      // They may have the old text.
+      newEvents = nil
+    }
     if !changedSalesDays.isEmpty { try deleteSalesRollups(at: now()) }
     guard let lastOrderNumber else { return }
     try run(
@@ -101,6 +133,9 @@ extension RecordTransaction {
 
   /// Wakes those who work on these topics, after the commit. Outside of a turn they find it with their next look.
   package func tell(_ topics: TenantNews.Topics) { turn?.topics.formUnion(topics) }
+
+  /// Call it when orders or events are rewritten without events of their own, so that no process keeps their old text.
+  package func noteRewrite() { turn?.hasRewritten = true }
 
   fileprivate func storedOrderNumber(of tenant: TenantID) throws -> Int64 {
     try first(Int64.self, "SELECT last FROM order_numbers WHERE tenant = $1", tenant) ?? 0

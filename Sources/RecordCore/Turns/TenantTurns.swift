@@ -30,11 +30,17 @@ final class TenantTurns: Sendable {
 
   private let store: any RecordStore
   private let news: NewsExchange
+  private let executor: (any TaskExecutor)?
+  /// A feature level is never lowered.
+  private let isKnownToShareBodies = Atomic(false)
   private let now: @Sendable () -> Timestamp
   /// A tenant has an entry while a task works for it.
   private let waiting = Mutex<[TenantID: ArraySlice<Change>]>([:])
 
-  init(store: any RecordStore, news: NewsExchange, now: @escaping @Sendable () -> Timestamp) {
+  init(
+    store: any RecordStore, news: NewsExchange, executor: (any TaskExecutor)?, now: @escaping @Sendable () -> Timestamp
+  ) {
+    self.executor = executor
     self.store = store
     self.news = news
     self.now = now
@@ -72,7 +78,7 @@ final class TenantTurns: Sendable {
       }
       if isFull { change.fail(StoreError.unavailable("too many changes of this tenant are waiting")) }
       // Not the caller's task, which must return as soon as its own change is made.
-      if isFirst { Task { await self.work(for: tenant) } }
+      if isFirst { Task(executorPreference: executor) { await self.work(for: tenant) } }
     }
   }
 
@@ -93,17 +99,19 @@ final class TenantTurns: Sendable {
     let group = Group()
     group.changes.withLock { $0 = [first] }
     do {
-      let (results, topics) = try await store.writeRecords(inTurnOf: tenant) { records in
-        let turn = TenantTurn(tenant, in: records)
+      let (results, told) = try await store.writeRecords(inTurnOf: tenant) { records in
+        let turn = TenantTurn(
+          tenant, in: records, isKnownToShareBodies: self.isKnownToShareBodies.load(ordering: .relaxed))
         var results: [@Sendable () -> Void] = []
         while let change = self.change(at: results.count, in: group, of: tenant) {
           group.last.store(results.count, ordering: .relaxed)
           results.append(try Self.run(change, in: turn))
         }
         try turn.finish(now: self.now)
-        return (results, turn.topics)
+        if turn.isKnownToShareBodies { self.isKnownToShareBodies.store(true, ordering: .relaxed) }
+        return (results, turn.news)
       }
-      if !topics.isEmpty { news.tell(TenantNews(tenant: tenant, topics: topics)) }
+      if !told.topics.isEmpty { news.tell(told) }
       for result in results { result() }
     } catch {
       var changes = group.changes.withLock { $0 }

@@ -46,7 +46,7 @@ extension Webhooks {
           attempts = $4, traceparent = $5
         WHERE endpoint = $1 AND event = $2 AND (owner IS NULL OR due_at <= $3)
         """, endpoint, event, now, attempts, TraceParent.current?.text)
-      records.tell(.deliveries)
+      records.tellOfDelivery(to: endpoint)
       return try records.requireDelivery(endpoint, event)
     }
   }
@@ -54,11 +54,12 @@ extension Webhooks {
 
 extension RecordTransaction {
   fileprivate func requireDelivery(_ endpoint: String, _ event: String) throws -> WebhookDelivery {
-    guard let delivery = try select(WebhookDelivery.self, "WHERE endpoint = $1 AND event = $2", endpoint, event).first
+    guard
+      let row = try run("\(WebhookQueries.selectDeliveries) WHERE endpoint = $1 AND event = $2", endpoint, event).first
     else {
       throw RecordRejection(.deliveryNotFound, "there is no such delivery")
     }
-    return delivery
+    return try WebhookDelivery(row: row)
   }
 }
 

@@ -28,7 +28,11 @@ extension Webhooks: DeliveryQueue {
 
   package var doesChores: Bool { directory.doesChores }
 
-  package func listen(_ wake: @escaping @Sendable () -> Void) { directory.news.listen(to: .deliveries) { _ in wake() } }
+  package func makePollThrottle() -> PollThrottle { directory.news.makePollThrottle() }
+
+  package func listen(_ wake: @escaping @Sendable ([DeliveryLane]) -> Void) {
+    directory.news.listen(to: .deliveries) { wake($0.deliveryLanes) }
+  }
 
   package func dueLanes() async throws -> [DeliveryLane] {
     let now = directory.now()
@@ -58,7 +62,7 @@ extension Webhooks: DeliveryQueue {
     let rows = try await OutboxQueries.table.claim(
       wanted, in: directory.store, as: owner, at: now, lease: lease,
       setting: "tries = tries + 1, attempt_count = attempt_count + 1",
-      returning: "endpoint, event, type, at, data, tries, traceparent")
+      returning: "endpoint, event, type, at, \(WebhookQueries.data), tries, traceparent")
     return try rows.compactMap { row in
       try endpoints[row["endpoint"]].map { endpoint in
         try WebhookClaim(
@@ -96,6 +100,7 @@ extension Webhooks: DeliveryQueue {
       DELETE FROM webhook_deliveries WHERE (endpoint, event) IN (\(WebhookQueries.ended)) AND coalesce(ended_at, $1) < $1
       RETURNING event
       """, time, Directory.batchSize)
+    try await directory.inBatches(SharedEventBodies.deleteOld, time, Directory.batchSize)
   }
 
   package func bringForward(beyond limit: Timestamp, to now: Timestamp) async throws {

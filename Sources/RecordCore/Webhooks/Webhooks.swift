@@ -98,12 +98,12 @@ package struct Webhooks: Sendable {
       try condition.check(try records.requireWebhook(tenant, id).version)
       try records.run("DELETE FROM webhook_endpoints WHERE id = $1", id)
     }
-    try await directory.inBatches(
-      """
+    let sql = """
       DELETE FROM webhook_deliveries WHERE endpoint = $1 AND event IN (
         SELECT event FROM webhook_deliveries WHERE endpoint = $1 ORDER BY at, event LIMIT \(Directory.batchSize))
       RETURNING event
-      """, id)
+      """
+    while try await directory.releaseEventBodies(sql, id) == Directory.batchSize {}
   }
 
   private func require(_ url: OutgoingURL) throws(RecordRejection) {
@@ -116,8 +116,16 @@ package struct Webhooks: Sendable {
 
 enum WebhookQueries {
   static let endpointsOfTenant = WebhookEndpoint.pages(where: "tenant = $1")
-  static let deliveries = WebhookDelivery.pages(where: "endpoint = $1", by: "at", "event")
-  static let deliveriesInStatus = WebhookDelivery.pages(where: "endpoint = $1 AND status = $2", by: "at", "event")
+  static let deliveries = pages(where: "endpoint = $1")
+  static let deliveriesInStatus = pages(where: "endpoint = $1 AND status = $2")
+
+  static let data = "\(SharedEventBodies.data(of: "webhook_deliveries.event")) AS data"
+  static let selectDeliveries = "SELECT \(deliveryColumns.joined(separator: ", ")) FROM webhook_deliveries"
+  private static let deliveryColumns = WebhookDelivery.sqlTable.names.map { $0 == "data" ? data : $0 }
+
+  private static func pages(where condition: String) -> PageQuery<WebhookDelivery> {
+    PageQuery(selectDeliveries, where: condition, by: "at", "event") { try WebhookDelivery(row: $0) }
+  }
 
   static let ended = """
     SELECT endpoint, event FROM webhook_deliveries WHERE ended_at < $1 ORDER BY ended_at LIMIT $2

@@ -38,14 +38,17 @@ struct ProcessRecords: Sendable {
   private let tenant: TenantContext
   private let time: WallClock
   private let upgrade: UpgradeWatch
+  private let executor: LoopExecutor
 
   init(
     in store: any RoomStore & RecordStore, _ histories: StoreHistories, _ settings: ServeSettings,
     group: any EventLoopGroup, time: WallClock,
     logger: Logger
   ) async throws {
+    executor = LoopExecutor(group.next())
     var directory = Directory(
-      store: store, now: { time.now() }, makeID: randomName, sampleMenu: (settings.gateway.page ?? .own).sample)
+      store: store, now: { time.now() }, makeID: randomName, sampleMenu: (settings.gateway.page ?? .own).sample,
+      executor: executor)
     try await directory.loadDefaults(guestQuotas: settings.hasGuestQuotas)
     self.directory = directory
     try await directory.requireReach(of: settings.tenant.phoneRule.form, in: settings.store, logger: logger)
@@ -125,11 +128,11 @@ struct ProcessRecords: Sendable {
   func work(link: any RoomLink) async {
     let clock = ContinuousClock()
     await withTaskGroup { group in
-      group.addTask { await projector.run(clock: clock) }
-      group.addTask { await menuCache.run(clock: clock) }
+      group.addTask { await executor.run { await projector.run(clock: $0) } }
+      group.addTask { await executor.run { await menuCache.run(clock: $0) } }
       group.addTask { await runMaintenance(clock: clock) }
       group.addTask { await upgrade.run(clock: clock, logger: logger) }
-      group.addTask { await notices.run(clock: clock, logger: logger) }
+      group.addTask { await executor.run { await notices.run(clock: $0, logger: logger) } }
       group.addTask { await PaymentWorker(payments, logger: logger).run(clock: clock) }
       group.addTask { await orders(link: link).watchSittings(clock: clock, logger: logger) }
       group.addTask { await orders(link: link).watchDeadlines(clock: clock, logger: logger) }

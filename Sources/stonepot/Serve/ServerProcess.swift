@@ -191,7 +191,7 @@ struct ServerProcess {
       peers, settings, rooms: nil, store: store, records: records, credentials: beginning.peers,
       lane: EventLoopLane(group.next()), group: group, logger: logger)
     try await member.listen()
-    let taking = Task { await member.agent.run(on: member.network) }
+    let taking = Task { await member.run() }
     logger.notice("looking for a node")
     try await beginning.wait.value(saying: "waiting for a node") { _ in await member.agent.meetNode() }
     let stats = ClusterStats(
@@ -209,6 +209,7 @@ struct ServerProcess {
     await store?.close()
     await member.agent.leave()
     taking.cancel()
+    await taking.value
     await member.network.close(reason: "the gateway is stopping")
     try await group.shutdownGracefully()
   }

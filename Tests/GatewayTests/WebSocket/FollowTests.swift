@@ -166,7 +166,7 @@ struct FollowTests {
     let names = try ["a", "b", "c"].map { try #require(RoomID($0)) }
     for room in names { rooms.add("asha", SessionNumber(1), to: room) }
     var read = [rooms.takeReading()?.room, rooms.takeReading()?.room]
-    rooms.noteSlow(names[0])
+    rooms.yieldPlace(names[0])
     read.append(rooms.takeReading()?.room)
     rooms.endReading(names[0])
     read.append(rooms.takeReading()?.room)

@@ -68,6 +68,11 @@ struct PeerFrameTests {
       if case .ask(let number, let room, let question) = frame {
         whole = try PeerFrame.ask(number: number, room: room, RoomQuestion(question.operation)).encoded().dropLast()
       }
+      if case .news(var news) = frame {
+        (news.lanes, news.events) = ([], [])
+        whole = try PeerFrame.news(news).encoded().dropLast(2)
+        #expect(try frames(in: [(length(whole.count - 4) + whole.dropFirst(4))[...]]) == [.news(news)])
+      }
       for count in 4..<(whole.count - 1) {
         var cut = Array(whole[..<(count + 1)])
         cut.replaceSubrange(..<4, with: length(count + 1 - 4))

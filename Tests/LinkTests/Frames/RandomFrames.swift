@@ -46,15 +46,21 @@ struct RandomFrames {
     case 19: .reply(number: number(), reply())
     case 20: .drain(generator.once(in: 2))
     case 21:
-      .news(
-        TenantNews(
-          tenant: TenantID(generator.text()), topics: .init(rawValue: UInt8(generator.below(256))),
-          rooms: (0..<generator.below(3)).map { _ in room() }))
+      .news(news())
     case 22: .heartbeatRequest(at: MonotonicTime(nanoseconds: position().number))
     case 23: .heartbeatResponse(heartbeatResponse())
     case 24: .settings([SharedSetting(generator.text(), key: nil, accepting: [text(), text()])])
     default: .output(room: room(), RoomOutput(epoch: Epoch(position().number), items: []))
     }
+  }
+
+  private mutating func news() -> TenantNews {
+    var news = TenantNews(
+      tenant: TenantID(generator.text()), topics: .init(rawValue: UInt8(generator.below(256))),
+      rooms: (0..<generator.below(3)).map { _ in room() }, lanes: (0..<generator.below(3)).map { _ in generator.text() }
+    )
+    news.events = text()
+    return news
   }
 
   private mutating func heartbeatResponse() -> HeartbeatResponse {

@@ -137,7 +137,7 @@ struct ErasureSearchTests {
 
       for trace in Self.traces { #expect(try await !day.tables(with: trace).isEmpty, "\(trace)") }
       #expect(
-        try await day.tables(with: "Zebulon").isSuperset(of: ["events", "webhook_deliveries", "assistant_calls"]))
+        try await day.tables(with: "Zebulon").isSuperset(of: ["event_bodies", "assistant_calls"]))
       let others = ["Asha", asha.text, "Meera", "her-browser", "mild, as for"]
       func counts() async throws -> [Int] {
         let rows = try await DirectoryHarness.everything(in: day.scene.node.store, engine)

@@ -220,7 +220,7 @@ struct FulfilmentTests {
     try await scene.act(in: room, as: brother, .join(.init(name: "Ravi", tenant: "t", circle: "family")))
     try await scene.choose(.delivery, in: room)
     #expect(try await scene.finalize(room, .individual).count == 2)
-    #expect(try await scene.tables(with: "Ring twice") == ["order_contacts", "orders", "events", "webhook_deliveries"])
+    #expect(try await scene.tables(with: "Ring twice") == ["order_contacts", "orders", "event_bodies"])
     let new = try PhoneNumber("9000000001")
     _ = try await directory.personalData.changeNumber("t", from: meera, to: new)
     #expect(try await scene.tables(with: meera.text).isEmpty)

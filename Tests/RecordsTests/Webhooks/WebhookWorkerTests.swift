@@ -579,4 +579,24 @@ struct WebhookWorkerTests {
       try await receiver.stop()
     }
   }
+
+  @Test("news alone gets a backlog delivered, without a poll")
+  func handedOver() async throws {
+    try await withScene(.sqlite) { scene in
+      let receiver = try await Receiver.start()
+      let endpoint = try await scene.endpoint(receiver.url("/hook"))
+      let first = try await scene.happen()[0]
+      let neverPolls: (inout DeliverySettings) -> Void = { $0.pollInterval = .seconds(3600) }
+      try await scene.withWorker(neverPolls) {
+        try await scene.attempts(1, of: first, at: endpoint)
+        try await scene.directory.writeNow("t") { records, now in
+          for key in 1...30 {
+            try records.publish(RecordEvent(.orderCreated, tenant: "t", key: "\(key)", at: now, data: Array("{}".utf8)))
+          }
+        }
+        try await eventually("all deliveries") { try await scene.count(.delivered, at: endpoint) == 31 }
+      }
+      try await receiver.stop()
+    }
+  }
 }

@@ -38,7 +38,11 @@ extension Notices: DeliveryQueue {
 
   package var doesChores: Bool { directory.doesChores }
 
-  package func listen(_ wake: @escaping @Sendable () -> Void) { directory.news.listen(to: .deliveries) { _ in wake() } }
+  package func makePollThrottle() -> PollThrottle { directory.news.makePollThrottle() }
+
+  package func listen(_ wake: @escaping @Sendable ([DeliveryLane]) -> Void) {
+    directory.news.listen(to: .pushes) { wake($0.deliveryLanes) }
+  }
 
   package func dueLanes() async throws -> [DeliveryLane] {
     let now = directory.now()
@@ -131,7 +135,10 @@ extension Notices: DeliveryQueue {
     try await PushQueries.table.backlog(in: directory.store)
   }
 
-  func tellOfPushes(_ tenant: TenantID) { directory.news.tell(TenantNews(tenant: tenant, topics: .deliveries)) }
+  /// - Parameter hosts: their push services, if they are known.
+  func tellOfPushes(_ tenant: TenantID, to hosts: Set<String> = []) {
+    directory.news.tell(TenantNews(tenant: tenant, topics: .pushes, lanes: Array(hosts.prefix(TenantNews.maxLanes))))
+  }
 
   /// Forgets browsers that have not opened the page since `time`. Sent pushes are deleted at once.
   package func deleteEnded(before time: Timestamp) async throws {

@@ -83,10 +83,13 @@ extension Notices {
       throw RecordRejection(.invalidField, "endpoint must begin with https://")
     }
     let (now, id) = (directory.now(), shortDigest(url.text))
-    // Two statements without a transaction, which would conflict with those of all other guests. So requests of the same
-    // moment may exceed a limit by their number. The subscription is first: erasing finds the browser by it.
+    // Without a transaction, which would conflict with those of all other guests. So requests of the same moment may exceed
+    // a limit by their number.
     let isAdded = try await directory.store.writeWithOneStatement { records in
-      try !records.run(Self.subscribing, with: reader.columns + [id, asked.kinds.map(\.rawValue), now]).isEmpty
+      let browser = DependentWrite(
+        id, url.text, keys.key, keys.secret, asked.language, pages, now, sql: Self.upsertBrowser)
+      let subscription = reader.columns + [id, asked.kinds.map(\.rawValue), now]
+      return try !records.execute(Self.subscribing, subscription.map { $0.stored }, ifChanged: browser).isEmpty
     }
     guard isAdded else {
       let isRoomFull = try await subscriptions(of: reader).count < PushSubscription.maxPerReader && !reader.isCustomer
@@ -96,16 +99,17 @@ extension Notices {
           ? "at most \(PushSubscription.maxPerRoom) browsers get an order's notices"
           : "at most \(PushSubscription.maxPerReader) browsers get somebody's notices")
     }
-    _ = try await directory.store.writeWithOneStatement { records in
-      try records.run(
-        """
-        INSERT INTO push_browsers (id, url, key, secret, language, pages, renewed_at) VALUES ($1, $2, $3, $4, $5, $6, $7)
-        ON CONFLICT (id) DO UPDATE SET key = excluded.key, secret = excluded.secret, language = excluded.language,
-          pages = excluded.pages, renewed_at = excluded.renewed_at
-        """, id, url.text, keys.key, keys.secret, asked.language, pages, now)
-    }
     return PushSubscription(
       browser: id, kinds: asked.kinds, language: asked.language, host: url.host, isCustomers: reader.isCustomer)
+  }
+
+  private static func upsertBrowser(if condition: String) -> String {
+    """
+    INSERT INTO push_browsers (id, url, key, secret, language, pages, renewed_at)
+    SELECT $1, $2, $3, $4, $5, $6, CAST($7 AS int8) WHERE \(condition)
+    ON CONFLICT (id) DO UPDATE SET key = excluded.key, secret = excluded.secret, language = excluded.language,
+      pages = excluded.pages, renewed_at = excluded.renewed_at
+    """
   }
 
   /// Returns no row if a limit is reached. `$1` to `$4` are the reader, and `$5` is the browser.
@@ -159,14 +163,14 @@ extension RecordTransaction {
   func subscriptions(of readers: Set<PushReader>) throws -> [PushReader: [PushSubscription]] {
     let readers = Array(readers)
     let list = RowList(readers.enumerated().map { [$0.offset] + $0.element.columns })
+    let matches = ["room", "participant", "tenant", "phone"].map { "s.\($0) \(indexedIn("SELECT readers.\($0)"))" }
     let rows = try run(
       """
       WITH readers AS MATERIALIZED (
         \(RowList.select("$1", "place int8", "room text", "participant text", "tenant text", "phone text")))
       SELECT place, s.browser, s.kinds, b.language, b.url
-      FROM readers CROSS JOIN push_subscriptions s JOIN push_browsers b ON b.id = s.browser
-      WHERE s.room = readers.room AND s.participant = readers.participant AND s.tenant = readers.tenant
-        AND s.phone = readers.phone
+      FROM readers CROSS JOIN push_subscriptions s JOIN push_browsers b ON b.id \(indexedIn("SELECT s.browser"))
+      WHERE \(matches.joined(separator: " AND "))
       ORDER BY s.browser
       """, list.text)
     return try rows.reduce(into: [:]) { found, row in

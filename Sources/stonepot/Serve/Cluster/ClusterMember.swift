@@ -26,6 +26,7 @@ struct ClusterMember: Sendable {
   let agent: ClusterAgent
   let network: PeerNetwork
   private let listening: PeerAddress
+  private let executor: LoopExecutor
   /// Those that do not change.
   private let features: [String]
 
@@ -59,7 +60,8 @@ struct ClusterMember: Sendable {
       settings: { [gateway = settings.gateway] in
         gateway.sharedSettings + (records?.sharedSettings ?? []) + [credentials.sharedSetting]
       },
-      clock: clock, logger: logger)
+      clock: clock, alarm: LoopClock(lane.loop), logger: logger)
+    executor = LoopExecutor(lane.loop)
     features = NewsExchange.features(takesClients: settings.gateway.takesClients) + [PeerHello.storeVerification]
     let news = records?.directory.news ?? NewsExchange()
     let identity = PeerHello(
@@ -70,7 +72,7 @@ struct ClusterMember: Sendable {
       identity,
       credentials: credentials, group: group,
       random: SystemRandomNumberGenerator(), delegate: PeerRouter(for: agent, news: news), logger: logger)
-    news.join(table, network)
+    news.join(agent, network)
     listening = peers.listen
   }
 
@@ -79,6 +81,9 @@ struct ClusterMember: Sendable {
     if agent.isOnCopy { return "the store is a copy of the one that the cluster uses" }
     return network.identity.kind == .gateway && !agent.reachesOwners ? "no slot has an owner" : nil
   }
+
+  /// Until the task is cancelled.
+  func run() async { await executor.run { _ in await agent.run(on: network) } }
 
   func listen() async throws {
     do {
@@ -108,7 +113,7 @@ struct ClusterService: Service {
 
   func run() async throws {
     try await member.listen()
-    await cancelWhenGracefulShutdown { await member.agent.run(on: member.network) }
+    await cancelWhenGracefulShutdown { await member.run() }
     await member.network.close(reason: "the node is stopping")
   }
 }
