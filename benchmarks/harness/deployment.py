@@ -121,26 +121,46 @@ class Cluster:
         return connection.getresponse()
 
 
-@contextlib.contextmanager
-def cluster(program: str, store: Database, nodes: int, scratch: pathlib.Path, first_port: int) -> Iterator[Cluster]:
-    """Processes on a new database. They look for Stripe at `first_port`, and each has two of the following ports."""
+def token_mode(scratch: pathlib.Path, **more: str) -> tuple[dict[str, str], pathlib.Path]:
+    """The environment of a server with new secrets and no rate limits, and the file with its admin token."""
     # Where cluster/tokens.py finds them.
-    (scratch / "secrets").mkdir(mode=0o700, exist_ok=True)
+    (scratch / "secrets").mkdir(mode=0o700, parents=True, exist_ok=True)
     token_file, secret_file = scratch / "secrets" / "admin", scratch / "secrets" / "token"
     for file in token_file, secret_file:
         file.write_text(secrets.token_hex(32))
     settings = {
-        "STORE": store.server.new_database(),
         "AUTH": "token",
         "ADMIN_TOKEN": token_file.read_text(),
         "TOKEN_SECRET": secret_file.read_text(),
         "WEBHOOK_PRIVATE_ADDRESSES": "true",
-        "PAYMENT_SERVERS": f"stripe=http://{servers.HOST}:{first_port}",
-        "JOIN": ",".join(f"{servers.HOST}:{first_port + 2 * number + 2}" for number in range(min(nodes, 3))),
-        **{name: secrets.token_hex(32) for name in ("PEER_SECRET", "PAYMENT_SECRET")},
+        "PAYMENT_SECRET": secrets.token_hex(32),
         **dict.fromkeys(("ADDRESS_LIMITS", "ADDRESS_ROOMS", "KEY_RATE"), "off"),
     }
-    environment = os.environ | {f"STONEPOT_{name}": value for name, value in settings.items()}
+    return os.environ | {f"STONEPOT_{name}": value for name, value in (settings | more).items()}, token_file
+
+
+@contextlib.contextmanager
+def single_server(program: str, scratch: pathlib.Path) -> Iterator[Cluster]:
+    """One process with SQLite."""
+    environment, token_file = token_mode(scratch, STORE=f"sqlite:{scratch}/store.sqlite")
+    command = f"{{program}} serve --listen {servers.HOST}:{{port}}"
+    running = servers.running(
+        "server", command, scratch, "/readyz", environment=environment, program=os.path.abspath(program)
+    )
+    with running as (process, port, _):
+        yield Cluster(1, [port], token_file, [process.pid])
+
+
+@contextlib.contextmanager
+def cluster(program: str, store: Database, nodes: int, scratch: pathlib.Path, first_port: int) -> Iterator[Cluster]:
+    """Processes on a new database. They look for Stripe at `first_port`, and each has two of the following ports."""
+    environment, token_file = token_mode(
+        scratch,
+        STORE=store.server.new_database(),
+        PAYMENT_SERVERS=f"stripe=http://{servers.HOST}:{first_port}",
+        JOIN=",".join(f"{servers.HOST}:{first_port + 2 * number + 2}" for number in range(min(nodes, 3))),
+        PEER_SECRET=secrets.token_hex(32),
+    )
     with contextlib.ExitStack() as stack:
         ports, process_ids = [], []
         for number, kind in enumerate(["node"] * nodes + ["gateway"] * GATEWAYS):
@@ -149,5 +169,5 @@ def cluster(program: str, store: Database, nodes: int, scratch: pathlib.Path, fi
             options = {"program": os.path.abspath(program), "port": port, "environment": environment}
             process_ids.append(clusters.start(stack, scratch, name, command, **options)[0].pid)
             ports.append(port)
-        clusters.settle(ports[nodes], nodes, {"authorization": f"Bearer {settings['ADMIN_TOKEN']}"})
+        clusters.settle(ports[nodes], nodes, {"authorization": f"Bearer {token_file.read_text()}"})
         yield Cluster(nodes, ports[nodes:], token_file, process_ids)
