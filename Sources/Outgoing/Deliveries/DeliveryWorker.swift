@@ -167,7 +167,9 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
       return (state.mustPoll, state.dueLanes, state.isStopping)
     }
     guard !isStopping else { return false }
-    let due = Array(known.union(mustPoll ? try await queue.dueLanes() : []))
+    // A poll also drops the lanes of tenants that have moved to another node.
+    let due = mustPoll ? try await queue.dueLanes() : Array(known)
+    if !known.isSubset(of: due) { throttle.force() }
     guard !due.isEmpty else { return false }
     let begin = elapsed()
     let shares = state.withLock { $0.plan.shares(of: due, at: begin) }
