@@ -16,6 +16,8 @@ package final class Receiver: Sendable {
     case halfAnswer
     /// Resets the connection without an answer.
     case reset
+    /// Responds to the first request of a connection, and resets it at the next.
+    case resetWhenReused
     /// Sends a successful answer that never ends.
     case endless
   }
@@ -32,6 +34,7 @@ package final class Receiver: Sendable {
     var requests: [Request] = []
     var stalled: [any Channel] = []
     var connections = 0
+    var closedConnections = 0
   }
 
   private let state = Mutex(State())
@@ -57,6 +60,7 @@ package final class Receiver: Sendable {
           try pipeline.configureHTTPServerPipeline(withErrorHandling: false)
           guard let receiver = handler.withLock({ $0 }) else { return }
           receiver.state.withLock { $0.connections += 1 }
+          channel.closeFuture.whenComplete { _ in receiver.state.withLock { $0.closedConnections += 1 } }
           try pipeline.addHandler(ReceiverHandler(receiver))
         }
       }
@@ -93,6 +97,7 @@ package final class Receiver: Sendable {
   package var requests: [Request] { state.withLock { $0.requests } }
   package var stalledCount: Int { state.withLock { $0.stalled.count } }
   package var connections: Int { state.withLock { $0.connections } }
+  package var closedConnections: Int { state.withLock { $0.closedConnections } }
 
   package func requests(at path: String) -> [Request] { requests.filter { $0.path == path } }
 
@@ -114,18 +119,20 @@ private final class ReceiverHandler: ChannelInboundHandler {
   private var head: HTTPRequestHead?
   private var body: [UInt8] = []
   private var isEndless = false
+  private var isReused = false
 
   init(_ receiver: Receiver) { self.receiver = receiver }
 
   func channelRead(context: ChannelHandlerContext, data: NIOAny) {
     switch unwrapInboundIn(data) {
-    case .head(let head): self.head = head
+    case .head(let head): (self.head, body) = (head, [])
     case .body(let bytes): body += Array(buffer: bytes)
     case .end:
       guard let head else { return }
       let headers = Dictionary(head.headers.map { ($0.name.lowercased(), $0.value) }) { $0 + "," + $1 }
       let request = Receiver.Request(path: head.uri, method: head.method.rawValue, headers: headers, body: body)
       behave(receiver.take(request, on: context.channel), context)
+      isReused = true
     }
   }
 
@@ -133,6 +140,7 @@ private final class ReceiverHandler: ChannelInboundHandler {
     switch behaviour {
     case .answer(let status, let headers, let body): Self.answer(status, headers, body, on: context.channel)
     case .stall: break
+    case .resetWhenReused: behave(isReused ? .reset : .answer(200), context)
     case .halfAnswer:
       let head = HTTPResponseHead(version: .http1_1, status: .ok, headers: ["Content-Length": "10"])
       context.writeAndFlush(wrapOutboundOut(.head(head)), promise: nil)

@@ -50,6 +50,9 @@ package final class HTTPExchange: ChannelInboundHandler, RemovableChannelHandler
   private let promise: EventLoopPromise<HTTPAnswer>
   private var answer: HTTPAnswer?
   private var readBytes = 0
+  private var isKeepAlive = false
+  /// Whether the response was read to its end, and the server accepts another request.
+  private(set) var isReusable = false
 
   /// - Parameters:
   ///   - maxBytes: how much of the answer's body is read.
@@ -63,7 +66,9 @@ package final class HTTPExchange: ChannelInboundHandler, RemovableChannelHandler
     self.promise = promise
   }
 
-  package func channelActive(context: ChannelHandlerContext) {
+  package func channelActive(context: ChannelHandlerContext) { send(context: context) }
+
+  func send(context: ChannelHandlerContext) {
     context.write(wrapOutboundOut(.head(head)), promise: nil)
     context.write(wrapOutboundOut(.body(.byteBuffer(ByteBuffer(bytes: body)))), promise: nil)
     context.writeAndFlush(wrapOutboundOut(.end(nil)), promise: nil)
@@ -72,6 +77,7 @@ package final class HTTPExchange: ChannelInboundHandler, RemovableChannelHandler
   package func channelRead(context: ChannelHandlerContext, data: NIOAny) {
     switch unwrapInboundIn(data) {
     case .head(let head):
+      isKeepAlive = head.isKeepAlive && head.status != .switchingProtocols
       answer = HTTPAnswer(
         status: Int(head.status.code), retryAfter: head.headers.first(name: "Retry-After"), body: [])
     case .body(var bytes):
@@ -79,7 +85,9 @@ package final class HTTPExchange: ChannelInboundHandler, RemovableChannelHandler
       let room = max(0, keptBytes - (answer?.body.count ?? 0))
       answer?.body += bytes.readBytes(length: min(room, bytes.readableBytes)) ?? []
       if readBytes >= maxBytes { finish() }
-    case .end: finish()
+    case .end:
+      isReusable = isKeepAlive
+      finish()
     }
   }
 

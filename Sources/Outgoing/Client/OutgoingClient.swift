@@ -7,7 +7,7 @@ import Synchronization
 import Traces
 import Tracing
 
-/// Sends requests over HTTP/1.1, with a new connection for each.
+/// Sends requests over HTTP/1.1, with a new connection for each unless it asks for keep-alive.
 ///
 /// A host name that a tenant or a browser gives may lead into the operator's own network, and elsewhere at each lookup.
 /// So the name is resolved once, its addresses are checked, and the connection goes to exactly such an address. The name
@@ -20,6 +20,8 @@ package final class OutgoingClient: Sendable {
     let host: String
     let port: Int
     let isSecure: Bool
+
+    init(_ url: OutgoingURL) { (host, port, isSecure) = (url.host, url.port, url.isSecure) }
   }
 
   private let settings: OutgoingSettings
@@ -27,6 +29,7 @@ package final class OutgoingClient: Sendable {
   /// Requests to one server share the lookup that is under way, so a name that hangs takes one thread.
   private let underWay = Mutex<[Server: EventLoopFuture<([SocketAddress], NIOSSLContext?)>]>([:])
   private let lookUp: LookUp
+  private let pool: ConnectionPool<Server>
   /// Created for the first `https` request, because loading the system's certificate authorities is slow and most
   /// servers send no webhooks.
   private let tls: Mutex<NIOSSLContext?>
@@ -40,6 +43,7 @@ package final class OutgoingClient: Sendable {
     self.settings = settings
     self.group = group
     self.lookUp = lookUp
+    pool = ConnectionPool(maxCount: settings.maxIdleConnections, idleTimeout: settings.idleTimeout)
   }
 
   private static func makeTLS(authority: String?) throws -> NIOSSLContext {
@@ -84,19 +88,69 @@ package final class OutgoingClient: Sendable {
   private func attempt(_ request: OutgoingRequest, isTrusted: Bool) async -> Result<HTTPAnswer, AttemptFailure> {
     let allowsLocal = isTrusted || settings.allowsPrivateAddresses
     guard request.url.isSecure || allowsLocal else { return .failure(.insecure) }
+    // A trusted connection may lead to an address that others must not reach.
+    let isPooled = request.keepsAlive && !isTrusted
+    let deadline = NIODeadline.now() + TimeAmount(settings.attemptLimit)
+    if isPooled, let channel = pool.take(to: Server(request.url)) {
+      let result = await response(on: channel.eventLoop, deadline: deadline) { promise in
+        channel.eventLoop.submit { try self.reuse(channel, for: request, promise) }
+      }
+      switch result {
+      case .success, .failure(.timedOut), .failure(.cancelled): return result
+      // The server may have closed the idle connection just now.
+      case .failure: break
+      }
+    }
     let loop = group.next()
+    return await response(on: loop, deadline: deadline) { promise in
+      connect(to: request.url, allowsLocal: allowsLocal, on: loop) { channel in
+        let exchange = self.makeExchange(request, on: channel, isPooled: isPooled, promise)
+        try channel.pipeline.syncOperations.addHTTPClientHandlers()
+        try channel.pipeline.syncOperations.addHandler(exchange)
+      }
+    }
+  }
+
+  /// The previous exchange has stayed in the pipeline, to close the connection after an error.
+  private func reuse(_ channel: any Channel, for request: OutgoingRequest, _ promise: EventLoopPromise<HTTPAnswer>)
+    throws
+  {
+    let (pipeline, exchange) = (
+      channel.pipeline.syncOperations, makeExchange(request, on: channel, isPooled: true, promise)
+    )
+    guard channel.isActive else { throw AttemptFailure.ended }
+    pipeline.removeHandler(try pipeline.handler(type: HTTPExchange.self), promise: nil)
+    try pipeline.addHandler(exchange)
+    exchange.send(context: try pipeline.context(handler: exchange))
+  }
+
+  /// When the attempt ends, the connection is closed or goes to the pool.
+  private func makeExchange(
+    _ request: OutgoingRequest, on channel: any Channel, isPooled: Bool, _ promise: EventLoopPromise<HTTPAnswer>
+  ) -> HTTPExchange {
+    let response = channel.eventLoop.makePromise(of: HTTPAnswer.self)
+    let exchange = HTTPExchange(
+      request.head, request.body, maxBytes: request.keptBytes ?? settings.maxAnswerBytes,
+      keptBytes: request.keptBytes ?? settings.keptAnswerBytes, promise: response)
+    response.futureResult.assumeIsolated().whenComplete { [pool] result in
+      if isPooled, exchange.isReusable {
+        pool.put(channel, to: Server(request.url))
+      } else {
+        channel.close(promise: nil)
+      }
+      promise.completeWith(result)
+    }
+    promise.futureResult.cascadeFailure(to: response)
+    return exchange
+  }
+
+  private func response(
+    on loop: any EventLoop, deadline: NIODeadline, send: (EventLoopPromise<HTTPAnswer>) -> EventLoopFuture<Void>
+  ) async -> Result<HTTPAnswer, AttemptFailure> {
     let promise = loop.makePromise(of: HTTPAnswer.self)
-    let deadline = loop.scheduleTask(in: TimeAmount(settings.attemptLimit)) { promise.fail(AttemptFailure.timedOut) }
-    defer { deadline.cancel() }
-    connect(to: request.url, allowsLocal: allowsLocal, on: loop) { [settings] channel in
-      // The connection always closes with the attempt.
-      promise.futureResult.whenComplete { _ in channel.close(promise: nil) }
-      try channel.pipeline.syncOperations.addHTTPClientHandlers()
-      try channel.pipeline.syncOperations.addHandler(
-        HTTPExchange(
-          request.head, request.body, maxBytes: request.keptBytes ?? settings.maxAnswerBytes,
-          keptBytes: request.keptBytes ?? settings.keptAnswerBytes, promise: promise))
-    }.cascadeFailure(to: promise)
+    let timeout = loop.scheduleTask(deadline: deadline) { promise.fail(AttemptFailure.timedOut) }
+    defer { timeout.cancel() }
+    send(promise).cascadeFailure(to: promise)
     do {
       return .success(
         try await withTaskCancellationHandler {
@@ -118,7 +172,7 @@ package final class OutgoingClient: Sendable {
     to url: OutgoingURL, allowsLocal: Bool, on loop: any EventLoop,
     prepare: @escaping @Sendable (any Channel) throws -> Void
   ) -> EventLoopFuture<Void> {
-    find(Server(host: url.host, port: url.port, isSecure: url.isSecure), on: loop)
+    find(Server(url), on: loop)
       .flatMapThrowing { addresses, tls in (try Self.allowed(addresses, allowsLocal: allowsLocal), tls) }
       .flatMap { addresses, tls in
         HappyEyeballs(addresses: addresses, loop: loop).connect { channel in

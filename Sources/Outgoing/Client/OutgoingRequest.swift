@@ -16,16 +16,21 @@ package struct OutgoingRequest: Sendable {
   let keptBytes: Int?
   /// The trace that the receiver is told of, with `traceparent`.
   package var trace: TraceParent?
+  /// Whether it may reuse a connection. It must be idempotent, because it is sent again if that connection has ended.
+  let keepsAlive: Bool
 
   /// - Parameter headers: besides those that each request has.
   package init(
     _ method: Method, _ url: OutgoingURL, headers: [(name: String, value: String)], body: [UInt8] = [],
-    keptBytes: Int? = nil
+    keptBytes: Int? = nil, keepsAlive: Bool = false
   ) {
     (self.url, self.method, self.headers, self.body, self.keptBytes) = (url, method, headers, body, keptBytes)
+    self.keepsAlive = keepsAlive
   }
 
-  var head: HTTPRequestHead { head(with: [("Content-Length", "\(body.count)"), ("Connection", "close")]) }
+  var head: HTTPRequestHead {
+    head(with: [("Content-Length", "\(body.count)")] + (keepsAlive ? [] : [("Connection", "close")]))
+  }
 
   /// For a connection that goes on with another protocol.
   package var upgradeHead: HTTPRequestHead { head(with: []) }

@@ -9,6 +9,10 @@ package struct OutgoingSettings: Sendable {
   /// The timeout of a request, from the lookup to the end of the answer. Less: slow receivers get events twice. More:
   /// hanging ones block others for longer.
   package var attemptLimit: Duration = .seconds(15)
+  /// How many idle connections are kept for all servers. Each needs a descriptor.
+  package var maxIdleConnections = 64
+  /// How long they are kept. Less: more TLS handshakes. More: a firewall may drop one silently, and its next request times out.
+  package var idleTimeout: Duration = .seconds(20)
   /// How much of an answer's body is read, in bytes. The status is known by then.
   package var maxAnswerBytes = 64 << 10
   /// How much of it is kept, in bytes. Tenants see it with each attempt.

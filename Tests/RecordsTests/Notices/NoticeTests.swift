@@ -98,6 +98,21 @@ struct NoticeTests {
     }
   }
 
+  @Test("pushes to one service share a connection")
+  func keepAlive() async throws {
+    try await withNotices(.sqlite) { scene in
+      let (order, _) = try await scene.guest()
+      try await scene.withWorker {
+        for kind in [NoticeKind.placed, .ready] {
+          try await scene.notify([kind], order)
+          while try await scene.notices.passOn("t") {}
+          try await eventually("the push to be sent") { try await scene.notices.backlog().waiting == 0 }
+        }
+      }
+      #expect(scene.service.requests.count == 2 && scene.service.connections == 1)
+    }
+  }
+
   @Test("a newer notice is sent although an older one is still under way", arguments: Engine.allCases)
   func overtaking(engine: Engine) async throws {
     try await withNotices(engine) { scene in

@@ -88,7 +88,8 @@ extension Notices: DeliveryQueue {
         // A newer push replaces one that the push service has not delivered yet (RFC 8030 section 5.4).
         ("Topic", shortDigest(claim.subject)),
         ("Authorization", try key.authorization(for: claim.url, contact: claim.contact, at: now)),
-      ], body: try PushMessage.encrypt(claim.text, for: claim.keys, paddedTo: Self.paddingBytes, drawChance()))
+      ], body: try PushMessage.encrypt(claim.text, for: claim.keys, paddedTo: Self.paddingBytes, drawChance()),
+      keepsAlive: true)
   }
 
   /// The attempts themselves are not kept.
