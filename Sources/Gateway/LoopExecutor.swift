@@ -1,6 +1,8 @@
 package import NIOCore
 
 /// Runs tasks on an event loop, so that they wake no other thread. Such a task must neither block nor compute for long.
+///
+/// `EventLoopLane` cannot do this: it runs jobs isolated to an actor's executor, which nonisolated code leaves at once.
 package final class LoopExecutor: TaskExecutor {
   private let loop: any EventLoop
 

@@ -35,7 +35,7 @@ struct QueryPlanTests {
     let harness = try await DirectoryHarness(.postgres)
     let room = try #require(RoomID("room7"))
     let rowsRead = try await harness.store.writeRecords(inTurnOf: "t") { records in
-      let turn = TenantTurn("t", in: records)
+      let turn = TenantTurn("t", in: records, sharedBodies: FeatureLevelCache(.sharedEventBodies))
       _ = try turn.reports(of: [room], limit: 10)
       try turn.run(
         "INSERT INTO outbox (room, sequence, at, text) SELECT 'room' || i, 1, 0, '' FROM generate_series(1, 2000) i")

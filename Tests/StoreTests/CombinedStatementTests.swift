@@ -27,6 +27,15 @@ struct CombinedStatementTests {
     #expect(tables.isSuperset(of: used) && tables.isDisjoint(with: others))
   }
 
+  @Test(
+    "a statement with WITH is a read unless a part of it writes",
+    arguments: [
+      ("WITH w AS (SELECT 'DELETE' FROM a) SELECT * FROM w", SQLOutline.Kind.read),
+      ("WITH w AS (DELETE FROM a RETURNING id) SELECT * FROM w", .other),
+      ("WITH w AS (SELECT 1) UPDATE a SET x = 1", .other),
+    ])
+  func commonTableExpression(sql: String, kind: SQLOutline.Kind) { #expect(SQLOutline(sql).kind == kind) }
+
   private static let tables = ["a", "b", "c"]
   private static let schema = RecordMigration(
     number: 1, sql: tables.map { "CREATE TABLE \($0) (id int8 PRIMARY KEY, name text, count int8);" }.joined())
@@ -50,6 +59,8 @@ struct CombinedStatementTests {
         )
       case 4:
         (sql, parameters) = ("DELETE FROM \(table) WHERE id = $1\(random.once(in: 2) ? " RETURNING name" : "")", [id])
+      case 5:
+        (sql, parameters) = ("WITH w AS (SELECT id, name FROM \(table)) SELECT name FROM w WHERE id = $1", [id])
       default:
         (sql, parameters) = ("SELECT id, name, count FROM \(table) WHERE id <= $1 ORDER BY id DESC LIMIT 4", [id])
         isOnlyExpected = random.once(in: 2)

@@ -4,6 +4,11 @@ import Synchronization
 /// Calls the rules when the earliest of their timeouts has come, so that an idle process sleeps.
 extension ClusterAgent {
 
+  enum Timer: Equatable {
+    case stopped, ticking
+    case scheduled(MonotonicTime)
+  }
+
   /// Changes that come in a burst share a tick.
   private static let minTickInterval = Duration.milliseconds(10)
 
@@ -11,8 +16,8 @@ extension ClusterAgent {
   func scheduleTick() {
     let time = state.withLock { state -> MonotonicTime? in
       let time = max(state.nextTimeout, state.lastTick + Self.minTickInterval)
-      guard let scheduled = state.nextTick, time < scheduled else { return nil }
-      state.nextTick = time
+      guard case .scheduled(let scheduled) = state.timer, time < scheduled else { return nil }
+      state.timer = .scheduled(time)
       return time
     }
     if let time { link.scheduler.run(after: max(.zero, time - clock())) { self.tick(scheduledFor: time) } }
@@ -22,15 +27,15 @@ extension ClusterAgent {
     let now = clock()
     let directives = state.withLock { state -> [SwimDirective]? in
       // An earlier timer may have replaced this one.
-      guard state.nextTick == time else { return nil }
-      (state.lastTick, state.nextTick) = (now, .distantPast)
+      guard state.timer == .scheduled(time) else { return nil }
+      (state.lastTick, state.timer) = (now, .ticking)
       return state.swim.nextWake <= now ? state.swim.tick(now: now) : []
     }
     guard let directives else { return }
     carryOut(directives)
     verifyPeers(now: now)
     decide(isDue: false)
-    state.withLock { if $0.nextTick != nil { $0.nextTick = .distantFuture } }
+    state.withLock { if $0.timer == .ticking { $0.timer = .scheduled(.distantFuture) } }
     scheduleTick()
   }
 }

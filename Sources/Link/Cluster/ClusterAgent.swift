@@ -37,8 +37,7 @@ package final class ClusterAgent: Sendable {
     var warnings: [String] = []
     var lastDecision = MonotonicTime.zero
     var lastTick = MonotonicTime.zero
-    /// When the timer fires: `distantPast` during a tick, `distantFuture` if it is not set, nil while the agent does not run.
-    var nextTick: MonotonicTime?
+    var timer = Timer.stopped
     /// Owners have changed since the last decision. Many such changes arrive together, so they are handled together.
     var isDecisionDue = false
     /// No timeout of the governor is near, so the decision after each read of the store is enough.
@@ -106,8 +105,8 @@ package final class ClusterAgent: Sendable {
   /// Runs until the task is cancelled. The network must be listening, with this agent's `PeerRouter` as its delegate.
   package func run(on network: any PeerLines) async {
     self.network.withLock { $0 = network }
-    state.withLock { $0.nextTick = .distantFuture }
-    defer { state.withLock { $0.nextTick = nil } }
+    state.withLock { $0.timer = .scheduled(.distantFuture) }
+    defer { state.withLock { $0.timer = .stopped } }
     carryOut(state.withLock { $0.swim.start(now: clock()) })
     await withTaskGroup { group in
       group.addTask { await self.alarm.repeatEvery(self.deadlines.verificationInterval) { self.compareWithPeers() } }

@@ -20,19 +20,19 @@ extension RecordTransaction {
   package func copies(_ tenant: TenantID, saying text: String, from: Timestamp, to: Timestamp) throws -> EventCopies {
     let pattern = "%\(text)%"
     var copies = EventCopies()
+    copies.bodies = try values(
+      String.self, "SELECT id FROM event_bodies WHERE tenant = $1 AND at >= $2 AND at <= $3 AND body LIKE $4", tenant,
+      from, to, pattern)
     copies.deliveries = try run(
       """
       SELECT d.endpoint, d.event FROM webhook_deliveries d JOIN webhook_endpoints e ON e.id = d.endpoint
       WHERE e.tenant = $1 AND d.at >= $2 AND d.at <= $3
-        AND (d.data LIKE $4 OR d.attempts LIKE $4 OR (SELECT body FROM event_bodies WHERE id = d.event) LIKE $4)
-      """, tenant, from, to, pattern
+        AND (d.data LIKE $4 OR d.attempts LIKE $4 OR d.event IN (\(RowList.select("$5", "wanted text"))))
+      """, tenant, from, to, pattern, RowList(copies.bodies.map { [$0] }).text
     ).map { try ($0["endpoint"], $0["event"]) }
     copies.events = try values(
       String.self, "SELECT id FROM events WHERE \(SQL.unindexedTenant) = $1 AND at >= $2 AND at <= $3 AND data LIKE $4",
       tenant, from, to, pattern)
-    copies.bodies = try values(
-      String.self, "SELECT id FROM event_bodies WHERE tenant = $1 AND at >= $2 AND at <= $3 AND body LIKE $4", tenant,
-      from, to, pattern)
     return copies
   }
 
@@ -50,13 +50,11 @@ extension RecordTransaction {
         "UPDATE webhook_deliveries SET data = $3, attempts = $4 WHERE endpoint = $1 AND event = $2", endpoint, event,
         data.isEmpty ? data : redaction.event(data), attempts)
     }
-    for id in copies.events {
-      guard let data = try first(String.self, "SELECT data FROM events WHERE id = $1", id) else { continue }
-      try run("UPDATE events SET data = $2 WHERE id = $1", id, redaction.event(data))
-    }
-    for id in copies.bodies {
-      guard let body = try first(String.self, "SELECT body FROM event_bodies WHERE id = $1", id) else { continue }
-      try run("UPDATE event_bodies SET body = $2 WHERE id = $1", id, redaction.event(body))
+    for (ids, table, column) in [(copies.events, "events", "data"), (copies.bodies, "event_bodies", "body")] {
+      for id in ids {
+        guard let data = try first(String.self, "SELECT \(column) FROM \(table) WHERE id = $1", id) else { continue }
+        try run("UPDATE \(table) SET \(column) = $2 WHERE id = $1", id, redaction.event(data))
+      }
     }
   }
 }

@@ -24,7 +24,8 @@ enum ProgressUpdate {
 
   /// - Returns: nil if followers must read the sale.
   init?(billOf sale: Sale) {
-    guard let bill = sale.bill, bill.refunds.isEmpty, bill.status != .cancelled, sale.sitting == nil,
+    guard let bill = sale.bill, sale.storedBill != nil, bill.refunds.isEmpty, bill.status != .cancelled,
+      sale.sitting == nil,
       sale.pending.changedCarts.isEmpty
     else { return nil }
     self = .bill(bill)

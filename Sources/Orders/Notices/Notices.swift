@@ -39,18 +39,12 @@ package struct Notices: Sendable {
   /// Passes on the notices of this process's tenants, until the task is cancelled.
   package func run(clock: some Clock<Duration>, logger: Logger) async {
     // Each turn takes a connection to the store, which orders need more.
-    let work = TenantWork("notices", mostAtOnce: 2, logger: logger)
+    let work = TenantWork("notices", mostAtOnce: 2, throttle: directory.news.makePollThrottle(), logger: logger)
     directory.news.listen(to: .notices) { [weak work] in work?.wake($0.tenant) }
-    let throttle = directory.news.makePollThrottle()
     await work.run(clock: clock, every: .seconds(1)) {
-      throttle.shouldPoll() ? try await directory.ownTenants(NoticeQueries.tenants) : []
+      try await directory.ownTenants(NoticeQueries.tenants)
     } work: {
-      do {
-        return try await passOn($0)
-      } catch {
-        throttle.force()
-        throw error
-      }
+      try await passOn($0)
     }
   }
 
@@ -79,9 +73,8 @@ package struct Notices: Sendable {
     let all = try records.select(Notice.self, NoticeQueries.oldest, tenant)
     guard !all.isEmpty else { return (0, []) }
     let notices = all.filter { now < $0.end }
-    let (restaurant, isEventWanted) = try (
-      records.name(ofTenant: tenant), records.isEventWanted(tenant, .guestNotified)
-    )
+    let restaurant = try records.name(ofTenant: tenant)
+    let webhooks = try records.webhooks(of: tenant, subscribedTo: .guestNotified)
     let browsers = try records.subscriptions(of: Set(notices.flatMap(\.readers)))
     var pushes: [(notice: Notice, to: PushSubscription)] = []
     var events: [RecordEvent] = []
@@ -90,14 +83,14 @@ package struct Notices: Sendable {
       var seen: Set<String> = []
       let subscriptions = notice.readers.flatMap { browsers[$0] ?? [] }.filter { seen.insert($0.browser).inserted }
       pushes += subscriptions.filter { $0.kinds.contains(notice.topic) }.map { (notice, $0) }
-      guard isEventWanted else { continue }
+      guard !webhooks.isEmpty else { continue }
       let customer = try notice.phone.flatMap { try records.customer(tenant, $0) }
       let language = customer?.language ?? subscriptions.first?.language ?? .en
       events.append(event(for: notice, customer, from: restaurant, in: language, at: now))
     }
     try records.run(NoticeQueries.delete, tenant)
     if !pushes.isEmpty { try records.add(pushes, from: restaurant, at: now) }
-    for event in events { try records.deliver(event) }
+    for event in events { try records.deliver(event, to: webhooks) }
     return (all.count, Set(pushes.map(\.to.host)))
   }
 

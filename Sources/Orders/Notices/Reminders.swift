@@ -71,7 +71,7 @@ extension RecordTransaction {
   ) throws -> Bool {
     var subscriptions = try subscriptions(of: .participant(participant, in: order.room))
     if let phone = try self.participant(participant, of: order)?.phone {
-      if try isEventWanted(order.tenant, .guestNotified) { return true }
+      if try !webhooks(of: order.tenant, subscribedTo: .guestNotified).isEmpty { return true }
       subscriptions += try self.subscriptions(of: .customer(phone, of: order.tenant))
     }
     return subscriptions.contains { $0.kinds.contains(kind) }

@@ -70,9 +70,9 @@ package struct PaymentWorker: Sendable {
       await clock.repeatEvery(Self.interval) {
         guard throttle.shouldPoll() else { return }
         do {
-          guard try await !dueWork(within: Self.lookAhead).isEmpty else { return }
-          throttle.force()
-          for (work, tenant) in try await dueWork() { queues[work]?.wake(tenant) }
+          let upcoming = try await upcomingWork()
+          if !upcoming.isEmpty { throttle.force() }
+          for (work, tenant, dueAt) in upcoming where dueAt <= directory.now() { queues[work]?.wake(tenant) }
         } catch {
           throttle.force()
           logger.warning("payments that are due cannot be read now", metadata: ["reason": "\(error)"])
@@ -81,19 +81,21 @@ package struct PaymentWorker: Sendable {
     }
   }
 
-  /// What is due for this process's tenants. Like `ownTenants`, for all kinds of work with one statement.
-  func dueWork(within period: Duration = .zero) async throws -> [(work: Work, tenant: TenantID)] {
-    let time = directory.now().advanced(by: period)
+  /// What is due within `lookAhead` for this process's tenants. Like `ownTenants`, for all kinds of work with one statement.
+  func upcomingWork() async throws -> [(work: Work, tenant: TenantID, dueAt: Timestamp)] {
+    let time = directory.now().advanced(by: Self.lookAhead)
     let rows = try await directory.store.readWithOneStatement { records in
       try records.run(
         """
-        SELECT DISTINCT 0 AS work, \(SQL.unindexedTenant) AS tenant FROM bills WHERE due_at <= $1
-        UNION ALL SELECT DISTINCT 1, \(SQL.unindexedTenant) FROM refunds WHERE send_at <= $1
-        UNION ALL SELECT DISTINCT 2, \(SQL.unindexedTenant) FROM payments WHERE ask_at <= $1
+        SELECT 0 AS work, \(SQL.unindexedTenant) AS tenant, min(due_at) AS due_at FROM bills WHERE due_at <= $1 GROUP BY 2
+        UNION ALL SELECT 1, \(SQL.unindexedTenant), min(send_at) FROM refunds WHERE send_at <= $1 GROUP BY 2
+        UNION ALL SELECT 2, \(SQL.unindexedTenant), min(ask_at) FROM payments WHERE ask_at <= $1 GROUP BY 2
         """, time)
     }
-    return try rows.map { try (work: Work.allCases[$0["work"] as Int], tenant: $0["tenant"] as TenantID) }
-      .filter { directory.news.owns($0.tenant) }
+    return try rows.map {
+      try (work: Work.allCases[$0["work"] as Int], tenant: $0["tenant"] as TenantID, dueAt: $0["due_at"] as Timestamp)
+    }
+    .filter { directory.news.owns($0.tenant) }
   }
 
   /// A payment or refund whose time has come.

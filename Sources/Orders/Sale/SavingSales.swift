@@ -47,7 +47,7 @@ extension TenantTurn {
     let hasErasedGuest = (order.items + order.changes.map(\.before)).contains(where: \.isOfErasedGuest)
     try update(order, by: change == .status && !isErased && !hasErasedGuest ? PlacedOrder.statusUpdate : nil)
     var event = RecordEvent(change == .status ? .orderStatusUpdated : .orderUpdated, of: order)
-    if !changesCart { event.attachment = ProgressUpdate.order(order).encoded }
+    if !changesCart, order.collaborativeOrder != nil { event.attachment = ProgressUpdate.order(order).encoded }
     return event
   }
 

@@ -169,7 +169,9 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
     guard !isStopping else { return false }
     // A poll also drops the lanes of tenants that have moved to another node.
     let due = mustPoll ? try await queue.dueLanes() : Array(known)
-    if !known.isSubset(of: due) { throttle.force() }
+    // An announced lane without claims may not be due yet by this clock.
+    var unclaimed = known
+    defer { if !unclaimed.isEmpty { throttle.force() } }
     guard !due.isEmpty else { return false }
     let begin = elapsed()
     let shares = state.withLock { $0.plan.shares(of: due, at: begin) }
@@ -180,8 +182,7 @@ package final class DeliveryWorker<Queue: DeliveryQueue>: Sendable {
       state.plan.add(claims, askedAt: begin, at: elapsed())
       state.dueLanes.formUnion(left)
     }
-    // By this clock they may not be due yet.
-    if shares.keys.contains(where: { counts[$0] == nil && known.contains($0) }) { throttle.force() }
+    unclaimed.subtract(left + counts.keys)
     sending.continuation.yield()
     return !left.isEmpty && !claims.isEmpty
   }

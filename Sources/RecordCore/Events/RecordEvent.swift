@@ -77,24 +77,22 @@ extension RecordTransaction {
   /// that causes the event, so that it is sent if and only if that transaction commits. An event whose id is stored
   /// already is not added again, but open streams then end with a gap.
   package func publish(_ event: RecordEvent, toWebhooks: Bool = true) throws {
-    guard toWebhooks, try isEventWanted(event.tenant, event.type) else { return try append(event, data: event.data) }
-    let data = try shareBody(of: event)
+    let endpoints = toWebhooks ? try webhooks(of: event.tenant, subscribedTo: event.type) : []
+    let data = endpoints.isEmpty ? event.data : try shareBody(of: event)
     try append(event, data: data)
-    try deliver(event, storedData: data)
+    try deliver(event, to: endpoints, storedData: data)
   }
 
-  /// Whether one of the tenant's webhooks gets events of this type.
-  package func isEventWanted(_ tenant: TenantID, _ type: RecordEventType) throws -> Bool {
-    try webhooks(of: tenant).contains { $0.isEnabled && $0.wants(type) }
+  package func webhooks(of tenant: TenantID, subscribedTo type: RecordEventType) throws -> [WebhookEndpoint] {
+    try webhooks(of: tenant).filter { $0.isEnabled && $0.wants(type) }
   }
 
-  /// Adds an event for each webhook that subscribes to it, and not for streams.
-  package func deliver(_ event: RecordEvent, storedData: String? = nil) throws {
-    for endpoint in try webhooks(of: event.tenant) where endpoint.isEnabled && endpoint.wants(event.type) {
+  /// Adds an event for these webhooks, and not for streams.
+  package func deliver(_ event: RecordEvent, to endpoints: [WebhookEndpoint], storedData: String? = nil) throws {
+    for endpoint in endpoints {
       let delivery = WebhookDelivery(
         endpoint: endpoint.id, event: event.id, type: event.type.rawValue, at: event.at, data: storedData ?? event.data,
-        status: .waiting,
-        nextAttemptAt: event.at, attemptCount: 0, attempts: [], trace: .current)
+        status: .waiting, nextAttemptAt: event.at, attemptCount: 0, attempts: [], trace: .current)
       try insert(delivery, onConflict: .ignore)
       turn?.tellOfDelivery(to: endpoint.id)
     }

@@ -46,7 +46,7 @@ extension Directory {
 extension RecordTransaction {
   /// - Returns: what the event's other rows have as their data.
   func shareBody(of event: RecordEvent) throws -> String {
-    guard try turn?.sharesEventBodies() == true else { return event.data }
+    guard try turn?.sharedBodies.isSupported(by: self) == true else { return event.data }
     try run(
       "INSERT INTO event_bodies (id, tenant, at, body) VALUES ($1, $2, $3, $4) ON CONFLICT (id) DO NOTHING", event.id,
       event.tenant, event.at, event.data)

@@ -66,9 +66,10 @@ package struct PageQuery<Entry: Sendable>: Sendable {
 
 extension StoredRecord {
   package static func pages(
-    where condition: String? = nil, by time: String = "created_at", _ id: String = "id"
+    select: String = sqlTable.select, where condition: String? = nil, by time: String = "created_at",
+    _ id: String = "id"
   ) -> PageQuery<Self> {
-    PageQuery(sqlTable.select, where: condition, by: time, id) { try Self(row: $0) }
+    PageQuery(select, where: condition, by: time, id) { try Self(row: $0) }
   }
 }
 

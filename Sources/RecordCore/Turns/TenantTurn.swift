@@ -13,15 +13,15 @@ package final class TenantTurn: RecordTransaction {
   /// Nil if others must read the new events from the store.
   private var newEvents: EventBatch?
   fileprivate var hasRewritten = false
-  private(set) var isKnownToShareBodies: Bool
+  let sharedBodies: FeatureLevelCache
   /// Whether a change that throws now leaves something behind: it has written, or a statement has failed.
   var isSpoiled = false
   var changedSalesDays: Set<ClosedRange<Int64>> = []
   private var lastPosition: Int64?
   private var lastOrderNumber: Int64?
 
-  init(_ tenant: TenantID, in records: any RecordTransaction, isKnownToShareBodies: Bool = false) {
-    self.isKnownToShareBodies = isKnownToShareBodies
+  init(_ tenant: TenantID, in records: any RecordTransaction, sharedBodies: FeatureLevelCache) {
+    self.sharedBodies = sharedBodies
     self.tenant = tenant
     self.records = records
   }
@@ -50,11 +50,6 @@ package final class TenantTurn: RecordTransaction {
 
   package func expectOrderNumber() throws {
     if lastOrderNumber == nil { try expect { _ = try $0.storedOrderNumber(of: tenant) } }
-  }
-
-  func sharesEventBodies() throws -> Bool {
-    if !isKnownToShareBodies { isKnownToShareBodies = try supports(.sharedEventBodies) }
-    return isKnownToShareBodies
   }
 
   func tellOfDelivery(to endpoint: String) {

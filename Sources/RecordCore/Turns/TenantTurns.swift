@@ -31,8 +31,7 @@ final class TenantTurns: Sendable {
   private let store: any RecordStore
   private let news: NewsExchange
   private let executor: (any TaskExecutor)?
-  /// A feature level is never lowered.
-  private let isKnownToShareBodies = Atomic(false)
+  private let sharedBodies = FeatureLevelCache(.sharedEventBodies)
   private let now: @Sendable () -> Timestamp
   /// A tenant has an entry while a task works for it.
   private let waiting = Mutex<[TenantID: ArraySlice<Change>]>([:])
@@ -100,15 +99,13 @@ final class TenantTurns: Sendable {
     group.changes.withLock { $0 = [first] }
     do {
       let (results, told) = try await store.writeRecords(inTurnOf: tenant) { records in
-        let turn = TenantTurn(
-          tenant, in: records, isKnownToShareBodies: self.isKnownToShareBodies.load(ordering: .relaxed))
+        let turn = TenantTurn(tenant, in: records, sharedBodies: self.sharedBodies)
         var results: [@Sendable () -> Void] = []
         while let change = self.change(at: results.count, in: group, of: tenant) {
           group.last.store(results.count, ordering: .relaxed)
           results.append(try Self.run(change, in: turn))
         }
         try turn.finish(now: self.now)
-        if turn.isKnownToShareBodies { self.isKnownToShareBodies.store(true, ordering: .relaxed) }
         return (results, turn.news)
       }
       if !told.topics.isEmpty { news.tell(told) }

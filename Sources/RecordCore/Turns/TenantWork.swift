@@ -21,6 +21,7 @@ package final class TenantWork: Sendable {
   private let what: String
   private let mostAtOnce: Int
   private let pause: Duration
+  private let throttle: PollThrottle?
   private let logger: Logger
   private let state = Mutex(State())
   private let nudges = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
@@ -28,8 +29,12 @@ package final class TenantWork: Sendable {
   /// - Parameters:
   ///   - what: for the log.
   ///   - pause: between a tenant's runs, in which its work gathers; a tenth of it if some was left.
-  package init(_ what: String, mostAtOnce: Int, pause: Duration = .milliseconds(250), logger: Logger) {
+  ///   - throttle: skips most looks, but none after an error.
+  package init(
+    _ what: String, mostAtOnce: Int, pause: Duration = .milliseconds(250), throttle: PollThrottle? = nil, logger: Logger
+  ) {
     (self.what, self.mostAtOnce, self.pause, self.logger) = (what, mostAtOnce, pause, logger)
+    self.throttle = throttle
   }
 
   /// Says that a tenant has work. May be called from any thread.
@@ -56,9 +61,11 @@ package final class TenantWork: Sendable {
   ) async {
     async let running: Void = run(clock: clock, work)
     await clock.repeatEvery(interval) {
+      guard throttle?.shouldPoll() ?? true else { return }
       do {
         for tenant in try await look() { wake(tenant) }
       } catch {
+        throttle?.force()
         logger.warning("\(what) cannot be read now", metadata: ["reason": "\(error)"])
       }
     }
@@ -86,6 +93,7 @@ package final class TenantWork: Sendable {
     do {
       hasLeft = try await work(tenant)
     } catch {
+      throttle?.force()
       logger.warning("\(what) cannot be handled now", metadata: ["tenant": "\(tenant)", "reason": "\(error)"])
     }
     state.withLock { $0.running -= 1 }

@@ -124,7 +124,7 @@ enum WebhookQueries {
   private static let deliveryColumns = WebhookDelivery.sqlTable.names.map { $0 == "data" ? data : $0 }
 
   private static func pages(where condition: String) -> PageQuery<WebhookDelivery> {
-    PageQuery(selectDeliveries, where: condition, by: "at", "event") { try WebhookDelivery(row: $0) }
+    WebhookDelivery.pages(select: selectDeliveries, where: condition, by: "at", "event")
   }
 
   static let ended = """

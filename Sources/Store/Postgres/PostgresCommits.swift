@@ -69,7 +69,7 @@ enum PostgresCommits {
     INSERT INTO journal (room, first, count, epoch, at, slot, text)
     SELECT r.id, $3::int8, $4::int8, $2::int8, $5::int8, r.slot, $6::text FROM rooms r
     WHERE r.name = $1 AND r.slot = (SELECT slot FROM slots WHERE slot = $7 AND epoch = $2::int8 FOR SHARE)
-      AND $3::int8 - 1 = (SELECT h.first - 1 + h.count FROM journal h WHERE h.room = r.id ORDER BY h.first DESC LIMIT 1)
+      AND $3::int8 - 1 = \(PostgresSchema.journalHead(of: "r.id"))
     ON CONFLICT (room, first) DO NOTHING RETURNING room
     """)
 

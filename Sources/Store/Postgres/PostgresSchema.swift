@@ -85,11 +85,12 @@ enum PostgresSchema {
 
   /// The position of a room's last event. The order of the additions prevents an overflow.
   static func head(of room: String) -> String {
-    """
-    coalesce(
-      (SELECT h.first - 1 + h.count FROM journal h WHERE h.room = \(room) ORDER BY h.first DESC LIMIT 1),
-      (SELECT h.sequence FROM snapshots h WHERE h.room = \(room)), 0)
-    """
+    "coalesce(\(journalHead(of: room)), (SELECT h.sequence FROM snapshots h WHERE h.room = \(room)), 0)"
+  }
+
+  /// The same from the journal alone; NULL if it has no rows.
+  static func journalHead(of room: String) -> String {
+    "(SELECT h.first - 1 + h.count FROM journal h WHERE h.room = \(room) ORDER BY h.first DESC LIMIT 1)"
   }
 
   /// The value of `snapshots.oldest`: the time of a room's oldest journal row above `position` that the snapshot

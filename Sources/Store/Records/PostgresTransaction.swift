@@ -100,7 +100,8 @@ final class PostgresTransaction: RecordTransaction {
       Rehearsal(catalog: catalog) { [self] sql, parameters in
         let read = Read(statement: statements[sql], parameters: parameters)
         precondition(read.statement.outline.kind == .read, "only reads can be expected: \(sql)")
-        if expected.count < Self.mostExpected, !expected.contains(read) { expected.append(read) }
+        // One that is known now would be fetched again after a write, and force that write out.
+        if known[read] == nil, expected.count < Self.mostExpected, !expected.contains(read) { expected.append(read) }
       })
   }
 

@@ -24,12 +24,13 @@ struct SQLOutline: Equatable {
     let words = Self.words(of: sql)
     var tables = Self.sources(in: words)
     // Where the table's name is, after the verb.
-    let place = ["INSERT": 2, "DELETE": 2, "UPDATE": 1][words.first ?? ""]
-    if let place, place < words.count {
+    let tablePlaces = ["INSERT": 2, "DELETE": 2, "UPDATE": 1]
+    if let place = tablePlaces[words.first ?? ""], place < words.count {
       kind = .write(table: words[place], returnsRows: words.contains("RETURNING"))
       tables.insert(words[place])
     } else {
-      kind = words.first == "SELECT" ? .read : .other
+      let isQuery = words.first == "WITH" ? !words.contains { tablePlaces[$0] != nil } : words.first == "SELECT"
+      kind = isQuery ? .read : .other
     }
     self.tables = tables
     plainInsert = Self.plainInsert(words)

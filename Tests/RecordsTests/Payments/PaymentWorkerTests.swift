@@ -204,7 +204,9 @@ struct PaymentWorkerTests {
     scene.clock.advance(by: .seconds(61))
     let mock = ProviderMock()
     #expect(
-      try await scene.worker(mock.send).dueWork().map { "\($0.tenant): \($0.work.rawValue)" } == ["t: open payments"])
+      try await scene.worker(mock.send).upcomingWork().map { "\($0.tenant): \($0.work.rawValue)" } == [
+        "t: open payments"
+      ])
     let clock = scene.clock
     let elsewhere = Directory(
       store: scene.directory.store, now: { clock.now }, makeID: { "other" }, news: NewsExchange { _ in false })
@@ -212,7 +214,7 @@ struct PaymentWorkerTests {
     let other = PaymentWorker(
       Payments(elsewhere, box: { box }, send: mock.send),
       logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
-    #expect(try await other.dueWork().isEmpty)
+    #expect(try await other.upcomingWork().isEmpty)
     async let first: Void = other.askForPayments(of: "t")
     try await scene.worker(mock.send).askForPayments(of: "t")
     try await first
