@@ -160,7 +160,8 @@ private final class ReceiverHandler: ChannelInboundHandler {
   private func goOn(_ context: ChannelHandlerContext) {
     let chunk = ByteBuffer(string: String(repeating: "endless ", count: 1024))
     context.writeAndFlush(wrapOutboundOut(.body(.byteBuffer(chunk)))).assumeIsolated().whenSuccess { [self] in
-      if isEndless, context.channel.isActive { goOn(context) }
+      // Not by recursion: writes succeed at once for as long as the client reads.
+      if isEndless, context.channel.isActive { context.eventLoop.assumeIsolated().execute { self.goOn(context) } }
     }
   }
 

@@ -115,16 +115,15 @@ package final class OutgoingClient: Sendable {
   private func reuse(_ channel: any Channel, for request: OutgoingRequest, _ promise: EventLoopPromise<HTTPAnswer>)
     throws
   {
-    let (pipeline, exchange) = (
-      channel.pipeline.syncOperations, makeExchange(request, on: channel, isPooled: true, promise)
-    )
+    let pipeline = channel.pipeline.syncOperations
+    let exchange = makeExchange(request, on: channel, isPooled: true, promise)
     guard channel.isActive else { throw AttemptFailure.ended }
     pipeline.removeHandler(try pipeline.handler(type: HTTPExchange.self), promise: nil)
     try pipeline.addHandler(exchange)
     exchange.send(context: try pipeline.context(handler: exchange))
   }
 
-  /// When the attempt ends, the connection is closed or goes to the pool.
+  /// When the attempt ends, the connection is closed or goes to the pool, before the caller resumes.
   private func makeExchange(
     _ request: OutgoingRequest, on channel: any Channel, isPooled: Bool, _ promise: EventLoopPromise<HTTPAnswer>
   ) -> HTTPExchange {

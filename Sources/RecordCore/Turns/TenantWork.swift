@@ -29,7 +29,7 @@ package final class TenantWork: Sendable {
   /// - Parameters:
   ///   - what: for the log.
   ///   - pause: between a tenant's runs, in which its work gathers; a tenth of it if some was left.
-  ///   - throttle: skips most looks, but none after an error.
+  ///   - throttle: skips most polls, but none after an error.
   package init(
     _ what: String, mostAtOnce: Int, pause: Duration = .milliseconds(250), throttle: PollThrottle? = nil, logger: Logger
   ) {
