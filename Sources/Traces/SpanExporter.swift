@@ -9,10 +9,11 @@ import Tracing
 package final class SpanExporter: Sendable {
   /// What has become of a request to the collector.
   package enum Outcome: Sendable {
-    case answered(status: Int)
+    case answered(status: Int, retryAfter: Duration? = nil, body: [UInt8] = [])
     case unanswered(reason: String)
   }
 
+  package static let interval = Duration.seconds(1)
   /// The most spans that wait, at about 1 KB each. More: a longer outage of the collector loses nothing.
   package static let capacity = 8192
   /// The most spans in one request, at about 500 bytes each.
@@ -20,11 +21,14 @@ package final class SpanExporter: Sendable {
   /// Source: https://opentelemetry.io/docs/specs/otlp/#retryable-response-codes
   private static let retryableStatuses = [429, 502, 503, 504]
 
+  private static let maxRetryAfter = Duration.seconds(300)
+
   private let resource: SpanAttributes
   private let send: @Sendable ([UInt8]) async -> Outcome
   private let logger: Logger
   private let waiting = Mutex<[SpanRecord]>([])
   private let isFailing = Atomic(false)
+  private let consecutiveFailures = Atomic(0)
   private let exported = Counter(label: "stonepot_spans_exported_total")
   private let dropped = Counter(label: "stonepot_spans_dropped_total")
 
@@ -47,23 +51,45 @@ package final class SpanExporter: Sendable {
   }
 
   /// Sends what waits now. If the collector may take it later, it stays for the next call. Calls must not overlap.
-  package func flush() async {
+  ///
+  /// - Returns: the pause before the next call.
+  @discardableResult
+  package func flush() async -> Duration {
     var left = waiting.withLock { $0.count }
     while left > 0, !Task.isCancelled {
       let batch = waiting.withLock { Array($0.prefix(Self.batchLimit)) }
       switch await send(JSONWriter.exportRequest(batch, of: resource)) {
-      case .answered(200..<300):
-        exported.increment(by: batch.count)
-        if isFailing.exchange(false, ordering: .relaxed) { logger.notice("spans are exported again") }
-      case .answered(let status):
+      case .answered(200..<300, _, let body): recordExport(batch.count, PartialSuccess(response: body))
+      case .answered(let status, let retryAfter, _):
         warn("the collector answers with \(status)")
-        if Self.retryableStatuses.contains(status) { return }
+        if Self.retryableStatuses.contains(status) {
+          return max(nextBackoff(), min(retryAfter ?? .zero, Self.maxRetryAfter))
+        }
         dropped.increment(by: batch.count)
-      case .unanswered(let reason): return warn(reason)
+      case .unanswered(let reason):
+        warn(reason)
+        return nextBackoff()
       }
+      consecutiveFailures.store(0, ordering: .relaxed)
       waiting.withLock { $0.removeFirst(batch.count) }
       left -= batch.count
     }
+    return Self.interval
+  }
+
+  /// Doubles with each failure, up to 16 intervals.
+  private func nextBackoff() -> Duration {
+    Self.interval * (1 << min(consecutiveFailures.add(1, ordering: .relaxed).oldValue, 4))
+  }
+
+  private func recordExport(_ sent: Int, _ partial: PartialSuccess) {
+    let rejected = min(max(0, partial.rejectedSpans), sent)
+    exported.increment(by: sent - rejected)
+    dropped.increment(by: rejected)
+    guard rejected == 0 else {
+      return warn("the collector rejected \(rejected) spans: \(partial.message.debugDescription)")
+    }
+    if isFailing.exchange(false, ordering: .relaxed) { logger.notice("spans are exported again") }
   }
 
   /// Once for each outage.

@@ -2,8 +2,9 @@ import Logging
 import RoomCore
 import Synchronization
 import Testing
-import Traces
 import Tracing
+
+@testable import Traces
 
 private let ids = "4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7"
 
@@ -52,8 +53,11 @@ struct SpanExporterTests {
   private final class Collector: Sendable {
     let bodies = Mutex<[String]>([])
     let statuses: [Int]
+    let retryAfter: Duration?
 
-    init(_ statuses: [Int] = []) { self.statuses = statuses }
+    init(_ statuses: [Int] = [], retryAfter: Duration? = nil) {
+      (self.statuses, self.retryAfter) = (statuses, retryAfter)
+    }
 
     /// The number of spans in each request.
     var counts: [Int] { bodies.withLock { $0.map { $0.utf8.count { $0 == UInt8(ascii: "~") } } } }
@@ -63,7 +67,7 @@ struct SpanExporterTests {
       let exporter = SpanExporter(resource: ["service.name": "stonepot"], logger: logger) { body in
         self.bodies.withLock { bodies in
           defer { bodies.append(String(decoding: body, as: UTF8.self)) }
-          return .answered(status: self.statuses.dropFirst(bodies.count).first ?? 200)
+          return .answered(status: self.statuses.dropFirst(bodies.count).first ?? 200, retryAfter: self.retryAfter)
         }
       }
       let tracer = ExportingTracer(exporter: exporter) { 7 }
@@ -120,6 +124,21 @@ struct SpanExporterTests {
     await exporter.flush()
     await exporter.flush()
     #expect(collector.counts == [512, 512, 1])
+  }
+
+  @Test(arguments: [(nil, [1, 2, 4, 8, 16, 16, 1]), (3, [3, 3, 4, 1]), (86400, [300, 1])] as [(Int?, [Int])])
+  func retriesBackOff(retryAfter: Int?, pauses: [Int]) async {
+    let statuses = Array(repeating: 429, count: pauses.count - 1)
+    let exporter = Collector(statuses, retryAfter: retryAfter.map { .seconds($0) }).exporter(withSpans: 1)
+    for seconds in pauses { #expect(await exporter.flush() == .seconds(seconds)) }
+  }
+
+  @Test(arguments: [
+    ("", 0), ("<html>", 0), (#"{"partialSuccess":{}}"#, 0), (#"{"a":[],"partialSuccess":{"rejectedSpans":2}}"#, 2),
+    (#"{"partialSuccess":{"rejectedSpans":"3","errorMessage":"trunc"#, 3),
+  ])
+  func rejectedSpansAreRead(response: String, count: Int) {
+    #expect(PartialSuccess(response: Array(response.utf8)).rejectedSpans == count)
   }
 
   @Test func theQueueIsBounded() async {

@@ -1,14 +1,14 @@
 import Foundation
-import RoomCore
+package import RoomCore
 
 /// The value of `Retry-After` (RFC 9110 section 10.2.3): seconds or a date.
-enum RetryAfter {
+package enum RetryAfter {
   private static let months = [
     "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
   ]
 
   /// - Returns: nil if it is invalid; zero if the time has passed.
-  static func read(_ text: String, at now: Timestamp) -> Duration? {
+  package static func read(_ text: String, at now: Timestamp) -> Duration? {
     if text.wholeMatch(of: /[0-9]+/) != nil {
       // A number that is too large counts as the maximum.
       return .seconds(min(Int64(text) ?? .max, 1 << 40))

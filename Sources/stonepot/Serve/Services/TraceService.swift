@@ -31,7 +31,9 @@ struct TraceService: Service {
       let headers = settings.headers + [("Content-Type", "application/json")]
       switch await client.send(OutgoingRequest(.post, settings.endpoint, headers: headers, body: body), isTrusted: true)
       {
-      case .success(let answer): return .answered(status: answer.status)
+      case .success(let answer):
+        let retryAfter = answer.retryAfter.flatMap { RetryAfter.read($0, at: WallClock().now()) }
+        return .answered(status: answer.status, retryAfter: retryAfter, body: answer.body)
       case .failure(let failure): return .unanswered(reason: failure.description)
       }
     }
@@ -40,7 +42,11 @@ struct TraceService: Service {
 
   func run() async throws {
     let (exporter, clock) = (exporter, ContinuousClock())
-    await cancelWhenGracefulShutdown { await clock.repeatEvery(.seconds(1)) { await exporter.flush() } }
+    await cancelWhenGracefulShutdown {
+      var pause = SpanExporter.interval
+      // With jitter, so that the processes of a cluster do not retry together.
+      while (try? await clock.sleep(for: pause * Double.random(in: 1...1.2))) != nil { pause = await exporter.flush() }
+    }
     let flushed = Latch<Void>()
     let flushing = Task {
       await exporter.flush()
