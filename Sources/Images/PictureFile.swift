@@ -62,7 +62,8 @@ package struct PictureFile: Equatable, Sendable {
     }
     guard reader.kept.count <= limits.mostBytes else { throw PictureFault.tooManyBytes.rejection(limits) }
     self.format = format
-    let liesOnSide = reader.orientation?.liesOnSide ?? false
+    // Chromium ignores the orientation of a WebP.
+    let liesOnSide = format != .webp && reader.orientation?.liesOnSide == true
     (width, height) = liesOnSide ? (reader.height, reader.width) : (reader.width, reader.height)
     bytes = reader.kept
   }

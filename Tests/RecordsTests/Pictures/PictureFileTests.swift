@@ -21,7 +21,8 @@ struct PictureFileTests {
     let (file, secret) = (SamplePictures.bytes(Self.samples[sample]), Array("Secret".utf8))
     let picture = try PictureFile(file + secret)
     #expect(file.firstRange(of: secret) != nil && picture.bytes.firstRange(of: secret) == nil)
-    #expect(picture.width == 2 && picture.height == 3)
+    let (width, height) = picture.format == .webp ? (3, 2) : (2, 3)
+    #expect(picture.width == width && picture.height == height)
     #expect(try PictureFile(picture.bytes) == picture)
     for length in 12..<file.count { #expect(refusal(Array(file.prefix(length)))?.code == .damagedPicture, "\(length)") }
   }
