@@ -18,6 +18,21 @@ struct CaddySite {
   static let unused = "# Written by `stonepot setup`. Stonepot serves only the local network, without Caddy.\n"
 
   private static let importLine = "import \(fileName)"
+  static let tokenHeader = "Sec-Websocket-Protocol"
+  /// Caddy logs a failed request with its headers and query, in which WebSockets have their tokens.
+  private static let logFilter = """
+    log {
+    \tformat filter {
+    \t\twrap json
+    \t\tfields {
+    \t\t\trequest>headers>\(tokenHeader) delete
+    \t\t\trequest>uri query {
+    \t\t\t\tdelete token
+    \t\t\t}
+    \t\t}
+    \t}
+    }
+    """
   private static let debianDefault = [":80 {", "root * /usr/share/caddy", "file_server", "}"]
 
   init(_ name: HostName, isPrivate: Bool, httpsPort: Int, httpPort: Int) throws {
@@ -70,7 +85,8 @@ struct CaddySite {
   func caddyfile(from present: String?) throws -> String {
     let lines = Self.directives(in: present ?? "")
     let isOwn = lines.allSatisfy { line in
-      line == Self.importLine || line.wholeMatch(of: /[{}]|https?_port [0-9]+|skip_install_trust/) != nil
+      line == Self.importLine || Self.directives(in: Self.logFilter).contains(line)
+        || line.wholeMatch(of: /[{}]|https?_port [0-9]+|skip_install_trust/) != nil
     }
     guard let present, !isOwn, lines != Self.debianDefault else {
       if let present, lines == Self.directives(in: ownCaddyfile) { return present }
@@ -86,12 +102,12 @@ struct CaddySite {
   }
 
   private var ownCaddyfile: String {
-    var options: [String] = []
+    var options = Self.logFilter.split(separator: "\n").map(String.init)
     if httpPort != Self.usualPorts.http { options.append("http_port \(httpPort)") }
     if httpsPort != Self.usualPorts.https { options.append("https_port \(httpsPort)") }
     // Whom this machine trusts is for its owner to decide.
     if isPrivate { options.append("skip_install_trust") }
-    let global = options.isEmpty ? "" : "{\n\(options.map { "\t\($0)\n" }.joined())}\n\n"
+    let global = "{\n\(options.map { "\t\($0)\n" }.joined())}\n\n"
     return "# Written by `stonepot setup`. You may add other sites below.\n\(global)\(Self.importLine)\n"
   }
 

@@ -167,6 +167,13 @@ struct SetupPlanTests {
     }
   }
 
+  @Test("the Caddyfile of an earlier setup gets the log filter, and stays setup's own")
+  func logFilter() throws {
+    let caddyfile = try Self.site().caddyfile(from: "import stonepot.caddy\n")
+    #expect(caddyfile.contains("Sec-Websocket-Protocol delete"))
+    #expect(try Self.site(http: 8080).caddyfile(from: caddyfile).contains("http_port 8080"))
+  }
+
   @Test("a site of the same name is found in Caddy's configuration")
   func sameName() throws {
     let site = try Self.site()
