@@ -148,6 +148,15 @@ package struct Gateway: Sendable {
     }
   }
 
+  /// The same for the admin token's file.
+  package func reloadAdminToken() {
+    switch settings.adminTokenFile?.reload() {
+    case nil, .unchanged: break
+    case .replaced: logger.notice("the admin token was replaced")
+    case .refused(let reason): logger.warning("the admin token was not replaced: \(reason)")
+    }
+  }
+
   private func noteExpiry(of certificate: ServerCertificate) {
     let expiry = certificate.value.expirySeconds
     hub.metrics.certificateExpires(at: expiry)

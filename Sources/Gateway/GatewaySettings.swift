@@ -1,3 +1,4 @@
+import Link
 package import RoomCore
 package import Traces
 
@@ -97,7 +98,12 @@ package struct GatewaySettings: Sendable {
   /// Checks room tokens; nil: no tokens, clients are believed.
   package var tokens: RoomTokens?
   /// For changing the cluster; nil: nobody may.
-  package var adminToken: AdminToken?
+  package var adminToken: AdminToken? {
+    get { adminTokenFile?.value ?? fixedAdminToken }
+    set { fixedAdminToken = newValue }
+  }
+  package var adminTokenFile: AdminTokenFile?
+  private var fixedAdminToken: AdminToken?
   package var monitoring = Monitoring.everybody
   /// Chooses the requests and operations that are traced; nil: none are.
   package var sampler: TraceSampler?

@@ -16,6 +16,7 @@ public struct StoreStatistics: Sendable, Equatable {
   public var queueBytes = 0
   /// Reads that run or wait for a connection.
   public var readDepth = 0
+  public var connectionWaits = ConnectionWaits()
   /// The largest number of commits in one transaction.
   public var largestGroup = 0
   /// From requesting the write lock to the end of the transaction, fsync included.
@@ -25,4 +26,10 @@ public struct StoreStatistics: Sendable, Equatable {
   public var reconnects = 0
 
   public init() {}
+}
+
+/// The calls that have got a connection from the pool, and how long they have waited for it together.
+public struct ConnectionWaits: Sendable, Equatable {
+  public var count = 0
+  public var total = Duration.zero
 }

@@ -23,7 +23,7 @@ struct FairQueueTests {
   @Test(arguments: [("aaabc", "abcaa"), ("abc---", "-a-b-c"), ("AABab", "abABA"), ("Baaaaaaaaaa", "aaaaaaaaBaa")])
   func tenantsTakeTurnsAndReportsComeLast(arrivals: String, expected: String) {
     var (queue, order) = (queue(arrivals, connections: 1), "")
-    while let call = queue.take() {
+    while let call = queue.take(now: now) {
       order.append(call)
       queue.finish(workload(call))
     }
@@ -33,10 +33,16 @@ struct FairQueueTests {
   @Test(arguments: [("aaaa", "aa"), ("aabb", "ab"), ("AABB", "A"), ("aaAA", "aa"), ("aAB", "aA")])
   func slowCallsLeaveAConnectionToOthers(arrivals: String, expected: String) {
     var (queue, running) = (queue(arrivals, connections: 3), "")
-    while let call = queue.take() { running.append(call) }
+    while let call = queue.take(now: now) { running.append(call) }
     #expect(running == expected)
     queue.append("z", of: workload("z"), now: now)
-    #expect(queue.take() == "z")
+    #expect(queue.take(now: now) == "z")
+  }
+
+  @Test func waitsAreSummed() {
+    var queue = queue("abc", connections: 2)
+    for seconds in 1...3 { _ = queue.take(now: now + .seconds(seconds)) }
+    #expect(queue.waits == ConnectionWaits(count: 2, total: .seconds(3)))
   }
 
   @Test func onlyTheWorkloadWithABacklogIsRefused() {
@@ -50,7 +56,7 @@ struct FairQueueTests {
     let calls = String((0..<200).map { _ in random.pick(Array("-abcAB")) })
     var (queue, running, done) = (queue(calls, connections: connections), [Character](), "")
     while queue.hasRunnable || !running.isEmpty {
-      while let call = queue.take() { running.append(call) }
+      while let call = queue.take(now: now) { running.append(call) }
       #expect(running.count <= connections)
       let call = running.remove(at: random.below(running.count))
       queue.finish(workload(call))

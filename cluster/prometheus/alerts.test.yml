@@ -188,3 +188,22 @@ tests:
           - {labels: '{alertname="StonepotForeignPeer"}', value: 1}
           - {labels: '{alertname="StonepotSettingsDiffer"}', value: 1}
           - {labels: '{alertname="StonepotNodeSlow"}', value: 1}
+
+  - name: a gateway whose requests fail and wait, and one that is only not ready
+    interval: 15s
+    input_series:
+      - {series: 'stonepot_http_requests_total{job="stonepot", instance="a", route="/v1/guests", status="200"}', values: 0+9x60}
+      - {series: 'stonepot_http_requests_total{job="stonepot", instance="a", route="/v1/guests", status="503"}', values: 0+1x60}
+      - {series: 'stonepot_http_requests_total{job="stonepot", instance="b", route="/readyz", status="503"}', values: 0+3x60}
+      - {series: 'stonepot_http_request_seconds_bucket{job="stonepot", instance="a", route="/v1/guests", le="2.0"}', values: 0+5x60}
+      - {series: 'stonepot_http_request_seconds_bucket{job="stonepot", instance="a", route="/v1/guests", le="5.0"}', values: 0+10x60}
+      - {series: 'stonepot_http_request_seconds_bucket{job="stonepot", instance="a", route="/v1/guests", le="+Inf"}', values: 0+10x60}
+      - {series: 'stonepot_store_calls_total{job="stonepot", instance="a"}', values: 0+10x60}
+      - {series: 'stonepot_store_connection_wait_seconds_total{job="stonepot", instance="a"}', values: 0+2x60}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="StonepotRequestsFail", instance="a"}', value: 1}
+          - {labels: '{alertname="StonepotRequestsSlow", instance="a"}', value: 1}
+          - {labels: '{alertname="StonepotStoreConnectionsBusy", instance="a"}', value: 1}

@@ -22,6 +22,32 @@ groups:
           action: "Run `stonepot admin members` at a gateway. Start missing nodes, and check that nodes can write to the store."
           runbook: docs/troubleshooting.md#rooms-are-given-up
 
+      # Probes respond with 503 at each start and stop.
+      - alert: StonepotRequestsFail
+        expr: >
+          sum by (job, instance) (rate(stonepot_http_requests_total{route=~"/v1/.*", status=~"5.."}[2m]))
+          / sum by (job, instance) (rate(stonepot_http_requests_total{route=~"/v1/.*"}[2m])) > 0.05
+          and sum by (job, instance) (rate(stonepot_http_requests_total{route=~"/v1/.*"}[2m])) > 0.2
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the API requests at {{ $labels.instance }} fail."
+          action: "Find the route on the dashboard, and read the process's log."
+          runbook: docs/troubleshooting.md#requests-fail-or-are-slow
+
+      # Uploads and transcriptions are slow by nature.
+      - alert: StonepotRequestsSlow
+        expr: >
+          histogram_quantile(0.9, sum by (job, instance, le) (
+            rate(stonepot_http_request_seconds_bucket{route=~"/v1/.*", route!~".*/(speech|transcribe|pictures).*"}[2m]))) > 2
+          and sum by (job, instance) (rate(stonepot_http_requests_total{route=~"/v1/.*"}[2m])) > 0.2
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "A tenth of the API requests at {{ $labels.instance }} take {{ $value | humanizeDuration }} or longer."
+          action: "Find the route on the dashboard, and check the wait for a connection to the store."
+          runbook: docs/troubleshooting.md#requests-fail-or-are-slow
+
       # --- Processes ---
 
       - alert: StonepotMemberMissing
@@ -106,6 +132,15 @@ groups:
           summary: "The store takes {{ $value | humanizeDuration }} to save a change, and guests wait for it."
           action: "Look for other load on the database's disk and processors, and for a slow standby."
           runbook: docs/operations.md#postgresql
+
+      - alert: StonepotStoreConnectionsBusy
+        expr: rate(stonepot_store_connection_wait_seconds_total[5m]) / rate(stonepot_store_calls_total[5m]) > 0.1
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} waits {{ $value | humanizeDuration }} for a connection to the store."
+          action: "If PostgreSQL is not busy, raise --store-connections."
+          runbook: docs/troubleshooting.md#requests-fail-or-are-slow
 
       - alert: StonepotReportsNotProcessed
         expr: sum by (job) (increase(stonepot_reports_failed_total[2m])) > 0

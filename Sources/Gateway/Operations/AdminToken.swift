@@ -47,3 +47,21 @@ package struct AdminToken: Sendable {
     return signer.hasSigned([String(parts[1])], as: parts[2])
   }
 }
+
+/// A file with the admin token, which may be replaced while the process runs.
+package typealias AdminTokenFile = ReplaceableFiles<AdminToken>
+
+extension AdminTokenFile {
+  package convenience init(adminToken path: String) throws(UnusableFiles) {
+    try self.init([path]) { contents throws(UnusableFiles) in
+      guard let text = String(validating: contents[0], as: UTF8.self) else {
+        throw UnusableFiles("\(path) is not UTF-8")
+      }
+      do {
+        return try AdminToken(text.bare)
+      } catch {
+        throw UnusableFiles("\(path) cannot be used: \(error)")
+      }
+    }
+  }
+}

@@ -24,6 +24,7 @@ struct Routes: Sendable {
 
   func router() -> Router<GatewayContext> {
     let router = Router(context: GatewayContext.self, options: .autoGenerateHeadEndpoints)
+    router.add(middleware: RequestMetricsMiddleware())
     if let sampler = hub.settings.sampler { router.add(middleware: TraceRule(sampler: sampler)) }
     router.add(middleware: HostRule())
     router.add(middleware: CrossOriginRule(allowedOrigins: hub.settings.allowedOrigins))

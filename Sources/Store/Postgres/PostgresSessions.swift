@@ -75,6 +75,7 @@ final class PostgresSessions: Sendable {
 
   /// Running and waiting calls.
   var depth: Int { state.withLock { $0.underWay } }
+  var waits: ConnectionWaits { state.withLock { $0.waiting.waits } }
 
   // MARK: Calling
 
@@ -172,7 +173,9 @@ final class PostgresSessions: Sendable {
     if let last { state.withLock { $0.waiting.finish(last) } }
     while true {
       let (job, sleeper, isEnd) = state.withLock { state -> (Job?, DispatchSemaphore?, Bool) in
-        if let job = state.urgent.popFirst() ?? state.waiting.take() { return (job, state.takeSleeper(), false) }
+        if let job = state.urgent.popFirst() ?? state.waiting.take(now: .now) {
+          return (job, state.takeSleeper(), false)
+        }
         if !state.isClosing { state.sleepers.insert(wake, at: isConnected ? state.sleepers.count : 0) }
         return (nil, nil, state.isClosing)
       }

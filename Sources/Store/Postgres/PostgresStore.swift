@@ -53,6 +53,7 @@ public final class PostgresStore: RoomStore {
     var statistics = writer.counters.values.withLock { $0 }
     (statistics.queueDepth, statistics.queueBytes) = writer.depth
     statistics.readDepth = sessions.depth
+    statistics.connectionWaits = sessions.waits
     return statistics
   }
 

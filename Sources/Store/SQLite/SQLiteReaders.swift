@@ -51,6 +51,7 @@ final class SQLiteReaders: Sendable {
 
   /// Running and waiting reads.
   var depth: Int { state.withLock { $0.underWay } }
+  var waits: ConnectionWaits { state.withLock { $0.waiting.waits } }
 
   /// Allows reads.
   func start() { state.withLock { $0.isOpen = true } }
@@ -158,7 +159,7 @@ final class SQLiteReaders: Sendable {
   private func next(_ wake: DispatchSemaphore) -> Job? {
     while true {
       let (job, isEnd) = state.withLock { state -> (Job?, Bool) in
-        if let job = state.waiting.take() {
+        if let job = state.waiting.take(now: .now) {
           // The end of one read may allow two.
           if state.waiting.hasRunnable { state.idle.popLast()?.signal() }
           return (job, false)

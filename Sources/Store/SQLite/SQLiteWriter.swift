@@ -100,6 +100,7 @@ final class SQLiteWriter: Sendable {
     var statistics = counters.withLock { $0 }
     (statistics.queueDepth, statistics.queueBytes) = queue.depth
     statistics.readDepth = readers.depth
+    statistics.connectionWaits = readers.waits
     return statistics
   }
 

@@ -16,6 +16,7 @@ struct FairQueue<Job: Sendable>: Sendable {
 
   /// Lower it while a connection cannot be opened. One call may always run.
   var connections: Int
+  private(set) var waits = ConnectionWaits()
   private var waiting: [StoreWorkload: Deque<(job: Job, since: ContinuousClock.Instant)>] = [:]
   /// The tenants' workloads that have waiting calls, in the order of their turns.
   private var turns: Deque<StoreWorkload> = []
@@ -42,9 +43,11 @@ struct FairQueue<Job: Sendable>: Sendable {
   var hasRunnable: Bool { next != nil }
 
   /// The call counts as running until `finish`.
-  mutating func take() -> Job? {
+  mutating func take(now: ContinuousClock.Instant) -> Job? {
     guard let workload = next, let call = waiting[workload]?.popFirst() else { return nil }
     running.append(workload)
+    waits.count += 1
+    waits.total += now - call.since
     overtakes = workload.isReport || nextReport == nil ? 0 : overtakes + 1
     isSharedNext = workload != .shared
     if workload != .shared, let index = turns.firstIndex(of: workload) {

@@ -95,7 +95,7 @@ struct ServerProcess {
     }
     let hasFiles =
       gatewaySettings.certificate != nil || gatewaySettings.tokens?.hasFile == true
-      || settings.peers?.secretFile != nil || settings.peers?.tls != nil
+      || gatewaySettings.adminTokenFile != nil || settings.peers?.secretFile != nil || settings.peers?.tls != nil
     return Beginning(
       metrics: metrics, gateway: gatewaySettings, peers: try loadPeerCredentials(),
       hangups: hasFiles ? await UnixSignalsSequence(trapping: .sighup) : nil,
@@ -154,7 +154,7 @@ struct ServerProcess {
     let own: [any Service] = [
       RecordsService(records: records, link: rooms.link),
       RoomsService(registry: rooms.registry, gateway: gateway, agent: rooms.member?.agent, logger: logger),
-      StoreMetricsService(store: store), ClusterStatsService(stats: stats, gateway: gateway),
+      StoreMetricsService(store: store, commitsRooms: true), ClusterStatsService(stats: stats, gateway: gateway),
     ]
     let services = senders + cluster + own + backups.services
     try await run(gateway, rooms.member, services, rooms.succession(in: settings.store), beginning)
@@ -204,7 +204,8 @@ struct ServerProcess {
       hindrance: { await readiness?.hindrance() ?? member.hindrance },
       cluster: MemberControl(agent: member.agent, stats: stats), store: store,
       records: try records?.services(link: member.agent.link))
-    let own: [any Service] = [DrainService(gateway: gateway), ClusterStatsService(stats: stats, gateway: gateway)]
+    var own: [any Service] = [DrainService(gateway: gateway), ClusterStatsService(stats: stats, gateway: gateway)]
+    if let store { own.append(StoreMetricsService(store: store, commitsRooms: false)) }
     try await run(gateway, member, own, SuccessionService(member: member), beginning)
     await store?.close()
     await member.agent.leave()

@@ -27,6 +27,44 @@ struct OperatorTests {
     for (text, now, isGood) in cases { #expect(token.matches(text, at: now) == isGood, "\(text) at \(now)") }
   }
 
+  @Test("the admin token's file is read again, and an invalid one changes nothing")
+  func rotation() async throws {
+    try await withPrograms { directory async throws in
+      let (file, next) = (directory.file("admin.token"), "the next token of the tests")
+      try Self.token.write(toFile: file, atomically: true, encoding: .utf8)
+      let server = try await ServingProcess.start(directory.file("rooms.sqlite"), ["--admin-token-file", file])
+      let connection = try await RawConnection.open(server.port)
+      for (text, log, valid) in [("short", "was not replaced", Self.token), ("\(next)\r\n", "was replaced", next)] {
+        try text.write(toFile: file, atomically: true, encoding: .utf8)
+        server.child.kill(SIGHUP)
+        _ = try await server.child.errorLine { $0.contains("the admin token \(log)") }
+        for token in [Self.token, next] {
+          let response = try await connection.call("GET /v1/cluster/rooms", headers: ["Authorization: Bearer \(token)"])
+          #expect(response.status == (token == valid ? 200 : 401))
+        }
+      }
+    }
+  }
+
+  @Test("a gateway counts requests by route, without what clients have chosen, and its calls to the store")
+  func metrics() async throws {
+    try await withPrograms { directory async throws in
+      let cluster = try await ProcessCluster(in: directory, on: .postgres, count: 1, hasRecords: true)
+      let probe = try await RawConnection.open(cluster.gateway.port)
+      for request in ["GET /v1/tenants/chosen-1/menu", "GET /v1/tenants/chosen-2/menu", "PROPFIND /chosen-3"] {
+        _ = try await probe.call(request)
+      }
+      let (text, menu) = (try await probe.get("/metrics").body, #"method="GET",route="/v1/tenants/{tenant}/menu""#)
+      #expect(text.contains(#"stonepot_http_requests_total{\#(menu),status="404"} 2\#n"#))
+      #expect(text.contains("stonepot_http_request_seconds_count{\(menu)} 2\n"))
+      #expect(text.contains(#"stonepot_http_requests_total{method="other",route="other",status="404"} 1\#n"#))
+      #expect(!text.contains("chosen") && !text.contains("PROPFIND"))
+      try await eventually("the store's metrics") {
+        try await probe.get("/metrics").body.contains(/\nstonepot_store_calls_total [1-9]/)
+      }
+    }
+  }
+
   @Test("a code opens the records of all tenants, like the token")
   func records() async throws {
     let (tokens, admin) = (

@@ -6,13 +6,16 @@ import Store
 /// Copies the store's counters into the metrics every second.
 struct StoreMetricsService: Service {
   let store: any RoomStore
+  /// False in a gateway. Its transactions have no times, and would lower the cluster's mean.
+  let commitsRooms: Bool
 
   func run() async throws {
     await cancelWhenGracefulShutdown {
       var counted = StoreStatistics()
       await ContinuousClock().repeatEvery(.seconds(1)) {
         let statistics = store.statistics
-        statistics.record(since: counted)
+        statistics.recordCalls(since: counted)
+        if commitsRooms { statistics.recordCommits(since: counted) }
         counted = statistics
       }
     }
@@ -21,7 +24,14 @@ struct StoreMetricsService: Service {
 
 extension StoreStatistics {
   /// - Parameter counted: the values already counted.
-  fileprivate func record(since counted: StoreStatistics) {
+  fileprivate func recordCalls(since counted: StoreStatistics) {
+    Counter(label: "stonepot_store_calls_total").increment(by: connectionWaits.count - counted.connectionWaits.count)
+    FloatingPointCounter(label: "stonepot_store_connection_wait_seconds_total")
+      .increment(by: (connectionWaits.total - counted.connectionWaits.total) / .seconds(1))
+    Meter(label: "stonepot_store_read_depth").set(readDepth)
+  }
+
+  fileprivate func recordCommits(since counted: StoreStatistics) {
     func count(_ label: String, _ value: KeyPath<StoreStatistics, Int>) {
       Counter(label: label).increment(by: self[keyPath: value] - counted[keyPath: value])
     }
@@ -38,7 +48,6 @@ extension StoreStatistics {
     FloatingPointCounter(label: "stonepot_store_transaction_seconds_total").increment(by: Double(nanoseconds) / 1e9)
     Meter(label: "stonepot_store_queue_depth").set(queueDepth)
     Meter(label: "stonepot_store_queue_bytes").set(queueBytes)
-    Meter(label: "stonepot_store_read_depth").set(readDepth)
     Meter(label: "stonepot_store_largest_group").set(largestGroup)
     Meter(label: "stonepot_store_last_transaction_seconds").set(Double(lastTransactionNanoseconds) / 1e9)
   }

@@ -132,7 +132,7 @@ struct ServeSettings {
     gateway.restaurant = try sources.optionalString("restaurant", options.restaurant).map { TenantID($0) }
     gateway.page = try sources.optionalString("page", options.page).map(SettingForms.page)
     warnings += gateway.page?.warnings ?? []
-    gateway.adminToken = try Self.adminToken(&sources, options)
+    (gateway.adminToken, gateway.adminTokenFile) = try Self.adminToken(&sources, options)
     let monitors = sources.string("monitoring", options.monitoring, default: "everybody").lowercased()
     guard let monitoring = Monitoring(rawValue: monitors) else {
       throw ValidationError("--monitoring must be everybody or operators")
@@ -241,15 +241,16 @@ struct ServeSettings {
     return folder
   }
 
-  private static func adminToken(_ sources: inout SettingsSources, _ options: ServeCommand) throws -> AdminToken? {
+  private static func adminToken(_ sources: inout SettingsSources, _ options: ServeCommand) throws -> (
+    AdminToken?, AdminTokenFile?
+  ) {
     let token = sources.secret("admin.token", options.adminToken)
     let file = try sources.optionalString("admin.token.file", options.adminTokenFile)
     guard token == nil || file == nil else {
       throw ValidationError("give either --admin-token or --admin-token-file")
     }
-    guard let text = try token?.bare ?? file.map(readAdminToken) else { return nil }
     do {
-      return try AdminToken(text)
+      return try (token.map { try AdminToken($0.bare) }, file.map { try AdminTokenFile(adminToken: $0) })
     } catch {
       throw ValidationError("\(error)")
     }
