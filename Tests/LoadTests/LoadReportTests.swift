@@ -38,6 +38,16 @@ struct LoadReportTests {
     #expect(!report.isPassed)
   }
 
+  @Test("the verdict names what was missed, also as JUnit XML")
+  func junit() throws {
+    var report = report()
+    #expect(report.headline == "Passed: 100.0 operations a second without an error, with a p99 of 0.99 ms.")
+    try report.judge(by: [2000, 10].map { LoadThreshold(figure: "operations", atLeast: $0) })
+    let xml = report.junit(suite: "<a>\u{1}")
+    #expect(xml.contains(#"<testsuite name="&lt;a&gt; " tests="3" failures="2" errors="0" skipped="0""#))
+    #expect(xml.contains(#"<failure message="Failed: operations must be at least 2000.0, found: 1000.0."/>"#))
+  }
+
   @Test("two reports are compared by the figures that show how good a server is")
   func comparison() throws {
     let (before, after) = (try LoadFigures(of: report()), try LoadFigures(of: report(operations: 1500)))

@@ -1,5 +1,6 @@
-import Load
 import Testing
+
+@testable import Load
 
 @Suite("Parts of the load of whole orders")
 struct WholeOrderPartTests {
@@ -25,12 +26,24 @@ struct WholeOrderPartTests {
     }
   }
 
+  @Test(
+    "arrivals follow their shape",
+    arguments: [(LoadShape.constant, [100, 100, 100]), (.ramp, [150, 250, 350]), (.spike, [100, 400, 100])])
+  func shapes(shape: LoadShape, expected: [Int]) {
+    var scenario = OrderScenario(roomPrefix: "r")
+    (scenario.shape, scenario.measuredSeconds, scenario.peakFactor) = (shape, 3, 4)
+    var (schedule, counts) = (OpenLoopSchedule(start: 0, rate: 100, warp: scenario.warp), [0, 0, 0])
+    while let next = schedule.next(until: 2_999_999_999) { counts[Int(next.time / 1_000_000_000)] += 1 }
+    #expect(zip(counts, expected).allSatisfy { abs($0 - $1) <= 2 }, "\(counts)")
+  }
+
   @Test("the search ends within a tenth of the highest rate", arguments: [0.5, 3, 10, 137], [true, false])
   func search(ceiling: Double, showsInLatency: Bool) {
     var search = RateSearch(p99Millis: 100)
     var next: Double? = 10
     while let rate = next {
-      let isSlow = rate > ceiling
+      // Each rate fails once by chance.
+      let isSlow = rate > ceiling || search.steps.last?.ordersPerSecond != rate
       search.note(
         rate: rate, p99Millis: isSlow && showsInLatency ? 101 : 100,
         shownPerSecond: isSlow && !showsInLatency ? 0 : rate,

@@ -27,6 +27,8 @@ struct WholeOrderTests {
       #expect(orders.objections == [] && report.isPassed, "\(orders.samples)")
       #expect([orders.final, orders.shown, orders.served, orders.bills, orders.webhooks] == [6, 6, 6, 4, 36])
       #expect(report[.finalToDesk].count == 6)
+      #expect(orders.notTested == ["missingPush"] && orders.stepMillis.count == OrderHistory.Step.allCases.count)
+      #expect(await Deployment(fetchingFrom: [target]).description.contains("; Stonepot "))
       #expect(report.page(title: "", about: "", date: "").contains("final to desk"))
     }
   }

@@ -77,7 +77,7 @@ struct DrillVerdictTests {
     let waiting = verdict({ $0.views[0] += [.due(4), .sent(4), .refused(4, code: "no", isFinal: false)] }, report)
     #expect(waiting.objections == ["1 operations were never answered"])
     #expect(waiting.unanswered == 1)
-    #expect(verdict({ $0.views[0].append(.closed(code: 1013)) }, report).objections == ["1 connections were closed"])
+    #expect(verdict({ $0.views[0].append(.closed(code: 1013)) }, report).objections == ["disconnects 1, limit 0"])
     var expecting = report
     expecting.read("expect closed", at: 0)
     let closed = verdict({ $0.views[0].append(.closed(code: 1013)) }, expecting)
@@ -118,6 +118,25 @@ struct DrillVerdictTests {
     #expect(verdict.marks.map(\.recoverySeconds) == [2.5, 0])
     #expect(verdict.marks.map(\.second) == [1, 10])
     #expect(verdict.latencyMillis == Ranked(p50: 200, p99: 2000, max: 2000))
+
+    var limits = DrillLimits()
+    for (seconds, expected) in [
+      (2.5, []), (1.9, ["longest stall 2.0 s, limit 1.9 s", "longest recovery 2.5 s, limit 1.9 s"]),
+    ] as [(Double, [String])] {
+      (limits.maxStallSeconds, limits.maxRecoverySeconds) = (seconds, seconds)
+      let limited = DrillVerdict(on: [history], faults: report, from: 0, to: 11 * second, limits: limits)
+      #expect(limited.objections.filter { !verdict.objections.contains($0) } == expected)
+    }
+  }
+
+  @Test("a limit for disconnects counts, whatever the script expects", arguments: [0, 1], [false, true])
+  func disconnects(limit: Int, areExpected: Bool) {
+    var (scene, faults, limits) = (AuditScene(), report, DrillLimits())
+    scene.views[0].append(.closed(code: 1013))
+    if areExpected { faults.read("expect closed", at: 0) }
+    limits.maxDisconnects = limit
+    #expect(
+      DrillVerdict(on: [scene.history], faults: faults, from: 0, to: second, limits: limits).isPassed == (limit == 1))
   }
 
   @Test("a percentile is always one of the values")

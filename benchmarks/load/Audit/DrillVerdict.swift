@@ -60,10 +60,10 @@ package struct DrillVerdict: Sendable, Codable {
   package var notes: [String] = []
   /// Nil if the drill placed no whole orders.
   package var orders: OrderVerdict?
+  package var deployment: Deployment?
+  package let limits: DrillLimits
   /// Why the drill failed; empty if it passed.
   package var objections: [String] = []
-
-  package var isPassed: Bool { objections.isEmpty }
 
   private static let maxSamples = 12
   /// Operations that take longer count as slow.
@@ -72,7 +72,11 @@ package struct DrillVerdict: Sendable, Codable {
   /// - Parameters:
   ///   - start: when the load began.
   ///   - end: when no client waited any more.
-  package init(on histories: [RoomHistory], faults report: FaultReport, from start: UInt64, to end: UInt64) {
+  package init(
+    on histories: [RoomHistory], faults report: FaultReport, from start: UInt64, to end: UInt64,
+    limits: DrillLimits = DrillLimits()
+  ) {
+    self.limits = limits
     seconds = rounded(Double(end - start) / 1e9)
     rooms = histories.count
     var (latencies, stalls): ([UInt64], [UInt64]) = ([], [])
@@ -142,7 +146,7 @@ package struct DrillVerdict: Sendable, Codable {
     let refused = refusals.final.values.reduce(0, +)
     if refused > 0 { objections.append("\(refused) operations were refused for good") }
     if unanswered > 0 { objections.append("\(unanswered) operations were never answered") }
-    if closed > 0, !closingIsExpected { objections.append("\(closed) connections were closed") }
+    objections += limitChecks.filter { $0.outcome == .failed }.map { "\($0.name) \($0.value)" }
     if operations == 0 { objections.append("there was no load") }
     if case .failed(let reason) = report.ending { objections.append("the script failed: \(reason)") }
     if let line = report.unread.first { objections.append("the script printed an invalid line: \(line)") }

@@ -42,6 +42,18 @@ package struct OrderAudit: Sendable {
     }
   }
 
+  var notTested: [Kind] {
+    Kind.allCases.filter { kind in
+      switch kind {
+      case .wrong: history.records == nil && !violations.contains { $0.kind == .wrong }
+      case .unbalanced: history.records == nil || !history.carts.values.contains(where: \.isBilled)
+      case .missingWebhook: history.webhooks == nil
+      case .missingPush: !history.carts.values.contains { $0.isServed && !$0.subscribers.isEmpty }
+      case .lost, .doubled, .neverShown, .missingEvent: false
+      }
+    }
+  }
+
   private mutating func note(_ kind: Kind, _ text: String) { violations.append((kind, text)) }
 
   /// An event must have happened if anybody knows of it, or of a later one of the same record.

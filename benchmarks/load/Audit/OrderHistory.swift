@@ -58,6 +58,9 @@ package struct OrderHistory: Sendable {
     }
   }
 
+  /// What a guest or the staff wait for, with its retries.
+  package enum Step: String, Sendable, CaseIterable { case enter, join, add, place, pay, serve }
+
   package typealias Arrivals = [Event: Arrival]
 
   /// A placed order, with the names of its JSON.
@@ -124,6 +127,7 @@ package struct OrderHistory: Sendable {
   package var webhooks: Arrivals?
   /// By subscriber.
   package var pushes: [String: Int] = [:]
+  package var stepDurations: [Step: [UInt64]] = [:]
   /// Nil if they were not read.
   package var records: Records?
   /// Parties that did not come to their end.

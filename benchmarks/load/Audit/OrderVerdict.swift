@@ -34,6 +34,10 @@ package struct OrderVerdict: Sendable, Codable {
   /// From the host sending `finalize`.
   package var finalToDeskMillis = Ranked()
   package var finalToWebhookMillis = Ranked()
+  /// By the names of `OrderHistory.Step`.
+  package var stepMillis: [String: Ranked] = [:]
+  /// The kinds of violations that this run could not have found.
+  package var notTested: [String]
   /// By the names of `OrderAudit.Kind`, and `unfinished`.
   package var violations: [String: Int] = [:]
   /// Descriptions of the first few violations of each kind.
@@ -62,6 +66,8 @@ package struct OrderVerdict: Sendable, Codable {
     repeatedEvents = history.repeatedEvents
     gaps = history.gaps
     retries = history.retries
+    notTested = audit.notTested.map(\.rawValue)
+    for (step, durations) in history.stepDurations { stepMillis[step.rawValue] = Ranked(millisOf: durations) }
     measure(history, shownAt: audit.shownAt, from: start)
     for kind in OrderAudit.Kind.allCases {
       let texts = audit.violations.filter { $0.kind == kind }.map(\.text).sorted()
@@ -70,6 +76,11 @@ package struct OrderVerdict: Sendable, Codable {
     object("unfinished", Self.unfinishedTitle, count: history.unfinished.count, history.unfinished.samples)
     objections += history.errors.samples
     if placed == 0 { objections.append("no order was placed") }
+  }
+
+  var checks: [RunCheck] {
+    let kinds = OrderAudit.Kind.allCases.map { ($0.rawValue, $0.title) } + [("unfinished", Self.unfinishedTitle)]
+    return kinds.map { RunCheck($1, violations: notTested.contains($0) ? nil : violations[$0] ?? 0) }
   }
 
   private mutating func object(_ name: String, _ title: String, count: Int, _ texts: [String]) {

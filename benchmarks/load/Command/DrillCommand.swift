@@ -71,6 +71,20 @@ struct DrillCommand: AsyncParsableCommand {
     completion: .file())
   var authority: String?
 
+  @Option(help: ArgumentHelp("Fail if a room responds to no operation for longer.", valueName: "seconds"))
+  var maxStall: Double?
+
+  @Option(
+    help: ArgumentHelp(
+      "Fail if an operation is still slow this long after a fault began or ended.", valueName: "seconds"))
+  var maxRecovery: Double?
+
+  @Option(
+    help: ArgumentHelp(
+      "Fail if more connections are closed (default: 0, or any after `expect closed`).", valueName: "count"))
+  var maxDisconnects: Int?
+
+  @OptionGroup var reports: ReportOptions
   @OptionGroup var tokens: TokenSecret
 
   @OptionGroup var key: RecordsKey
@@ -98,6 +112,7 @@ struct DrillCommand: AsyncParsableCommand {
     let faults = try faults()
     var runner = DrillRunner(scenario: scenario, gateways: try gateways())
     runner.orders = try wholeOrders(prefix: scenario.roomPrefix)
+    runner.limits = try limits()
     runner.progress = { Self.tell(second: $0, issued: $1, unanswered: $2) }
     Self.say("\(rooms) rooms × \(participants), \(rate) operations/s; connecting clients")
     let result = try await RunLoadCommand.orExit("drill") { try await runner.run(during: faults) }
@@ -106,10 +121,12 @@ struct DrillCommand: AsyncParsableCommand {
       throw ExitCode(FaultScript.skipped)
     }
     let name = script.map { URL(fileURLWithPath: $0).lastPathComponent } ?? "watch"
-    print(result.verdict.summary(of: name))
+    let comparison = try reports.comparison(with: result.verdict)
+    print(result.verdict.summary(of: name, comparison: comparison))
+    try reports.writeJUnit(result.verdict, suite: "drill \(name)")
     if let history { try write(result, to: history) }
     if let html {
-      let page = result.verdict.page(name: name, date: began.formatted(.iso8601))
+      let page = result.verdict.page(name: name, date: began.formatted(.iso8601), comparison: comparison)
       try RunLoadCommand.write(Data(page.utf8), to: html)
     }
     if let json { try RunLoadCommand.encode(result.verdict).write(to: URL(fileURLWithPath: json), options: .atomic) }
@@ -133,6 +150,18 @@ struct DrillCommand: AsyncParsableCommand {
     }
   }
 
+  private func limits() throws -> DrillLimits {
+    guard [maxStall, maxRecovery].allSatisfy({ (0...86400).contains($0 ?? 0) }), maxDisconnects ?? 0 >= 0 else {
+      throw ValidationError("--max-stall and --max-recovery must be 0 to 86400, and --max-disconnects at least 0")
+    }
+    guard maxRecovery == nil || script != nil else {
+      throw ValidationError("--max-recovery needs a script that reports faults")
+    }
+    var limits = DrillLimits()
+    (limits.maxStallSeconds, limits.maxRecoverySeconds, limits.maxDisconnects) = (maxStall, maxRecovery, maxDisconnects)
+    return limits
+  }
+
   private func wholeOrders(prefix: String) throws -> OrderScenario? {
     guard let orders else {
       guard changes.isEmpty else { throw ValidationError("--set needs --orders") }
@@ -141,8 +170,8 @@ struct DrillCommand: AsyncParsableCommand {
     // Faults should meet parties in all their steps. The webhooks of a killed node are sent again after a minute.
     let usual = ["ordersPerSecond=\(orders)", "pauseSeconds=0.2", "patienceSeconds=\(patience + 30)"]
     let plan = try RunLoadCommand.plan("orders", changes: usual + changes, roomPrefix: prefix)
-    guard case .orders(let scenario) = plan.workload, !scenario.fillsFirst else {
-      throw ValidationError("a drill cannot change kind or fillsFirst")
+    guard case .orders(let scenario) = plan.workload, !scenario.fillsFirst, scenario.shape == .constant else {
+      throw ValidationError("a drill cannot change kind, shape or fillsFirst")
     }
     return scenario
   }
@@ -178,7 +207,7 @@ struct DrillCommand: AsyncParsableCommand {
 
 extension DrillVerdict {
   /// A table for people to read.
-  func summary(of name: String) -> String {
+  func summary(of name: String, comparison: LoadComparison?) -> String {
     func row(_ title: String, _ value: String) -> String {
       "  " + title.padding(toLength: 24, withPad: " ", startingAt: 0) + value
     }
@@ -187,11 +216,12 @@ extension DrillVerdict {
       let parts = counts.sorted { $0.key < $1.key }.map { "\($0.value) × \($0.key)" }
       return total == 0 ? "0" : "\(total): \(parts.joined(separator: ", "))"
     }
-    var lines = [
+    var lines = headerLines
+    lines += [
       "\(name): \(rooms) rooms, \(clients) clients, \(seconds) s",
       row("operations", "\(operations), \(acknowledged) acknowledged; \(deliveries) events delivered"),
     ]
-    lines += RoomAudit.Kind.allCases.map { row($0.title, "\(violations[$0.rawValue] ?? 0)") }
+    lines += roomChecks.map { row($0.name, $0.value) }
     lines += samples.map { "    \($0)" }
     lines += [
       row("connections closed", counts(closeCodes) + (closingIsExpected ? ", as expected" : "")),
@@ -211,6 +241,7 @@ extension DrillVerdict {
     }
     lines += proofs.map { row("proof", $0) }
     lines += notes.map { row("note", $0) }
+    if let comparison { lines.append(comparison.summary) }
     lines.append(isPassed ? "PASSED" : "FAILED: " + objections.joined(separator: "; "))
     return lines.joined(separator: "\n")
   }

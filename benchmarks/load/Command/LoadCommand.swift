@@ -80,6 +80,8 @@ struct RunLoadCommand: AsyncParsableCommand {
   @Option(help: "Write the report to this file as a page with plots.", completion: .file())
   var html: String?
 
+  @OptionGroup var reports: ReportOptions
+
   @Flag(help: "Do not show progress.")
   var quiet = false
 
@@ -91,6 +93,7 @@ struct RunLoadCommand: AsyncParsableCommand {
     var report: LoadReport
     if let findRate {
       guard case .orders(let orders) = plan.workload else { throw ValidationError("--find-rate needs the kind orders") }
+      guard orders.shape == .constant else { throw ValidationError("--find-rate needs the shape constant") }
       guard (1...600_000).contains(findRate) else { throw ValidationError("--find-rate must be 1 to 600000") }
       report = try await RateSearch.run(orders, p99Millis: findRate) { step in
         if !quiet { FileHandle.standardError.write(Data("load: trying \(step.ordersPerSecond) orders/s\n".utf8)) }
@@ -100,11 +103,16 @@ struct RunLoadCommand: AsyncParsableCommand {
       report = try await run(plan.workload, targets)
     }
     try report.judge(by: plan.thresholds)
-    if json != "-" { print(report.summary) }
+    // Only whole orders use more than the last target.
+    report.deployment = await Deployment(fetchingFrom: report.orders == nil ? targets.suffix(1) : targets)
+    let name = URL(fileURLWithPath: scenario).deletingPathExtension().lastPathComponent
+    let comparison = try reports.comparison(with: report)
+    if json != "-" { print(report.summary + (comparison.map { "\n\n" + $0.summary } ?? "")) }
+    try reports.writeJUnit(report, suite: "load \(name)")
     if let json { try Self.write(Self.encode(report), to: json) }
     if let html {
-      let name = URL(fileURLWithPath: scenario).deletingPathExtension().lastPathComponent
-      let page = report.page(title: "Load: \(name)", about: plan.about, date: began.formatted(.iso8601))
+      let page = report.page(
+        title: "Load: \(name)", about: plan.about, date: began.formatted(.iso8601), comparison: comparison)
       try Self.write(Data(page.utf8), to: html)
     }
     if !report.errors.isEmpty { throw ExitCode(1) }
@@ -201,15 +209,7 @@ struct CompareLoadsCommand: ParsableCommand {
   var after: String
 
   func run() throws {
-    let comparison = try LoadComparison(figures(before), figures(after))
-    let width = comparison.rows.map(\.figure.count).max() ?? 0
-    for row in comparison.rows {
-      let change = row.change.map { "\($0 < 0 ? "−" : "+")\(rounded(abs($0) * 100)) %" } ?? ""
-      print(
-        row.figure.padding(toLength: width + 2, withPad: " ", startingAt: 0) + "\(row.before) → \(row.after)  \(change)"
-      )
-    }
-    for figure in comparison.unmatched { print("\(figure): only in one report") }
+    print(try LoadComparison(figures(before), figures(after)).summary)
   }
 
   private func figures(_ path: String) throws -> LoadFigures {

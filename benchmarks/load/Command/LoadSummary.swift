@@ -3,7 +3,7 @@ import Load
 extension LoadReport {
   /// A few lines for people to read.
   var summary: String {
-    var lines: [String] = []
+    var lines = headerLines
     if let setup {
       lines.append(
         "set up:   \(setup.connections) connections in \(setup.seconds) s, \(setup.connectionsPerSecond) per second"
@@ -30,7 +30,7 @@ extension LoadReport {
       }
     }
     lines.append(
-      "driver:   \(driver.cpuMicrosPerOperation) µs of CPU per operation, busy \(driver.busyFraction) of its time"
+      "driver:   \(millis(driver.cpuMicrosPerOperation)) ms of CPU per operation, busy \(driver.busyFraction) of its time"
         + (driver.isBottleneck ? ": IT MAY HAVE LIMITED THE RESULT" : ""))
     if let orders {
       lines += orders.rows.map { "  " + $0.title.padding(to: 24) + $0.value } + orders.samples.map { "    \($0)" }
@@ -51,10 +51,18 @@ extension LoadReport {
 
 extension LoadReport.Latency {
   var summary: String {
-    "p50 \(p50Micros) µs, p99 \(p99Micros) µs, p99.9 \(p999Micros) µs, max \(maxMicros) µs"
+    "p50 \(millis(p50Micros)) ms, p99 \(millis(p99Micros)) ms, p99.9 \(millis(p999Micros)) ms, max \(millis(maxMicros)) ms"
   }
 }
 
 extension String {
   fileprivate func padding(to width: Int) -> String { self + String(repeating: " ", count: max(0, width - count)) }
+}
+
+extension LoadComparison {
+  var summary: String {
+    let width = (rows.map(\.figure.count).max() ?? 0) + 2
+    let lines = rows.map { $0.figure.padding(to: width) + "\($0.before) → \($0.after)  \($0.changeText)" }
+    return (lines + unmatched.map { "\($0): only in one report" }).joined(separator: "\n")
+  }
 }

@@ -17,6 +17,7 @@ package struct DrillRunner: Sendable {
   package let gateways: [LoadTarget]
   /// Whole orders that are placed beside the load on rooms; nil for none.
   package var orders: OrderScenario?
+  package var limits = DrillLimits()
   /// Called about once a second.
   package var progress: (@Sendable (_ second: Double, _ issued: Int, _ unanswered: Int) -> Void)?
 
@@ -101,8 +102,9 @@ package struct DrillRunner: Sendable {
     let end = Self.now
     try await eventLoop.flatSubmit { worker.value.readAll() }.get()
     let (histories, errors) = try await eventLoop.submit { (worker.value.histories, worker.value.errors) }.get()
-    var verdict = DrillVerdict(on: histories, faults: report, from: start, to: end)
+    var verdict = DrillVerdict(on: histories, faults: report, from: start, to: end, limits: limits)
     verdict.ownership = ownership
+    verdict.deployment = await Deployment(fetchingFrom: gateways)
     if !errors.isEmpty { verdict.objections += errors.samples }
     if let orders {
       try await orders.eventLoop.flatSubmit { orders.value.drain() }.get()

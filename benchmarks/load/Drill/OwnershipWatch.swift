@@ -35,7 +35,6 @@ package struct OwnershipMoment: Codable, Sendable, Equatable {
 /// Asks gateways twice a second which node owns which slots.
 struct OwnershipWatch: Sendable {
   private static let interval = Duration.milliseconds(500)
-  private static let patience = TimeAmount.seconds(2)
 
   let gateways: [LoadDialing]
   let start: UInt64
@@ -46,7 +45,7 @@ struct OwnershipWatch: Sendable {
     while !Task.isCancelled {
       for gateway in gateways {
         // A gateway that is down, or not part of a cluster, does not answer. Try the next one.
-        guard let body = try? await ask(gateway, on: eventLoop) else { continue }
+        guard let body = try? await gateway.getCluster(on: eventLoop).body else { continue }
         let second = rounded(Double(DrillRunner.now - start) / 1e9)
         guard let moment = OwnershipMoment(second: second, json: body) else { continue }
         moments.append(moment)
@@ -57,10 +56,4 @@ struct OwnershipWatch: Sendable {
     return moments
   }
 
-  private func ask(_ gateway: LoadDialing, on eventLoop: any EventLoop) async throws -> [UInt8] {
-    try await eventLoop.flatSubmit {
-      let client = HTTP1Client(gateway, silence: Self.patience, eventLoop: eventLoop)
-      return client.send(WebRequest("GET", "/v1/cluster", headers: [("connection", "close")]))
-    }.get().body
-  }
 }

@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Starts work at a constant rate, whether or not earlier work is done. All calls must be on one event loop.
+/// Starts work at a given rate, whether or not earlier work is done. All calls must be on one event loop.
 final class ArrivingWork {
   private let eventLoop: any EventLoop
   private let atOnce: Int
@@ -24,10 +24,12 @@ final class ArrivingWork {
   ///   - begin: starts one piece of work, which must call `done` at its end, even if it failed.
   ///   - leftOut: called instead if too much work is in progress.
   func arrive(
-    in window: LoadWindow, perSecond rate: Double, begin: @escaping (_ number: Int, _ due: UInt64) -> Void,
+    in window: LoadWindow, perSecond rate: Double,
+    warp: @escaping OpenLoopSchedule.Warp = { $0 },
+    begin: @escaping (_ number: Int, _ due: UInt64) -> Void,
     leftOut: @escaping () -> Void
   ) {
-    let schedule = OpenLoopSchedule(start: window.start, rate: rate)
+    let schedule = OpenLoopSchedule(start: window.start, rate: rate, warp: warp)
     let isWanted = { !self.isStopped }
     schedule.run(on: eventLoop, until: window.end - 1, while: isWanted) { number, due in
       guard isWanted() else { return }

@@ -189,14 +189,19 @@ final class LoadWorker: LoadWorking {
 
 /// When the operations of an open loop are due. They are evenly spaced.
 package struct OpenLoopSchedule: Sendable {
+  /// Moves a due time, in nanoseconds since the start, for a rate that is not constant.
+  package typealias Warp = @Sendable (Double) -> Double
+
   private let start: UInt64
   private let nanosecondsApart: Double
+  private let warp: Warp
   private var issued = 0
 
   /// - Parameters:
   ///   - start: nanoseconds.
   ///   - rate: operations per second.
-  package init(start: UInt64, rate: Double) {
+  package init(start: UInt64, rate: Double, warp: @escaping Warp = { $0 }) {
+    self.warp = warp
     self.start = start
     nanosecondsApart = 1_000_000_000 / rate
   }
@@ -208,7 +213,7 @@ package struct OpenLoopSchedule: Sendable {
     return (issued, due)
   }
 
-  private var due: UInt64 { start + UInt64(Double(issued) * nanosecondsApart) }
+  private var due: UInt64 { start + UInt64(warp(Double(issued) * nanosecondsApart)) }
 
   /// Calls a closure for each operation that is due, usually less than a millisecond late. Call it on the event loop
   /// only.

@@ -43,9 +43,18 @@ extension OrderLoad {
     for guest in guests.removeValue(forKey: party) ?? [] { guest.leave() }
   }
 
+  private func send(_ request: WebRequest, via gateway: Int) -> EventLoopFuture<WebResponse> {
+    ofParties.send(request, via: gateway, until: .distantFuture)
+  }
+
   @discardableResult
-  private func send(_ request: WebRequest, via gateway: Int) async throws -> WebResponse {
-    try await ofParties.send(request, via: gateway, until: .distantFuture).get()
+  private func timed<Value: Sendable>(_ step: OrderHistory.Step, _ begin: () throws -> EventLoopFuture<Value>)
+    async throws -> Value
+  {
+    let start = DrillRunner.now
+    let value = try await begin().get()
+    board.history.stepDurations[step, default: []].append(DrillRunner.now - start)
+    return value
   }
 
   private func think() async throws {
@@ -60,7 +69,7 @@ extension OrderLoad {
   private func table(for party: Party) async throws -> String {
     let path = party.restaurant.path
     let asked = try request("PUT", "\(path)/tables/\(scenario.roomPrefix)-\(party.number)")
-    let invitation: GuestSeat.Invitation = try await send(asked, via: party.number).decoded()
+    let invitation: GuestSeat.Invitation = try await send(asked, via: party.number).get().decoded()
     leftovers.insert("\(path)/invitations/\(invitation.id)")
     return invitation.code
   }
@@ -85,7 +94,7 @@ extension OrderLoad {
       for (step, status) in ["confirmed", "preparing", "ready", "delivered"].enumerated() {
         try await think()
         let asked = try request("PUT", "\(party.restaurant.path)/orders/\(id)/status", ["status": status])
-        try await send(asked, via: party.number + step)
+        try await timed(.serve) { send(asked, via: party.number + step) }
       }
       board.history.carts[room]?.isServed = true
       for guest in told { try await guest.get() }
@@ -99,14 +108,14 @@ extension OrderLoad {
     let host = try await enter(party, as: 0, code.map { ["code": $0] } ?? ["tenantId": tenant])
     let room = host.seat.sessionId
     board.history.carts[room] = OrderHistory.Cart(restaurant: party.place, isBilled: party.restaurant.takesPayments)
-    try await host.perform("join", #"{"tenantId":"\#(tenant)","circleId":"\#(room)"}"#).get()
+    try await timed(.join) { host.perform("join", #"{"tenantId":"\#(tenant)","circleId":"\#(room)"}"#) }
     var all = [host]
     for index in party.browsers.indices.dropFirst() {
       let guest = try await enter(party, as: index, ["code": code ?? host.seat.invitation?.code ?? ""])
       guard guest.seat.sessionId == room else {
         throw OrderFailure.gaveUp("room \(room), whose code has led to \(guest.seat.sessionId)")
       }
-      try await guest.perform("join", "{}").get()
+      try await timed(.join) { guest.perform("join", "{}") }
       all.append(guest)
     }
     for (index, guest) in all.enumerated() {
@@ -122,8 +131,9 @@ extension OrderLoad {
   private func enter(_ party: Party, as index: Int, _ way: [String: String]) async throws -> OrderGuest {
     let body = way.merging(["guest": party.browsers[index]]) { $1 }
     let gateway = party.number / restaurants.count + party.place + index
-    let seat: GuestSeat = try await send(WebRequest("POST", "/v1/guests", bearer: nil, json: body), via: gateway)
-      .decoded()
+    let seat: GuestSeat = try await timed(.enter) {
+      try send(WebRequest("POST", "/v1/guests", bearer: nil, json: body), via: gateway)
+    }.decoded()
     guard !ofParties.isClosed else { throw OrderFailure.gaveUp("entering room \(seat.sessionId)") }
     let guest = OrderGuest(seat, gateway: gateway, gateways: ofParties, board: board)
     guests[party.number, default: []].append(guest)
@@ -139,7 +149,9 @@ extension OrderLoad {
     let (room, subscriber) = (guest.seat.sessionId, receiver.subscribe())
     let body = Subscription(
       endpoint: subscriber.endpoint, keys: receiver.pushKeys, participantId: guest.seat.participantId)
-    try await send(WebRequest("PUT", "/v1/rooms/\(room)/notices", bearer: guest.token, json: body), via: guest.gateway)
+    _ = try await send(
+      WebRequest("PUT", "/v1/rooms/\(room)/notices", bearer: guest.token, json: body), via: guest.gateway
+    ).get()
     board.history.carts[room]?.subscribers.append(subscriber.name)
   }
 
@@ -147,7 +159,7 @@ extension OrderLoad {
   private func add(_ choice: Int, of menu: OrderMenu, _ guest: OrderGuest) async throws {
     for step in menu.items.indices {
       do {
-        return try await guest.perform("add_item", menu.items[(choice + step) % menu.items.count]).get()
+        return try await timed(.add) { guest.perform("add_item", menu.items[(choice + step) % menu.items.count]) }
       } catch let failure as OrderFailure where failure.code == "dish_unavailable" && step + 1 < menu.items.count {
         board.retried("operation dish_unavailable")
       }
@@ -163,7 +175,7 @@ extension OrderLoad {
     guard let host = guests[party.number]?.first else { throw OrderFailure.gaveUp("a party without a host") }
     let room = host.seat.sessionId
     board.history.carts[room]?.finalizedAt = DrillRunner.now
-    try await host.perform("finalize", "{}").get()
+    try await timed(.place) { host.perform("finalize", "{}") }
     board.history.carts[room]?.isFinal = true
     let told = scenario.fillsFirst ? [] : (guests[party.number] ?? []).map { $0.waitForFood() }
     var news = try await board.news(of: room) { $0.order != nil || $0.billToPayFirst != nil }.get()
@@ -186,7 +198,7 @@ extension OrderLoad {
         "POST", "\(party.restaurant.path)/bills/\(bill)/payments", ["participantId": payer, "method": "cash"])
       asked.headers.append(("idempotency-key", payer))
       do {
-        try await send(asked, via: party.number + index)
+        try await timed(.pay) { send(asked, via: party.number + index) }
       } catch let failure as OrderFailure where failure.code == "nothing_owed" {
         // Their dishes were free. The audit checks that the bill is paid all the same.
       }

@@ -28,7 +28,7 @@ final class OrderWorker: LoadWorking {
 
   func run(_ window: LoadWindow) {
     board.window = window
-    arriving.arrive(in: window, perSecond: scenario.partiesPerSecond) { [self] number, _ in
+    arriving.arrive(in: window, perSecond: scenario.partiesPerSecond, warp: scenario.warp) { [self] number, _ in
       board.eventLoop.makeFutureWithTask { [load] in await load.serve(party: number) }
         .assumeIsolated().whenComplete { _ in self.arriving.done() }
     } leftOut: { [self] in

@@ -4,33 +4,29 @@ extension DrillVerdict {
   /// - Parameters:
   ///   - name: the drill's name.
   ///   - date: when it began, as text for people to read.
-  package func page(name: String, date: String) -> String {
-    var page = HTMLPage("Drill: \(name)")
-    page.paragraph("\(date); \(rooms) rooms, \(clients) clients, \(seconds) s")
-    page.paragraph(
-      isPassed ? "Passed." : "Failed: \(objections.joined(separator: "; ")).", isWarning: !isPassed)
-    page.heading("Verdict")
-    let kinds = RoomAudit.Kind.allCases
-    page.table(
-      ["", "count"], kinds.map { [$0.title, "\(violations[$0.rawValue] ?? 0)"] },
-      bad: Set(kinds.indices.filter { violations[kinds[$0].rawValue] != nil }))
-    if !samples.isEmpty { page.list(samples) }
-    page.table([], rows)
-    page.heading("What happened")
-    page.list(marks.map { "\($0.second) s: \($0.text)" + recovery(of: $0) })
-    if !proofs.isEmpty { page.list(proofs) }
-    if !notes.isEmpty { page.list(notes) }
-    page.heading("Over time")
-    for plot in plots { page.plot(plot) }
-    orders?.add(to: &page, marks: faults)
-    return page.text
+  package func page(name: String, date: String, comparison: LoadComparison? = nil) -> String {
+    makePage(title: "Drill: \(name)", comparison: comparison) { page in
+      page.paragraph("\(date); \(rooms) rooms, \(clients) clients, \(seconds) s")
+      page.list(marks.map { "\($0.second) s: \($0.text)" + recovery(of: $0) })
+      for plot in plots { page.plot(plot) }
+
+      page.heading("Operations in rooms")
+      page.table([], rows)
+      page.table(limitChecks + roomChecks)
+      if !samples.isEmpty { page.list(samples) }
+      orders?.add(to: &page, marks: faults)
+
+      if !(proofs + notes).isEmpty {
+        page.heading("The script's proofs and notes")
+        page.list(proofs + notes)
+      }
+    }
   }
 
   private var rows: [[String]] {
     [
       ["operations", "\(operations), of which \(acknowledged) were acknowledged"],
       ["events received by clients", "\(deliveries)"],
-      ["connections closed", "\(closed)\(closingIsExpected ? ", as expected" : "")"],
       ["operations took", latencyMillis.inMillis], ["rooms stood still", stallMillis.inMillis],
     ]
   }

@@ -2,6 +2,7 @@
 struct HTMLPage {
   private var body: [String] = []
   private let title: String
+  private static let maxNamedMarks = 4
 
   init(_ title: String) { self.title = title }
 
@@ -9,8 +10,18 @@ struct HTMLPage {
   mutating func paragraph(_ text: String, isWarning: Bool = false) {
     body.append("<p\(isWarning ? #" class="bad""# : "")>\(text.asHTML)</p>")
   }
+  mutating func verdict(_ text: String, isPassed: Bool) {
+    body.append(#"<p class="verdict\#(isPassed ? "" : " bad")">\#(text.asHTML)</p>"#)
+  }
+
+  mutating func table(_ checks: [RunCheck]) {
+    table([], checks.map { [$0.name, $0.value] }, bad: Set(checks.indices.filter { checks[$0].outcome == .failed }))
+  }
+
   mutating func plot(_ plot: LinePlot) {
-    body.append("<figure>\(plot.svg())<figcaption>\(plot.title.asHTML)</figcaption></figure>")
+    let marks = plot.marks.count > Self.maxNamedMarks ? [] : plot.marks.enumerated().map { " · \($0 + 1): \($1.text)" }
+    body.append(
+      "<figure>\(plot.svg())<figcaption><b>\(plot.title.asHTML)</b>\(marks.joined().asHTML)</figcaption></figure>")
   }
 
   mutating func list(_ items: [String]) {
@@ -53,9 +64,11 @@ struct HTMLPage {
     body { font: 15px/1.5 system-ui, sans-serif; color: var(--ink); background: var(--paper); max-width: 900px;
       margin: 2rem auto; padding: 0 1rem }
     h1 { font-size: 1.5rem } h2 { font-size: 1.1rem; margin-top: 2rem }
-    table { border-collapse: collapse; font-variant-numeric: tabular-nums; display: block; overflow-x: auto }
+    table { border-collapse: collapse; font-variant-numeric: tabular-nums; display: block; overflow-x: auto; margin: 1rem 0 }
     th, td { text-align: left; padding: .2rem .8rem .2rem 0; border-bottom: 1px solid var(--faint); vertical-align: top }
     .bad, .bad td { color: var(--bad); font-weight: 600 }
+    .verdict { font-size: 1.15rem; font-weight: 600; padding: .5rem 1rem; border-left: 5px solid #009e73; background: #8881 }
+    .verdict.bad { border-color: var(--bad) }
     figure { margin: 1rem 0; overflow-x: auto } figcaption { font-size: .85rem; text-align: center }
     svg { width: 100%; min-width: 40rem; height: auto }
     svg text { font: 11px system-ui, sans-serif; fill: var(--ink) }

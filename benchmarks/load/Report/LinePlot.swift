@@ -156,7 +156,7 @@ extension Double {
 }
 
 extension String {
-  /// Escaped for HTML text and attributes.
+  /// Escaped for text and attributes of HTML and XML.
   var asHTML: String {
     var text = ""
     for character in unicodeScalars {
@@ -165,6 +165,8 @@ extension String {
       case "<": text += "&lt;"
       case ">": text += "&gt;"
       case "\"": text += "&quot;"
+      // XML cannot represent these.
+      case ..<" " where character != "\n", "\u{FFFE}", "\u{FFFF}": text += " "
       default: text.unicodeScalars.append(character)
       }
     }

@@ -7,6 +7,8 @@ package struct LoadComparison: Sendable {
 
     /// The relative change; nil if the figure was 0 before.
     package var change: Double? { before == 0 ? nil : after / before - 1 }
+
+    package var changeText: String { change.map { "\($0 < 0 ? "−" : "+")\(rounded(abs($0) * 100)) %" } ?? "" }
   }
 
   /// Sorted by name.
@@ -15,8 +17,14 @@ package struct LoadComparison: Sendable {
   package let unmatched: [String]
 
   /// Figures that show how good a server is. The others describe the load.
-  private static let kept = ["operationsPerSecond", "deliveriesPerSecond", "bytesPerDelivery"]
-  private static let keptPrefixes = ["latencies.", "server.", "setup.connectionsPer", "driver."]
+  private static let kept = [
+    "operationsPerSecond", "deliveriesPerSecond", "bytesPerDelivery", "orders.shownPerSecond", "search.highestRate",
+    "closed",
+  ]
+  private static let keptPrefixes = [
+    "latencies.", "server.", "setup.connectionsPer", "driver.", "orders.finalTo", "orders.stepMillis.",
+    "latencyMillis.", "stallMillis.",
+  ]
 
   package init(_ before: LoadFigures, _ after: LoadFigures) {
     let names = Set(before.values.keys).union(after.values.keys).filter { name in

@@ -5,8 +5,11 @@ extension LoadReport {
   ///   - title: the name of the scenario.
   ///   - about: its description, one sentence.
   ///   - date: when the run began, as text for people to read.
-  package func page(title: String, about: String, date: String) -> String {
-    var page = HTMLPage(title)
+  package func page(title: String, about: String, date: String, comparison: LoadComparison? = nil) -> String {
+    makePage(title: title, comparison: comparison) { add(to: &$0, about: about, date: date) }
+  }
+
+  private func add(to page: inout HTMLPage, about: String, date: String) {
     if !about.isEmpty { page.paragraph(about) }
     page.paragraph("\(date); \(machine.cores) × \(machine.cpu), \(machine.memoryMB) MB, Linux \(machine.kernel)")
     if driver.isBottleneck {
@@ -19,9 +22,7 @@ extension LoadReport {
     }
     if !judgements.isEmpty {
       page.heading("Thresholds")
-      page.table(
-        ["figure", "threshold", "measured"], judgements.map { [$0.threshold.figure, $0.threshold.words, $0.found] },
-        bad: Set(judgements.indices.filter { !judgements[$0].isMet }))
+      page.table(thresholdChecks)
     }
     search?.add(to: &page)
     orders?.add(to: &page)
@@ -29,14 +30,13 @@ extension LoadReport {
     page.table([], rows)
     page.heading("Latency")
     page.table(
-      ["", "count", "p50", "p99", "p99.9", "max", "mean (ms)"],
+      ["in ms", "count", "p50", "p99", "p99.9", "max", "mean"],
       latencies.sorted { $0.key < $1.key }.map { name, latency in
         [name, "\(latency.count)"]
           + [latency.p50Micros, latency.p99Micros, latency.p999Micros, latency.maxMicros, latency.meanMicros].map(
             millis)
       })
     plot(&page)
-    return page.text
   }
 
   private var rows: [[String]] {
@@ -58,7 +58,7 @@ extension LoadReport {
       ]
     }
     rows.append([
-      "the driver", "busy \(driver.busyFraction) of its time, \(driver.cpuMicrosPerOperation) µs per operation",
+      "the driver", "busy \(driver.busyFraction) of its time, \(millis(driver.cpuMicrosPerOperation)) ms per operation",
     ])
     return rows
   }
@@ -68,7 +68,8 @@ extension LoadReport {
       LinePlot.Line(name: name, points: timeline.enumerated().map { (Double($0.offset + 1), value($0.element)) })
     }
     let about = scenario.parameters.mainLatency.name
-    if timeline.count > 1 {
+    // Whole orders have their own plots over time.
+    if timeline.count > 1, orders == nil {
       page.heading("Over time")
       page.plot(
         LinePlot(

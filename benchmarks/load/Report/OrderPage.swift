@@ -2,7 +2,9 @@
 extension OrderVerdict {
   static let unfinishedTitle = "unfinished parties"
 
-  package var rows: [(title: String, value: String, isBad: Bool)] {
+  package var rows: [(title: String, value: String)] { figures + checks.map { ($0.name, $0.value) } }
+
+  private var figures: [(title: String, value: String)] {
     var figures = [
       ("whole orders", "\(started) started, \(final) final, \(placed) placed, \(shown) shown, \(served) served"),
       ("restaurants", "\(restaurants); \(bills) bills were checked"),
@@ -10,6 +12,9 @@ extension OrderVerdict {
       ("final to desk", finalToDeskMillis.inMillis),
     ]
     if webhooks > 0 { figures.append(("final to webhook", finalToWebhookMillis.inMillis)) }
+    figures += OrderHistory.Step.allCases.compactMap { step in
+      stepMillis[step.rawValue].map { ("step: \(step)", $0.inMillis) }
+    }
     figures += [
       (
         "received", "\(events) events, \(webhooks) webhooks, \(pushes) pushes, \(progressMessages) messages of progress"
@@ -20,14 +25,13 @@ extension OrderVerdict {
       let reasons = retries.sorted { $0.key < $1.key }.map { "\($0.value) × \($0.key)" }
       figures.append(("tried again", reasons.joined(separator: ", ")))
     }
-    let kinds = OrderAudit.Kind.allCases.map { ($0.rawValue, $0.title) } + [("unfinished", Self.unfinishedTitle)]
-    return figures.map { ($0, $1, false) } + kinds.map { ($1, "\(violations[$0] ?? 0)", violations[$0] != nil) }
+    return figures
   }
 
   func add(to page: inout HTMLPage, marks: [LinePlot.Mark] = []) {
-    let rows = rows
     page.heading("Whole orders")
-    page.table([], rows.map { [$0.title, $0.value] }, bad: Set(rows.indices.filter { rows[$0].isBad }))
+    page.table([], figures.map { [$0.title, $0.value] })
+    page.table(checks)
     if !samples.isEmpty { page.list(samples) }
     guard timeline.count > 1 else { return }
     func line(_ name: String, _ value: (Moment) -> Double) -> LinePlot.Line {
@@ -65,7 +69,12 @@ extension OrderAudit.Kind {
 
 extension RateSearch {
   package var rows: [[String]] {
-    steps.map { ["\($0.ordersPerSecond) orders/s", "p99 \($0.p99Millis) ms", $0.isKept ? "kept" : "not kept"] }
+    steps.map {
+      [
+        "\($0.ordersPerSecond) orders/s", "p99 \($0.p99Millis) ms",
+        $0.isKept ? "kept" : $0.hasErrors ? "not kept: errors" : "not kept",
+      ]
+    }
   }
 
   package var conclusion: String {

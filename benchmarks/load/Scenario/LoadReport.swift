@@ -106,16 +106,13 @@ package struct LoadReport: Codable, Sendable {
   package var orders: OrderVerdict?
   /// Nil unless this run was chosen by a search for the highest rate.
   package var search: RateSearch?
+  package var deployment: Deployment?
 
   /// - Returns: all 0 if nothing was recorded.
   package subscript(latency: LoadLatency) -> Latency {
     latencies[latency.name] ?? Latency(nanoseconds: LoadTally.histogram())
   }
 
-  /// Whether there were no errors and all thresholds were met, also that of a search.
-  package var isPassed: Bool {
-    errors.isEmpty && judgements.allSatisfy(\.isMet) && (search == nil || search?.highestRate != nil)
-  }
 }
 
 /// The latencies that runs measure.

@@ -11,6 +11,9 @@ package struct OrderScenario: LoadParameters {
   /// Over all restaurants. Each round at a table is an order.
   package var ordersPerSecond = 5.0
   package var measuredSeconds = 10.0
+  package var shape = LoadShape.constant
+  /// The highest rate of a ramp or spike, as a multiple of `ordersPerSecond`.
+  package var peakFactor = 3.0
   /// How many restaurants to create, each with a menu and a till. Ignored if there are `tenants`.
   package var restaurants = 1
   /// Restaurants that exist, separated by commas.
@@ -56,6 +59,8 @@ package struct OrderScenario: LoadParameters {
     return Self.first(
       of: Self.check("ordersPerSecond", ordersPerSecond, Self.rates),
       Self.check("measuredSeconds", measuredSeconds, 0.1...3600), Self.check("restaurants", restaurants, 1...1000),
+      Self.check("peakFactor", peakFactor, 1...100),
+      fillsFirst && shape != .constant ? "fillsFirst needs the shape constant" : nil,
       Self.check("participantsPerOrder", participantsPerOrder, 1...20),
       Self.check("itemsPerParticipant", itemsPerParticipant, 1...20), Self.check("tableShare", tableShare, 0...1),
       Self.check("roundsPerTable", roundsPerTable, 1...20),
@@ -91,6 +96,11 @@ package struct OrderScenario: LoadParameters {
 
   var partiesPerSecond: Double {
     fillsFirst ? ordersPerSecond : ordersPerSecond / (1 + tableShare * Double(roundsPerTable - 1))
+  }
+
+  func warp(nanoseconds: Double) -> Double {
+    let duration = measuredSeconds * 1e9
+    return (shape.warp(nanoseconds / duration, peak: peakFactor) * duration).rounded()
   }
 
   /// Multiples of the golden ratio spread the tables evenly, also over the parties of each restaurant.

@@ -1,13 +1,16 @@
 /// The search for the highest rate of whole orders that keeps a p99 from final to desk. It doubles or halves the rate
-/// until it knows one that is kept and one that is not, and then tries between them.
+/// until it knows one that is kept and one that is not, and then tries between them. A step that was only
+/// too slow is repeated once.
 package struct RateSearch: Codable, Sendable, Equatable {
   package struct Step: Codable, Sendable, Equatable {
     package var ordersPerSecond: Double
     package var p99Millis: Double
     package var isKept: Bool
+    package var hasErrors: Bool
   }
 
-  private static let maxSteps = 16
+  private static let maxSteps = 24
+  private static let maxWarmUpSeconds = 5.0
   /// The search ends when the rate that is not kept is at most this many times the one that is.
   private static let precision = 1.1
   /// A server that is slow to fill carts lets few orders become final, and may bring those to the desk in time. So the
@@ -26,14 +29,18 @@ package struct RateSearch: Codable, Sendable, Equatable {
   @discardableResult
   package mutating func note(rate: Double, p99Millis p99: Double, shownPerSecond: Double, hasErrors: Bool) -> Bool {
     let isKept = !hasErrors && p99 <= p99Millis && shownPerSecond >= rate * Self.leastShare
-    steps.append(Step(ordersPerSecond: rate, p99Millis: p99, isKept: isKept))
+    steps.append(Step(ordersPerSecond: rate, p99Millis: p99, isKept: isKept, hasErrors: hasErrors))
     if isKept { highestRate = max(rate, highestRate ?? 0) }
     return isKept
   }
 
   /// The rate to try next; nil at the end.
   package var next: Double? {
-    let missed = steps.filter { !$0.isKept }.map(\.ordersPerSecond).min()
+    guard let last = steps.last, steps.count < Self.maxSteps else { return nil }
+    if !last.isKept, !last.hasErrors, steps.dropLast().last?.ordersPerSecond != last.ordersPerSecond {
+      return last.ordersPerSecond
+    }
+    let missed = steps.map(\.ordersPerSecond).filter { $0 > highestRate ?? 0 }.min()
     let rate: Double? =
       switch (highestRate, missed) {
       case (let kept?, let missed?): missed > kept * Self.precision ? rounded((kept + missed) / 2) : nil
@@ -41,24 +48,29 @@ package struct RateSearch: Codable, Sendable, Equatable {
       case (nil, let missed?): missed >= 2 ? rounded(missed / 2) : nil
       case (nil, nil): nil
       }
-    guard let rate, steps.count < Self.maxSteps, !steps.contains(where: { $0.ordersPerSecond == rate }) else {
+    guard let rate, !steps.contains(where: { $0.ordersPerSecond == rate }) else {
       return nil
     }
     return rate
   }
 
-  /// Begins with the scenario's rate. Each step has a prefix of its own.
+  /// Warms up, and begins with the scenario's rate. Each step has a prefix of its own.
   ///
   /// - Returns: the report of the highest rate that was kept, or else of the last step. A step with a violation that
   ///   slowness cannot explain ends the search, and is returned.
   package static func run(
     _ scenario: OrderScenario, p99Millis: Double, step: (OrderScenario) async throws -> LoadReport
   ) async throws -> LoadReport {
+    var warmUp = scenario
+    warmUp.roomPrefix = scenario.roomPrefix.prefix(54) + ".0"
+    warmUp.measuredSeconds = min(scenario.measuredSeconds, maxWarmUpSeconds)
     var search = RateSearch(p99Millis: p99Millis)
+    let warmUpReport = try await step(warmUp)
     var best: LoadReport?
     var tried = scenario
     while true {
-      let report = try await step(tried)
+      // Errors count in the warm-up, too.
+      let report = search.steps.isEmpty && !warmUpReport.errors.isEmpty ? warmUpReport : try await step(tried)
       let isKept = search.note(report, rate: tried.ordersPerSecond)
       let isBroken = Self.isBroken(report.orders)
       if isKept || isBroken { best = report }

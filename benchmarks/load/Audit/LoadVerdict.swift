@@ -1,0 +1,33 @@
+extension LoadReport: RunReport {
+  package var objections: [String] {
+    var objections = orders?.objections ?? []
+    if objections.isEmpty, !errors.isEmpty { objections = ["\(errors.count) errors"] }
+    if let search, search.highestRate == nil {
+      objections.append("no rate met the p99 limit of \(search.p99Millis) ms")
+    }
+    return objections
+      + judgements.filter { !$0.isMet }.map {
+        "\($0.threshold.figure) must be \($0.threshold.words), found: \($0.found)"
+      }
+  }
+
+  package var successSummary: String {
+    if let orders {
+      return
+        "\(orders.shown) orders reached their desks once each, \(orders.shownPerSecond) a second, with a p99 of \(orders.finalToDeskMillis.p99) ms"
+    }
+    guard operations > 0 else { return "\(seconds) s without an error" }
+    let p99 = millis(self[scenario.parameters.mainLatency].p99Micros)
+    return "\(operationsPerSecond) operations a second without an error, with a p99 of \(p99) ms"
+  }
+
+  package var checks: [RunCheck] { thresholdChecks + (orders?.checks ?? []) }
+
+  var thresholdChecks: [RunCheck] {
+    judgements.map {
+      RunCheck(
+        name: "\($0.threshold.figure), \($0.threshold.words)", outcome: $0.isMet ? .passed : .failed, value: $0.found)
+    }
+  }
+
+}

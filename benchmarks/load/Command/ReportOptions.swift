@@ -1,0 +1,25 @@
+import ArgumentParser
+import Foundation
+import Load
+
+/// The options for CI that loads and drills share.
+struct ReportOptions: ParsableArguments {
+  @Option(
+    help: ArgumentHelp("Write the verdict and its checks to this file as JUnit XML.", valueName: "path"),
+    completion: .file())
+  var junit: String?
+
+  @Option(
+    help: ArgumentHelp("Compare the figures with those of an earlier run's --json.", valueName: "path"),
+    completion: .file(),
+    transform: { try LoadFigures(json: Data(contentsOf: URL(fileURLWithPath: $0))) })
+  var baseline: LoadFigures?
+
+  func comparison(with report: some RunReport) throws -> LoadComparison? {
+    try baseline.map { try LoadComparison($0, LoadFigures(of: report)) }
+  }
+
+  func writeJUnit(_ report: some RunReport, suite: String) throws {
+    if let junit { try RunLoadCommand.write(Data(report.junit(suite: suite).utf8), to: junit) }
+  }
+}
