@@ -46,6 +46,8 @@ api: setup-test page-list ## the route table, openapi.json, docs/reference and t
 	.ci/build tests
 	STONEPOT_REWRITE_GOLDEN=1 Tests/run '$(DEBUG)' --filter RouteTableTests
 	$(PYTHON) Sources/APIDocument/generator/generate.py
+manifests: setup-kubernetes ## cluster/kubernetes, from the Helm chart
+	cd cluster/kubernetes && for file in nodes.yaml gateways.yaml; do PATH='$(TOOLS)/kubernetes/bin':"$$PATH" ./render $$file > $$file || exit; done
 profile: setup-bench setup-scale build ## record the profile for release builds
 	.ci/profile
 
@@ -79,7 +81,7 @@ release-check: ## all that CI leaves out; resumes where it stopped, or runs PART
 test-api: setup-api server ## the HTTP API against /openapi.json
 	Tests/API/run $(PARTS)
 conformance: setup-conformance build ## the protocols, with third-party clients
-	Tests/Conformance/run $(PARTS)
+	PATH='$(TOOLS)/kubernetes/bin:$(TOOLS)/k6/bin':"$$PATH" Tests/Conformance/run $(PARTS)
 fuzz: setup ## the parsers; SECONDS=60 for each of TARGETS=
 	SECONDS_PER_TARGET='$(or $(SECONDS),60)' Tests/Fuzzing/run $(TARGETS)
 simulate: setup ## clusters in virtual time; SEEDS=100, FIRST=1, TRACE=1
@@ -95,7 +97,8 @@ drills: setup-page setup-patroni build ## all drills with both stores; reports i
 soak: setup-drill build ## check that memory and files stop growing; MINUTES=10
 	MINUTES='$(or $(MINUTES),10)' cluster/drill soak
 try-package: setup-container ## as root: install, use, upgrade and remove the packages
-	PYTHON=$(PYTHON) Tests/Packages/run $(PARTS)
+	Tests/Packages/image
+	for suite in $(or $(SUITES),bookworm trixie); do SUITE=$$suite PYTHON=$(PYTHON) Tests/Packages/run $(PARTS) || exit; done
 
 ## Measure (see benchmarks/README.md)
 bench: setup-bench build ## rooms, against the baseline; SCENARIOS=all

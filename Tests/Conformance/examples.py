@@ -23,8 +23,9 @@ import time
 
 import yaml
 
-from machine import PATIENCE_SECONDS, Database, Machine, Unit, as_user
-from server import HOST, ROOT, Wrong, call, expect, make_certificate
+from machine import PATIENCE_SECONDS, Database, Machine, Unit, as_user, wait_until
+from pods import Pods
+from server import HOST, ROOT, Wrong, call, expect, make_certificate, output_of
 
 ROOM = "/parties/collaborative_order/lunch"
 
@@ -39,13 +40,15 @@ def run(options, scratch):
         program = shutil.copy(options.server, folder / "stonepot")
         with Database(folder) as database:
             passed = True
-            for example in (one_server, units_of_a_cluster, compose, kubernetes):
+            for example in (one_server, units_of_a_cluster, compose, kubernetes, helm):
                 if options.examples and example.__name__ not in options.examples:
                     continue
                 started = time.monotonic()
                 place = folder / example.__name__
                 place.mkdir()
                 database.clear()
+                if example is helm:
+                    shutil.copy(f"{options.server}-load", folder)
                 try:
                     with Machine(place, program, options.clients) as machine:
                         example(machine, database)
@@ -137,60 +140,54 @@ def compose(machine, database):
 
 
 def kubernetes(machine, database):
-    """cluster/kubernetes/ with what Kubernetes adds: a low soft limit of files, and variables for each Service."""
+    """cluster/kubernetes/."""
     texts = [(ROOT / "cluster/kubernetes" / name).read_text() for name in ("nodes.yaml", "gateways.yaml")]
     # Creates the secret as the command at the top of the file does.
     secret = dict(re.findall(r"--from-literal=([\w-]+)=['\"]([^'\"]+)['\"]", texts[0]))
     secret = {key: secrets.token_hex(32) if "openssl" in value else value.replace("…", database.password)
               for key, value in secret.items()}
     machine.hosts["database"] = f"localhost:{database.port}"
-    documents = [document for text in texts for document in yaml.safe_load_all(text)]
-    services = {}
-    for document in documents:
-        if document["kind"] == "Service" and document["spec"].get("clusterIP") != "None":
-            name = document["metadata"]["name"].upper().replace("-", "_")
-            services |= {f"{name}_SERVICE_HOST": "10.2.0.1", f"{name}_SERVICE_PORT": "80", f"{name}_PORT": "tcp://10.2.0.1:80",
-                         f"{name}_PORT_80_TCP_ADDR": "10.2.0.1"}
-    pods = []
-    for document in documents:
-        if document["kind"] in ("StatefulSet", "Deployment"):
-            pod = document["spec"]["template"]["spec"]
-            container = pod["containers"][0] | {"user": pod["securityContext"]["runAsUser"]}
-            hooks = container.get("lifecycle", {}).values()
-            expect(all("exec" not in hook for hook in hooks), "a hook needs a program that the image does not have")
-            for number in range(document["spec"]["replicas"]):
-                pods.append((f"{document['metadata']['name']}-{number}", f"10.1.0.{len(pods) + 1}", container))
-    for name, address, _ in pods:
-        machine.aliases |= {address: name, f"{name}.stonepot-nodes": name}
-
-    def start():
-        processes = []
-        for name, address, container in pods:
-            fields = {"metadata.name": name, "status.podIP": address}
-            variables = {}
-            for variable in container["env"]:
-                source = variable["valueFrom"]
-                variables[variable["name"]] = (
-                    fields[source["fieldRef"]["fieldPath"]] if "fieldRef" in source else secret[source["secretKeyRef"]["key"]])
-            arguments = [re.sub(r"\$\((\w+)\)", lambda match: variables[match[1]], word) for word in container["args"]]
-            processes.append(machine.start(name, arguments, services | variables, files=1024, is_soft=True,
-                                           **as_user(container["user"])))
-        for name, _, container in pods:
-            ports = {port["name"]: port["containerPort"] for port in container["ports"]}
-            for probe in ("livenessProbe", "readinessProbe"):
-                question = container[probe]["httpGet"]
-                place = Place(machine.port(name, ports[question["port"]]), {})
-                wait_until(lambda: place.status(question["path"]) == 200, f"the {probe} of {name}")
-        return processes
-
-    processes = start()
+    pods = Pods(machine, "".join(texts), secret)
+    pods.start()
     keys = {"STONEPOT_TOKEN_SECRET": secret["token-secret"], "STONEPOT_ADMIN_TOKEN": secret["admin-token"]}
     gateway = Place(machine.port("stonepot-gateway-0", 1999), keys)
     gateway.try_out(machine.clients)
-    for process in reversed(processes):
-        process.stop()
-    start()
+    pods.stop()
+    pods.start()
     gateway.expect_room()
+
+
+def helm(machine, database):
+    """cluster/helm with the Secret of docs/kubernetes.md: its hooks, and secrets that are rotated while it runs."""
+    def generate_secrets():
+        password = secrets.token_hex(16)
+        database.set_password(password)
+        service = f"[stonepot]\nhost={HOST}\nport={database.port}\ndbname=stonepot\nuser=stonepot\npassword={password}\n"
+        keys = output_of([machine.program, "admin", "token-keys", "new", "--alg", "EdDSA", "--kid", secrets.token_hex(4)])
+        return {"pg_service.conf": service, "token-keys": keys, "admin-token": secrets.token_hex(32),
+                "peer-secret": secrets.token_hex(32)}
+
+    secret = generate_secrets() | {"store": "postgres://?service=stonepot", "payment-keys": secrets.token_hex(32)}
+    pods = Pods(machine, output_of(["helm", "template", "lunch", ROOT / "cluster/helm"]), secret)
+    pods.start()
+    pods.run_hook("test")
+    expect("no migration is due" in pods.run_hook("pre-upgrade"), "the migration has not found the store")
+    port = machine.port("lunch-gateway-0", 1999)
+    for path in ("/metrics", "/v1/cluster"):
+        response = output_of(["curl", "--header", "X-Forwarded-For: 192.0.2.1", f"http://{HOST}:{port}{path}"])
+        expect("unauthorized" in response, f"{path} is public")
+
+    pods.update_secret(generate_secrets())
+    for process in pods.processes:
+        wait_until(lambda: "the admin token was replaced" in process.log.read_text(), f"{process.name} to reload")
+    database.query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = user AND pid <> pg_backend_pid()")
+    # A gateway that only knows the new secrets joins processes that began with the old ones.
+    pods.processes.pop().stop()
+    pods.processes.append(pods.start_pod("lunch-gateway-1", pods.specs["lunch-gateway-1"]))
+    pods.wait_for_probes()
+    pods.run_hook("test")
+    expect(Place(port, {"STONEPOT_ADMIN_TOKEN": secret["admin-token"]}).status("/v1/tenants") == 401, "the old token works")
+    pods.stop()
 
 
 # --- What is asked of them ---
@@ -280,10 +277,3 @@ class Place:
     def expect_room(self):
         status, text = self.ask("GET", f"{ROOM}?token={self.token('asha', 'lunch')}")
         expect(status == 200 and "asha" in text, f"the order is not there: {status} {text}")
-
-
-def wait_until(is_so, what):
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while not is_so():
-        expect(time.monotonic() < deadline, f"gave up waiting for {what}")
-        time.sleep(0.05)

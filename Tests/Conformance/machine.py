@@ -9,6 +9,7 @@ import re
 import resource
 import signal
 import subprocess
+import time
 
 from server import HOST, ROOT, NotReady, Wrong, call, expect, free_port, make_certificate
 
@@ -57,6 +58,13 @@ class Machine:
                           self.folder / f"{name}.log", files, is_soft, options)
         self.processes.append(process)
         return process
+
+
+def wait_until(is_so, what):
+    deadline = time.monotonic() + PATIENCE_SECONDS
+    while not is_so():
+        expect(time.monotonic() < deadline, f"gave up waiting for {what}")
+        time.sleep(0.05)
 
 
 def as_user(number, groups=()):
@@ -182,6 +190,10 @@ class Database:
         done = call(["psql", "-h", HOST, "-p", str(self.port), "-U", "stonepot", "-d", "stonepot", "-qAt", "-c", sql],
                     env={**self.environment, "PGPASSWORD": self.password})
         expect(done.returncode == 0, done.stderr)
+
+    def set_password(self, password):
+        self.query(f"ALTER ROLE stonepot PASSWORD '{password}'")
+        self.password = password
 
     def clear(self):
         self.query("DROP SCHEMA IF EXISTS stonepot CASCADE")

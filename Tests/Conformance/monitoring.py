@@ -6,7 +6,7 @@ import re
 import shutil
 import tempfile
 
-from server import HOST, ROOT, NotReady, Wrong, call, expect, free_port, make_certificate, serving
+from server import HOST, ROOT, NotReady, call, expect, free_port, make_certificate, output_of, run_checks, serving
 
 PROMETHEUS = ROOT / "cluster" / "prometheus"
 DASHBOARD = ROOT / "cluster" / "grafana" / "stonepot.json"
@@ -16,25 +16,16 @@ def run(options, _):
     if shutil.which("promtool") is None:
         raise NotReady("promtool is missing: Debian has it in prometheus")
 
-    passed = True
-    for name, check in (
+    return run_checks(
         ("promtool check config", lambda: promtool("check", "config", PROMETHEUS / "prometheus.yml")),
         ("promtool test rules", lambda: promtool("test", "rules", PROMETHEUS / "alerts.test.yml")),
         ("the server has all metrics of the alerts and the dashboard", lambda: metrics(options.server)),
         ("the alerts link to sections that exist", links),
-    ):
-        try:
-            check()
-            print(f"ok      {name}")
-        except (Wrong, OSError) as error:
-            passed = False
-            print(f"FAILED  {name}: {error}")
-    return passed
+    )
 
 
 def promtool(*arguments: object):
-    answer = call(["promtool", *arguments])
-    expect(answer.returncode == 0, answer.stdout + answer.stderr)
+    output_of(["promtool", *arguments])
 
 
 def metrics(program):

@@ -42,6 +42,26 @@ def call(command, limit=60, **options):
         raise NotReady(f"{command[0]}: {error}") from error
 
 
+def output_of(command, **options):
+    """Runs a program that must succeed."""
+    result = call(command, **options)
+    expect(result.returncode == 0, result.stdout + result.stderr)
+    return result.stdout
+
+
+def run_checks(*checks):
+    """Takes pairs of a name and a function. Prints the results, and returns whether all passed."""
+    passed = True
+    for name, check in checks:
+        try:
+            check()
+            print(f"ok      {name}")
+        except (Wrong, OSError) as error:
+            passed = False
+            print(f"FAILED  {name}: {error}")
+    return passed
+
+
 def install(requirements, folder, without_dependencies=()):
     """Installs the packages in a virtual environment, and returns the folder of its programs."""
     wanted, installed = "\n".join([requirements.read_text(), *without_dependencies]), folder / "requirements.txt"

@@ -1,6 +1,20 @@
-# The gateways: clients come to them. Any number will do; they keep nothing. The secret is the one of nodes.yaml.
-# The image stands here by its plain name; put your own registry's before it.
-
+# Rendered from cluster/helm by `make manifests`; see docs/kubernetes.md. Put your registry before the image's name, and create the Secret:
+#   kubectl create secret generic stonepot \
+#     --from-literal=store='postgres://stonepot:…@database/stonepot?sslmode=require' \
+#     --from-literal=peer-secret="$(openssl rand -hex 32)" --from-literal=token-secret="$(openssl rand -hex 32)" \
+#     --from-literal=admin-token="$(openssl rand -hex 32)" --from-literal=payment-secret="$(openssl rand -hex 32)"
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: stonepot-gateway
+spec:
+  maxUnavailable: 1
+  # No pod is ready while the store is down. That must not block the drain of a machine.
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {app: stonepot, part: gateway}
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -26,9 +40,24 @@ spec:
     metadata:
       labels: {app: stonepot, part: gateway}
     spec:
-      # preStop and then up to 55 s.
-      terminationGracePeriodSeconds: 90
+      automountServiceAccountToken: false
+      enableServiceLinks: false
       securityContext: {runAsNonRoot: true, runAsUser: 10001, seccompProfile: {type: RuntimeDefault}}
+      volumes:
+        - {name: secrets, secret: {secretName: stonepot}}
+      # SIGTERM drains the process, which takes up to 55 s.
+      terminationGracePeriodSeconds: 90
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app: stonepot, part: gateway}
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app: stonepot, part: gateway}
       containers:
         - name: stonepot
           image: stonepot:latest
@@ -39,26 +68,19 @@ spec:
             - --peer-listen=0.0.0.0:2991
             - --peer-address=$(POD_IP):2991
             - --join=stonepot-node-0.stonepot-nodes:2991,stonepot-node-1.stonepot-nodes:2991,stonepot-node-2.stonepot-nodes:2991
-            - --auth=token
-            # The addresses of your ingress controller, which must set X-Forwarded-For: put in its range, or the pods'.
-            - --trusted-proxies=10.0.0.0/8
           env:
-            - name: POD_NAME
-              valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            # With IPv6 the address needs brackets: write --peer-address=[$(POD_IP)]:2991.
-            - name: POD_IP
-              valueFrom: {fieldRef: {fieldPath: status.podIP}}
-            # Gateways serve records from it; rooms live in the nodes.
-            - name: STONEPOT_STORE
-              valueFrom: {secretKeyRef: {name: stonepot, key: store}}
-            - name: STONEPOT_PEER_SECRET
-              valueFrom: {secretKeyRef: {name: stonepot, key: peer-secret}}
+            - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: STONEPOT_ADMIN_TOKEN_FILE, value: "/etc/stonepot/admin-token"}
+            - {name: STONEPOT_AUTH, value: "token"}
+            - {name: STONEPOT_PEER_SECRET_FILE, value: "/etc/stonepot/peer-secret"}
+            - {name: STONEPOT_TRUSTED_PROXIES, value: "10.0.0.0/8"}
             - name: STONEPOT_TOKEN_SECRET
-              valueFrom: {secretKeyRef: {name: stonepot, key: token-secret}}
-            - name: STONEPOT_ADMIN_TOKEN
-              valueFrom: {secretKeyRef: {name: stonepot, key: admin-token}}
+              valueFrom: {secretKeyRef: {name: stonepot, key: token-secret, optional: true}}
             - name: STONEPOT_PAYMENT_SECRET
               valueFrom: {secretKeyRef: {name: stonepot, key: payment-secret, optional: true}}
+            - {name: STONEPOT_STORE, valueFrom: {secretKeyRef: {name: stonepot, key: store}}}
+            - {name: PGSERVICEFILE, value: /etc/stonepot/pg_service.conf}
           ports:
             - {name: http, containerPort: 1999}
             - {name: peers, containerPort: 2991}
@@ -67,27 +89,22 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 2
-          # Answers while the gateway waits for the store, or for a node: a restart would bring neither.
+          # Responds while the process waits for the store or a node: a restart would bring neither.
           livenessProbe:
             httpGet: {path: /healthz, port: http}
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 6
-          # SIGTERM closes all clients at once, and they come back at once: by then the Service must not lead here.
+          # SIGTERM closes all clients, which reconnect at once. By then the Service must not lead here.
           lifecycle:
             preStop:
-              # Needs Kubernetes 1.30 or newer. The image has no program that could wait.
               sleep: {seconds: 8}
           resources:
-            requests: {cpu: "1", memory: 512Mi}
-            limits: {memory: 2Gi}
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: "1"
+              memory: 512Mi
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: stonepot-gateway
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {app: stonepot, part: gateway}
+          volumeMounts:
+            - {name: secrets, mountPath: /etc/stonepot, readOnly: true}

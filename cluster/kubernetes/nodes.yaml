@@ -1,18 +1,27 @@
-# The nodes: rooms live in them. They need a PostgreSQL that is not part of this, and a secret:
+# Rendered from cluster/helm by `make manifests`; see docs/kubernetes.md. Put your registry before the image's name, and create the Secret:
 #   kubectl create secret generic stonepot \
 #     --from-literal=store='postgres://stonepot:…@database/stonepot?sslmode=require' \
 #     --from-literal=peer-secret="$(openssl rand -hex 32)" --from-literal=token-secret="$(openssl rand -hex 32)" \
 #     --from-literal=admin-token="$(openssl rand -hex 32)" --from-literal=payment-secret="$(openssl rand -hex 32)"
-# `require` encrypts, and takes the database's word for who it is. To have that checked: docs/operations.md, PostgreSQL.
-# The image stands here by its plain name; put your own registry's before it.
-
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: stonepot-node
+spec:
+  maxUnavailable: 1
+  # No pod is ready while the store is down. That must not block the drain of a machine.
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {app: stonepot, part: node}
+---
 apiVersion: v1
 kind: Service
 metadata:
   name: stonepot-nodes
   labels: {app: stonepot, part: node}
 spec:
-  # Gives each node a name of its own, by which it is found again when it starts anew.
+  # Gives each node a DNS name that outlives a restart.
   clusterIP: None
   # Nodes must find one another before any of them is ready.
   publishNotReadyAddresses: true
@@ -29,9 +38,9 @@ metadata:
 spec:
   serviceName: stonepot-nodes
   replicas: 3
-  # For the first start and for scaling; an update still goes from one node to the next, each time waiting for /readyz.
+  # For the first start and for scaling. An update still replaces one node at a time.
   podManagementPolicy: Parallel
-  # A node is ready before it owns anything. Slots are given to it from 2 s on; let them arrive before the next goes.
+  # A node is ready before it owns slots. Let them arrive before the next node stops.
   minReadySeconds: 20
   selector:
     matchLabels: {app: stonepot, part: node}
@@ -39,15 +48,24 @@ spec:
     metadata:
       labels: {app: stonepot, part: node}
     spec:
-      # SIGTERM is the drain, and needs no hook: it takes up to 55 s.
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext: {runAsNonRoot: true, runAsUser: 10001, seccompProfile: {type: RuntimeDefault}}
+      volumes:
+        - {name: secrets, secret: {secretName: stonepot}}
+      # SIGTERM drains the process, which takes up to 55 s.
       terminationGracePeriodSeconds: 90
       topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {app: stonepot, part: node}
-      securityContext: {runAsNonRoot: true, runAsUser: 10001, seccompProfile: {type: RuntimeDefault}}
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app: stonepot, part: node}
       containers:
         - name: stonepot
           image: stonepot:latest
@@ -58,47 +76,39 @@ spec:
             - --peer-listen=0.0.0.0:2991
             - --peer-address=$(POD_NAME).stonepot-nodes:2991
             - --join=stonepot-node-0.stonepot-nodes:2991,stonepot-node-1.stonepot-nodes:2991,stonepot-node-2.stonepot-nodes:2991
-            - --auth=token
           env:
-            - name: POD_NAME
-              valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            - name: STONEPOT_STORE
-              valueFrom: {secretKeyRef: {name: stonepot, key: store}}
-            - name: STONEPOT_PEER_SECRET
-              valueFrom: {secretKeyRef: {name: stonepot, key: peer-secret}}
+            - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: STONEPOT_ADMIN_TOKEN_FILE, value: "/etc/stonepot/admin-token"}
+            - {name: STONEPOT_AUTH, value: "token"}
+            - {name: STONEPOT_PEER_SECRET_FILE, value: "/etc/stonepot/peer-secret"}
+            - {name: STONEPOT_TRUSTED_PROXIES, value: "10.0.0.0/8"}
             - name: STONEPOT_TOKEN_SECRET
-              valueFrom: {secretKeyRef: {name: stonepot, key: token-secret}}
-            - name: STONEPOT_ADMIN_TOKEN
-              valueFrom: {secretKeyRef: {name: stonepot, key: admin-token}}
+              valueFrom: {secretKeyRef: {name: stonepot, key: token-secret, optional: true}}
             - name: STONEPOT_PAYMENT_SECRET
               valueFrom: {secretKeyRef: {name: stonepot, key: payment-secret, optional: true}}
+            - {name: STONEPOT_STORE, valueFrom: {secretKeyRef: {name: stonepot, key: store}}}
+            - {name: PGSERVICEFILE, value: /etc/stonepot/pg_service.conf}
           ports:
             - {name: http, containerPort: 1999}
             - {name: peers, containerPort: 2991}
-          # Tries a write for each question, and answers within 2 s.
           readinessProbe:
             httpGet: {path: /readyz, port: http}
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 2
-          # Says nothing of the store, for which a node waits, too: a restart would not mend it.
+          # Responds while the process waits for the store or a node: a restart would bring neither.
           livenessProbe:
             httpGet: {path: /healthz, port: http}
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 6
-          # Rooms may take 1024 MiB by their own estimate (--room-memory); the rest is for connections and queues.
           resources:
-            requests: {cpu: "1", memory: 2Gi}
-            limits: {memory: 3Gi}
+            limits:
+              memory: 3Gi
+            requests:
+              cpu: "1"
+              memory: 2Gi
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: stonepot-node
-spec:
-  # Of three nodes two must stay; the rest of the cluster takes over one at a time.
-  maxUnavailable: 1
-  selector:
-    matchLabels: {app: stonepot, part: node}
+          volumeMounts:
+            - {name: secrets, mountPath: /etc/stonepot, readOnly: true}
