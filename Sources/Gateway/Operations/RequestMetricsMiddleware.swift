@@ -2,6 +2,7 @@ import HTTPTypes
 import Hummingbird
 import Metrics
 import NIOCore
+import NIOHTTP1
 import Synchronization
 
 /// Counts HTTP requests by route, and times them until their response begins.
@@ -33,7 +34,8 @@ final class RequestMetricsMiddleware: RouterMiddleware {
       return response
     } catch {
       // Like nginx, for a client that has left during its request.
-      record(context.channel.isActive ? .internalServerError : HTTPResponse.Status(code: 499))
+      let isAborted = error is HTTPParserError || !context.channel.isActive
+      record(isAborted ? HTTPResponse.Status(code: 499) : .internalServerError)
       throw error
     }
   }

@@ -59,6 +59,12 @@ struct OperatorTests {
       #expect(text.contains("stonepot_http_request_seconds_count{\(menu)} 2\n"))
       #expect(text.contains(#"stonepot_http_requests_total{method="other",route="other",status="404"} 1\#n"#))
       #expect(!text.contains("chosen") && !text.contains("PROPFIND"))
+      let aborting = try await RawConnection.open(cluster.gateway.port)
+      aborting.send("POST /v1/guests HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n{")
+      aborting.endSending()
+      try await eventually("the aborted request") {
+        try await probe.get("/metrics").body.contains(#"route="/v1/guests",status="499""#)
+      }
       try await eventually("the store's metrics") {
         try await probe.get("/metrics").body.contains(/\nstonepot_store_calls_total [1-9]/)
       }

@@ -29,5 +29,4 @@ extension LoadReport: RunReport {
         name: "\($0.threshold.figure), \($0.threshold.words)", outcome: $0.isMet ? .passed : .failed, value: $0.found)
     }
   }
-
 }

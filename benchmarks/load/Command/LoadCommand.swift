@@ -214,9 +214,9 @@ struct CompareLoadsCommand: ParsableCommand {
 
   private func figures(_ path: String) throws -> LoadFigures {
     do {
-      return try LoadFigures(json: try Data(contentsOf: URL(fileURLWithPath: path)))
+      return try LoadFigures(path: path)
     } catch {
-      FileHandle.standardError.write(Data("load: \(path) cannot be read: \(error.localizedDescription)\n".utf8))
+      FileHandle.standardError.write(Data("load: \(error)\n".utf8))
       throw ExitCode(1)
     }
   }

@@ -30,7 +30,7 @@ extension LoadReport {
       }
     }
     lines.append(
-      "driver:   \(millis(driver.cpuMicrosPerOperation)) ms of CPU per operation, busy \(driver.busyFraction) of its time"
+      "driver:   \(driver.cpuMillisPerOperation) ms of CPU per operation, busy \(driver.busyFraction) of its time"
         + (driver.isBottleneck ? ": IT MAY HAVE LIMITED THE RESULT" : ""))
     if let orders {
       lines += orders.rows.map { "  " + $0.title.padding(to: 24) + $0.value } + orders.samples.map { "    \($0)" }

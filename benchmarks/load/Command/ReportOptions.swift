@@ -11,8 +11,7 @@ struct ReportOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp("Compare the figures with those of an earlier run's --json.", valueName: "path"),
-    completion: .file(),
-    transform: { try LoadFigures(json: Data(contentsOf: URL(fileURLWithPath: $0))) })
+    completion: .file(), transform: LoadFigures.init(path:))
   var baseline: LoadFigures?
 
   func comparison(with report: some RunReport) throws -> LoadComparison? {
@@ -21,5 +20,15 @@ struct ReportOptions: ParsableArguments {
 
   func writeJUnit(_ report: some RunReport, suite: String) throws {
     if let junit { try RunLoadCommand.write(Data(report.junit(suite: suite).utf8), to: junit) }
+  }
+}
+
+extension LoadFigures {
+  init(path: String) throws {
+    do {
+      try self.init(json: Data(contentsOf: URL(fileURLWithPath: path)))
+    } catch {
+      throw ValidationError("\(path) cannot be read: \(error.localizedDescription)")
+    }
   }
 }

@@ -39,7 +39,8 @@ extension DrillVerdict {
 
   private var plots: [LinePlot] {
     func line(_ name: String, _ value: (Moment) -> Double) -> LinePlot.Line {
-      LinePlot.Line(name: name, points: timeline.map { ($0.second, value($0)) })
+      // The last half second is incomplete.
+      LinePlot.Line(name: name, points: timeline.dropLast().map { ($0.second, value($0)) })
     }
     var plots = [
       LinePlot(

@@ -58,7 +58,7 @@ extension LoadReport {
       ]
     }
     rows.append([
-      "the driver", "busy \(driver.busyFraction) of its time, \(millis(driver.cpuMicrosPerOperation)) ms per operation",
+      "the driver", "busy \(driver.busyFraction) of its time, \(driver.cpuMillisPerOperation) ms per operation",
     ])
     return rows
   }

@@ -52,5 +52,4 @@ extension RunReport {
     }
     return page.text
   }
-
 }

@@ -70,6 +70,8 @@ package struct LoadReport: Codable, Sendable {
     /// the server.
     package var busyFraction: Double
 
+    package var cpuMillisPerOperation: Double { cpuMicrosPerOperation.rounded() / 1000 }
+
     /// Whether the driver may have limited the result.
     package var isBottleneck: Bool { busyFraction > 0.9 }
   }
