@@ -10,7 +10,7 @@ struct ReportOptions: ParsableArguments {
   var junit: String?
 
   @Option(
-    help: ArgumentHelp("Compare the figures with those of an earlier run's --json.", valueName: "path"),
+    help: ArgumentHelp("Compare the figures with those in an earlier run's JSON report.", valueName: "path"),
     completion: .file(), transform: LoadFigures.init(path:))
   var baseline: LoadFigures?
 
