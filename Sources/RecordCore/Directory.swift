@@ -56,11 +56,13 @@ extension Directory {
   /// Changes a tenant's records, after the changes before it. If `body` throws, nothing of it is written. It may run more
   /// than once, so it must have no other effects.
   ///
+  /// - Parameter needsFreshSnapshot: whether `body` must see what was committed outside of turns, as by rooms, until this
+  ///   call. It then joins no transaction that has already begun.
   /// - Throws: `StoreError`, or an error of `body`. After `.unavailable` it is unknown whether the change was made.
   package func write<Value: Sendable>(
-    _ tenant: TenantID, _ body: @escaping @Sendable (TenantTurn) throws -> Value
+    _ tenant: TenantID, needsFreshSnapshot: Bool = false, _ body: @escaping @Sendable (TenantTurn) throws -> Value
   ) async throws -> Value {
-    try await turns.write(tenant, body)
+    try await turns.write(tenant, needsFreshSnapshot: needsFreshSnapshot, body)
   }
 
   /// The same with the time, which stays the same if `body` is repeated.

@@ -43,6 +43,23 @@ struct TurnTests {
     for store in stores { await store.close() }
   }
 
+  @Test("a change that needs a fresh snapshot sees what was committed after the running turn began")
+  func freshSnapshot() async throws {
+    let harness = try await DirectoryHarness(.postgres)
+    let count = "SELECT count(*) FROM secrets"
+    let hasSnapshot = Latch<Void>()
+    async let running: Void = harness.directory.write("t") { records in
+      _ = try records.run(count)
+      hasSnapshot.open()
+      _ = try records.run("SELECT 1 FROM pg_sleep(0.5)")
+    }
+    _ = await hasSnapshot.wait()
+    _ = try await harness.store.writeWithOneStatement { try $0.run(Self.add, "outside", "") }
+    #expect(try await harness.directory.write("t", needsFreshSnapshot: true) { try $0.first(Int.self, count) } == 1)
+    try await running
+    await harness.store.close()
+  }
+
   @Test("changes that wait share a transaction, and one that fails takes no other with it", arguments: Engine.allCases)
   func shared(engine: Engine) async throws {
     let harness = try await DirectoryHarness(engine)

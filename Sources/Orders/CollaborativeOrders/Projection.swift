@@ -18,7 +18,7 @@ extension CartService {
   ///
   /// - Returns: the number of reports, and whether the rooms may have more.
   func project(_ rooms: [RoomID], of tenant: TenantID) async throws -> (count: Int, hasMore: Bool) {
-    let (count, hasMore, spans) = try await directory.write(tenant) { records in
+    let (count, hasMore, spans) = try await directory.write(tenant, needsFreshSnapshot: true) { records in
       var (count, spans) = (0, [TraceSpan]())
       let reports = try records.reports(of: rooms, limit: Self.maxReports)
       // The name of a deleted room can be used again, by any tenant.

@@ -11,6 +11,7 @@ import Traces
 /// is rolled back; that change then runs alone, and the others share again.
 final class TenantTurns: Sendable {
   private struct Change: Sendable {
+    let needsFreshSnapshot: Bool
     /// Returns what gives the result to the caller.
     let run: @Sendable (TenantTurn) throws -> @Sendable () -> Void
     let fail: @Sendable (any Error) -> Void
@@ -22,6 +23,10 @@ final class TenantTurns: Sendable {
     let changes = Mutex<[Change]>([])
     /// The index of the one that has run last.
     let last = Atomic(0)
+    /// How many changes were waiting before the transaction began, with the first.
+    let initialCount: Int
+
+    init(initialCount: Int) { self.initialCount = initialCount }
   }
 
   /// Others wait for the tenant's lock, and in SQLite rooms wait for the file.
@@ -46,14 +51,18 @@ final class TenantTurns: Sendable {
   }
 
   func write<Value: Sendable>(
-    _ tenant: TenantID, _ body: @escaping @Sendable (TenantTurn) throws -> Value
+    _ tenant: TenantID, needsFreshSnapshot: Bool, _ body: @escaping @Sendable (TenantTurn) throws -> Value
   ) async throws -> Value {
-    guard let parent = TraceParent.current else { return try await enqueue(tenant, body) }
+    guard let parent = TraceParent.current else {
+      return try await enqueue(tenant, needsFreshSnapshot: needsFreshSnapshot, body)
+    }
     let span = TraceSpan("records transaction", parent: parent)
     defer { span.end() }
     do {
       // The store's threads do not see this task's span.
-      return try await enqueue(tenant) { records in try span.enter { try body(records) } }
+      return try await enqueue(tenant, needsFreshSnapshot: needsFreshSnapshot) { records in
+        try span.enter { try body(records) }
+      }
     } catch let error as StoreError {
       span.fail(error)
       throw error
@@ -61,10 +70,10 @@ final class TenantTurns: Sendable {
   }
 
   private func enqueue<Value: Sendable>(
-    _ tenant: TenantID, _ body: @escaping @Sendable (TenantTurn) throws -> Value
+    _ tenant: TenantID, needsFreshSnapshot: Bool, _ body: @escaping @Sendable (TenantTurn) throws -> Value
   ) async throws -> Value {
     try await withCheckedThrowingContinuation { continuation in
-      let change = Change { records in
+      let change = Change(needsFreshSnapshot: needsFreshSnapshot) { records in
         let value = try body(records)
         return { continuation.resume(returning: value) }
       } fail: {
@@ -95,7 +104,7 @@ final class TenantTurns: Sendable {
   }
 
   private func commit(_ first: Change, of tenant: TenantID) async {
-    let group = Group()
+    let group = Group(initialCount: 1 + waiting.withLock { $0[tenant]?.count ?? 0 })
     group.changes.withLock { $0 = [first] }
     do {
       let (results, told) = try await store.writeRecords(inTurnOf: tenant) { records in
@@ -126,9 +135,12 @@ final class TenantTurns: Sendable {
 
   /// Adds changes that have come meanwhile, for example while the first one waited for the lock.
   private func change(at index: Int, in group: Group, of tenant: TenantID) -> Change? {
-    group.changes.withLock { changes in
+    func mayJoin(_ change: Change) -> Bool {
+      !change.isAlone && (!change.needsFreshSnapshot || index < group.initialCount)
+    }
+    return group.changes.withLock { changes in
       if index == changes.count, index < Self.mostAtOnce, !changes[0].isAlone,
-        let next = waiting.withLock({ $0[tenant]?.first?.isAlone == false ? $0[tenant]?.popFirst() : nil })
+        let next = waiting.withLock({ $0[tenant]?.first.map(mayJoin) == true ? $0[tenant]?.popFirst() : nil })
       {
         changes.append(next)
       }
