@@ -41,6 +41,8 @@ bootstrap:
         password_encryption: scram-sha-256
         # A standby that is gone must not fill the primary's disk.
         max_slot_wal_keep_size: 8GB
+        # After a promotion, commits wait for the remaining standby. Its first attempt fails, and the default repeats it after 5 s.
+        wal_retrieve_retry_interval: 250ms
   initdb:
     - encoding: UTF8
     - locale: C
