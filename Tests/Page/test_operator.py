@@ -1,5 +1,6 @@
 """The operators' page, with a cluster whose nodes die."""
 
+import re
 import subprocess
 
 import pytest
@@ -45,6 +46,8 @@ def card(page, name: str):
 def test_a_node_dies_and_the_others_take_its_slots(cluster, person):
     (first, _), gateway = cluster
     operator = person("Mina", **WALL)
+    # Without a link, orders are not shown.
+    operator.expects(401)
     operator.page.goto(f"{gateway.url}/operator")
     expect(operator.page.get_by_role("heading", name="All is well")).to_be_visible()
     expect(operator.page.get_by_text("No backups are made")).to_be_visible()
@@ -55,6 +58,8 @@ def test_a_node_dies_and_the_others_take_its_slots(cluster, person):
     expect(card(operator.page, "node-1")).to_contain_text("gone for")
     first.start()
     expect(operator.page.get_by_role("heading", name="All is well")).to_be_visible()
+    operator.page.reload()
+    expect(operator.page.locator(".history")).to_contain_text(re.compile(r"failovers?.*node-1\d+ (s|min) ago"))
     operator.wait("document.querySelectorAll('.ring [data-node=\"node-1\"]').length > 300")
     gateway.kill()
     expect(operator.page.get_by_text("No answer from the server")).to_be_visible()
@@ -93,6 +98,22 @@ def test_a_setting_that_differs_is_shown(cluster, serve, person, tmp_path):
     page.goto(link(cluster[1]))
     expect(page.get_by_text("node-1: --currency differs from that of node-3")).to_be_visible()
     expect(page.get_by_role("heading", name="Needs attention")).to_be_visible()
+
+
+def test_recent_orders_are_shown_and_ages_ignore_the_device_clock(serve, person):
+    server = serve()
+    items = [{"dishName": "Dal", "dishType": "veg", "quantity": 1, "price": 100}]
+    for tenant, orders in ("quiet", 1), ("busy", 2):
+        server.ask("POST", f"/v1/tenants/{tenant}/customers", {"phone": "9876543210", "name": "Asha"})
+        for _ in range(orders):
+            order = {"phone": "9876543210", "orderType": "takeaway", "items": items}
+            server.ask("POST", f"/v1/tenants/{tenant}/orders", order)
+    page = person("Mina", **WALL).page
+    page.clock.set_system_time("2090-01-01")
+    page.goto(f"{server.url}/operator")
+    expect(page.get_by_role("heading", name="3 orders")).to_be_visible()
+    expect(page.locator(".history dt")).to_have_text(["busy", "quiet"])
+    expect(card(page, "server")).to_contain_text(re.compile(r"up \d+ (s|min)"))
 
 
 def test_a_restaurant_is_added(serve, person):

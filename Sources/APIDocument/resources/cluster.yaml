@@ -45,6 +45,14 @@ operations:
       202: {description: Accepted., body: ClusterReport}
     errors: [NoAdminToken, ClusterRefused]
 
+  GET /v1/cluster/orders:
+    id: countRecentOrders
+    summary: Count the orders of the last 15 minutes
+    description: Placed orders of all tenants. In open mode without an admin token everybody may read the counts.
+    responses:
+      200: {description: The counts., body: RecentOrders}
+    errors: [NoAdminToken, NoStore, Unavailable]
+
   GET /v1/cluster/rooms:
     id: findRooms
     summary: Find rooms by the beginning of their names
@@ -109,6 +117,15 @@ schemas:
               minimum: 0
               description: Since the process was last known to reach the store.
             figures?: ProcessFigures
+      departures?:
+        type: array
+        description: The last 50 members that this process has seen die or leave, oldest first.
+        items:
+          properties:
+            name: string
+            isFailover: {type: boolean, description: Whether it was a node that did not hand its slots over.}
+            millisAgo: {type: integer, minimum: 0}
+      now?: Time
       unownedSlots: {type: integer, minimum: 0}
       claims: {type: integer, minimum: 0}
       webhooksWaiting?:
@@ -137,6 +154,10 @@ schemas:
         description: >-
           Half of the operations took no longer, from their arrival in the room until they were committed and published.
       p99Millis?: {type: number, minimum: 0, description: 99 % of the operations took no longer.}
+      p99MillisByMinute?:
+        type: array
+        items: {type: integer, minimum: 0}
+        description: The p99 of up to 15 minutes, with the running one last; 0 for one without operations.
       featureLevel?: {type: integer, description: The highest feature level of a store that the process supports.}
       warnings?: {type: array, items: string, description: What needs an operator; missing if nothing does.}
       backups?:
@@ -148,6 +169,17 @@ schemas:
             type: string
             enum: [no_space, damaged, other]
             description: Why the last attempt failed. The process's log has the details.
+
+  RecentOrders:
+    properties:
+      ordersByMinute: {type: array, items: {type: integer, minimum: 0}, description: 15 minutes. The last one ends now.}
+      busiestTenants:
+        type: array
+        description: At most five, the busiest first.
+        items:
+          properties:
+            id: string
+            orders: {type: integer, minimum: 0}
 
   OperatorRoom:
     properties:

@@ -1,20 +1,24 @@
+import BackOffice
 import HTTPTypes
 import Hummingbird
 import JSONText
 import Link
+import RecordCore
 import RoomCore
 import Rooms
 import Store
 
 /// Information about the cluster and its rooms, and changes for operators.
 ///
-/// Reading the cluster follows `--monitoring`, like metrics. Rooms and changes need the admin token, or a code that was
+/// Reading the cluster follows `--monitoring`, like metrics. Rooms, orders and changes need the admin token, or a code that was
 /// signed with it.
 struct ClusterRoutes: Sendable {
   let control: any ClusterControl
   let hub: SessionHub
   /// Nil if this process has no store.
   let store: (any RoomStore)?
+  /// Nil if this process serves no records.
+  let directory: Directory?
 
   private static let maxBodyBytes = 4096
 
@@ -38,6 +42,11 @@ struct ClusterRoutes: Sendable {
       try authorize(request)
       let order = try MoveOrder(try await request.wholeBody(upTo: Self.maxBodyBytes))
       return try await change(request) { () throws(OperatorRefusal) in try control.move(order.slot, to: order.node) }
+    }
+    router.get("v1/cluster/orders") { request, _ in
+      try authorizeRead(request)
+      guard let directory else { throw Self.noStore(for: "orders") }
+      return try await Problem.translating { .object(try await directory.reports.recentOrders().write) }
     }
     router.get("v1/cluster/rooms") { request, _ in
       try await read(request) { try await $0.rooms(beginningWith: request.query("prefix") ?? "") }
@@ -74,14 +83,8 @@ struct ClusterRoutes: Sendable {
 
   /// - Parameter body: returns nil if there is no such room.
   private func read(_ request: Request, _ body: (RoomReader) async throws -> [UInt8]?) async throws -> Response {
-    // In open mode everybody may read all rooms anyway. A node does not know the mode.
-    let isOpen = hub.settings.takesClients && hub.settings.tokens == nil && hub.settings.adminToken == nil
-    if !isOpen { try authorize(request) }
-    guard let store else {
-      throw Problem(
-        status: 409, code: "no_store", title: "This process cannot read rooms",
-        detail: "it was started without --store; ask another one")
-    }
+    try authorizeRead(request)
+    guard let store else { throw Self.noStore(for: "rooms") }
     do {
       if let text = try await body(RoomReader(store: store) { control.owner(of: $0) }) { return Response(json: text) }
       throw Problem(status: 404, code: "room_not_found", title: "Nobody has started an order in this room")
@@ -91,6 +94,18 @@ struct ClusterRoutes: Sendable {
     } catch let fault as RoomFault {
       throw Problem(status: 503, code: "store_unavailable", title: "The room cannot be read", detail: fault.message)
     }
+  }
+
+  private func authorizeRead(_ request: Request) throws(Problem) {
+    // In open mode everybody may read all rooms anyway. A node does not know the mode.
+    let isOpen = hub.settings.takesClients && hub.settings.tokens == nil && hub.settings.adminToken == nil
+    if !isOpen { try authorize(request) }
+  }
+
+  private static func noStore(for name: String) -> Problem {
+    Problem(
+      status: 409, code: "no_store", title: "This process cannot read \(name)",
+      detail: "it was started without --store; ask another one")
   }
 
   private func authorize(_ request: Request) throws(Problem) {

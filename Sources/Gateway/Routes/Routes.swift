@@ -52,7 +52,7 @@ struct Routes: Sendable {
     let pages = PageRoutes(settings: hub.settings, directory: records?.services.directory, guests: records?.guests)
     pages.addFiles(to: router)
     if let cluster {
-      ClusterRoutes(control: cluster, hub: hub, store: store).add(to: router)
+      ClusterRoutes(control: cluster, hub: hub, store: store, directory: records?.services.directory).add(to: router)
       pages.addOperators(to: router)
     }
     if hub.settings.takesClients {

@@ -87,6 +87,9 @@ extension ClusterAgent {
         state.addresses[record.member.address] = record.node
       } else {
         state.heardAt[record.node] = nil
+        if previous?.isLive == true {
+          state.departures = state.departures.suffix(ClusterReport.maxDepartures - 1) + [(record, clock())]
+        }
       }
       table.update(record.node, isGone: !(state.swim.view[record.node]?.status.isLive ?? false))
       return state.addresses[record.member.address] == record.node

@@ -45,6 +45,8 @@ package final class ClusterAgent: Sendable {
     var isLeaving = false
     /// When each member was last heard from directly.
     var heardAt: [NodeID: MonotonicTime] = [:]
+    /// The last members that this process has seen die or leave, oldest first.
+    var departures: [(record: MemberRecord, at: MonotonicTime)] = []
     var addresses: [PeerAddress: NodeID] = [:]
 
     var trustedLines: [any PeerLine] { trust.lines.filter { trust.trusts($0, swim) } }
@@ -196,7 +198,11 @@ package final class ClusterAgent: Sendable {
             slots: slots[entry.record.node] ?? 0, heardAgo: state.heardAt[entry.record.node].map { now - $0 },
             wroteAgo: state.governor?.heartbeatAge(of: entry.record.node, now: now))
         },
-        unowned: table.unreachableSlots, claimsMade: state.governor?.claimsMade ?? 0)
+        unowned: table.unreachableSlots, claimsMade: state.governor?.claimsMade ?? 0,
+        departures: state.departures.map { record, time in
+          ClusterReport.Departure(
+            name: record.member.name, isFailover: record.status == .dead && record.member.isNode, age: now - time)
+        })
     }
   }
 

@@ -41,6 +41,16 @@ package struct ClusterReport: Sendable {
     }
   }
 
+  /// A member has died or left.
+  package struct Departure: Sendable {
+    package let name: String
+    /// Whether it was a node that did not hand its slots over.
+    package let isFailover: Bool
+    package let age: Duration
+  }
+
+  static let maxDepartures = 50
+
   package let me: NodeID
   /// Nil for a gateway.
   package let node: Node?
@@ -48,6 +58,8 @@ package struct ClusterReport: Sendable {
   /// The number of slots without an owner that this process reaches.
   package let unowned: Int
   package let claimsMade: Int
+  /// Oldest first.
+  package let departures: [Departure]
 }
 
 extension ClusterReport {
@@ -61,7 +73,7 @@ extension ClusterReport {
           node: me, name: name, address: address, isNode: true, status: "alive", weight: 100, slots: Slot.count,
           heardAgo: nil, wroteAgo: nil)
       ],
-      unowned: 0, claimsMade: Slot.count)
+      unowned: 0, claimsMade: Slot.count, departures: [])
   }
 }
 

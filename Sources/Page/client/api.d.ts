@@ -243,6 +243,14 @@ export type ClusterReport = {
     "storeMillisAgo"?: number;
     "figures"?: ProcessFigures;
   })[];
+  /** The last 50 members that this process has seen die or leave, oldest first. */
+  "departures"?: {
+    "name": string;
+    /** Whether it was a node that did not hand its slots over. */
+    "isFailover": boolean;
+    "millisAgo": number;
+  }[];
+  "now"?: Time;
   "unownedSlots": number;
   "claims": number;
   /** Waiting deliveries of all processes, counted up to 10 000. Missing without a store. */
@@ -269,6 +277,8 @@ export type ProcessFigures = {
   "p50Millis"?: number;
   /** 99 % of the operations took no longer. */
   "p99Millis"?: number;
+  /** The p99 of up to 15 minutes, with the running one last; 0 for one without operations. */
+  "p99MillisByMinute"?: number[];
   /** The highest feature level of a store that the process supports. */
   "featureLevel"?: number;
   /** What needs an operator; missing if nothing does. */
@@ -282,6 +292,16 @@ export type ProcessFigures = {
     /** Why the last attempt failed. The process's log has the details. */
     "failure"?: "no_space" | "damaged" | "other";
   };
+};
+
+export type RecentOrders = {
+  /** 15 minutes. The last one ends now. */
+  "ordersByMinute": number[];
+  /** At most five, the busiest first. */
+  "busiestTenants": {
+    "id": string;
+    "orders": number;
+  }[];
 };
 
 export type OperatorRoom = {
@@ -4160,6 +4180,11 @@ export type ServerRoutes = {
       body: MoveRequest;
     };
     response: ClusterReport;
+  };
+  /** Count the orders of the last 15 minutes */
+  "GET /v1/cluster/orders": {
+    request: {};
+    response: RecentOrders;
   };
   /** Find rooms by the beginning of their names */
   "GET /v1/cluster/rooms": {

@@ -11,7 +11,7 @@ import { Refused } from "../shared/http.js";
  * @typedef {API.ProcessFigures} Figures
  * @typedef {NonNullable<API.ProcessFigures["backups"]>} Backups
  * @typedef {API.ClusterReport["members"][number]} Member
- * @typedef {Pick<API.ClusterReport, "node" | "members" | "unownedSlots" | "webhooksWaiting">} Cluster
+ * @typedef {Pick<API.ClusterReport, "node" | "members" | "unownedSlots" | "webhooksWaiting" | "departures" | "now">} Cluster
  * @typedef {API.Slots["slots"][number]} Slot
  * @typedef {Omit<API.OperatorRoom, "status"> & { status?: string }} Room
  * @typedef {API.OperatorEvent} RoomEvent

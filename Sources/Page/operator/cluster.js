@@ -26,19 +26,25 @@ const isLive = ({ status }) => status === "alive" || status === "suspect";
  * @param {readonly Process[]} known
  * @param {readonly Member[]} members
  * @param {number} now
+ * @param {Cluster["departures"]} [departures]
  * @returns {Process[]}
  */
-export function processesAfter(known, members, now) {
+export function processesAfter(known, members, now, departures = []) {
   const live = members.filter(isLive);
   const names = new Set(live.map(({ name }) => name));
+  const ended = members.filter((member) => !isLive(member));
+  const ages = new Map(departures.map(({ name, millisAgo }) => [name, millisAgo]));
+  // A server that started later has not seen the end, but the store knows the last write.
+  for (const { name, storeMillisAgo } of ended) if (storeMillisAgo && !ages.has(name)) ages.set(name, storeMillisAgo);
   /** @type {Map<string, Process>} */
   const gone = new Map();
   // Members that have ended have no figures any more, so the last known ones stay.
-  for (const process of [...known, ...members.filter((member) => !isLive(member))]) {
+  for (const process of [...known, ...ended]) {
     if (names.has(process.name)) continue;
     const before = gone.get(process.name);
     const status = isLive(process) ? "dead" : process.status;
-    const goneAt = before?.goneAt ?? /** @type {Process} */ (process).goneAt ?? now;
+
+    const goneAt = before?.goneAt ?? /** @type {Process} */ (process).goneAt ?? now - (ages.get(process.name) ?? 0);
     gone.set(process.name, { ...before, ...process, status, slots: 0, goneAt });
   }
   const all = [...live, ...gone.values()];
@@ -101,6 +107,21 @@ export function totals(processes) {
     store: most((nodes.length > 0 ? nodes : live).map(({ storeMillisAgo }) => storeMillisAgo)),
   };
 }
+
+export const historyMinutes = 15;
+
+/** The highest p99 of any running node in each minute, oldest first. @param {readonly Process[]} processes */
+export function p99ByMinute(processes) {
+  const all = processes.map(({ goneAt, figures }) => (!goneAt && figures?.p99MillisByMinute) || []);
+  return Array.from(
+    { length: historyMinutes },
+    (_, index) => Math.max(0, ...all.map((values) => values[values.length - historyMinutes + index] ?? 0)),
+  );
+}
+
+/** The newest first. @param {Cluster} cluster */
+export const recentFailovers = ({ departures = [] }) =>
+  departures.filter(({ isFailover, millisAgo }) => isFailover && millisAgo < historyMinutes * minute).reverse();
 
 /** After this time the store counts as away. Processes write every two seconds, and read the others' figures as often. */
 export const storePatience = 6000;

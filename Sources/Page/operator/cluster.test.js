@@ -1,4 +1,14 @@
-import { backups, heirs, places, processesAfter, state, totals, visible } from "./cluster.js";
+import {
+  backups,
+  heirs,
+  p99ByMinute,
+  places,
+  processesAfter,
+  recentFailovers,
+  state,
+  totals,
+  visible,
+} from "./cluster.js";
 import { same } from "../shared/tests/testing.js";
 
 /** @import { Backups, Figures, Member } from "./api.js" */
@@ -31,6 +41,22 @@ Deno.test("a dead node stays for ten minutes, one that has left for one, and a r
     same(visible(later, now + time - 1).length, 2);
     same(visible(later, now + time).length, 1);
   }
+});
+
+Deno.test("a page that opens later knows when a node has died", () => {
+  const members = [node("a", { status: "dead" }), node("a", { status: "dead", storeMillisAgo: 9000 })];
+  same(processesAfter([], members, now)[0].goneAt, now - 9000);
+  const departures = [900_000, 7000].map((millisAgo) => ({ name: "a", isFailover: true, millisAgo }));
+  same(processesAfter([], members, now, departures)[0].goneAt, now - 7000);
+  departures.push({ name: "b", isFailover: false, millisAgo: 1 });
+  same(recentFailovers({ node: "", members, unownedSlots: 0, departures }), [departures[1]]);
+});
+
+Deno.test("the minutes of nodes that started at different times end together", () => {
+  const nodes = [[5, 90, 7], [20]].map((p99MillisByMinute) =>
+    node("a", { figures: /** @type {Figures} */ ({ p99MillisByMinute }) })
+  );
+  same(p99ByMinute(nodes), [...Array(12).fill(0), 5, 90, 20]);
 });
 
 Deno.test("nodes keep their colours", () => {

@@ -8,7 +8,9 @@ import "../shared/all-words.js";
 import { button, make, write } from "../shared/dom.js";
 import { Refused } from "../shared/http.js";
 import { ask, reason } from "./api.js";
+import { serverTime, setServerTime } from "./clock.js";
 import { backups, processesAfter, state, storePatience, totals, visible, warnings } from "./cluster.js";
+import { History } from "./history.js";
 import { Processes } from "./processes.js";
 import { Ring } from "./ring.js";
 import { Rooms } from "./rooms.js";
@@ -35,6 +37,7 @@ const heard = make("p.heard", { hidden: true });
 const backupNote = make("p.backups", { hidden: true });
 const warningNote = make("p.warnings", { hidden: true });
 const ring = new Ring();
+const recent = new History();
 const cards = new Processes();
 const rooms = new Rooms(() => processes);
 
@@ -54,6 +57,7 @@ document.body.prepend(make("header.top", null, headline, heard, adding, rooms.el
 /** @type {HTMLElement} */ (document.querySelector("main")).append(
   ring.element,
   make("dl.tiles", null, ...Object.values(tiles).map(({ element }) => element)),
+  recent.element,
   warningNote,
   backupNote,
   cards.element,
@@ -74,14 +78,15 @@ async function read() {
     ({ slots } = await ask("/slots"));
     [owned, slotsAt] = [present, Date.now()];
   }
-  heardAt = Date.now();
-  processes = processesAfter(processes, cluster.members, heardAt);
+  setServerTime(cluster.now ?? Date.now());
+  heardAt = serverTime();
+  processes = processesAfter(processes, cluster.members, heardAt, cluster.departures);
   draw(cluster);
 }
 
 /** @param {Cluster} cluster */
 function draw(cluster) {
-  const shown = visible(processes, Date.now());
+  const shown = visible(processes, heardAt);
   const { level, text } = state(cluster, shown);
   write(headline, text);
   document.title = text;
@@ -104,6 +109,7 @@ function draw(cluster) {
   backupNote.dataset.level = note?.level ?? "";
   write(backupNote, note?.text ?? "");
   ring.show(slots, processes);
+  recent.show(cluster, processes);
   cards.show(shown);
 }
 
@@ -115,7 +121,7 @@ while (true) {
     // The last truth stays, with its age.
     if (error instanceof Refused && error.code === "unauthorized") refusal = reason(error);
   }
-  const isAway = refusal !== "" || Date.now() - heardAt > 3000;
+  const isAway = refusal !== "" || serverTime() - heardAt > 3000;
   heard.hidden = !isAway;
   document.body.classList.toggle("away", isAway);
   if (isAway) write(heard, refusal || `No answer from the server. This is ${age(heardAt)} old.`);

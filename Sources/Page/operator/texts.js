@@ -4,6 +4,8 @@
  * @module
  */
 
+import { serverTime } from "./clock.js";
+
 /** @import { Room } from "./api.js" */
 
 /** @param {number | undefined} value */
@@ -24,8 +26,11 @@ export const duration = (millis) => {
   return hours < 48 ? `${hours} h` : `${Math.floor(hours / 24)} days`;
 };
 
-/** How long ago something was, without fractions. @param {number} time */
-export const age = (time) => duration(Math.max(1, Math.round((Date.now() - time) / 1000)) * 1000);
+/** @param {number} millis */
+export const wholeSeconds = (millis) => duration(Math.max(1, Math.round(millis / 1000)) * 1000);
+
+/** How long ago something was. @param {number} time By the server's clock. */
+export const age = (time) => wholeSeconds(serverTime() - time);
 
 /** @param {number} number @param {string} one @param {string} [more] */
 export const several = (number, one, more = `${one}s`) => `${count(number)} ${number === 1 ? one : more}`;

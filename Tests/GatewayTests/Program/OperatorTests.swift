@@ -1,11 +1,13 @@
 import Foundation
 import Load
+import Membership
 import RoomCore
 import StoreTesting
 import TestSupport
 import Testing
 
 @testable import Gateway
+@testable import stonepot
 
 @Suite("What operators see", .timeLimit(.minutes(10)))
 struct OperatorTests {
@@ -25,6 +27,22 @@ struct OperatorTests {
     ]
     #expect(later != code)
     for (text, now, isGood) in cases { #expect(token.matches(text, at: now) == isGood, "\(text) at \(now)") }
+  }
+
+  @Test("the p99 of each of the last 15 minutes is kept")
+  func latencyHistory() {
+    let cell = HistogramCell()
+    var history = LatencyHistory()
+    func record(millis: Int64?, atSecond second: Int) -> [Int] {
+      if let millis { cell.recordNanoseconds(millis * 1_000_000) }
+      history.record(cell.counts, at: .zero + .seconds(second))
+      return history.p99Millis
+    }
+    #expect(record(millis: nil, atSecond: 0) == [0])
+    #expect(record(millis: 50, atSecond: 2) == [50])
+    #expect(record(millis: nil, atSecond: 60) == [50, 0])
+    #expect(record(millis: 3, atSecond: 62) == [50, 3])
+    #expect(record(millis: nil, atSecond: 900) == [3] + repeatElement(0, count: 14))
   }
 
   @Test("the admin token's file is read again, and an invalid one changes nothing")
@@ -120,7 +138,9 @@ struct OperatorTests {
       }
 
       let room = "room"
-      for path in ["/rooms", "/rooms/\(room)/events"] { #expect(try await read(path, [])["code"] == "unauthorized") }
+      for path in ["/orders", "/rooms", "/rooms/\(room)/events"] {
+        #expect(try await read(path, [])["code"] == "unauthorized")
+      }
       let found = try await read("/rooms?prefix=ro")["rooms"]
       #expect(found.elements.map { $0["room"] } == [.string(room)])
       #expect(found[0]["status"] == "active" && found[0]["participants"] == 1 && found[0]["owner"] != .missing)

@@ -513,6 +513,7 @@ struct DocumentTests {
   }
 
   private func rooms(_ caller: inout DocumentCaller) async throws {
+    try await caller.call("countRecentOrders", 200)
     let found = try await caller.call("findRooms", 200)["rooms"].elements
     let room = ["room": try #require(found.first { $0["seq"] != 0 }?["room"].string)]
     for query in ["", "?after=1", "?personal=true"] { try await caller.call("getRoomEvents", 200, room, query: query) }

@@ -92,6 +92,7 @@ final class ClusterStats: Sendable {
       state.own.backups = backups()
       state.own.warnings = agent?.warnings ?? []
       if let counts {
+        state.own.latencies.record(counts, at: now)
         state.samples.append(Sample(at: now, operations: counts))
         if state.samples.count > Self.span + 1 { state.samples.removeFirst() }
       }

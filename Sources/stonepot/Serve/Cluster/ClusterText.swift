@@ -30,6 +30,12 @@ extension ClusterReport {
           writer.verbatim(text.utf8)
         }
       }
+      writer.objects("departures", departures) { writer, departure in
+        writer.field("name", departure.name)
+        writer.field("isFailover", departure.isFailover)
+        writer.field("millisAgo", departure.age.clampedMillis)
+      }
+      writer.field("now", WallClock().now().millis)
       writer.field("unownedSlots", unowned)
       writer.field("claims", claimsMade)
       if let waiting = stats.webhooksWaiting { writer.field("webhooksWaiting", waiting) }

@@ -16,6 +16,7 @@ struct OwnStats {
   /// and of 99 %. Nil if there were none.
   var p50Micros: Int64?
   var p99Micros: Int64?
+  var latencies = LatencyHistory()
   /// Nil for a gateway, and with PostgreSQL.
   var backups: BackupFigures?
   var warnings: [String] = []
@@ -36,6 +37,7 @@ struct OwnStats {
         writer.key(name)
         writer.decimal(units: micros, digits: 3)
       }
+      writer.array("p99MillisByMinute", latencies.p99Millis) { $0.integer(Int64($1)) }
       if !warnings.isEmpty { writer.array("warnings", warnings) { $0.string($1) } }
       if let backups {
         writer.key("backups")
