@@ -34,6 +34,9 @@ package struct GatewaySettings: Sendable {
   /// Orders per hour that a table's code may start; nil: no limit. A table needs a few, a code at a counter more. Whoever
   /// has a photo of the code can send so many to the kitchen.
   package var ordersPerTable: Int? = 30
+  /// New orders are refused while the average latency of `POST /v1/guests` is above this; nil: never. Less: refusals
+  /// begin before the cluster is fully used. More: admitted guests wait longer during an overload.
+  package var shedLatency: Duration?
   /// Connections of one tenant's clients; nil: no limit.
   package var connectionsPerTenant: Int?
   /// Messages per second of all clients of one tenant, with a burst of five seconds' worth; nil: no limit. Each client

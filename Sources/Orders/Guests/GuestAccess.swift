@@ -50,17 +50,21 @@ package struct GuestAccess: Sendable {
 
   /// Lets in somebody with an invitation's code.
   ///
-  /// - Parameter name: if given they join at once, which orders of a circle require.
+  /// - Parameters:
+  ///   - name: if given they join at once, which orders of a circle require.
+  ///   - refusesNewParty: whether a table's code only admits to its running order or sitting.
   /// - Throws: `invitation_not_found`, `invitation_ended`, `limit_exceeded`, `no_guests`, `table_closed`,
   ///   `RefusalNotice`.
   package func enter(
-    _ code: String, key: String, name: String?
+    _ code: String, key: String, name: String?, refusesNewParty: Bool = false
   ) async throws -> (entry: Entry, invitation: Invitation) {
     if let name { try TextRule.name.require(name, "name") }
     let (invitation, last, ownRule) = try await directory.invitations.get(withCode: code)
     try requireGuests(under: ownRule ?? rule)
     var room = last
-    if case .table = invitation.place { room = try await seat(invitation, last, .scanning(key: key)) }
+    if case .table = invitation.place {
+      room = try await seat(invitation, last, .scanning(key: key), refusesNewParty: refusesNewParty)
+    }
     guard let room else { throw RecordRejection(.invitationNotFound, "this invitation leads to no order") }
     let entry = try await directory.sittings.entry(invitation.tenant, to: room, key: key)
     try await requireWelcome(entry.participant, in: room, by: invitation)
@@ -110,4 +114,10 @@ package struct GuestAccess: Sendable {
     let join = OrderCommand.Join(name: name, tenant: entry.tenant, authority: .membership)
     _ = try await orders.ask(orders.operation(.join(join), by: entry.participant, from: .person), entry.room)
   }
+}
+
+extension RefusalNotice {
+  /// Load tests recognize it by the first two words.
+  package static let loadShed = RefusalNotice(
+    code: "overloaded", message: "load shedding: the server is too busy for a new order; try again", isRetryable: true)
 }

@@ -52,12 +52,20 @@ extension GuestAccess {
   }
 
   /// The room in which a guest at a table orders.
-  func seat(_ invitation: Invitation, _ last: RoomID?, _ guest: TableGuest) async throws -> RoomID {
+  func seat(_ invitation: Invitation, _ last: RoomID?, _ guest: TableGuest, refusesNewParty: Bool = false)
+    async throws -> RoomID
+  {
     var found = TableRoom.over
     if let last {
       found = TableRoom(try await order(in: last), at: directory.now())
       // What becomes of the table depends on how its last order has ended.
       if found == .over { try await orders.update(last) }
+    }
+    if refusesNewParty, found == .over, case .table(let table) = invitation.place {
+      let sitting = try await directory.store.readWithOneStatement {
+        try $0.openSitting(invitation.tenant, atTable: table)
+      }
+      if sitting == nil { throw RefusalNotice.loadShed }
     }
     return try await directory.sittings.seat(invitation, after: last, which: found, guest, perHour: ordersPerTable)
   }

@@ -180,6 +180,12 @@ struct ServeCommand: AsyncParsableCommand {
 
   @Option(
     help: ArgumentHelp(
+      "Refuse new orders while the average latency of POST /v1/guests is above this (default: off).",
+      valueName: "milliseconds|off"))
+  var shedLatency: String?
+
+  @Option(
+    help: ArgumentHelp(
       "Quotas for what guests and customers create. auto: on, unless the store is from before 0.3.0 (default: auto).",
       valueName: "on|off|auto"))
   var guestQuotas: String?

@@ -4,6 +4,7 @@ import Customers
 import HTTPTypes
 import Hummingbird
 import JSONText
+import NIOCore
 import Ordering
 import Orders
 import RecordCore
@@ -21,19 +22,27 @@ struct GuestRoutes: Sendable {
   let rooms: RoomAccess
   /// Nil: no limit.
   let starts: OrderStarts?
+  /// Nil: no order is refused for overload.
+  let shedder: LoadShedder?
 
   private var guests: GuestAccess { rooms.guests }
   private var urls: RoomURLs { rooms.urls }
+  private var isOverloaded: Bool { shedder?.isOverloaded(at: .now()) ?? false }
   private var authority: Authority { rooms.authority }
 
   func add(to router: Router<GatewayContext>) {
     router.answerGuest(.post, "v1/guests", authority) { request, context, body in
       let asked = try GuestRequest(body)
-      if case .tenant = asked.way, let address = context.rateLimitKey { try starts?.count(address) }
+      let start = NIODeadline.now()
+      if case .tenant = asked.way {
+        if isOverloaded { throw RefusalNotice.loadShed }
+        if let address = context.rateLimitKey { try starts?.count(address) }
+      }
       let link = request.bearer.flatMap { services.assistant.links.customer(of: $0, at: urls.time.now()) }
       // Browsers keep old links. Without a customer they come as guests.
       let customer = if let link { try await services.directory.customers.owner(of: link) } else { Customer?.none }
       let (entry, invitation) = try await enter(asked, customer)
+      shedder?.record(from: start, to: .now())
       if let customer, customer.tenant == entry.tenant {
         try await services.directory.invitations.note(entry, is: customer.phone)
       }
@@ -54,11 +63,13 @@ struct GuestRoutes: Sendable {
   ) async throws -> (entry: Entry, invitation: Invitation?) {
     switch asked.way {
     case .invitation(let code):
-      let found = try await guests.enter(code, key: asked.key, name: asked.name)
+      let found = try await guests.enter(code, key: asked.key, name: asked.name, refusesNewParty: isOverloaded)
       return (found.entry, found.invitation)
     case .tenant(let tenant):
       let begun = try await guests.begin(
         try RecordCall.requireTenantName(tenant.value), key: asked.key, isCustomer: customer?.tenant == tenant)
+      // The latency must include the way to a node, as for those who follow. The host needs the room next anyway.
+      if shedder != nil { _ = try await guests.order(in: begun.entry.room) }
       return (begun.entry, begun.invitation)
     case .room(let name):
       guard let room = RoomID(name) else { throw Problem.misnamedRoom }

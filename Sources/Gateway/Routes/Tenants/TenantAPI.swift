@@ -1,4 +1,5 @@
 import Hummingbird
+import NIOCore
 import Orders
 import Rooms
 
@@ -30,7 +31,8 @@ struct TenantAPI: Sendable {
 
     let starts = settings.ordersPerAddress.map { OrderStarts(perHour: $0, time: time) }
     let rooms = RoomAccess(guests: guests, urls: urls, authority: authority)
-    GuestRoutes(services: services, rooms: rooms, starts: starts).add(to: router)
+    let shedder = settings.shedLatency.map { LoadShedder(target: TimeAmount($0)) }
+    GuestRoutes(services: services, rooms: rooms, starts: starts, shedder: shedder).add(to: router)
     let own = OwnRecordRoutes(services: services, urls: urls, authority: authority)
     own.add(to: router.group("v1/me"))
     let notices = NoticeRoutes(notices: services.notices, rooms: rooms, own: own)

@@ -176,6 +176,9 @@ struct ServeSettings {
     gateway.ordersPerAddress = gateway.knowsAddresses ? rooms.addressRoomsPerHour : nil
     gateway.ordersPerTable = try sources.limit("table.rooms", options.tableRooms, default: "30")
     isTableQuotaGiven = sources.isGiven("table.rooms", options.tableRooms)
+    gateway.shedLatency = try sources.limit("shed.latency", options.shedLatency, default: "off", atMost: 60_000).map {
+      .milliseconds($0)
+    }
     let quotas = sources.string("guest.quotas", options.guestQuotas, default: "auto").lowercased()
     guard ["on", "off", "auto"].contains(quotas) else {
       throw ValidationError("--guest-quotas must be on, off or auto")
