@@ -214,7 +214,10 @@ let package = Package(
       path: "benchmarks/load", exclude: ["CNghttp2", "Command"], swiftSettings: quick),
     .executableTarget(
       name: "stonepot-load",
-      dependencies: ["Load", .product(name: "ArgumentParser", package: "swift-argument-parser")],
+      dependencies: [
+        "Load", .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        .product(name: "UnixSignals", package: "swift-service-lifecycle"),
+      ],
       path: "benchmarks/load/Command", swiftSettings: settings, linkerSettings: [withRuntime]),
     // Floor 9: the program.
     .executableTarget(

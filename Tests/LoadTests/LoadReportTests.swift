@@ -21,7 +21,7 @@ struct LoadReportTests {
         .init(operations: operations / 10, errors: 0, p50Micros: 500, p99Micros: p99, maxMicros: Double(1000 + $0))
       },
       server: nil, driver: .init(cpuSeconds: 1, cpuMicrosPerOperation: 1, busyFraction: 0.95), errors: LoadErrors(),
-      judgements: [])
+      judgements: [], histograms: tally.histogramsByName.mapValues(MergeableHistogram.init))
   }
 
   @Test("a figure is compared with its threshold, and a missing one does not meet it")
@@ -56,6 +56,30 @@ struct LoadReportTests {
     #expect(row == .init(figure: "operationsPerSecond", before: 100, after: 150) && row.change == 0.5)
     #expect(!comparison.rows.contains { $0.figure.contains("rooms") || $0.figure == "seconds" })
     #expect(comparison.unmatched.isEmpty)
+    #expect(comparison.mainRows.map(\.cells).contains(["own echo p50", "0.5 ms", "0.75 ms", "+50.0 %"]))
+  }
+
+  @Test("merged reports have the percentiles of all operations, and the rate over their whole time")
+  func merging() throws {
+    var late = report(operations: 9000)
+    late.startedAt = 2.5
+    late.errors.note("lost")
+    late = try JSONDecoder().decode(LoadReport.self, from: JSONEncoder().encode(late))
+    let merged = try LoadReport(merging: [late, report()])
+    #expect(merged.seconds == 12.5 && merged.operationsPerSecond == 800 && merged[.ownEcho].count == 10_000)
+    #expect(abs(merged[.ownEcho].p50Micros / 4000 - 1) < 0.01 && abs(merged[.ownEcho].p99Micros / 8900 - 1) < 0.01)
+    #expect(merged.timeline.map(\.operations) == [100, 100, 100] + repeatElement(1000, count: 7) + [900, 900, 900])
+    #expect(merged.objections == ["1 errors"])
+  }
+
+  @Test("reports of other times or kinds are not merged, nor one with itself")
+  func mergingRefused() {
+    var (later, other) = (report(), report())
+    later.startedAt = 11
+    other.scenario = .orders(OrderScenario(roomPrefix: "r"))
+    for second in [later, other, report()] {
+      #expect(throws: LoadFailure.self) { try LoadReport(merging: [report(), second]) }
+    }
   }
 
   @Test("each kind of request has its own figures and line on the page")

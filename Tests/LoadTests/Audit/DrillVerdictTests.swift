@@ -1,6 +1,7 @@
 import Foundation
-import Load
 import Testing
+
+@testable import Load
 
 @Suite("DrillVerdict")
 struct DrillVerdictTests {
@@ -35,13 +36,12 @@ struct DrillVerdictTests {
     #expect(verdict.timeline.count == 3 && verdict.timeline[0].maxMillis > 0)
     #expect(verdict.page(name: "<kill>", date: "today").components(separatedBy: "<svg").count == 3)
 
-    let cluster = #"""
-      {"node":"a~1","members":[{"name":"a","kind":"node","slots":20},{"name":"a","kind":"node","slots":3},
-      {"name":"b","kind":"node","slots":1000},{"name":"g","kind":"gateway","slots":0}],"unownedSlots":1}
-      """#
-    let moment = try #require(OwnershipMoment(second: 1.5, json: Array(cluster.utf8)))
+    let members = [("a", 20), ("a", 3), ("b", 1000), ("g", 0)].map {
+      ClusterStatus.Member(name: $0, kind: $1 > 0 ? .node : .gateway, address: "", slots: $1)
+    }
+    let moment = OwnershipMoment(second: 1.5, ClusterStatus(members: members, unownedSlots: 1))
     #expect(moment.slots == ["a": 23, "b": 1000, "": 1])
-    #expect(OwnershipMoment(second: 1, json: Array("{}".utf8)) == nil)
+
     verdict.ownership = [moment]
     let page = verdict.page(name: "<kill>", date: "today")
     #expect(page.components(separatedBy: "<svg").count == 4)
@@ -111,17 +111,18 @@ struct DrillVerdictTests {
     report.read("fault two", at: 10 * second)
     let one = client([
       (1000, .due(0)), (1200, .acknowledged(0, at: 1)), (1500, .due(1)), (3500, .acknowledged(1, at: 2)),
-      (10_100, .due(2)), (10_200, .acknowledged(2, at: 3)),
+      (3000, .due(2)), (3600, .acknowledged(2, at: 3)), (9000, .due(3)), (9600, .acknowledged(3, at: 4)),
+      (10_100, .due(4)), (10_200, .acknowledged(4, at: 5)),
     ])
     let history = RoomHistory(name: "room", clients: [one], outcome: RoomOutcome())
     let verdict = DrillVerdict(on: [history], faults: report, from: 0, to: 11 * second)
-    #expect(verdict.marks.map(\.recoverySeconds) == [2.5, 0])
+    #expect(verdict.marks.map(\.recoverySeconds) == [8.6, 0] && verdict.marks.map(\.slowSeconds) == [2.7, 0])
     #expect(verdict.marks.map(\.second) == [1, 10])
-    #expect(verdict.latencyMillis == Ranked(p50: 200, p99: 2000, max: 2000))
+    #expect(verdict.latencyMillis == Ranked(p50: 600, p99: 2000, max: 2000))
 
     var limits = DrillLimits()
     for (seconds, expected) in [
-      (2.5, []), (1.9, ["longest stall 2.0 s, limit 1.9 s", "longest recovery 2.5 s, limit 1.9 s"]),
+      (8.6, []), (1.9, ["longest stall 2.0 s, limit 1.9 s", "longest recovery 8.6 s, limit 1.9 s"]),
     ] as [(Double, [String])] {
       (limits.maxStallSeconds, limits.maxRecoverySeconds) = (seconds, seconds)
       let limited = DrillVerdict(on: [history], faults: report, from: 0, to: 11 * second, limits: limits)

@@ -13,6 +13,7 @@ extension DrillVerdict: RunReport {
     let orders = orders.map { " and \($0.shown) orders" } ?? ""
     return
       "none of \(acknowledged) operations\(orders) was lost or doubled, and the longest stall was \(stallMillis.max) ms"
+      + (self.orders?.shedClause ?? "")
   }
 
   package var checks: [RunCheck] {

@@ -9,6 +9,8 @@ package struct DrillVerdict: Sendable, Codable {
     /// The time until the last slow operation was answered; 0 if none was slow. Slow is more than half a second.
     /// Operations that were due after the next mark do not count.
     package var recoverySeconds: Double
+    /// The part of that time in which a slow operation was waiting.
+    package var slowSeconds: Double
   }
 
   /// Half a second of the load.
@@ -107,12 +109,18 @@ package struct DrillVerdict: Sendable, Codable {
     latencyMillis = Ranked(millisOf: latencies)
     stallMillis = Ranked(millisOf: stalls)
     timeline = moments.timeline
+    slowest.sort { $0.due < $1.due }
     marks = report.marks.enumerated().map { index, mark in
       let next = index + 1 < report.marks.count ? report.marks[index + 1].time : .max
-      let answered = slowest.filter { ($0.acknowledged ?? 0) > mark.time && $0.due < next }.compactMap(\.acknowledged)
+      var (slowUntil, slowTime) = (mark.time, UInt64(0))
+      for operation in slowest.prefix(while: { $0.due < next }) {
+        guard let acknowledged = operation.acknowledged, acknowledged > slowUntil else { continue }
+        slowTime += acknowledged - max(slowUntil, operation.due)
+        slowUntil = acknowledged
+      }
       return Mark(
         text: mark.text, isHealing: mark.isHealing, second: rounded(Double(mark.time - start) / 1e9),
-        recoverySeconds: rounded(Double((answered.max() ?? mark.time) - mark.time) / 1e9))
+        recoverySeconds: rounded(Double(slowUntil - mark.time) / 1e9), slowSeconds: rounded(Double(slowTime) / 1e9))
     }
     proofs = report.proofs
     detectionMillis = report.detections

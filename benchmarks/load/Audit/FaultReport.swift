@@ -1,4 +1,4 @@
-/// What a drill did to a cluster, as reported by its script.
+/// What a drill did to a cluster, as reported by its script or the `FaultInjector`.
 package struct FaultReport: Sendable, Equatable {
   package struct Mark: Sendable, Equatable {
     package var time: UInt64

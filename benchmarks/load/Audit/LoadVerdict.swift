@@ -15,6 +15,7 @@ extension LoadReport: RunReport {
     if let orders {
       return
         "\(orders.shown) orders reached their desks once each, \(orders.shownPerSecond) a second, with a p99 of \(orders.finalToDeskMillis.p99) ms"
+        + orders.shedClause
     }
     guard operations > 0 else { return "\(seconds) s without an error" }
     let p99 = millis(self[scenario.parameters.mainLatency].p99Micros)

@@ -130,6 +130,8 @@ package struct OrderHistory: Sendable {
   package var stepDurations: [Step: [UInt64]] = [:]
   /// Nil if they were not read.
   package var records: Records?
+  /// When parties left because an overloaded server refused their order.
+  package var shedAt: [UInt64] = []
   /// Parties that did not come to their end.
   package var unfinished = LoadErrors()
   /// What else kept the run from being complete.

@@ -6,6 +6,7 @@ package struct OrderVerdict: Sendable, Codable {
     /// Orders that became final, and that reached their desks.
     package var final = 0
     package var shown = 0
+    package var shed = 0
     /// From final to desk, of the orders that became final in this second.
     package var p50Millis = 0.0
     package var maxMillis = 0.0
@@ -18,6 +19,8 @@ package struct OrderVerdict: Sendable, Codable {
   package var placed: Int
   package var shown: Int
   package var served: Int
+  /// Parties that left because an overloaded server refused their order.
+  package var shed: Int
   /// Bills that were checked.
   package var bills: Int
   /// Different events, counted for each desk.
@@ -36,6 +39,8 @@ package struct OrderVerdict: Sendable, Codable {
   package var finalToWebhookMillis = Ranked()
   /// By the names of `OrderHistory.Step`.
   package var stepMillis: [String: Ranked] = [:]
+  /// For merging reports: by `finalToDesk`, `finalToWebhook` and the names of the steps.
+  var histograms: [String: MergeableHistogram] = [:]
   /// The kinds of violations that this run could not have found.
   package var notTested: [String]
   /// By the names of `OrderAudit.Kind`, and `unfinished`.
@@ -58,6 +63,7 @@ package struct OrderVerdict: Sendable, Codable {
     placed = audit.placed.count
     shown = audit.shownAt.count
     served = history.carts.values.count(where: \.isServed)
+    shed = history.shedAt.count
     bills = history.records?.bills.count ?? 0
     events = history.desks.joined().reduce(0) { $0 + $1.count }
     webhooks = history.webhooks?.count ?? 0
@@ -67,7 +73,7 @@ package struct OrderVerdict: Sendable, Codable {
     gaps = history.gaps
     retries = history.retries
     notTested = audit.notTested.map(\.rawValue)
-    for (step, durations) in history.stepDurations { stepMillis[step.rawValue] = Ranked(millisOf: durations) }
+    for (step, durations) in history.stepDurations { stepMillis[step.rawValue] = record(step.rawValue, durations) }
     measure(history, shownAt: audit.shownAt, from: start)
     for kind in OrderAudit.Kind.allCases {
       let texts = audit.violations.filter { $0.kind == kind }.map(\.text).sorted()
@@ -90,14 +96,20 @@ package struct OrderVerdict: Sendable, Codable {
     objections.append("\(title): \(count)")
   }
 
+  private mutating func record(_ name: String, _ nanoseconds: [UInt64]) -> Ranked {
+    histograms[name] = MergeableHistogram(nanoseconds: nanoseconds)
+    return Ranked(millisOf: nanoseconds)
+  }
+
   private mutating func measure(_ history: OrderHistory, shownAt: [String: UInt64], from start: UInt64) {
     let finalAt = history.carts.compactMapValues(\.finalizedAt)
     guard let firstFinal = finalAt.values.min(), let lastFinal = finalAt.values.max() else { return }
     func delay(_ room: String, until time: UInt64) -> UInt64? { finalAt[room].map { max(time, $0) - $0 } }
     func second(of time: UInt64) -> Int { Int((max(time, start) - start) / 1_000_000_000) }
-    finalToDeskMillis = Ranked(millisOf: shownAt.compactMap { delay($0.key, until: $0.value) })
-    finalToWebhookMillis = Ranked(
-      millisOf: (history.webhooks ?? [:]).filter(\.key.isPlacing).values.compactMap { delay($0.room, until: $0.time) })
+    finalToDeskMillis = record("finalToDesk", shownAt.compactMap { delay($0.key, until: $0.value) })
+    finalToWebhookMillis = record(
+      "finalToWebhook",
+      (history.webhooks ?? [:]).filter(\.key.isPlacing).values.compactMap { delay($0.room, until: $0.time) })
 
     let lastShown = shownAt.values.max() ?? 0
     // Orders that were held back and then come all at once are no faster than they became final.
@@ -106,7 +118,10 @@ package struct OrderVerdict: Sendable, Codable {
     let arrivals = history.desks.compactMap(\.first).flatMap(\.values).map(\.time).filter { $0 >= firstFinal }
     eventsPerSecond = rounded(ratio(arrivals.count, Double((arrivals.max() ?? firstFinal) - firstFinal) / 1e9))
 
-    timeline = (0...second(of: max(lastFinal, lastShown))).map { Moment(second: Double($0)) }
+    timeline = (0...second(of: max(lastFinal, lastShown, history.shedAt.last ?? 0))).map {
+      Moment(second: Double($0))
+    }
+    for time in history.shedAt { timeline[second(of: time)].shed += 1 }
     for time in shownAt.values { timeline[second(of: time)].shown += 1 }
     for (place, rooms) in Dictionary(grouping: finalAt, by: { second(of: $0.value) }) {
       let ranked = Ranked(millisOf: rooms.compactMap { room, _ in shownAt[room].flatMap { delay(room, until: $0) } })

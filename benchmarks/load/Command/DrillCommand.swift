@@ -2,19 +2,23 @@ import ArgumentParser
 import Foundation
 import Load
 
-/// `stonepot drill`: runs clients that record everything while a script makes faults in the cluster.
+/// `stonepot drill`: runs clients that record everything while faults are made in the cluster.
 struct DrillCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "drill",
-    abstract: "Load a cluster while a script makes faults in it, and check what its clients were told.",
+    abstract: "Load a cluster while faults are made in it, and check what its clients were told.",
     discussion: """
+      Example: stonepot drill kill --html report.html
+      Example: stonepot drill rolling --adapter 'kubectl --namespace staging' --url wss://a.example --dry-run
       Example: stonepot drill ./restart-a-node --url ws://127.0.0.1:1999 --url ws://127.0.0.1:2000
       Example: stonepot drill --seconds 60 --url wss://order.example.com
       Example: stonepot drill ./restart-a-node --orders 3 --api-key-file admin.token --set receiver=127.0.0.1:0
 
-      All clients have the same address, so the cluster's limits per address must be off: STONEPOT_ADDRESS_LIMITS=off \
-      STONEPOT_ADDRESS_ROOMS=off STONEPOT_MESSAGE_RATE=off, and for whole orders STONEPOT_KEY_RATE=off. Test clusters \
-      and fault scripts are in the folder cluster of the sources.
+      A built-in drill starts its own cluster on this machine, or acts on yours through an adapter. If it is \
+      interrupted, it starts the processes that it has stopped.
+
+      All clients have the same address, so your cluster's limits per address must be off: STONEPOT_ADDRESS_LIMITS=off \
+      STONEPOT_ADDRESS_ROOMS=off STONEPOT_MESSAGE_RATE=off, and for whole orders STONEPOT_KEY_RATE=off.
 
       The script can be any program. The load begins before it starts and ends when it exits. It reports on standard \
       output, one line each: `fault TEXT` when a fault begins, `healed TEXT` when it ends, `proof TEXT` for evidence \
@@ -22,20 +26,26 @@ struct DrillCommand: AsyncParsableCommand {
       `expect closed` if clients may lose their connections. Exit code 0 means that all faults were made, 77 that they \
       are not possible on this machine. Without a script, the load runs for --seconds, and the drill makes no faults.
 
-      Exit codes: 0 passed; 1 failed, the verdict says why; 2 the load could not begin; 64 wrong usage; 77 skipped.
+      Exit codes: 0 passed; 1 failed, the verdict says why; 2 the load could not begin; 64 wrong usage; 77 skipped; \
+      128 plus the signal if it was interrupted.
       """)
 
-  @Argument(help: "The script that makes the faults.", completion: .file())
+  private static let defaultURL = "ws://127.0.0.1:1999"
+
+  @Argument(help: "A script that makes the faults, or else the name of a built-in drill.", completion: .file())
   var script: String?
+
+  @OptionGroup var builtIn: BuiltInDrillOptions
 
   @Option(help: "Without a script: the duration of the load.")
   var seconds: Double?
 
   @Option(
     help: ArgumentHelp(
-      "A gateway: ws://HOST:PORT. May be repeated. Clients that lose their gateway connect to the next one.",
+      "A gateway: ws://HOST:PORT. May be repeated. Clients that lose their gateway connect to the next one. "
+        + "(default: \(Self.defaultURL))",
       valueName: "url"))
-  var url = ["ws://127.0.0.1:1999"]
+  var url: [String] = []
 
   @Option(help: "The number of rooms.")
   var rooms = 200
@@ -101,7 +111,14 @@ struct DrillCommand: AsyncParsableCommand {
   var html: String?
 
   func run() async throws {
-    let began = Date()
+    if builtIn.list { return Self.listDrills() }
+    if let drill = builtInDrill { return try await runBuiltIn(drill) }
+    let faults = try faults()
+    guard !builtIn.isGiven else { throw ValidationError("--adapter, --member and --dry-run need a built-in drill") }
+    try await runAndReport(makeRunner(gateways()), during: faults)
+  }
+
+  func makeRunner(_ gateways: [LoadTarget]) throws -> DrillRunner {
     var scenario = DrillScenario(roomPrefix: names.prefix(of: "drill"))
     scenario.rooms = rooms
     scenario.participantsPerRoom = participants
@@ -109,11 +126,16 @@ struct DrillCommand: AsyncParsableCommand {
     scenario.operationsPerSecond = rate
     scenario.patienceSeconds = patience
     if let complaint = scenario.complaint { throw ValidationError(complaint) }
-    let faults = try faults()
-    var runner = DrillRunner(scenario: scenario, gateways: try gateways())
+    var runner = DrillRunner(scenario: scenario, gateways: gateways)
     runner.orders = try wholeOrders(prefix: scenario.roomPrefix)
     runner.limits = try limits()
     runner.progress = { Self.tell(second: $0, issued: $1, unanswered: $2) }
+    return runner
+  }
+
+  /// Runs the load, and writes the reports.
+  func runAndReport(_ runner: DrillRunner, during faults: @Sendable () async throws -> FaultReport) async throws {
+    let began = Date()
     Self.say("\(rooms) rooms × \(participants), \(rate) operations/s; connecting clients")
     let result = try await RunLoadCommand.orExit("drill") { try await runner.run(during: faults) }
     if result.isSkipped {
@@ -137,7 +159,7 @@ struct DrillCommand: AsyncParsableCommand {
     switch (script, seconds) {
     case (let script?, nil):
       guard FileManager.default.isExecutableFile(atPath: script) else {
-        throw ValidationError("\(script) is not an executable program")
+        throw ValidationError("\(script) is neither an executable program nor a drill that --list names")
       }
       return { try await FaultScript(path: script) { Self.say("  \($0)") }.run() }
     case (nil, let seconds?):
@@ -146,7 +168,7 @@ struct DrillCommand: AsyncParsableCommand {
         try await Task.sleep(for: .seconds(seconds))
         return FaultReport(isOthers: true)
       }
-    default: throw ValidationError("give either a script or --seconds")
+    default: throw ValidationError("give either a built-in drill, a script or --seconds")
     }
   }
 
@@ -155,7 +177,7 @@ struct DrillCommand: AsyncParsableCommand {
       throw ValidationError("--max-stall and --max-recovery must be 0 to 86400, and --max-disconnects at least 0")
     }
     guard maxRecovery == nil || script != nil else {
-      throw ValidationError("--max-recovery needs a script that reports faults")
+      throw ValidationError("--max-recovery needs a built-in drill, or a script that reports faults")
     }
     var limits = DrillLimits()
     (limits.maxStallSeconds, limits.maxRecoverySeconds, limits.maxDisconnects) = (maxStall, maxRecovery, maxDisconnects)
@@ -176,9 +198,9 @@ struct DrillCommand: AsyncParsableCommand {
     return scenario
   }
 
-  private func gateways() throws -> [LoadTarget] {
+  func gateways() throws -> [LoadTarget] {
     let (tokens, key) = (try tokens.maker, try key.text)
-    return try url.map {
+    return try (url.isEmpty ? [Self.defaultURL] : url).map {
       guard var target = LoadTarget(url: $0) else { throw ValidationError("'\($0)' is not of the form ws://HOST:PORT") }
       target.authorityPath = authority
       target.tokens = tokens
@@ -195,54 +217,13 @@ struct DrillCommand: AsyncParsableCommand {
     try file.close()
   }
 
-  fileprivate static func say(_ text: String) {
-    FileHandle.standardError.write(Data("drill: \(text)\n".utf8))
+  static func say(_ text: String) {
+    // After a hang-up nobody reads it, and the fault must still be undone.
+    try? FileHandle.standardError.write(contentsOf: Data("drill: \(text)\n".utf8))
   }
 
   private static func tell(second: Double, issued: Int, unanswered: Int) {
     guard Int(second) % 5 == 0 else { return }
     say("\(Int(second)) s, \(issued) operations, \(unanswered) unanswered")
-  }
-}
-
-extension DrillVerdict {
-  /// A table for people to read.
-  func summary(of name: String, comparison: LoadComparison?) -> String {
-    func row(_ title: String, _ value: String) -> String {
-      "  " + title.padding(toLength: 24, withPad: " ", startingAt: 0) + value
-    }
-    func counts<Key: Comparable & Hashable>(_ counts: [Key: Int]) -> String {
-      let total = counts.values.reduce(0, +)
-      let parts = counts.sorted { $0.key < $1.key }.map { "\($0.value) × \($0.key)" }
-      return total == 0 ? "0" : "\(total): \(parts.joined(separator: ", "))"
-    }
-    var lines = headerLines
-    lines += [
-      "\(name): \(rooms) rooms, \(clients) clients, \(seconds) s",
-      row("operations", "\(operations), \(acknowledged) acknowledged; \(deliveries) events delivered"),
-    ]
-    lines += roomChecks.map { row($0.name, $0.value) }
-    lines += samples.map { "    \($0)" }
-    lines += [
-      row("connections closed", counts(closeCodes) + (closingIsExpected ? ", as expected" : "")),
-      row("refused for good", counts(refusals.final)),
-      row("refused and sent again", counts(refusals.retried)),
-      row("never answered", "\(unanswered)"),
-      row("operations took", latencyMillis.inMillis),
-      row("rooms stood still", stallMillis.inMillis),
-    ]
-    if let orders { lines += orders.rows.map { row($0.title, $0.value) } + orders.samples.map { "    \($0)" } }
-    for mark in marks {
-      let recovery = mark.recoverySeconds == 0 ? "nothing was slow" : "recovered after \(mark.recoverySeconds) s"
-      lines.append(row("\(mark.isHealing ? "healed" : "fault") at \(mark.second) s", "\(mark.text); \(recovery)"))
-    }
-    if !detectionMillis.isEmpty {
-      lines.append(row("known after", detectionMillis.map { "\($0) ms" }.joined(separator: ", ")))
-    }
-    lines += proofs.map { row("proof", $0) }
-    lines += notes.map { row("note", $0) }
-    if let comparison { lines.append(comparison.summary) }
-    lines.append(isPassed ? "PASSED" : "FAILED: " + objections.joined(separator: "; "))
-    return lines.joined(separator: "\n")
   }
 }

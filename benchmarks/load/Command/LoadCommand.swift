@@ -7,7 +7,8 @@ struct LoadCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "load",
     abstract: "Drive a server with benchmark clients and report throughput, latency, processor time and memory.",
-    subcommands: [RunLoadCommand.self, CompareLoadsCommand.self], defaultSubcommand: RunLoadCommand.self)
+    subcommands: [RunLoadCommand.self, CompareLoadsCommand.self, MergeLoadsCommand.self],
+    defaultSubcommand: RunLoadCommand.self)
 }
 
 struct RunLoadCommand: AsyncParsableCommand {
@@ -74,13 +75,7 @@ struct RunLoadCommand: AsyncParsableCommand {
       valueName: "milliseconds"))
   var findRate: Double?
 
-  @Option(help: "Write the report to this file as JSON; - for standard output.", completion: .file())
-  var json: String?
-
-  @Option(help: "Write the report to this file as a page with plots.", completion: .file())
-  var html: String?
-
-  @OptionGroup var reports: ReportOptions
+  @OptionGroup var output: LoadReportOptions
 
   @Flag(help: "Do not show progress.")
   var quiet = false
@@ -89,7 +84,7 @@ struct RunLoadCommand: AsyncParsableCommand {
     let plan = try Self.plan(scenario, changes: changes, roomPrefix: RoomNames.new("load"))
     guard (1...200).contains(sources) else { throw ValidationError("sources must be 1 to 200") }
     let targets = try targets()
-    let began = Date()
+
     var report: LoadReport
     if let findRate {
       guard case .orders(let orders) = plan.workload else { throw ValidationError("--find-rate needs the kind orders") }
@@ -106,17 +101,7 @@ struct RunLoadCommand: AsyncParsableCommand {
     // Only whole orders use more than the last target.
     report.deployment = await Deployment(fetchingFrom: report.orders == nil ? targets.suffix(1) : targets)
     let name = URL(fileURLWithPath: scenario).deletingPathExtension().lastPathComponent
-    let comparison = try reports.comparison(with: report)
-    if json != "-" { print(report.summary + (comparison.map { "\n\n" + $0.summary } ?? "")) }
-    try reports.writeJUnit(report, suite: "load \(name)")
-    if let json { try Self.write(Self.encode(report), to: json) }
-    if let html {
-      let page = report.page(
-        title: "Load: \(name)", about: plan.about, date: began.formatted(.iso8601), comparison: comparison)
-      try Self.write(Data(page.utf8), to: html)
-    }
-    if !report.errors.isEmpty { throw ExitCode(1) }
-    if !report.isPassed { throw ExitCode(3) }
+    try output.publish(report, name: name, about: plan.about)
   }
 
   private func run(_ workload: Workload, _ targets: [LoadTarget]) async throws -> LoadReport {
@@ -173,6 +158,7 @@ struct RunLoadCommand: AsyncParsableCommand {
     do {
       return try await body()
     } catch {
+      try Task.checkCancellation()
       FileHandle.standardError.write(Data("\(command): \(error)\n".utf8))
       throw ExitCode(2)
     }
@@ -209,7 +195,7 @@ struct CompareLoadsCommand: ParsableCommand {
   var after: String
 
   func run() throws {
-    print(try LoadComparison(figures(before), figures(after)).summary)
+    print(try LoadComparison(figures(before), figures(after)).details)
   }
 
   private func figures(_ path: String) throws -> LoadFigures {

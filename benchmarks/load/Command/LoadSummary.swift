@@ -56,11 +56,17 @@ extension LoadReport.Latency {
 }
 
 extension String {
-  fileprivate func padding(to width: Int) -> String { self + String(repeating: " ", count: max(0, width - count)) }
+  func padding(to width: Int) -> String { self + String(repeating: " ", count: max(0, width - count)) }
 }
 
 extension LoadComparison {
   var summary: String {
+    let lines = mainRows.map(\.cells).map { "  \($0[0].padding(to: 23)) \($0[1]) → \($0[2])  \($0[3])" }
+    return (["compared with the baseline:"] + lines).joined(separator: "\n")
+  }
+
+  /// All figures, by their names in the JSON.
+  var details: String {
     let width = (rows.map(\.figure.count).max() ?? 0) + 2
     let lines = rows.map { $0.figure.padding(to: width) + "\($0.before) → \($0.after)  \($0.changeText)" }
     return (lines + unmatched.map { "\($0): only in one report" }).joined(separator: "\n")

@@ -1,3 +1,4 @@
+import Glibc
 import NIOCore
 import NIOPosix
 
@@ -34,6 +35,7 @@ package struct DrillRunner: Sendable {
   package func run(during faults: @Sendable () async throws -> FaultReport) async throws -> Result {
     if let complaint = scenario.complaint ?? orders?.complaint { throw LoadFailure.scenario(complaint) }
     guard !gateways.isEmpty else { throw LoadFailure.scenario("there is no gateway") }
+    raiseDescriptorLimit()
     return try await withEventLoops(orders == nil ? 1 : 2) { group in
       var dialings: [LoadDialing] = []
       for gateway in gateways { dialings.append(try await LoadDialing(gateway)) }
@@ -49,6 +51,15 @@ package struct DrillRunner: Sendable {
         throw error
       }
     }
+  }
+
+  /// The usual soft limit of 1024 is below the default number of clients and their journal readers.
+  private func raiseDescriptorLimit() {
+    let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
+    var limit = rlimit()
+    guard getrlimit(resource, &limit) == 0 else { return }
+    limit.rlim_cur = limit.rlim_max
+    setrlimit(resource, &limit)
   }
 
   private func close(_ worker: NIOLoopBound<DrillWorker>, _ orders: NIOLoopBound<OrderWorker>?) async throws {
@@ -84,14 +95,14 @@ package struct DrillRunner: Sendable {
     let start = Self.now
     if let orders { try await orders.eventLoop.submit { orders.value.run(LoadWindow(start: start, end: .max)) }.get() }
     try await eventLoop.submit { worker.value.start() }.get()
-    let watch = OwnershipWatch(gateways: dialings, start: start)
+    let watch = OwnershipWatch(cluster: ClusterStatusClient(gateways: dialings), start: start)
     let (report, ownership) = try await withThrowingTaskGroup(of: [OwnershipMoment].self) { group in
       group.addTask {
         // It ends by cancellation.
         try? await tell(worker, since: start)
         return []
       }
-      group.addTask { await watch.run(on: eventLoop) }
+      group.addTask { await watch.run() }
       let report = try await faults()
       group.cancelAll()
       return (report, try await group.reduce([], +))

@@ -1,6 +1,3 @@
-import Foundation
-import NIOCore
-
 /// How many slots each node owned at one moment of a drill, as a gateway saw it.
 package struct OwnershipMoment: Codable, Sendable, Equatable {
   /// Since the start of the load.
@@ -8,27 +5,11 @@ package struct OwnershipMoment: Codable, Sendable, Equatable {
   /// By node name. Slots without an owner have an empty name.
   package var slots: [String: Int]
 
-  package init(second: Double, slots: [String: Int]) {
+  package init(second: Double, _ cluster: ClusterStatus) {
     self.second = second
-    self.slots = slots
-  }
-
-  /// - Parameter json: the response to `/v1/cluster`; nil is returned if it is anything else.
-  package init?(second: Double, json: [UInt8]) {
-    struct Answer: Decodable {
-      struct Member: Decodable {
-        var name: String
-        var kind: String
-        var slots: Int
-      }
-      var members: [Member]
-      var unownedSlots: Int
+    slots = cluster.members.filter { $0.kind == .node }.reduce(into: ["": cluster.unownedSlots]) {
+      $0[$1.name, default: 0] += $1.slots
     }
-    guard let answer = try? JSONDecoder().decode(Answer.self, from: Data(json)) else { return nil }
-    // Members with the same name are runs of the same node.
-    var slots = answer.members.filter { $0.kind == "node" }.reduce(into: [:]) { $0[$1.name, default: 0] += $1.slots }
-    slots[""] = answer.unownedSlots
-    self.init(second: second, slots: slots)
   }
 }
 
@@ -36,20 +17,15 @@ package struct OwnershipMoment: Codable, Sendable, Equatable {
 struct OwnershipWatch: Sendable {
   private static let interval = Duration.milliseconds(500)
 
-  let gateways: [LoadDialing]
+  let cluster: ClusterStatusClient
   let start: UInt64
 
   /// Runs until the task is cancelled. While no gateway answers, there are no samples.
-  func run(on eventLoop: any EventLoop) async -> [OwnershipMoment] {
+  func run() async -> [OwnershipMoment] {
     var moments: [OwnershipMoment] = []
     while !Task.isCancelled {
-      for gateway in gateways {
-        // A gateway that is down, or not part of a cluster, does not answer. Try the next one.
-        guard let body = try? await gateway.getCluster(on: eventLoop).body else { continue }
-        let second = rounded(Double(DrillRunner.now - start) / 1e9)
-        guard let moment = OwnershipMoment(second: second, json: body) else { continue }
-        moments.append(moment)
-        break
+      if let status = try? await cluster.fetch() {
+        moments.append(OwnershipMoment(second: rounded(Double(DrillRunner.now - start) / 1e9), status))
       }
       do { try await Task.sleep(for: Self.interval) } catch { break }
     }

@@ -1,3 +1,4 @@
+import Foundation
 import NIOCore
 import NIOPosix
 
@@ -5,11 +6,13 @@ package enum LoadFailure: Error, Equatable, Sendable, CustomStringConvertible {
   case scenario(String)
   case setup(String)
   case processGone([Int32])
+  case merge(String)
 
   package var description: String {
     switch self {
     case .scenario(let complaint): "invalid scenario: \(complaint)"
     case .setup(let reason): "the run could not be set up: \(reason)"
+    case .merge(let reason): "the reports cannot be merged: \(reason)"
     case .processGone(let ids): "no such process, or no permission to read it: \(ids)"
     }
   }
@@ -152,6 +155,7 @@ private struct Measuring<Worker: LoadWorking> {
     }
     if warmup > 0 { runner.progress?(.warmingUp) }
     try await sleep(until: window.start)
+    let startedAt = Date().timeIntervalSince1970
     let (serverAtStart, driverAtStart) = (try target.usage(), ownCPUSeconds())
     _ = try await takeSecond()
     let timeline = try await gather(window)
@@ -186,7 +190,8 @@ private struct Measuring<Worker: LoadWorking> {
       driver: LoadReport.Driver(
         cpuSeconds: driverSeconds, cpuMicrosPerOperation: rounded(ratio(driverSeconds * 1e6, Double(tally.operations))),
         busyFraction: (driverSeconds / seconds / Double(workers.count) * 1000).rounded() / 1000),
-      errors: tally.errors, judgements: [], orders: orders)
+      errors: tally.errors, judgements: [], orders: orders, startedAt: startedAt,
+      histograms: tally.histogramsByName.mapValues(MergeableHistogram.init))
   }
 
   private func setUp(before: ProcFile.Usage?) async throws -> LoadReport.Setup? {

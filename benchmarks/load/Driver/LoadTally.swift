@@ -74,13 +74,12 @@ extension LoadReport.Second {
 }
 
 extension LoadTally {
-  var summaries: [String: LoadReport.Latency] {
-    var summaries: [String: LoadReport.Latency] = [:]
-    for latency in LoadLatency.allCases {
-      if let histogram = self[latency] { summaries[latency.name] = LoadReport.Latency(nanoseconds: histogram) }
-    }
-    return summaries
+  /// The histograms in which something was recorded.
+  var histogramsByName: [String: Histogram<UInt64>] {
+    LoadLatency.allCases.reduce(into: [:]) { $0[$1.name] = self[$1] }
   }
+
+  var summaries: [String: LoadReport.Latency] { histogramsByName.mapValues(LoadReport.Latency.init) }
 }
 
 extension LoadReport.Percentile {

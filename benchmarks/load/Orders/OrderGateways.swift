@@ -29,9 +29,13 @@ final class OrderGateways {
 
   /// Sends a request until it gets an answer that a retry would not change. It must be safe to repeat.
   ///
-  /// - Parameter gateway: the first to try, modulo their number.
+  /// - Parameters:
+  ///   - gateway: the first to try, modulo their number.
+  ///   - failsIfShed: whether a refusal by load shedding is final.
   /// - Returns: a response with a status below 300, or an `OrderFailure`.
-  func send(_ request: WebRequest, via gateway: Int, until deadline: NIODeadline) -> EventLoopFuture<WebResponse> {
+  func send(_ request: WebRequest, via gateway: Int, until deadline: NIODeadline, failsIfShed: Bool = false)
+    -> EventLoopFuture<WebResponse>
+  {
     let answer = board.eventLoop.makePromise(of: WebResponse.self)
     let name = "\(request.method) \(request.path)"
     func attempt(_ attempts: Int) {
@@ -43,6 +47,9 @@ final class OrderGateways {
           }
           if response.status < 300 { return answer.succeed(response) }
           return answer.fail(OrderFailure.refused("\(name): \(response.inShort)", code: response.code))
+        }
+        if failsIfShed, case .success(let response) = result, response.isShed {
+          return answer.fail(OrderFailure.shed)
         }
         guard !isClosed, .now() < deadline else {
           return answer.fail(OrderFailure.gaveUp("\(name): \(result.map(\.inShort))"))
@@ -70,6 +77,12 @@ final class OrderGateways {
 
 extension WebResponse {
   var isWorthRetrying: Bool { status >= 500 || status == 429 }
+
+  /// Limits of connections and memory have the same code.
+  var isShed: Bool {
+    code == "overloaded"
+      && body.withUnsafeBytes { JSONMembers.value(at: "detail", in: $0)?.text }?.hasPrefix("load shedding") == true
+  }
 
   /// The code of a problem; empty if the body has none.
   var code: String { body.withUnsafeBytes { JSONMembers.value(at: "code", in: $0)?.text } ?? "" }

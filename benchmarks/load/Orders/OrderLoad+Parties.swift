@@ -34,6 +34,8 @@ extension OrderLoad {
       } else {
         try await dine(party, rounds: 1, atTable: nil)
       }
+    } catch OrderFailure.shed {
+      board.history.shedAt.append(DrillRunner.now)
     } catch {
       board.history.unfinished.note("\(error)")
     }
@@ -132,7 +134,9 @@ extension OrderLoad {
     let body = way.merging(["guest": party.browsers[index]]) { $1 }
     let gateway = party.number / restaurants.count + party.place + index
     let seat: GuestSeat = try await timed(.enter) {
-      try send(WebRequest("POST", "/v1/guests", bearer: nil, json: body), via: gateway)
+      try ofParties.send(
+        WebRequest("POST", "/v1/guests", bearer: nil, json: body), via: gateway, until: .distantFuture,
+        failsIfShed: index == 0 && !scenario.fillsFirst)
     }.decoded()
     guard !ofParties.isClosed else { throw OrderFailure.gaveUp("entering room \(seat.sessionId)") }
     let guest = OrderGuest(seat, gateway: gateway, gateways: ofParties, board: board)

@@ -7,7 +7,7 @@ extension DrillVerdict {
   package func page(name: String, date: String, comparison: LoadComparison? = nil) -> String {
     makePage(title: "Drill: \(name)", comparison: comparison) { page in
       page.paragraph("\(date); \(rooms) rooms, \(clients) clients, \(seconds) s")
-      page.list(marks.map { "\($0.second) s: \($0.text)" + recovery(of: $0) })
+      page.list(marks.map { "\($0.second) s: \($0.summary)" })
       for plot in plots { page.plot(plot) }
 
       page.heading("Operations in rooms")
@@ -17,7 +17,7 @@ extension DrillVerdict {
       orders?.add(to: &page, marks: faults)
 
       if !(proofs + notes).isEmpty {
-        page.heading("The script's proofs and notes")
+        page.heading("Proofs and notes")
         page.list(proofs + notes)
       }
     }
@@ -29,10 +29,6 @@ extension DrillVerdict {
       ["events received by clients", "\(deliveries)"],
       ["operations took", latencyMillis.inMillis], ["rooms stood still", stallMillis.inMillis],
     ]
-  }
-
-  private func recovery(of mark: Mark) -> String {
-    mark.recoverySeconds == 0 ? "" : "; operations were slow for \(mark.recoverySeconds) s"
   }
 
   private var faults: [LinePlot.Mark] { marks.map { LinePlot.Mark(x: $0.second, text: $0.text, isEnd: $0.isHealing) } }
@@ -61,6 +57,14 @@ extension DrillVerdict {
       plots.append(LinePlot(title: "Slots by owner", xTitle: "second", yTitle: "slots", lines: lines, marks: faults))
     }
     return plots
+  }
+}
+
+extension DrillVerdict.Mark {
+  package var summary: String {
+    slowSeconds == 0
+      ? "\(text); nothing was slow"
+      : "\(text); recovered after \(recoverySeconds) s, of which \(slowSeconds) s were slow"
   }
 }
 

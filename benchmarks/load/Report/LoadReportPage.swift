@@ -25,7 +25,7 @@ extension LoadReport {
       page.table(thresholdChecks)
     }
     search?.add(to: &page)
-    orders?.add(to: &page)
+    orders?.add(to: &page, marks: spikeMarks)
     page.heading("Figures")
     page.table([], rows)
     page.heading("Latency")
@@ -37,6 +37,15 @@ extension LoadReport {
             millis)
       })
     plot(&page)
+  }
+
+  private var spikeMarks: [LinePlot.Mark] {
+    guard case .orders(let orders) = scenario, orders.shape == .spike else { return [] }
+    let third = orders.measuredSeconds / 3
+    return [
+      LinePlot.Mark(x: third, text: "the rate rises \(orders.peakFactor) times"),
+      LinePlot.Mark(x: 2 * third, text: "it falls again", isEnd: true),
+    ]
   }
 
   private var rows: [[String]] {

@@ -4,6 +4,9 @@ extension OrderVerdict {
 
   package var rows: [(title: String, value: String)] { figures + checks.map { ($0.name, $0.value) } }
 
+  /// The end of a verdict's sentence.
+  var shedClause: String { shed > 0 ? "; \(shed) parties were refused by load shedding" : "" }
+
   private var figures: [(title: String, value: String)] {
     var figures = [
       ("whole orders", "\(started) started, \(final) final, \(placed) placed, \(shown) shown, \(served) served"),
@@ -11,6 +14,7 @@ extension OrderVerdict {
       ("reached the desks", "\(shownPerSecond) orders/s, \(eventsPerSecond) events/s"),
       ("final to desk", finalToDeskMillis.inMillis),
     ]
+    if shed > 0 { figures.append(("refused by load shedding", "\(shed) parties")) }
     if webhooks > 0 { figures.append(("final to webhook", finalToWebhookMillis.inMillis)) }
     figures += OrderHistory.Step.allCases.compactMap { step in
       stepMillis[step.rawValue].map { ("step: \(step)", $0.inMillis) }
@@ -40,7 +44,8 @@ extension OrderVerdict {
     page.plot(
       LinePlot(
         title: "Orders each second", xTitle: "second", yTitle: "orders",
-        lines: [line("final") { Double($0.final) }, line("at the desks") { Double($0.shown) }], marks: marks))
+        lines: [line("final") { Double($0.final) }, line("at the desks") { Double($0.shown) }]
+          + (shed > 0 ? [line("refused") { Double($0.shed) }] : []), marks: marks))
     page.plot(
       LinePlot(
         title: "From final to desk", xTitle: "second in which orders became final", yTitle: "ms", yScale: .logarithmic,

@@ -48,7 +48,7 @@ extension RunReport {
       page.heading("Compared with the baseline")
       page.table(
         ["figure", "baseline", "this run", "change"],
-        comparison.rows.map { [$0.figure, "\($0.before)", "\($0.after)", $0.changeText] })
+        comparison.mainRows.map(\.cells))
     }
     return page.text
   }

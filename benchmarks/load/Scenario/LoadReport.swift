@@ -109,6 +109,10 @@ package struct LoadReport: Codable, Sendable {
   /// Nil unless this run was chosen by a search for the highest rate.
   package var search: RateSearch?
   package var deployment: Deployment?
+  /// When the measured time began, in seconds since 1970.
+  package var startedAt = 0.0
+  /// For merging reports, by the names of `latencies`.
+  var histograms: [String: MergeableHistogram] = [:]
 
   /// - Returns: all 0 if nothing was recorded.
   package subscript(latency: LoadLatency) -> Latency {

@@ -27,6 +27,8 @@ package struct LoadTarget: Codable, Sendable, Equatable {
     self.port = port
   }
 
+  var url: String { "\(isSecure ? "https" : "http")://\(host):\(port)" }
+
   /// Parses `ws://HOST[:PORT][/PATH]`, or the same with `wss:`, `http:` or `https:`; nil if `url` has another form.
   package init?(url: String) {
     let schemes = [("ws://", 80, false), ("wss://", 443, true), ("http://", 80, false), ("https://", 443, true)]

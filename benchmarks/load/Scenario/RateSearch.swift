@@ -27,8 +27,10 @@ package struct RateSearch: Codable, Sendable, Equatable {
 
   /// - Returns: whether the rate was kept.
   @discardableResult
-  package mutating func note(rate: Double, p99Millis p99: Double, shownPerSecond: Double, hasErrors: Bool) -> Bool {
-    let isKept = !hasErrors && p99 <= p99Millis && shownPerSecond >= rate * Self.leastShare
+  package mutating func note(
+    rate: Double, p99Millis p99: Double, shownPerSecond: Double, shed: Int = 0, hasErrors: Bool
+  ) -> Bool {
+    let isKept = !hasErrors && shed == 0 && p99 <= p99Millis && shownPerSecond >= rate * Self.leastShare
     steps.append(Step(ordersPerSecond: rate, p99Millis: p99, isKept: isKept, hasErrors: hasErrors))
     if isKept { highestRate = max(rate, highestRate ?? 0) }
     return isKept
@@ -88,6 +90,7 @@ package struct RateSearch: Codable, Sendable, Equatable {
     guard let orders = report.orders else { return note(rate: rate, p99Millis: 0, shownPerSecond: 0, hasErrors: true) }
     return note(
       rate: rate, p99Millis: orders.finalToDeskMillis.p99, shownPerSecond: orders.shownPerSecond,
+      shed: orders.shed,
       hasErrors: !report.errors.isEmpty)
   }
 

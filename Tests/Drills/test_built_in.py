@@ -1,0 +1,89 @@
+"""`stonepot drill NAME`, with a cluster of its own and through an adapter."""
+
+import json
+import os
+import signal
+import socket
+import subprocess
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import pytest
+
+BUILT = os.environ["BUILT"]
+LOCAL = Path(__file__).resolve().parents[2] / "cluster/local"
+SMALL = ["--rooms", "4", "--rate", "20"]
+URLS = ["--url", "ws://127.0.0.1:13398", "--url", "ws://127.0.0.1:13399"]
+
+
+def drill(*arguments: str):
+    return subprocess.run(["timeout", "600", BUILT, "drill", *arguments], capture_output=True, text=True, check=False)
+
+
+def pid(name):
+    return subprocess.run([LOCAL, "pid", name], capture_output=True, text=True, check=False).stdout
+
+
+@pytest.fixture(autouse=True)
+def own_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("TMPDIR", str(tmp_path))
+
+
+@pytest.fixture
+def cluster(tmp_path, monkeypatch):
+    ports = {"GATEWAY_PORT": 13398, "NODE_PORT": 13401, "PEER_PORT": 13491}
+    for name, value in (ports | {"CLUSTER_FOLDER": tmp_path, "STONEPOT": BUILT, "PATIENCE": 300}).items():
+        monkeypatch.setenv(name, str(value))
+    subprocess.run([LOCAL, "up"], check=True)
+    yield
+    subprocess.run([LOCAL, "down"], check=True)
+
+
+def test_a_drill_starts_its_own_cluster_and_fails_for_a_tight_limit(monkeypatch):
+    monkeypatch.setenv("STONEPOT_CONFIG", "of-a-real-cluster.json")
+    done = drill("kill", *SMALL, "--orders=0.3", "--set=receiver=", "--max-stall=0", "--json=verdict.json")
+    assert done.returncode == 1, done.stderr
+    verdict = json.loads(Path("verdict.json").read_text())
+    (objection,) = verdict["objections"]
+    assert objection.startswith("longest stall")
+    assert objection in done.stdout
+    assert verdict["orders"]["served"] > 0
+    assert [mark["text"] for mark in verdict["marks"]] == ["kill of node-1", "node-1 is started"]
+    (log,) = Path().glob("stonepot-drill-*/gateway-1.log")
+    assert "node-1 is dead" in log.read_text()
+    url = urlsplit(verdict["deployment"]["urls"][0])
+    with pytest.raises(ConnectionRefusedError):
+        socket.create_connection((url.hostname, url.port))
+
+
+@pytest.mark.usefixtures("cluster")
+def test_a_dry_run_does_nothing_and_an_interrupted_drill_undoes_its_fault():
+    Path("local").write_text(f'#!/bin/sh\nexec "{LOCAL}" "$@"')
+    Path("local").chmod(0o755)
+    arguments = ["kill", "--adapter=./local", "--member=node-3", *URLS, *SMALL]
+    before = pid("node-3")
+    done = drill(*arguments, "--dry-run")
+    assert "kill node-3: ./local kill node-3" in done.stdout, done.stderr
+    assert pid("node-3") == before
+    with subprocess.Popen([BUILT, "drill", *arguments], stderr=subprocess.PIPE, text=True, process_group=0) as process:
+        assert any("fault kill of node-3" in line for line in process.stderr)
+        # Ctrl-C reaches the whole group, with a program that reads the output.
+        process.stderr.close()
+        os.killpg(process.pid, signal.SIGINT)
+    assert process.returncode == 130
+    assert pid("node-3") not in ("", before)
+
+
+def test_a_script_hides_a_drill_of_its_name_and_a_folder_does_not():
+    assert "gateway-kill" in drill("--list").stdout
+    Path("kill").touch(0o755)
+    Path("drain").mkdir()
+    assert "need a built-in drill" in drill("kill", "--dry-run").stderr
+    assert "stop node-1: SIGTERM" in drill("drain", "--dry-run").stdout
+
+
+def test_a_url_without_an_adapter_is_refused():
+    done = drill("kill", *URLS)
+    assert done.returncode == 64
+    assert "--url needs --adapter" in done.stderr

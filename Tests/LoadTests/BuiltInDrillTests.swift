@@ -1,0 +1,61 @@
+import Testing
+
+@testable import Load
+
+@Suite("Built-in drills")
+struct BuiltInDrillTests {
+  private let members = [
+    ClusterStatus.Member(name: "a", kind: .node, address: "127.0.0.1:1", slots: 200),
+    .init(name: "b", kind: .node, address: "10.0.0.2:1", slots: 824),
+    .init(name: "drained", kind: .node, address: "10.0.0.3:1", weight: 0),
+    .init(name: "g", kind: .gateway, address: "[fd00::1]:1"), .init(name: "-h", kind: .gateway, address: "h:1"),
+  ]
+
+  private static let plans: [(BuiltInDrill, String, [String], [String])] = [
+    (.kill, "compose -p x", [], ["docker compose -p x kill b", "docker compose -p x start b"]),
+    (.kill, "kubectl", ["a"], ["kubectl delete pod a --now", "Kubernetes replaces the pod"]),
+    (.drain, "systemd", ["a"], ["systemctl stop stonepot-node", "systemctl start stonepot-node"]),
+    (
+      .gatewayKill, "systemd", ["g"],
+      ["kill --signal=KILL", "start"].map { "systemctl --host=[fd00::1] \($0) stonepot-gateway" }
+    ),
+    (.rolling, "/bin/true", [], ["stop b", "start b", "stop a", "start a"].map { "/bin/true \($0)" }),
+  ]
+
+  @Test("adapters turn steps into commands", arguments: plans)
+  func commands(drill: BuiltInDrill, adapter: String, names: [String], expected: [String]) throws {
+    let adapter = try CommandAdapter(adapter)
+    let commands = try drill.steps(for: members, only: names).compactMap { step -> String? in
+      if case .run(let action, let member) = step { adapter.describe(action, member) } else { nil }
+    }
+    #expect(commands == expected)
+  }
+
+  @Test("systemd's units must be those of the members")
+  func units() throws {
+    let (adapter, local) = (try CommandAdapter("systemd"), [LoadTarget(host: "localhost", port: 1)])
+    try adapter.validate(members, behind: local)
+    #expect(throws: DrillError.self) { try adapter.validate(members, behind: [LoadTarget(host: "far", port: 1)]) }
+    let neighbour = ClusterStatus.Member(name: "c", kind: .node, address: "10.0.0.2:2")
+    #expect(throws: DrillError.self) { try adapter.validate(members + [neighbour], behind: local) }
+  }
+
+  @Test("a new gateway replaces a gateway, but no node")
+  func recovery() {
+    let new = ClusterStatus.Member(name: "new", kind: .gateway, address: "")
+    #expect(ClusterStatus(members: members.dropLast() + [new], unownedSlots: 0).has(members))
+    #expect(!ClusterStatus(members: members.dropLast(), unownedSlots: 0).has(members))
+    #expect(!ClusterStatus(members: members.dropFirst() + [new], unownedSlots: 0).has(members))
+  }
+
+  @Test(
+    "a drill that would do other harm than its own is refused",
+    arguments: [
+      (BuiltInDrill.killTwo, [], "kill-two needs 3 serving nodes, and the cluster has 2"),
+      (.kill, ["drained"], "drained is not among the serving nodes: a, b"),
+      (.gatewayKill, [], "the name or address of -h would be read as an option of a command"),
+    ])
+  func refusals(drill: BuiltInDrill, names: [String], message: String) {
+    #expect(throws: DrillError(message)) { try drill.steps(for: members, only: names) }
+  }
+}

@@ -1,0 +1,6 @@
+/// Why a drill cannot go on.
+package struct DrillError: Error, Equatable, CustomStringConvertible {
+  package let description: String
+
+  package init(_ description: String) { self.description = description }
+}

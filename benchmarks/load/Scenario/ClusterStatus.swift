@@ -1,0 +1,39 @@
+/// The response to `GET /v1/cluster`, as far as the driver reads it.
+package struct ClusterStatus: Decodable, Sendable {
+  package struct Member: Decodable, Sendable, Equatable {
+    enum Kind: String, Decodable { case node, gateway }
+    struct Figures: Decodable, Equatable {
+      let version: String
+      let rooms: Int
+    }
+
+    let name: String
+    let kind: Kind
+    /// For peers: `HOST:PORT`.
+    let address: String
+    /// The id of this run of the process.
+    var node = ""
+    var status = "alive"
+    var weight = 100
+    var slots = 0
+    var figures: Figures?
+
+    var host: String { address.replacing(/:\d+$/, with: "") }
+  }
+
+  /// Members with the same name are runs of the same process.
+  let members: [Member]
+  package let unownedSlots: Int
+
+  /// Whether these nodes live, and as many gateways: Kubernetes gives a new gateway another name.
+  func has(_ expected: [Member]) -> Bool {
+    let live = liveMembers
+    return expected.allSatisfy { $0.kind == .gateway || live.map(\.name).contains($0.name) }
+      && live.count { $0.kind == .gateway } >= expected.count { $0.kind == .gateway }
+  }
+
+  /// Sorted by name.
+  package var liveMembers: [Member] {
+    members.filter { $0.status == "alive" || $0.status == "suspect" }.sorted { $0.name < $1.name }
+  }
+}

@@ -1,0 +1,68 @@
+import NIOCore
+import NIOPosix
+
+/// Reads a cluster's status from the first of its gateways that responds.
+package struct ClusterStatusClient: Sendable {
+  /// For any wait. A pod may have to be scheduled, and a large node gets its slots slowly.
+  private static let timeoutSeconds = 300
+  /// Longer than nodes wait before they hand slots to a new one.
+  private static let quietPeriod = Duration.seconds(3)
+
+  let gateways: [LoadDialing]
+
+  package func fetch() async throws -> ClusterStatus {
+    var failure = "there is no gateway"
+    for gateway in gateways {
+      do { return try await fetch(from: gateway) } catch { failure = "\(gateway.target.url): \(error)" }
+    }
+    throw DrillError("GET /v1/cluster failed at \(failure)")
+  }
+
+  /// - Returns: when the condition was met, by the clock of histories.
+  @discardableResult
+  func wait(
+    for event: String, every interval: Duration = .milliseconds(250), until condition: (ClusterStatus) -> Bool
+  ) async throws -> UInt64 {
+    let deadline = ContinuousClock.now + .seconds(Self.timeoutSeconds)
+    while true {
+      var reason = ""
+      do { if condition(try await fetch()) { return DrillRunner.now } } catch { reason = ": \(error)" }
+      guard .now < deadline else {
+        throw DrillError("timeout after \(Self.timeoutSeconds) s of waiting for \(event)\(reason)")
+      }
+      try await Task.sleep(for: interval)
+    }
+  }
+
+  /// Waits until these members live, all slots have an owner, and none has moved for a while.
+  func waitUntilSettled(with members: [ClusterStatus.Member]) async throws {
+    var (last, changedAt) = ([Int](), ContinuousClock.now)
+    try await wait(for: "all members to run and their slots to settle") { status in
+      let slots = status.liveMembers.map(\.slots)
+      if slots != last { (last, changedAt) = (slots, .now) }
+      let isWaitingForSlots = status.liveMembers.contains { $0.kind == .node && $0.weight > 0 && $0.slots == 0 }
+      return status.has(members) && status.unownedSlots == 0 && !isWaitingForSlots
+        && .now - changedAt > Self.quietPeriod
+    }
+  }
+
+  private func fetch(from gateway: LoadDialing) async throws -> ClusterStatus {
+    var request = try WebRequest("GET", "/v1/cluster", bearer: gateway.target.recordsKey)
+    request.headers.append(("connection", "close"))
+    let eventLoop = MultiThreadedEventLoopGroup.singleton.next()
+    let response = try await eventLoop.flatSubmit { [request] in
+      HTTP1Client(gateway, silence: .seconds(2), eventLoop: eventLoop).send(request)
+    }.get()
+    guard response.status != 404 else { throw DrillError("404; a proxy may hide this route") }
+    guard response.status == 200 else { throw DrillError(response.inShort) }
+    return try response.decoded()
+  }
+}
+
+extension ClusterStatusClient {
+  package init(_ targets: [LoadTarget]) async throws {
+    var gateways: [LoadDialing] = []
+    for target in targets { gateways.append(try await LoadDialing(target)) }
+    self.init(gateways: gateways)
+  }
+}
