@@ -17,6 +17,7 @@ ALL_OPTIONS = {
     "settings": {"room-retention": 2592000, "origins": ["https://a.example", "https://b.example"], "dev-rooms": True},
     "extraEnv": [{"name": "PGSSLMODE", "value": "require"}],
     "ipv6": True,
+    "load": {"drivers": 4},
     "nodes": {"autoscaling": {"enabled": True}, "nodeSelector": {"a": "b"}, "tolerations": [{"operator": "Exists"}]},
     "gateways": {"autoscaling": {"enabled": True}, "podAnnotations": {"a": "b"}},
     "zoneSpread": "DoNotSchedule",

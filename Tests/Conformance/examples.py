@@ -168,8 +168,11 @@ def helm(machine, database):
                 "peer-secret": secrets.token_hex(32)}
 
     secret = generate_secrets() | {"store": "postgres://?service=stonepot", "payment-keys": secrets.token_hex(32)}
-    pods = Pods(machine, output_of(["helm", "template", "lunch", ROOT / "cluster/helm"]), secret)
+    load = {"drivers": 2, "parameters": {"ordersPerSecond": 1, "measuredSeconds": 5, "restaurants": 1, "tableShare": 0}}
+    pods = Pods(machine, output_of(["helm", "template", "lunch", ROOT / "cluster/helm", f"--set-json=load={json.dumps(load)}"]), secret)
     pods.start()
+    merged = output_of([machine.program, "load", "merge", *pods.run_job("lunch-load")])
+    expect(merged.startswith("Passed: 10 orders"), merged)
     pods.run_hook("test")
     expect("no migration is due" in pods.run_hook("pre-upgrade"), "the migration has not found the store")
     port = machine.port("lunch-gateway-0", 1999)

@@ -56,6 +56,13 @@ class Pods:
         expect(pod.process.wait(2 * PATIENCE_SECONDS) == 0, f"the hook {hook} has failed")
         return pod.log.read_text()
 
+    def run_job(self, name):
+        """Runs the pods of a Job at once, and returns the paths of their logs."""
+        (job,) = (one["spec"] for one in self.of_kind("Job") if one["metadata"]["name"] == name)
+        pods = [self.start_pod(f"{name}-{index}", job["template"]["spec"]) for index in range(job["parallelism"])]
+        expect(all(pod.process.wait(2 * PATIENCE_SECONDS) == 0 for pod in pods), f"the Job {name} has failed")
+        return [pod.log for pod in pods]
+
     def start_pod(self, name, spec):
         container = spec["containers"][0]
         hooks = container.get("lifecycle", {}).values()
@@ -74,4 +81,5 @@ class Pods:
         if reference := variable["valueFrom"].get("secretKeyRef"):
             return self.secret.get(reference["key"]) if reference.get("optional") else self.secret[reference["key"]]
         # The machine maps a pod's name to its ports, so that serves as its address, too.
-        return {"metadata.name": pod, "status.podIP": pod}[variable["valueFrom"]["fieldRef"]["fieldPath"]]
+        fields = {"metadata.name": pod, "metadata.uid": pod, "status.podIP": pod}
+        return fields[variable["valueFrom"]["fieldRef"]["fieldPath"]]

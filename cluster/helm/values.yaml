@@ -76,3 +76,14 @@ networkPolicy:
 podMonitor:
   enabled: false
   labels: {}
+
+# A Job that loads the release with whole orders. Render it by itself, as docs/kubernetes.md shows.
+load:
+  drivers: 0
+  # Of each driver; see docs/load.md.
+  parameters: {ordersPerSecond: 20, measuredSeconds: 300, restaurants: 10}
+  resources:
+    requests: {cpu: "1", memory: 512Mi}
+    limits: {memory: 2Gi}
+  nodeSelector: {}
+  tolerations: []
