@@ -17,7 +17,9 @@ URLS = ["--url", "ws://127.0.0.1:13398", "--url", "ws://127.0.0.1:13399"]
 
 
 def drill(*arguments: str):
-    return subprocess.run(["timeout", "600", BUILT, "drill", *arguments], capture_output=True, text=True, check=False)
+    return subprocess.run(
+        ["/usr/bin/timeout", "600", BUILT, "drill", *arguments], capture_output=True, text=True, check=False
+    )
 
 
 def pid(name):

@@ -43,7 +43,6 @@ export function processesAfter(known, members, now, departures = []) {
     if (names.has(process.name)) continue;
     const before = gone.get(process.name);
     const status = isLive(process) ? "dead" : process.status;
-
     const goneAt = before?.goneAt ?? /** @type {Process} */ (process).goneAt ?? now - (ages.get(process.name) ?? 0);
     gone.set(process.name, { ...before, ...process, status, slots: 0, goneAt });
   }
