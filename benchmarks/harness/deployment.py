@@ -152,7 +152,9 @@ def single_server(program: str, scratch: pathlib.Path) -> Iterator[Cluster]:
 
 
 @contextlib.contextmanager
-def cluster(program: str, store: Database, nodes: int, scratch: pathlib.Path, first_port: int) -> Iterator[Cluster]:
+def cluster(
+    program: str, store: Database, nodes: int, scratch: pathlib.Path, first_port: int, **settings: str
+) -> Iterator[Cluster]:
     """Processes on a new database. They look for Stripe at `first_port`, and each has two of the following ports."""
     environment, token_file = token_mode(
         scratch,
@@ -160,6 +162,7 @@ def cluster(program: str, store: Database, nodes: int, scratch: pathlib.Path, fi
         PAYMENT_SERVERS=f"stripe=http://{servers.HOST}:{first_port}",
         JOIN=",".join(f"{servers.HOST}:{first_port + 2 * number + 2}" for number in range(min(nodes, 3))),
         PEER_SECRET=secrets.token_hex(32),
+        **settings,
     )
     with contextlib.ExitStack() as stack:
         ports, process_ids = [], []

@@ -14,7 +14,7 @@ extension OrderVerdict {
       ("reached the desks", "\(shownPerSecond) orders/s, \(eventsPerSecond) events/s"),
       ("final to desk", finalToDeskMillis.inMillis),
     ]
-    if shed > 0 { figures.append(("refused by load shedding", "\(shed) parties")) }
+    if shed > 0 { figures.append(("load shedding", "\(shed) parties refused")) }
     if webhooks > 0 { figures.append(("final to webhook", finalToWebhookMillis.inMillis)) }
     figures += OrderHistory.Step.allCases.compactMap { step in
       stepMillis[step.rawValue].map { ("step: \(step)", $0.inMillis) }
