@@ -5,8 +5,10 @@ import os
 import signal
 import socket
 import subprocess
+import time
 from pathlib import Path
 from urllib.parse import urlsplit
+from urllib.request import urlopen
 
 import pytest
 
@@ -26,6 +28,12 @@ def pid(name):
     return subprocess.run([LOCAL, "pid", name], capture_output=True, text=True, check=False).stdout
 
 
+def is_balanced(port):
+    with urlopen(f"http://127.0.0.1:{port}/v1/cluster", timeout=60) as response:
+        slots = [member["slots"] for member in json.load(response)["members"] if member["slots"] > 280]
+    return len(slots) == 3 and sum(slots) == 1024
+
+
 @pytest.fixture(autouse=True)
 def own_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
@@ -38,8 +46,14 @@ def cluster(tmp_path, monkeypatch):
     for name, value in (ports | {"CLUSTER_FOLDER": tmp_path, "STONEPOT": BUILT, "PATIENCE": 300}).items():
         monkeypatch.setenv(name, str(value))
     subprocess.run([LOCAL, "up"], check=True)
-    yield
-    subprocess.run([LOCAL, "down"], check=True)
+    try:
+        for _ in range(1500):
+            if all(is_balanced(port) for port in (13398, 13399)):
+                break
+            time.sleep(0.2)
+        yield
+    finally:
+        subprocess.run([LOCAL, "down"], check=True)
 
 
 def test_a_drill_starts_its_own_cluster_and_fails_for_a_tight_limit(monkeypatch):
@@ -69,7 +83,10 @@ def test_a_dry_run_does_nothing_and_an_interrupted_drill_undoes_its_fault():
     assert "kill node-3: ./local kill node-3" in done.stdout, done.stderr
     assert pid("node-3") == before
     with subprocess.Popen([BUILT, "drill", *arguments], stderr=subprocess.PIPE, text=True, process_group=0) as process:
-        assert any("fault kill of node-3" in line for line in process.stderr)
+        output = ""
+        while "fault kill of node-3" not in output:
+            assert (line := process.stderr.readline()), output
+            output += line
         # Ctrl-C reaches the whole group, with a program that reads the output.
         process.stderr.close()
         os.killpg(process.pid, signal.SIGINT)

@@ -39,7 +39,13 @@ extension DrillCommand {
     guard let adapter = builtIn.adapter else { return try await runOnLocalCluster(drill) }
     let runner = try makeRunner(gateways())
     let steps = try await RunLoadCommand.orExit("drill") {
-      let status = try await ClusterStatusClient(runner.gateways).fetch()
+      let cluster = try await ClusterStatusClient(runner.gateways)
+      var status = try await cluster.fetch()
+      // A slot that moves has no owner for a moment.
+      for _ in 0..<25 where status.unownedSlots > 0 {
+        try await Task.sleep(for: .milliseconds(200))
+        status = try await cluster.fetch()
+      }
       guard status.unownedSlots == 0 else {
         throw DrillError("the cluster is not healthy: \(status.unownedSlots) slots have no owner")
       }
