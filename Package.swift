@@ -62,6 +62,158 @@ func recordTarget(_ name: String, _ dependencies: [Target.Dependency]) -> Target
     name: name, dependencies: dependencies + ["Wire", "Ordering", "RoomCore", "JSONText"], swiftSettings: settings)
 }
 
+/// The room cluster, which knows no food.
+let cluster: [Target] = [
+  .target(name: "JSONText", swiftSettings: quick),
+  .target(name: "RoomCore", dependencies: ["JSONText"], swiftSettings: quick),
+  .target(
+    name: "Traces", dependencies: ["RoomCore", "JSONText", logging, metrics, tracing], swiftSettings: settings),
+  .target(name: "Membership", dependencies: ["RoomCore"], swiftSettings: quick),
+  .target(
+    name: "Outgoing",
+    dependencies: [
+      "RoomCore", "Traces", logging, metrics, tracing,
+      .product(name: "NIOCore", package: "swift-nio"),
+      .product(name: "NIOHTTP1", package: "swift-nio"),
+      .product(name: "NIOPosix", package: "swift-nio"),
+      .product(name: "NIOSSL", package: "swift-nio-ssl"),
+    ],
+    swiftSettings: settings),
+  .systemLibrary(name: "CPostgres", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
+  .systemLibrary(name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
+  .target(
+    name: "Store",
+    dependencies: ["RoomCore", "JSONText", "CPostgres", "CSQLite", collections, logging],
+    swiftSettings: quick),
+  .target(
+    name: "Rooms", dependencies: ["RoomCore", "JSONText", "Store", "Traces", collections, logging, metrics],
+    swiftSettings: quick),
+  .target(
+    name: "Link",
+    dependencies: [
+      "RoomCore", "Membership", "Store", "Rooms", logging, metrics, coreMetrics,
+      crypto,
+      .product(name: "NIOCore", package: "swift-nio"),
+      .product(name: "NIOPosix", package: "swift-nio"),
+      .product(name: "NIOSSL", package: "swift-nio-ssl"),
+    ],
+    swiftSettings: quick),
+  .target(
+    name: "Gateway",
+    dependencies: [
+      "JSONText", "RoomCore", "Store", "Rooms", "Link", "Traces", tracing, collections, logging, metrics, coreMetrics,
+      .product(name: "Hummingbird", package: "hummingbird"),
+      .product(name: "HummingbirdCore", package: "hummingbird"),
+      .product(name: "NIOHTTPTypes", package: "swift-nio-extras"),
+      .product(name: "NIOHTTPTypesHTTP1", package: "swift-nio-extras"),
+      .product(name: "NIOHTTPTypesHTTP2", package: "swift-nio-extras"),
+      .product(name: "NIOHTTP2", package: "swift-nio-http2"),
+      .product(name: "NIOSSL", package: "swift-nio-ssl"),
+      .product(name: "NIOTLS", package: "swift-nio"),
+      .product(name: "HTTPTypes", package: "swift-http-types"),
+      crypto,
+      .product(name: "JWTKit", package: "jwt-kit"),
+      .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+    ] + nio,
+    swiftSettings: quick),
+  .target(
+    name: "Server",
+    dependencies: [
+      "JSONText", "RoomCore", "Traces", "Membership", "Outgoing", "Store", "Rooms", "Link", "Gateway", logging, metrics,
+      .product(name: "ArgumentParser", package: "swift-argument-parser"),
+      .product(name: "Configuration", package: "swift-configuration"),
+      .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+      .product(name: "UnixSignals", package: "swift-service-lifecycle"),
+      .product(name: "SystemPackage", package: "swift-system"),
+    ] + nio,
+    swiftSettings: settings),
+]
+
+/// Group ordering on it.
+let restaurant: [Target] = [
+  .target(name: "Ordering", dependencies: ["RoomCore", "JSONText"], swiftSettings: quick),
+  .systemLibrary(name: "CExpat", pkgConfig: "expat", providers: [.apt(["libexpat1-dev"])]),
+  .systemLibrary(name: "CZip", pkgConfig: "libzip", providers: [.apt(["libzip-dev"])]),
+  .target(name: "Spreadsheets", dependencies: ["CExpat", "CZip", "JSONText"], swiftSettings: settings),
+  .target(name: "Understanding", dependencies: ["Ordering", "RoomCore"], swiftSettings: quick),
+  .target(
+    name: "Voice",
+    dependencies: [
+      "JSONText", "RoomCore", "Outgoing", collections, logging, crypto,
+      .product(name: "JWTKit", package: "jwt-kit"), .product(name: "NIOSSL", package: "swift-nio-ssl"),
+    ] + nio,
+    swiftSettings: settings),
+  .target(name: "Wire", dependencies: ["Ordering", "RoomCore", "JSONText"], swiftSettings: quick),
+  recordTarget("RecordTypes", [crypto]),
+  recordTarget("Images", ["RecordTypes"]),
+  recordTarget("PaymentProviders", ["RecordTypes", "Outgoing", crypto]),
+  recordTarget("Billing", ["RecordTypes"]),
+  recordTarget("RecordCore", ["RecordTypes", "Link", "Store", "Outgoing", "Traces", crypto, logging, metrics]),
+  recordTarget(
+    "Tenants", ["RecordCore", "PaymentProviders", "Images", "RecordTypes", "Rooms", "Store", crypto, logging]),
+  recordTarget("Customers", ["Tenants", "RecordCore", "RecordTypes", "Link", "Store"]),
+  recordTarget("MenuImport", ["Tenants", "RecordTypes", "Understanding", "Spreadsheets"]),
+  recordTarget(
+    "Dictation", ["Tenants", "RecordCore", "RecordTypes", "Store", "Understanding", "Outgoing", logging, metrics]),
+  recordTarget(
+    "Orders",
+    [
+      "Billing", "Customers", "Tenants", "RecordCore", "PaymentProviders", "RecordTypes", "Link", "Rooms", "Store",
+      "Understanding", "Spreadsheets", "Outgoing", "Traces", crypto, logging, metrics,
+    ]),
+  recordTarget(
+    "BackOffice",
+    [
+      "Orders", "Billing", "MenuImport", "Customers", "Tenants", "RecordCore", "RecordTypes", "Store", "Spreadsheets",
+      crypto, logging,
+    ]),
+  .target(
+    name: "Assistant",
+    dependencies: records + [
+      "RoomCore", "JSONText", "Ordering", "Wire", "Store", "Link", "Understanding", "Voice", logging, crypto,
+    ],
+    swiftSettings: settings),
+  .target(name: "CServedFiles"),
+  .systemLibrary(name: "CQREncode", pkgConfig: "libqrencode", providers: [.apt(["libqrencode-dev"])]),
+  .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
+  .target(
+    name: "RestaurantAPI",
+    dependencies: records + [
+      "CQREncode", "CServedFiles", "CZlib", "JSONText", "RoomCore", "Ordering", "Wire", "Store", "Rooms", "Link",
+      "Gateway", "Outgoing", "Assistant", "Understanding", "Voice", collections, logging, metrics, coreMetrics, crypto,
+      .product(name: "Hummingbird", package: "hummingbird"),
+      .product(name: "HTTPTypes", package: "swift-http-types"),
+    ] + nio,
+    swiftSettings: quick),
+  .executableTarget(
+    name: "stonepot",
+    dependencies: records + [
+      "JSONText", "RoomCore", "Membership", "Ordering", "Wire", "Store", "Rooms", "Link", "Assistant",
+      "Outgoing", "Voice", "Gateway", "Server", "RestaurantAPI", "CSQLite", logging, metrics,
+      .product(name: "ArgumentParser", package: "swift-argument-parser"),
+      .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+      .product(name: "Configuration", package: "swift-configuration"),
+      .product(name: "NIOCore", package: "swift-nio"),
+      .product(name: "NIOHTTP1", package: "swift-nio"),
+      .product(name: "NIOPosix", package: "swift-nio"),
+      .product(name: "NIOSSL", package: "swift-nio-ssl"),
+      .product(name: "SystemPackage", package: "swift-system"),
+    ],
+    swiftSettings: settings, linkerSettings: [withRuntime]),
+]
+
+// A target may only depend on those before it, so the cluster cannot use the restaurant.
+var earlier: Set<String> = []
+for (folder, targets) in [("Cluster", cluster), ("Restaurant", restaurant)] {
+  for target in targets {
+    target.path = "Sources/\(folder)/\(target.name)"
+    for case .byNameItem(let name, _) in target.dependencies {
+      precondition(earlier.contains(name), "\(target.name) must not depend on \(name)")
+    }
+    earlier.insert(target.name)
+  }
+}
+
 let package = Package(
   name: "stonepot",
   platforms: [.macOS(.v15)],
@@ -88,115 +240,7 @@ let package = Package(
     .package(url: "https://github.com/vapor/jwt-kit.git", from: "5.7.1"),
     .package(url: "https://github.com/HdrHistogram/hdrhistogram-swift.git", from: "0.2.0"),
   ],
-  targets: [
-    // Floor 0: rooms without food, JSON, and traces.
-    .target(name: "JSONText", swiftSettings: quick),
-    .target(name: "RoomCore", dependencies: ["JSONText"], swiftSettings: quick),
-    .target(
-      name: "Traces", dependencies: ["RoomCore", "JSONText", logging, metrics, tracing], swiftSettings: settings),
-    // Floor 1: membership of the cluster; the rules of orders; tables in files; requests to other servers.
-    .target(name: "Membership", dependencies: ["RoomCore"], swiftSettings: quick),
-    .target(name: "Ordering", dependencies: ["RoomCore", "JSONText"], swiftSettings: quick),
-    .systemLibrary(name: "CExpat", pkgConfig: "expat", providers: [.apt(["libexpat1-dev"])]),
-    .systemLibrary(name: "CZip", pkgConfig: "libzip", providers: [.apt(["libzip-dev"])]),
-    .target(name: "Spreadsheets", dependencies: ["CExpat", "CZip", "JSONText"], swiftSettings: settings),
-    .target(
-      name: "Outgoing",
-      dependencies: [
-        "RoomCore", "Traces", logging, metrics, tracing,
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"),
-        .product(name: "NIOSSL", package: "swift-nio-ssl"),
-      ],
-      swiftSettings: settings),
-    // Floor 2: messages; storage; orders as people say them; providers of voice agents.
-    .target(name: "Understanding", dependencies: ["Ordering", "RoomCore"], swiftSettings: quick),
-    .target(
-      name: "Voice",
-      dependencies: [
-        "JSONText", "RoomCore", "Outgoing", collections, logging, crypto,
-        .product(name: "JWTKit", package: "jwt-kit"), .product(name: "NIOSSL", package: "swift-nio-ssl"),
-      ] + nio,
-      swiftSettings: settings),
-    .target(name: "Wire", dependencies: ["Ordering", "RoomCore", "JSONText"], swiftSettings: quick),
-    .systemLibrary(name: "CPostgres", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
-    .systemLibrary(name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
-    .target(
-      name: "Store",
-      dependencies: ["RoomCore", "JSONText", "CPostgres", "CSQLite", collections, logging],
-      swiftSettings: quick),
-    // Floor 3: rooms that run.
-    .target(
-      name: "Rooms", dependencies: ["RoomCore", "JSONText", "Store", "Traces", collections, logging, metrics],
-      swiftSettings: quick),
-    // Floor 4: connections to rooms.
-    .target(
-      name: "Link",
-      dependencies: [
-        "JSONText", "RoomCore", "Membership", "Ordering", "Wire", "Store", "Rooms", logging, metrics, coreMetrics,
-        crypto,
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"),
-        .product(name: "NIOSSL", package: "swift-nio-ssl"),
-      ],
-      swiftSettings: quick),
-    // Floor 5: values of records, without SQL. Billing has the rules of money.
-    recordTarget("RecordTypes", [crypto]),
-    recordTarget("Images", ["RecordTypes"]),
-    recordTarget("PaymentProviders", ["RecordTypes", "Outgoing", crypto]),
-    recordTarget("Billing", ["RecordTypes"]),
-    // Floor 6: tenants' records in the store. Each uses only those before it.
-    recordTarget("RecordCore", ["RecordTypes", "Link", "Store", "Outgoing", "Traces", crypto, logging, metrics]),
-    recordTarget(
-      "Tenants", ["RecordCore", "PaymentProviders", "Images", "RecordTypes", "Rooms", "Store", crypto, logging]),
-    recordTarget("Customers", ["Tenants", "RecordCore", "RecordTypes", "Link", "Store"]),
-    recordTarget("MenuImport", ["Tenants", "RecordTypes", "Understanding", "Spreadsheets"]),
-    recordTarget(
-      "Dictation", ["Tenants", "RecordCore", "RecordTypes", "Store", "Understanding", "Outgoing", logging, metrics]),
-    recordTarget(
-      "Orders",
-      [
-        "Billing", "Customers", "Tenants", "RecordCore", "PaymentProviders", "RecordTypes", "Link", "Rooms", "Store",
-        "Understanding", "Spreadsheets", "Outgoing", "Traces", crypto, logging, metrics,
-      ]),
-    recordTarget(
-      "BackOffice",
-      [
-        "Orders", "Billing", "MenuImport", "Customers", "Tenants", "RecordCore", "RecordTypes", "Store", "Spreadsheets",
-        crypto, logging,
-      ]),
-    // Floor 7: voice agents.
-    .target(
-      name: "Assistant",
-      dependencies: records + [
-        "RoomCore", "JSONText", "Ordering", "Wire", "Store", "Understanding", "Voice", logging, crypto,
-      ],
-      swiftSettings: settings),
-    // Floor 8: HTTP and WebSocket.
-    .target(name: "CServedFiles"),
-    .systemLibrary(name: "CQREncode", pkgConfig: "libqrencode", providers: [.apt(["libqrencode-dev"])]),
-    .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
-    .target(
-      name: "Gateway",
-      dependencies: records + [
-        "CQREncode", "CServedFiles", "CZlib", "JSONText", "RoomCore", "Ordering", "Wire", "Store",
-        "Rooms", "Link", "Outgoing", "Assistant", "Traces", "Understanding", "Voice", tracing,
-        collections, logging, metrics, coreMetrics,
-        .product(name: "Hummingbird", package: "hummingbird"),
-        .product(name: "HummingbirdCore", package: "hummingbird"),
-        .product(name: "NIOHTTPTypes", package: "swift-nio-extras"),
-        .product(name: "NIOHTTPTypesHTTP1", package: "swift-nio-extras"),
-        .product(name: "NIOHTTPTypesHTTP2", package: "swift-nio-extras"),
-        .product(name: "NIOHTTP2", package: "swift-nio-http2"),
-        .product(name: "NIOSSL", package: "swift-nio-ssl"),
-        .product(name: "NIOTLS", package: "swift-nio"),
-        .product(name: "HTTPTypes", package: "swift-http-types"),
-        crypto,
-        .product(name: "JWTKit", package: "jwt-kit"),
-        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
-      ] + nio,
-      swiftSettings: quick),
+  targets: cluster + restaurant + [
     // Load tests and drills. They share no code with the server.
     .systemLibrary(
       name: "CNghttp2", path: "benchmarks/load/CNghttp2", pkgConfig: "libnghttp2",
@@ -219,24 +263,6 @@ let package = Package(
         .product(name: "UnixSignals", package: "swift-service-lifecycle"),
       ],
       path: "benchmarks/load/Command", swiftSettings: settings, linkerSettings: [withRuntime]),
-    // Floor 9: the program.
-    .executableTarget(
-      name: "stonepot",
-      dependencies: records + [
-        "JSONText", "RoomCore", "Membership", "Ordering", "Wire", "Store", "Rooms", "Link", "Assistant",
-        "Outgoing", "Voice", "Gateway", "CSQLite", logging, metrics,
-        .product(name: "ArgumentParser", package: "swift-argument-parser"),
-        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
-        "Traces", .product(name: "UnixSignals", package: "swift-service-lifecycle"),
-        .product(name: "Configuration", package: "swift-configuration"),
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"),
-        .product(name: "NIOSSL", package: "swift-nio-ssl"),
-        .product(name: "SystemPackage", package: "swift-system"),
-      ],
-      swiftSettings: settings, linkerSettings: [withRuntime]),
-
     // For `make bench-micro`.
     .executableTarget(
       name: "stonepot-micro",
@@ -335,7 +361,7 @@ let package = Package(
     .testTarget(
       name: "LinkTests",
       dependencies: [
-        "Link", "Membership", "Rooms", "Ordering", "RoomCore", "JSONText", "TestSupport", logging, crypto,
+        "Link", "Membership", "Rooms", "Ordering", "Wire", "RoomCore", "JSONText", "TestSupport", logging, crypto,
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
         .product(name: "NIOSSL", package: "swift-nio-ssl"),
@@ -344,7 +370,8 @@ let package = Package(
     .testTarget(
       name: "GatewayTests",
       dependencies: records + [
-        "Gateway", "Assistant", "RecordsTesting", "Load", "Link", "Rooms", "Wire", "Store", "StoreTesting",
+        "Gateway", "Server", "RestaurantAPI", "Assistant", "RecordsTesting", "Load", "Link", "Rooms", "Wire", "Store",
+        "StoreTesting",
         "Ordering", "Membership", "RoomCore", "JSONText", "TestSupport", logging, coreMetrics, "Outgoing", "stonepot",
         "Voice",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
@@ -360,7 +387,8 @@ let package = Package(
     .executableTarget(
       name: "simulate",
       dependencies: [
-        "Gateway", "Link", "Rooms", "Wire", "Store", "Ordering", "Membership", "RoomCore", "TestSupport", logging,
+        "RestaurantAPI", "Orders", "Gateway", "Link", "Rooms", "Wire", "Store", "Ordering", "Membership", "RoomCore",
+        "TestSupport", logging,
         .product(name: "HeapModule", package: "swift-collections"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOWebSocket", package: "swift-nio"),

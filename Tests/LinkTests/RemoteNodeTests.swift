@@ -1,5 +1,4 @@
 import Membership
-import Ordering
 import RoomCore
 import Rooms
 import Synchronization
@@ -28,13 +27,13 @@ struct RemoteNodeTests {
     func cut(_ reason: PeerDisconnection) {}
 
     /// Requests with their operation numbers.
-    var sent: [(request: RoomRequest<OrderCommand>, ordinal: UInt64)] {
+    var sent: [(request: RoomRequest<AnyCommand>, ordinal: UInt64)] {
       frames.withLock { $0 }.compactMap { frame in
         if case .request(_, let request, let ordinal) = frame { (request, ordinal) } else { nil }
       }
     }
 
-    var requests: [RoomRequest<OrderCommand>] { sent.map(\.request) }
+    var requests: [RoomRequest<AnyCommand>] { sent.map(\.request) }
   }
 
   private final class Ear: RoomSubscriber {
@@ -53,7 +52,7 @@ struct RemoteNodeTests {
   private func operate(_ remote: RemoteNode, _ ear: Ear) -> Admission {
     let operation = Operation(
       id: OperationID(participant: ParticipantID("asha"), value: "o"), after: .zero,
-      command: OrderCommand.leave(removeItems: false))
+      command: AnyCommand.encoded([2, 0]))
     return remote.send(.operation(operation, session: session, opId: nil), to: room, from: ear)
   }
 

@@ -1,5 +1,5 @@
 import Foundation
-package import Link
+import Link
 import Logging
 package import Ordering
 package import Orders
@@ -50,7 +50,7 @@ package final class TestNode: Sendable {
       lanes: [lane], ownership: ownership, logger: logger,
       reported: { if projects { projector.reported($0, of: $1, isBeginning: $2) } },
       contexts: menuCache.contexts)
-    link = WatchedLink(LocalLink(to: registry))
+    link = WatchedLink(LocalLink(to: OrderRooms(registry)))
     orders = CollaborativeOrders(
       directory: directory, link: link, projector: projector, makeName: { UUID().uuidString })
     self.projector = projector

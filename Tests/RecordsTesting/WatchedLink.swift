@@ -1,5 +1,4 @@
 package import Link
-package import Ordering
 package import RoomCore
 package import Rooms
 import Synchronization
@@ -29,7 +28,7 @@ package final class WatchedLink: RoomLink {
     watch.withLock { $0.event = event }
   }
 
-  package func ask(_ question: RoomQuestion<OrderCommand>, of room: RoomID) async -> RoomReply<OrderRoom> {
+  package func ask(_ question: RoomQuestion<AnyCommand>, of room: RoomID) async -> RoomReply<AnyState> {
     let refusal = watch.withLock { $0.refusal }
     let event = question.operation == nil ? nil : watch.withLock { $0.takeEvent() }
     if let refusal { return .refused(refusal) }
@@ -48,7 +47,7 @@ package final class WatchedLink: RoomLink {
   }
 
   package func send(
-    _ request: RoomRequest<OrderCommand>, to room: RoomID, from subscriber: any RoomSubscriber
+    _ request: RoomRequest<AnyCommand>, to room: RoomID, from subscriber: any RoomSubscriber
   ) -> Admission {
     link.send(request, to: room, from: subscriber)
   }

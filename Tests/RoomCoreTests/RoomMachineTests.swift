@@ -142,10 +142,10 @@ import Testing
 
   @Test func refusalsHaveCodesAndSentences() {
     let refusals: [Refusal<Counter.Rejection>] = [
-      .operationConflict, .operationExpired, .identityMismatch, .logic(Counter.Rejection(code: "too_much")),
+      .operationConflict, .operationExpired, .logic(Counter.Rejection(code: "too_much")),
     ]
     #expect(
-      refusals.map(\.code) == ["operation_conflict", "operation_expired", "identity_mismatch", "too_much"])
+      refusals.map(\.code) == ["operation_conflict", "operation_expired", "too_much"])
     #expect(refusals.allSatisfy { !$0.message.isEmpty })
   }
 

@@ -1,5 +1,4 @@
 import Link
-import Ordering
 import RoomCore
 import Rooms
 
@@ -17,7 +16,7 @@ final class MutantLink: RoomLink, @unchecked Sendable {
   }
 
   var movesRooms: Bool { link.movesRooms }
-  func ask(_ question: RoomQuestion<OrderCommand>, of room: RoomID) async -> RoomReply<OrderRoom> {
+  func ask(_ question: RoomQuestion<AnyCommand>, of room: RoomID) async -> RoomReply<AnyState> {
     await link.ask(question, of: room)
   }
   func read(_ room: RoomID) async -> RoomReading { await link.read(room) }
@@ -30,7 +29,7 @@ final class MutantLink: RoomLink, @unchecked Sendable {
   }
 
   func send(
-    _ request: RoomRequest<OrderCommand>, to room: RoomID, from subscriber: any RoomSubscriber
+    _ request: RoomRequest<AnyCommand>, to room: RoomID, from subscriber: any RoomSubscriber
   ) -> Admission {
     guard case .operation(let operation, let session, let opId) = request else {
       return link.send(request, to: room, from: ear(of: subscriber))

@@ -2,6 +2,8 @@ import Logging
 import Membership
 import NIOCore
 import Ordering
+import Orders
+import RestaurantAPI
 import RoomCore
 import Rooms
 import Store
@@ -68,7 +70,7 @@ final class VirtualProcess: @unchecked Sendable {
         witness: cluster.mutant == .alwaysFresh ? SoleOwner() as any OwnershipWitness : storeWitness, logger: logger,
         contexts: TenantContexts { tenant })
       self.registry = registry
-      local = LocalNode(registry)
+      local = LocalNode(OrderRooms(registry))
       witness = storeWitness
     } else {
       registry = nil
@@ -76,7 +78,7 @@ final class VirtualProcess: @unchecked Sendable {
     let table = RoutingTable(me: node, local: local, clock: clock)
     let link = ClusterLink(routing: table, scheduler: lane)
     var serving: ClusterAgent.Rooms?
-    if let registry, let store {
+    if let registry = registry.map(OrderRooms.init), let store {
       serving = .init(
         registry: registry, store: store,
         server: RoomServer(registry: registry, numbers: numbers) { table.owner(of: $0) })
@@ -100,7 +102,8 @@ final class VirtualProcess: @unchecked Sendable {
       let way: any RoomLink = cluster.mutant.map { MutantLink(link, $0) } ?? link
       hub = SessionHub(
         loops: [LoopHandle(onLoop: loop, settings: settings)], link: way, settings: settings, time: time,
-        numbers: numbers, operationSeed: node.name, metrics: GatewayMetrics(), logger: logger)
+        numbers: numbers, operationSeed: node.name, metrics: GatewayMetrics(), logger: logger,
+        application: OrderGateway(settings: APISettings(), records: nil, time: time, logger: logger))
     } else {
       hub = nil
     }

@@ -1,6 +1,8 @@
 import Link
 import Ordering
 import RoomCore
+import Rooms
+import Wire
 
 /// Any bytes are frames or an error. The result is the same wherever the bytes are split. What was read can be written
 /// and read again without a difference.
@@ -38,6 +40,11 @@ private func check(_ frame: PeerFrame) {
   let written = must("writing what was read") { try frame.encoded() }
   let read = arrivals(in: [written[...]])
   promise(read.frames == [frame] && !read.isBroken, "a frame that was written is read as another")
+  if case .request(_, .operation(let operation, _, _), _) = frame,
+    let command = try? operation.command.decode(as: OrderCommand.self)
+  {
+    promise((try? OrderCommand(bytes: command.bytes[...])) == command, "a command that was written is read as another")
+  }
   if case .hello(let hello) = frame {
     promise(hello.body == Array(written.dropFirst(5)), "a hello is proved otherwise than it is sent")
   }

@@ -21,8 +21,8 @@ public func fuzz(_ start: UnsafePointer<UInt8>?, _ count: Int) -> CInt {
 }
 
 private func checkRoute(_ path: Substring) {
-  let plain = RoomRoute(path: path, servesEcho: false)
-  let withEcho = RoomRoute(path: path, servesEcho: true)
+  let plain = RoomRoute(path: path, party: "collaborative_order", servesEcho: false)
+  let withEcho = RoomRoute(path: path, party: "collaborative_order", servesEcho: true)
   promise(plain == withEcho || (plain == nil && withEcho == .echo), "\(path) leads elsewhere where there is an echo")
   // By bytes, because a combining mark makes one character with the slash before it.
   let hasPrefix = ["/party/", "/parties/"].contains { path.utf8.starts(with: $0.utf8) }
@@ -32,7 +32,9 @@ private func checkRoute(_ path: Substring) {
   promise(RoomID(named.name) == named, "\(named) is not a room's name")
   let paths = ["/party/\(named)", "/party/main/\(named)", "/parties/main/\(named)/more"]
   for path in paths {
-    promise(RoomRoute(path: Substring(path), servesEcho: true) == plain, "\(path) is another room than \(named)")
+    promise(
+      RoomRoute(path: Substring(path), party: "collaborative_order", servesEcho: true) == plain,
+      "\(path) is another room than \(named)")
   }
 }
 

@@ -18,6 +18,7 @@ import Testing
 @testable import Gateway
 @testable import Orders
 @testable import RecordCore
+@testable import RestaurantAPI
 @testable import Tenants
 
 @Suite("Permissions", .timeLimit(.minutes(10)))
@@ -555,11 +556,11 @@ struct AuthorityTests {
     try await withScene { scene async throws in
       let store = CountingStore(scene.server.directory.store)
       let directory = Directory(store: store, now: { TimeOfDay().now() }, makeID: { UUID().uuidString })
-      var settings = GatewaySettings()
-      settings.tokens = try await RoomTokens(secret: Self.secret)
+      var settings = APISettings()
+      settings.gateway.tokens = try await RoomTokens(secret: Self.secret)
       settings.requestsPerSecond = 50
       let authority = Authority(
-        directory: directory, settings: settings, time: TimeOfDay(), metrics: GatewayMetrics())
+        directory: directory, settings: settings, time: TimeOfDay(), metrics: AuthorityMetrics())
       func admit(_ key: String, from address: String) async -> Int {
         let head = HTTPRequest(
           method: .get, scheme: nil, authority: nil, path: "/", headerFields: [.authorization: "Bearer \(key)"])
@@ -610,7 +611,7 @@ struct AuthorityTests {
   @Test("each key has its own rate limit; responses say what is left and when to retry")
   func rates() async throws {
     try await withScene {
-      $0.gateway.requestsPerSecond = 5
+      $0.api.requestsPerSecond = 5
     } _: { scene async throws in
       let connection = try await RawConnection.open(scene.server.port)
       func ask(_ headers: [String], _ tenant: String = "a") async throws -> UpgradeResponse {
@@ -648,7 +649,7 @@ struct AuthorityTests {
   @Test("in open mode each address has a rate limit")
   func openRates() async throws {
     try await withServer {
-      $0.gateway.requestsPerSecond = 2
+      $0.api.requestsPerSecond = 2
     } _: { server async throws in
       let connection = try await RawConnection.open(server.port)
       var answers: [Int] = []

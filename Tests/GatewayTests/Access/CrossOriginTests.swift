@@ -1,5 +1,6 @@
 import Gateway
 import Load
+import RestaurantAPI
 import Testing
 
 /// The CORS protocol of the Fetch standard.
@@ -58,7 +59,7 @@ struct CrossOriginTests {
   @Test("without --origins any page may send requests and read response headers, also those of errors")
   func open() async throws {
     try await withServer {
-      $0.gateway.requestsPerSecond = 100
+      $0.api.requestsPerSecond = 100
     } _: { server async throws in
       let connection = try await RawConnection.open(server.port)
       #expect(

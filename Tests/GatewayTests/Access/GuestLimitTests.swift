@@ -1,5 +1,6 @@
 import Gateway
 import Load
+import RestaurantAPI
 import Testing
 
 @Suite("Limits for guests and customers over HTTP", .timeLimit(.minutes(10)))
@@ -14,7 +15,7 @@ struct GuestLimitTests {
     try await withServer {
       $0.gateway.tokens = tokens
       $0.gateway.adminToken = operators
-      $0.gateway.ordersPerAddress = 2
+      $0.api.ordersPerAddress = 2
     } _: { server async throws in
       let call = Caller(connection: try await RawConnection.open(server.port))
       _ = try await call.bearing(secret)("PUT /v1/tenants/test", #"{"name":"Test","guests":"anybody"}"#, status: 201)
@@ -29,7 +30,7 @@ struct GuestLimitTests {
   @Test("a table's code starts few orders")
   func tables() async throws {
     try await withServer {
-      $0.gateway.ordersPerTable = 1
+      $0.api.ordersPerTable = 1
     } _: { server async throws in
       let call = Caller(connection: try await RawConnection.open(server.port))
       let url = try await call("PUT /v1/tenants/test/tables/12", status: 201)["url"].string

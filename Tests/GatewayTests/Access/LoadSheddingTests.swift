@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import Gateway
+@testable import RestaurantAPI
 
 @Suite("Load shedding", .timeLimit(.minutes(10)))
 struct LoadSheddingTests {
@@ -27,7 +28,7 @@ struct LoadSheddingTests {
   func refusals() async throws {
     // Any latency is too high.
     try await withServer {
-      $0.gateway.shedLatency = .microseconds(1)
+      $0.api.shedLatency = .microseconds(1)
     } _: { server async throws in
       let connection = try await RawConnection.open(server.port)
       let call = Caller(connection: connection)
@@ -66,9 +67,9 @@ struct LoadSheddingTests {
   @Test("the driver counts refused parties, also in merged reports, and the others finish")
   func driver() async throws {
     try await withServer {
-      $0.gateway.shedLatency = .microseconds(1)
-      $0.gateway.requestsPerSecond = nil
-      $0.gateway.ordersPerAddress = nil
+      $0.api.shedLatency = .microseconds(1)
+      $0.api.requestsPerSecond = nil
+      $0.api.ordersPerAddress = nil
     } _: { server async throws in
       var scenario = OrderScenario(roomPrefix: "shed")
       (scenario.ordersPerSecond, scenario.measuredSeconds, scenario.tableShare, scenario.patienceSeconds) = (

@@ -9,6 +9,7 @@ import TestSupport
 import Testing
 
 @testable import Gateway
+@testable import RestaurantAPI
 
 @Suite("Clients behind proxies, and the rates of guests", .timeLimit(.minutes(10)))
 struct ProxyTests {
@@ -67,7 +68,7 @@ struct ProxyTests {
     let proxies = try Self.proxies(isTrusted ? "127.0.0.1" : "10.0.0.0/8")
     try await withServer {
       $0.gateway.trustedProxies = proxies
-      ($0.gateway.ordersPerAddress, $0.rooms.addressRoomsPerHour) = (1, 1)
+      ($0.api.ordersPerAddress, $0.rooms.addressRoomsPerHour) = (1, 1)
     } _: { server async throws in
       let connection = try await RawConnection.open(server.port)
       _ = try await Caller(connection: connection)("PUT /v1/tenants/test", #"{"name":"Test"}"#, status: 201)
@@ -140,7 +141,7 @@ struct ProxyTests {
     try await withServer {
       $0.gateway.tokens = tokens
       $0.gateway.trustedProxies = proxies
-      $0.gateway.requestsPerSecond = 1
+      $0.api.requestsPerSecond = 1
     } _: { server async throws in
       let connection = try await RawConnection.open(server.port)
       var count = 0
@@ -153,12 +154,12 @@ struct ProxyTests {
         return try await connection.get("/v1/rooms/room/invitations", headers: headers).status
       }
       while try await ask(as: "invented \(count)", from: "192.0.2.1", secret: "another") != 429 {}
-      #expect(server.gateway.routes.records?.authority.rates?.callerCount == 1)
+      #expect(server.application.api?.authority.rates?.callerCount == 1)
       #expect(try await ask(as: "asha", from: "192.0.2.1") == 404)
       while try await ask(as: "asha", from: "2001:db8:\(count % 9999)::1") != 429 {}
       #expect(try await ask(as: "ravi", from: "192.0.2.1") == 404)
       // Without HTTP, because a busy machine may answer more slowly than an address's rate refills.
-      let authority = try #require(server.gateway.routes.records?.authority)
+      let authority = try #require(server.application.api?.authority)
       var context = GatewayContext(source: .init(channel: NIOAsyncTestingChannel(), logger: Logger(label: "test")))
       context.proxiedClient = ClientAddress("192.0.2.1".utf8)
       await #expect(throws: Problem.self) {

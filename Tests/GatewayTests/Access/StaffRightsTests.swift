@@ -11,6 +11,7 @@ import TestSupport
 import Testing
 
 @testable import Gateway
+@testable import RestaurantAPI
 
 /// What `RouteTableTests` cannot show: rights that depend on the request's body, on the order, or on time.
 @Suite("What staff may do on the routes that they may use", .timeLimit(.minutes(10)))

@@ -5,6 +5,7 @@ import Load
 import NIOCore
 import NIOPosix
 import Outgoing
+import RestaurantAPI
 import RoomCore
 import TestSupport
 import Testing
@@ -184,7 +185,7 @@ struct ConversationTests {
   @Test("a key is tried and never shown, and the tenant's switch and limits hold")
   func limits() async throws {
     try await withProvider {
-      $0.gateway.knowsAddresses = true
+      $0.api.knowsAddresses = true
     } _: { scene in
       let (call, patch) = (scene.call, "PATCH \(Self.settings)")
       #expect(try await call(patch, #"{"key":"another-key"}"#, status: 409)["code"] == "provider_refused")
@@ -233,7 +234,7 @@ struct ConversationTests {
   @Test("a conversation ends if nothing is said")
   func silence() async throws {
     try await withProvider {
-      $0.gateway.conversationSilence = .zero
+      $0.api.conversationSilence = .zero
     } _: { scene in
       let (client, _) = try await scene.open(Self.path(of: "asha"))
       #expect(try await client.next("ended")["reason"] == "silence")

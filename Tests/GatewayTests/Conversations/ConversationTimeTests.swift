@@ -2,6 +2,7 @@ import NIOCore
 import Testing
 
 @testable import Gateway
+@testable import RestaurantAPI
 
 @Suite("The time of a conversation")
 struct ConversationTimeTests {

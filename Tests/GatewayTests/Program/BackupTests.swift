@@ -3,6 +3,7 @@ import Load
 import Logging
 import RoomCore
 import Rooms
+import Server
 import Store
 import StoreTesting
 import Synchronization

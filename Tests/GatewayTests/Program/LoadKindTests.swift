@@ -6,6 +6,7 @@ import Ordering
 import Orders
 import RecordCore
 import RecordTypes
+import RestaurantAPI
 import RoomCore
 import StoreTesting
 import Tenants
@@ -154,7 +155,7 @@ struct LoadKindTests {
   @Test("requests that the server refuses because of a rate limit are errors of the run")
   func refusedRecords() async throws {
     try await withRecordServer {
-      $0.gateway.requestsPerSecond = 10
+      $0.api.requestsPerSecond = 10
     } _: { server, target async throws in
       // Twenty requests at once are enough for the setup.
       var scenario = directory(400)

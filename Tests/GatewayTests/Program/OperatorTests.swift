@@ -7,6 +7,7 @@ import TestSupport
 import Testing
 
 @testable import Gateway
+@testable import Server
 @testable import stonepot
 
 @Suite("What operators see", .timeLimit(.minutes(10)))

@@ -2,6 +2,7 @@ import Logging
 import Synchronization
 import Testing
 
+@testable import Server
 @testable import stonepot
 
 struct RepeatedLogTests {

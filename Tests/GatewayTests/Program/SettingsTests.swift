@@ -10,6 +10,7 @@ import RoomCore
 import StoreTesting
 import Testing
 
+@testable import Server
 @testable import stonepot
 
 /// Values that people write into settings.
@@ -18,10 +19,9 @@ struct SettingsTests {
   private static let secret = "0123456789abcdef0123456789abcdef"
 
   private static func settings(_ arguments: [String] = [], _ environment: [String: String] = [:]) async throws
-    -> ServeSettings
+    -> OrderServer
   {
-    try await ServeSettings(
-      options: try ServeCommand.parse(arguments), takesClients: true, environment: environment)
+    try await OrderServer(ServeCommand.parse(arguments), environment: environment)
   }
 
   /// - Returns: the reason why the settings are refused.
@@ -37,7 +37,7 @@ struct SettingsTests {
   @Test("the summary knows which settings are set, also to their default")
   func summary() async throws {
     let settings = try await Self.settings(["--host-away", "120"], ["STONEPOT_ORIGINS": "https://a.example"])
-    #expect(settings.summary.filter(\.isSet).map(\.name).sorted() == ["host-away", "origins"])
+    #expect(settings.server.summary.filter(\.isSet).map(\.name).sorted() == ["host-away", "origins"])
   }
 
   @Test("backups are off unless a folder is given, and need SQLite")
@@ -64,8 +64,8 @@ struct SettingsTests {
     ])
   func origins(text: String, origins: [String]) async throws {
     let origins = Set(origins)
-    #expect(try await Self.settings(["--origins", text]).gateway.allowedOrigins == origins)
-    #expect(try await Self.settings([], ["STONEPOT_ORIGINS": text + "\n"]).gateway.allowedOrigins == origins)
+    #expect(try await Self.settings(["--origins", text]).server.gateway.allowedOrigins == origins)
+    #expect(try await Self.settings([], ["STONEPOT_ORIGINS": text + "\n"]).server.gateway.allowedOrigins == origins)
   }
 
   @Test(
@@ -78,10 +78,10 @@ struct SettingsTests {
 
   @Test("traces are off without a collector, whose URL and headers stay out of the log and of messages")
   func traces() async throws {
-    #expect(try await Self.settings([], ["STONEPOT_TRACE_ENDPOINT": ""]).traces == nil)
+    #expect(try await Self.settings([], ["STONEPOT_TRACE_ENDPOINT": ""]).server.traces == nil)
     let settings = try await Self.settings(["--trace-endpoint", "https://a.example/key", "--trace-headers", "A=key"])
-    #expect(settings.traces?.endpoint.text == "https://a.example/key")
-    #expect(!settings.summary.contains { $0.name.hasPrefix("trace") && $0.value.contains("key") })
+    #expect(settings.server.traces?.endpoint.text == "https://a.example/key")
+    #expect(!settings.server.summary.contains { $0.name.hasPrefix("trace") && $0.value.contains("key") })
     for (name, value) in [
       ("endpoint", "hidden:4318"), ("headers", "hidden"), ("headers", "A=hidden%0D%0A"), ("ratio", "nan"),
       ("ratio", "2"), ("rate", "0"),
@@ -102,7 +102,7 @@ struct SettingsTests {
       ("https://orders.example.com:80", "wss://orders.example.com:80"),
     ])
   func publicURL(text: String, url: String) async throws {
-    #expect(try await Self.settings(["--public-url", text]).gateway.publicURL == url)
+    #expect(try await Self.settings(["--public-url", text]).server.gateway.publicURL == url)
   }
 
   @Test(
@@ -113,8 +113,8 @@ struct SettingsTests {
     ])
   func listen(text: String, host: String) async throws {
     let settings = try await Self.settings(["--listen", text])
-    #expect(settings.gateway.host == host)
-    #expect(settings.gateway.port == 1999)
+    #expect(settings.server.gateway.host == host)
+    #expect(settings.server.gateway.port == 1999)
   }
 
   @Test(
@@ -138,11 +138,11 @@ struct SettingsTests {
         "STONEPOT_MAX_CONNECTIONS": "100\n", "STONEPOT_ADDRESS_LIMITS": " off\r\n", "STONEPOT_DEV_ROOMS": "\"true\"",
         "STONEPOT_STORE": "'sqlite:rooms.sqlite'", "STONEPOT_LOG_LEVEL": "Debug ",
       ])
-    #expect(settings.gateway.maxConnections == 100)
-    #expect(settings.gateway.connectionsPerAddress == nil)
-    #expect(settings.gateway.servesEcho)
-    #expect("\(settings.store)" == "rooms.sqlite")
-    #expect(settings.logLevel == .debug)
+    #expect(settings.server.gateway.maxConnections == 100)
+    #expect(settings.server.gateway.connectionsPerAddress == nil)
+    #expect(settings.server.gateway.servesEcho)
+    #expect("\(settings.server.store)" == "rooms.sqlite")
+    #expect(settings.server.logLevel == .debug)
   }
 
   // MARK: Names
@@ -161,8 +161,8 @@ struct SettingsTests {
   @Test("an unknown STONEPOT_ variable causes a warning and no error")
   func strangers() async throws {
     let settings = try await Self.settings([], ["STONEPOT_VERSION": "7", "STONEPOT_PORT": "8080", "HOME": "/"])
-    #expect(settings.warnings.count == 2)
-    #expect(settings.warnings.contains { $0.contains("STONEPOT_PORT ") }, "\(settings.warnings)")
+    #expect(settings.server.warnings.count == 2)
+    #expect(settings.server.warnings.contains { $0.contains("STONEPOT_PORT ") }, "\(settings.server.warnings)")
   }
 
   /// Source: https://kubernetes.io/docs/concepts/services-networking/service/#environment-variables
@@ -179,7 +179,7 @@ struct SettingsTests {
       environment[service + "_PORT_80_TCP_PORT"] = "80"
       environment[service + "_PORT_80_TCP_ADDR"] = "10.0.0.11"
     }
-    #expect(try await Self.settings([], environment).warnings.isEmpty)
+    #expect(try await Self.settings([], environment).server.warnings.isEmpty)
   }
 
   @Test(
@@ -192,7 +192,7 @@ struct SettingsTests {
   func transcription(given: String, whole: String) async throws {
     let settings = try await Self.settings(["--transcription-url", given], ["STONEPOT_TRANSCRIPTION_KEY": "sk-1\n"])
     #expect(settings.transcription?.url.text == whole)
-    #expect(!settings.summary.contains { $0.value.contains("a.example") || $0.value.contains("sk-1") })
+    #expect(!settings.server.summary.contains { $0.value.contains("a.example") || $0.value.contains("sk-1") })
     let both = ["--transcription-url", given, "--transcription-key", "a", "--transcription-key-file", "b"]
     #expect(await Self.refusal(both).contains("either"))
   }
@@ -204,7 +204,7 @@ struct SettingsTests {
     #expect(usual.voice?.offer.host == "api.openai.com" && usual.voice?.offer.needsKey == true)
     let own = try await Self.settings(["--voice-provider", "openai", "--voice-url", "ws://a.example/v1?key=sk-1"])
     #expect(own.voice?.offer.host == "a.example" && own.voice?.offer.needsKey == false)
-    #expect(!own.summary.contains { $0.value.contains("sk-1") })
+    #expect(!own.server.summary.contains { $0.value.contains("sk-1") })
     #expect(await Self.refusal(["--voice-provider", "other"]).contains("gemini, vertex or openai"))
     #expect(await Self.refusal(["--voice-model", "m"]).contains("need --voice-provider"))
   }
@@ -221,7 +221,7 @@ struct SettingsTests {
       try await Self.settings(["--config", file]), try await Self.settings([], ["STONEPOT_CONFIG": file]),
     ] {
       #expect(settings.tenant.idleLimit == .seconds(7))
-      #expect(settings.gateway.allowedOrigins == ["https://a.example"])
+      #expect(settings.server.gateway.allowedOrigins == ["https://a.example"])
     }
   }
 
@@ -244,7 +244,7 @@ struct SettingsTests {
     }
     for (name, found) in [("old.sqlite\n", "old.sqlite\n"), ("both.sqlite\n", "both.sqlite"), ("new\n", "new")] {
       let settings = try await Self.settings([], ["STONEPOT_STORE": "sqlite:" + directory.file(name)])
-      #expect(settings.store.description == directory.file(found))
+      #expect(settings.server.store.description == directory.file(found))
     }
   }
 
@@ -255,7 +255,7 @@ struct SettingsTests {
       "PEER_AUTHORITY",
     ]
     let settings = try await Self.settings([], Dictionary(uniqueKeysWithValues: unused.map { ("STONEPOT_" + $0, "") }))
-    #expect(settings.peers == nil && settings.tls == nil)
+    #expect(settings.server.peers == nil && settings.server.tls == nil)
     for name in ["PEER_CERTIFICATE", "TLS_CERTIFICATE"] {
       await #expect(throws: ValidationError.self, "\(name)") {
         try await Self.settings(["--peer-listen", "127.0.0.1:0"], ["STONEPOT_" + name: ""])
@@ -268,7 +268,7 @@ struct SettingsTests {
     arguments: ["\n", "\r\n", " ", ""])
   func secrets(end: String) async throws {
     let settings = try await Self.settings(["--auth", "token"], ["STONEPOT_TOKEN_SECRET": Self.secret + end])
-    let tokens = try #require(settings.gateway.tokens)
+    let tokens = try #require(settings.server.gateway.tokens)
     let room = try #require(RoomID("room"))
     for secret in [Self.secret, Self.secret + end] {
       let token = try await RoomTokens(secret: secret).sign(

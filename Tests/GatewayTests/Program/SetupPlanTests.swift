@@ -1,5 +1,7 @@
 import Foundation
 import Gateway
+import RestaurantAPI
+import Server
 import Testing
 
 @testable import stonepot

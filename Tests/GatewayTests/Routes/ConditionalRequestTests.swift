@@ -3,6 +3,7 @@ import Ordering
 import Testing
 
 @testable import Gateway
+@testable import RestaurantAPI
 
 /// RFC 9110 section 13: preconditions are checked before anything is changed.
 @Suite("Conditional requests", .timeLimit(.minutes(10)))

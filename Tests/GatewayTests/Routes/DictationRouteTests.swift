@@ -5,6 +5,7 @@ import Load
 import NIOPosix
 import Outgoing
 import RecordsTesting
+import RestaurantAPI
 import RoomCore
 import Synchronization
 import TestSupport
@@ -81,7 +82,7 @@ struct DictationRouteTests {
     let named = TranscriptionServer(url: url, model: "small", key: "sk-1", recordingsPerDay: 12)
     try await withServer {
       $0.transcription = (named, { await client.send($0, isTrusted: true) })
-      $0.gateway.knowsAddresses = true
+      $0.api.knowsAddresses = true
     } _: { server async throws in
       let call = Caller(connection: try await RawConnection.open(server.port))
       _ = try await call("PUT \(Self.base)/menu", Self.menu, status: 201)
@@ -138,7 +139,7 @@ struct DictationRouteTests {
       return .failure(.timedOut)
     }
     try await withServer {
-      ($0.transcription, $0.gateway.knowsAddresses) = ((named, send), knowsAddresses)
+      ($0.transcription, $0.api.knowsAddresses) = ((named, send), knowsAddresses)
     } _: { server async throws in
       let call = Caller(connection: try await RawConnection.open(server.port))
       _ = try await call("PUT \(Self.base)/menu", Self.menu, status: 201)

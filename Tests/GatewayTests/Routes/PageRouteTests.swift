@@ -7,6 +7,7 @@ import StoreTesting
 import Testing
 
 @testable import Gateway
+@testable import RestaurantAPI
 
 @Suite("The order page over HTTP", .timeLimit(.minutes(10)))
 struct PageRouteTests {
@@ -94,7 +95,7 @@ struct PageRouteTests {
         ("/index.php", "no page at"), ("/?lang=hi", "कई रेस्टोरेंट"),
       ] {
         let page = try await connection.get(path, headers: Self.browser)
-        #expect(page.status == 404 && page.header("content-type") == ProblemPage.type, "\(path)")
+        #expect(page.status == 404 && page.header("content-type") == ErrorPage.type, "\(path)")
         #expect(page.body.contains(text) && !page.body.contains("%22"), "\(path): \(page.body)")
         let json = try await connection.get(path, headers: ["Accept: */*"])
         #expect(try JSON(parsing: json.body)["code"] == "not_found", "\(path)")
@@ -121,7 +122,7 @@ struct PageRouteTests {
       let first = try await RawConnection.open(server.port)
       #expect(try await first.get("/").status == 200)
       let page = try await RawConnection.open(server.port).get("/", headers: Self.browser)
-      #expect(page.status == 429 && page.header("content-type") == ProblemPage.type && page.body.contains("busy"))
+      #expect(page.status == 429 && page.header("content-type") == ErrorPage.type && page.body.contains("busy"))
       await first.close()
     }
   }

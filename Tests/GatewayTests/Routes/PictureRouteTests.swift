@@ -8,6 +8,7 @@ import TestSupport
 import Testing
 
 @testable import Gateway
+@testable import RestaurantAPI
 
 @Suite("Pictures over HTTP", .timeLimit(.minutes(10)))
 struct PictureRouteTests {
@@ -16,7 +17,7 @@ struct PictureRouteTests {
     let proxies = TrustedProxies([try #require(TrustedProxies.Network("127.0.0.1"))])
     try await withServer {
       $0.gateway.trustedProxies = proxies
-      ($0.gateway.requestsPerSecond, $0.gateway.connectionsPerAddress) = (1, 1)
+      ($0.api.requestsPerSecond, $0.gateway.connectionsPerAddress) = (1, 1)
     } _: { server async throws in
       let (connection, file) = (try await RawConnection.open(server.port), SamplePictures.bytes(SamplePictures.png))
       let headers = ["Content-Type: text/html", "Content-Length: \(file.count)"]

@@ -2,6 +2,7 @@ import Foundation
 import Testing
 
 @testable import Gateway
+@testable import RestaurantAPI
 
 @Suite("Scripts in a folder for --page")
 struct ReplacementTests {

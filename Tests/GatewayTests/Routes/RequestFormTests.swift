@@ -7,6 +7,7 @@ import Ordering
 import Testing
 
 @testable import Gateway
+@testable import RestaurantAPI
 
 /// Requests as various clients, generated clients and proxies write them.
 @Suite("Variants of requests", .timeLimit(.minutes(10)))

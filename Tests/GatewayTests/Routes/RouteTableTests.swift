@@ -3,6 +3,7 @@ import Hummingbird
 import Link
 import Load
 import RecordCore
+import RestaurantAPI
 import RoomCore
 import Tenants
 import TestSupport
@@ -35,7 +36,7 @@ struct RouteTableTests {
     try await withServer {
       $0.gateway.tokens = tokens
       $0.gateway.adminToken = adminToken
-      $0.gateway.requestsPerSecond = nil
+      $0.api.requestsPerSecond = nil
     } _: { server async throws in
       _ = try await RawConnection.open(server.port)
         .call("PUT /v1/tenants/t", #"{"name":"T"}"#, headers: ["Authorization: Bearer \(secret)"])
@@ -53,8 +54,7 @@ struct RouteTableTests {
   private func routes(of server: TestServer) -> [String] {
     let own = server.gateway.routes
     let whole = Routes(
-      hub: own.hub, metrics: own.metrics, hindrance: own.hindrance, cluster: SilentDesk(), store: nil,
-      records: own.records)
+      hub: own.hub, metrics: own.metrics, hindrance: own.hindrance, cluster: SilentDesk(), store: nil)
     let served = whole.router().routes.filter { $0.method != .head && !isPage($0.path.description) }
     return Set(served.map { "\($0.method.rawValue) \($0.path.description)" }).sorted()
   }

@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import Gateway
+@testable import RestaurantAPI
 
 @Suite("Setting a restaurant up over HTTP", .timeLimit(.minutes(10)))
 struct SetupRouteTests {

@@ -4,6 +4,7 @@ import Synchronization
 import Testing
 
 @testable import Gateway
+@testable import RestaurantAPI
 
 @Suite("The queue of costly work", .timeLimit(.minutes(10)))
 struct WorkQueueTests {

@@ -1,5 +1,6 @@
 import Link
 import Ordering
+import Orders
 import RoomCore
 import Rooms
 import Store
@@ -24,7 +25,7 @@ final class TestOwners: RoomRouting {
   init(_ registries: [OrderRegistry], in store: any RoomStore) {
     self.registries = registries
     self.store = store
-    nodes = registries.map { LocalNode($0) }
+    nodes = registries.map { LocalNode(OrderRooms($0)) }
   }
 
   // MARK: What the gateway knows

@@ -13,6 +13,7 @@ import Ordering
 import Orders
 import Outgoing
 import RecordCore
+import RestaurantAPI
 import RoomCore
 import Rooms
 import Store
@@ -25,7 +26,11 @@ import Wire
 
 /// The settings of a server under test.
 struct TestSettings {
-  var gateway = GatewaySettings()
+  var api = APISettings()
+  var gateway: GatewaySettings {
+    get { api.gateway }
+    set { api.gateway = newValue }
+  }
   var rooms = RoomSettings()
   var tenant = TenantContext()
   var link = LinkSettings()
@@ -41,9 +46,9 @@ struct TestSettings {
     gateway.firstRequestWithin = patience
     // All clients of the tests have the same address.
     gateway.connectionsPerAddress = nil
-    gateway.requestsPerSecond = nil
-    gateway.ordersPerAddress = nil
-    gateway.knowsAddresses = false
+    api.requestsPerSecond = nil
+    api.ordersPerAddress = nil
+    api.knowsAddresses = false
     rooms.addressRoomsPerHour = nil
   }
 }
@@ -54,6 +59,7 @@ final class TestServer: Sendable {
 
   let port: Int
   let gateway: Gateway
+  let application: OrderGateway
   let registry: OrderRegistry
   /// The rooms of each node. The first element is `registry`.
   let registries: [OrderRegistry]
@@ -102,7 +108,7 @@ final class TestServer: Sendable {
     owners.onNews { moving.ownersChanged() }
     let link: any RoomLink =
       settings.nodes == 1
-      ? LocalLink(to: registry)
+      ? LocalLink(to: OrderRooms(registry))
       : moving
     let orders = CollaborativeOrders(
       directory: directory, link: link, projector: projector, makeName: { UUID().uuidString })
@@ -119,8 +125,21 @@ final class TestServer: Sendable {
     let offer = settings.voice.map { client in
       VoiceOffer(provider: client.endpoint.provider.rawValue, host: client.endpoint.host, needsKey: true)
     }
+    let services = RecordServices(
+      directory: directory, feed: feed, menuCache: menuCache, menuSearch: menuSearch,
+      transcriber: settings.transcription.map {
+        Transcriber(menuSearch, server: $0.server, logger: logger, send: $0.send)
+      }, orders: orders, webhooks: webhooks,
+      // Tests with providers start the program.
+      payments: Payments(directory, box: { nil }, send: { _ in .failure(.cancelled) }), notices: notices,
+      assistant: assistant,
+      tenant: tenant,
+      voice: VoiceAccounts(directory, offer: offer) { KeyBox(secrets: [String(repeating: "s", count: 32)]) },
+      voiceClient: settings.voice,
+      makeName: { UUID().uuidString })
+    application = OrderGateway(settings: settings.api, records: services, time: time, logger: logger)
     let gateway = try await Gateway(
-      settings: settings.gateway, link: link, group: Self.loops, numbers: numbers,
+      settings: settings.gateway, application: application, link: link, group: Self.loops, numbers: numbers,
       operationSeed: "\(UInt64.random(in: .min ... .max))", time: settings.time, metrics: metrics, logger: logger,
       hindrance: {
         do throws(StoreError) {
@@ -129,19 +148,7 @@ final class TestServer: Sendable {
         } catch {
           return error.message
         }
-      },
-      records: RecordServices(
-        directory: directory, feed: feed, menuCache: menuCache, menuSearch: menuSearch,
-        transcriber: settings.transcription.map {
-          Transcriber(menuSearch, server: $0.server, logger: logger, send: $0.send)
-        }, orders: orders, webhooks: webhooks,
-        // Tests with providers start the program.
-        payments: Payments(directory, box: { nil }, send: { _ in .failure(.cancelled) }), notices: notices,
-        assistant: assistant,
-        tenant: tenant,
-        voice: VoiceAccounts(directory, offer: offer) { KeyBox(secrets: [String(repeating: "s", count: 32)]) },
-        voiceClient: settings.voice,
-        makeName: { UUID().uuidString }))
+      })
     records = Task { await projector.run(clock: ContinuousClock()) }
     let listening = Promised<Int>()
     serving = Task { try await gateway.run { listening.fulfil($0) } }

@@ -2,6 +2,7 @@ import Link
 import Logging
 import NIOCore
 import NIOEmbedded
+import RestaurantAPI
 import Rooms
 import Testing
 
@@ -29,7 +30,9 @@ struct FirstRequestTests {
     let metrics = GatewayMetrics()
     let hub = SessionHub(
       loops: [LoopHandle(onLoop: loop, settings: settings)], link: NoRooms(), settings: settings, time: TimeOfDay(),
-      numbers: SessionNumbers(), operationSeed: "test", metrics: metrics, logger: Logger(label: "test"))
+      numbers: SessionNumbers(), operationSeed: "test", metrics: metrics, logger: Logger(label: "test"),
+      application: OrderGateway(
+        settings: APISettings(), records: nil, time: TimeOfDay(), logger: Logger(label: "test")))
     weak var gone: FirstRequest?
     do {
       let first = FirstRequest(hub: hub, deadline: .now() + .seconds(10), loopContext: hub.loops[0].onLoop) {

@@ -4,6 +4,7 @@ import Ordering
 import RoomCore
 import Rooms
 import Testing
+import Wire
 
 @testable import Gateway
 
@@ -118,8 +119,9 @@ struct ClientFeedTests {
 
 @Suite("Operations without an answer")
 struct UnsettledOperationTests {
-  private func operation(_ name: String) -> Operation<OrderCommand> {
-    Operation(id: OperationID(participant: ParticipantID("p"), value: name), after: nil, command: .undo)
+  private func operation(_ name: String) -> Operation<AnyCommand> {
+    Operation(
+      id: OperationID(participant: ParticipantID("p"), value: name), after: nil, command: .value(OrderCommand.undo))
   }
 
   @Test("they are kept in order until they are settled, and counted again at another owner")

@@ -1,4 +1,5 @@
 import Membership
+import Orders
 import RoomCore
 import Rooms
 import Synchronization
@@ -15,6 +16,7 @@ struct FanOutTests {
     let peer: PeerHello
     let direction = PeerConnection.Direction.incoming
     let isOverloaded = false
+    let isCut = Mutex(false)
     private let frames = Mutex<[PeerFrame]>([])
 
     init(_ name: String) {
@@ -26,7 +28,7 @@ struct FanOutTests {
       return .queued
     }
 
-    func cut(_ reason: PeerDisconnection) {}
+    func cut(_ reason: PeerDisconnection) { isCut.withLock { $0 = true } }
 
     private var items: [RoomOutput.Item] {
       frames.withLock { $0 }.flatMap { frame -> [RoomOutput.Item] in
@@ -46,11 +48,30 @@ struct FanOutTests {
     }
   }
 
+  @Test("a command that the node cannot decode ends its gateway's connection and sessions")
+  func undecodable() async throws {
+    try await withServer { server async throws in
+      let rooms = RoomServer(registry: OrderRooms(server.registry), numbers: server.numbers) { _ in
+        PeerOwner(epoch: nil, node: nil)
+      }
+      let (line, session, room) = (GatewayLine("later"), SessionNumber(1), try #require(RoomID("room")))
+      rooms.connected(line)
+      rooms.received(
+        .open(SessionOpening(session: session, participant: nil, dialect: .delta, since: nil)), ordinal: 0, for: room,
+        on: line)
+      let id = OperationID(participant: ParticipantID("a"), value: "1")
+      let operation = Operation(id: id, after: nil, command: AnyCommand.encoded([255]))
+      rooms.received(.operation(operation, session: session, opId: nil), ordinal: 1, for: room, on: line)
+      #expect(line.isCut.withLock { $0 })
+      #expect(rooms.sessionCount == 0)
+    }
+  }
+
   @Test("each gateway gets a change once, with one text for each dialect that its clients use")
   func once() async throws {
     try await withServer { server async throws in
       let asha = try await RoomClient.joined(server.port, as: "asha")
-      let rooms = RoomServer(registry: server.registry, numbers: server.numbers) { _ in
+      let rooms = RoomServer(registry: OrderRooms(server.registry), numbers: server.numbers) { _ in
         PeerOwner(epoch: nil, node: nil)
       }
       let (both, delta) = (GatewayLine("both"), GatewayLine("delta"))

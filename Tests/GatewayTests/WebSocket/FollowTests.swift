@@ -6,6 +6,7 @@ import Testing
 
 @testable import Gateway
 @testable import Orders
+@testable import RestaurantAPI
 
 @Suite("Guests hear of their order over their WebSocket", .timeLimit(.minutes(10)))
 struct FollowTests {

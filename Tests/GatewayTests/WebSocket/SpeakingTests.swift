@@ -1,5 +1,6 @@
 import Gateway
 import Load
+import RestaurantAPI
 import Testing
 
 @Suite("Who is speaking", .timeLimit(.minutes(10)))
@@ -31,7 +32,7 @@ struct SpeakingTests {
   func connection(nodes: Int) async throws {
     try await withPair {
       $0.nodes = nodes
-      $0.gateway.speakingLasts = .seconds(3600)
+      $0.api.speakingLasts = .seconds(3600)
     } _: { server, asha, ravi async throws in
       speak(true, asha)
       #expect(try await hear(ravi) == true)
@@ -44,7 +45,7 @@ struct SpeakingTests {
   @Test("a marker that is not repeated ends by itself")
   func expiry() async throws {
     try await withPair {
-      $0.gateway.speakingLasts = .zero
+      $0.api.speakingLasts = .zero
     } _: { _, asha, ravi async throws in
       speak(true, asha)
       #expect(try await hear(ravi) == true)

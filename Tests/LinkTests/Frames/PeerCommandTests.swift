@@ -3,6 +3,7 @@ import Ordering
 import RoomCore
 import TestSupport
 import Testing
+import Wire
 
 @testable import Link
 

@@ -3,6 +3,7 @@ import RoomCore
 import Rooms
 import TestSupport
 import Testing
+import Wire
 
 @testable import Link
 
@@ -215,7 +216,8 @@ struct PeerFrameTests {
           room: .named("a"),
           .operation(
             Operation(
-              id: OperationID(participant: ParticipantID("p"), value: "o"), after: SequenceNumber(-1), command: .undo),
+              id: OperationID(participant: ParticipantID("p"), value: "o"), after: SequenceNumber(-1),
+              command: .value(OrderCommand.undo)),
             session: SessionNumber(7), opId: nil), ordinal: 2),
         [0, 0, 0, 13, 17, 1, 0x61, 7, 2, 0, 1, 0x70, 1, 0x6F, 1, 1, 18]
       ),
@@ -249,7 +251,7 @@ struct PeerFrameTests {
   func firstSent() throws {
     func arrived(_ after: SequenceNumber?) throws -> SequenceNumber? {
       let id = OperationID(participant: ParticipantID("p"), value: "o")
-      let operation = Operation(id: id, after: after, command: OrderCommand.undo)
+      let operation = Operation(id: id, after: after, command: AnyCommand.value(OrderCommand.undo))
       let bytes = try PeerFrame.ask(number: 1, room: .named("a"), RoomQuestion(operation)).encoded()
       guard case .ask(_, _, let question)? = try frames(in: [bytes[...]]).first else { return .zero }
       return question.operation?.after

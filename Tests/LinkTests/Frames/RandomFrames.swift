@@ -3,6 +3,7 @@ import Ordering
 import RoomCore
 import Rooms
 import TestSupport
+import Wire
 
 @testable import Link
 
@@ -88,12 +89,12 @@ struct RandomFrames {
       rehomedAt: optionalPosition(), admittedAt: optionalPosition().map { Timestamp(millis: $0.number) })
   }
 
-  private mutating func operation() -> Operation<OrderCommand> {
+  private mutating func operation() -> Operation<AnyCommand> {
     // The largest position is the mark for "none".
     let after = optionalPosition().map { $0 == SequenceNumber(.max) ? .zero : $0 }
     return Operation(
       id: OperationID(participant: generator.participantID(), value: generator.text()), after: after,
-      command: generator.command())
+      command: .value(generator.command()))
   }
 
   private mutating func output() -> RoomOutput {
@@ -126,9 +127,9 @@ struct RandomFrames {
     }
   }
 
-  private mutating func reply() -> AtOwner<RoomReply<OrderRoom>> {
+  private mutating func reply() -> AtOwner<RoomReply<AnyState>> {
     switch generator.below(4) {
-    case 0: .answer(.stands(at: position(), OrderRoom(room: room())))
+    case 0: .answer(.stands(at: position(), .value(OrderRoom(room: room()))))
     case 1:
       .answer(
         .refused(

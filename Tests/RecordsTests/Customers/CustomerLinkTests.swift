@@ -1,3 +1,4 @@
+import Link
 import Ordering
 import RoomCore
 import Store

@@ -1,0 +1,98 @@
+import Link
+import Logging
+import NIOCore
+import RoomCore
+import Rooms
+import Synchronization
+
+/// All WebSockets of a gateway: numbers the sessions and keeps a fan-out for each room with sessions.
+package final class SessionHub: Sendable {
+  package let loops: [LoopHandle]
+  let link: any RoomLink
+  package let settings: GatewaySettings
+  let time: any TimeSource
+  package let metrics: GatewayMetrics
+  let numbers: SessionNumbers
+  /// Nil: no limits for tenants.
+  package let tenants: TenantLimits?
+  let addresses: AddressConnections
+  /// Unique to this gateway and this start.
+  package let operationSeed: String
+  package let revocations = Revocations()
+  let application: any GatewayApplication
+  private let fanOuts = Mutex<[RoomID: RoomFanOut]>([:])
+  private let stopping = Atomic<Bool>(false)
+
+  init(
+    loops: [LoopHandle], link: any RoomLink, settings: GatewaySettings, time: any TimeSource,
+    numbers: SessionNumbers, operationSeed: String, metrics: GatewayMetrics, logger: Logger,
+    application: any GatewayApplication
+  ) {
+    self.application = application
+    self.loops = loops
+    self.link = link
+    self.settings = settings
+    self.time = time
+    self.numbers = numbers
+    self.operationSeed = operationSeed
+    self.metrics = metrics
+    tenants = TenantLimits(settings: settings)
+    addresses = AddressConnections(limit: settings.connectionsPerAddress, metrics: metrics, logger: logger)
+  }
+
+  /// The id of an operation whose client has set none. Swift stores a string this short without allocating. It
+  /// need only differ from the last ones of its participant in its room.
+  func operationName(_ count: Int, of session: SessionNumber) -> String {
+    var hasher = StableHasher()
+    hasher.combine(bytesOf: operationSeed)
+    hasher.combine(Int64(truncatingIfNeeded: session.number))
+    hasher.combine(Int64(count))
+    return String(hasher.finish(), radix: 36)
+  }
+
+  func loopIndex(of loop: any EventLoop) -> Int {
+    guard let index = loops.firstIndex(where: { $0.loop === loop }) else {
+      preconditionFailure("a connection runs on a loop that is not the gateway's")
+    }
+    return index
+  }
+
+  func enter(_ room: RoomID, loopAt index: Int) -> RoomFanOut {
+    fanOuts.withLock { fanOuts in
+      let fanOut = fanOuts[room] ?? RoomFanOut(room: room, loops: loops)
+      fanOuts[room] = fanOut
+      fanOut.enter(loopAt: index)
+      return fanOut
+    }
+  }
+
+  func leave(_ room: RoomID, _ fanOut: RoomFanOut, loopAt index: Int) {
+    fanOuts.withLock { fanOuts in
+      if fanOut.leave(loopAt: index), fanOuts[room] === fanOut { fanOuts[room] = nil }
+    }
+  }
+
+  /// The number of WebSockets in rooms.
+  var sessionCount: Int { fanOuts.withLock { $0.values.reduce(0) { $0 + $1.sessionCount } } }
+
+  var isStopping: Bool { stopping.load(ordering: .relaxed) }
+
+  /// Refuses new sessions from now on.
+  func beginStopping() { stopping.store(true, ordering: .relaxed) }
+
+  /// Closes all connections so that their clients reconnect, and returns when done. A thousand per second are closed,
+  /// or more if `limit` requires it, so that they do not all reconnect elsewhere at once.
+  func closeAll(within limit: Duration) async {
+    await withTaskGroup { group in
+      for handle in loops {
+        group.addTask {
+          await withUnsafeContinuation { continuation in
+            handle.run { context in
+              context.goAway(perSecond: 1000 / self.loops.count, within: TimeAmount(limit)) { continuation.resume() }
+            }
+          }
+        }
+      }
+    }
+  }
+}

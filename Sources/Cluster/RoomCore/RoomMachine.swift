@@ -1,0 +1,223 @@
+public import JSONText
+
+/// A room as a value: its state, its position, its clock and its last operations.
+///
+/// The actor `Room` applies a turn's operations to it, and rolls it back if they were not committed.
+public struct RoomMachine<Logic: RoomLogic>: Sendable {
+  public enum Verdict: Sendable {
+    /// Events to apply, in order.
+    case accepted([Recorded<Logic.Event>])
+    /// Accepted earlier, or without effect; the answer is this position.
+    case settled(at: SequenceNumber)
+    case rejected(Refusal<Logic.Rejection>)
+  }
+
+  public let room: RoomID
+  public private(set) var state: Logic.State
+  /// The position of the last event.
+  public private(set) var head: SequenceNumber
+  /// The time of the last event. Later decisions are never earlier.
+  public private(set) var clock: Timestamp
+  private var window: DedupWindow
+
+  /// The machine's state before a turn.
+  public struct Checkpoint: Sendable {
+    public let state: Logic.State
+    public let head: SequenceNumber
+    public let clock: Timestamp
+  }
+
+  public init(room: RoomID, windowCapacity: Int = DedupWindow.defaultCapacity) {
+    self.room = room
+    state = Logic.initialState(of: room)
+    head = .zero
+    clock = Timestamp(millis: 0)
+    window = DedupWindow(capacity: windowCapacity)
+  }
+
+  /// Whether the state, or an operation after `position`, shows that the host is a person.
+  public func isHostAPerson(after position: SequenceNumber) -> Bool {
+    guard let host = Logic.host(of: state) else { return false }
+    return Logic.isHostAPerson(in: state, operations: window.operations(of: host, after: position))
+  }
+
+  /// Decides an operation without changing anything.
+  public func decide(
+    _ operation: Operation<Logic.Command>, context: Logic.Context, now: Timestamp, hostAbsence: HostAbsence? = nil
+  ) -> Verdict {
+    let cause = Cause(operation: operation.id, fingerprint: operation.fingerprint)
+    switch window.check(cause, after: operation.after) {
+    case .applied(let sequence): return .settled(at: sequence)
+    case .conflict: return .rejected(.operationConflict)
+    case .expired: return .rejected(.operationExpired)
+    // The sender has seen later positions than this room has, so a deleted room had the same name and may have applied
+    // the operation.
+    case .new where operation.after.map({ $0 > head }) ?? false: return .rejected(.operationExpired)
+    case .new: break
+    }
+    let moment = Moment(now: max(now, clock), sequence: head.next, hostAbsence: hostAbsence)
+    do throws(Logic.Rejection) {
+      let events = try Logic.decide(
+        operation.command, by: operation.id.participant, state: state, context: context, at: moment)
+      return events.isEmpty ? .settled(at: head) : .accepted(records(of: events, because: cause, at: moment))
+    } catch {
+      return .rejected(.logic(error))
+    }
+  }
+
+  /// The timer's events; empty if it is too early.
+  public func decideTimer(context: Logic.Context, now: Timestamp) -> [Recorded<Logic.Event>] {
+    let moment = Moment(now: max(now, clock), sequence: head.next)
+    return records(of: Logic.timerEvents(state, context: context, at: moment), because: nil, at: moment)
+  }
+
+  private func records(of events: [Logic.Event], because cause: Cause?, at moment: Moment) -> [Recorded<Logic.Event>] {
+    events.enumerated().map { index, event in
+      Recorded(sequence: moment.sequence.advanced(by: index), at: moment.now, cause: cause, event: event)
+    }
+  }
+
+  /// Applies the next event, from a decision or from the journal.
+  public mutating func apply(_ record: Recorded<Logic.Event>) {
+    precondition(record.sequence == head.next, "room \(room) at \(head) was given the event \(record.sequence)")
+    Logic.evolve(&state, applying: record)
+    head = record.sequence
+    clock = max(clock, record.at)
+    if let cause = record.cause { window.record(cause, at: record.sequence) }
+  }
+
+  /// The approximate size in memory.
+  public var weightBytes: Int { Logic.weightBytes(of: state) + window.weightBytes }
+
+  public var checkpoint: Checkpoint { Checkpoint(state: state, head: head, clock: clock) }
+
+  /// Undoes all events since the checkpoint.
+  public mutating func rollBack(to checkpoint: Checkpoint) {
+    state = checkpoint.state
+    head = checkpoint.head
+    clock = checkpoint.clock
+    window.forget(after: head)
+  }
+
+  /// Forgets old operations. Call it after a commit.
+  public mutating func settle() { window.trim() }
+}
+
+/// Why an operation was not applied.
+public enum Refusal<Rejection: RoomRejection>: Error, Equatable {
+  case operationConflict
+  case operationExpired
+  case logic(Rejection)
+
+  public var code: String {
+    switch self {
+    case .operationConflict: "operation_conflict"
+    case .operationExpired: "operation_expired"
+    case .logic(let rejection): rejection.code
+    }
+  }
+
+  public var message: String {
+    switch self {
+    case .operationConflict: "opId was used before for another operation"
+    case .operationExpired:
+      "after is too old, or beyond this room's last position, so nobody can tell whether the operation was applied; "
+        + "read the state and decide again"
+    case .logic(let rejection): rejection.message
+    }
+  }
+}
+
+// MARK: - Snapshots and journal entries
+
+extension RoomMachine {
+  /// The machine's state as JSON.
+  public func snapshot() -> [UInt8] {
+    JSONWriter.object { writer in
+      writer.field("seq", head.number)
+      writer.field("at", clock.millis)
+      writer.key("window")
+      window.write(to: &writer)
+      writer.field("state", state)
+    }
+  }
+
+  /// Restores a machine from a snapshot.
+  public init(
+    room: RoomID, snapshot: [UInt8], windowCapacity: Int = DedupWindow.defaultCapacity
+  ) throws(JSONError) {
+    self.init(room: room, windowCapacity: windowCapacity)
+    (head, clock, window, state) = try JSONReader.read(snapshot) { reader throws(JSONError) in
+      try reader.storedObject { object throws(JSONError) in
+        let head: Int64 = try object.optional("seq") ?? 0
+        let clock: Timestamp = try object.optional("at") ?? Timestamp(millis: 0)
+        let window = try object.value("window") { reader throws(JSONError) in
+          try DedupWindow.read(from: &reader, capacity: windowCapacity)
+        }
+        return (
+          SequenceNumber(head), clock, window ?? DedupWindow(capacity: windowCapacity), try object.required("state")
+        )
+      }
+    }
+  }
+}
+
+/// The events of one commit as JSON: `[{"at":…,"participant":"…","operation":"…","fingerprint":"…","event":{…}},…]`.
+/// The commit has their positions.
+public enum JournalText {
+  public static func write<Event: Storable>(_ records: [Recorded<Event>]) -> [UInt8] {
+    var writer = JSONWriter(reservingCapacity: 1024)
+    writer.beginArray()
+    for record in records {
+      writer.beginObject()
+      writer.field("at", record.at.millis)
+      if let cause = record.cause {
+        writer.field("participant", cause.operation.participant.value)
+        writer.field("operation", cause.operation.value)
+        writer.key("fingerprint")
+        writer.hexadecimal(cause.fingerprint)
+      }
+      writer.field("event", record.event)
+      writer.endObject()
+    }
+    writer.endArray()
+    return writer.bytes
+  }
+
+  public static func read<Event: Storable>(
+    _ text: [UInt8], from first: SequenceNumber
+  ) throws(JSONError) -> [Recorded<Event>] {
+    var records: [Recorded<Event>] = []
+    try JSONReader.read(text) { reader throws(JSONError) in
+      try reader.beginArray()
+      while try reader.nextElement() {
+        records.append(try readRecord(from: &reader, at: first.advanced(by: records.count)))
+      }
+    }
+    return records
+  }
+
+  private static func readRecord<Event: Storable>(
+    from reader: inout JSONReader, at sequence: SequenceNumber
+  ) throws(JSONError) -> Recorded<Event> {
+    try reader.storedObject { object throws(JSONError) in
+      let at: Timestamp = try object.optional("at") ?? Timestamp(millis: 0)
+      let participant: ParticipantID? = try object.optional("participant")
+      let (operation, fingerprint): (String?, String?) = (
+        try object.optional("operation"), try object.optional("fingerprint")
+      )
+      var cause: Cause?
+      switch (participant, operation, fingerprint) {
+      case (let participant?, let operation?, let text?):
+        guard let fingerprint = UInt64(text, radix: 16) else {
+          throw object.failure("a fingerprint is a hexadecimal number")
+        }
+        cause = Cause(operation: OperationID(participant: participant, value: operation), fingerprint: fingerprint)
+      case (nil, nil, nil): break
+      default:
+        throw object.failure("a journal record names its participant, operation and fingerprint, or none of them")
+      }
+      return Recorded(sequence: sequence, at: at, cause: cause, event: try object.required("event"))
+    }
+  }
+}

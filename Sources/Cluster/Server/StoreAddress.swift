@@ -1,0 +1,104 @@
+import ArgumentParser
+import Foundation
+import Link
+package import Logging
+package import Store
+
+/// The value of `--store`.
+package enum StoreAddress: CustomStringConvertible {
+  case sqlite(path: String)
+  case postgres(url: String)
+
+  static let form = "sqlite:PATH or postgres://…"
+
+  package init(_ written: String) throws {
+    let sqlite = "sqlite:"
+    let text = written.bare
+    if written != text, Self.isFile(written, sqlite), !Self.isFile(text, sqlite) {
+      // Earlier versions kept a line break after the setting as part of the file's name.
+      self = .sqlite(path: String(written.dropFirst(sqlite.count)))
+    } else if text.hasPrefix(sqlite + "~/"), !FileManager.default.fileExists(atPath: "~") {
+      throw ValidationError("\(text) would be in a folder named ~: write the full path, or $HOME")
+    } else if text.hasPrefix(sqlite), text.count > sqlite.count {
+      self = .sqlite(path: String(text.dropFirst(sqlite.count)))
+    } else if text.hasPrefix("postgres://") || text.hasPrefix("postgresql://") {
+      self = .postgres(url: text)
+    } else {
+      throw ValidationError("--store must be \(Self.form)")
+    }
+  }
+
+  private static func isFile(_ text: String, _ prefix: String) -> Bool {
+    text.hasPrefix(prefix) && FileManager.default.fileExists(atPath: String(text.dropFirst(prefix.count)))
+  }
+
+  /// Without passwords.
+  package var description: String {
+    switch self {
+    case .sqlite(let path): path
+    case .postgres(let url): Self.masking(url)
+    }
+  }
+
+  /// How to fix missing rights to the files; nil if that is not the problem.
+  var remedy: String? {
+    guard case .sqlite(let path) = self else { return nil }
+    return StoreFiles(path: path).remedy
+  }
+
+  /// Removes passwords from any text.
+  static func masking(_ text: String) -> String {
+    guard let start = text.range(of: "://")?.upperBound else { return text }
+    var text = text
+    // Up to the last `@`, because an unescaped password may contain one, or a slash.
+    let authority = text[start...].prefix { $0 != "?" }
+    if let at = authority.lastIndex(of: "@"), let colon = authority[..<at].firstIndex(of: ":") {
+      text.replaceSubrange(text.index(after: colon)..<at, with: "********")
+    }
+    return text.replacing(/(?i)([?&](?:ssl)?password=)[^&]*/) { "\($0.output.1)********" }
+  }
+
+  /// Opens the store, and creates it if `mode` allows writing.
+  ///
+  /// - Parameters:
+  ///   - mode: who else may have the file open. For a database it only says whether to write.
+  ///   - records: the records' schema, to which a writer upgrades.
+  ///   - takesLong: whether a transaction may wait for a file or a pipe.
+  ///   - connections: the writer's included; nil for the engine's default.
+  ///   - historyChanged: as in `PostgresConfiguration`.
+  package func open(
+    cluster: String, mode: SQLiteConfiguration.Mode, records: [RecordMigration],
+    takesLong: Bool = false, connections: Int? = nil, logger: Logger? = nil,
+    historyChanged: (@Sendable (StoreIdentity) -> Void)? = nil
+  ) async throws -> any RoomStore & RecordStore {
+    let isWriter = mode != .readOnly
+    switch self {
+    case .sqlite(let path):
+      if isWriter { try Self.makeFolder(of: path) }
+      var configuration = SQLiteConfiguration(path: path, cluster: cluster, history: randomName(), mode: mode)
+      configuration.records = records
+      configuration.logger = logger
+      if let connections { configuration.readers = connections - 1 }
+      return try await SQLiteStore.open(configuration)
+    case .postgres(let url):
+      var configuration = PostgresConfiguration(url: url, cluster: cluster, history: randomName())
+      configuration.migrates = isWriter
+      configuration.records = records
+      configuration.logger = logger
+      configuration.historyChanged = historyChanged
+      if historyChanged != nil { configuration.markInterval = .milliseconds(750) }
+      if takesLong { configuration.answerTimeout = .seconds(3600) }
+      if let connections { configuration.sessions = connections - 1 }
+      return try await PostgresStore.open(configuration)
+    }
+  }
+
+  private static func makeFolder(of path: String) throws(StartFailure) {
+    let directory = URL(fileURLWithPath: path).deletingLastPathComponent()
+    do {
+      try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
+    } catch {
+      throw StartFailure(message: "the folder \(directory.path) cannot be created: \(error.localizedDescription)")
+    }
+  }
+}

@@ -1,0 +1,45 @@
+import Link
+import RecordTypes
+import RoomCore
+
+/// Signs which state of an order was read to a customer, so that they confirm exactly that state.
+struct ConfirmationTokens: Sendable {
+  struct Subject: Sendable {
+    let tenant: TenantID
+    let session: String?
+    let customer: String
+    let order: String
+  }
+
+  enum Reading: Equatable {
+    case valid(SequenceNumber)
+    case expired
+    /// Of another conversation, customer or order, or not signed by this server.
+    case forged
+  }
+
+  /// Long enough to hear a summary and decide.
+  static let lifetime = Duration.seconds(5 * 60)
+
+  private let signer: Signer
+
+  init(secret: String) { signer = Signer(secret: secret, purpose: "confirmation") }
+
+  /// `<position>.<end in milliseconds>.<signature>`
+  func make(for subject: Subject, at sequence: SequenceNumber, now: Timestamp) -> String {
+    let end = now.advanced(by: Self.lifetime).millis
+    return "\(sequence.number).\(end).\(signer.signature(of: fields(of: subject, sequence.number, end)))"
+  }
+
+  func read(_ token: String, for subject: Subject, now: Timestamp) -> Reading {
+    let parts = token.split(separator: ".", omittingEmptySubsequences: false)
+    guard parts.count == 3, let sequence = Int64(parts[0]), let end = Int64(parts[1]),
+      signer.hasSigned(fields(of: subject, sequence, end), as: parts[2])
+    else { return .forged }
+    return now.millis < end ? .valid(SequenceNumber(sequence)) : .expired
+  }
+
+  private func fields(of subject: Subject, _ sequence: Int64, _ end: Int64) -> [String] {
+    [subject.tenant.value, subject.session ?? "", subject.customer, subject.order, "\(sequence)", "\(end)"]
+  }
+}

@@ -1,0 +1,347 @@
+package import Billing
+package import Customers
+package import Link
+package import Logging
+package import Ordering
+package import RecordCore
+package import RecordTypes
+package import RoomCore
+import Rooms
+import Store
+package import Tenants
+import Traces
+
+/// Circles' collaborative orders, for HTTP and assistants. The records decide who may take part, and the order's room
+/// does everything else.
+///
+/// Each change has an id, so that a retry is applied once.
+package struct CollaborativeOrders: Sendable {
+  package let directory: Directory
+  let link: any RoomLink
+  let projector: Projector
+  /// Returns a new operation id.
+  private let makeName: @Sendable () -> String
+
+  package init(
+    directory: Directory, link: any RoomLink, projector: Projector,
+    makeName: @escaping @Sendable () -> String
+  ) {
+    self.directory = directory
+    self.link = link
+    self.projector = projector
+    self.makeName = makeName
+  }
+
+  // MARK: Coming in
+
+  /// Starts a circle's order or joins the running one.
+  ///
+  /// - Parameter isLimited: whether the member asks for it, and not the tenant.
+  /// - Throws: `RecordRejection`, `RefusalNotice`, `StoreError`.
+  package func start(
+    _ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: OrderType = .dineIn, isLimited: Bool = false
+  ) async throws -> OrderSeat {
+    func admit() async throws -> OrderAdmission {
+      try await directory.carts.startOrder(tenant, circle: circle, by: phone, kind: kind, isLimited: isLimited)
+    }
+    let admission = try await admit()
+    let source: OperationSource = isLimited ? .person : .records
+    do {
+      return try await enter(admission, from: source)
+    } catch let notice as RefusalNotice where notice.isEndOfOrder {
+      // The order has ended and the records do not know yet. After the update a new one can be started.
+      try await projector.project(admission.order.room)
+      return try await enter(try await admit(), from: source)
+    }
+  }
+
+  package func join(
+    _ tenant: TenantID, _ order: String, by phone: PhoneNumber, from source: OperationSource = .records
+  ) async throws -> OrderSeat {
+    try await enter(try await directory.carts.joinOrder(tenant, order, phone), from: source)
+  }
+
+  private func enter(_ admission: OrderAdmission, from source: OperationSource) async throws -> OrderSeat {
+    if !admission.order.isOpen { try await open(admission) }
+    let view = try await ask(
+      join(admission.participant, .membership, of: admission.order, from: source), admission.order)
+    // A room accepts a join after its end, but nobody is added.
+    if let ended = RefusalNotice(endOf: view.state) { throw ended }
+    try await checkMembership(of: admission)
+    return OrderSeat(order: admission.order, participant: admission.participant, isNew: admission.isNew, view: view)
+  }
+
+  /// Removes somebody from the room who left the circle while joining.
+  private func checkMembership(of admission: OrderAdmission) async throws {
+    let (order, participant) = (admission.order, admission.participant)
+    do {
+      _ = try await directory.carts.admission(order.tenant, order.id, participant.phone)
+    } catch let rejection as RecordRejection where rejection.code == .notMember || rejection.code == .notJoined {
+      try await dismiss(participant, from: order)
+      throw rejection
+    }
+  }
+
+  /// Makes the order's room begin, if it has not yet.
+  func open(_ admission: OrderAdmission) async throws {
+    _ = try await ask(join(admission.initiator, .initiative, of: admission.order), admission.order)
+    try await applyOrderType(admission)
+    try await directory.carts.opened(admission.order)
+  }
+
+  /// Adds the delivery charge and the rates for takeaway, because a room does not know the order's type.
+  private func applyOrderType(_ admission: OrderAdmission) async throws {
+    let type = admission.order.kind
+    guard type != .dineIn, let menu = try await directory.menus.findOrSample(admission.order.tenant)
+    else {
+      return
+    }
+    let listed = menu.charges(of: type).delivery
+    var fulfilment = type == .delivery ? try await areaCommand(for: admission, listed, in: menu.currency) : nil
+    if fulfilment == nil, menu.charges(of: type).taxRules != nil {
+      fulfilment = .setFulfilment(Fulfilment(type: type), delivery: listed)
+    }
+    guard fulfilment != nil || listed.amount > .zero else { return }
+    let charges = OrderCommand.ChargesRequest(
+      delivery: OrderCommand.ChargesRequest.Charge(listed, in: menu.currency), isTenants: true)
+    // A fixed id, so that a later change by the tenant is not undone when the room is opened again.
+    let id = OperationSource.records.id("delivery", by: admission.initiator.id)
+    _ = try await ask(Operation(id: id, after: nil, command: fulfilment ?? .setCharges(charges)), admission.order)
+  }
+
+  /// Opens the rooms of orders that were started some time ago and never opened, until the task is cancelled.
+  package func openLeftBehind(clock: some Clock<Duration>, logger: Logger) async {
+    let before: @Sendable () -> Timestamp = { [directory] in directory.now().advanced(by: .zero - Self.patience) }
+    await TenantWork("orders without rooms", mostAtOnce: 4, logger: logger).run(clock: clock, every: Self.patience) {
+      try await directory.carts.tenantsWithUnopenedOrders(before: before())
+    } work: { tenant in
+      for admission in try await directory.carts.unopenedOrders(of: tenant, before: before()) where !Task.isCancelled {
+        do {
+          try await open(admission)
+        } catch {
+          logger.warning(
+            "an order's room cannot be opened yet", metadata: ["order": "\(admission.order.id)", "reason": "\(error)"])
+        }
+      }
+      return false
+    }
+  }
+
+  /// Normally the room is opened much sooner.
+  private static let patience = Duration.seconds(10)
+
+  private func join(
+    _ participant: KnownParticipant, _ authority: OrderCommand.JoinAuthority, of order: CollaborativeOrderRecord,
+    from source: OperationSource = .records
+  ) -> Operation<OrderCommand> {
+    let join = OrderCommand.Join(
+      name: participant.name, tenant: order.tenant, circle: order.circle, authority: authority)
+    return operation(.join(join), by: participant.id, from: source)
+  }
+
+  /// An operation with an id that is not used again.
+  func operation(
+    _ command: OrderCommand, by participant: ParticipantID, from source: OperationSource = .records
+  ) -> Operation<OrderCommand> {
+    Operation(id: source.id(makeName(), by: participant), after: nil, command: command)
+  }
+
+  // MARK: Taking part
+
+  /// The state of an order, for a participant.
+  package func view(_ tenant: TenantID, _ order: String, by phone: PhoneNumber) async throws -> CollaborativeOrderView {
+    let admission = try await directory.carts.admission(tenant, order, phone)
+    return try await view(of: admission.order, reader: admission.participant.id)
+  }
+
+  /// The same for the tenant.
+  package func view(_ tenant: TenantID, _ order: String) async throws -> CollaborativeOrderView {
+    try await view(of: try await directory.carts.get(tenant, order))
+  }
+
+  /// A tenant's running orders, newest first. Those whose rooms cannot be reached now are as last reported.
+  package func running(
+    _ tenant: TenantID, size: Int, after: PageToken?
+  ) async throws -> Page<(order: CollaborativeOrderRecord, view: CollaborativeOrderView?)> {
+    let page = try await directory.carts.runningOrders(tenant, size: size, after: after)
+    let views = await withTaskGroup { group in
+      for order in page.entries { group.addTask { (order.id, await self.viewIfReachable(of: order)) } }
+      return await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
+    }
+    return Page(entries: page.entries.map { ($0, views[$0.id] ?? nil) }, next: page.next)
+  }
+
+  private func viewIfReachable(of order: CollaborativeOrderRecord) async -> CollaborativeOrderView? {
+    do { return try await view(of: order) } catch { return nil }
+  }
+
+  /// After the room has been deleted, the records still have its last state.
+  private func view(of order: CollaborativeOrderRecord, reader: ParticipantID? = nil) async throws
+    -> CollaborativeOrderView
+  {
+    if order.status.isTerminal, let state = order.state {
+      return CollaborativeOrderView(order: order, sequence: nil, state: state)
+    }
+    return try await ask(nil, order, reader: reader)
+  }
+
+  /// Applies a participant's operation. If it ends the order, the records are updated before this returns.
+  ///
+  /// - Parameter operation: an id chosen by the caller; a retry with the same id is applied once.
+  package func perform(
+    _ tenant: TenantID, _ order: String, _ command: OrderCommand, by phone: PhoneNumber, operation: String
+  ) async throws -> CollaborativeOrderView {
+    let admission = try await directory.carts.admission(tenant, order, phone)
+    return try await perform(command, admission.order, as: admission.participant.id, operation: operation)
+  }
+
+  /// The same for the tenant's staff, who may act for any participant.
+  package func perform(
+    _ tenant: TenantID, _ order: String, _ command: OrderCommand, as participant: ParticipantID, operation: String
+  ) async throws -> CollaborativeOrderView {
+    let record = try await view(tenant, order).order
+    return try await perform(command, record, as: participant, operation: operation)
+  }
+
+  private func perform(
+    _ command: OrderCommand, _ record: CollaborativeOrderRecord, as participant: ParticipantID, operation: String
+  ) async throws -> CollaborativeOrderView {
+    let id = OperationSource.request.id(operation, by: participant)
+    let view = try await ask(Operation(id: id, after: nil, command: command), record)
+    guard view.state.status.isTerminal else { return view }
+    try await projector.project(record.room)
+    return CollaborativeOrderView(
+      order: try await directory.carts.get(record.tenant, record.id), sequence: view.sequence,
+      state: view.state)
+  }
+
+  /// Sets charges of one order with the tenant's rights.
+  ///
+  /// - Parameter operation: as in `perform`.
+  package func setCharges(
+    _ tenant: TenantID, _ order: String, _ request: OrderCommand.ChargesRequest, operation: String
+  ) async throws -> CollaborativeOrderView {
+    let view = try await view(tenant, order)
+    let id = OperationSource.request.id(operation, by: view.state.owner)
+    return try await ask(Operation(id: id, after: nil, command: .setCharges(request)), view.order)
+  }
+
+  /// Makes the records know what a room has reported.
+  package func update(_ room: RoomID) async throws { try await projector.project(room) }
+
+  // MARK: Leaving
+
+  /// Removes somebody from a circle and from its running order. Must be repeated until it succeeds.
+  package func removeFromCircle(
+    _ tenant: TenantID, _ circle: String, _ phone: PhoneNumber, by remover: PhoneNumber,
+    staff: StaffMember? = nil, if condition: Precondition = .none
+  ) async throws -> Circle {
+    try await dismissing(tenant, phone, from: circle, isOwnWish: remover == phone) {
+      try await directory.circles.removeMember(tenant, circle, phone, by: remover, staff: staff, if: condition)
+    }
+  }
+
+  /// Removes somebody who leaves by themselves. The owner may leave, too.
+  package func leaveCircle(_ tenant: TenantID, _ circle: String, _ phone: PhoneNumber) async throws {
+    _ = try await dismissing(tenant, phone, from: circle, isOwnWish: true) {
+      try await directory.circles.leave(tenant, circle, phone)
+    }
+  }
+
+  /// Removes somebody from a circle, and then from its running order.
+  private func dismissing(
+    _ tenant: TenantID, _ phone: PhoneNumber, from id: String, isOwnWish: Bool, _ remove: () async throws -> Circle
+  ) async throws -> Circle {
+    do {
+      let circle = try await remove()
+      try await dismiss(tenant, phone, from: id)
+      return circle
+    } catch let rejection as RecordRejection where rejection.code == .notMember && isOwnWish {
+      // An earlier attempt may have stopped after the circle.
+      try await dismiss(tenant, phone, from: id)
+      throw rejection
+    }
+  }
+
+  /// Removes somebody from their circles' running orders.
+  package func dismiss(_ tenant: TenantID, _ phone: PhoneNumber, from circle: String? = nil) async throws {
+    for (order, participant) in try await directory.carts.runningSeats(tenant, of: phone, in: circle) {
+      try await dismiss(participant, from: order)
+    }
+  }
+
+  private func dismiss(_ participant: KnownParticipant, from order: CollaborativeOrderRecord) async throws {
+    do {
+      _ = try await ask(operation(.dismiss, by: participant.id), order)
+    } catch let notice as RefusalNotice
+      where notice.code == OrderRejection.Kind.notJoined.rawValue || notice.isEndOfOrder
+    {
+      // The order has not begun, or has ended.
+    }
+  }
+
+  // MARK: The room
+
+  private func ask(
+    _ operation: Operation<OrderCommand>?, _ order: CollaborativeOrderRecord, reader: ParticipantID? = nil
+  ) async throws -> CollaborativeOrderView {
+    let (sequence, state) = try await ask(operation, order.room, reader: reader)
+    guard let state else { throw RecordRejection(.orderNotFound, "the order has not begun") }
+    // The room of a guests' order may have been deleted, and its name used again.
+    guard order.isForMembers || order.id == CollaborativeOrderRecord(room: order.room, state).id else {
+      throw RecordRejection(.orderEnded, "the order has ended")
+    }
+    return CollaborativeOrderView(order: order, sequence: sequence, state: state)
+  }
+
+  /// - Returns: a state of nil if nobody has joined yet.
+  func ask(
+    _ operation: Operation<OrderCommand>?, _ room: RoomID, reader: ParticipantID? = nil
+  ) async throws -> (sequence: SequenceNumber, state: CollaborativeOrder?) {
+    let span = TraceParent.current.map { TraceSpan("ask room", parent: $0) }
+    defer { span?.end() }
+    var operation = operation
+    operation?.trace = span?.asParent
+    switch await link.askOrder(RoomQuestion(operation, reader: reader), of: room) {
+    case .stands(let sequence, let state): return (sequence, state.order)
+    case .refused(let notice): throw notice
+    case .unavailable:
+      span?.fail("unavailable")
+      throw StoreError.unavailable("the order's room cannot be reached")
+    }
+  }
+}
+
+package struct CollaborativeOrderView: Sendable {
+  package let order: CollaborativeOrderRecord
+  /// The position of `state` in the room; nil if the state comes from the records, because the order has ended.
+  package let sequence: SequenceNumber?
+  package let state: CollaborativeOrder
+}
+
+/// A participant's place in an order.
+package struct OrderSeat: Sendable {
+  package let order: CollaborativeOrderRecord
+  package let participant: KnownParticipant
+  /// Whether this request has started the order.
+  package let isNew: Bool
+  package let view: CollaborativeOrderView
+}
+
+extension RefusalNotice {
+  private static let ends = [OrderRejection.Kind.orderFinalized, .orderCancelled, .orderExpired].map(\.rawValue)
+
+  fileprivate var isEndOfOrder: Bool { Self.ends.contains(code) }
+
+  /// - Returns: nil if the order is running.
+  fileprivate init?(endOf order: CollaborativeOrder) {
+    let kind: OrderRejection.Kind
+    switch order.status {
+    case .active, .locked: return nil
+    case .finalized: kind = .orderFinalized
+    case .cancelled: kind = .orderCancelled
+    case .expired: kind = .orderExpired
+    }
+    self.init(code: kind.rawValue, message: "the order is \(order.status.rawValue)")
+  }
+}

@@ -1,0 +1,30 @@
+import Foundation
+import Server
+import SystemPackage
+
+/// Gives a file new content at once: readers, also after a power cut, find the old or the new one. It keeps its mode and
+/// owner, and a symbolic link to it stays one.
+///
+/// - Parameter mode: for a file that does not exist yet.
+func replaceFile(_ path: String, with bytes: [UInt8], mode: mode_t) throws {
+  let target = URL(filePath: path).resolvingSymlinksInPath()
+  let new = target.deletingLastPathComponent().appending(path: ".\(target.lastPathComponent).\(randomName())").path
+  var old = stat()
+  let exists = stat(target.path, &old) == 0
+  func check(_ result: Int32) throws { if result != 0 { throw Errno(rawValue: errno) } }
+  do {
+    // Private until it is complete.
+    let file = try FileDescriptor.open(
+      FilePath(new), .writeOnly, options: [.create, .exclusiveCreate], permissions: .ownerReadWrite)
+    try file.closeAfter {
+      try file.writeAll(bytes)
+      if exists, geteuid() == 0 { try check(fchown(file.rawValue, old.st_uid, old.st_gid)) }
+      try check(fchmod(file.rawValue, exists ? old.st_mode & 0o777 : mode))
+      try check(fsync(file.rawValue))
+    }
+    try check(rename(new, target.path))
+  } catch {
+    unlink(new)
+    throw StartFailure(message: "\(path) cannot be replaced: \(error)")
+  }
+}

@@ -1,0 +1,44 @@
+import ArgumentParser
+import BackOffice
+import Logging
+import Server
+import Store
+
+struct MigrateStore: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "migrate", abstract: "Migrate a store to this program's schema, ahead of a roll-out.",
+    discussion: """
+      A cluster of the previous release keeps serving, but its processes cannot start again afterwards. An interrupted \
+      migration continues where it was stopped.
+
+      Example: stonepot store migrate --dry-run --store sqlite:data/stonepot.sqlite
+      """)
+
+  @OptionGroup var store: StoreOption
+
+  @Flag(help: "List the migrations that are due, and change nothing.")
+  var dryRun = false
+
+  func run() async throws {
+    let migrations = DirectorySchema.migrations
+    var version = 0
+    // Read-only, so that a mistyped address does not become a new store.
+    try await store.withStore { version = try await $0.recordsVersion() }
+    guard version <= migrations.count else {
+      throw StartFailure(
+        message: "the store has records of version \(version), but this program only supports up to \(migrations.count)"
+      )
+    }
+    guard version < migrations.count else { return print("no migration is due: the records are at version \(version)") }
+    if dryRun {
+      for migration in migrations[version...] {
+        print("migration \(migration.number)")
+        for step in migration.steps { print("  \(step)") }
+      }
+      return print("the records would be migrated from version \(version) to \(migrations.count)")
+    }
+    let logger = Logger(label: "stonepot") { StreamLogHandler.standardError(label: $0) }
+    try await store.withStore(mode: .shared, logger: logger) { _ in }
+    print("the records were migrated from version \(version) to \(migrations.count)")
+  }
+}
