@@ -120,7 +120,8 @@ def declarations(client: Path) -> dict[str, str]:
         Path(folder, "index.ts").write_text("".join(f'import "{module}";' for module in modules))
         options = ["--quiet", "--declaration", "--outdir=out"]
         subprocess.check_call([deno, "transpile", *options, "index.ts"], cwd=folder)
-        texts = {file.name: file.read_text() for file in Path(folder).glob("out/*.d.ts") if file.stem != "index.d"}
+        names = [f"{Path(module).stem}.d.ts" for module in modules]
+        texts = {name: Path(folder, "out", name).read_text() for name in names}
     return {name: HEADER + relocate(text) for name, text in texts.items()}
 
 

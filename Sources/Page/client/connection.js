@@ -5,12 +5,13 @@
  * @module
  */
 
-/** @import { Refusal, ServerMessage, Status } from "./stonepot.d.ts" */
+/** @import { Refusal,  ServerMessage, Status } from "./stonepot.d.ts" */
 
 /**
  * @typedef {object} Door
  * @property {URL} url
  * @property {string} [token]
+ * @property {string} [protocol] By default `stonepot.v2`.
  */
 
 /**
@@ -133,7 +134,7 @@ export class Connection {
         message: "where a token was asked for, something else came",
       });
     }
-    const protocols = ["stonepot.v2"];
+    const protocols = [door.protocol ?? "stonepot.v2"];
     if (door.token) protocols.push("bearer." + door.token);
     const socket = new this.#WebSocket(door.url, protocols);
     this.#socket = socket;

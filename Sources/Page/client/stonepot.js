@@ -16,17 +16,20 @@
  */
 
 import { Connection } from "./connection.js";
+import { browserStorage, connectionTarget, roomURL } from "./options.js";
 import { awayAfter, changed, hasEnded } from "./order.js";
 import { Outbox } from "./outbox.js";
 import { predicted } from "./prediction.js";
+import { randomName, Sender } from "./sender.js";
 import { Speakers } from "./speakers.js";
 
 export { bill, missing, shares, taxParts } from "./bill.js";
 export { minorDigits, toMajor, toMinor } from "./money.js";
 export { hasEnded } from "./order.js";
+export { randomName } from "./sender.js";
 
 /**
- * @import { Change, HostAway, Operation, Order, Refusal, ServerMessage, Status } from "./stonepot.d.ts"
+ * @import { Change, HostAway, Order, ServerMessage, Status } from "./stonepot.d.ts"
  * @import { Progress, RoomEvents, RoomOptions } from "./stonepot.d.ts"
  */
 
@@ -60,20 +63,13 @@ export class Room {
   #position;
   /** @type {Map<keyof RoomEvents, Set<(event: any) => void>>} */
   #listeners = new Map();
-  /** @type {Map<string, { resolve: (seq: number) => void, reject: (error: Error) => void }>} */
-  #waiting = new Map();
   /** Operations whose changes are in `#known` already. @type {Set<string>} */
   #applied = new Set();
   #leave = () => this.#save();
-  #names = { prefix: randomName(), count: 0 };
   /** Whether the server has sent its position on this connection. */
   #isIn = false;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
-  #repeat;
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
   #saving;
-  /** Why the server refuses connections. @type {Refusal | undefined} */
-  #refusal;
   /** By the server's clock. @type {HostAway | undefined} */
   #hostAway;
   /** How far this device's clock is ahead of the server's. */
@@ -93,6 +89,7 @@ export class Room {
   #options;
   #storage;
   #outbox;
+  #sender;
   #connection;
   #url;
 
@@ -101,21 +98,33 @@ export class Room {
    * @param {RoomOptions} options
    */
   constructor(url, options) {
-    this.#url = new URL(url, globalThis.location?.href);
-    this.#url.protocol = this.#url.protocol.replace("http", "ws");
-    if (!/^wss?:$/.test(this.#url.protocol)) throw new TypeError(`a room's address begins with wss://: ${url}`);
+    this.#url = roomURL(url);
     this.#options = options;
     this.#storage = options.storage === undefined ? browserStorage() : options.storage;
     this.#outbox = new Outbox(this.name, options.participant.id, this.#storage);
+    this.#sender = new Sender(this.#outbox, {
+      seq: () => this.#isIn ? this.#position?.seq : undefined,
+      send: (operation) => this.#connection.send(operation),
+      makeError: (code, message) => new RoomError(code, message),
+      refused: (operation, error) => {
+        this.#applied.delete(operation.opId);
+        this.#predict({ isOwn: true });
+        this.#emit("refused", { operation, error });
+      },
+      retried: () => {
+        if (this.#isFollowing && !this.#progress) this.#sendFollow();
+      },
+    });
     this.#recall();
     globalThis.addEventListener?.("pagehide", this.#leave);
     this.#connection = new Connection({
-      door: () => this.#door(),
+      door: () =>
+        connectionTarget(this.#url, options.token, this.#known && !hasEnded(this.#known) ? this.#position : undefined),
       message: (message) => this.#hear(message),
       status: (status, refusal) => {
         if (status !== "online") this.#isIn = false;
         if (status !== "online") this.#speakers.lose(status === "closed" || status === "refused");
-        if (refusal) this.#giveUp(refusal);
+        if (refusal) this.#sender.giveUp(refusal);
         if (this.#isFollowing) this.#followAgain();
         this.#emit("status", { status, refusal });
       },
@@ -194,7 +203,7 @@ export class Room {
   /** Closes the room. Operations without an answer are kept for the next page that opens it. */
   close() {
     globalThis.removeEventListener?.("pagehide", this.#leave);
-    clearTimeout(this.#repeat);
+    this.#sender.close();
     this.#save();
     this.#connection.close();
   }
@@ -265,16 +274,10 @@ export class Room {
    */
   do(type, data = {}) {
     const { id, name } = this.#options.participant;
-    const opId = `${this.#names.prefix}-${++this.#names.count}`;
-    const operation = { type, participantId: id, participantName: name, opId, data };
-    this.#outbox.add(operation);
-    this.#send(operation);
+    const done = this.#sender.add({ type, participantId: id, participantName: name, data });
     this.#predict({ isOwn: true });
-    /** @type {Promise<number>} */
-    const done = new Promise((resolve, reject) => this.#waiting.set(opId, { resolve, reject }));
     // If nobody waits for the promise, the event reports a refusal.
     done.catch(() => {});
-    if (this.#refusal) this.#giveUp(this.#refusal);
     return done;
   }
 
@@ -290,33 +293,12 @@ export class Room {
   // The connection
 
   /**
-   * The server refuses this client for good.
-   *
-   * @param {Refusal} refusal
-   */
-  #giveUp(refusal) {
-    this.#refusal = refusal;
-    for (const opId of [...this.#waiting.keys()]) this.#refuse(opId, new RoomError(refusal.code, refusal.message));
-  }
-
-  async #door() {
-    const url = new URL(this.#url);
-    if (this.#position && this.#known && !hasEnded(this.#known)) {
-      url.searchParams.set("since", `${this.#position.seq}`);
-      url.searchParams.set("history", this.#position.history);
-    }
-    const { token } = this.#options;
-    // An invalid token is reported by the server.
-    return { url, token: String((typeof token === "function" ? await token() : token) ?? "").trim() || undefined };
-  }
-
-  /**
    * Sends operations without an answer, and joins again if the client has resumed or the room takes it for absent.
    */
   #arrive(isResumed = false) {
     this.#isIn = true;
     if (this.me && (isResumed || !this.me.isOnline && this.#known && !hasEnded(this.#known))) this.#joinAgain();
-    for (const operation of this.#outbox.all) this.#send(operation);
+    this.#sender.sendAll();
   }
 
   /** The server answers with its state. */
@@ -344,14 +326,6 @@ export class Room {
     if (progress === this.#progress) return;
     this.#progress = progress;
     this.#emit("progress", { progress });
-  }
-
-  /** @param {Operation} operation */
-  #send(operation) {
-    // The client does not know its position before that.
-    if (!this.#isIn || !this.#position) return;
-    if (operation.after === undefined) this.#outbox.add(Object.assign(operation, { after: this.#position.seq }));
-    this.#connection.send(operation);
   }
 
   /** @param {ServerMessage} message */
@@ -386,54 +360,20 @@ export class Room {
       case "progress":
         return this.#takeProgress(data);
       case "ack":
-        if (opId) this.#settle(opId, (waiting) => waiting.resolve(seq ?? 0));
-        return;
+        if (!opId) return;
+        this.#applied.delete(opId);
+        return this.#sender.acknowledge(opId, seq ?? 0);
       case "error":
         return this.#hearError(data);
     }
   }
 
   /** @param {{ code: string, message: string, opId?: string, retryable: boolean }} data */
-  #hearError({ code, message, opId, retryable }) {
-    if (retryable) {
-      // Send all of them again, because it is unknown which ones were refused.
-      clearTimeout(this.#repeat);
-      this.#repeat = setTimeout(() => {
-        for (const operation of this.#outbox.all) this.#send(operation);
-        if (this.#isFollowing && !this.#progress) this.#sendFollow();
-      }, 1000);
-      return;
-    }
-    if (opId === "follow") return this.#takeProgress(null);
+  #hearError(data) {
+    if (data.opId === "follow" && !data.retryable) return this.#takeProgress(null);
     // The host may have read the order, of which nobody is told.
-    if (code === "host_present") this.#joinAgain();
-    if (opId) this.#refuse(opId, new RoomError(code, message));
-  }
-
-  /**
-   * Removes the effect of a refused operation.
-   *
-   * @param {string} opId
-   * @param {RoomError} error
-   */
-  #refuse(opId, error) {
-    const operation = this.#outbox.get(opId);
-    if (!operation) return;
-    this.#settle(opId, (waiting) => waiting.reject(error));
-    this.#predict({ isOwn: true });
-    this.#emit("refused", { operation, error });
-  }
-
-  /**
-   * @param {string} opId
-   * @param {(waiting: { resolve: (seq: number) => void, reject: (error: Error) => void }) => void} end
-   */
-  #settle(opId, end) {
-    this.#outbox.remove(opId);
-    this.#applied.delete(opId);
-    const waiting = this.#waiting.get(opId);
-    this.#waiting.delete(opId);
-    if (waiting) end(waiting);
+    if (data.code === "host_present") this.#joinAgain();
+    this.#sender.fail(data);
   }
 
   // What is shown
@@ -493,21 +433,5 @@ export class Room {
     };
     this.#position = position;
     this.#order = this.#outbox.all.reduce(predicted, this.#known);
-  }
-}
-
-/** A random unique id. */
-export function randomName() {
-  const bytes = crypto.getRandomValues(new Uint8Array(12));
-  return Array.from(bytes, (byte) => (byte % 36).toString(36)).join("");
-}
-
-/** @returns {Storage | null} */
-function browserStorage() {
-  try {
-    return globalThis.document ? globalThis.localStorage : null;
-  } catch {
-    // The user has disabled storage.
-    return null;
   }
 }

@@ -1,0 +1,111 @@
+/**
+ * A client for any kind of room. It reconnects, gets the missed events, and has each command applied once.
+ *
+ *     const session = new Session("wss://example.com/parties/vote/friday", {
+ *       participantId: "asha",
+ *       onMessage: (message) => console.log(message),
+ *     });
+ *     await session.send("vote", { place: "Dosa Corner" });
+ *
+ * @module
+ */
+
+import { Connection } from "./connection.js";
+import { browserStorage, connectionTarget, roomURL } from "./options.js";
+import { Outbox } from "./outbox.js";
+import { Sender } from "./sender.js";
+
+/** @import { Refusal, RoomOptions, ServerMessage, Status } from "./stonepot.d.ts" */
+
+/** @typedef {ServerMessage & { state?: any, event?: any, online?: string[] }} SessionMessage */
+
+/**
+ * @typedef {object} SessionOptions
+ * @property {string} participantId With a token it must be the token's `sub`.
+ * @property {RoomOptions["token"]} [token] A room token, or a function that returns one for each connection.
+ * @property {boolean} [fullState] Whether each event brings the whole state. Missed events are then skipped.
+ * @property {(message: SessionMessage) => void} [onMessage] Gets the server's messages, and no event twice.
+ * @property {(status: Status, refusal?: Refusal) => void} [onStatus]
+ * @property {Storage | null} [storage] Keeps unanswered commands over a reload. By default `localStorage`.
+ * @property {typeof WebSocket} [WebSocket] For platforms without their own.
+ */
+
+export class Session {
+  /** @type {{ seq: number, history: string } | undefined} */
+  #position;
+  /** Whether the server has sent its position on this connection. */
+  #isLive = false;
+  #options;
+  #sender;
+  #connection;
+
+  /**
+   * @param {string | URL} address `wss://…/parties/{name}/{room}`
+   * @param {SessionOptions} options
+   */
+  constructor(address, options) {
+    const { participantId, token, fullState, storage = browserStorage() } = options;
+    if (!participantId) throw new TypeError("a session needs a participantId");
+    const url = roomURL(address);
+    if (!token) url.searchParams.set("participantId", participantId);
+    this.#options = options;
+    this.#sender = new Sender(new Outbox(url.host + url.pathname, participantId, storage), {
+      seq: () => this.#isLive ? this.#position?.seq : undefined,
+      send: (operation) => this.#connection.send(operation),
+      makeError: (code, message) => Object.assign(new Error(message), { code }),
+    });
+    this.#connection = new Connection({
+      door: async () => ({
+        ...await connectionTarget(url, token, this.#position),
+        protocol: fullState ? "stonepot.v1" : undefined,
+      }),
+      message: (message) => this.#receive(message),
+      status: (status, refusal) => {
+        this.#isLive = false;
+        if (refusal) this.#sender.giveUp(refusal);
+        options.onStatus?.(status, refusal);
+      },
+    }, options.WebSocket);
+  }
+
+  /**
+   * Sends a command, now or when there is a connection.
+   *
+   * @param {string} type
+   * @param {object} [data]
+   * @returns {Promise<number>} The position of its last event. If the room refuses it, the error has a `code`.
+   */
+  send(type, data = {}) {
+    if (type === "ping") throw new TypeError("ping is reserved");
+    if (this.#connection.status === "closed") throw new TypeError("the session is closed");
+    // A copy, because a retry must be the same command.
+    return this.#sender.add({
+      type,
+      participantId: this.#options.participantId,
+      data: JSON.parse(JSON.stringify(data)),
+    });
+  }
+
+  /** Commands without an answer are kept in the storage for the next session. */
+  close() {
+    this.#sender.close();
+    this.#connection.close();
+  }
+
+  /** @param {SessionMessage} message */
+  #receive(message) {
+    const { type, seq, opId = "", history = "" } = message;
+    if (type === "ack") this.#sender.acknowledge(opId, seq ?? 0);
+    else if (type === "error") this.#sender.fail(message.data);
+    else if (type === "sync") this.#position = { seq: seq ?? 0, history };
+    else if (type !== "resumed" && seq !== undefined && this.#position) {
+      if (seq <= this.#position.seq) return;
+      this.#position.seq = seq;
+    }
+    if (!this.#isLive && (type === "sync" || type === "resumed")) {
+      this.#isLive = true;
+      this.#sender.sendAll();
+    }
+    this.#options.onMessage?.(message);
+  }
+}
