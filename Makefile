@@ -80,6 +80,8 @@ release-check: ## all that CI leaves out; resumes where it stopped, or runs PART
 	.ci/release-check $(PARTS)
 test-api: setup-api server ## the HTTP API against /openapi.json
 	Tests/API/run $(PARTS)
+test-library: setup-test build ## the example of StonepotRooms, built outside of the checkout
+	Tests/OwnRooms/outside
 conformance: setup-conformance build ## the protocols, with third-party clients
 	PATH='$(TOOLS)/kubernetes/bin:$(TOOLS)/k6/bin':"$$PATH" Tests/Conformance/run $(PARTS)
 fuzz: setup ## the parsers; SECONDS=60 for each of TARGETS=

@@ -127,6 +127,13 @@ let cluster: [Target] = [
       .product(name: "SystemPackage", package: "swift-system"),
     ] + nio,
     swiftSettings: settings),
+  .target(
+    name: "StonepotRooms",
+    dependencies: [
+      "JSONText", "RoomCore", "Rooms", "Link", "Gateway", "Server", logging,
+      .product(name: "ArgumentParser", package: "swift-argument-parser"),
+    ],
+    swiftSettings: settings),
 ]
 
 /// Group ordering on it.
@@ -220,6 +227,7 @@ let package = Package(
   products: [
     .executable(name: "stonepot", targets: ["stonepot"]),
     .executable(name: "stonepot-load", targets: ["stonepot-load"]),
+    .library(name: "StonepotRooms", targets: ["StonepotRooms"]),
   ],
   dependencies: [
     .package(url: "https://github.com/hummingbird-project/hummingbird.git", from: "2.28.1"),
@@ -274,6 +282,12 @@ let package = Package(
       ],
       path: "benchmarks/micro", swiftSettings: settings),
 
+    // The tutorial's example, which is also a package of its own.
+    .executableTarget(
+      name: "vote", dependencies: ["StonepotRooms"], path: "docs/own-rooms/vote/Sources/vote", packageAccess: false),
+    .testTarget(
+      name: "VoteTests", dependencies: ["vote"], path: "docs/own-rooms/vote/Tests/VoteTests", packageAccess: false),
+
     .target(name: "TestSupport", path: "Tests/TestSupport", swiftSettings: settings),
     // Limits how many tests run concurrently. All tests are one program, so one target must depend on it.
     .target(name: "TestProcess", path: "Tests/TestProcess"),
@@ -326,6 +340,8 @@ let package = Package(
         .product(name: "InMemoryLogging", package: "swift-log"),
       ],
       swiftSettings: settings),
+    .testTarget(
+      name: "StonepotRoomsTests", dependencies: ["StonepotRooms", "RoomCore", "JSONText"], swiftSettings: settings),
     .testTarget(
       name: "BillingTests",
       dependencies: ["Billing", "RecordTypes", "Ordering", "RoomCore", "JSONText", "TestSupport"],

@@ -1,0 +1,86 @@
+import Foundation
+import JSONText
+import RoomCore
+
+/// The JSON of a room's own types. Dates are whole milliseconds since 1970.
+enum RoomJSON {
+  /// The max size of a state, and of the events of one command together.
+  static let maxBytes = 256 << 10
+  /// The levels of JSON that the journal puts around an event.
+  private static let journalDepth = 3
+
+  private static let encoder = {
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+    encoder.dateEncodingStrategy = .custom { try Timestamp($0).millis.encode(to: $1) }
+    return encoder
+  }()
+
+  private static let decoder = {
+    let decoder = JSONDecoder()
+    decoder.dateDecodingStrategy = .millisecondsSince1970
+    return decoder
+  }()
+
+  static func encode(_ value: some Encodable) throws -> [UInt8] { Array(try encoder.encode(value)) }
+
+  /// The value as it would be read from the store.
+  ///
+  /// - Throws: if it would not be readable.
+  static func roundTrip<Value: Codable>(_ value: Value) throws -> (value: Value, json: [UInt8]) {
+    let text = try encode(value)
+    let (open, close) = (
+      repeatElement(UInt8(ascii: "["), count: journalDepth), repeatElement(UInt8(ascii: "]"), count: journalDepth)
+    )
+    try JSONReader.read(Array(open) + text + close) { reader throws(JSONError) in try reader.skip() }
+    return (try decode(Value.self, from: text), text)
+  }
+
+  static func decode<Value: Decodable>(_: Value.Type, from text: [UInt8]) throws(JSONError) -> Value {
+    do {
+      return try decoder.decode(Value.self, from: Data(text))
+    } catch {
+      throw JSONError(reason: describe(error), offset: 0)
+    }
+  }
+
+  private static func describe(_ error: any Error) -> String {
+    func name(_ path: [any CodingKey]) -> String {
+      path.map { $0.intValue?.description ?? $0.stringValue }.joined(separator: ".")
+    }
+    return switch error as? DecodingError {
+    case .keyNotFound(let key, let context): "\(name(context.codingPath + [key])) is missing"
+    case .valueNotFound(_, let context): "\(name(context.codingPath)) must not be null"
+    case .typeMismatch(let type, let context) where context.codingPath.isEmpty: "it is no known \(type)"
+    case .typeMismatch(let type, let context): "\(name(context.codingPath)) must be of type \(type)"
+    // This is how Foundation reports it, without a path.
+    case .dataCorrupted(let context) where context.codingPath.isEmpty:
+      "a number does not fit its type"
+    case .dataCorrupted(let context): "\(name(context.codingPath)): \(context.debugDescription)"
+    default: "\(error)"
+    }
+  }
+}
+
+extension Timestamp {
+  /// Limited to the range of JavaScript's dates.
+  init(_ date: Date) {
+    let millis = (date.timeIntervalSince1970 * 1000).rounded()
+    self.init(millis: Int64(Double.maximum(-8.64e15, .minimum(8.64e15, millis))))
+  }
+
+  var date: Date { Date(timeIntervalSince1970: Double(millis) / 1000) }
+}
+
+extension JSONWriter {
+  mutating func field(_ name: StaticString, json: [UInt8]) {
+    key(name)
+    verbatim(json)
+  }
+}
+
+extension JSONObject {
+  mutating func json(_ name: StaticString) throws(JSONError) -> [UInt8]? {
+    try value(name) { reader throws(JSONError) in try reader.verbatim() }
+  }
+}

@@ -1,0 +1,187 @@
+// The example of docs/own-rooms as real processes. VOTE and STONEPOT name the programs.
+
+import assert from "node:assert/strict";
+import { createHmac } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Session } from "../../Sources/Page/client/session.js";
+
+const [VOTE, STONEPOT] = [Deno.env.get("VOTE"), Deno.env.get("STONEPOT")];
+const places = ["dosa", "pizza"];
+
+async function until(condition) {
+  for (let attempt = 0; !await condition(); attempt++) {
+    assert(attempt < 6000, `timeout: ${condition}`);
+    await sleep(20);
+  }
+}
+
+/** Processes on one store, and their clients. Ports are below the range that the system assigns. */
+class Deployment {
+  #folder = Deno.makeTempDirSync();
+  #store = ["--store", `sqlite:${this.#folder}/rooms.sqlite`, "--log-level", "error"];
+  #processes = new Map();
+  #sessions = [];
+
+  url = (index, path) => `http://127.0.0.1:${13500 + index}/${path}`;
+  get = async (index, path) => (await fetch(this.url(index, path))).json();
+
+  async start(index, args, program = VOTE) {
+    args = [...args, ...this.#store, "--listen", `127.0.0.1:${13500 + index}`];
+    this.#processes.set(index, new Deno.Command(program, { args }).spawn());
+    await until(() =>
+      fetch(this.url(index, "readyz")).then(async (one) => await one.text() === "ready\n", () => false)
+    );
+  }
+
+  join(index, command) {
+    return this.start(index, [command, "--peer-listen", `127.0.0.1:${13510 + index}`, "--join", "127.0.0.1:13511"]);
+  }
+
+  async startFailure(program) {
+    const args = ["serve", ...this.#store, "--listen", "127.0.0.1:0"];
+    const { code, stderr } = await new Deno.Command(program, { args, signal: AbortSignal.timeout(120_000) }).output();
+    assert.equal(code, 1);
+    return new TextDecoder().decode(stderr);
+  }
+
+  async kill(index) {
+    const process = this.#processes.get(index);
+    this.#processes.delete(index);
+    process.kill("SIGKILL");
+    await process.status;
+  }
+
+  connect(participantId, options = {}) {
+    const [messages, statuses] = [[], []];
+    const session = new Session(this.url(0, "parties/vote/friday"), {
+      participantId,
+      onMessage: (message) => messages.push(message),
+      onStatus: (status) => statuses.push(status),
+      ...options,
+    });
+    this.#sessions.push(session);
+    return Object.assign(session, {
+      participantId,
+      statuses,
+      received: (type) => messages.filter((one) => one.type === type),
+    });
+  }
+
+  async [Symbol.asyncDispose]() {
+    for (const session of this.#sessions) session.close();
+    for (const index of [...this.#processes.keys()]) await this.kill(index);
+    await Deno.remove(this.#folder, { recursive: true });
+  }
+}
+
+/** Sends everything twice, like a client that has missed the response. */
+class RepeatingSocket extends WebSocket {
+  send(text) {
+    super.send(text);
+    super.send(text);
+  }
+}
+
+Deno.test("when the room's node is killed, nobody is disconnected and each vote counts once", async () => {
+  await using cluster = new Deployment();
+  const nodes = [1, 2, 3];
+  for (const index of nodes) await cluster.join(index, "node");
+  await cluster.join(0, "gateway");
+  const voters = Array.from(
+    { length: 40 },
+    (_, n) => cluster.connect(`v${n}`, { WebSocket: n % 2 ? RepeatingSocket : WebSocket }),
+  );
+  await voters[0].send("open", { places, seconds: 3600 });
+  let owner;
+  await until(async () => {
+    const reports = await Promise.all(nodes.map((index) => cluster.get(index, "v1/cluster")));
+    owner = nodes[reports.findIndex(({ remoteSessions }) => remoteSessions === voters.length)];
+    return owner && reports[0].members.filter(({ slots }) => slots > 280).length === 3;
+  });
+
+  const votes = voters.map((voter) => voter.send("vote", { place: "dosa" }));
+  await Promise.race(votes);
+  const killed = cluster.kill(owner);
+  await Promise.all([killed, ...votes, ...voters.map((voter) => voter.send("vote", { place: "pizza" }))]);
+
+  const { state, seq } = await cluster.get(0, "parties/vote/friday");
+  assert.deepEqual(state.votes, Object.fromEntries(voters.map((voter) => [voter.participantId, places])));
+  await until(() => voters.every((voter) => voter.received("event").at(-1)?.seq === seq));
+  await until(() => voters[0].received("online").at(-1)?.online.length === voters.length);
+  for (const voter of voters) {
+    assert.deepEqual(voter.statuses, ["online"]);
+    assert.equal(voter.received("event").filter(({ event }) => event.voted).length, 80);
+  }
+});
+
+Deno.test("after a crash clients resume, and send what they could not", async () => {
+  await using server = new Deployment();
+  await server.start(0, ["serve"]);
+  const [a, b] = [server.connect("a"), server.connect("b", { fullState: true })];
+  await a.send("open", { places, seconds: 3600 });
+  await server.kill(0);
+  const sent = b.send("vote", { place: "pizza" });
+  await server.start(0, ["serve"]);
+  assert.equal(await sent, 2);
+  await until(() => a.received("event").length === 2);
+  assert.deepEqual([a.received("sync").length, a.received("resumed").length], [1, 1]);
+  assert.deepEqual(b.received("event").at(-1).state.votes, { b: ["pizza"] });
+  b.close();
+  await until(() => a.received("presence").some(({ data }) => data.participantId === "b" && !data.isOnline));
+});
+
+Deno.test("a deadline survives a crash", async () => {
+  await using server = new Deployment();
+  await server.start(0, ["serve"]);
+  const a = server.connect("a");
+  await a.send("open", { places, seconds: 1 });
+  await server.kill(0);
+  await server.start(0, ["serve"]);
+  await until(() => a.received("event").at(-1).event.closed);
+  await assert.rejects(a.send("vote", { place: "dosa" }), { code: "not_open" });
+});
+
+Deno.test("with tokens everybody acts as their token says", async () => {
+  await using server = new Deployment();
+  const secret = "s".repeat(32);
+  await server.start(0, ["serve", "--auth", "token", "--token-secret", secret]);
+  const encode = (part) => btoa(JSON.stringify(part)).replace(/=+$/, "");
+  const text = [{ alg: "HS256" }, { sub: "a", room: "friday", exp: 2 ** 33 }].map(encode).join(".");
+  const token = `${text}.${createHmac("sha256", secret).update(text).digest("base64url")}`;
+  const open = (session) => session.send("open", { places, seconds: 60 });
+  await assert.rejects(open(server.connect("a")), { code: "unauthorized" });
+  await assert.rejects(open(server.connect("b", { token })), { code: "identity_mismatch" });
+  assert.equal(await open(server.connect("a", { token })), 1);
+});
+
+Deno.test("a malformed message gets an error that names its cause", async () => {
+  await using server = new Deployment();
+  await server.start(0, ["serve"]);
+  const socket = new WebSocket(server.url(0, "parties/vote/friday").replace("http", "ws"));
+  const next = () => new Promise((resolve) => socket.onmessage = ({ data }) => resolve(JSON.parse(data)));
+  await next();
+  for (
+    const [text, cause] of [
+      ["[", /not a valid JSON object/],
+      ["{}", /^type/],
+      ['{"type":"vote"}', /^participantId/],
+      ['{"type":"vote","opId":7}', /^opId/],
+      ['{"type":"vote","after":-1}', /^after/],
+      ['{"type":"vote","participantId":"a"}', /vote.place is missing/],
+    ]
+  ) {
+    socket.send(text);
+    assert.match((await next()).error, cause);
+  }
+  socket.close();
+  await assert.rejects(server.connect("a").send("vote", { place: "🍕".slice(0, 1) }), { code: "invalid_json" });
+});
+
+Deno.test("a store refuses a program with another kind of room", async () => {
+  for (const [first, second] of [[VOTE, STONEPOT], [STONEPOT, VOTE]]) {
+    await using server = new Deployment();
+    await server.start(0, ["serve"], first);
+    await server.kill(0);
+    assert.match(await server.startFailure(second), /belongs to .*vote rooms/);
+  }
+});
