@@ -85,7 +85,8 @@ def test_a_dry_run_does_nothing_and_an_interrupted_drill_undoes_its_fault():
     with subprocess.Popen([BUILT, "drill", *arguments], stderr=subprocess.PIPE, text=True, process_group=0) as process:
         output = ""
         while "fault kill of node-3" not in output:
-            assert (line := process.stderr.readline()), output
+            line = process.stderr.readline()
+            assert line, output
             output += line
         # Ctrl-C reaches the whole group, with a program that reads the output.
         process.stderr.close()
