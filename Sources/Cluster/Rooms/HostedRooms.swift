@@ -1,3 +1,4 @@
+import Logging
 public import RoomCore
 
 /// The rooms of this process, for code that does not know their kind.
@@ -24,14 +25,24 @@ extension HostedRooms {
     let decoded: RoomRequest<Encoder.Logic.Command>
     switch request {
     case .operation(let operation, let session, let opId):
-      guard let command = try? operation.command.decode(as: Encoder.Logic.Command.self) else { return .undecodable }
-      decoded = .operation(operation.with(command: command), session: session, opId: opId)
+      do {
+        let command = try operation.command.decode(as: Encoder.Logic.Command.self)
+        decoded = .operation(operation.with(command: command), session: session, opId: opId)
+      } catch {
+        logUndecodable(error, in: room)
+        return .undecodable
+      }
     case .open(let opening): decoded = .open(opening)
     case .relay(let text, let participant, let session): decoded = .relay(text, by: participant, session: session)
     case .resync(let session): decoded = .resync(session)
     case .close(let session): decoded = .close(session)
     }
     return registry.send(decoded, to: room, from: subscriber)
+  }
+
+  @usableFromInline
+  func logUndecodable(_ error: any Error, in room: RoomID) {
+    registry.logger.error("a command cannot be decoded", metadata: ["room": "\(room)", "error": "\(error)"])
   }
 
   @inlinable

@@ -13,12 +13,17 @@ struct CodableEncoder<Rules: Room>: RoomEncoder {
     let change = record.event.change
     return ServerMessage.message(change == nil ? "unchanged" : "event", reserving: 512, at: record.at) { writer in
       if let change { writer.field("event", json: change.json) }
-      // A state between two events of one command need not be valid.
-      if dialect == .full, let json = try? RoomJSON.encode(state.room) {
-        writer.field("state", json: json)
+      var failure = record.event.error
+      if dialect == .full {
+        do {
+          writer.field("state", json: try RoomJSON.encode(state.room))
+        } catch {
+          // Only the state after a command's last event has been checked.
+          failure = "the state after this event cannot be encoded: \(error)"
+        }
         writer.field("online", online.sorted())
       }
-      writer.field("error", record.event.error)
+      writer.field("error", failure)
       writer.field("participantId", record.participant)
       writer.field("opId", record.cause?.operation.value)
       writer.field("seq", record.sequence.number)
