@@ -177,6 +177,19 @@ Deno.test("a malformed message gets an error that names its cause", async () => 
   await assert.rejects(server.connect("a").send("vote", { place: "🍕".slice(0, 1) }), { code: "invalid_json" });
 });
 
+Deno.test("of the commands of an earlier page, only one that is too large is dropped", async () => {
+  await using server = new Deployment();
+  const options = { storage: sessionStorage };
+  const offline = server.connect("a", options);
+  offline.send("vote", { place: "x".repeat(100_000) });
+  offline.send("open", { places, seconds: 3600 });
+  offline.close();
+  await server.start(0, ["serve"]);
+  const refused = server.connect("a", options);
+  await until(() => refused.statuses.includes("refused"));
+  assert.equal(await server.connect("a", options).send("vote", { place: "dosa" }), 2);
+});
+
 Deno.test("a store refuses a program with another kind of room", async () => {
   for (const [first, second] of [[VOTE, STONEPOT], [STONEPOT, VOTE]]) {
     await using server = new Deployment();

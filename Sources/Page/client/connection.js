@@ -157,7 +157,8 @@ export class Connection {
       clearTimeout(this.#timer);
       this.#socket = undefined;
       if (faults.has(code)) {
-        return this.#become("refused", { code: "closed", message: `the server closed the connection with ${code}` });
+        const message = `the server closed the connection with ${code}`;
+        return this.#become("refused", { code: "closed", message, closeCode: code });
       }
       if (hasOpened) return this.#comeBack();
       // Browsers do not report why a WebSocket was refused.

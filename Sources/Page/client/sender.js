@@ -20,6 +20,7 @@
  */
 
 const retryDelayMillis = 1000;
+const messageTooBig = 1009;
 
 export class Sender {
   /** @type {Map<string, { resolve: (seq: number) => void, reject: (error: Error) => void }>} */
@@ -88,10 +89,13 @@ export class Sender {
 
   /** The server refuses this client for good. @param {Refusal} refusal */
   giveUp(refusal) {
-    this.#refusal = refusal;
-    // The server closes for a message that is too large. One from an earlier page would close each later connection.
-    const opIds = refusal.code === "closed" ? this.#outbox.all.map(({ opId }) => opId) : [...this.#waiting.keys()];
-    for (const opId of opIds) this.fail({ ...refusal, opId });
+    this.#refusal = { code: refusal.code, message: refusal.message };
+    if (refusal.closeCode === messageTooBig) {
+      // It may be an operation of an earlier page, which would close each later connection, too.
+      const [largest] = [...this.#outbox.all].sort((a, b) => sizeBytes(b) - sizeBytes(a));
+      if (largest) this.fail({ ...refusal, opId: largest.opId });
+    }
+    for (const opId of [...this.#waiting.keys()]) this.fail({ ...refusal, opId });
   }
 
   close() {
@@ -113,6 +117,11 @@ export class Sender {
     this.#waiting.delete(opId);
     return waiting;
   }
+}
+
+/** @param {Operation} operation */
+function sizeBytes(operation) {
+  return new TextEncoder().encode(JSON.stringify(operation)).length;
 }
 
 /** A random unique id. */

@@ -150,6 +150,8 @@ export type Status = "connecting" | "online" | "offline" | "refused" | "closed";
 export interface Refusal {
   code: string;
   message: string;
+  /** The WebSocket's close code, if `code` is `closed`. */
+  closeCode?: number;
 }
 
 /** An operation without an answer. */
