@@ -79,16 +79,25 @@ extension SessionDelegate {
 
 /// WebSockets at `/v1/rooms/{room}/{name}`. They need the room's token, but are not sessions of the room.
 package struct SocketRoute: Sendable {
-  package typealias Admit = @Sendable (RoomID, Query, _ address: String?) throws(Problem) -> MakeHandler
-  /// Called on the connection's event loop.
-  package typealias MakeHandler = @Sendable (TokenIdentity?, SessionHub, _ loopIndex: Int) -> any WebSocketApplication
+  package typealias Admit = @Sendable (RoomID, Query, _ address: String?) throws(Problem) -> AdmittedSocket
 
   let name: String
-  let maxMessageBytes: Int
   /// Checks a request before its token is.
   let admit: Admit
 
-  package init(name: String, maxMessageBytes: Int, admit: @escaping Admit) {
-    (self.name, self.maxMessageBytes, self.admit) = (name, maxMessageBytes, admit)
+  package init(name: String, admit: @escaping Admit) {
+    (self.name, self.admit) = (name, admit)
+  }
+}
+
+package struct AdmittedSocket: Sendable {
+  /// Called on the connection's event loop.
+  package typealias MakeHandler = @Sendable (TokenIdentity?, SessionHub, _ loopIndex: Int) -> any WebSocketApplication
+
+  let maxMessageBytes: Int
+  let makeHandler: MakeHandler
+
+  package init(maxMessageBytes: Int, makeHandler: @escaping MakeHandler) {
+    (self.maxMessageBytes, self.makeHandler) = (maxMessageBytes, makeHandler)
   }
 }

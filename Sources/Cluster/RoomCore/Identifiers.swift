@@ -56,6 +56,10 @@ public struct TenantID: Hashable, Sendable, Comparable, CustomStringConvertible,
 ///
 /// A retry has the same id, whichever connection, gateway or node it uses.
 public struct OperationID: Hashable, Sendable, CustomStringConvertible {
+  /// For ids that clients choose.
+  public static var maxBytes: Int { 64 }
+  public static let rule = "a string of 1 to \(maxBytes) bytes without control characters"
+
   public let participant: ParticipantID
   public let value: String
 

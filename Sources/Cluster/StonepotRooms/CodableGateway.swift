@@ -43,7 +43,7 @@ private struct CommandMessage {
       try reader.inputObject { object throws(JSONError) in
         // First, so that the sender learns which command is invalid.
         let id = try object.value("opId", JSONTree.read)?.text
-        if id?.isName(maxBytes: 64) == true { opId = id }
+        if id?.isName(maxBytes: OperationID.maxBytes) == true { opId = id }
         data = try object.json("data")
       }
       fields = try JSONTree(parsing: Array(text))
@@ -52,7 +52,7 @@ private struct CommandMessage {
         code: "invalid_json", message: "the message is not a valid JSON object: \(error)", operation: opId)
     }
     guard opId != nil || fields["opId"] == nil else {
-      throw invalid("opId must be a string of 1 to 64 bytes without control characters")
+      throw invalid("opId must be \(OperationID.rule)")
     }
     if let field = fields["after"] {
       guard let number = field.integer, number >= 0 else { throw invalid("after must be an integer from 0") }

@@ -17,10 +17,11 @@ package final class OrderGateway: GatewayApplication {
   package let uncountedRoutes: Set<String> = [PictureRoutes.route]
 
   private let settings: APISettings
-  // All three are nil if this process serves no records.
+  // All four are nil if this process serves no records.
   let api: TenantAPI?
   let followers: Followers?
   let conversations: Conversations?
+  package let socketRoute: SocketRoute?
 
   package init(settings: APISettings, records: RecordServices?, time: any TimeSource, logger: Logger) {
     self.settings = settings
@@ -34,6 +35,7 @@ package final class OrderGateway: GatewayApplication {
     }
     followers = records.map { Followers($0, logger: logger) }
     conversations = api.map { Conversations($0, logger: logger) }
+    socketRoute = conversations.map { Self.socketRoute(for: $0, hasToken: settings.gateway.tokens != nil) }
   }
 
   // MARK: - WebSockets
@@ -46,14 +48,11 @@ package final class OrderGateway: GatewayApplication {
     try await identity.requireValid(in: room, over: link)
   }
 
-  package var socketRoute: SocketRoute? {
-    guard let conversations else { return nil }
-    let hasToken = settings.gateway.tokens != nil
-    return SocketRoute(name: "conversation", maxMessageBytes: ConversationSession.maxMessageBytes) {
-      room, query, address throws(Problem) in
+  private static func socketRoute(for conversations: Conversations, hasToken: Bool) -> SocketRoute {
+    SocketRoute(name: "conversation") { room, query, address throws(Problem) in
       try conversations.api.authority.count(address: address)
       let anonymous = try ConversationEntry(room: room, query: query, address: address, hasToken: hasToken)
-      return { identity, hub, loopIndex in
+      return AdmittedSocket(maxMessageBytes: ConversationSession.maxMessageBytes) { identity, hub, loopIndex in
         var entry = anonymous
         if let identity { entry.identify(as: identity) }
         return ConversationSession(entry: entry, conversations: conversations, hub: hub, loopIndex: loopIndex)

@@ -122,11 +122,13 @@ public struct ClientMessage: Sendable, Equatable {
 }
 
 private struct OperationName: FieldValue {
-  static let rule = "a string of 1 to 64 bytes without control characters"
+  static let rule = OperationID.rule
   let text: String
 
   static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> OperationName? {
-    guard let text = try String.read(kind, from: &reader), text.isName(maxBytes: 64) else { return nil }
+    guard let text = try String.read(kind, from: &reader), text.isName(maxBytes: OperationID.maxBytes) else {
+      return nil
+    }
     return OperationName(text: text)
   }
 }

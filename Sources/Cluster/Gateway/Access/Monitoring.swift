@@ -18,19 +18,21 @@ extension SessionHub {
     // A proxy on this machine asks for somebody else, and says so.
     let isProxied = request.headers[.forwardedFor] != nil || request.headers[.forwarded] != nil
     if !isProxied, ClientAddress(of: context.channel.remoteAddress)?.isLoopback == true { return }
-    guard let bearer = request.bearer, settings.adminToken?.matches(bearer, at: time.now()) == true else {
-      throw Problem(status: 401, code: "unauthorized", title: "The admin token is required")
-    }
+    try requireAdminToken(request)
   }
 
   /// - Throws: unless the request has the admin token, or a code that was signed with it.
   package func authorizeOperator(_ request: Request) throws(Problem) {
-    guard let token = settings.adminToken else {
+    guard settings.adminToken != nil else {
       throw Problem(
         status: 403, code: "no_admin_token", title: "Operators have no access here",
         detail: "the process was started without an admin token")
     }
-    guard let bearer = request.bearer, token.matches(bearer, at: time.now()) else {
+    try requireAdminToken(request)
+  }
+
+  private func requireAdminToken(_ request: Request) throws(Problem) {
+    guard let bearer = request.bearer, settings.adminToken?.matches(bearer, at: time.now()) == true else {
       throw Problem(status: 401, code: "unauthorized", title: "The admin token is required")
     }
   }

@@ -9,7 +9,7 @@ package import RoomCore
 /// The purpose of a WebSocket.
 enum UpgradeTarget: Sendable {
   case room(RoomEntry)
-  case socket(SocketRoute.MakeHandler, TokenIdentity?)
+  case socket(AdmittedSocket, TokenIdentity?)
   case echo
 }
 
@@ -69,7 +69,7 @@ struct UpgradeAdmission: Sendable {
     }
     let (query, client) = (Query(head.query), (proxied ?? peer)?.rateLimitKey)
     let room: RoomID
-    var socket: SocketRoute.MakeHandler?
+    var socket: AdmittedSocket?
     switch route {
     case .room(let id): room = id
     case .socket(let id):
@@ -108,7 +108,7 @@ struct UpgradeAdmission: Sendable {
     /// The entry without the token's identity.
     let stranger: RoomEntry
     /// Nil unless the WebSocket is for the application's `SocketRoute`.
-    let socket: SocketRoute.MakeHandler?
+    let socket: AdmittedSocket?
     let place: AddressConnections.Place?
 
     func decide() async -> UpgradeDecision {
@@ -135,7 +135,7 @@ struct UpgradeAdmission: Sendable {
   }
 
   private func admit(
-    _ entry: RoomEntry, _ socket: SocketRoute.MakeHandler?, at place: AddressConnections.Place?
+    _ entry: RoomEntry, _ socket: AdmittedSocket?, at place: AddressConnections.Place?
   ) -> UpgradeDecision {
     if let socket { return .admit(.socket(socket, entry.identity), place) }
     if !hub.link.canOpen(entry.room) {

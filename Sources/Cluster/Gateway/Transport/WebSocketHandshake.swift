@@ -33,8 +33,7 @@ extension SessionHub {
     let (application, maxBytes, limitsFrames): (any WebSocketApplication, Int, Bool) =
       switch target {
       case .room(let entry): (RoomSession(entry: entry, hub: self, loopIndex: index), settings.maxMessageBytes, true)
-      case .socket(let makeHandler, let identity):
-        (makeHandler(identity, self, index), self.application.socketRoute?.maxMessageBytes ?? 0, true)
+      case .socket(let socket, let identity): (socket.makeHandler(identity, self, index), socket.maxMessageBytes, true)
       case .echo: (EchoApplication(), settings.maxEchoBytes, false)
       }
     return WebSocketConnection(

@@ -10,8 +10,7 @@ package struct GatewayCommand<Application: ServerApplication>: AsyncParsableComm
         needs to verify them and to serve records. Clients stay connected when a node stops or fails.
         Example: \(Application.programName) gateway --listen 127.0.0.1:1999 --peer-listen 127.0.0.1:2990 --join 127.0.0.1:2991
 
-        Exit codes: 0 stopped by SIGTERM or SIGINT; 1 could not start or had to stop, the message says why; 3 replaced by \
-        a later process of the same name; 64 wrong usage.
+        \(serverExitCodes)
         """)
   }
 

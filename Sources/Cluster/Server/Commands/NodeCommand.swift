@@ -12,8 +12,7 @@ package struct NodeCommand<Application: ServerApplication>: AsyncParsableCommand
         Example: \(Application.programName) node --name node-1 --listen 127.0.0.1:2001 --peer-listen 127.0.0.1:2991 \
         --join 127.0.0.1:2992,127.0.0.1:2993 --store postgres://…
 
-        Exit codes: 0 stopped by SIGTERM or SIGINT; 1 could not start or had to stop, the message says why; 3 replaced by \
-        a later process of the same name; 64 wrong usage.
+        \(serverExitCodes)
         """)
   }
 

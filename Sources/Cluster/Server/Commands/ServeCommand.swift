@@ -16,8 +16,7 @@ package struct ServeCommand<Application: ServerApplication>: AsyncParsableComman
         With --tls-certificate and --tls-key the port only accepts TLS. Files with certificates, keys and peer secrets are \
         reloaded within 10 s after a change, or at once on SIGHUP.
 
-        Exit codes: 0 stopped by SIGTERM or SIGINT; 1 could not start or had to stop, the message says why; 3 replaced by \
-        a later process of the same name; 64 wrong usage.
+        \(serverExitCodes)
         """)
   }
 
@@ -28,3 +27,9 @@ package struct ServeCommand<Application: ServerApplication>: AsyncParsableComman
 
   package func run() async throws { try await ServerProcess(Application(self)).run() }
 }
+
+/// Ends the help of `serve`, `node` and `gateway`.
+let serverExitCodes = """
+  Exit codes: 0 stopped by SIGTERM or SIGINT; 1 could not start or had to stop, the message says why; 3 replaced by \
+  a later process of the same name; 64 wrong usage.
+  """
