@@ -8,7 +8,7 @@ package struct ServeOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The store: sqlite:path, or a postgres:// URL for libpq (default: sqlite:data/stonepot.sqlite).",
+      "The store: sqlite:path on a local disk, or a postgres:// URL for libpq (default: sqlite:data/stonepot.sqlite).",
       valueName: "address"))
   var store: String?
 
@@ -90,12 +90,13 @@ package struct ServeOptions: ParsableArguments {
   var peerAuthority: String?
 
   @Option(
-    help: ArgumentHelp("This node's share of the rooms compared to the other nodes (default: 100).", valueName: "n"))
+    help: ArgumentHelp(
+      "This node's share of the rooms compared to the other nodes, 1 to 65535 (default: 100).", valueName: "n"))
   var weight: Int?
 
   @Option(
     help: ArgumentHelp(
-      "The token for changing the cluster, at least 16 bytes (default: nobody may). Better set in a file.",
+      "The operators' token for the cluster and all tenants, at least 16 bytes (default: none). Better set in a file.",
       valueName: "token"))
   var adminToken: String?
 
@@ -116,7 +117,8 @@ package struct ServeOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The base URL of rooms in answers (default: the host that the client has used).", valueName: "wss://host"))
+      "The base URL of rooms and pages in responses and links (default: the host that the client has used).",
+      valueName: "wss://host"))
   var publicURL: String?
 
   @Option(help: ArgumentHelp("The maximum number of connections (default: 50000).", valueName: "n"))
@@ -158,7 +160,9 @@ package struct ServeOptions: ParsableArguments {
     help: ArgumentHelp("Messages per second and connection, after a burst of 500 (default: 100).", valueName: "n|off"))
   var messageRate: String?
 
-  @Option(help: ArgumentHelp("The maximum size of a client's message (default: 65536).", valueName: "bytes"))
+  @Option(
+    help: ArgumentHelp("The maximum size of a client's message, 1024 to 16777216 (default: 65536).", valueName: "bytes")
+  )
   var maxMessageBytes: Int?
 
   @Option(
@@ -167,7 +171,8 @@ package struct ServeOptions: ParsableArguments {
       valueName: "origins"))
   var origins: String?
 
-  @Option(help: ArgumentHelp("Connections to the store, which tenants share fairly (default: 5).", valueName: "n"))
+  @Option(
+    help: ArgumentHelp("Connections to the store, 3 to 256, which tenants share fairly (default: 5).", valueName: "n"))
   var storeConnections: Int?
 
   @Option(help: ArgumentHelp("Event loops (default: half the processors, at least one).", valueName: "n"))
@@ -177,7 +182,8 @@ package struct ServeOptions: ParsableArguments {
   var roomIdle: Int?
 
   @Option(
-    help: ArgumentHelp("How long changes are kept for clients that reconnect (default: 86400).", valueName: "seconds"))
+    help: ArgumentHelp(
+      "How long changes are kept for clients that reconnect, at least 60 (default: 86400).", valueName: "seconds"))
   var journalRetention: Int?
 
   @Option(

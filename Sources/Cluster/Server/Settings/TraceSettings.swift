@@ -4,7 +4,7 @@ import Foundation
 import Link
 import Outgoing
 
-/// The options for traces; see docs/tracing.md.
+/// The options for traces; see docs/operate/monitoring.md.
 struct TraceOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
@@ -21,7 +21,8 @@ struct TraceOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The most traces per second by that ratio, and again for a traceparent (default: 100).", valueName: "n"))
+      "Maximum traces per second by --trace-ratio, and again with a traceparent; 1 to 10000 (default: 100).",
+      valueName: "n"))
   var traceRate: Int?
 }
 

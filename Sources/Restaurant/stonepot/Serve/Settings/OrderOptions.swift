@@ -4,12 +4,14 @@ import ArgumentParser
 struct OrderOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "For SQLite: make a checked backup in this folder each day, and thin out old ones (default: off).",
+      "For SQLite: make a checked backup in this folder each day, and prune old ones (default: off).",
       valueName: "folder|off"))
   var backups: String?
 
   @Option(
-    help: ArgumentHelp("The tenant whose order page is at / (default: the only one with a menu).", valueName: "tenant"))
+    help: ArgumentHelp(
+      "The tenant whose order page is at / (default: the first that was set up, or the only one with a menu).",
+      valueName: "tenant"))
   var restaurant: String?
 
   @Option(
@@ -42,7 +44,8 @@ struct OrderOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The currency of tenants without a menu, and its number of decimals (default: INR/2).", valueName: "code/digits"))
+      "The currency of tenants with neither a menu nor a currency, and its number of decimals (default: INR/2).",
+      valueName: "code/digits"))
   var currency: String?
 
   @Option(
@@ -56,7 +59,8 @@ struct OrderOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "How long an order's host must be away before a guest can take over (default: 120).", valueName: "seconds"))
+      "How long an order's host must be away before a guest can take over; set it on nodes (default: 120).",
+      valueName: "seconds"))
   var hostAway: Int?
 
   @Option(help: ArgumentHelp("How phone numbers are stored (default: ten-digits).", valueName: "ten-digits|e164"))

@@ -6,7 +6,7 @@ import Link
 import Outgoing
 import Server
 
-/// The options for turning speech into text; see docs/dictation.md.
+/// The options for turning speech into text; see docs/operate/voice.md.
 struct TranscriptionOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(

@@ -5,7 +5,7 @@ import Link
 import Server
 import Voice
 
-/// The options for conversations; see docs/voice.md.
+/// The options for conversations; see docs/operate/voice.md.
 struct VoiceOptions: ParsableArguments {
   @Option(help: ArgumentHelp("Let guests talk to a voice agent of this provider.", valueName: "gemini|vertex|openai"))
   var voiceProvider: String?
@@ -15,25 +15,31 @@ struct VoiceOptions: ParsableArguments {
     help: ArgumentHelp("Another server than the provider's own: ws://127.0.0.1:8765/v1/realtime.", valueName: "url"))
   var voiceURL: String?
 
-  @Option(help: ArgumentHelp("The provider's model.", valueName: "name"))
+  @Option(
+    help: ArgumentHelp("The provider's model (default: gemini-3.8-live, or gpt-realtime-2.1).", valueName: "name"))
   var voiceModel: String?
 
   @Option(help: ArgumentHelp("The model's voice.", valueName: "name"))
   var voiceName: String?
 
-  @Option(help: ArgumentHelp("For openai: the model that writes the guest's captions.", valueName: "name"))
+  @Option(
+    help: ArgumentHelp(
+      "For openai: the model that writes the guest's captions (default: gpt-transcribe).", valueName: "name"))
   var voiceCaptionModel: String?
 
   @Option(help: ArgumentHelp("For vertex: the project (default: that of each tenant's key).", valueName: "id"))
   var voiceProject: String?
 
-  @Option(help: ArgumentHelp("For vertex: the location.", valueName: "name"))
+  @Option(help: ArgumentHelp("For vertex: the location (default: us-central1).", valueName: "name"))
   var voiceLocation: String?
 
-  @Option(help: ArgumentHelp("The most conversations at once in this process (default: 200).", valueName: "n"))
+  @Option(
+    help: ArgumentHelp(
+      "Maximum concurrent conversations of this process, with two file descriptors each (default: 200).", valueName: "n"
+    ))
   var voiceConversations: Int?
 
-  @Option(help: ArgumentHelp("How long a conversation may be silent (default: 60).", valueName: "seconds"))
+  @Option(help: ArgumentHelp("How long a conversation may be silent, 5 to 3600 (default: 60).", valueName: "seconds"))
   var voiceSilence: Int?
 }
 
