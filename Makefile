@@ -45,7 +45,7 @@ install: $(if $(wildcard bin/swift-backtrace),,build) ## programs and systemd un
 api: setup-test page-list ## the route table, openapi.json, docs/reference and the client's types
 	.ci/build tests
 	STONEPOT_REWRITE_GOLDEN=1 Tests/run '$(DEBUG)' --filter RouteTableTests
-	$(PYTHON) Sources/APIDocument/generator/generate.py
+	$(PYTHON) Sources/APIDocument/generator/generate.py --program '$(DEBUG)/stonepot'
 manifests: setup-kubernetes ## cluster/kubernetes, from the Helm chart
 	cd cluster/kubernetes && for file in nodes.yaml gateways.yaml; do PATH='$(TOOLS)/kubernetes/bin':"$$PATH" ./render $$file > $$file || exit; done
 profile: setup-bench setup-scale build ## record the profile for release builds

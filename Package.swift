@@ -284,9 +284,9 @@ let package = Package(
 
     // The tutorial's example, which is also a package of its own.
     .executableTarget(
-      name: "vote", dependencies: ["StonepotRooms"], path: "docs/own-rooms/vote/Sources/vote", packageAccess: false),
+      name: "vote", dependencies: ["StonepotRooms"], path: "docs/integrate/vote/Sources/vote", packageAccess: false),
     .testTarget(
-      name: "VoteTests", dependencies: ["vote"], path: "docs/own-rooms/vote/Tests/VoteTests", packageAccess: false),
+      name: "VoteTests", dependencies: ["vote"], path: "docs/integrate/vote/Tests/VoteTests", packageAccess: false),
 
     .target(name: "TestSupport", path: "Tests/TestSupport", swiftSettings: settings),
     // Limits how many tests run concurrently. All tests are one program, so one target must depend on it.

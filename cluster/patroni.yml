@@ -1,4 +1,4 @@
-# PostgreSQL for Stonepot on three machines, failed over by Patroni; see docs/patroni.md. The drill `patroni` uses this file.
+# PostgreSQL for Stonepot on three machines, failed over by Patroni; see docs/operate/store.md#fail-over-with-patroni. The drill `patroni` uses this file.
 # On Debian it belongs in /etc/patroni/config.yml. What differs between machines, and the passwords, are in
 # /etc/patroni_env.conf, which only root may read:
 #   PATRONI_NAME=database-1
@@ -36,7 +36,7 @@ bootstrap:
       # Turns a former primary into a standby without copying everything.
       use_pg_rewind: true
       parameters:
-        # See docs/operations.md, "How large".
+        # See docs/operate/scaling.md.
         max_connections: 100
         password_encryption: scram-sha-256
         # A standby that is gone must not fill the primary's disk.

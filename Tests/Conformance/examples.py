@@ -158,7 +158,7 @@ def kubernetes(machine, database):
 
 
 def helm(machine, database):
-    """cluster/helm with the Secret of docs/kubernetes.md: its hooks, and secrets that are rotated while it runs."""
+    """cluster/helm with the Secret of docs/operate/kubernetes.md: its hooks, and secrets that are rotated while it runs."""
     def generate_secrets():
         password = secrets.token_hex(16)
         database.set_password(password)

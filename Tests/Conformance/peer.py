@@ -1,4 +1,4 @@
-"""Connects a gateway that was written only from docs/peer-protocol.md to two nodes of different weight.
+"""Connects a gateway that was written only from docs/internals/peer-protocol.md to two nodes of different weight.
 
 It joins through one node, finds the other, compares the owners of all slots with placement, and uses a room. The run
 fails if a node closes a connection or sends something that the document does not describe.

@@ -1,4 +1,4 @@
-"""A gateway that was written only from docs/peer-protocol.md: encoding, placement, connections, gossip, sessions."""
+"""A gateway that was written only from docs/internals/peer-protocol.md: encoding, placement, connections, gossip, sessions."""
 
 import asyncio
 import collections

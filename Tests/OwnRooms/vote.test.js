@@ -1,4 +1,4 @@
-// The example of docs/own-rooms as real processes. VOTE and STONEPOT name the programs.
+// The example of docs/integrate/vote as real processes. VOTE and STONEPOT name the programs.
 
 import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";

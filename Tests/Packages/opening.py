@@ -1,4 +1,4 @@
-"""An owner follows docs/opening.md on the machine that `run` has prepared: one command, and then only a browser.
+"""An owner follows docs/restaurant/README.md on the machine that `run` has prepared: one command, then a browser.
 
 usage: opening.py DOMAIN
 """

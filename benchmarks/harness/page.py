@@ -1,10 +1,10 @@
-"""Calculates the cost of larger deployments from the curves, and writes it to docs/scaling-results.md."""
+"""Calculates the cost of larger deployments from the curves, and writes it to baselines/scaling.md."""
 
 import re
 
 from . import curves, servers
 
-PAGE = servers.ROOT / "docs" / "scaling-results.md"
+PAGE = servers.ROOT / "benchmarks" / "baselines" / "scaling.md"
 BEGIN, END = "<!-- benchmarks/scale --write-page: begin -->\n", "<!-- benchmarks/scale --write-page: end -->\n"
 # The other half is reserved for peaks, reconnecting clients, and the failure of a node.
 UTILIZATION = 0.5
@@ -25,7 +25,7 @@ def line(points, x, y):
 
 
 def costs(result):
-    """The costs that the formula in docs/scaling.md uses."""
+    """The costs that the formula in docs/operate/scaling.md uses."""
     points = {name: curve["points"] for name, curve in result["curves"].items()}
     rooms, (single, *nodes) = points["rooms"], points["nodes"]
     people = points["connections"]

@@ -1,4 +1,4 @@
-# docs/kubernetes.md has the steps.
+# docs/operate/kubernetes.md has the steps.
 
 # The image of `make package`, in your registry.
 image: localhost/stonepot:0.4.0
@@ -7,7 +7,7 @@ imagePullSecrets: []
 # A Secret that you create; by default it has the release's name. Its keys become files in /etc/stonepot.
 secretName: ""
 
-# Any option of docs/settings.md, for nodes and gateways. Put "off" in quotes. null removes a default.
+# Any option of docs/reference/commands.md, for nodes and gateways. Put "off" in quotes. null removes a default.
 settings:
   auth: token
   monitoring: operators
@@ -56,7 +56,7 @@ ingress:
   host: ""
   className: ""
   tlsSecretName: ""
-  # For ingress-nginx. What other controllers need is in docs/operations.md, "Behind a proxy".
+  # For ingress-nginx. What other controllers need is in docs/operate/proxy.md.
   annotations:
     nginx.ingress.kubernetes.io/proxy-body-size: 8m
     nginx.ingress.kubernetes.io/proxy-buffering: "off"
@@ -77,10 +77,10 @@ podMonitor:
   enabled: false
   labels: {}
 
-# A Job that loads the release with whole orders. Render it by itself, as docs/kubernetes.md shows.
+# A Job that loads the release with whole orders. Render it by itself, as docs/operate/kubernetes.md shows.
 load:
   drivers: 0
-  # Of each driver; see docs/load.md.
+  # Of each driver; see docs/operate/load.md.
   parameters: {ordersPerSecond: 20, measuredSeconds: 300, restaurants: 10}
   resources:
     requests: {cpu: "1", memory: 512Mi}

@@ -1,4 +1,4 @@
-# Rendered from cluster/helm by `make manifests`; see docs/kubernetes.md. Put your registry before the image's name, and create the Secret:
+# Rendered from cluster/helm by `make manifests`; see docs/operate/kubernetes.md. Put your registry before the image's name, and create the Secret:
 #   kubectl create secret generic stonepot \
 #     --from-literal=store='postgres://stonepot:…@database/stonepot?sslmode=require' \
 #     --from-literal=peer-secret="$(openssl rand -hex 32)" --from-literal=token-secret="$(openssl rand -hex 32)" \

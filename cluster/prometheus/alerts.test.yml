@@ -123,7 +123,7 @@ tests:
             exp_annotations:
               summary: The store takes 500ms to save a change, and guests wait for it.
               action: Look for other load on the database's disk and processors, and for a slow standby.
-              runbook: docs/operations.md#postgresql
+              runbook: docs/operate/store.md#postgresql
 
   - name: an order is not placed, and one gateway's streams lag
     interval: 15s

@@ -12,7 +12,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is full and turns guests away."
           action: "Add a gateway, or raise --max-connections if the process has memory and file descriptors left."
-          runbook: docs/operations.md#how-large
+          runbook: docs/operate/scaling.md#memory-disk-and-connections
 
       - alert: StonepotRoomsWithoutOwner
         expr: sum by (job) (increase(stonepot_link_rooms_given_up_total[5m])) > 0
@@ -20,7 +20,7 @@ groups:
         annotations:
           summary: "Guests were disconnected because no node served their rooms."
           action: "Run `stonepot admin members` at a gateway. Start missing nodes, and check that nodes can write to the store."
-          runbook: docs/troubleshooting.md#rooms-are-given-up
+          runbook: docs/operate/troubleshooting.md#rooms-are-given-up
 
       # Probes respond with 503 at each start and stop.
       - alert: StonepotRequestsFail
@@ -33,7 +33,7 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the API requests at {{ $labels.instance }} fail."
           action: "Find the route on the dashboard, and read the process's log."
-          runbook: docs/troubleshooting.md#requests-fail-or-are-slow
+          runbook: docs/operate/troubleshooting.md#requests-fail-or-are-slow
 
       # Uploads and transcriptions are slow by nature.
       - alert: StonepotRequestsSlow
@@ -46,7 +46,7 @@ groups:
         annotations:
           summary: "A tenth of the API requests at {{ $labels.instance }} take {{ $value | humanizeDuration }} or longer."
           action: "Find the route on the dashboard, and check the wait for a connection to the store."
-          runbook: docs/troubleshooting.md#requests-fail-or-are-slow
+          runbook: docs/operate/troubleshooting.md#requests-fail-or-are-slow
 
       # --- Processes ---
 
@@ -57,7 +57,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer."
           action: "Restart it with the same name. If it does not start, the last line of its log has the reason."
-          runbook: docs/troubleshooting.md#a-node-died
+          runbook: docs/operate/troubleshooting.md#a-node-died
 
       - alert: StonepotSlotsUnreachable
         expr: stonepot_slots_unreachable > 0
@@ -66,7 +66,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} reaches no owner of some slots."
           action: "Run `stonepot admin members` there. Start missing nodes, and check the network."
-          runbook: docs/troubleshooting.md#rooms-are-given-up
+          runbook: docs/operate/troubleshooting.md#rooms-are-given-up
 
       - alert: StonepotForeignPeer
         expr: stonepot_foreign_peers > 0
@@ -75,7 +75,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has a peer that writes to another database."
           action: "Its log names the peer. Stop a stray process; if two databases accept writes, stop one of them."
-          runbook: docs/troubleshooting.md#a-peer-uses-another-store
+          runbook: docs/operate/troubleshooting.md#a-peer-uses-another-store
 
       - alert: StonepotSettingsDiffer
         expr: stonepot_settings_differing > 0
@@ -84,7 +84,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has another key, secret or setting than a peer."
           action: "Run `stonepot admin members` to see which, and restart the process that is wrong."
-          runbook: docs/troubleshooting.md#settings-differ
+          runbook: docs/operate/troubleshooting.md#settings-differ
 
       - alert: StonepotNodeSlow
         expr: stonepot_slow_node > 0
@@ -93,7 +93,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is slow to reach the store, and serves no rooms."
           action: "Check its network and processors."
-          runbook: docs/troubleshooting.md#a-node-is-slow-to-reach-the-store
+          runbook: docs/operate/troubleshooting.md#a-node-is-slow-to-reach-the-store
 
       # Each process has two connections with each other one. Those that do not answer have an alert of their own.
       - alert: StonepotMemberCutOff
@@ -105,7 +105,7 @@ groups:
         annotations:
           summary: "A process runs, but is or was cut off from the others."
           action: "Run `stonepot admin members` at several of them to see who is missing where, then check the network, peer certificates and secrets."
-          runbook: docs/troubleshooting.md#a-machine-is-cut-off
+          runbook: docs/operate/troubleshooting.md#a-machine-is-cut-off
 
       # --- Store ---
 
@@ -120,7 +120,7 @@ groups:
         annotations:
           summary: "The store fails to save changes of orders."
           action: "Read a node's log for the reason, then bring back the database or free its disk. The nodes need no restart."
-          runbook: docs/troubleshooting.md#the-store-is-down
+          runbook: docs/operate/troubleshooting.md#the-store-is-down
 
       - alert: StonepotStoreSlow
         expr: >
@@ -131,7 +131,7 @@ groups:
         annotations:
           summary: "The store takes {{ $value | humanizeDuration }} to save a change, and guests wait for it."
           action: "Look for other load on the database's disk and processors, and for a slow standby."
-          runbook: docs/operations.md#postgresql
+          runbook: docs/operate/store.md#postgresql
 
       - alert: StonepotStoreConnectionsBusy
         expr: rate(stonepot_store_connection_wait_seconds_total[5m]) / rate(stonepot_store_calls_total[5m]) > 0.1
@@ -140,7 +140,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} waits {{ $value | humanizeDuration }} for a connection to the store."
           action: "If PostgreSQL is not busy, raise --store-connections."
-          runbook: docs/troubleshooting.md#requests-fail-or-are-slow
+          runbook: docs/operate/troubleshooting.md#requests-fail-or-are-slow
 
       - alert: StonepotReportsNotProcessed
         expr: sum by (job) (increase(stonepot_reports_failed_total[2m])) > 0
@@ -149,7 +149,7 @@ groups:
         annotations:
           summary: "Restaurants do not see the latest orders, because reports of rooms cannot be processed."
           action: "Look for `a report cannot be processed yet` in the nodes' logs: it names the room and the reason."
-          runbook: docs/troubleshooting.md#reports-are-not-processed
+          runbook: docs/operate/troubleshooting.md#reports-are-not-processed
 
       - alert: StonepotOrdersNotPlaced
         expr: max by (job) (stonepot_oldest_report_age_seconds) > 30
@@ -158,7 +158,7 @@ groups:
         annotations:
           summary: "The oldest order has waited {{ $value | humanizeDuration }} to reach the records and its kitchen."
           action: "Find the node with the highest stonepot_oldest_report_age_seconds and read its log. If no report fails, check the store's load and locks."
-          runbook: docs/troubleshooting.md#orders-reach-the-desk-late
+          runbook: docs/operate/troubleshooting.md#orders-reach-the-desk-late
 
       - alert: StonepotStreamsLag
         expr: max by (job, instance) (stonepot_event_stream_lag_seconds) > 5
@@ -167,7 +167,7 @@ groups:
         annotations:
           summary: "Desks at {{ $labels.instance }} get their events {{ $value | humanizeDuration }} late."
           action: "Check that the process reaches the store, its processors' load, and its clock."
-          runbook: docs/troubleshooting.md#orders-reach-the-desk-late
+          runbook: docs/operate/troubleshooting.md#orders-reach-the-desk-late
 
       - alert: StonepotWebhooksLate
         expr: max by (job) (stonepot_webhook_oldest_due_seconds) > 60
@@ -176,7 +176,7 @@ groups:
         annotations:
           summary: "Webhooks are {{ $value | humanizeDuration }} late."
           action: "Check `deliveries` of the endpoints for slow receivers. If nodes have nearly 64 attempts under way, add a node."
-          runbook: docs/metrics.md#webhooks-and-pushes
+          runbook: docs/reference/metrics.md#webhooks-and-pushes
 
       # --- What runs out ---
 
@@ -187,7 +187,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory for rooms, and will refuse new ones."
           action: "Add a node, or raise --room-memory if the machine has memory left."
-          runbook: docs/operations.md#how-large
+          runbook: docs/operate/scaling.md#memory-disk-and-connections
 
       # From Prometheus' node exporter on the store's machine.
       - alert: StonepotDiskNearlyFull
@@ -199,7 +199,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of {{ $labels.mountpoint }} left; without space nobody can order."
           action: "Enlarge the disk or free space outside the store. Do not touch the store's own files."
-          runbook: docs/troubleshooting.md#the-disk-is-full
+          runbook: docs/operate/troubleshooting.md#the-disk-is-full
 
       # Only processes with --backups have the metric. It is infinite while there is no backup.
       - alert: StonepotBackupOverdue
@@ -209,7 +209,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no backup of the last 36 hours."
           action: "Look for `the backup failed` in its log. Mostly the folder's disk is full or not mounted."
-          runbook: docs/troubleshooting.md#a-backup-is-overdue
+          runbook: docs/operate/troubleshooting.md#a-backup-is-overdue
 
       - alert: StonepotCertificateExpires
         expr: >
@@ -218,4 +218,4 @@ groups:
         annotations:
           summary: "A certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
           action: "Replace the certificate's files. The process reloads them within 10 s."
-          runbook: docs/security.md#files-that-may-be-replaced
+          runbook: docs/operate/security.md#files-that-may-be-replaced

@@ -32,7 +32,7 @@ schemas:
     description: >-
       A phone number, always in quotes: ten digits, or E.164 if it is foreign or has another length. With `--phone e164`
       it is always E.164. A request may also have it as people write it in the restaurant's country, such as
-      `098765-43210`. See docs/records.md#phone-numbers.
+      `098765-43210`. See docs/integrate/http-api.md#phone-numbers.
 
   Time:
     type: integer

@@ -8,6 +8,8 @@ from subprocess import CalledProcessError
 
 import openapi
 import typescript
+from commands import commands_page
+from metrics import metrics_page
 from reference import Reference
 from sources import SourceError, Sources
 
@@ -16,12 +18,15 @@ CLIENT = Path("Sources/Page/client")
 REFERENCE = Path("docs/reference")
 
 
-def outputs() -> Iterator[tuple[Path, str | None]]:
+def outputs(program: str | None) -> Iterator[tuple[Path, str | None]]:
     """Each file with its text, or None if it is obsolete. Lazy, because the declarations need the new api.d.ts."""
     sources = Sources(SOURCES)
     api = openapi.document(sources)
     yield SOURCES / "openapi.json", openapi.render(api) + "\n"
-    yield from in_folder(REFERENCE, Reference(sources, api).pages())
+    pages = Reference(sources, api).pages()
+    pages["metrics.md"] = metrics_page(SOURCES / "metrics.yaml", Path("cluster/prometheus/alerts.yml"))
+    pages["commands.md"] = commands_page(program) if program else (REFERENCE / "commands.md").read_text()
+    yield from in_folder(REFERENCE, pages)
     yield CLIENT / "api.d.ts", typescript.api_types(api)
     yield from in_folder(CLIENT / "types", typescript.declarations(CLIENT))
 
@@ -31,8 +36,8 @@ def in_folder(folder: Path, texts: dict[str, str]) -> list[tuple[Path, str | Non
     return [(folder / name, texts.get(name)) for name in sorted(existing | texts.keys())]
 
 
-def main(check_only: bool) -> None:
-    for file, text in outputs():
+def main(check_only: bool, program: str | None) -> None:
+    for file, text in outputs(program):
         if file.exists() and file.read_text() == text:
             continue
         if check_only:
@@ -48,7 +53,9 @@ def main(check_only: bool) -> None:
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--check", action="store_true", help="write nothing, and fail if a file is out of date")
+    parser.add_argument("--program", help="the built stonepot; without it the page of commands stays as it is")
+    arguments = parser.parse_args()
     try:
-        main(parser.parse_args().check)
+        main(arguments.check, arguments.program)
     except (SourceError, CalledProcessError) as error:
         sys.exit(str(error))

@@ -2,13 +2,14 @@
 
 import json
 import re
+from collections import defaultdict
 
 from openapi import NOTICE, alternatives, operations
 from sources import JSON, Sources
 
 LIMITS = ["minimum", "maximum", "minLength", "maxLength", "minItems", "maxItems", "format", "default"]
 INTRODUCTION = """The server has the same as OpenAPI 3.1 at `/openapi.json`, with patterns and examples.
-`?` marks what is optional. [Records](../records.md#requests) explains paging, retries and conditions.
+`?` marks what is optional. [The guide](../integrate/http-api.md#requests) explains paging, retries and conditions.
 A route only lists its own errors, not [the general ones](common.md#errors)."""
 
 
@@ -31,7 +32,20 @@ class Reference:
         self.sources, self.api = sources, api
 
     def pages(self) -> dict[str, str]:
-        return {"README.md": self.index()} | {f"{name}.md": self.resource(name) for name in self.sources.descriptions}
+        resources = {f"{name}.md": self.resource(name) for name in self.sources.descriptions}
+        return {"README.md": self.index(), "errors.md": self.errors()} | resources
+
+    def errors(self) -> str:
+        resources: dict[tuple[str, int], set[str]] = defaultdict(set)
+        for error in self.sources.sections["errors"].values():
+            for name in error.value["codes"]:
+                resources[name, error.value["status"]].add(error.resource)
+        rows = [
+            [f"`{name}`", str(status), ", ".join(f"[{one}]({one}.md#errors)" for one in sorted(places))]
+            for (name, status), places in sorted(resources.items())
+        ]
+        introduction = "See also docs/integrate/http-api.md#errors and docs/integrate/client-protocol.md#errors."
+        return page("Errors", [introduction, table(["code", "status", "explained in"], rows)])
 
     def index(self) -> str:
         resources = [[f"[{name}]({name}.md)", text] for name, text in self.sources.descriptions.items()]

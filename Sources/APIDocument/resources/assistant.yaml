@@ -58,7 +58,7 @@ operations:
   POST /v1/tenants/{tenant}/mcp:
     id: callMCP
     summary: The Model Context Protocol
-    description: Over streamable HTTP. docs/assistant.md lists the revisions.
+    description: Over streamable HTTP. docs/integrate/assistant.md lists the revisions.
     parameters: [mcpVersion, mcpMethod, mcpName, mcpSession, conversation]
     body: RPCRequest
     responses:

@@ -32,7 +32,7 @@ operations:
     summary: Erase a customer
     description: >-
       Their orders stay under a pseudonym. Another member becomes the owner of their circles, or the circle is closed.
-      See docs/personal-data.md#erasing-a-customer.
+      See docs/operate/personal-data.md#erasing-a-customer.
     parameters: [ifMatch, ifNoneMatch]
     responses: {204: Done}
     errors: [CustomerNotFound, RoomUnavailable]
@@ -40,7 +40,7 @@ operations:
   GET /v1/tenants/{tenant}/customers/{phone}/export:
     id: exportCustomer
     summary: Export a customer with their circles and orders
-    description: For what is left out, see docs/personal-data.md#exporting-a-customer.
+    description: For what is left out, see docs/operate/personal-data.md#exporting-a-customer.
     responses:
       200:
         description: The data, consistent at one moment.

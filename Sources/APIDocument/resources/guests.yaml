@@ -14,7 +14,7 @@ operations:
   GET /v1/rooms/{room}/orders:
     id: getOrdersOfRoom
     summary: Read what has become of a room's order
-    description: For participants of the room. See docs/changes.md#what-guests-see.
+    description: For participants of the room. See docs/integrate/orders.md#what-guests-see.
     parameters: [participantQuery]
     responses:
       200: {description: 'The placed orders, and the cart after all changes.', body: Outcome}

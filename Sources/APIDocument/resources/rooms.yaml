@@ -5,7 +5,7 @@ operations:
     id: getRoom
     summary: Read the order in a room
     description: >-
-      As a WebSocket this path enters the room: docs/client-protocol.md. The response is the `sync` message, with
+      As a WebSocket this path enters the room: docs/integrate/client-protocol.md. The response is the `sync` message, with
       `Cache-Control: no-store`; before the first join it is 404.
     security: [roomToken, roomTokenInQuery]
     responses:
@@ -15,7 +15,7 @@ operations:
   GET /party/{room}:
     id: getRoomByName
     summary: Read the order in a room, by a shorter path
-    description: '`/party/main/{room}` is the same. As a WebSocket this path enters the room: docs/client-protocol.md.'
+    description: '`/party/main/{room}` is the same. As a WebSocket this path enters the room: docs/integrate/client-protocol.md.'
     security: [roomToken, roomTokenInQuery]
     responses:
       200: {description: The order., body: RoomState}

@@ -11,8 +11,8 @@ operations:
     id: changeSettings
     summary: Change the settings
     description: >-
-      See docs/menus.md#currencies, docs/invoices.md#settings, docs/personal-data.md#retention and
-      docs/delivery.md#setting-it-up.
+      See docs/integrate/menus.md#currencies, docs/restaurant/invoices.md#before-your-first-invoice,
+      docs/operate/personal-data.md#retention and docs/restaurant/delivery.md#set-it-up.
     parameters: [ifMatch, ifNoneMatch]
     body: SettingsChange
     responses: {200: Settings}

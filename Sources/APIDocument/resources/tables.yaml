@@ -29,7 +29,7 @@ operations:
   PUT /v1/tenants/{tenant}/sittings/{sitting}/split:
     id: splitSitting
     summary: Divide all rounds of a sitting
-    description: Refused once somebody has paid. The body is the data of `update_split` in docs/client-protocol.md.
+    description: Refused once somebody has paid. The body is the data of `update_split` in docs/integrate/client-protocol.md.
     body: SittingSplitRequest
     responses: {200: Sitting}
     errors: [SittingNotFound, SittingRefused, InvalidOperation]
@@ -45,7 +45,7 @@ operations:
   POST /v1/tenants/{tenant}/sittings/{sitting}/move:
     id: moveSitting
     summary: Move a party to another table, or merge it with the party there
-    description: The response is the sitting at that table. See docs/tables.md#a-party-that-changes-tables.
+    description: The response is the sitting at that table. See docs/restaurant/tables.md#move-or-merge-tables.
     body: SittingMoveRequest
     responses: {200: Sitting}
     errors: [SittingOrTableNotFound, NotMoved]
@@ -79,7 +79,7 @@ operations:
   PUT /v1/rooms/{room}/sitting/split:
     id: splitOwnSitting
     summary: Divide all rounds, as a guest
-    description: Refused once somebody has paid. The body is the data of `update_split` in docs/client-protocol.md.
+    description: Refused once somebody has paid. The body is the data of `update_split` in docs/integrate/client-protocol.md.
     parameters: [participantQuery]
     body: SittingSplitRequest
     responses: {200: Sitting}

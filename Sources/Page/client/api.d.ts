@@ -13,7 +13,7 @@ export type Problem = {
   "detail"?: string;
 };
 
-/** A phone number, always in quotes: ten digits, or E.164 if it is foreign or has another length. With `--phone e164` it is always E.164. A request may also have it as people write it in the restaurant's country, such as `098765-43210`. See docs/records.md#phone-numbers. */
+/** A phone number, always in quotes: ten digits, or E.164 if it is foreign or has another length. With `--phone e164` it is always E.164. A request may also have it as people write it in the restaurant's country, such as `098765-43210`. See docs/integrate/http-api.md#phone-numbers. */
 export type Phone = string;
 
 /** Milliseconds since 1970. */
@@ -495,7 +495,7 @@ export type Tax = {
   };
 };
 
-/** See docs/taxes.md. */
+/** See docs/restaurant/invoices.md. */
 export type TaxClass = {
   "name": Name;
   /** Empty if it is exempt. */
@@ -1591,7 +1591,7 @@ export type Figures = {
     "method": "cash" | "card" | "upi" | "stripe" | "razorpay";
     "amount": number;
   })[];
-  /** These and the steps' `total` add up to `received`. See docs/invoices.md#sales-and-money-received. */
+  /** These and the steps' `total` add up to `received`. See docs/restaurant/invoices.md#sales-and-money-received. */
   "reconciliation": {
     "notBilled": number;
     "unpaid": number;

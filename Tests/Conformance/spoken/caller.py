@@ -1,4 +1,4 @@
-"""A guest who only speaks and listens, written from docs/voice-protocol.md: from the first dish to the placed order.
+"""A guest who only speaks and listens, written from docs/integrate/voice-protocol.md, places an order.
 
 The microphone is always open, because speech-to-speech has no push-to-talk.
 """

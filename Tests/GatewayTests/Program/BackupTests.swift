@@ -46,7 +46,7 @@ struct BackupTests {
       kept.append(now)
       let surplus = BackupRule.surplus(of: kept, at: now)
       kept.removeAll { surplus.contains($0) }
-      // What docs/personal-data.md and docs/backups.md say.
+      // What docs/operate/personal-data.md and docs/operate/backups.md say.
       #expect(kept.count <= 13 && now.day - kept[0].day <= 93)
     }
     let days = "09-30 10-31 11-30 12-06 12-13 12-20 12-22 12-23 12-24 12-25 12-26 12-27 12-28"

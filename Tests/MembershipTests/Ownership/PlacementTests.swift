@@ -63,7 +63,7 @@ struct PlacementTests {
     #expect(Placement(over: []).owner(of: Slot(0)) == nil)
   }
 
-  /// The examples in docs/peer-protocol.md, "Where a room is".
+  /// The examples in docs/internals/peer-protocol.md, "Where a room is".
   @Test(
     "placement gives the documented results, so that processes of all versions agree",
     arguments: [

@@ -70,7 +70,7 @@ struct DeadlinesTests {
   func ending() {
     #expect(deadlines.drainTarget + deadlines.claimWithin < deadlines.drainLimit)
     #expect(deadlines.drainLimit + deadlines.finishLimit + deadlines.goodbyeLimit < deadlines.endLimit)
-    // The time that docs/operations.md tells supervisors to wait.
+    // The time that docs/operate/cluster.md tells supervisors to wait.
     #expect(deadlines.endLimit < .seconds(90))
   }
 

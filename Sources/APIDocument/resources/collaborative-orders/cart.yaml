@@ -59,7 +59,7 @@ schemas:
           included: boolean
 
   TaxClass:
-    description: See docs/taxes.md.
+    description: See docs/restaurant/invoices.md.
     properties:
       name: Name
       rates: {type: array, items: TaxRate, maxItems: 10, description: Empty if it is exempt.}

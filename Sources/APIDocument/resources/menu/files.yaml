@@ -6,7 +6,7 @@ operations:
       The body is an Excel workbook (.xlsx), or a table as text (CSV; separated by commas, semicolons, tabs or `|`).
       Columns are found by their headings and contents. What was not understood is in `leftOut` and `warnings`, and the
       other parameters correct it. Without `apply` nothing changes. Dishes that are on the menu already keep what the
-      file does not have, such as ids, marks, pictures and options. See docs/menu-files.md.
+      file does not have, such as ids, marks, pictures and options. See docs/restaurant/menu-files.md.
     parameters:
       - name: apply
         in: query

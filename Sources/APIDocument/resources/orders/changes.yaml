@@ -47,7 +47,7 @@ operations:
   PUT /v1/tenants/{tenant}/orders/{order}/discount:
     id: setDiscount
     summary: Give a discount on an order, or on its table
-    description: It replaces an earlier one, and 0 removes it. See docs/changes.md#discounts-and-free-dishes.
+    description: It replaces an earlier one, and 0 removes it. See docs/integrate/orders.md#discounts.
     body: DiscountRequest
     responses: {200: Order}
     errors: [OrderNotFound, NotNow]

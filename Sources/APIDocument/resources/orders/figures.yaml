@@ -33,7 +33,7 @@ schemas:
             amount: number
       reconciliation:
         description: >-
-          These and the steps' `total` add up to `received`. See docs/invoices.md#sales-and-money-received.
+          These and the steps' `total` add up to `received`. See docs/restaurant/invoices.md#sales-and-money-received.
         properties:
           notBilled: number
           unpaid: number

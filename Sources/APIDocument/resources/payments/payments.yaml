@@ -120,7 +120,7 @@ operations:
     summary: Give up what is still owed
     description: >-
       Orders and payments stay as they are. The bill is then settled, and its invoice has only what was paid. It cannot
-      be undone. See docs/tables.md#a-party-that-does-not-pay.
+      be undone. See docs/restaurant/tables.md#a-party-that-does-not-pay.
     body?: WriteOffRequest
     responses: {200: StaffBill}
     errors: [BillNotFound, NotWrittenOff]

@@ -5,7 +5,7 @@ package import Rooms
 /// A message between two processes of a cluster.
 ///
 /// The process that opened the connection is the dialer. Requests go from dialer to acceptor, answers the other way,
-/// and everything else both ways. `docs/peer-protocol.md` describes the encoding.
+/// and everything else both ways. `docs/internals/peer-protocol.md` describes the encoding.
 package enum PeerFrame: Sendable, Equatable {
   /// Identifies the sender. The first frame of both sides.
   case hello(PeerHello)

@@ -3,7 +3,7 @@ import BackOffice
 import JSONText
 import Voice
 
-// The server's text messages of docs/voice-protocol.md.
+// The server's text messages of docs/integrate/voice-protocol.md.
 
 /// Why the server ends a conversation.
 enum ConversationEnding: String, Error, Sendable, CaseIterable {

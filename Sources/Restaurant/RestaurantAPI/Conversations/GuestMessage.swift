@@ -11,7 +11,7 @@ struct MessageRefusal: Error, Equatable {
   static func invalid(_ message: String) -> Self { Self(code: "invalid_message", message: message) }
 }
 
-/// A text message of docs/voice-protocol.md, from the client.
+/// A text message of docs/integrate/voice-protocol.md, from the client.
 enum GuestMessage: Equatable {
   case speech(isOn: Bool)
   case interrupt(playedMillis: Int)

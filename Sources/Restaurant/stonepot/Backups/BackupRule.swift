@@ -5,7 +5,7 @@
 /// from the future are left alone, and do not count as recent.
 enum BackupRule {
   /// Besides the newest backup, the last one of so many days, weeks and months is kept. More: more space, and erased
-  /// customers stay longer. docs/personal-data.md says how long.
+  /// customers stay longer. docs/operate/personal-data.md says how long.
   static let (days, weeks, months) = (6, 4, 4)
 
   static func newest(of backups: [BackupTime], at now: BackupTime) -> BackupTime? { backups.filter { $0 <= now }.max() }

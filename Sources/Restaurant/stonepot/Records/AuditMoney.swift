@@ -14,7 +14,7 @@ struct AuditMoney: AsyncParsableCommand {
     commandName: "audit", abstract: "Check that the money of all orders adds up, and agrees with providers' reports.",
     discussion: """
       Reads all bills and invoices, and changes nothing. Reports are tables (CSV or Excel) from Stripe's and Razorpay's dashboards; \
-      docs/payments.md says which.
+      docs/operate/payments.md says which.
 
       Example: stonepot records audit --store sqlite:data/stonepot.sqlite --stripe-report december.csv
 

@@ -107,7 +107,7 @@ struct Setup {
     let files = plan.changed(.site, .caddyfile)
     try write(files)
     if plan.after[.caddyfile]?.contains(CaddySite.tokenHeader) == false {
-      say("Caddy may log guests' tokens. Add the log filter of docs/packages.md to your Caddyfile.")
+      say("Caddy may log guests' tokens. Add the log filter of docs/operate/install.md to your Caddyfile.")
     }
     // Without a certificate, too: after a reload Caddy asks for it at once.
     let answer = files.isEmpty ? try await check.probe(directly: true) : .closed

@@ -1,0 +1,44 @@
+"""Selects the figures that somebody who chooses the product needs, the most important first."""
+
+import json
+from pathlib import Path
+from typing import NamedTuple
+
+
+class Headline(NamedTuple):
+    measure: str
+    result: str
+    section: str
+
+
+def read(folder: Path) -> list[Headline]:
+    baselines = {file.stem: json.loads(file.read_text()) for file in folder.glob("*.json")}
+    orders = {name: text for part in baselines["orders"].values() for name, text in part["figures"].items()}
+    drills = {one["drill"]: one for one in baselines["drills"]["drills"] if one["store"] == "postgres"}
+
+    def order(measure: str, name: str) -> Headline:
+        return Headline(measure, orders[name], "whole-orders")
+
+    def scenario(measure: str, name: str, figure: str) -> Headline:
+        medians = baselines[name]["medians"]
+        result = f"{medians['stonepot'][figure]:,.0f}; Node with SQLite: {medians['node-sqlite-group'][figure]:,.0f}"
+        return Headline(measure, result, name)
+
+    def drill(measure: str, name: str) -> Headline:
+        run = drills[name]
+        result = f"{run['stall']['max'] / 1000:.1f} s; {run['violations']['lost']} lost, {run['closed']} disconnected"
+        return Headline(measure, result, "drills")
+
+    page, highest = baselines["page"], "highest rate of orders of four a second"
+    return [
+        scenario("durable operations a second, 1000 clients, one server", "group-orders", "ops/s"),
+        order("whole orders a second, one server with SQLite", f"{highest}: one server with SQLite"),
+        order("whole orders a second, five processes and PostgreSQL", f"{highest}: cluster"),
+        drill("longest stall when a node is killed", "kill"),
+        drill("longest stall when the database's machine dies, with Patroni", "patroni"),
+        scenario("p99 of an operation in µs, at 2000 a second", "steady-orders", "own p99 µs"),
+        scenario("bytes of memory for an idle connection", "idle", "bytes/connection"),
+        order("processor time for a whole order", "processor time for an order of four, at 15 a second"),
+        order("disk space for a whole order, on its first day", "space for an order of four, on its first day"),
+        Headline("order page on a slow phone", f"usable after {page['readyMillis']:,.0f} ms", "the-order-page"),
+    ]
