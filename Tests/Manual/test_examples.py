@@ -24,7 +24,7 @@ def matches(expected, actual):
         return has_names and all(matches(expected[name], actual[name]) for name in names)
     if isinstance(expected, list) and isinstance(actual, list):
         return len(expected) == len(actual) and all(map(matches, expected, actual))
-    return expected in ("…", actual)
+    return expected == "…" or json.dumps(expected) == json.dumps(actual)
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))

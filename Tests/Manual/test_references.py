@@ -45,6 +45,7 @@ def test_pages_that_sources_and_messages_name_exist():
 
 def test_make_targets_exist():
     targets = {name for _, name in find(r"(?m)^([a-z-]+):", ["Makefile"])}
+    # "make it large" is a spoken order.
     assert [one for one in find(r"(?m)(?:`|^    )make (?!it )([a-z][a-z-]*)", MANUAL) if one[1] not in targets] == []
 
 
@@ -62,6 +63,7 @@ def test_commands_have_the_options_that_examples_give():
 def test_the_reference_has_the_metrics_of_the_sources():
     documented = {name for _, name in find(r"`(stonepot_\w+)", ["docs/reference/metrics.md"])}
     labels = find(r'(?:label: |count\()"(stonepot_[^"]+)"', ["Sources/**/*.swift"])
+    # Webhooks and pushes share their code.
     assert documented == {label.replace(r"\(item)", item) for _, label in labels for item in ("webhook", "push")}
 
 

@@ -8,7 +8,8 @@ from reference import page, table
 from sources import JSON
 
 INTRODUCTION = """`--help` has details and examples. `node` and `gateway` have the options of `serve`, which can also be
-environment variables or be in a file: docs/operate/install.md#configure."""
+environment variables or be in a file: docs/operate/install.md#configure.
+`load` and `drill` have their own pages: docs/operate/load.md, docs/operate/drills.md."""
 
 
 def commands_page(program: str) -> str:

@@ -20,7 +20,7 @@ def metrics_page(descriptions: Path, alerts: Path) -> str:
         links = [
             f"[{rule['alert']}](../{rule['annotations']['runbook'].removeprefix('docs/')})"
             for rule in rules
-            if names & set(re.findall(r"(\w+?)(?:_bucket)?\b", rule["expr"]))
+            if names & {word.removesuffix("_bucket") for word in re.findall(r"\w+", rule["expr"])}
         ]
         return [code(series), meaning, ", ".join(links)]
 

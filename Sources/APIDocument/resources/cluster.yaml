@@ -56,7 +56,7 @@ operations:
   GET /v1/cluster/rooms:
     id: findRooms
     summary: Find rooms by the beginning of their names
-    description: At most 50, sorted by name. In open mode without an admin token everybody may read them.
+    description: At most 20, sorted by name. In open mode without an admin token everybody may read them.
     parameters: [{name: prefix, in: query, schema: string}]
     responses:
       200:

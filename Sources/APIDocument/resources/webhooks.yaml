@@ -117,7 +117,7 @@ schemas:
       id: Id
       tenantId: string
       url: string
-      events: {type: array, items: string, description: 'Default: all.'}
+      events: {type: array, items: string, description: 'Default: see docs/integrate/webhooks.md#what-is-sent.'}
       enabled: boolean
       disabledReason?: string
       secret?:
@@ -139,7 +139,7 @@ schemas:
         description: >-
           `https`, without user and fragment; `http` if the server was started with `--webhook-private-addresses`.
         examples: [https://receiver.invalid/hook]
-      events?: {type: array | null, items: EventType, description: 'Default: all events of orders.'}
+      events?: {type: array | null, items: EventType, description: 'Default: see docs/integrate/webhooks.md#what-is-sent.'}
       secret?:
         type: string | null
         pattern: >-
@@ -156,7 +156,7 @@ schemas:
         description: >-
           `https`, without user and fragment; `http` if the server was started with `--webhook-private-addresses`.
         examples: [https://receiver.invalid/hook]
-      events?: {type: array | null, items: EventType, description: 'Default: all.'}
+      events?: {type: array | null, items: EventType, description: 'Default: see docs/integrate/webhooks.md#what-is-sent.'}
       enabled?: boolean | null
     examples: [{enabled: false}]
 

@@ -2309,7 +2309,7 @@ export type Webhook = {
   "id": Id;
   "tenantId": string;
   "url": string;
-  /** Default: all. */
+  /** Default: see docs/integrate/webhooks.md#what-is-sent. */
   "events": string[];
   "enabled": boolean;
   "disabledReason"?: string;
@@ -2324,7 +2324,7 @@ export type Webhook = {
 export type WebhookRequest = {
   /** `https`, without user and fragment; `http` if the server was started with `--webhook-private-addresses`. */
   "url": string;
-  /** Default: all events of orders. */
+  /** Default: see docs/integrate/webhooks.md#what-is-sent. */
   "events"?: EventType[];
   /** `whsec_` and base64 of 24 to 64 bytes. Default: a new one. */
   "secret"?: string;
@@ -2333,7 +2333,7 @@ export type WebhookRequest = {
 export type WebhookChange = {
   /** `https`, without user and fragment; `http` if the server was started with `--webhook-private-addresses`. */
   "url"?: string;
-  /** Default: all. */
+  /** Default: see docs/integrate/webhooks.md#what-is-sent. */
   "events"?: EventType[];
   "enabled"?: boolean;
 };
