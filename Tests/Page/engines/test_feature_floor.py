@@ -22,8 +22,8 @@ ALLOWED_STYLES = set(OPTIONAL_STYLES.split()) | UNLISTED_STYLES
 # The code asks whether these exist, or works without them.
 OPTIONAL_NAMES = """Notification Notification.permission Notification.requestPermission .requestPermission
 .showNotification .pushManager .getSubscription .wakeLock .imageSmoothingQuality"""
-# The last two are not the platform's members of these names.
-ALLOWED_NAMES = {*OPTIONAL_NAMES.split(), ".marginTop", ".takePhoto"}
+# The last three are not the platform's members of these names.
+ALLOWED_NAMES = {*OPTIONAL_NAMES.split(), ".closeCode", ".marginTop", ".takePhoto"}
 
 # Of the browser that runs the tests: globals, their static members, and the members of their instances.
 PLATFORM = """() => Object.getOwnPropertyNames(window).flatMap((name) => {
