@@ -84,7 +84,8 @@ def test_a_dry_run_does_nothing_and_an_interrupted_drill_undoes_its_fault():
     assert pid("node-3") == before
     with subprocess.Popen([BUILT, "drill", *arguments], stderr=subprocess.PIPE, text=True, process_group=0) as process:
         output = ""
-        while "fault kill of node-3" not in output:
+        # Until the fault is proven, the signal may end the adapter as it starts, and leave nothing to undo.
+        while "proof node-3" not in output:
             line = process.stderr.readline()
             assert line, output
             output += line
