@@ -53,7 +53,7 @@ export class Sender {
     this.#send(operation);
     /** @type {Promise<number>} */
     const done = new Promise((resolve, reject) => this.#waiting.set(opId, { resolve, reject }));
-    if (this.#refusal) this.giveUp(this.#refusal);
+    if (this.#refusal) this.fail({ ...this.#refusal, opId });
     return done;
   }
 
@@ -89,10 +89,11 @@ export class Sender {
 
   /** The server refuses this client for good. @param {Refusal} refusal */
   giveUp(refusal) {
-    this.#refusal = { code: refusal.code, message: refusal.message };
+    this.#refusal = refusal;
     if (refusal.closeCode === messageTooBig) {
       // It may be an operation of an earlier page, which would close each later connection, too.
-      const [largest] = [...this.#outbox.all].sort((a, b) => sizeBytes(b) - sizeBytes(a));
+      const sizes = [...this.#outbox.all].map((operation) => ({ opId: operation.opId, bytes: sizeBytes(operation) }));
+      const [largest] = sizes.sort((a, b) => b.bytes - a.bytes);
       if (largest) this.fail({ ...refusal, opId: largest.opId });
     }
     for (const opId of [...this.#waiting.keys()]) this.fail({ ...refusal, opId });
