@@ -98,4 +98,4 @@ def test_schemas_become_types(source, expected):
 def test_a_stale_file_names_the_command(build):
     build(operation())
     with pytest.raises(SystemExit, match="json is out of date: run `make api`"):
-        generate.main(check_only=True, program=None)
+        generate.main(check_only=True, program="stonepot")

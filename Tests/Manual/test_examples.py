@@ -13,6 +13,8 @@ from blackbox import Server
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGES = [page for page in sorted(ROOT.glob("docs/*/*.md")) if "```sh\n" in page.read_text()]
+# The one page that shows all output.
+SESSION = ROOT / "docs/integrate/example-session.md"
 BLOCK = re.compile(r"```(sh|js)\n(.*?)```\n(?:\n```json\n(.*?)```)?", re.DOTALL)
 DENO = shlex.quote(str(Path(sys.executable).with_name("deno")))
 
@@ -30,6 +32,9 @@ def matches(expected, actual):
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
 def test_examples_print_what_the_page_says(page, tmp_path):
     blocks = BLOCK.findall(page.read_text())
+    assert sum(bool(expected) for *_, expected in blocks) == page.read_text().count("```json"), (
+        "an output has no command"
+    )
     script = 'stonepot() { "$BUILT" "$@"; }\n'
     for language, text, _ in blocks:
         script += text if language == "sh" else f"{DENO} eval {shlex.quote(text)}\n"
@@ -40,15 +45,36 @@ def test_examples_print_what_the_page_says(page, tmp_path):
     try:
         command = ["bash", "-euo", "pipefail", "-c", script.replace(":1999", f":{server.port}")]
         outputs = subprocess.check_output(command, cwd=tmp_path, text=True, timeout=600).split("\0")
+        server.process.terminate()
+        assert server.process.wait(timeout=600) == 0
     finally:
         server.kill()
     for (_, text, expected), output in zip(blocks, outputs[:-1], strict=True):
         if expected:
             assert matches(json.loads(expected), json.loads(output)), f"{text}printed {output}"
+        elif page == SESSION:
+            assert not output.strip(), text
         else:
             assert "urn:stonepot:problem" not in output, text
 
 
-@pytest.mark.parametrize("actual", [{"b": [1]}, {"a": 7, "b": [2]}, {"a": 7, "b": [1, 1]}, {"a": 7, "b": [1], "c": 1}])
-def test_an_ellipsis_matches_only_its_own_value(actual):
-    assert not matches({"a": "…", "b": [1]}, actual)
+def test_the_example_session_is_run():
+    assert SESSION in PAGES
+    assert SESSION.read_text().count("```json") >= 9
+
+
+@pytest.mark.parametrize(
+    ("actual", "is_match"),
+    [
+        ({"a": 7, "b": [1, {"c": 2, "d": 3}]}, True),
+        ({"a": None, "b": [1, {"c": 2}]}, True),
+        ({"b": [1, {"c": 2}]}, False),
+        ({"a": 7, "b": [1, {"d": 3}]}, False),
+        ({"a": 7, "b": [1, {"c": 3}]}, False),
+        ({"a": 7, "b": [1]}, False),
+        ({"a": 7, "b": [1, {"c": 2}, 3]}, False),
+        ({"a": 7, "b": [1, {"c": 2}], "e": 1}, False),
+    ],
+)
+def test_an_ellipsis_matches_any_value_or_more_fields(actual, is_match):
+    assert matches({"a": "…", "b": [1, {"c": 2, "…": "…"}]}, actual) == is_match

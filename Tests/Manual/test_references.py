@@ -1,14 +1,14 @@
 """What the manual names exists, and the reference is complete."""
 
 import functools
+import json
 import os
 import re
 import subprocess
-import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-MANUAL = ["*.md", "docs/restaurant/*.md", "docs/operate/*.md", "docs/integrate/*.md", "docs/internals/*.md"]
+MANUAL = ["*.md", "docs/*/*.md"]
 
 
 def find(pattern, globs):
@@ -32,7 +32,7 @@ def resolves(file, link):
 
 
 def test_links_and_pictures_resolve():
-    pages = ["*.md", ".github/*.md", "docs/*/*.md", "cluster/*.md", "benchmarks/*.md", "benchmarks/baselines/*.md"]
+    pages = [*MANUAL, ".github/*.md", "cluster/*.md", "benchmarks/*.md", "benchmarks/baselines/*.md"]
     links = find(r'(?:\]\(|<img src=")(?!https?:)([^)"]+)', pages)
     assert [one for one in links if not resolves(*one)] == []
 
@@ -45,19 +45,30 @@ def test_pages_that_sources_and_messages_name_exist():
 
 def test_make_targets_exist():
     targets = {name for _, name in find(r"(?m)^([a-z-]+):", ["Makefile"])}
-    # "make it large" is a spoken order.
-    assert [one for one in find(r"(?m)(?:`|^    )make (?!it )([a-z][a-z-]*)", MANUAL) if one[1] not in targets] == []
+    assert [one for one in find(r"(?m)(?:`|^    )make ([a-z][a-z-]*)", MANUAL) if one[1] not in targets] == []
+
+
+@functools.cache
+def command_tree(program):
+    return json.loads(subprocess.check_output([program, "--experimental-dump-help"]))["command"]
+
+
+def options(words):
+    """Those of the command that the words name. Further words are its arguments."""
+    # `load` and `drill` are passed on to another program.
+    is_load = words[0] in ("load", "drill")
+    command = command_tree(os.environ["BUILT"] + ("-load" if is_load else ""))
+    for word in words:
+        children = {one["commandName"]: one for one in command.get("subcommands", [])}
+        if children:
+            command = children.get(word) or children[command.get("defaultSubcommand", word)]
+    return {f"--{name['name']}" for argument in command["arguments"] for name in argument.get("names", [])}
 
 
 def test_commands_have_the_options_that_examples_give():
-    @functools.cache
-    def options(words) -> set[str]:
-        text = subprocess.check_output([os.environ["BUILT"], *words.split(), "--help"], text=True)
-        return set(re.findall(r"--[a-z-]+", text))
-
     commands = find(r"(?m)(?:`|^|  |sudo |\$ |bin/)stonepot((?: [a-z][a-z-]*)+)((?:\\\n|[^`#\n])*)", MANUAL)
     for file, (words, rest) in commands:
-        assert set(re.findall(r"--[a-z-]+", rest)) <= options(words), f"{file}: stonepot{words}{rest}"
+        assert set(re.findall(r"--[a-z-]+", rest)) <= options(words.split()), f"{file}: stonepot{words}{rest}"
 
 
 def test_the_reference_has_the_metrics_of_the_sources():
@@ -65,8 +76,3 @@ def test_the_reference_has_the_metrics_of_the_sources():
     labels = find(r'(?:label: |count\()"(stonepot_[^"]+)"', ["Sources/**/*.swift"])
     # Webhooks and pushes share their code.
     assert documented == {label.replace(r"\(item)", item) for _, label in labels for item in ("webhook", "push")}
-
-
-def test_the_reference_has_the_commands_of_the_program():
-    generator = [sys.executable, "Sources/APIDocument/generator/generate.py"]
-    assert subprocess.call([*generator, "--check", "--program", os.environ["BUILT"]], cwd=ROOT) == 0

@@ -18,14 +18,14 @@ CLIENT = Path("Sources/Page/client")
 REFERENCE = Path("docs/reference")
 
 
-def outputs(program: str | None) -> Iterator[tuple[Path, str | None]]:
+def outputs(program: str) -> Iterator[tuple[Path, str | None]]:
     """Each file with its text, or None if it is obsolete. Lazy, because the declarations need the new api.d.ts."""
     sources = Sources(SOURCES)
     api = openapi.document(sources)
     yield SOURCES / "openapi.json", openapi.render(api) + "\n"
     pages = Reference(sources, api).pages()
     pages["metrics.md"] = metrics_page(SOURCES / "metrics.yaml", Path("cluster/prometheus/alerts.yml"))
-    pages["commands.md"] = commands_page(program) if program else (REFERENCE / "commands.md").read_text()
+    pages["commands.md"] = commands_page(program)
     yield from in_folder(REFERENCE, pages)
     yield CLIENT / "api.d.ts", typescript.api_types(api)
     yield from in_folder(CLIENT / "types", typescript.declarations(CLIENT))
@@ -36,7 +36,7 @@ def in_folder(folder: Path, texts: dict[str, str]) -> list[tuple[Path, str | Non
     return [(folder / name, texts.get(name)) for name in sorted(existing | texts.keys())]
 
 
-def main(check_only: bool, program: str | None) -> None:
+def main(check_only: bool, program: str) -> None:
     for file, text in outputs(program):
         if file.exists() and file.read_text() == text:
             continue
@@ -53,7 +53,7 @@ def main(check_only: bool, program: str | None) -> None:
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--check", action="store_true", help="write nothing, and fail if a file is out of date")
-    parser.add_argument("--program", help="the built stonepot; without it the page of commands stays as it is")
+    parser.add_argument("--program", required=True, help="the built stonepot, for the page of commands")
     arguments = parser.parse_args()
     try:
         main(arguments.check, arguments.program)
