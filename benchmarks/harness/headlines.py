@@ -1,8 +1,6 @@
 """Selects the figures that somebody who chooses the product needs, the most important first."""
 
-import json
-from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 
 class Headline(NamedTuple):
@@ -11,8 +9,7 @@ class Headline(NamedTuple):
     section: str
 
 
-def read(folder: Path) -> list[Headline]:
-    baselines = {file.stem: json.loads(file.read_text()) for file in folder.glob("*.json")}
+def select(baselines: dict[str, Any]) -> list[Headline]:
     orders = {name: text for part in baselines["orders"].values() for name, text in part["figures"].items()}
     drills = {one["drill"]: one for one in baselines["drills"]["drills"] if one["store"] == "postgres"}
 
@@ -25,6 +22,8 @@ def read(folder: Path) -> list[Headline]:
         return Headline(measure, result, name)
 
     def drill(measure: str, name: str) -> Headline:
+        if name not in drills:
+            return Headline(measure, "not measured", "drills")
         run = drills[name]
         result = f"{run['stall']['max'] / 1000:.1f} s; {run['violations']['lost']} lost, {run['closed']} disconnected"
         return Headline(measure, result, "drills")

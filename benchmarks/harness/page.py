@@ -1,11 +1,8 @@
 """Calculates the cost of larger deployments from the curves, and writes it to baselines/scaling.md."""
 
-import re
-
-from . import curves, servers
+from . import curves, generated, servers
 
 PAGE = servers.ROOT / "benchmarks" / "baselines" / "scaling.md"
-BEGIN, END = "<!-- benchmarks/scale --write-page: begin -->\n", "<!-- benchmarks/scale --write-page: end -->\n"
 # The other half is reserved for peaks, reconnecting clients, and the failure of a node.
 UTILIZATION = 0.5
 SECONDS_BETWEEN_OPERATIONS = 10
@@ -128,8 +125,4 @@ def section(result):
 
 
 def write(result):
-    text = PAGE.read_text()
-    found = re.search(re.escape(BEGIN) + ".*" + re.escape(END), text, re.DOTALL)
-    if not found:
-        raise ValueError(f"{PAGE.name} has no markers for the generated section")
-    PAGE.write_text(text[:found.start()] + BEGIN + "\n" + section(result) + "\n" + END + text[found.end():])
+    generated.replace_section(PAGE, "benchmarks/scale --write-page", section(result))
