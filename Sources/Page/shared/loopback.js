@@ -1,16 +1,21 @@
 import { words } from "./all-words.js";
 import { make } from "./dom.js";
 
+/** The parser gives each of an address's many spellings, such as 127.1 or [0:0::1], in one way. @param {string} url */
+const hostOf = (url) => URL.canParse(url) ? new URL(url).hostname : "";
+
 /**
  * Whether an address leads each device to itself, and so no other device to the server.
  *
  * @param {string} url
  */
 export function isLoopback(url) {
-  // The parser gives each of an address's many spellings, such as 127.1 or [0:0::1], in one way.
-  const host = URL.canParse(url) ? new URL(url).hostname : "";
-  return /^(127(\.\d+){3}|0\.0\.0\.0|(.+\.)?localhost\.?|\[::(1?|ffff:7f\w\w:\w+)\])$/.test(host);
+  return /^(127(\.\d+){3}|0\.0\.0\.0|(.+\.)?localhost\.?|\[::(1?|ffff:7f\w\w:\w+)\])$/.test(hostOf(url));
 }
+
+/** Whether an address opens only in the local network. @param {string} url */
+export const isLocalNetwork = (url) =>
+  /^((10\.\d+|172\.(1[6-9]|2\d|3[01])|192\.168)\.\d+\.\d+|.+\.local)$/.test(hostOf(url));
 
 /**
  * Says that a link or its code opens on no other device, and what to do. It belongs above the link or the code.

@@ -57,6 +57,21 @@ def test_links_and_codes_with_a_loopback_address_say_so(serve, person, staff):
     expect(note).to_contain_text(LOOPBACK)
 
 
+def test_table_codes_with_a_private_address_name_the_wifi(serve, staff):
+    public = "http://192.168.1.5:1999"
+    inn = Inn(serve, "--public-url", public)
+    code = inn.ask("PUT", "/tables/4")["url"]
+    page = staff.page
+    page.goto(inn.ask("POST", "/staff", {"name": "Meera", "role": "manager"})["url"].replace(public, inn.server.url))
+    page.get_by_role("link", name="Tables").click()
+    press(page, "Table codes")
+    press(page, "Show code Table 4")
+    expect(page.get_by_role("link", name="Open on this device")).to_have_attribute("href", code)
+    page.evaluate("window.print = () => {}")
+    press(page, "Print")
+    expect(page.locator(".paper")).to_contain_text("Join our Wi-Fi")
+
+
 def test_over_plain_http_everything_works_or_says_why_not(serve, person, staff):
     with stand_in("gemini") as provider:
         inn = Inn(serve, *provider.options)

@@ -154,6 +154,14 @@ def test_a_change_shows_at_the_table_and_a_cancelled_round_is_restored(inn, part
     expect(ravi.cart.locator(".plate")).to_have_text([re.compile("You.*Lassi"), re.compile("Asha.*Samosa")])
 
 
+def test_a_table_whose_only_round_was_cancelled_offers_no_invoice(inn, party):
+    asha, _ = party
+    inn.move(inn.order(), "cancelled")
+    inn.ask("POST", "/tables/4/clear")
+    expect(sitting(asha)).to_contain_text("This bill is closed.")
+    expect(sitting(asha).get_by_role("button", name="View invoice")).to_be_hidden()
+
+
 def test_who_is_looking_at_the_menu_when_the_table_is_cleared_is_told(inn, code, party, person):
     asha, _ = party
     press(asha.page, "Order more")

@@ -1,6 +1,6 @@
 import { copyButton } from "../../invite/invite.js";
 import { button, make } from "../../shared/dom.js";
-import { loopbackNote } from "../../shared/loopback.js";
+import { isLocalNetwork, loopbackNote } from "../../shared/loopback.js";
 import { attempt, say } from "../../shared/sheet.js";
 import { ask, restaurant } from "../data/api.js";
 import { words } from "../data/words.js";
@@ -19,7 +19,8 @@ function pagePanel({ member }) {
   const who = make("p.hint");
   attempt(async () => {
     const { guests = member.id ? "invited" : "anybody" } = await ask("/settings");
-    who.textContent = guests === "anybody" ? texts.pageForAll : texts.pageForTables;
+    const forAll = isLocalNetwork(url) ? texts.pageForWifi : texts.pageForAll;
+    who.textContent = guests === "anybody" ? forAll : texts.pageForTables;
   });
   const visit = make("a.button", { href: url, target: "_blank", rel: "noopener" }, texts.openPage);
   return panel(make("h3", null, texts.page), who, loopbackNote(url), link, make("div.ways", null, copy, visit));

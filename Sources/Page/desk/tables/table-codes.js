@@ -1,6 +1,6 @@
 import { button, list, make } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
-import { isLoopback, loopbackNote, showLoopback } from "../../shared/loopback.js";
+import { isLocalNetwork, isLoopback, loopbackNote, showLoopback } from "../../shared/loopback.js";
 import { attempt, say, sheet } from "../../shared/sheet.js";
 import { locale } from "../../shared/text.js";
 import { ask, may, restaurant } from "../data/api.js";
@@ -138,6 +138,7 @@ const showCode = (code) =>
     loopbackNote(code.url),
     make("div.code", null, picture(code)),
     button(words.print, () => printCodes([code]), "main"),
+    make("a.button", { href: code.url, target: "_blank", rel: "noopener" }, words.openCode),
   ]);
 
 /** Prints codes to cut out. @param {Code[]} codes */
@@ -155,7 +156,9 @@ export function printCodes(codes) {
           make("h1", null, words.atTable(code.table)),
           picture(code),
           // On each code, because they are cut apart.
-          isLoopback(code.url) ? make("b", null, words.loopbackCode) : make("p", null, words.scan),
+          isLoopback(code.url)
+            ? make("b", null, words.loopbackCode)
+            : make("p", null, isLocalNetwork(code.url) ? words.scanInWifi : words.scan),
         )
       ),
     ));

@@ -23,7 +23,8 @@ struct LocalServer {
 
   init(_ files: ServerFiles) throws {
     guard let token = try files["admin.token"] ?? files["admin.token.file"].map(readAdminToken) else {
-      throw StartFailure(message: "the server has no admin token. Run `sudo stonepot setup` first")
+      throw StartFailure(
+        message: "the server has no admin token. Run `sudo stonepot setup` first, or name its --folder")
     }
     let listen = try files.listen
     let host = ["0.0.0.0", "::"].contains(listen.host) ? "127.0.0.1" : listen.host

@@ -60,6 +60,7 @@ export default {
     notReadyHint: "Guests can order as soon as there is a menu.",
     page: "Your page",
     pageForAll: "Everybody can order there. Put its address on your website, on maps and in messages.",
+    pageForWifi: "Everybody in your Wi-Fi can order there. It does not open from outside.",
     pageForTables: "Everybody can read your menu there. To order, guests scan a table’s code.",
     openPage: "Open it",
     forLater: "Left for later",
@@ -82,7 +83,7 @@ export default {
     tax: {
       name: "Tax",
       title: "Tax on your dishes",
-      lead: "The same rates apply to all dishes. If you charge no tax, just continue.",
+      lead: "These rates apply to all dishes without a tax class. If you charge no tax, just continue.",
       gst: "Use 5 % GST (CGST and SGST)",
       needsMenu: "Taxes belong to the menu, so that comes first.",
     },
@@ -137,7 +138,7 @@ export default {
       lead: "Order a dish on your own phone, and see it arrive here.",
       needsMenu: "There is nothing to order yet.",
       harmless:
-        "The trial has a table of its own. It is cancelled afterwards, so it stays out of your reports and takes no invoice number.",
+        "The trial has a table of its own. It is cancelled afterwards, so it does not count as a sale and takes no invoice number.",
       begin: "Start the trial",
       again: "Try again",
       howTo: [
@@ -151,7 +152,7 @@ export default {
       arrivedHint: "“Finish” cancels it. Do not pay it, because then it gets an invoice.",
       toBoard: "See it under Orders",
       cancel: "Cancel the trial",
-      cancelled: "The trial is cancelled. It stays out of your reports, and has taken no invoice number.",
+      cancelled: "The trial is cancelled. It does not count as a sale, and has taken no invoice number.",
       credited: "The trial is cancelled. It had an invoice already, so it has a credit note, too.",
       lacks: "No order has arrived yet. Place one, or skip this step.",
     },

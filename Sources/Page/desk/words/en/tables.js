@@ -17,6 +17,8 @@ export default {
   codeOf: (table) => `Code of table ${table}`,
   printCodes: "Print all codes",
   scan: "Scan to order together",
+  scanInWifi: "Join our Wi-Fi, then scan to order",
+  openCode: "Open on this device",
   sureToClear: "The next guests who scan the code see an empty table. A cart that is open now can still be ordered.",
   cleared: "The next guests start a new order",
   sitting: {
