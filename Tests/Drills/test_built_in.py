@@ -58,12 +58,15 @@ def cluster(tmp_path, monkeypatch):
 
 def test_a_drill_starts_its_own_cluster_and_fails_for_a_tight_limit(monkeypatch):
     monkeypatch.setenv("STONEPOT_CONFIG", "of-a-real-cluster.json")
-    done = drill("kill", *SMALL, "--orders=0.3", "--set=receiver=", "--max-stall=0", "--json=verdict.json")
+    reports = ["--json=verdict.json", "--html=report.html"]
+    done = drill("kill", *SMALL, "--orders=0.3", "--set=receiver=", "--max-stall=0", *reports)
     assert done.returncode == 1, done.stderr
     verdict = json.loads(Path("verdict.json").read_text())
     (objection,) = verdict["objections"]
     assert objection.startswith("longest stall")
     assert objection in done.stdout
+    assert "known after" in done.stdout
+    assert "known after" in Path("report.html").read_text()
     assert verdict["orders"]["served"] > 0
     assert [mark["text"] for mark in verdict["marks"]] == ["kill of node-1", "node-1 is started"]
     (log,) = Path().glob("stonepot-drill-*/gateway-1.log")

@@ -24,15 +24,11 @@ extension DrillVerdict {
       row("refused for good", counts(refusals.final)),
       row("refused and sent again", counts(refusals.retried)),
       row("never answered", "\(unanswered)"),
-      row("operations took", latencyMillis.inMillis),
-      row("rooms stood still", stallMillis.inMillis),
     ]
+    lines += timingRows.map { row($0.title, $0.value) }
     if let orders { lines += orders.rows.map { row($0.title, $0.value) } + orders.samples.map { "    \($0)" } }
     for mark in marks {
       lines.append(row("\(mark.isHealing ? "healed" : "fault") at \(mark.second) s", mark.summary))
-    }
-    if !detectionMillis.isEmpty {
-      lines.append(row("known after", detectionMillis.map { "\($0) ms" }.joined(separator: ", ")))
     }
     lines += proofs.map { row("proof", $0) }
     lines += notes.map { row("note", $0) }

@@ -7,7 +7,7 @@ extension DrillVerdict {
   package func page(name: String, date: String, comparison: LoadComparison? = nil) -> String {
     makePage(title: "Drill: \(name)", comparison: comparison) { page in
       page.paragraph("\(date); \(rooms) rooms, \(clients) clients, \(seconds) s")
-      page.list(marks.map { "\($0.second) s: \($0.summary)" })
+      page.list(marks.map { "At \($0.second) s: \($0.summary)" })
       for plot in plots { page.plot(plot) }
 
       page.heading("Operations in rooms")
@@ -27,8 +27,13 @@ extension DrillVerdict {
     [
       ["operations", "\(operations), of which \(acknowledged) were acknowledged"],
       ["events received by clients", "\(deliveries)"],
-      ["operations took", latencyMillis.inMillis], ["rooms stood still", stallMillis.inMillis],
-    ]
+    ] + timingRows.map { [$0.title, $0.value] }
+  }
+
+  package var timingRows: [(title: String, value: String)] {
+    let detections = detectionMillis.map { "\($0) ms" }.joined(separator: ", ")
+    return [("operations took", latencyMillis.inMillis), ("rooms stood still", stallMillis.inMillis)]
+      + (detections.isEmpty ? [] : [("known after", detections)])
   }
 
   private var faults: [LinePlot.Mark] { marks.map { LinePlot.Mark(x: $0.second, text: $0.text, isEnd: $0.isHealing) } }
@@ -63,7 +68,7 @@ extension DrillVerdict {
 extension DrillVerdict.Mark {
   package var summary: String {
     slowSeconds == 0
-      ? "\(text); nothing was slow"
+      ? "\(text); no operation took over 0.5 s"
       : "\(text); recovered after \(recoverySeconds) s, of which \(slowSeconds) s were slow"
   }
 }
