@@ -54,7 +54,7 @@ profile: setup-bench setup-scale build ## record the profile for release builds
 ## Test
 test: setup-test $(if $(value ONLY),,setup-page) page-list ## all that CI runs; ONLY=REGEX selects Swift tests, ROUNDS=5 runs random ones longer
 	$(if $(value ONLY),.ci/build tests && Tests/run '$(DEBUG)' --filter '$(value ONLY)',.ci/test)
-test-billing: setup ## the rules of money alone, which build in seconds
+test-billing: setup ## the rules of money alone, without building the server
 	STONEPOT_TEST_TARGET=BillingTests .ci/build debug stonepotPackageTests
 	Tests/run '$(DEBUG)'
 test-page: setup-page page-list ## the pages; ONLY=NAME selects browser tests
