@@ -92,8 +92,8 @@ export class Sender {
     this.#refusal = refusal;
     if (refusal.closeCode === messageTooBig) {
       // It may be an operation of an earlier page, which would close each later connection, too.
-      const sizes = [...this.#outbox.all].map((operation) => ({ opId: operation.opId, bytes: sizeBytes(operation) }));
-      const [largest] = sizes.sort((a, b) => b.bytes - a.bytes);
+      const sizes = [...this.#outbox.all].map((operation) => ({ opId: operation.opId, size: sizeBytes(operation) }));
+      const [largest] = sizes.sort((a, b) => b.size - a.size);
       if (largest) this.fail({ ...refusal, opId: largest.opId });
     }
     for (const opId of [...this.#waiting.keys()]) this.fail({ ...refusal, opId });
