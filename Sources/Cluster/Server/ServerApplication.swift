@@ -51,7 +51,7 @@ package protocol ServerApplication: Sendable {
 extension ServerApplication {
   /// Reads all settings: from options, environment, file and defaults, in this order.
   package init(
-    _ command: ServeCommand<Self>, takesClients: Bool = true,
+    _ command: some ServerCommand<Self>, takesClients: Bool = true,
     environment: [String: String] = ProcessInfo.processInfo.environment
   ) async throws {
     var sources = try await SettingsSources(file: command.options.config, environment: environment)

@@ -1,6 +1,6 @@
 package import ArgumentParser
 
-package struct GatewayCommand<Application: ServerApplication>: AsyncParsableCommand {
+package struct GatewayCommand<Application: ServerApplication>: ServerCommand {
   package static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "gateway",
@@ -14,11 +14,12 @@ package struct GatewayCommand<Application: ServerApplication>: AsyncParsableComm
         """)
   }
 
-  @OptionGroup var options: ServeCommand<Application>
+  @OptionGroup package var options: ServeOptions
+  @OptionGroup package var applicationOptions: Application.Options
 
   package init() {}
 
   package func run() async throws {
-    try await ServerProcess(Application(options), serviceSuffix: "-gateway").runGateway()
+    try await ServerProcess(Application(self), serviceSuffix: "-gateway").runGateway()
   }
 }

@@ -1,6 +1,6 @@
 package import ArgumentParser
 
-package struct NodeCommand<Application: ServerApplication>: AsyncParsableCommand {
+package struct NodeCommand<Application: ServerApplication>: ServerCommand {
   package static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "node",
@@ -16,11 +16,12 @@ package struct NodeCommand<Application: ServerApplication>: AsyncParsableCommand
         """)
   }
 
-  @OptionGroup var options: ServeCommand<Application>
+  @OptionGroup package var options: ServeOptions
+  @OptionGroup package var applicationOptions: Application.Options
 
   package init() {}
 
   package func run() async throws {
-    try await ServerProcess(Application(options, takesClients: false), serviceSuffix: "-node").run()
+    try await ServerProcess(Application(self, takesClients: false), serviceSuffix: "-node").run()
   }
 }

@@ -1,6 +1,6 @@
 package import ArgumentParser
 
-package struct ServeCommand<Application: ServerApplication>: AsyncParsableCommand {
+package struct ServeCommand<Application: ServerApplication>: ServerCommand {
   package static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "serve",
@@ -20,16 +20,10 @@ package struct ServeCommand<Application: ServerApplication>: AsyncParsableComman
         """)
   }
 
-  @OptionGroup var options: ServeOptions
-  @OptionGroup var applicationOptions: Application.Options
+  @OptionGroup package var options: ServeOptions
+  @OptionGroup package var applicationOptions: Application.Options
 
   package init() {}
 
   package func run() async throws { try await ServerProcess(Application(self)).run() }
 }
-
-/// Ends the help of `serve`, `node` and `gateway`.
-let serverExitCodes = """
-  Exit codes: 0 stopped by SIGTERM or SIGINT; 1 could not start or had to stop, the message says why; 3 replaced by \
-  a later process of the same name; 64 wrong usage.
-  """
