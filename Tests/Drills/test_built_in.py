@@ -65,8 +65,9 @@ def test_a_drill_starts_its_own_cluster_and_fails_for_a_tight_limit(monkeypatch)
     (objection,) = verdict["objections"]
     assert objection.startswith("longest stall")
     assert objection in done.stdout
-    assert "known after" in done.stdout
-    assert "known after" in Path("report.html").read_text()
+    for row in ("known after", "never answered"):
+        assert row in done.stdout
+        assert row in Path("report.html").read_text()
     assert verdict["orders"]["served"] > 0
     assert [mark["text"] for mark in verdict["marks"]] == ["kill of node-1", "node-1 is started"]
     (log,) = Path().glob("stonepot-drill-*/gateway-1.log")
@@ -78,7 +79,9 @@ def test_a_drill_starts_its_own_cluster_and_fails_for_a_tight_limit(monkeypatch)
 
 @pytest.mark.usefixtures("cluster")
 def test_a_dry_run_does_nothing_and_an_interrupted_drill_undoes_its_fault():
-    Path("local").write_text(f'#!/bin/sh\nexec "{LOCAL}" "$@"')
+    # The adapter's command lasts until the drill has got its signal.
+    wait = "touch started; until [ -e interrupted ]; do sleep 0.1; done"
+    Path("local").write_text(f'#!/bin/sh\n{wait}\nexec "{LOCAL}" "$@"')
     Path("local").chmod(0o755)
     arguments = ["kill", "--adapter=./local", "--member=node-3", *URLS, *SMALL]
     before = pid("node-3")
@@ -86,15 +89,13 @@ def test_a_dry_run_does_nothing_and_an_interrupted_drill_undoes_its_fault():
     assert "kill node-3: ./local kill node-3" in done.stdout, done.stderr
     assert pid("node-3") == before
     with subprocess.Popen([BUILT, "drill", *arguments], stderr=subprocess.PIPE, text=True, process_group=0) as process:
-        output = ""
-        # Until the fault is proven, the signal may end the adapter as it starts, and leave nothing to undo.
-        while "proof node-3" not in output:
-            line = process.stderr.readline()
-            assert line, output
-            output += line
+        while not Path("started").exists():
+            assert process.poll() is None, process.stderr.read()
+            time.sleep(0.1)
         # Ctrl-C reaches the whole group, with a program that reads the output.
         process.stderr.close()
         os.killpg(process.pid, signal.SIGINT)
+        Path("interrupted").touch()
     assert process.returncode == 130
     assert pid("node-3") not in ("", before)
 

@@ -69,7 +69,7 @@ package struct DrillVerdict: Sendable, Codable {
 
   private static let maxSamples = 12
   /// Operations that take longer count as slow.
-  private static let slow: UInt64 = 500_000_000
+  static let slow: UInt64 = 500_000_000
 
   /// - Parameters:
   ///   - start: when the load began.

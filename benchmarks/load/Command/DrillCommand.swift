@@ -144,6 +144,7 @@ struct DrillCommand: AsyncParsableCommand {
     }
     let name = script.map { URL(fileURLWithPath: $0).lastPathComponent } ?? "watch"
     let comparison = try reports.comparison(with: result.verdict)
+    if let html { Self.say("writing the report to \(html)") }
     print(result.verdict.summary(of: name, comparison: comparison))
     try reports.writeJUnit(result.verdict, suite: "drill \(name)")
     if let history { try write(result, to: history) }
@@ -223,7 +224,7 @@ struct DrillCommand: AsyncParsableCommand {
   }
 
   private static func tell(second: Double, issued: Int, unanswered: Int) {
-    guard Int(second) % 5 == 0 else { return }
+    guard second >= 1, Int(second) % 5 == 0 else { return }
     say("\(Int(second)) s, \(issued) operations, \(unanswered) unanswered")
   }
 }

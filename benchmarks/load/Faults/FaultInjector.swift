@@ -52,9 +52,9 @@ package actor FaultInjector {
     ) { !$0.liveMembers.map(\.node).contains(current.node) }
     try await adapter.perform(action, member)
     let millis = (try await detectedAt - start) / 1_000_000
-    if action == .kill { record("detected \(millis)") }
+    if action == .kill { record("detected \(millis)", unit: " ms") }
     let rooms = current.figures.map { $0.rooms > 0 ? ", which had \($0.rooms) rooms," : "" } ?? ""
-    record("proof \(member.name)\(rooms) is no longer a member after `\(adapter.describe(action, member))`")
+    record("proof \(member.name)\(rooms) is no longer a member (\(adapter.describe(action, member)))")
   }
 
   private func start(_ member: ClusterStatus.Member) async throws {
@@ -63,8 +63,8 @@ package actor FaultInjector {
     record("healed \(member.name) is started")
   }
 
-  private func record(_ line: String) {
+  private func record(_ line: String, unit: String = "") {
     report.read(line, at: DrillRunner.now)
-    log(line)
+    log(line + unit)
   }
 }

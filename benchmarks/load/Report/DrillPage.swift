@@ -27,13 +27,26 @@ extension DrillVerdict {
     [
       ["operations", "\(operations), of which \(acknowledged) were acknowledged"],
       ["events received by clients", "\(deliveries)"],
-    ] + timingRows.map { [$0.title, $0.value] }
+    ] + clientRows.map { [$0.title, $0.value] }
   }
 
-  package var timingRows: [(title: String, value: String)] {
+  /// What the clients have noticed.
+  package var clientRows: [(title: String, value: String)] {
+    func counts<Key: Comparable>(_ counts: [Key: Int]) -> String {
+      let total = counts.values.reduce(0, +)
+      let parts = counts.sorted { $0.key < $1.key }.map { "\($0.value) × \($0.key)" }
+      return total == 0 ? "0" : "\(total): \(parts.joined(separator: ", "))"
+    }
+    let rows = [
+      ("connections closed", counts(closeCodes) + (closingIsExpected ? ", as expected" : "")),
+      ("refused for good", counts(refusals.final)),
+      ("refused and sent again", counts(refusals.retried)),
+      ("never answered", "\(unanswered)"),
+      ("operations took", latencyMillis.inMillis),
+      ("rooms stood still", stallMillis.inMillis),
+    ]
     let detections = detectionMillis.map { "\($0) ms" }.joined(separator: ", ")
-    return [("operations took", latencyMillis.inMillis), ("rooms stood still", stallMillis.inMillis)]
-      + (detections.isEmpty ? [] : [("known after", detections)])
+    return detections.isEmpty ? rows : rows + [("known after", detections)]
   }
 
   private var faults: [LinePlot.Mark] { marks.map { LinePlot.Mark(x: $0.second, text: $0.text, isEnd: $0.isHealing) } }
@@ -68,7 +81,7 @@ extension DrillVerdict {
 extension DrillVerdict.Mark {
   package var summary: String {
     slowSeconds == 0
-      ? "\(text); no operation took over 0.5 s"
+      ? "\(text); no operation took over \(Double(DrillVerdict.slow) / 1e9) s"
       : "\(text); recovered after \(recoverySeconds) s, of which \(slowSeconds) s were slow"
   }
 }
