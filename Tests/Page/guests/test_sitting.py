@@ -162,6 +162,14 @@ def test_a_table_whose_only_round_was_cancelled_offers_no_invoice(inn, party):
     expect(sitting(asha).get_by_role("button", name="View invoice")).to_be_hidden()
 
 
+def test_a_table_that_was_discounted_to_nothing_keeps_its_invoice(inn, party):
+    asha, _ = party
+    inn.ask("PUT", f"/orders/{inn.order()['id']}/discount", {"amount": 240, "reason": "A long wait"})
+    inn.ask("POST", "/tables/4/clear")
+    press(asha.page, "View invoice")
+    expect(asha.page.locator("dialog")).to_contain_text("Samosa")
+
+
 def test_who_is_looking_at_the_menu_when_the_table_is_cleared_is_told(inn, code, party, person):
     asha, _ = party
     press(asha.page, "Order more")
