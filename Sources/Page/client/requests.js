@@ -41,6 +41,16 @@ export const requests = (base, token) => async (path, { body, method = body ? "P
 };
 
 /**
+ * Names the participant in each request to a room. Open mode needs this, because it has no tokens.
+ *
+ * @param {Send} send
+ * @param {string} participantId
+ * @returns {Send}
+ */
+export const asParticipant = (send, participantId) => (path, options) =>
+  send(`${path}${path.includes("?") ? "&" : "?"}participantId=${encodeURIComponent(participantId)}`, options);
+
+/**
  * Sends a request to one of `Routes`, such as `TenantRoutes` of api.d.ts.
  *
  * @template {Record<string, { request: object, response: unknown }>} Routes

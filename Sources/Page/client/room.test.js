@@ -1,3 +1,4 @@
+import { asParticipant, requests } from "./requests.js";
 import { bill, Room, RoomError, shares, taxParts, toMajor } from "./stonepot.js";
 import { chance, equal, memoryStorage, Server, until } from "./testing.js";
 
@@ -213,4 +214,15 @@ Deno.test("who may not come in is told why, and does not try again", async () =>
     equal([await join(), await join(), code, room.status], ["unauthorized", "unauthorized", "unauthorized", "refused"]);
     room.close();
   }
+});
+
+Deno.test("in open mode a request names its participant, also beside another query", async () => {
+  await using server = await Server.start();
+  await server.put("menu", { dishes: [{ id: "dal", name: "Dal", type: "veg", price: 200 }] });
+  const [host] = await enter(server, "dinner", ["asha&ravi"]);
+  const base = new URL("/v1/rooms/dinner", server.url("").replace("ws", "http")).href;
+  const send = asParticipant(requests(base), "asha&ravi");
+  equal((await send("/fulfilment", { method: "PUT", body: { orderType: "dine-in" } })).orderType, "dine-in");
+  equal((await send("/menu/search?q=dal")).dishIds, ["dal"]);
+  host.close();
 });

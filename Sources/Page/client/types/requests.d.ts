@@ -25,6 +25,7 @@ export class RequestError extends Error {
     code: string;
 }
 export function requests(base: string, token?: string | (() => string | undefined | Promise<string | undefined>)): Send;
+export function asParticipant(send: Send, participantId: string): Send;
 export function typed<Routes extends Record<string, {
     request: object;
     response: unknown;
