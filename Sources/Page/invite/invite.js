@@ -1,4 +1,4 @@
-import { button, icon, make } from "../shared/dom.js";
+import { button, icon, make, newTabLink } from "../shared/dom.js";
 import { invitationTo, remindOthers, replaceInvitation } from "../shared/entry.js";
 import { reason } from "../shared/http.js";
 import { loopbackNote } from "../shared/loopback.js";
@@ -114,12 +114,7 @@ export async function invite(session) {
       copyButton(shown),
       "share" in navigator &&
         button([icon("share"), words.share], () => share(text, link)),
-      make(
-        "a.button",
-        { href: whatsApp(`${text} ${link}`), target: "_blank", rel: "noopener" },
-        icon("chat"),
-        words.whatsApp,
-      ),
+      newTabLink([icon("chat"), words.whatsApp], whatsApp(`${text} ${link}`)),
     ),
     mayReplace && button(words.newLink, async () => {
       await attempt(async () => {

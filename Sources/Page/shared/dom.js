@@ -42,6 +42,9 @@ const content = (children) =>
 export const button = (label, onclick, kind) =>
   make(kind ? `button.${kind}` : "button", { type: "button", onclick }, label);
 
+/** A link that looks like a button and opens a new tab. @param {Child | Child[]} label @param {string} href */
+export const newTabLink = (label, href) => make("a.button", { href, target: "_blank", rel: "noopener" }, label);
+
 /**
  * A number between a minus and a plus button.
  *

@@ -9,10 +9,12 @@ from inn import Inn, place
 from voices import stand_in
 
 LOOPBACK = re.compile(r"cannot open this address \(127\.0\.0\.1\).*stonepot setup.*make run")
+WIFI_URL = "http://192.168.1.5:1999"
 
 
 def sign_in(inn: Inn, manager: Person) -> Page:
-    manager.page.goto(inn.ask("POST", "/staff", {"name": "Meera", "role": "manager"})["url"])
+    link = inn.ask("POST", "/staff", {"name": "Meera", "role": "manager"})["url"]
+    manager.page.goto(link.replace(WIFI_URL, inn.server.url))
     return manager.page
 
 
@@ -58,11 +60,9 @@ def test_links_and_codes_with_a_loopback_address_say_so(serve, person, staff):
 
 
 def test_table_codes_with_a_private_address_name_the_wifi(serve, staff):
-    public = "http://192.168.1.5:1999"
-    inn = Inn(serve, "--public-url", public)
+    inn = Inn(serve, "--public-url", WIFI_URL)
     code = inn.ask("PUT", "/tables/4")["url"]
-    page = staff.page
-    page.goto(inn.ask("POST", "/staff", {"name": "Meera", "role": "manager"})["url"].replace(public, inn.server.url))
+    page = sign_in(inn, staff)
     page.get_by_role("link", name="Tables").click()
     press(page, "Table codes")
     press(page, "Show code Table 4")

@@ -5,7 +5,7 @@
  */
 
 import { copyButton, whatsApp } from "../../invite/invite.js";
-import { make } from "../../shared/dom.js";
+import { make, newTabLink } from "../../shared/dom.js";
 import { reason, Refused } from "../../shared/http.js";
 import { loopbackNote } from "../../shared/loopback.js";
 import { attempt, say, sheet } from "../../shared/sheet.js";
@@ -151,7 +151,7 @@ export async function link(customer) {
       "div.ways",
       null,
       copyButton(shown),
-      make("a.button", { href, target: "_blank", rel: "noopener" }, words.whatsApp),
+      newTabLink(words.whatsApp, href),
     ),
   ]);
 }

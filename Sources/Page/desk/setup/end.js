@@ -1,5 +1,5 @@
 import { copyButton } from "../../invite/invite.js";
-import { button, make } from "../../shared/dom.js";
+import { button, make, newTabLink } from "../../shared/dom.js";
 import { isLocalNetwork, loopbackNote } from "../../shared/loopback.js";
 import { attempt, say } from "../../shared/sheet.js";
 import { ask, restaurant } from "../data/api.js";
@@ -22,7 +22,7 @@ function pagePanel({ member }) {
     const forAll = isLocalNetwork(url) ? texts.pageForWifi : texts.pageForAll;
     who.textContent = guests === "anybody" ? forAll : texts.pageForTables;
   });
-  const visit = make("a.button", { href: url, target: "_blank", rel: "noopener" }, texts.openPage);
+  const visit = newTabLink(texts.openPage, url);
   return panel(make("h3", null, texts.page), who, loopbackNote(url), link, make("div.ways", null, copy, visit));
 }
 

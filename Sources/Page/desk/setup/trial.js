@@ -1,4 +1,4 @@
-import { button, icon, make } from "../../shared/dom.js";
+import { button, icon, make, newTabLink } from "../../shared/dom.js";
 import { loopbackNote } from "../../shared/loopback.js";
 import { attempt, say } from "../../shared/sheet.js";
 import { money } from "../../shared/text.js";
@@ -26,7 +26,7 @@ const invitation = (code) =>
       picture(code),
       make("ol", null, texts.howTo.map((line) => make("li", null, line))),
     ),
-    make("a.button", { href: code.url, target: "_blank", rel: "noopener" }, texts.openHere),
+    newTabLink(texts.openHere, code.url),
     make("p.hint", null, texts.waiting),
   );
 

@@ -1,4 +1,4 @@
-import { button, list, make } from "../../shared/dom.js";
+import { button, list, make, newTabLink } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
 import { isLocalNetwork, isLoopback, loopbackNote, showLoopback } from "../../shared/loopback.js";
 import { attempt, say, sheet } from "../../shared/sheet.js";
@@ -138,7 +138,7 @@ const showCode = (code) =>
     loopbackNote(code.url),
     make("div.code", null, picture(code)),
     button(words.print, () => printCodes([code]), "main"),
-    make("a.button", { href: code.url, target: "_blank", rel: "noopener" }, words.openCode),
+    newTabLink(words.openCode, code.url),
   ]);
 
 /** Prints codes to cut out. @param {Code[]} codes */
