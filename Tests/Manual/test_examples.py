@@ -60,6 +60,7 @@ def test_examples_print_what_the_page_says(page, tmp_path):
 
 def test_the_example_session_is_run():
     assert SESSION in PAGES
+    assert len(BLOCK.findall(SESSION.read_text())) >= 10
     assert SESSION.read_text().count("```json") >= 9
 
 
