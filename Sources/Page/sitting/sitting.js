@@ -205,7 +205,7 @@ export class TableSitting extends HTMLElement {
     this.#split.hidden = !isAtHand || this.#setting.isAlone || !sitting?.canChangeSplit;
     this.#pay.hidden = !isAtHand || !own.owed || this.#bill !== undefined;
     write(this.#pay, this.#setting.isAlone ? words.payNow : words.payMyShare);
-    const hasSale = sitting && dishesOf(sitting).length > 0;
+    const hasSale = sitting && (sitting.ending === "paid" || dishesOf(sitting).length > 0);
     this.#invoice.hidden = !isEnded || !own || !hasSale;
     write(this.#fixing, this.#bill && !this.#split.hidden ? words.splitUntilPaid : "");
     if (isEnded && room.order?.status === "finalized") this.#comeBack ??= this.appendChild(comeBack(this.#session));

@@ -170,6 +170,21 @@ def test_a_table_that_was_discounted_to_nothing_keeps_its_invoice(inn, party):
     expect(asha.page.locator("dialog")).to_contain_text("Samosa")
 
 
+def test_a_paid_table_whose_round_was_cancelled_keeps_its_invoice(inn, party):
+    asha, _ = party
+    order = inn.order()
+    press(asha.page, "Bill, please")
+    expect(sitting(asha).get_by_role("button", name="Bill, please")).to_be_hidden()
+    for one in party:
+        inn.take_from(one, order)
+    expect(sitting(asha)).to_contain_text("All paid.")
+    inn.move(order, "cancelled")
+    asha.page.reload()
+    expect(total(asha)).to_have_text("₹0")
+    press(asha.page, "View invoice")
+    expect(asha.page.locator("dialog")).to_contain_text("Credit note")
+
+
 def test_who_is_looking_at_the_menu_when_the_table_is_cleared_is_told(inn, code, party, person):
     asha, _ = party
     press(asha.page, "Order more")
