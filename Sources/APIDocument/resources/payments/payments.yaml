@@ -119,7 +119,7 @@ operations:
     id: writeOffBill
     summary: Give up what is still owed
     description: >-
-      Orders and payments stay as they are. The bill is then settled, and its invoice has only what was paid. It cannot
+      Orders and payments stay as they are. The bill is then settled, and the meal is invoiced in full. It cannot
       be undone. See docs/restaurant/tables.md#a-party-that-does-not-pay.
     body?: WriteOffRequest
     responses: {200: StaffBill}
