@@ -68,6 +68,8 @@ def test_a_visitor_kills_the_node_of_their_order_and_nothing_is_lost(demo, brows
     before = int(page.locator("#acknowledged").inner_text())
     expect(page.locator("#acknowledged")).not_to_have_text(f"{before}")
     expect(page.locator("#lost")).to_have_text("0")
+    page.set_viewport_size({"width": 1280, "height": 800})
+    assert page.locator(".node").evaluate_all("(cards) => cards.every((card) => card.scrollWidth <= card.clientWidth)")
     page.close()
     assert len(remains(tmp_path)) > 5
     process.send_signal(signal.SIGINT)
