@@ -36,6 +36,8 @@ extension OrderLoad {
       }
     } catch OrderFailure.shed {
       board.history.shedAt.append(DrillRunner.now)
+    } catch OrderFailure.gaveUp(let step) where ofParties.isClosed {
+      board.history.unfinished.note("timed out after patienceSeconds=\(scenario.patienceSeconds), at \(step)")
     } catch {
       board.history.unfinished.note("\(error)")
     }
