@@ -5,6 +5,7 @@ import http.client
 import json
 import os
 import pathlib
+import re
 import shlex
 import signal
 import socket
@@ -146,5 +147,15 @@ def describe_machine(report):
         **report["machine"],
         "swift": first_line(["swift", "--version"]),
         "node": first_line(["node", "--version"]),
-        "commit": first_line(["git", "-C", str(ROOT), "rev-parse", "--short", "HEAD"]),
+        "commit": commit(),
     }
+
+
+def commit() -> str | None:
+    return first_line(["git", "-C", str(ROOT), "rev-parse", "--short", "HEAD"])
+
+
+def processors() -> str:
+    """This machine's processors, for results that have no report of the driver."""
+    model = re.search(r"^model name\s*: (.*)", pathlib.Path("/proc/cpuinfo").read_text(), re.MULTILINE)
+    return f"{os.cpu_count()} × {model[1] if model else os.uname().machine}"
