@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 from urllib.request import urlopen
 
 import pytest
+from blackbox import until
 
 BUILT = os.environ["BUILT"]
 LOCAL = Path(__file__).resolve().parents[2] / "cluster/local"
@@ -89,9 +90,8 @@ def test_a_dry_run_does_nothing_and_an_interrupted_drill_undoes_its_fault():
     assert "kill node-3: ./local kill node-3" in done.stdout, done.stderr
     assert pid("node-3") == before
     with subprocess.Popen([BUILT, "drill", *arguments], stderr=subprocess.PIPE, text=True, process_group=0) as process:
-        while not Path("started").exists():
-            assert process.poll() is None, process.stderr.read()
-            time.sleep(0.1)
+        until(lambda: Path("started").exists() or process.poll() is not None)
+        assert process.returncode is None, process.stderr.read()
         # Ctrl-C reaches the whole group, with a program that reads the output.
         process.stderr.close()
         os.killpg(process.pid, signal.SIGINT)
