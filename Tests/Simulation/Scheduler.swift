@@ -6,7 +6,8 @@ import TestSupport
 ///
 /// All work of the processes is an entry here: their event loops, the jobs of their tasks, their timers, and what
 /// arrives from the network and the store. Entries run in the order of their times. Those of a paused process wait
-/// until it continues, and those of a crashed one are dropped.
+/// until it continues. Those of a crashed one wait forever: freeing one that holds a promise would trip NIO's check
+/// for unfulfilled promises.
 ///
 /// Jobs without an executor arrive through a hook of the Swift runtime. A program has only one such hook, so only one
 /// scheduler can run at a time.
@@ -70,7 +71,6 @@ final class Scheduler: @unchecked Sendable {
 
   private func add(at time: Int64, _ life: Life?, _ work: @escaping () -> Void) {
     assertOnThread()
-    if let life, life.hasEnded { return }
     added += 1
     entries.insert(Entry(time: time, order: added, life: life, work: work))
   }
@@ -83,12 +83,9 @@ final class Scheduler: @unchecked Sendable {
     while let next = entries.min, next.time <= end, !isOver() {
       _ = entries.popMin()
       now = max(now, next.time)
-      if let life = next.life {
-        if life.hasEnded { continue }
-        if life.isPaused {
-          life.held.append(next.work)
-          continue
-        }
+      if let life = next.life, life.hasEnded || life.isPaused {
+        life.held.append(next.work)
+        continue
       }
       steps += 1
       life = next.life
@@ -128,10 +125,7 @@ final class Life: @unchecked Sendable {
     self.scheduler = scheduler
   }
 
-  func end() {
-    hasEnded = true
-    held = []
-  }
+  func end() { hasEnded = true }
 
   func pause() { isPaused = true }
 

@@ -16,8 +16,11 @@ struct SimulationTests {
 
   @Test("a seed gives the same run in every process")
   func replay() async throws {
-    let first = try await simulate(["--seeds", "1", "--first", "1001"]).output
-    #expect(try await simulate(["--seeds", "1", "--first", "1001"]).output == first)
+    // In this seed a process crashes while one of its promises is pending.
+    let arguments = ["--seeds", "1", "--first", "819"]
+    let first = try await simulate(arguments).output
+    #expect(first.contains("0 break safety, 0 liveness"))
+    #expect(try await simulate(arguments).output == first)
   }
 
   @Test("a planted bug is found", arguments: try await mutants().prefix(3 * rounds))
