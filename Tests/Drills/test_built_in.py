@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 from urllib.request import urlopen
 
 import pytest
+
 from blackbox import until
 
 BUILT = os.environ["BUILT"]
