@@ -130,6 +130,20 @@ struct DrillVerdictTests {
     }
   }
 
+  @Test(
+    "an operation that a fault interrupts counts for the fault before only if it was already slow",
+    arguments: [("fault", 9900, [0, 2]), ("fault", 9400, [11, 2]), ("healed", 9900, [11, 2])]
+      as [(String, UInt64, [Double])])
+  func recoveryOfOperationInFlight(nextMark: String, dueMillis: UInt64, expected: [Double]) {
+    var report = FaultReport()
+    report.read("fault one", at: 1 * second)
+    report.read("\(nextMark) two", at: 10 * second)
+    let waiting = client([(dueMillis, .due(0)), (12_000, .acknowledged(0, at: 1))])
+    let history = RoomHistory(name: "room", clients: [waiting], outcome: RoomOutcome())
+    let verdict = DrillVerdict(on: [history], faults: report, from: 0, to: 13 * second)
+    #expect(verdict.marks.map(\.recoverySeconds) == expected)
+  }
+
   @Test("a limit for disconnects counts, whatever the script expects", arguments: [0, 1], [false, true])
   func disconnects(limit: Int, areExpected: Bool) {
     var (scene, faults, limits) = (AuditScene(), report, DrillLimits())

@@ -7,7 +7,7 @@ package struct DrillVerdict: Sendable, Codable {
     /// Since the start of the load.
     package var second: Double
     /// The time until the last slow operation was answered; 0 if none was slow. Slow is more than half a second.
-    /// Operations that were due after the next mark do not count.
+    /// Operations that were due after the next mark, or became slow only after the next fault, do not count.
     package var recoverySeconds: Double
     /// The part of that time in which a slow operation was waiting.
     package var slowSeconds: Double
@@ -111,9 +111,11 @@ package struct DrillVerdict: Sendable, Codable {
     timeline = moments.timeline
     slowest.sort { $0.due < $1.due }
     marks = report.marks.enumerated().map { index, mark in
-      let next = index + 1 < report.marks.count ? report.marks[index + 1].time : .max
+      let later = report.marks[(index + 1)...]
+      let nextMark = later.first?.time ?? .max
+      let nextFault = later.first { !$0.isHealing }?.time ?? .max
       var (slowUntil, slowTime) = (mark.time, UInt64(0))
-      for operation in slowest.prefix(while: { $0.due < next }) {
+      for operation in slowest.prefix(while: { $0.due < nextMark && $0.due + Self.slow < nextFault }) {
         guard let acknowledged = operation.acknowledged, acknowledged > slowUntil else { continue }
         slowTime += acknowledged - max(slowUntil, operation.due)
         slowUntil = acknowledged
