@@ -7,26 +7,37 @@ class Headline(NamedTuple):
     measure: str
     result: str
     section: str
+    processors: str
+
+
+def processors(result: dict[str, Any]) -> str:
+    return f"{result['machine']['cores']} × {result['machine']['cpu']}"
+
+
+def caption(headlines: list[Headline]) -> str:
+    machines = " or ".join(sorted({one.processors for one in headlines}))
+    return f"Servers, database and load generator share **{machines}**.\n"
 
 
 def select(baselines: dict[str, Any]) -> list[Headline]:
-    orders = {name: text for part in baselines["orders"].values() for name, text in part["figures"].items()}
+    orders = {name: part for part in baselines["orders"].values() for name in part["figures"]}
     drills = {one["drill"]: one for one in baselines["drills"]["drills"] if one["store"] == "postgres"}
 
     def order(measure: str, name: str) -> Headline:
-        return Headline(measure, orders[name], "whole-orders")
+        return Headline(measure, orders[name]["figures"][name], "whole-orders", processors(orders[name]))
 
     def scenario(measure: str, name: str, figure: str) -> Headline:
         medians = baselines[name]["medians"]
         result = f"{medians['stonepot'][figure]:,.0f}; Node with SQLite: {medians['node-sqlite-group'][figure]:,.0f}"
-        return Headline(measure, result, name)
+        return Headline(measure, result, name, processors(baselines[name]))
 
     def drill(measure: str, name: str) -> Headline:
-        if name not in drills:
-            return Headline(measure, "not measured", "drills")
-        run = drills[name]
-        result = f"{run['stall']['max'] / 1000:.1f} s; {run['violations']['lost']} lost, {run['closed']} disconnected"
-        return Headline(measure, result, "drills")
+        result = "not measured"
+        if run := drills.get(name):
+            result = (
+                f"{run['stall']['max'] / 1000:.1f} s; {run['violations']['lost']} lost, {run['closed']} disconnected"
+            )
+        return Headline(measure, result, "drills", baselines["drills"]["machine"])
 
     page, highest = baselines["page"], "highest rate of orders of four a second"
     return [
@@ -39,5 +50,10 @@ def select(baselines: dict[str, Any]) -> list[Headline]:
         scenario("bytes of memory for an idle connection", "idle", "bytes/connection"),
         order("processor time for a whole order", "processor time for an order of four, at 15 a second"),
         order("disk space for a whole order, on its first day", "space for an order of four, on its first day"),
-        Headline("order page on a slow phone", f"usable after {page['readyMillis']:,.0f} ms", "the-order-page"),
+        Headline(
+            "order page on a slow phone",
+            f"usable after {page['readyMillis']:,.0f} ms",
+            "the-order-page",
+            page["machine"],
+        ),
     ]

@@ -152,7 +152,11 @@ def describe_machine(report):
 
 
 def commit() -> str | None:
-    return first_line(["git", "-C", str(ROOT), "rev-parse", "--short", "HEAD"])
+    """With `-dirty` if there are uncommitted changes, other than in the files that results are written to."""
+    git = ["git", "-C", str(ROOT)]
+    head = first_line([*git, "rev-parse", "--short", "HEAD"])
+    changed = first_line([*git, "diff", "--name-only", "HEAD", "--", ":!benchmarks/baselines", ":!*.md"])
+    return f"{head}-dirty" if changed else head
 
 
 def processors() -> str:
