@@ -32,7 +32,8 @@ struct ToolServices: Sendable {
   func phone(_ text: String, of tenant: TenantID) async throws -> PhoneNumber {
     let form = context.phoneRule.form
     if let number = PhoneNumber(written: text, form: form) { return number }
-    return try SpokenPhone.read(text, rule: try await directory.tenants.settings(of: tenant).phoneRule(form))
+    let rule = try await directory.tenants.settings(of: tenant).phoneRule(form)
+    return try await directory.customers.phone(text, of: tenant, rule: rule)
   }
 }
 

@@ -22,4 +22,72 @@ struct CountryRouteTests {
       }
     }
   }
+
+  private static let inn = "/v1/tenants/inn"
+  private static let order =
+    #"{"phone":"+919876543210","orderType":"takeaway","items":[{"dishName":"Dal","quantity":1,"price":90}]}"#
+
+  /// Stores Tara as ten digits, as releases before 0.4.0 did in every country.
+  private func withTara(in zone: String, _ body: (Caller) async throws -> Void) async throws {
+    try await withServer { server async throws in
+      let call = Caller(connection: try await RawConnection.open(server.port))
+      _ = try await call(
+        "PUT \(Self.inn)/menu", #"{"dishes":[{"id":"dal","name":"Dal","type":"veg","price":90}]}"#, status: 201)
+      _ = try await call("POST \(Self.inn)/customers", #"{"phone":"+919876543210","name":"Tara"}"#, status: 201)
+      _ = try await call("PATCH \(Self.inn)/settings", #"{"timeZone":"\#(zone)"}"#)
+      try await body(call)
+    }
+  }
+
+  @Test(
+    "outside India a customer who was stored without +91 is found, served and erased",
+    arguments: ["Asia/Dubai", "Europe/Berlin", "America/New_York"])
+  func customerFromIndia(zone: String) async throws {
+    try await withTara(in: zone) { call in
+      for phone in ["+919876543210", "0091 98765 43210", "919876543210"] {
+        let saved = try await call("POST \(Self.inn)/customers", #"{"phone":"\#(phone)","name":"Tara"}"#)
+        #expect(saved["customer"]["phone"] == "9876543210")
+      }
+      for route in ["orders", "counter-orders"] {
+        #expect(try await call("POST \(Self.inn)/\(route)", Self.order, status: 201)["customerId"] == "inn_9876543210")
+      }
+      let export = try await call("GET \(Self.inn)/customers/+919876543210/export")
+      #expect(export["orders"].elements.count == 2 && export["contacts"].elements.count == 1)
+
+      _ = try await call("DELETE \(Self.inn)/customers/+919876543210", status: 204)
+      _ = try await call("GET \(Self.inn)/customers/9876543210", status: 404)
+      #expect(try await !call.connection.get("\(Self.inn)/orders?status=pending").body.contains("9876543210"))
+      let new = try await call("POST \(Self.inn)/customers", #"{"phone":"+919876543210","name":"T"}"#, status: 201)
+      #expect(new["customer"]["phone"] == "+919876543210")
+      _ = try await call("POST \(Self.inn)/customers", #"{"phone":"9876543210","name":"T"}"#, status: 201)
+      #expect(try await call("GET \(Self.inn)/customers/9876543210/export")["contacts"].elements.isEmpty)
+    }
+  }
+
+  @Test("her orders follow to a new number, also to the one with +91", arguments: ["+919876543210", "+447700900123"])
+  func newNumber(phone: String) async throws {
+    try await withTara(in: "Asia/Dubai") { call in
+      _ = try await call("POST \(Self.inn)/counter-orders", Self.order, status: 201)
+      _ = try await call("PUT \(Self.inn)/customers/9876543210/phone", #"{"phone":"\#(phone)"}"#)
+      let export = try await call("GET \(Self.inn)/customers/\(phone)/export")
+      #expect(export["customer"]["phone"].string == phone && export["contacts"][0]["phone"].string == phone)
+      #expect(export["orders"][0]["contact"]["phone"].string == phone)
+    }
+  }
+
+  @Test(
+    "a second record is erased, too, unless it may be a local customer's",
+    arguments: [
+      ("Asia/Dubai", "T. Rao", "+919876543210", 0), ("Asia/Dubai", "T. Rao", "9876543210", 0),
+      ("America/New_York", "tara", "+919876543210", 0), ("America/New_York", "Bob", "+919876543210", 1),
+    ])
+  func secondRecord(zone: String, name: String, erased: String, left: Int) async throws {
+    try await withTara(in: zone) { call in
+      _ = try await call("PUT \(Self.inn)/customers/9876543210/phone", #"{"phone":"+919876543210"}"#)
+      _ = try await call("POST \(Self.inn)/customers", #"{"phone":"9876543210","name":"\#(name)"}"#, status: 201)
+      _ = try await call("DELETE \(Self.inn)/customers/\(erased)", status: 204)
+      let found = try await call("POST \(Self.inn)/customers/search", #"{"text":"9876543210"}"#)
+      #expect(found["customers"].elements.count == left)
+    }
+  }
 }

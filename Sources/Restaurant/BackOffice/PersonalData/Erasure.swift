@@ -88,6 +88,17 @@ extension PersonalDataService {
 }
 
 extension RecordTransaction {
+  /// The number of a second record of this customer, with or without `+91`. Where the ten digits are a local number,
+  /// they may be somebody else's, so the name must be the same.
+  fileprivate func duplicate(of customer: Customer) throws -> PhoneNumber? {
+    guard let phone = customer.phone.inOtherForm, let other = try self.customer(customer.tenant, phone) else {
+      return nil
+    }
+    let rule = try settings(of: customer.tenant).phoneRule(.tenDigits)
+    let lines = Set([phone, customer.phone].compactMap { rule.international($0) })
+    return lines.count == 1 || other.name.folded == customer.name.folded ? phone : nil
+  }
+
   /// The customer's name, and those under which they have ordered.
   fileprivate func names(of customer: Customer) throws -> Set<String> {
     let used = try values(
@@ -185,7 +196,12 @@ extension CollaborativeOrders {
   package func eraseCustomer(
     _ tenant: TenantID, _ phone: PhoneNumber, by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws {
-    try condition.check(try await directory.customers.get(tenant, phone).version)
+    let customer = try await directory.customers.get(tenant, phone)
+    try condition.check(customer.version)
+    if let copy = try await directory.store.readRecords({ try $0.duplicate(of: customer) }) {
+      try await dismiss(tenant, copy)
+      try await directory.personalData.eraseCustomer(tenant, copy, by: staff)
+    }
     try await dismiss(tenant, phone)
     try await directory.personalData.eraseCustomer(tenant, phone, by: staff, if: condition)
   }

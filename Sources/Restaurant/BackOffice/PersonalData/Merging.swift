@@ -17,11 +17,15 @@ extension PersonalDataService {
     if condition: Precondition = .none
   ) async throws -> Customer {
     guard old != new else { throw RecordRejection(.invalidField, "the customer has this number already") }
-    let now = directory.now()
+    let (now, marker) = (directory.now(), directory.makeID())
     let (earlier, recent) = try await searchHistory(of: tenant, at: now) { try $0.traces(tenant, of: old, in: $1) }
     return try await directory.write(tenant) { records in
       let before = try records.requireCustomer(tenant, old)
       try condition.check(before.version)
+      let replacements = try records.replacements(tenant, from: old, to: new, marker: marker)
+      for number in try records.contactPhones(tenant, of: old) {
+        try records.run("UPDATE order_contacts SET phone = $3 WHERE tenant = $1 AND phone = $2", tenant, number, new)
+      }
       let other = try records.customer(tenant, new)
       let customer = other?.adding(before, at: now) ?? before.with(new, at: now)
       if other == nil { try records.insert(customer) } else { try records.update(customer) }
@@ -36,7 +40,7 @@ extension PersonalDataService {
         try records.run(sql, tenant, old, new)
       }
       for traces in earlier + [try records.traces(tenant, of: old, in: recent)] {
-        try records.rewrite(traces, from: old, to: new)
+        for (from, to) in replacements { try records.rewrite(traces, from: from, to: to) }
       }
       try records.log(StaffAction(.customerMerged), by: staff, at: now)
       return customer
@@ -44,8 +48,8 @@ extension PersonalDataService {
   }
 }
 
-/// The tables with a customer's number, beside those of circles. `$1` is the tenant, `$2` the old number, `$3` the new
-/// one.
+/// The tables with a customer's number, beside those of circles and contacts. `$1` is the tenant, `$2` the old number,
+/// `$3` the new one.
 private enum NumberChange {
   static let statements = [
     "UPDATE circles SET created_by = $3 WHERE tenant = $1 AND created_by = $2 AND status IN ('active', 'closed')",
@@ -58,15 +62,25 @@ private enum NumberChange {
     """,
     "DELETE FROM order_participants WHERE tenant = $1 AND phone = $2 AND phone <> $3",
     "UPDATE assistant_sessions SET phone = $3 WHERE tenant = $1 AND phone = $2",
-    "UPDATE order_contacts SET phone = $3 WHERE tenant = $1 AND phone = $2",
     "UPDATE notices SET phone = $3 WHERE tenant = $1 AND phone = $2",
     "DELETE FROM customers WHERE tenant = $1 AND phone = $2 AND phone <> $3",
   ]
 }
 
 extension RecordTransaction {
+  /// What to replace in texts, in this order. They may also have the old ten digits behind `+91`, as this customer's
+  /// number or another's. A marker stands in for that meanwhile, or it would become `+91+91…`.
+  fileprivate func replacements(
+    _ tenant: TenantID, from old: PhoneNumber, to new: PhoneNumber, marker: String
+  ) throws -> [(from: String, to: String)] {
+    guard !old.text.hasPrefix("+"), let long = old.inOtherForm else { return [(old.text, new.text)] }
+    let isCustomer = try customer(tenant, long) != nil
+    guard try isCustomer || long == new || !contacts(tenant, with: long).isEmpty else { return [(old.text, new.text)] }
+    return [(long.text, marker), (old.text, new.text), (marker, isCustomer ? long.text : new.text)]
+  }
+
   /// Replaces the old number in texts, so that a later erasure finds them by the new one.
-  fileprivate func rewrite(_ traces: Traces, from old: PhoneNumber, to new: PhoneNumber) throws {
+  fileprivate func rewrite(_ traces: Traces, from old: String, to new: String) throws {
     for id in traces.orders {
       try run(
         """
@@ -81,7 +95,7 @@ extension RecordTransaction {
         UPDATE collaborative_orders SET state = replace(state, $1, $2), initiated_by = replace(initiated_by, $1, $2)
         WHERE id = $3
         """, old, new, id)
-      try rewriteBill(id, from: old.text, to: new.text)
+      try rewriteBill(id, from: old, to: new)
     }
     for delivery in traces.copies.deliveries {
       try run(

@@ -74,7 +74,7 @@ extension RecordTransaction {
     in currency: Currency, at now: Timestamp
   ) throws -> (fulfilment: Fulfilment, delivery: Charge) {
     var contact = contact ?? Contact()
-    if let known = try contact.phone.flatMap({ try customer(tenant, $0) }) {
+    if let known = try contact.phone.flatMap({ try customer(tenant, ofContact: $0) }) {
       contact.name = contact.name ?? known.name
       contact.address = contact.address ?? known.deliveryAddress
     }
@@ -92,7 +92,7 @@ extension RecordTransaction {
   /// who is known stays as they are, and only staff give a new one an address.
   private func customer(with entered: OrderContact, at now: Timestamp) throws -> PhoneNumber? {
     guard let phone = entered.contact.phone else { return nil }
-    if try self.customer(entered.tenant, phone) != nil { return phone }
+    if let known = try self.customer(entered.tenant, ofContact: phone) { return known.phone }
     var customer = Customer(
       tenant: entered.tenant, phone: phone, name: entered.contact.name ?? Redaction.guest,
       isVerified: entered.enteredBy == nil, createdAt: now,

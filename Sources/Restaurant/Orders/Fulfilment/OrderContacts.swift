@@ -114,9 +114,10 @@ extension RecordTransaction {
     return placed
   }
 
-  /// All that were entered with a number, oldest first.
+  /// All that were entered with a customer's number, oldest first.
   package func contacts(_ tenant: TenantID, with phone: PhoneNumber) throws -> [OrderContact] {
-    try select(OrderContact.self, "WHERE tenant = $1 AND phone = $2", tenant, phone)
+    try contactPhones(tenant, of: phone)
+      .flatMap { try select(OrderContact.self, "WHERE tenant = $1 AND phone = $2", tenant, $0) }
       .sorted { ($0.createdAt, $0.id) < ($1.createdAt, $1.id) }
   }
 
@@ -137,6 +138,8 @@ extension RecordTransaction {
     for seat in try select(KnownParticipant.self, "WHERE tenant = $1 AND phone = $2", tenant, phone) {
       try run("DELETE FROM order_contacts WHERE collaborative_order = $1 AND entered_by = $2", seat.order, seat.id)
     }
-    try run("DELETE FROM order_contacts WHERE tenant = $1 AND phone = $2", tenant, phone)
+    for number in try contactPhones(tenant, of: phone) {
+      try run("DELETE FROM order_contacts WHERE tenant = $1 AND phone = $2", tenant, number)
+    }
   }
 }

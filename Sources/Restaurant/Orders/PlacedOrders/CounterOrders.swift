@@ -139,7 +139,8 @@ extension TenantTurn {
       id: id, tenant: tenant, circle: room.name, room: room, initiatedBy: guest.id, kind: asked.type,
       isForMembers: false, isOpen: true, status: .finalized, state: state, createdAt: now, updatedAt: now)
     try insert(order)
-    if let phone = contact.phone {
+    if let given = contact.phone {
+      let phone = try customer(tenant, ofContact: given)?.phone ?? given
       try insert(
         KnownParticipant(order: id, tenant: tenant, phone: phone, id: guest.id, name: guest.name, joinedAt: now))
     }
@@ -163,7 +164,7 @@ extension TenantTurn {
   private func requireComplete(
     _ contact: Contact, for asked: CounterRequest, at now: Timestamp
   ) throws -> String? {
-    let known = try contact.phone.flatMap { try customer(tenant, $0) }
+    let known = try contact.phone.flatMap { try customer(tenant, ofContact: $0) }
     guard contact.phone == nil || known != nil || contact.name != nil else {
       throw RecordRejection(.invalidField, "name must be given for a new customer")
     }

@@ -3,7 +3,6 @@ import Ordering
 import RecordCore
 import RecordTypes
 import RoomCore
-import Store
 import Tenants
 
 extension RecordServices {
@@ -18,18 +17,19 @@ extension RecordServices {
   /// - Throws: `invalid_field`.
   func phone(_ text: String, _ field: String, in call: RecordCall) async throws -> PhoneNumber {
     if let number = PhoneNumber(written: text, form: tenant.phoneRule.form) { return number }
-    // With ten digits as the form, a customer from before a change of country is still found by the stored text.
-    if let number = PhoneNumber(written: text, form: .e164),
-      try await directory.store.readRecords({ [id = call.tenant] in try $0.customer(id, number) }) != nil
-    {
-      return number
-    }
-    let rule = try await phoneRule(of: call.tenant)
-    do throws(SpokenPhoneFault) {
-      return try SpokenPhone.read(text, rule: rule)
-    } catch {
+    do {
+      return try await directory.customers.phone(text, of: call.tenant, rule: try await phoneRule(of: call.tenant))
+    } catch let error as SpokenPhoneFault {
       throw RecordRejection(.invalidField, "\(field) \(error.message)")
     }
+  }
+
+  /// Reads a customer's new number. Another form of their own gives it the form that new customers get.
+  func newPhone(_ text: String, replacing old: PhoneNumber, in call: RecordCall) async throws -> PhoneNumber {
+    let new = try await phone(text, "phone", in: call)
+    guard new == old else { return new }
+    let rule = try await phoneRule(of: call.tenant)
+    return (try? SpokenPhone.read(text, rule: rule)) ?? old
   }
 
   /// The number in the request's path.

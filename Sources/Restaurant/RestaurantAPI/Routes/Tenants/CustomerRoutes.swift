@@ -50,9 +50,10 @@ struct CustomerRoutes: Sendable {
     }
     router.answer(.put, "{phone}/phone", staff: .manager) { call in
       let asked = try NumberRequest(try await call.body())
+      let old = try await services.phone(in: call)
       let customer = try await directory.personalData.changeNumber(
-        call.tenant, from: try await services.phone(in: call),
-        to: try await services.phone(asked.phone, "phone", in: call), by: call.member, if: call.condition)
+        call.tenant, from: old, to: try await services.newPhone(asked.phone, replacing: old, in: call), by: call.member,
+        if: call.condition)
       return .entity(customer.version) { $0.customer(customer) }
     }
     router.answer(.get, "{phone}/orders", staff: .till) { call in

@@ -1,0 +1,40 @@
+package import Ordering
+import RecordCore
+package import RoomCore
+package import Store
+
+// A stored number keeps the form that it had when it was saved. Without a country, and in releases before 0.4.0,
+// `+91 98765 43210` became `9876543210`. Requests are matched by their text, and contacts by their parsed number.
+
+extension CustomerService {
+  /// The number of the customer who is meant, or else the one that a new customer gets.
+  ///
+  /// - Throws: `SpokenPhoneFault`, `StoreError`.
+  package func phone(_ text: String, of tenant: TenantID, rule: PhoneRule) async throws -> PhoneNumber {
+    let forms = SpokenPhone.storedForms(of: text, rule: rule)
+    let read = Result { try SpokenPhone.read(text, rule: rule) }
+    // With one form the store need not be asked.
+    if forms.count == 1, case .success(let number) = read { return number }
+    let stored = try await directory.store.readRecords { records in
+      try forms.first { try records.customer(tenant, $0) != nil }
+    }
+    return try stored ?? read.get()
+  }
+}
+
+extension RecordTransaction {
+  /// The customer with a contact's number, or with that number without `+91`. The contact keeps `+91`, so that it can be
+  /// dialled from abroad.
+  package func customer(_ tenant: TenantID, ofContact phone: PhoneNumber) throws -> Customer? {
+    if let known = try customer(tenant, phone) { return known }
+    return try phone.text.hasPrefix("+") ? phone.inOtherForm.flatMap { try customer(tenant, $0) } : nil
+  }
+
+  /// The numbers in contacts that mean this customer.
+  package func contactPhones(_ tenant: TenantID, of phone: PhoneNumber) throws -> [PhoneNumber] {
+    guard !phone.text.hasPrefix("+"), let long = phone.inOtherForm, try customer(tenant, long) == nil else {
+      return [phone]
+    }
+    return [phone, long]
+  }
+}
