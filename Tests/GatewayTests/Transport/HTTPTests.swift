@@ -183,6 +183,36 @@ struct HTTPTests {
     }
   }
 
+  private static let streamedFile = "/v1/tenants/t/invoices/export?from=0&to=86400000"
+
+  @Test(
+    "a stream has no chunks in HTTP/1.0, and ends with the connection (RFC 9112 section 6.1)",
+    arguments: ["", "Connection: keep-alive\r\n"])
+  func oldHTTPStream(header: String) async throws {
+    try await withServer { server async throws in
+      let connection = try await RawConnection.open(server.port)
+      let chunked = try await connection.get(Self.streamedFile)
+      #expect(chunked.status == 200 && chunked.header("transfer-encoding") == "chunked" && !chunked.body.isEmpty)
+      connection.send("GET \(Self.streamedFile) HTTP/1.0\r\n\(header)\r\n")
+      let response = try await connection.response()
+      #expect(response.header("transfer-encoding") == nil && response.header("connection") == "close")
+      #expect(response.body == chunked.body)
+    }
+  }
+
+  @Test("HEAD of a stream names no length, and nothing follows its headers")
+  func headOfStream() async throws {
+    try await withServer { server async throws in
+      let connection = try await RawConnection.open(server.port)
+      connection.send(
+        HTTPText.request("HEAD /healthz HTTP/1.1") + HTTPText.request("HEAD \(Self.streamedFile) HTTP/1.1"))
+      #expect(try await connection.response(toHead: true).header("content-length") == "3")
+      let response = try await connection.response(toHead: true)
+      try #require(response.status == 200 && response.header("content-length") == nil)
+      #expect(try await connection.rest() == "")
+    }
+  }
+
   @Test("a client that waits with its body gets 100 Continue at once (RFC 9110 section 10.1.1)")
   func expectation() async throws {
     try await withServer { server async throws in

@@ -34,6 +34,8 @@ struct HTTPService: HTTPChannelHandler {
       var response = try await responder.respond(to: request, context: context)
       response.headers[.date] = date()
       response.headers[.server] = Self.name
+      // Hummingbird answers HEAD of a stream with this length. Leaving it out is always right (RFC 9110 section 8.6).
+      if request.method == .head, response.headers[.contentLength] == "0" { response.headers[.contentLength] = nil }
       // Tell clients that reuse connections that this one closes (RFC 9112 section 9.6).
       if request.headers[.connection] == "close" { response.headers[.connection] = "close" }
       return response

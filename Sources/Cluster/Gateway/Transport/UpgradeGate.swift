@@ -160,6 +160,7 @@ final class UpgradeGate: ChannelDuplexHandler, RemovableChannelHandler, Watched 
     let requests = RequestChannel(on: context) { [unowned self] in answered(context) }
     self.requests = requests
     let pipeline = requests.pipeline.syncOperations
+    try pipeline.addHandler(UnchunkedResponses())
     try pipeline.addHandler(HTTP1ToHTTPServerCodec(secure: isSecure))
     try pipeline.addHandler(HTTPConnectionStateHandler(idleTimeout: settings.idleHTTP, logger: logger))
     let channel = try HTTPService.AsyncChannel(
