@@ -56,4 +56,22 @@ struct AuditTests {
       #expect(result.exit == .code(1) && result.output.contains("the records do not know of it"), "\(result.errors)")
     }
   }
+
+  @Test("a manager's discount is no finding")
+  func discount() async throws {
+    try await withPrograms { directory async throws in
+      let file = directory.file("rooms.sqlite")
+      let server = try await ServingProcess.start(file)
+      let call = Caller(connection: try await RawConnection.open(server.port))
+      let asha = try await RoomClient.joined(server.port, as: "asha")
+      asha.add("Dal", as: "asha")
+      asha.send("finalize", as: "asha")
+      let orders = "/v1/tenants/\(try await asha.next("order_finalized")["data"]["tenantId"].string ?? "test")/orders"
+      try await eventually("the records to follow") { try await Self.audit(file).exit == .code(0) }
+      let id = try #require(try await call("GET \(orders)?status=pending")["orders"][0]["id"].string)
+      _ = try await call("PUT \(orders)/\(id)/discount", #"{"percent":10,"reason":"Long wait"}"#)
+      let result = try await Self.audit(file)
+      #expect(result.exit == .code(0), "\(result.output)\(result.errors)")
+    }
+  }
 }

@@ -76,7 +76,7 @@ private struct RecordAudit {
         ($0.id, $0.total)
       }
       // A room does not learn what staff change. `records audit` checks those totals.
-      if found.contains(where: { !$0.changes.isEmpty }) {
+      if found.contains(where: { !$0.changes.isEmpty || $0.discountReason != nil }) {
         expected = expected.map { id, total in (id, found.first { $0.id == id }?.total ?? total) }
       }
       let isSame = Set(found.map { "\($0.id) \($0.total)" }) == Set(expected.map { "\($0) \($1)" })
