@@ -1,4 +1,4 @@
-"""`stonepot drill NAME`, with a cluster of its own and through an adapter."""
+"""`stonepot drill`, with a cluster of its own, through an adapter, and with a script."""
 
 import json
 import os
@@ -16,6 +16,7 @@ from blackbox import until
 
 BUILT = os.environ["BUILT"]
 LOCAL = Path(__file__).resolve().parents[2] / "cluster/local"
+SCRIPTS = LOCAL.with_name("drills")
 SMALL = ["--rooms", "4", "--rate", "20"]
 URLS = ["--url", "ws://127.0.0.1:13398", "--url", "ws://127.0.0.1:13399"]
 
@@ -99,6 +100,17 @@ def test_a_dry_run_does_nothing_and_an_interrupted_drill_undoes_its_fault():
         Path("interrupted").touch()
     assert process.returncode == 130
     assert pid("node-3") not in ("", before)
+
+
+@pytest.mark.usefixtures("cluster")
+def test_a_script_of_the_checkout_runs_and_times_its_kill():
+    done = drill(str(SCRIPTS / "kill"), *URLS, *SMALL)
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert "known after" in done.stdout
+
+
+def test_all_drills_of_the_checkout_are_programs():
+    assert [path.name for path in SCRIPTS.iterdir() if not os.access(path, os.X_OK)] == ["words"]
 
 
 def test_a_script_hides_a_drill_of_its_name_and_a_folder_does_not():
