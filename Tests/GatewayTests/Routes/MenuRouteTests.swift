@@ -136,4 +136,25 @@ struct MenuRouteTests {
       }
     }
   }
+
+  @Test(
+    "a dish keeps its allergens unless the request has a list of them, or null",
+    arguments: [
+      (#""id":"1","name":"Dal""#, ["milk"]), (#""id":"1","name":"Dal","allergens":null"#, []),
+      (#""id":"1","name":"Dal","allergens":"none""#, ["milk"]), (#""id":"1","name":"Dal Fry""#, ["milk"]),
+      (#""id":"2","name":"dal""#, ["milk"]), (#""id":"3","name":"Rice""#, []),
+      (#""id":"1","name":"Dal","allergens":[]"#, []), (#""id":"1","name":"Dal","allergens":["soy"]"#, ["soy"]),
+    ] as [(String, [String])])
+  func allergens(fields: String, expected: [String]) async throws {
+    try await withServer { server async throws in
+      let call = Caller(connection: try await RawConnection.open(server.port))
+      let stored = """
+        {"dishes":[{"id":"1","name":"Dal","type":"veg","price":90,"allergens":["milk"]},
+        {"id":"2","name":"Korma","type":"veg","price":90,"allergens":["nuts"]}]}
+        """
+      _ = try await call("PUT \(Self.menu)", stored, status: 201)
+      _ = try await call("PUT \(Self.menu)", #"{"dishes":[{\#(fields),"type":"veg","price":95}]}"#)
+      #expect(try await call("GET \(Self.menu)")["dishes"][0]["allergens"].elements.compactMap(\.string) == expected)
+    }
+  }
 }

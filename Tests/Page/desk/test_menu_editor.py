@@ -232,3 +232,16 @@ def test_ticked_dishes_get_one_food_type(server, page):
     expect(page.get_by_text("Contains egg: 2 dishes")).to_be_visible()
     expect(page.get_by_role("checkbox", name="Dal Contains egg")).to_be_visible()
     assert [dishes(server)[name].get("diet") for name in SECTIONS["Curries"]] == ["egg", "egg", None]
+
+
+def test_the_last_allergen_can_be_removed(server, person):
+    server.ask(
+        "PUT", MENU, {"dishes": [{"id": "dal", "name": "Dal", "type": "veg", "price": 90, "allergens": ["milk"]}]}
+    )
+    manager = person("Manager")
+    open_view(server, manager, "menu")
+    row(manager.page, "Dal").get_by_role("button", name="Dal").first.click()
+    manager.page.get_by_label("Allergens").fill("")
+    press(manager.page, "Save")
+    until(lambda: server.ask("GET", MENU)["version"] == 2)
+    assert "allergens" not in dishes(server)["dal"]

@@ -165,8 +165,10 @@ export class Dishes {
   async #edit(change) {
     for (let tries = 3;; tries--) {
       const { version, dishes } = /** @type {Menu} */ (this.menu);
+      // The server keeps allergens that are left out.
+      const changed = change(dishes).map((dish) => ({ ...dish, allergens: dish.allergens ?? [] }));
       try {
-        return this.take(await send("/menu", { method: "PUT", body: { dishes: change(dishes) }, version, patience }));
+        return this.take(await send("/menu", { method: "PUT", body: { dishes: changed }, version, patience }));
       } catch (error) {
         if (/** @type {Refused} */ (error).code !== "version_mismatch" || tries === 0) throw error;
         await this.read();

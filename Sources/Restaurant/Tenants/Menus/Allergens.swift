@@ -16,8 +16,10 @@ package enum Allergens {
     for (index, allergen) in allergens.enumerated() { try TextRule.name.require(allergen, "\(field)[\(index)]") }
   }
 
-  static func read(from dish: inout InputObject) throws(WireError) -> [String] {
-    try dish.value("allergens") { reader throws(WireError) -> [String] in
+  /// Nil if the field is missing or ignored. `null` is an empty list.
+  static func read(from dish: inout InputObject) throws(WireError) -> [String]? {
+    guard try dish.allNames().contains("allergens") else { return nil }
+    return try dish.value("allergens") { reader throws(WireError) -> [String]? in
       let json = try reader.strictly { reader throws(JSONError) in try reader.verbatim() }
       do {
         let allergens = try JSONReader.read(json) { reader throws(JSONError) in try [String].read(from: &reader) }
@@ -27,8 +29,23 @@ package enum Allergens {
         try UnknownFields.current?.ignore(
           "allergens",
           because: "must be an array of at most \(maxCount) strings of 1 to \(TextRule.name.maxLength) characters")
-        return []
+        return nil
       }
-    } ?? []
+    } ?? .some([])
+  }
+
+  /// Gives the dishes with these ids the allergens that they have so far. A dish is recognized by its name, because some
+  /// programs number their dishes anew each time, and a renamed one by its id.
+  static func keep(of ids: Set<String>, in dishes: [Menu.Dish], from known: [Menu.Dish]) -> [Menu.Dish] {
+    let names = Set(dishes.map(\.name.folded))
+    let byName = Dictionary(known.map { ($0.name.folded, $0.allergens) }) { first, _ in first }
+    let renamed = Dictionary(known.filter { !names.contains($0.name.folded) }.map { ($0.id, $0.allergens) }) {
+      first, _ in first
+    }
+    return dishes.map { dish in
+      var dish = dish
+      if ids.contains(dish.id) { dish.allergens = byName[dish.name.folded] ?? renamed[dish.id] ?? [] }
+      return dish
+    }
   }
 }

@@ -8,6 +8,8 @@ package import Wire
 package struct MenuRequest: Equatable, Sendable {
   package let dishes: [Menu.Dish]
   package let currency: Currency
+  /// The ids of the dishes that came without `allergens`, as those of programs before 0.4.0 do.
+  package let idsWithoutAllergens: Set<String>
 
   /// - Parameters:
   ///   - present: the existing menu's currency, which stays unless the request names another.
@@ -15,17 +17,22 @@ package struct MenuRequest: Equatable, Sendable {
   package init(_ body: [UInt8], present: Currency?, new: Currency) throws(WireError) {
     // The page's sample menu has its restaurant's name, and included taxes are set with the charges.
     let readOnly = Set.recordFields.union(["name", "includedTaxes"])
+    var idsWithoutAllergens: Set<String> = []
     (currency, dishes) = try readRequest(body, readOnly: readOnly) {
       body throws(WireError) -> (Currency, [Menu.Dish]) in
       let currency = try Self.currency(
         try body.optional("currency", emptyIsAbsent: true), present: present, new: new)
       let dishes = try body.objects("dishes", atMost: Menu.maxDishes, readOnly: ["price"]) {
-        dish throws(WireError) in
-        try Menu.Dish(from: &dish, currency)
+        object throws(WireError) -> Menu.Dish in
+        var dish = try Menu.Dish(from: &object, currency)
+        let allergens = try Allergens.read(from: &object)
+        if let allergens { dish.allergens = allergens } else { idsWithoutAllergens.insert(dish.id) }
+        return dish
       }
       guard let dishes else { throw WireError(.invalidMessage, "dishes is missing") }
       return (currency, dishes)
     }
+    self.idsWithoutAllergens = idsWithoutAllergens
   }
 
   private static func currency(_ name: String?, present: Currency?, new: Currency) throws(WireError) -> Currency {
@@ -75,7 +82,7 @@ extension Menu.Dish {
       description: try dish.optional("description", emptyIsAbsent: true),
       image: try dish.optional("image", emptyIsAbsent: true), diet: try dish.optional("diet", emptyIsAbsent: true),
       isSpicy: try dish.optional("spicy") ?? false, sizes: sizes ?? [], groups: groups ?? [],
-      aliases: try dish.aliases() ?? [], allergens: try Allergens.read(from: &dish))
+      aliases: try dish.aliases() ?? [])
     // A program that does not know the field sends it back beside the mark that it has set.
     isUnmarked = (try dish.optional("unmarked") ?? false) && type == .nonVeg && diet == nil
   }
@@ -90,7 +97,7 @@ extension InputObject {
     }
   }
 
-  private func allNames() throws(WireError) -> [String] {
+  func allNames() throws(WireError) -> [String] {
     do throws(JSONError) { return try names() } catch { throw WireError(error) }
   }
 

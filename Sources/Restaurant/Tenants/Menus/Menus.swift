@@ -8,10 +8,11 @@ package import Store
 extension MenuService {
   /// Creates or replaces a menu. Its charges stay.
   ///
+  /// - Parameter ids: of the dishes whose allergens stay as they are stored.
   /// - Throws: `version_mismatch`, or `invalid_field` if guests could not pay in a new currency.
   package func put(
-    _ tenant: TenantID, _ dishes: [Menu.Dish], currency: Currency, by staff: StaffMember? = nil,
-    if condition: Precondition = .none
+    _ tenant: TenantID, _ dishes: [Menu.Dish], currency: Currency, keepingAllergensOf ids: Set<String> = [],
+    by staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Menu {
     let now = directory.now()
     try Menu(tenant: tenant, currency: currency, dishes: dishes, updatedAt: now, version: 1).check()
@@ -23,6 +24,7 @@ extension MenuService {
       {
         throw RecordRejection(.invalidField, "currency must be \(own.code), as the settings say")
       }
+      let dishes = Allergens.keep(of: ids, in: dishes, from: known?.dishes ?? [])
       return try records.replace(known, of: tenant, with: dishes, in: currency, by: staff, at: now)
     }
   }
