@@ -129,6 +129,7 @@ def test_a_manager_is_told_of_tax_classes_and_sets_one(inn, desk, person):
     desk.get_by_label("Tax on delivery fees").select_option("standard")
     press(desk, "New tax class")
     drinks = desk.locator(".tax-class")
+    expect(drinks).to_contain_text("client library 0.4.0 or later")
     drinks.get_by_role("textbox").fill("Drinks")
     drinks.get_by_role("button", name=re.compile("^Add")).click()
     for index, text in enumerate(["VAT", "20"]):

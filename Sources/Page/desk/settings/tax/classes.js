@@ -67,6 +67,7 @@ function row(taxClass, remove, menu) {
     takeaway.element,
     ...sections.elements,
     ...dishes.elements,
+    make("p.hint", null, texts.oldClients),
   ];
   return {
     element: make(

@@ -179,5 +179,7 @@ export default {
     addSection: "Apply to a section…",
     addDish: "Apply to an item…",
     remove: "Delete this class",
+    oldClients:
+      "Do guests also order on your own website or app? It needs Stonepot's client library 0.4.0 or later, or it shows them wrong shares.",
   },
 };
