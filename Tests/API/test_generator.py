@@ -1,5 +1,6 @@
 """The generator in Sources/APIDocument, with the real sources and one more resource."""
 
+import re
 import shutil
 from pathlib import Path
 
@@ -99,3 +100,11 @@ def test_a_stale_file_names_the_command(build):
     build(operation())
     with pytest.raises(SystemExit, match="json is out of date: run `make api`"):
         generate.main(check_only=True, program="stonepot")
+
+
+@pytest.mark.parametrize(("field", "value"), [("country", "AE"), ("currency", "CHF"), ("timeZone", "Asia/Dubai")])
+def test_the_settings_allow_more_than_their_examples(field, value):
+    schemas = openapi.document(Sources(ROOT / generate.SOURCES))["components"]["schemas"]
+    schema = schemas["SettingsChange"]["properties"][field]["anyOf"][0]
+    assert value in schema.get("enum", [value])
+    assert re.search(schema.get("pattern", ""), value)

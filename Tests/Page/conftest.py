@@ -90,6 +90,9 @@ expect.set_options(timeout=60_000)
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Long tests begin early and in different workers, so that all workers end together."""
+    for item in items:
+        if not {"browser", "engine"} & set(getattr(item, "fixturenames", [])):
+            item.add_marker("smoke")
     long = [item for item in items if item.get_closest_marker("long")]
     items[:] = [item for item in items if item not in long]
     for index, item in enumerate(long):

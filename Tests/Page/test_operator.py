@@ -100,6 +100,7 @@ def test_a_setting_that_differs_is_shown(cluster, serve, person, tmp_path):
     expect(page.get_by_role("heading", name="Needs attention")).to_be_visible()
 
 
+@pytest.mark.smoke
 def test_recent_orders_are_shown_and_ages_ignore_the_device_clock(serve, person):
     server = serve()
     items = [{"dishName": "Dal", "dishType": "veg", "quantity": 1, "price": 100}]

@@ -144,6 +144,7 @@ schemas:
     description: A process's last known figures. Missing if it has no store, except of the process that answers.
     properties:
       version: string
+      isDebugBuild?: {type: boolean, description: The program was built without optimization.}
       startedAt: Time
       rooms: {type: integer, minimum: 0, description: Rooms in memory.}
       sessions: {type: integer, minimum: 0, description: Clients' WebSockets.}

@@ -70,10 +70,10 @@ schemas:
       currency?:
         anyOf:
           - type: string
-            enum: [INR, EUR, JPY, KWD, KWD/2]
-            description: Any code of ISO 4217, also with fewer decimals.
+            pattern: ^[A-Z]{3}(/[0-3])?$
+            examples: [INR, EUR, JPY, KWD, KWD/2]
           - {type: string | null, maxLength: 0}
-        description: The menu follows at once, with the same numbers.
+        description: An ISO 4217 code such as `INR`, or `KWD/2` for fewer decimals. The menu follows at once, with the same numbers.
       name?: {anyOf: [Name, {type: string | null, maxLength: 0}], description: 'Default: unchanged.'}
       guests?: {anyOf: [GuestRule, {type: string | null, maxLength: 0}], description: 'Default: unchanged.'}
       address?:
@@ -96,14 +96,13 @@ schemas:
           - {type: string | null, maxLength: 0}
       country?:
         anyOf:
-          - {type: string, enum: [IN, DE, US], description: Any code of ISO 3166-1 alpha-2.}
+          - {type: string, pattern: '^[A-Z]{2}$', examples: [IN, DE, US]}
           - {type: string | null, maxLength: 0}
-        description: Without one, phone numbers are read as in the country of `timeZone`.
+        description: An ISO 3166-1 code such as `IN`. Without one, phone numbers are read as in the country of `timeZone`.
       timeZone?:
         anyOf:
           - type: string
-            enum: [Asia/Kolkata, Europe/Berlin, UTC]
-            description: Any name of the IANA time zone database.
+            examples: [Asia/Kolkata, Europe/Berlin, UTC]
           - {type: string | null, maxLength: 0}
         description: >-
           An IANA name such as `Asia/Kolkata`. With an offset such as `GMT+5:30`, pages show the device's time.

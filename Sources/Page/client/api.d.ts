@@ -267,6 +267,8 @@ export type ClusterReport = {
 /** A process's last known figures. Missing if it has no store, except of the process that answers. */
 export type ProcessFigures = {
   "version": string;
+  /** The program was built without optimization. */
+  "isDebugBuild"?: boolean;
   "startedAt": Time;
   /** Rooms in memory. */
   "rooms": number;
@@ -1213,7 +1215,7 @@ export type DishRequest = {
   "diet"?: Diet;
   /** Pages show no sign. It counts only for a `non-veg` dish without a `diet`. */
   "unmarked"?: boolean;
-  /** An array of at most 30 strings of 1 to 120 characters. Anything else is an ignored field. */
+  /** An array of at most 30 strings of 1 to 120 characters; `[]` and `null` clear them. Anything else is an ignored field. If the field is missing or ignored, the dish keeps its stored allergens. Dishes are matched by name, then by id. */
   "allergens"?: unknown;
   "spicy"?: boolean;
   "aliases"?: Aliases;
@@ -1249,6 +1251,7 @@ export type MenuTaxRequest = ChargeRequest | {
   /** Whether the prices include the rates. */
   "included"?: boolean;
   "takeawayRates"?: TaxRate[];
+  /** Update the client library to 0.4.0 or later first. With classes, `shares` of an older one differs from what guests are charged in an itemized split. */
   "classes"?: TaxClass[];
   "deliveryFee"?: DeliveryFeeTax;
   /** Follows from the rates. */
@@ -2040,8 +2043,8 @@ export type Settings = {
 
 /** Missing fields stay unchanged, empty ones are removed. */
 export type SettingsChange = {
-  /** The menu follows at once, with the same numbers. */
-  "currency"?: "INR" | "EUR" | "JPY" | "KWD" | "KWD/2" | string;
+  /** An ISO 4217 code such as `INR`, or `KWD/2` for fewer decimals. The menu follows at once, with the same numbers. */
+  "currency"?: string | string;
   /** Default: unchanged. */
   "name"?: Name | string;
   /** Default: unchanged. */
@@ -2051,10 +2054,10 @@ export type SettingsChange = {
   "taxNumber"?: Name | string;
   "logo"?: string | string;
   "colour"?: string | string;
-  /** Without one, phone numbers are read as in the country of `timeZone`. */
-  "country"?: "IN" | "DE" | "US" | string;
+  /** An ISO 3166-1 code such as `IN`. Without one, phone numbers are read as in the country of `timeZone`. */
+  "country"?: string | string;
   /** An IANA name such as `Asia/Kolkata`. With an offset such as `GMT+5:30`, pages show the device's time. */
-  "timeZone"?: "Asia/Kolkata" | "Europe/Berlin" | "UTC" | string;
+  "timeZone"?: string | string;
   "openingHours"?: ({
     "days": ("mon" | "tue" | "wed" | "thu" | "fri" | "sat" | "sun")[];
     "opens": string;

@@ -78,6 +78,7 @@ const bills = new Bills();
 const board = new Board(orders, bills, member, bell);
 const checklist = new Checklist();
 const reminder = make("section.panel.reminder", { hidden: true });
+const firstOrder = make("section.panel.first-order", { hidden: true });
 opened.set("orders", { element: board.element });
 
 // A link with only a fragment counts as a skip link, and one without the query would load the page again.
@@ -123,7 +124,7 @@ const top = make(
 document.body.prepend(top);
 // What sticks below the header must know its height, which depends on language and type size.
 new ResizeObserver(() => main.style.setProperty("--top", `${top.offsetHeight}px`)).observe(top);
-main.replaceChildren(away, lostOrders(orders.losses), calls.element, soldOut.element, reminder);
+main.replaceChildren(away, lostOrders(orders.losses), calls.element, soldOut.element, reminder, firstOrder);
 // Below the view, so that nothing moves. An idle desk shows it, and only that one locks.
 main.after(keepAwake());
 
@@ -148,6 +149,18 @@ function showChecklist() {
   if (tab) tab.hidden = !checklist.isOpen && !tab.hasAttribute("aria-current");
   reminder.hidden = !checklist.isOpen || !reminder.hasChildNodes() || shown !== opened.get("orders") ||
     open.some((status) => orders.in(status).length > 0);
+  updateFirstOrderHint();
+}
+
+/** Without a checklist, the board of a restaurant that has had no order says how to get one. */
+async function updateFirstOrderHint() {
+  const wasHidden = firstOrder.hidden;
+  // Only a manager's desk knows the checklist, and reads it after the orders.
+  firstOrder.hidden = !checklist.isKnown || checklist.isOpen || orders.all.size > 0 || shown !== opened.get("orders");
+  if (firstOrder.hidden || !wasHidden) return;
+  const file = await loaded(import("./setup/first-order.js"));
+  // The desk says itself if it has no connection, and the next change tries again.
+  await file?.showFirstOrder(firstOrder, member).catch(() => firstOrder.hidden = true);
 }
 
 /**

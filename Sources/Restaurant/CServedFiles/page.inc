@@ -383,6 +383,8 @@
 #include "file.inc"
 #define FILE "../../Page/desk/setup/end.js"
 #include "file.inc"
+#define FILE "../../Page/desk/setup/first-order.js"
+#include "file.inc"
 #define FILE "../../Page/desk/setup/forms.js"
 #include "file.inc"
 #define FILE "../../Page/desk/setup/link.js"

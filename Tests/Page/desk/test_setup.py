@@ -115,6 +115,7 @@ def test_an_owner_gets_from_the_link_to_a_trial_order_that_leaves_no_trace(serve
     assert (sum(step["total"] for step in figures["steps"]), figures["dishes"]) == (0, [])
 
 
+@pytest.mark.smoke
 def test_a_used_link_says_what_to_do_and_skipped_steps_stay_on_the_desk(server, person):
     meera = person("Meera", timezone_id="Europe/Berlin")
     # There is no menu, and the link is opened twice.

@@ -9,6 +9,7 @@ from conftest import meet, until
 
 
 @pytest.mark.service_worker
+@pytest.mark.smoke
 def test_from_the_link_to_the_receipt(server, person):
     asha, ravi, mia = (person(name, reduced_motion="no-preference") for name in ["Asha", "Ravi", "Mia"])
     link = asha.invite(server.url)

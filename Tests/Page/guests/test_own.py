@@ -1,10 +1,12 @@
 """A customer's own page, opened by the link that the restaurant sends."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tour import introduce_customers
 
 
+@pytest.mark.smoke
 def test_circles_and_past_orders(server, person):
     asha, ravi = person("Asha"), person("Ravi")
     links = introduce_customers(server)

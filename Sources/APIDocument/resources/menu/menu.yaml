@@ -173,7 +173,9 @@ schemas:
         default: false
         description: Pages show no sign. It counts only for a `non-veg` dish without a `diet`.
       allergens?:
-        description: An array of at most 30 strings of 1 to 120 characters. Anything else is an ignored field.
+        description: >-
+          An array of at most 30 strings of 1 to 120 characters; `[]` and `null` clear them. Anything else is an ignored field.
+          If the field is missing or ignored, the dish keeps its stored allergens. Dishes are matched by name, then by id.
       spicy?: {type: boolean | null, default: false}
       aliases?: Aliases
       sizes?:
@@ -230,7 +232,13 @@ schemas:
           rates: {type: array, items: TaxRate, minItems: 1, maxItems: 10}
           included?: {type: boolean | null, description: Whether the prices include the rates.}
           takeawayRates?: {type: array | null, items: TaxRate, maxItems: 10}
-          classes?: {type: array | null, items: TaxClass, maxItems: 10}
+          classes?:
+            type: array | null
+            items: TaxClass
+            maxItems: 10
+            description: >-
+              Update the client library to 0.4.0 or later first. With classes, `shares` of an older one differs from what
+              guests are charged in an itemized split.
           deliveryFee?: DeliveryFeeTax | null
           amount?: {enum: [0, null], description: Follows from the rates.}
           allocation?: {type: string | null, enum: [proportional, equal, null]}

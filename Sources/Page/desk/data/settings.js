@@ -18,3 +18,11 @@ export function keepSettings(found) {
 export function doubtSettings() {
   settings = { ...settings, version: -1 };
 }
+
+/**
+ * Who may start an order. Without accounts, everybody may unless the restaurant says otherwise.
+ *
+ * @param {{ guests?: string }} found The restaurant's settings.
+ * @param {{ id?: string }} member
+ */
+export const guestRule = ({ guests }, member) => guests ?? (member.id ? "invited" : "anybody");

@@ -8,6 +8,7 @@ import { defaultService } from "../../client/fulfilment.js";
 import { make } from "../../shared/dom.js";
 import { Refused } from "../../shared/http.js";
 import { ask, restaurant } from "../data/api.js";
+import { guestRule } from "../data/settings.js";
 import { SharedRecord } from "../data/shared-record.js";
 import { words } from "../data/words.js";
 import { checkOption, numberInput, radioField } from "../parts/fields.js";
@@ -151,8 +152,7 @@ export function serviceForm(member) {
   let takesVisitors = true;
   const read = async () => {
     const settings = await ask("/settings");
-    // Without accounts, everybody may order unless the restaurant says otherwise.
-    takesVisitors = settings.guests ? settings.guests === "anybody" : !member.id;
+    takesVisitors = guestRule(settings, member) === "anybody";
     zone.element.hidden = Boolean(settings.timeZone);
     return settings;
   };

@@ -3,6 +3,7 @@ import { button, make, newTabLink } from "../../shared/dom.js";
 import { isLocalNetwork, loopbackNote } from "../../shared/loopback.js";
 import { attempt, say } from "../../shared/sheet.js";
 import { ask, restaurant } from "../data/api.js";
+import { guestRule } from "../data/settings.js";
 import { words } from "../data/words.js";
 import { addressOf, panel, stepList } from "./pieces.js";
 import { endTrial } from "./trial-order.js";
@@ -18,7 +19,7 @@ function pagePanel({ member }) {
   copy.classList.remove("main");
   const who = make("p.hint");
   attempt(async () => {
-    const { guests = member.id ? "invited" : "anybody" } = await ask("/settings");
+    const guests = guestRule(await ask("/settings"), member);
     const forAll = isLocalNetwork(url) ? texts.pageForWifi : texts.pageForAll;
     who.textContent = guests === "anybody" ? forAll : texts.pageForTables;
   });

@@ -31,11 +31,13 @@ struct OrderServer: Sendable {
   var hasGuestQuotas: Bool?
   /// Whether `--table-rooms` is set explicitly. It then applies without the other quotas, too.
   var isTableQuotaGiven = false
+  var preparesSampleRestaurant = false
 
   init(server: ServeSettings, options: OrderOptions, sources: inout SettingsSources) throws {
     self.server = server
     backups = try Self.backups(&sources, options, of: server.store)
     api.restaurant = try sources.optionalString("restaurant", options.restaurant).map { TenantID($0) }
+    preparesSampleRestaurant = try sources.flag("sample.restaurant", options.sampleRestaurant)
     api.page = try sources.optionalString("page", options.page).map(SettingForms.page)
     self.server.warnings += api.page?.warnings ?? []
     api.requestsPerSecond = try sources.limit("key.rate", options.keyRate, default: "100", atMost: 1_000_000)

@@ -54,6 +54,7 @@ struct ProcessRecords: Sendable {
     try await directory.loadDefaults(guestQuotas: settings.hasGuestQuotas)
     self.directory = directory
     try await directory.requireReach(of: settings.tenant.phoneRule.form, in: settings.server.store, logger: logger)
+    if settings.preparesSampleRestaurant { try await directory.setup.prepareSampleRestaurant() }
     feed = EventFeed(directory: directory, history: store.identity.history, logger: logger)
     histories.listen { [feed] in feed.beginAnew(in: $0) }
     projector = Projector(directory: directory, logger: logger)

@@ -18,6 +18,15 @@ export default {
   /** @param {string} number */
   changedElsewhere: (number) => `Somebody else has just changed ${number}. Please check it.`,
   empty: "Nothing here",
+  firstOrder: {
+    title: "Get your first order",
+    howTo: "Be your own guest: add a dish, invite a friend if you like, and place the order. It appears here at once.",
+    noWayIn: "Guests cannot start an order yet. Add a code under Tables, or let everybody order under Settings.",
+    openPage: "Order as a guest",
+    /** @param {string} table */
+    openTable: (table) => `Sit down at ${table}`,
+    ownDishes: "Under Menu you can import your own dishes from a file, or type them in.",
+  },
   /** @param {string} table */
   atTable: (table) => `Table ${table}`,
   "type_dine-in": "Dine-in",

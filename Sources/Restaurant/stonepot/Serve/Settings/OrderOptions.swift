@@ -14,6 +14,9 @@ struct OrderOptions: ParsableArguments {
       valueName: "tenant"))
   var restaurant: String?
 
+  @Flag(help: "In a new store, give the sample restaurant tables, takeaway, delivery and paying at the till.")
+  var sampleRestaurant = false
+
   @Option(
     help: ArgumentHelp(
       "A folder with files that replace those of the order page, such as brand.css.", valueName: "folder"))
