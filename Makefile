@@ -7,6 +7,9 @@ STORE ?= sqlite:data/stonepot.sqlite
 DEBUG = $(abspath $(SCRATCH))/debug
 PYTHON = '$(TOOLS)/bin/python'
 
+# Only a release build puts this file into bin/.
+HAS_RELEASE = $(wildcard bin/swift-backtrace)
+
 # No target is a file. `setup-GROUP` installs a group of .ci/setup.
 .PHONY: $(shell grep -o '^[a-z-]*:' $(MAKEFILE_LIST) | tr -d :)
 .SILENT:
@@ -21,8 +24,8 @@ page-list:
 	.ci/page-list
 
 ## Run
-run: server ## build, and serve this machine; LISTEN=127.0.0.1:1999, data in ./data
-	bin/stonepot serve --listen '$(LISTEN)' --store '$(STORE)'
+run: $(if $(HAS_RELEASE),server,debug-server) ## build, and serve this machine; LISTEN=127.0.0.1:1999, data in ./data
+	bin/stonepot serve --listen '$(LISTEN)' --store '$(STORE)' --sample-restaurant
 run-network: server ## the same for phones in the local network; ADDRESS= chooses the network
 	STONEPOT_STORE='$(STORE)' bin/stonepot setup --local-network --run --folder data \
 	  --port '$(lastword $(subst :, ,$(LISTEN)))' $(if $(ADDRESS),--address '$(ADDRESS)')
@@ -34,13 +37,18 @@ demo: setup-demo server ## show what guests notice when nodes fail; DEMO_PORT=27
 	DEMO_PORT='$(or $(DEMO_PORT),2700)' cluster/demo
 
 ## Build
-server: setup page-list ## bin/stonepot
+# cluster/local and the benchmarks know the debug build by this link. As a copy it finds no debug build of stonepot-load.
+debug-server: setup page-list
+	.ci/build debug stonepot
+	install -D '$(DEBUG)/stonepot' bin/debug/stonepot
+	ln -sf debug/stonepot bin/stonepot
+server: setup page-list ## the optimized bin/stonepot, which `make run` uses from then on
 	.ci/build release stonepot
 build: setup-load server ## also bin/stonepot-load, for load tests and drills
 	.ci/build release stonepot-load
 package: setup-package build ## packages in bin/packages
 	CHECKOUTS='$(SCRATCH)/checkouts' cluster/package/build
-install: $(if $(wildcard bin/swift-backtrace),,build) ## programs and systemd units; PREFIX=/usr/local
+install: $(if $(HAS_RELEASE),,build) ## programs and systemd units; PREFIX=/usr/local
 	.ci/install
 api: setup-test page-list ## the route table, openapi.json, docs/reference and the client's types
 	.ci/build tests
@@ -52,8 +60,11 @@ profile: setup-bench setup-scale build ## record the profile for release builds
 	.ci/profile
 
 ## Test
-test: setup-test $(if $(value ONLY),,setup-page) page-list ## all that CI runs; ONLY=REGEX selects Swift tests, ROUNDS=5 runs random ones longer
+test: setup-test $(if $(value ONLY),,setup-chromium) page-list ## all tests without a browser, and a smoke test of each page; ONLY=REGEX selects Swift tests, ROUNDS=5 runs random ones longer
 	$(if $(value ONLY),.ci/build tests && Tests/run '$(DEBUG)' --filter '$(value ONLY)',.ci/test)
+test-remaining: setup-page page-list ## the browser tests that `make test` leaves out; APPEND=1 adds them to its counts
+	.ci/build debug stonepot
+	.ci/test $(if $(APPEND),--append) remaining
 test-billing: setup ## the rules of money alone, without building the server
 	STONEPOT_TEST_TARGET=BillingTests .ci/build debug stonepotPackageTests
 	Tests/run '$(DEBUG)'
@@ -61,7 +72,7 @@ test-page: setup-page page-list ## the pages; ONLY=NAME selects browser tests
 	.ci/build debug stonepot
 	$(if $(ONLY),PYTEST_ADDOPTS='-k "$(ONLY)"' .ci/test browsers,.ci/test scripts browsers)
 test-released: setup-test page-list ## stores and clients of releases
-	.ci/build debug stonepot stonepot-load
+	.ci/build debug stonepot stonepot-load auction
 	BUILT='$(DEBUG)/stonepot' Tests/Released/run
 test-tsan: setup-test page-list ## with the thread sanitizer
 	.ci/sanitize thread

@@ -16,17 +16,21 @@ let isRecording = Context.environment["STONEPOT_PROFILE"] == "record"
   let profile: [String] = []
 #endif
 
-let settings: [SwiftSetting] = [
-  .enableUpcomingFeature("ExistentialAny"),
-  .enableUpcomingFeature("MemberImportVisibility"),
-  .enableUpcomingFeature("InternalImportsByDefault"),
-  .treatAllWarnings(as: .error),
-  // Specializes the rooms' generic code for orders; see docs/decisions/2026-11-22-specialized-rooms.md.
-  .unsafeFlags(["-cross-module-optimization"] + profile, .when(configuration: .release)),
-]
+/// Only for `.ci/run`: a deprecation in a dependency or a newer compiler must not stop a user's build.
+let warnings: [SwiftSetting] =
+  Context.environment["WARNINGS_AS_ERRORS"] == "1" ? [.treatAllWarnings(as: .error)] : []
 
-/// For code that tests run millions of times: optimized in debug builds, too.
-let quick = settings + [.unsafeFlags(["-O"], .when(configuration: .debug))]
+let settings: [SwiftSetting] =
+  warnings + [
+    .enableUpcomingFeature("ExistentialAny"),
+    .enableUpcomingFeature("MemberImportVisibility"),
+    .enableUpcomingFeature("InternalImportsByDefault"),
+    // Specializes the rooms' generic code for orders; see docs/decisions/2026-11-22-specialized-rooms.md.
+    .unsafeFlags(["-cross-module-optimization"] + profile, .when(configuration: .release)),
+  ]
+
+/// Optimized in debug builds, too, where the tests win the time back; see docs/decisions/2026-12-31-debug-build.md.
+let optimized = settings + [.unsafeFlags(["-O"], .when(configuration: .debug))]
 
 /// Puts Swift's runtime into a released program, so that it runs where there is no toolchain. The libraries named here are
 /// those that Foundation needs and does not name itself; lld takes them in any order. `--disable-new-dtags`
@@ -64,11 +68,12 @@ func recordTarget(_ name: String, _ dependencies: [Target.Dependency]) -> Target
 
 /// The room cluster, which knows no food.
 let cluster: [Target] = [
-  .target(name: "JSONText", swiftSettings: quick),
-  .target(name: "RoomCore", dependencies: ["JSONText"], swiftSettings: quick),
+  .target(name: "StonepotVersion", swiftSettings: settings),
+  .target(name: "JSONText", swiftSettings: optimized),
+  .target(name: "RoomCore", dependencies: ["JSONText"], swiftSettings: optimized),
   .target(
     name: "Traces", dependencies: ["RoomCore", "JSONText", logging, metrics, tracing], swiftSettings: settings),
-  .target(name: "Membership", dependencies: ["RoomCore"], swiftSettings: quick),
+  .target(name: "Membership", dependencies: ["RoomCore"], swiftSettings: optimized),
   .target(
     name: "Outgoing",
     dependencies: [
@@ -84,10 +89,11 @@ let cluster: [Target] = [
   .target(
     name: "Store",
     dependencies: ["RoomCore", "JSONText", "CPostgres", "CSQLite", collections, logging],
-    swiftSettings: quick),
+    swiftSettings: settings),
   .target(
-    name: "Rooms", dependencies: ["RoomCore", "JSONText", "Store", "Traces", collections, logging, metrics],
-    swiftSettings: quick),
+    name: "Rooms",
+    dependencies: ["RoomCore", "JSONText", "Store", "Traces", collections, logging, metrics, coreMetrics],
+    swiftSettings: settings),
   .target(
     name: "Link",
     dependencies: [
@@ -97,7 +103,7 @@ let cluster: [Target] = [
       .product(name: "NIOPosix", package: "swift-nio"),
       .product(name: "NIOSSL", package: "swift-nio-ssl"),
     ],
-    swiftSettings: quick),
+    swiftSettings: settings),
   .target(
     name: "Gateway",
     dependencies: [
@@ -115,11 +121,12 @@ let cluster: [Target] = [
       .product(name: "JWTKit", package: "jwt-kit"),
       .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
     ] + nio,
-    swiftSettings: quick),
+    swiftSettings: settings),
   .target(
     name: "Server",
     dependencies: [
-      "JSONText", "RoomCore", "Traces", "Membership", "Outgoing", "Store", "Rooms", "Link", "Gateway", logging, metrics,
+      "StonepotVersion", "JSONText", "RoomCore", "Traces", "Membership", "Outgoing", "Store", "Rooms", "Link",
+      "Gateway", logging, metrics,
       .product(name: "ArgumentParser", package: "swift-argument-parser"),
       .product(name: "Configuration", package: "swift-configuration"),
       .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
@@ -138,11 +145,11 @@ let cluster: [Target] = [
 
 /// Group ordering on it.
 let restaurant: [Target] = [
-  .target(name: "Ordering", dependencies: ["RoomCore", "JSONText"], swiftSettings: quick),
+  .target(name: "Ordering", dependencies: ["RoomCore", "JSONText"], swiftSettings: settings),
   .systemLibrary(name: "CExpat", pkgConfig: "expat", providers: [.apt(["libexpat1-dev"])]),
   .systemLibrary(name: "CZip", pkgConfig: "libzip", providers: [.apt(["libzip-dev"])]),
   .target(name: "Spreadsheets", dependencies: ["CExpat", "CZip", "JSONText"], swiftSettings: settings),
-  .target(name: "Understanding", dependencies: ["Ordering", "RoomCore"], swiftSettings: quick),
+  .target(name: "Understanding", dependencies: ["Ordering", "RoomCore"], swiftSettings: settings),
   .target(
     name: "Voice",
     dependencies: [
@@ -150,7 +157,7 @@ let restaurant: [Target] = [
       .product(name: "JWTKit", package: "jwt-kit"), .product(name: "NIOSSL", package: "swift-nio-ssl"),
     ] + nio,
     swiftSettings: settings),
-  .target(name: "Wire", dependencies: ["Ordering", "RoomCore", "JSONText"], swiftSettings: quick),
+  .target(name: "Wire", dependencies: ["Ordering", "RoomCore", "JSONText"], swiftSettings: settings),
   recordTarget("RecordTypes", [crypto]),
   recordTarget("Images", ["RecordTypes"]),
   recordTarget("PaymentProviders", ["RecordTypes", "Outgoing", crypto]),
@@ -187,16 +194,17 @@ let restaurant: [Target] = [
     name: "RestaurantAPI",
     dependencies: records + [
       "CQREncode", "CServedFiles", "CZlib", "JSONText", "RoomCore", "Ordering", "Wire", "Store", "Rooms", "Link",
-      "Gateway", "Outgoing", "Assistant", "Understanding", "Voice", collections, logging, metrics, coreMetrics, crypto,
+      "Gateway", "Outgoing", "Assistant", "Understanding", "Voice", "StonepotVersion", collections, logging, metrics,
+      coreMetrics, crypto,
       .product(name: "Hummingbird", package: "hummingbird"),
       .product(name: "HTTPTypes", package: "swift-http-types"),
     ] + nio,
-    swiftSettings: quick),
+    swiftSettings: settings),
   .executableTarget(
     name: "stonepot",
     dependencies: records + [
       "JSONText", "RoomCore", "Membership", "Ordering", "Wire", "Store", "Rooms", "Link", "Assistant",
-      "Outgoing", "Voice", "Gateway", "Server", "RestaurantAPI", "CSQLite", logging, metrics,
+      "Outgoing", "Voice", "Gateway", "Server", "RestaurantAPI", "CSQLite", "StonepotVersion", logging, metrics,
       .product(name: "ArgumentParser", package: "swift-argument-parser"),
       .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
       .product(name: "Configuration", package: "swift-configuration"),
@@ -223,7 +231,6 @@ for (folder, targets) in [("Cluster", cluster), ("Restaurant", restaurant)] {
 
 let package = Package(
   name: "stonepot",
-  platforms: [.macOS(.v15)],
   products: [
     .executable(name: "stonepot", targets: ["stonepot"]),
     .executable(name: "stonepot-load", targets: ["stonepot-load"]),
@@ -249,7 +256,7 @@ let package = Package(
     .package(url: "https://github.com/HdrHistogram/hdrhistogram-swift.git", from: "0.2.0"),
   ],
   targets: cluster + restaurant + [
-    // Load tests and drills. They share no code with the server.
+    // Load tests and drills. They share only the version with the server.
     .systemLibrary(
       name: "CNghttp2", path: "benchmarks/load/CNghttp2", pkgConfig: "libnghttp2",
       providers: [.apt(["libnghttp2-dev"])]),
@@ -263,11 +270,11 @@ let package = Package(
         .product(name: "NIOHTTP1", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
       ],
-      path: "benchmarks/load", exclude: ["CNghttp2", "Command"], swiftSettings: quick),
+      path: "benchmarks/load", exclude: ["CNghttp2", "Command"], swiftSettings: settings),
     .executableTarget(
       name: "stonepot-load",
       dependencies: [
-        "Load", .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        "Load", "StonepotVersion", .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "UnixSignals", package: "swift-service-lifecycle"),
       ],
       path: "benchmarks/load/Command", swiftSettings: settings, linkerSettings: [withRuntime]),
@@ -286,7 +293,13 @@ let package = Package(
     .executableTarget(
       name: "vote", dependencies: ["StonepotRooms"], path: "docs/integrate/vote/Sources/vote", packageAccess: false),
     .testTarget(
-      name: "VoteTests", dependencies: ["vote"], path: "docs/integrate/vote/Tests/VoteTests", packageAccess: false),
+      name: "VoteTests", dependencies: ["vote", "StonepotRooms"], path: "docs/integrate/vote/Tests/VoteTests",
+      packageAccess: false),
+
+    // A program of release 0.4.0, which must go on compiling.
+    .executableTarget(
+      name: "auction", dependencies: ["StonepotRooms"], path: "Tests/Released/ae2da32/library/Sources/auction",
+      packageAccess: false),
 
     .target(name: "TestSupport", path: "Tests/TestSupport", swiftSettings: settings),
     // Limits how many tests run concurrently. All tests are one program, so one target must depend on it.
@@ -389,7 +402,7 @@ let package = Package(
         "Gateway", "Server", "RestaurantAPI", "Assistant", "RecordsTesting", "Load", "Link", "Rooms", "Wire", "Store",
         "StoreTesting",
         "Ordering", "Membership", "RoomCore", "JSONText", "TestSupport", logging, coreMetrics, "Outgoing", "stonepot",
-        "Voice",
+        "Voice", "StonepotVersion",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         crypto,
         .product(name: "Hummingbird", package: "hummingbird"),
@@ -409,7 +422,7 @@ let package = Package(
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOWebSocket", package: "swift-nio"),
       ],
-      path: "Tests/Simulation", swiftSettings: quick),
+      path: "Tests/Simulation", swiftSettings: settings),
     .testTarget(
       name: "SimulationTests", dependencies: ["simulate", "TestSupport"], swiftSettings: settings),
     .testTarget(
@@ -423,4 +436,10 @@ let package = Package(
 // All tests are one program. `make test-billing` leaves out the others, so that nothing above Billing is built.
 if let name = Context.environment["STONEPOT_TEST_TARGET"] {
   package.targets.removeAll { $0.isTest && $0.name != name }
+}
+
+// `.ci/build` turns the index off, but SwiftPM cannot link the tests without theirs.
+if let path = Context.environment["STONEPOT_TEST_INDEX"] {
+  let index = SwiftSetting.unsafeFlags(["-index-store-path", path, "-index-ignore-system-modules"])
+  for target in package.targets where target.isTest { target.swiftSettings = (target.swiftSettings ?? []) + [index] }
 }

@@ -16,3 +16,6 @@ def test_a_party_that_outlasts_the_run_names_the_timeout(tmp_path):
         server.kill()
     assert done.returncode == 1, done.stderr
     assert "unfinished: timed out after patienceSeconds=30.0" in done.stdout
+    assert "The server is a debug build" in done.stdout.splitlines()[0]
+    assert "this is a debug build" in server.log
+    assert "make server" in server.log

@@ -80,6 +80,8 @@ def running(name, command, scratch, path="/healthz", interval=0.1, authority=Non
     port = port or free_port()
     log_path = pathlib.Path(scratch, "server.log")
     arguments = [part.format(port=port, tmp=scratch, **words) for part in shlex.split(command)]
+    if (ROOT / arguments[0]).is_symlink() and (ROOT / arguments[0]).resolve() == ROOT / "bin/debug/stonepot":
+        raise NotStarted(f"{name}: {arguments[0]} is the debug build of `make run`; run `make build`")
     with open(log_path, "w") as log:
         start = time.monotonic()
         try:

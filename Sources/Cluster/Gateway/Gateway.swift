@@ -9,8 +9,6 @@ package import Rooms
 import ServiceLifecycle
 package import Store
 
-package let serverVersion = "0.4.0"
-
 /// The part of a node that clients talk to: HTTP and WebSocket on one port.
 ///
 /// It reaches rooms only through its link. It runs until the task is cancelled or the service group shuts down

@@ -251,6 +251,13 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
     let text = shown.map { "\($0.name)=\($0.value)" }.joined(separator: " ")
     logger.info("settings: \(shown.isEmpty ? "defaults" : text)")
     for warning in settings.warnings { logger.warning("\(warning)") }
+    #if DEBUG
+      logger.notice(
+        """
+        this is a debug build: good for trying, but several times slower. For load tests and production, build the \
+        optimized program with `make server`, or a package of your own with `swift build -c release`
+        """)
+    #endif
     if settings.isOpen {
       logger.log(
         level: deploymentAdviceLevel,

@@ -1,6 +1,6 @@
 import ArgumentParser
-import Gateway
 import Server
+import StonepotVersion
 
 /// The composition root: the only place that knows all parts, reads the environment and starts anything.
 @main
@@ -13,7 +13,7 @@ struct Stonepot: AsyncParsableCommand {
 
       Exit codes: 0 done; 1 failed, the message says why; 64 wrong usage.
       """,
-    version: serverVersion,
+    version: stonepotVersion,
     subcommands: [
       SetupCommand.self, ServeCommand<OrderServer>.self, NodeCommand<OrderServer>.self,
       GatewayCommand<OrderServer>.self, AdminCommand.self, RoomsCommand.self,

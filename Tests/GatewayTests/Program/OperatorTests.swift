@@ -2,6 +2,7 @@ import Foundation
 import Load
 import Membership
 import RoomCore
+import StonepotVersion
 import StoreTesting
 import TestSupport
 import Testing
@@ -133,7 +134,7 @@ struct OperatorTests {
       try await eventually("the figures of all processes") {
         let cluster = try await read("")
         let figures = cluster["members"].elements.map { $0["figures"] }
-        return figures.count == 3 && figures.allSatisfy { $0["version"] == .string(serverVersion) }
+        return figures.count == 3 && figures.allSatisfy { $0["version"] == .string(stonepotVersion) }
           && figures.contains { $0["sessions"] == 1 }
           && figures.contains { $0["rooms"] == 1 && $0["p99Millis"] != .missing } && cluster["webhooksWaiting"] == 0
       }

@@ -30,9 +30,11 @@ extension RunCheck {
 extension RunReport {
   package var isPassed: Bool { objections.isEmpty }
 
-  /// The verdict in one sentence.
+  /// The verdict in one sentence, and a second one if its timings would mislead.
   package var headline: String {
-    isPassed ? "Passed: \(successSummary)." : "Failed: \(objections.joined(separator: "; "))."
+    let verdict = isPassed ? "Passed: \(successSummary)." : "Failed: \(objections.joined(separator: "; "))."
+    guard deployment?.hasDebugBuild == true else { return verdict }
+    return verdict + " The server is a debug build, several times slower than the optimized one of `make server`."
   }
 
   /// The first lines of a summary.

@@ -5,6 +5,7 @@ package struct ClusterStatus: Decodable, Sendable {
     struct Figures: Decodable, Equatable {
       let version: String
       let rooms: Int
+      var isDebugBuild: Bool?
     }
 
     let name: String

@@ -3,12 +3,15 @@ package struct Deployment: Codable, Sendable, Equatable, CustomStringConvertible
   let urls: [String]
   /// Of its processes; empty if no gateway tells.
   let versions: [String]
+  /// Whether one of them was built without optimization. Reports of earlier releases lack it.
+  let hasDebugBuild: Bool?
 
   package init(fetchingFrom targets: [LoadTarget]) async {
     urls = targets.map(\.url)
     // A proxy may hide the route, and other servers have none.
     let members = (try? await ClusterStatusClient(targets).fetch())?.members ?? []
     versions = Set(members.compactMap(\.figures?.version)).sorted()
+    hasDebugBuild = members.contains { $0.figures?.isDebugBuild == true }
   }
 
   package var description: String {

@@ -3,7 +3,6 @@ import PackageDescription
 
 let package = Package(
   name: "vote",
-  platforms: [.macOS(.v15)],
   // In a package of your own: .package(url: "…/stonepot", branch: "main")
   dependencies: [.package(name: "stonepot", path: "../../..")],
   targets: [

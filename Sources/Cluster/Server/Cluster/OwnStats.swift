@@ -1,6 +1,6 @@
-import Gateway
 import JSONText
 import RoomCore
+import StonepotVersion
 import Store
 
 /// What a process tells about itself every two seconds.
@@ -23,7 +23,10 @@ struct OwnStats {
   /// A JSON object.
   var text: String {
     let bytes = JSONWriter.object { writer in
-      writer.field("version", serverVersion)
+      writer.field("version", stonepotVersion)
+      #if DEBUG
+        writer.field("isDebugBuild", true)
+      #endif
       writer.field("featureLevel", FeatureLevel.current.rawValue)
       writer.field("startedAt", startedAt.millis)
       writer.field("rooms", rooms)

@@ -1,10 +1,10 @@
-import Gateway
 import Link
 import Logging
 import NIOPosix
 import Outgoing
 import RoomCore
 import ServiceLifecycle
+import StonepotVersion
 import Traces
 
 /// Exports the process's spans each second, and once more when it stops.
@@ -26,7 +26,7 @@ struct TraceService: Service {
     var requests = OutgoingSettings()
     requests.attemptLimit = .seconds(10)
     let client = try OutgoingClient.make(requests, group)
-    let resource = ["service.name": service, "service.instance.id": instance, "service.version": serverVersion]
+    let resource = ["service.name": service, "service.instance.id": instance, "service.version": stonepotVersion]
     exporter = SpanExporter(resource: resource, logger: logger) { body in
       let headers = settings.headers + [("Content-Type", "application/json")]
       switch await client.send(OutgoingRequest(.post, settings.endpoint, headers: headers, body: body), isTrusted: true)

@@ -4,6 +4,7 @@ import HTTPTypes
 import Hummingbird
 import Logging
 import NIOCore
+import StonepotVersion
 
 /// The Model Context Protocol for each tenant, at `/v1/tenants/{tenant}/mcp`.
 struct MCPRoutes: Sendable {
@@ -34,7 +35,7 @@ struct MCPRoutes: Sendable {
       // The rule only words the declarations. If the store stays down, the endpoint says so in its own protocol.
       context.logger.warning("a tenant's phone rule was not read", metadata: ["error": "\(error)"])
     }
-    let endpoint = MCPEndpoint(assistant, server: MCPServerInfo(version: serverVersion))
+    let endpoint = MCPEndpoint(assistant, server: MCPServerInfo(version: stonepotVersion))
     return Response(await endpoint.answer(call.tenant, asked))
   }
 
