@@ -15,7 +15,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 120
     container:
       image: swift:6.3-bookworm
       # Tests trace system calls, mount small disks and create network namespaces.
@@ -25,6 +25,13 @@ jobs:
         with:
           persist-credentials: false
       - run: apt-get update && apt-get install --yes make
+      # The built dependencies. A new month starts without them, and so tests their newest versions.
+      - id: month
+        run: date +month=%Y-%m >> "$GITHUB_OUTPUT"
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/stonepot/build
+          key: build-${{ steps.month.outputs.month }}-${{ hashFiles('Package.swift', '.ci/build') }}
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
