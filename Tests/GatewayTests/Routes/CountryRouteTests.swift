@@ -1,4 +1,6 @@
 import Load
+import RecordCore
+import Store
 import Testing
 
 @Suite("A restaurant's country", .timeLimit(.minutes(10)))
@@ -28,14 +30,14 @@ struct CountryRouteTests {
     #"{"phone":"+919876543210","orderType":"takeaway","items":[{"dishName":"Dal","quantity":1,"price":90}]}"#
 
   /// Stores Tara as ten digits, as releases before 0.4.0 did in every country.
-  private func withTara(in zone: String, _ body: (Caller) async throws -> Void) async throws {
+  private func withTara(in zone: String, _ body: (Caller, TestServer) async throws -> Void) async throws {
     try await withServer { server async throws in
       let call = Caller(connection: try await RawConnection.open(server.port))
       _ = try await call(
         "PUT \(Self.inn)/menu", #"{"dishes":[{"id":"dal","name":"Dal","type":"veg","price":90}]}"#, status: 201)
       _ = try await call("POST \(Self.inn)/customers", #"{"phone":"+919876543210","name":"Tara"}"#, status: 201)
       _ = try await call("PATCH \(Self.inn)/settings", #"{"timeZone":"\#(zone)"}"#)
-      try await body(call)
+      try await body(call, server)
     }
   }
 
@@ -43,7 +45,7 @@ struct CountryRouteTests {
     "outside India a customer who was stored without +91 is found, served and erased",
     arguments: ["Asia/Dubai", "Europe/Berlin", "America/New_York"])
   func customerFromIndia(zone: String) async throws {
-    try await withTara(in: zone) { call in
+    try await withTara(in: zone) { call, _ in
       for phone in ["+919876543210", "0091 98765 43210", "919876543210"] {
         let saved = try await call("POST \(Self.inn)/customers", #"{"phone":"\#(phone)","name":"Tara"}"#)
         #expect(saved["customer"]["phone"] == "9876543210")
@@ -66,7 +68,7 @@ struct CountryRouteTests {
 
   @Test("her orders follow to a new number, also to the one with +91", arguments: ["+919876543210", "+447700900123"])
   func newNumber(phone: String) async throws {
-    try await withTara(in: "Asia/Dubai") { call in
+    try await withTara(in: "Asia/Dubai") { call, _ in
       _ = try await call("POST \(Self.inn)/counter-orders", Self.order, status: 201)
       _ = try await call("PUT \(Self.inn)/customers/9876543210/phone", #"{"phone":"\#(phone)"}"#)
       let export = try await call("GET \(Self.inn)/customers/\(phone)/export")
@@ -82,12 +84,15 @@ struct CountryRouteTests {
       ("America/New_York", "tara", "+919876543210", 0), ("America/New_York", "Bob", "+919876543210", 1),
     ])
   func secondRecord(zone: String, name: String, erased: String, left: Int) async throws {
-    try await withTara(in: zone) { call in
+    try await withTara(in: zone) { call, server in
       _ = try await call("PUT \(Self.inn)/customers/9876543210/phone", #"{"phone":"+919876543210"}"#)
       _ = try await call("POST \(Self.inn)/customers", #"{"phone":"9876543210","name":"\#(name)"}"#, status: 201)
+      _ = try await call("POST \(Self.inn)/counter-orders", Self.order, status: 201)
       _ = try await call("DELETE \(Self.inn)/customers/\(erased)", status: 204)
       let found = try await call("POST \(Self.inn)/customers/search", #"{"text":"9876543210"}"#)
       #expect(found["customers"].elements.count == left)
+      let sql = "SELECT id FROM events WHERE tenant = 'inn' AND position BETWEEN 0 AND 1000 AND data LIKE '%Tara%'"
+      #expect(try await server.directory.store.readRecords { try $0.execute(sql, []).count } == 0)
     }
   }
 }

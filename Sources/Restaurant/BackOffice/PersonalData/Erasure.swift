@@ -198,11 +198,11 @@ extension CollaborativeOrders {
   ) async throws {
     let customer = try await directory.customers.get(tenant, phone)
     try condition.check(customer.version)
-    if let copy = try await directory.store.readRecords({ try $0.duplicate(of: customer) }) {
-      try await dismiss(tenant, copy)
-      try await directory.personalData.eraseCustomer(tenant, copy, by: staff)
+    let copy = try await directory.store.readRecords { try $0.duplicate(of: customer) }
+    // The longer number first. It contains the other, and would not be found in texts after that was replaced.
+    for number in [phone, copy].compactMap(\.self).sorted(by: { $0.text.count > $1.text.count }) {
+      try await dismiss(tenant, number)
+      try await directory.personalData.eraseCustomer(tenant, number, by: staff, if: number == phone ? condition : .none)
     }
-    try await dismiss(tenant, phone)
-    try await directory.personalData.eraseCustomer(tenant, phone, by: staff, if: condition)
   }
 }
