@@ -1,5 +1,4 @@
 import Load
-import RecordCore
 import Store
 import Testing
 
@@ -91,8 +90,8 @@ struct CountryRouteTests {
       _ = try await call("DELETE \(Self.inn)/customers/\(erased)", status: 204)
       let found = try await call("POST \(Self.inn)/customers/search", #"{"text":"9876543210"}"#)
       #expect(found["customers"].elements.count == left)
-      let sql = "SELECT id FROM events WHERE tenant = 'inn' AND position BETWEEN 0 AND 1000 AND data LIKE '%Tara%'"
-      #expect(try await server.directory.store.readRecords { try $0.execute(sql, []).count } == 0)
+      let sql = "SELECT id FROM events WHERE data LIKE '%Tara%'"
+      #expect(try await server.sqlite.readRecords { try $0.execute(sql, []).count } == 0)
     }
   }
 }

@@ -66,6 +66,8 @@ final class TestServer: Sendable {
   let owners: TestOwners
   let numbers = SessionNumbers()
   let store: FaultyStore
+  /// The store without faults and without the check of query plans.
+  let sqlite: SQLiteStore
   let directory: Directory
   let orders: CollaborativeOrders
   private let serving: Task<Void, any Error>
@@ -85,6 +87,7 @@ final class TestServer: Sendable {
     configuration.records = DirectorySchema.migrations
     try await StoreTemplates.shared.createFile(configuration)
     let sqlite = try await SQLiteStore.open(configuration)
+    self.sqlite = sqlite
     let store = FaultyStore(sqlite)
     let time = settings.time
     let directory = Directory(store: WatchedPlans(sqlite), now: { time.now() }, makeID: { UUID().uuidString })
