@@ -11,10 +11,13 @@ extension CustomerService {
   ///
   /// - Throws: `SpokenPhoneFault`, `StoreError`.
   package func phone(_ text: String, of tenant: TenantID, rule: PhoneRule) async throws -> PhoneNumber {
-    let forms = SpokenPhone.storedForms(of: text, rule: rule)
     let read = Result { try SpokenPhone.read(text, rule: rule) }
+    // Any of these may be no number. The fault of `read` is thrown below, unless a customer has one of the others.
+    let (number, withoutCountry) = (try? read.get(), try? SpokenPhone.read(text, rule: PhoneRule(form: rule.form)))
+    let forms = [PhoneNumber(written: text, form: .e164), number, withoutCountry].compactMap(\.self)
+      .reduce(into: [PhoneNumber]()) { if !$0.contains($1) { $0.append($1) } }
     // With one form the store need not be asked.
-    if forms.count == 1, case .success(let number) = read { return number }
+    if forms.count == 1, let number { return number }
     let stored = try await directory.store.readRecords { records in
       try forms.first { try records.customer(tenant, $0) != nil }
     }

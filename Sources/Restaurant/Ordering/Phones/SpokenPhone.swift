@@ -43,16 +43,6 @@ public enum SpokenPhone {
     }
   }
 
-  /// The numbers under which a customer who was given as `text` may be stored, without duplicates: the text itself,
-  /// what the rule makes of it, and what is made of it without a country, as it was before the tenant had one.
-  public static func storedForms(of text: String, rule: PhoneRule) -> [PhoneNumber] {
-    let forms = [
-      PhoneNumber(written: text, form: .e164), try? read(text, rule: rule),
-      try? read(text, rule: PhoneRule(form: rule.form)),
-    ]
-    return forms.compactMap(\.self).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
-  }
-
   /// What is accepted in any country, and without one.
   private static func read(dialled: String, as form: PhoneForm) throws(SpokenPhoneFault) -> PhoneNumber {
     let number = form == .tenDigits ? try national(dialled) : dialled

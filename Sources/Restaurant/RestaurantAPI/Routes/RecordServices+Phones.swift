@@ -29,6 +29,7 @@ extension RecordServices {
     let new = try await phone(text, "phone", in: call)
     guard new == old else { return new }
     let rule = try await phoneRule(of: call.tenant)
+    // The text may be only the stored form of an earlier country. Then it is no change, which the caller refuses.
     return (try? SpokenPhone.read(text, rule: rule)) ?? old
   }
 

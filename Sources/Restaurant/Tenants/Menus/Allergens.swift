@@ -37,6 +37,7 @@ package enum Allergens {
   /// Gives the dishes with these ids the allergens that they have so far. A dish is recognized by its name, because some
   /// programs number their dishes anew each time, and a renamed one by its id.
   static func keep(of ids: Set<String>, in dishes: [Menu.Dish], from known: [Menu.Dish]) -> [Menu.Dish] {
+    if ids.isEmpty { return dishes }
     let names = Set(dishes.map(\.name.folded))
     let byName = Dictionary(known.map { ($0.name.folded, $0.allergens) }) { first, _ in first }
     let renamed = Dictionary(known.filter { !names.contains($0.name.folded) }.map { ($0.id, $0.allergens) }) {

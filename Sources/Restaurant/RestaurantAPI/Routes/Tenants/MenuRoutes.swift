@@ -31,8 +31,7 @@ struct MenuRoutes: Sendable {
         new: try await directory.tenants.find(call.tenant)?.currency ?? tenant.currency)
       let menu = try await directory.menus.put(
         call.tenant, asked.dishes, currency: asked.currency, keepingAllergensOf: asked.idsWithoutAllergens,
-        by: call.member,
-        if: call.condition)
+        by: call.member, if: call.condition)
       await services.menuCache.refresh(call.tenant)
       return .entity(menu.version, status: menu.version == 1 ? .created : .ok) { $0.menu(menu) }
     }
