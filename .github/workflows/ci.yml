@@ -15,7 +15,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 90
     container:
       image: swift:6.3-bookworm
       # Tests trace system calls, mount small disks and create network namespaces.
