@@ -19,13 +19,38 @@ def run(options, _):
     return run_checks(
         ("promtool check config", lambda: promtool("check", "config", PROMETHEUS / "prometheus.yml")),
         ("promtool test rules", lambda: promtool("test", "rules", PROMETHEUS / "alerts.test.yml")),
+        ("the dashboard says yes only if a gateway and a node are ready", can_guests_order),
         ("the server has all metrics of the alerts and the dashboard", lambda: metrics(options.server)),
         ("the alerts link to sections that exist", links),
     )
 
 
 def promtool(*arguments: object):
-    output_of(["promtool", *arguments])
+    output_of(["promtool", *arguments], limit=600)
+
+
+def can_guests_order():
+    expression = json.loads(DASHBOARD.read_text())["panels"][0]["targets"][0]["expr"].replace("$job", "stonepot")
+
+    def process(part, job="stonepot", not_ready=0) -> list[dict[str, str]]:
+        labels = f'{{job="{job}", part="{part}", instance="{part}-{not_ready}"}}'
+        values = {"up": 1, "stonepot_store_transactions_total": 0, "stonepot_not_ready": not_ready}
+        return [{"series": name + labels, "values": str(value)} for name, value in values.items()]
+
+    yes, not_all, no = 0, 1, 10
+    cases = {
+        "a single server": (process(""), yes),
+        "a cluster": (process("node") + process("gateway"), yes),
+        "one node is not ready": (process("node") + process("node", not_ready=1) + process("gateway"), not_all),
+        "no node is ready": (process("node", not_ready=1) + process("gateway"), no),
+        "only another cluster has a gateway": (process("node") + process("gateway", job="stonepot-b"), no),
+        "no node": (process("gateway"), no),
+        "no data": ([], no),
+    }
+    tests = [{"name": name, "interval": "1m", "input_series": series,
+              "promql_expr_test": [{"expr": expression, "exp_samples": [{"labels": "{}", "value": value}]}]}
+             for name, (series, value) in cases.items()]
+    output_of(["promtool", "test", "rules", "/dev/stdin"], input=json.dumps({"tests": tests}))
 
 
 def metrics(program):

@@ -207,3 +207,120 @@ tests:
           - {labels: '{alertname="StonepotRequestsFail", instance="a"}', value: 1}
           - {labels: '{alertname="StonepotRequestsSlow", instance="a"}', value: 1}
           - {labels: '{alertname="StonepotStoreConnectionsBusy", instance="a"}', value: 1}
+
+  - name: operations fail or find a full queue, but not in a short failover or as a small share
+    interval: 15s
+    input_series:
+      - {series: 'stonepot_operations_failed_total{job="stonepot", instance="failing"}', values: 0+1x40}
+      - {series: 'stonepot_operations_overloaded_total{job="stonepot", instance="failing"}', values: 0x40}
+      - {series: 'stonepot_operation_seconds_count{job="stonepot", instance="failing"}', values: 0x40}
+      - {series: 'stonepot_operations_failed_total{job="stonepot", instance="full"}', values: 0x40}
+      - {series: 'stonepot_operations_overloaded_total{job="stonepot", instance="full"}', values: 0+10x40}
+      - {series: 'stonepot_operation_seconds_count{job="stonepot", instance="full"}', values: 0+90x40}
+      - {series: 'stonepot_operations_failed_total{job="stonepot", instance="failover"}', values: 0+1x8 500 1000+1x30}
+      - {series: 'stonepot_operations_overloaded_total{job="stonepot", instance="failover"}', values: 0x40}
+      - {series: 'stonepot_operation_seconds_count{job="stonepot", instance="failover"}', values: 0+90x40}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (last_over_time(ALERTS{alertstate="firing"}[10m]))
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="StonepotOperationsFail", instance="failing"}', value: 1}
+          - {labels: '{alertname="StonepotOperationsFail", instance="full"}', value: 1}
+
+  - name: a process is not ready, and the summary has the cause
+    interval: 15s
+    input_series:
+      - {series: 'stonepot_not_ready{job="stonepot", instance="node-1", cause="store"}', values: 0x10}
+      - {series: 'stonepot_not_ready{job="stonepot", instance="node-1", cause="old_primary"}', values: 1x10}
+      - {series: 'stonepot_not_ready{job="stonepot", instance="node-2", cause="unreachable"}', values: 0x6 1x3}
+    alert_rule_test:
+      - alertname: StonepotNotReady
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: stonepot, instance: node-1, cause: old_primary, severity: page}
+            exp_annotations:
+              summary: "node-1 cannot serve guests. Cause: old_primary."
+              action: Read its log for the details. The runbook has the steps for each cause.
+              runbook: docs/operate/troubleshooting.md#a-process-is-not-ready
+
+  - name: two primaries, and clocks that are ahead or behind
+    interval: 15s
+    input_series:
+      - {series: 'stonepot_store_two_primaries{job="stonepot", instance="node-1"}', values: 1x10}
+      - {series: 'stonepot_store_two_primaries{job="stonepot", instance="node-2"}', values: 0x10}
+      - {series: 'stonepot_clock_offset_seconds{job="stonepot", instance="node-1"}', values: 11x10}
+      - {series: 'stonepot_clock_offset_seconds{job="stonepot", instance="node-2"}', values: -11x10}
+      - {series: 'stonepot_clock_offset_seconds{job="stonepot", instance="node-3"}', values: -9x10}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="StonepotTwoPrimaries"}', value: 1}
+          - {labels: '{alertname="StonepotClockWrong", instance="node-1"}', value: 1}
+          - {labels: '{alertname="StonepotClockWrong", instance="node-2"}', value: 1}
+
+  - name: lost commits are reported for an hour, also by a process that has just started, and not again after a failed scrape
+    interval: 1m
+    input_series:
+      - {series: 'stonepot_store_lost_commits_total{job="none"}', values: 0x240}
+      - {series: 'stonepot_store_lost_commits_total{job="running"}', values: 0x90 1x10 stale 1x140}
+      - {series: 'stonepot_store_lost_commits_total{job="restarted-since"}', values: 0x90 1 0x150}
+      - {series: 'stonepot_store_lost_commits_total{job="new"}', values: _x90 1x150}
+      - {series: 'stonepot_store_lost_commits_total{job="stopped-for-long"}', values: 0 stale _x88 1x150}
+    promql_expr_test:
+      - expr: count by (job) (ALERTS{alertname="StonepotCommitsLost", alertstate="firing"})
+        eval_time: 100m
+        exp_samples:
+          - {labels: '{job="running"}', value: 1}
+          - {labels: '{job="restarted-since"}', value: 1}
+          - {labels: '{job="new"}', value: 1}
+          - {labels: '{job="stopped-for-long"}', value: 1}
+      - {expr: 'last_over_time(ALERTS{alertname="StonepotCommitsLost"}[80m])', eval_time: 240m, exp_samples: []}
+
+  - name: discovered processes are gone or never came, in one of several clusters
+    interval: 1m
+    input_series:
+      - {series: 'up{job="stonepot-a", part="gateway", instance="gateway-1"}', values: 1x5 stale}
+      - {series: 'up{job="stonepot-a", part="node", instance="node-1"}', values: 1x20}
+      - {series: 'up{job="stonepot-b", part="gateway", instance="gateway-1"}', values: 1x20}
+      - {series: 'stonepot:processes_wanted{job="stonepot-b", part="gateway"}', values: 2x20}
+      - {series: 'stonepot:processes_wanted{job="stonepot-b", part="node"}', values: 3x20}
+    promql_expr_test:
+      - expr: count by (alertname, job, part) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="StonepotNoProcesses", job="stonepot-a", part="gateway"}', value: 1}
+          - {labels: '{alertname="StonepotNoProcesses", job="stonepot-b", part="node"}', value: 1}
+          - {labels: '{alertname="StonepotTooFewProcesses", job="stonepot-b", part="gateway"}', value: 1}
+
+  - name: a single server is gone, and stays so
+    interval: 1m
+    input_series:
+      - {series: 'up{job="stonepot", instance="server"}', values: 1 stale}
+    alert_rule_test:
+      - alertname: StonepotNoProcesses
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {job: stonepot, severity: page}
+            exp_annotations:
+              summary: Prometheus finds no process of stonepot.
+              action: Find out why none runs, for example with `kubectl get events`. If they do run, check the service discovery.
+              runbook: docs/operate/troubleshooting.md#processes-are-missing
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 70m
+        exp_samples:
+          - {labels: '{alertname="StonepotNotMonitored"}', value: 1}
+
+  - name: a single server, a rolling update and a scale-down, also to zero, raise no alert
+    interval: 1m
+    input_series:
+      - {series: 'up{job="stonepot", instance="server"}', values: 1x30}
+      - {series: 'stonepot:processes_wanted{job="stonepot-a", part="node"}', values: 2x15 1x15}
+      - {series: 'up{job="stonepot-a", part="node", instance="node-0"}', values: 1x7 stale _x4 1x18}
+      - {series: 'up{job="stonepot-a", part="node", instance="node-1"}', values: 1 stale _x4 1x8 stale}
+      - {series: 'stonepot:processes_wanted{job="stonepot-a", part="gateway"}', values: 1x15 0x15}
+      - {series: 'up{job="stonepot-a", part="gateway", instance="old"}', values: 1x5 stale}
+      - {series: 'up{job="stonepot-a", part="gateway", instance="new"}', values: _x5 1x10 stale}
+    promql_expr_test:
+      - {expr: 'last_over_time(ALERTS{alertstate="firing"}[30m])', eval_time: 30m, exp_samples: []}

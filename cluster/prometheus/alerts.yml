@@ -22,6 +22,19 @@ groups:
           action: "Run `stonepot admin members` at a gateway. Start missing nodes, and check that nodes can write to the store."
           runbook: docs/operate/troubleshooting.md#rooms-are-given-up
 
+      # Refusals by the rules are not counted. A failover's few seconds leave the window before the alert fires.
+      - alert: StonepotOperationsFail
+        expr: >
+          (rate(stonepot_operations_failed_total[2m]) + rate(stonepot_operations_overloaded_total[2m]))
+          / (rate(stonepot_operations_failed_total[2m]) + rate(stonepot_operations_overloaded_total[2m])
+            + rate(stonepot_operation_seconds_count[2m])) > 0.05
+        for: 3m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the guests' operations at {{ $labels.instance }} fail."
+          action: "Read the node's log for the reason, and check the store."
+          runbook: docs/operate/troubleshooting.md#operations-fail
+
       # Probes respond with 503 at each start and stop.
       - alert: StonepotRequestsFail
         expr: >
@@ -58,6 +71,56 @@ groups:
           summary: "{{ $labels.instance }} does not answer."
           action: "Restart it with the same name. If it does not start, the last line of its log has the reason."
           runbook: docs/operate/troubleshooting.md#a-node-died
+
+      # With service discovery, a process that is gone has no `up`. Without stonepot:processes_wanted, which the Helm chart
+      # records, those of the last hour are expected.
+      - alert: StonepotNoProcesses
+        expr: >
+          (stonepot:processes_wanted or on (job, part) count by (job, part) (last_over_time(up{job=~"stonepot.*"}[1h]))) > 0
+          unless on (job, part) up
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'Prometheus finds no {{ or $labels.part "process" }} of {{ $labels.job }}.'
+          action: "Find out why none runs, for example with `kubectl get events`. If they do run, check the service discovery."
+          runbook: docs/operate/troubleshooting.md#processes-are-missing
+
+      - alert: StonepotNotMonitored
+        expr: absent(up{job=~"stonepot.*"})
+        for: 30m
+        labels: {severity: page}
+        annotations:
+          summary: "Prometheus has no target of Stonepot, so no other alert can fire."
+          action: "Check that processes run, and that the name of their job begins with `stonepot`."
+          runbook: docs/operate/troubleshooting.md#processes-are-missing
+
+      # A rolling update is back at the full number after each process.
+      - alert: StonepotTooFewProcesses
+        expr: stonepot:processes_wanted - on (job, part) count by (job, part) (up{job=~"stonepot.*"}) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }} lacks {{ $value }} of its {{ $labels.part }}s."
+          action: "Find out why they do not start, for example with `kubectl get events`."
+          runbook: docs/operate/troubleshooting.md#processes-are-missing
+
+      - alert: StonepotNotReady
+        expr: stonepot_not_ready > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} cannot serve guests. Cause: {{ $labels.cause }}."
+          action: "Read its log for the details. The runbook has the steps for each cause."
+          runbook: docs/operate/troubleshooting.md#a-process-is-not-ready
+
+      - alert: StonepotClockWrong
+        expr: abs(stonepot_clock_offset_seconds) > 10
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} differs from the database's by {{ $value | humanizeDuration }}."
+          action: "Check the time synchronization of its machine. If all processes report this, check the database's."
+          runbook: docs/operate/troubleshooting.md#a-clock-is-wrong
 
       - alert: StonepotSlotsUnreachable
         expr: stonepot_slots_unreachable > 0
@@ -121,6 +184,28 @@ groups:
           summary: "The store fails to save changes of orders."
           action: "Read a node's log for the reason, then bring back the database or free its disk. The nodes need no restart."
           runbook: docs/operate/troubleshooting.md#the-store-is-down
+
+      # Fires for an hour. A process that finds the loss while it starts begins with 1, which increase() does not see.
+      - alert: StonepotCommitsLost
+        expr: >
+          max by (job) (
+            increase(stonepot_store_lost_commits_total[1h]) > 0
+            or stonepot_store_lost_commits_total
+              > (last_over_time(stonepot_store_lost_commits_total[1d] offset 1h) or 0 * stonepot_store_lost_commits_total))
+        labels: {severity: page}
+        annotations:
+          summary: "The database has lost changes that were confirmed to guests."
+          action: "Keep the former primary's data, and tell the restaurants to check their latest orders and payments."
+          runbook: docs/operate/troubleshooting.md#a-failover-lost-commits
+
+      - alert: StonepotTwoPrimaries
+        expr: max by (job) (stonepot_store_two_primaries) > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "Two PostgreSQL servers of the store accept writes."
+          action: "Find out which one has the latest orders, and stop the other."
+          runbook: docs/operate/troubleshooting.md#two-primaries
 
       - alert: StonepotStoreSlow
         expr: >

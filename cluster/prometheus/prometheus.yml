@@ -2,8 +2,8 @@
 #
 #   prometheus --config.file=cluster/prometheus/prometheus.yml --storage.tsdb.path=data/prometheus
 #
-# For another cluster, replace the targets. List all nodes and gateways, because only a listed process is missed when it is
-# gone. `instance` is its --name, and is what alerts and the dashboard show. A single server is one target without `part`.
+# For another cluster, replace the targets with all its nodes and gateways, or see docs/operate/monitoring.md for service discovery.
+# `instance` is a process's --name, and is what alerts and the dashboard show. A single server is one target without `part`.
 # Give each further cluster or server a job of its own whose name begins with `stonepot`.
 
 global:
