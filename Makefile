@@ -54,7 +54,8 @@ api: setup-test page-list ## the route table, openapi.json, docs/reference and t
 	.ci/build tests
 	STONEPOT_REWRITE_GOLDEN=1 Tests/run '$(DEBUG)' --filter RouteTableTests
 	$(PYTHON) Sources/APIDocument/generator/generate.py --program '$(DEBUG)/stonepot'
-manifests: setup-kubernetes ## cluster/kubernetes, from the Helm chart
+manifests: setup-kubernetes ## cluster/kubernetes from the Helm chart, and the chart's copies of the alerts and the dashboard
+	cp cluster/prometheus/alerts.yml cluster/grafana/stonepot.json cluster/helm/files
 	cd cluster/kubernetes && for file in nodes.yaml gateways.yaml; do PATH='$(TOOLS)/kubernetes/bin':"$$PATH" ./render $$file > $$file || exit; done
 profile: setup-bench setup-scale build ## record the profile for release builds
 	.ci/profile

@@ -147,7 +147,7 @@ def kubernetes(machine, database):
     secret = {key: secrets.token_hex(32) if "openssl" in value else value.replace("…", database.password)
               for key, value in secret.items()}
     machine.hosts["database"] = f"localhost:{database.port}"
-    pods = Pods(machine, "".join(texts), secret)
+    pods = Pods(machine, "".join(texts), secret | {"database.pem": database.authority.read_text()})
     pods.start()
     keys = {"STONEPOT_TOKEN_SECRET": secret["token-secret"], "STONEPOT_ADMIN_TOKEN": secret["admin-token"]}
     gateway = Place(machine.port("stonepot-gateway-0", 1999), keys)
@@ -162,23 +162,32 @@ def helm(machine, database):
     def generate_secrets():
         password = secrets.token_hex(16)
         database.set_password(password)
-        service = f"[stonepot]\nhost={HOST}\nport={database.port}\ndbname=stonepot\nuser=stonepot\npassword={password}\n"
+        service = f"[stonepot]\nhost=localhost\nport={database.port}\ndbname=stonepot\nuser=stonepot\npassword={password}\n"
+        service += f"sslmode=verify-full\nsslrootcert={machine.folder}/etc/stonepot/database.pem\n"
         keys = output_of([machine.program, "admin", "token-keys", "new", "--alg", "EdDSA", "--kid", secrets.token_hex(4)])
         return {"pg_service.conf": service, "token-keys": keys, "admin-token": secrets.token_hex(32),
-                "peer-secret": secrets.token_hex(32)}
+                "peer-secret": secrets.token_hex(32), "metrics-token": secrets.token_hex(32)}
 
-    secret = generate_secrets() | {"store": "postgres://?service=stonepot", "payment-keys": secrets.token_hex(32)}
+    secret = generate_secrets() | {"store": "postgres://?service=stonepot", "payment-keys": secrets.token_hex(32),
+                                   "database.pem": database.authority.read_text()}
     load = {"drivers": 2, "parameters": {"ordersPerSecond": 1, "measuredSeconds": 5, "restaurants": 1, "tableShare": 0}}
-    pods = Pods(machine, output_of(["helm", "template", "lunch", ROOT / "cluster/helm", f"--set-json=load={json.dumps(load)}"]), secret)
+    template = ["helm", "template", "lunch", ROOT / "cluster/helm", f"--set-json=load={json.dumps(load)}",
+                "--set=metricsTokenKey=metrics-token"]
+    pods = Pods(machine, output_of(template), secret)
     pods.start()
     merged = output_of([machine.program, "load", "merge", *pods.run_job("lunch-load")])
     expect(merged.startswith("Passed: 10 orders"), merged)
-    pods.run_hook("test")
-    expect("no migration is due" in pods.run_hook("pre-upgrade"), "the migration has not found the store")
+    pods.run_hook("lunch-test")
+    expect("no migration is due" in pods.run_hook("lunch-migration"), "the migration has not found the store")
     port = machine.port("lunch-gateway-0", 1999)
     for path in ("/metrics", "/v1/cluster"):
         response = output_of(["curl", "--header", "X-Forwarded-For: 192.0.2.1", f"http://{HOST}:{port}{path}"])
         expect("unauthorized" in response, f"{path} is public")
+        response = output_of(["curl", "--header", "X-Forwarded-For: 192.0.2.1", f"http://{HOST}:{port}{path}",
+                              "--oauth2-bearer", secret["metrics-token"]])
+        expect(("# TYPE" if path == "/metrics" else "unauthorized") in response, f"the metrics token at {path}: {response}")
+    for command in ("hold", "finalize"):
+        Pods(machine, output_of([*template, f"--set=featureLevel={command}"]), secret).run_hook(f"lunch-{command}")
 
     pods.update_secret(generate_secrets())
     for process in pods.processes:
@@ -188,7 +197,7 @@ def helm(machine, database):
     pods.processes.pop().stop()
     pods.processes.append(pods.start_pod("lunch-gateway-1", pods.specs["lunch-gateway-1"]))
     pods.wait_for_probes()
-    pods.run_hook("test")
+    pods.run_hook("lunch-test")
     expect(Place(port, {"STONEPOT_ADMIN_TOKEN": secret["admin-token"]}).status("/v1/tenants") == 401, "the old token works")
     pods.stop()
 

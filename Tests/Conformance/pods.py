@@ -1,5 +1,6 @@
 """Runs the pods of Kubernetes manifests as local processes, with their arguments, environment, users and probes."""
 
+import os
 import re
 
 import yaml
@@ -28,8 +29,12 @@ class Pods:
         self.secret |= changes
         folder = self.machine.folder / "etc/stonepot"
         folder.mkdir(parents=True, exist_ok=True)
+        spec = next(iter(self.specs.values()))
         for key, value in changes.items():
             (folder / "..new").write_text(value)
+            (folder / "..new").chmod(spec["volumes"][0]["secret"]["defaultMode"])
+            if os.getuid() == 0:
+                os.chown(folder / "..new", 0, spec["securityContext"]["fsGroup"])
             (folder / "..new").replace(folder / key)
 
     def start(self):
@@ -50,8 +55,8 @@ class Pods:
             process.stop()
 
     def run_hook(self, hook):
-        """Runs the Pod or Job of a Helm hook, and returns its log."""
-        (found,) = (one for one in self.documents if one["metadata"].get("annotations", {}).get("helm.sh/hook") == hook)
+        """Runs the Pod or Job of this name, and returns its log."""
+        (found,) = (one for one in self.documents if one["metadata"]["name"] == hook)
         pod = self.start_pod(hook, found["spec"].get("template", found)["spec"])
         expect(pod.process.wait(2 * PATIENCE_SECONDS) == 0, f"the hook {hook} has failed")
         return pod.log.read_text()
@@ -71,7 +76,7 @@ class Pods:
         arguments = [re.sub(r"\$\((\w+)\)", lambda match: variables[match[1]], word) for word in container["args"]]
         # The gateways' Service leads to the first one.
         arguments = [re.sub(r"=http://([\w-]+)$", r"=http://\1-gateway-0:1999", word) for word in arguments]
-        user = as_user(spec["securityContext"]["runAsUser"])
+        user = as_user(spec["securityContext"]["runAsUser"], [spec["securityContext"]["fsGroup"]])
         # Container runtimes set a low soft limit of files.
         return self.machine.start(name, arguments, variables, files=1024, is_soft=True, **user)
 

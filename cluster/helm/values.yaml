@@ -6,6 +6,11 @@ imagePullSecrets: []
 
 # A Secret that you create; by default it has the release's name. Its keys become files in /etc/stonepot.
 secretName: ""
+# The Secret's key with a token that only reads /metrics. Without one, the PodMonitor sends the admin token.
+metricsTokenKey: ""
+
+# `hold` keeps the store usable for the previous release, and `finalize` ends that. Empty: nothing is changed.
+featureLevel: ""
 
 # Any option of docs/reference/commands.md, for nodes and gateways. Put "off" in quotes. null removes a default.
 settings:
@@ -20,6 +25,20 @@ settings:
 
 # More environment variables, as in a container, for example from other Secrets.
 extraEnv: []
+# These are for all pods that use the database: nodes, gateways and the migration.
+extraVolumes: []
+extraVolumeMounts: []
+initContainers: []
+# Containers such as a database proxy. They run as native sidecars: they start first, stop last, and let a Job complete.
+sidecars: []
+
+serviceAccount:
+  create: false
+  # By default the release's name with `create`, otherwise the namespace's default account.
+  name: ""
+  annotations: {}
+  # Stonepot does not use Kubernetes' API, but a sidecar may.
+  automountToken: false
 
 # Whether pods have IPv6 addresses.
 ipv6: false
@@ -32,21 +51,34 @@ nodes:
     limits: {memory: 3Gi}
   # `replicas` is the minimum then. Each pod needs five connections to PostgreSQL.
   autoscaling: {enabled: false, maxReplicas: 6, cpuPercent: 50}
+  podLabels: {}
   podAnnotations: {}
+  priorityClassName: ""
+  affinity: {}
   nodeSelector: {}
   tolerations: []
 
 gateways:
-  # Holds the gateways at the previous image while the nodes are upgraded.
+  # Another image than the nodes', to upgrade in two steps.
   image: ""
   replicas: 2
   resources:
     requests: {cpu: "1", memory: 512Mi}
     limits: {memory: 2Gi}
   autoscaling: {enabled: false, maxReplicas: 6, cpuPercent: 50}
+  podLabels: {}
   podAnnotations: {}
+  priorityClassName: ""
+  affinity: {}
   nodeSelector: {}
   tolerations: []
+
+# The Jobs that migrate the store and hold its feature level. They have the nodes' priority, node affinity, selector and tolerations.
+migration:
+  # Of the Jobs that run before an upgrade.
+  annotations: {}
+  podLabels: {}
+  podAnnotations: {}
 
 # With DoNotSchedule a pod waits rather than make the zones uneven.
 zoneSpread: ScheduleAnyway
@@ -63,6 +95,16 @@ ingress:
     nginx.ingress.kubernetes.io/proxy-read-timeout: "60"
     nginx.ingress.kubernetes.io/proxy-send-timeout: "60"
 
+# For the Gateway API, in place of an Ingress.
+httpRoute:
+  # There is no HTTPRoute without a host. https://HOST is the default of public-url.
+  host: ""
+  # For example [{name: public, namespace: gateways, sectionName: https}].
+  parentRefs: []
+  annotations: {}
+  # 0s turns the timeout off, which would cut WebSockets and event streams. "" omits the field, for controllers that refuse it.
+  requestTimeout: 0s
+
 networkPolicy:
   enabled: true
   # Who may reach the gateways, as a NetworkPolicy's `from`. Empty: everybody.
@@ -76,6 +118,16 @@ networkPolicy:
 podMonitor:
   enabled: false
   labels: {}
+# The alerts, for the series of this release's PodMonitor.
+prometheusRule:
+  enabled: false
+  labels: {}
+# A ConfigMap for Grafana's sidecar. The dashboard shows all releases, so enable it in one.
+dashboard:
+  enabled: false
+  # Empty: grafana_dashboard=1.
+  labels: {}
+  annotations: {}
 
 # A Job that loads the release with whole orders. Render it by itself, as docs/operate/kubernetes.md shows.
 load:

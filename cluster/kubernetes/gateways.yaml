@@ -1,6 +1,6 @@
 # Rendered from cluster/helm by `make manifests`; see docs/operate/kubernetes.md. Put your registry before the image's name, and create the Secret:
-#   kubectl create secret generic stonepot \
-#     --from-literal=store='postgres://stonepot:…@database/stonepot?sslmode=require' \
+#   kubectl create secret generic stonepot --from-file=database.pem \
+#     --from-literal=store='postgres://stonepot:…@database/stonepot?sslmode=verify-full&sslrootcert=/etc/stonepot/database.pem' \
 #     --from-literal=peer-secret="$(openssl rand -hex 32)" --from-literal=token-secret="$(openssl rand -hex 32)" \
 #     --from-literal=admin-token="$(openssl rand -hex 32)" --from-literal=payment-secret="$(openssl rand -hex 32)"
 ---
@@ -8,9 +8,15 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: stonepot-gateway
+  labels:
+    app: stonepot
+    app.kubernetes.io/component: gateway
+    app.kubernetes.io/instance: stonepot
+    app.kubernetes.io/name: stonepot
+    part: gateway
 spec:
   maxUnavailable: 1
-  # No pod is ready while the store is down. That must not block the drain of a machine.
+  # No node is ready while the store is down. That must not block the drain of a machine.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {app: stonepot, part: gateway}
@@ -19,7 +25,12 @@ apiVersion: v1
 kind: Service
 metadata:
   name: stonepot
-  labels: {app: stonepot, part: gateway}
+  labels:
+    app: stonepot
+    app.kubernetes.io/component: gateway
+    app.kubernetes.io/instance: stonepot
+    app.kubernetes.io/name: stonepot
+    part: gateway
 spec:
   selector: {app: stonepot, part: gateway}
   ports:
@@ -29,7 +40,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: stonepot-gateway
-  labels: {app: stonepot, part: gateway}
+  labels:
+    app: stonepot
+    app.kubernetes.io/component: gateway
+    app.kubernetes.io/instance: stonepot
+    app.kubernetes.io/name: stonepot
+    part: gateway
 spec:
   replicas: 2
   strategy:
@@ -38,13 +54,19 @@ spec:
     matchLabels: {app: stonepot, part: gateway}
   template:
     metadata:
-      labels: {app: stonepot, part: gateway}
+      labels:
+        app: stonepot
+        app.kubernetes.io/component: gateway
+        app.kubernetes.io/instance: stonepot
+        app.kubernetes.io/name: stonepot
+        part: gateway
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      securityContext: {runAsNonRoot: true, runAsUser: 10001, seccompProfile: {type: RuntimeDefault}}
+      securityContext: {runAsNonRoot: true, runAsUser: 10001, fsGroup: 10001, seccompProfile: {type: RuntimeDefault}}
       volumes:
-        - {name: secrets, secret: {secretName: stonepot}}
+        # libpq refuses a client key that everybody may read.
+        - {name: secrets, secret: {secretName: stonepot, defaultMode: 0440}}
       # SIGTERM drains the process, which takes up to 55 s.
       terminationGracePeriodSeconds: 90
       topologySpreadConstraints:
@@ -66,6 +88,7 @@ spec:
             - --name=$(POD_NAME)
             - --listen=0.0.0.0:1999
             - --peer-listen=0.0.0.0:2991
+            # Not the pod's DNS name: after a restart, caches return the old address for up to 30 s.
             - --peer-address=$(POD_IP):2991
             - --join=stonepot-node-0.stonepot-nodes:2991,stonepot-node-1.stonepot-nodes:2991,stonepot-node-2.stonepot-nodes:2991
           env:
@@ -74,6 +97,7 @@ spec:
             - {name: STONEPOT_ADMIN_TOKEN_FILE, value: "/etc/stonepot/admin-token"}
             - {name: STONEPOT_AUTH, value: "token"}
             - {name: STONEPOT_PEER_SECRET_FILE, value: "/etc/stonepot/peer-secret"}
+            - {name: STONEPOT_READY_IN_STORE_OUTAGE, value: "true"}
             - {name: STONEPOT_TRUSTED_PROXIES, value: "10.0.0.0/8"}
             - name: STONEPOT_TOKEN_SECRET
               valueFrom: {secretKeyRef: {name: stonepot, key: token-secret, optional: true}}

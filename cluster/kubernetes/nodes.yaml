@@ -1,6 +1,6 @@
 # Rendered from cluster/helm by `make manifests`; see docs/operate/kubernetes.md. Put your registry before the image's name, and create the Secret:
-#   kubectl create secret generic stonepot \
-#     --from-literal=store='postgres://stonepot:…@database/stonepot?sslmode=require' \
+#   kubectl create secret generic stonepot --from-file=database.pem \
+#     --from-literal=store='postgres://stonepot:…@database/stonepot?sslmode=verify-full&sslrootcert=/etc/stonepot/database.pem' \
 #     --from-literal=peer-secret="$(openssl rand -hex 32)" --from-literal=token-secret="$(openssl rand -hex 32)" \
 #     --from-literal=admin-token="$(openssl rand -hex 32)" --from-literal=payment-secret="$(openssl rand -hex 32)"
 ---
@@ -8,9 +8,15 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: stonepot-node
+  labels:
+    app: stonepot
+    app.kubernetes.io/component: node
+    app.kubernetes.io/instance: stonepot
+    app.kubernetes.io/name: stonepot
+    part: node
 spec:
   maxUnavailable: 1
-  # No pod is ready while the store is down. That must not block the drain of a machine.
+  # No node is ready while the store is down. That must not block the drain of a machine.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {app: stonepot, part: node}
@@ -19,9 +25,14 @@ apiVersion: v1
 kind: Service
 metadata:
   name: stonepot-nodes
-  labels: {app: stonepot, part: node}
+  labels:
+    app: stonepot
+    app.kubernetes.io/component: node
+    app.kubernetes.io/instance: stonepot
+    app.kubernetes.io/name: stonepot
+    part: node
 spec:
-  # Gives each node a DNS name that outlives a restart.
+  # Gives each node a DNS name for --join.
   clusterIP: None
   # Nodes must find one another before any of them is ready.
   publishNotReadyAddresses: true
@@ -34,25 +45,36 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: stonepot-node
-  labels: {app: stonepot, part: node}
+  labels:
+    app: stonepot
+    app.kubernetes.io/component: node
+    app.kubernetes.io/instance: stonepot
+    app.kubernetes.io/name: stonepot
+    part: node
 spec:
   serviceName: stonepot-nodes
   replicas: 3
   # For the first start and for scaling. An update still replaces one node at a time.
   podManagementPolicy: Parallel
-  # A node is ready before it owns slots. Let them arrive before the next node stops.
+  # A node is ready before it owns slots. Let them arrive before the next node stops. Kubernetes before 1.34 does not wait.
   minReadySeconds: 20
   selector:
     matchLabels: {app: stonepot, part: node}
   template:
     metadata:
-      labels: {app: stonepot, part: node}
+      labels:
+        app: stonepot
+        app.kubernetes.io/component: node
+        app.kubernetes.io/instance: stonepot
+        app.kubernetes.io/name: stonepot
+        part: node
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      securityContext: {runAsNonRoot: true, runAsUser: 10001, seccompProfile: {type: RuntimeDefault}}
+      securityContext: {runAsNonRoot: true, runAsUser: 10001, fsGroup: 10001, seccompProfile: {type: RuntimeDefault}}
       volumes:
-        - {name: secrets, secret: {secretName: stonepot}}
+        # libpq refuses a client key that everybody may read.
+        - {name: secrets, secret: {secretName: stonepot, defaultMode: 0440}}
       # SIGTERM drains the process, which takes up to 55 s.
       terminationGracePeriodSeconds: 90
       topologySpreadConstraints:
@@ -74,7 +96,8 @@ spec:
             - --name=$(POD_NAME)
             - --listen=0.0.0.0:1999
             - --peer-listen=0.0.0.0:2991
-            - --peer-address=$(POD_NAME).stonepot-nodes:2991
+            # Not the pod's DNS name: after a restart, caches return the old address for up to 30 s.
+            - --peer-address=$(POD_IP):2991
             - --join=stonepot-node-0.stonepot-nodes:2991,stonepot-node-1.stonepot-nodes:2991,stonepot-node-2.stonepot-nodes:2991
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}

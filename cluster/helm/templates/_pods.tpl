@@ -1,21 +1,34 @@
-{{- define "stonepot.secretName" -}}
-{{ .Values.secretName | default .Release.Name }}
-{{- end }}
-
-{{/* Takes a workload from `lookup`, which is empty if there is none. */}}
-{{- define "stonepot.imageOf" -}}
-{{ with .spec }}{{ (first .template.spec.containers).image }}{{ end }}
-{{- end }}
-
-{{/* Fields of each pod. Takes `root`, and the values of nodes or gateways as `values`. */}}
+{{/* Fields of each pod. Takes `root`, its `part`, and the `values` of nodes or gateways. */}}
 {{- define "stonepot.pod" -}}
-automountServiceAccountToken: false
+{{- $extras := ternary dict .root.Values (eq .part "test") -}}
+{{- with .account | default (include "stonepot.serviceAccountName" .root) -}}
+serviceAccountName: {{ quote . }}
+# The API server would fill in this alias, and keep the account when a rollback removes only the name.
+serviceAccount: {{ quote . }}
+{{ end -}}
+automountServiceAccountToken: {{ ($extras.serviceAccount).automountToken | default false }}
 enableServiceLinks: false
-securityContext: {runAsNonRoot: true, runAsUser: 10001, seccompProfile: {type: RuntimeDefault}}
+securityContext: {runAsNonRoot: true, runAsUser: 10001, fsGroup: 10001, seccompProfile: {type: RuntimeDefault}}
 volumes:
-  - {name: secrets, secret: {secretName: {{ include "stonepot.secretName" .root }}}}
+  # libpq refuses a client key that everybody may read.
+  - {name: secrets, secret: {secretName: {{ include "stonepot.secretName" .root }}, defaultMode: 0440}}
+  {{- range $extras.extraVolumes }}
+  - {{ toJson . }}
+  {{- end }}
+{{- if or $extras.sidecars $extras.initContainers }}
+initContainers:
+  {{- range $extras.sidecars }}
+  - {{ toJson (merge (dict "restartPolicy" "Always") .) }}
+  {{- end }}
+  {{- range $extras.initContainers }}
+  - {{ toJson . }}
+  {{- end }}
+{{- end }}
 {{- with .root.Values.imagePullSecrets }}
 imagePullSecrets: {{ toJson . }}
+{{- end }}
+{{- with .values.priorityClassName }}
+priorityClassName: {{ quote . }}
 {{- end }}
 {{- with .values.nodeSelector }}
 nodeSelector: {{ toJson . }}
@@ -23,13 +36,20 @@ nodeSelector: {{ toJson . }}
 {{- with .values.tolerations }}
 tolerations: {{ toJson . }}
 {{- end }}
+{{- /* An anti-affinity that gives each server a machine would leave none for a hook's pod. */}}
+{{- with ternary .values.affinity (pick (.values.affinity | default dict) "nodeAffinity") (has .part (list "node" "gateway")) }}
+affinity: {{ toJson . }}
+{{- end }}
 {{- end }}
 
-{{/* Fields of each container. Kubernetes only updates a mounted Secret if it has no subPath. */}}
+{{/* Fields of each container. Takes the same. Kubernetes only updates a mounted Secret if it has no subPath. */}}
 {{- define "stonepot.container" -}}
 securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
 volumeMounts:
   - {name: secrets, mountPath: /etc/stonepot, readOnly: true}
+  {{- range ternary list .root.Values.extraVolumeMounts (eq .part "test") }}
+  - {{ toJson . }}
+  {{- end }}
 {{- end }}
 
 {{/* libpq reads the service file for each connection, if the store's URL names a service. */}}
@@ -41,23 +61,27 @@ volumeMounts:
 {{- end }}
 {{- end }}
 
-{{/* The pod template of a node or gateway. Also takes `part`, and the `peerHost` at which others reach it. */}}
+{{/* The pod template of a node or gateway. */}}
 {{- define "stonepot.server" -}}
 {{- $name := .root.Release.Name }}
 {{- $any := ternary "[::]" "0.0.0.0" .root.Values.ipv6 }}
 {{- $settings := deepCopy .root.Values.settings }}
-{{- with .root.Values.ingress.host }}
+{{- with .root.Values.ingress.host | default (.root.Values.httpRoute).host }}
 {{- $settings = merge $settings (dict "public-url" (print "https://" .)) }}
+{{- end }}
+{{- with .root.Values.metricsTokenKey }}
+{{- $settings = merge $settings (dict "metrics-token-file" (print "/etc/stonepot/" .)) }}
+{{- end }}
+{{- /* Otherwise an outage of the store empties the Service, and guests get the ingress's error page. */}}
+{{- if and (eq .part "gateway") (not (hasKey $settings "ready-in-store-outage")) }}
+{{- $settings = set $settings "ready-in-store-outage" true }}
 {{- end }}
 {{- $seeds := list }}
 {{- range until (int (min 3 .root.Values.nodes.replicas)) }}
 {{- $seeds = append $seeds (printf "%s-node-%d.%s-nodes:2991" $name . $name) }}
 {{- end -}}
 metadata:
-  labels: {app: {{ $name }}, part: {{ .part }}}
-  {{- with .values.podAnnotations }}
-  annotations: {{ toJson . }}
-  {{- end }}
+  {{- include "stonepot.podMetadata" . | nindent 2 }}
 spec:
   {{- include "stonepot.pod" . | nindent 2 }}
   # SIGTERM drains the process, which takes up to 55 s.
@@ -78,7 +102,8 @@ spec:
         - --name=$(POD_NAME)
         - --listen={{ $any }}:1999
         - --peer-listen={{ $any }}:2991
-        - --peer-address={{ .peerHost }}:2991
+        # Not the pod's DNS name: after a restart, caches return the old address for up to 30 s.
+        - --peer-address={{ ternary "[$(POD_IP)]" "$(POD_IP)" .root.Values.ipv6 }}:2991
         - --join={{ join "," $seeds }}
       env:
         - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}

@@ -5,9 +5,10 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: {{ $name }}
+  {{- include "stonepot.labels" . | nindent 2 }}
 spec:
   maxUnavailable: 1
-  # No pod is ready while the store is down. That must not block the drain of a machine.
+  # No node is ready while the store is down. That must not block the drain of a machine.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {app: {{ .root.Release.Name }}, part: {{ .part }}}
@@ -17,6 +18,7 @@ apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
   name: {{ $name }}
+  {{- include "stonepot.labels" . | nindent 2 }}
 spec:
   scaleTargetRef: {apiVersion: apps/v1, kind: {{ .kind }}, name: {{ $name }}}
   minReplicas: {{ .values.replicas }}
@@ -35,8 +37,15 @@ spec:
 {{- end }}
 {{- end }}
 
-{{/* Takes the same. An autoscaler's count is kept: without the field, Kubernetes would scale down to one pod. */}}
+{{/*
+Takes the same. Helm keeps an autoscaler's count: if the field were removed, Kubernetes would scale down to one pod.
+Without `lookup` the count is unknown, so the field is left to the autoscaler.
+*/}}
 {{- define "stonepot.replicas" -}}
+{{- if not .values.autoscaling.enabled -}}
+replicas: {{ .values.replicas }}
+{{- else if include "stonepot.hasLookup" .root -}}
 {{- $live := lookup "apps/v1" .kind .root.Release.Namespace (printf "%s-%s" .root.Release.Name .part) -}}
-{{ ternary (dig "spec" "replicas" .values.replicas $live) .values.replicas .values.autoscaling.enabled }}
+replicas: {{ dig "spec" "replicas" .values.replicas $live }}
+{{- end }}
 {{- end }}

@@ -4,6 +4,7 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: {{ $.Release.Name }}
+  {{- include "stonepot.labels" (dict "root" $) | nindent 2 }}
   annotations: {{ toJson .annotations }}
 spec:
   {{- with .className }}

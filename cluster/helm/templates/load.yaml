@@ -1,9 +1,10 @@
 {{- if .Values.load.drivers -}}
+{{- $load := dict "root" . "values" .Values.load "part" "test" -}}
 apiVersion: batch/v1
 kind: Job
 metadata:
   name: {{ .Release.Name }}-load
-  labels: {app: {{ .Release.Name }}, part: test}
+  {{- include "stonepot.labels" $load | nindent 2 }}
 spec:
   completions: {{ .Values.load.drivers }}
   parallelism: {{ .Values.load.drivers }}
@@ -12,9 +13,9 @@ spec:
   backoffLimitPerIndex: 0
   template:
     metadata:
-      labels: {app: {{ .Release.Name }}, part: test}
+      {{- include "stonepot.podMetadata" $load | nindent 6 }}
     spec:
-      {{- include "stonepot.pod" (dict "root" . "values" .Values.load) | nindent 6 }}
+      {{- include "stonepot.pod" $load | nindent 6 }}
       restartPolicy: Never
       containers:
         - name: stonepot
@@ -35,5 +36,5 @@ spec:
             - {name: POD_UID, valueFrom: {fieldRef: {fieldPath: metadata.uid}}}
           resources:
             {{- toYaml .Values.load.resources | nindent 12 }}
-          {{- include "stonepot.container" . | nindent 10 }}
+          {{- include "stonepot.container" $load | nindent 10 }}
 {{- end }}

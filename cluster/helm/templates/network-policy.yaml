@@ -3,6 +3,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: {{ .Release.Name }}
+  {{- include "stonepot.labels" (dict "root" $) | nindent 2 }}
 spec:
   podSelector: &own
     matchLabels: {app: {{ .Release.Name }}}
@@ -20,6 +21,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: {{ .Release.Name }}-clients
+  {{- include "stonepot.labels" (dict "root" $) | nindent 2 }}
 spec:
   podSelector:
     matchLabels: {app: {{ .Release.Name }}, part: gateway}

@@ -1,12 +1,12 @@
 {{- $name := .Release.Name }}
-{{- $nodes := dict "root" . "values" .Values.nodes "part" "node" "kind" "StatefulSet" "peerHost" (printf "$(POD_NAME).%s-nodes" $name) -}}
+{{- $nodes := dict "root" . "values" .Values.nodes "part" "node" "kind" "StatefulSet" -}}
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}-nodes
-  labels: {app: {{ $name }}, part: node}
+  {{- include "stonepot.labels" $nodes | nindent 2 }}
 spec:
-  # Gives each node a DNS name that outlives a restart.
+  # Gives each node a DNS name for --join.
   clusterIP: None
   # Nodes must find one another before any of them is ready.
   publishNotReadyAddresses: true
@@ -19,13 +19,13 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}-node
-  labels: {app: {{ $name }}, part: node}
+  {{- include "stonepot.labels" $nodes | nindent 2 }}
 spec:
   serviceName: {{ $name }}-nodes
-  replicas: {{ include "stonepot.replicas" $nodes }}
+  {{- include "stonepot.replicas" $nodes | nindent 2 }}
   # For the first start and for scaling. An update still replaces one node at a time.
   podManagementPolicy: Parallel
-  # A node is ready before it owns slots. Let them arrive before the next node stops.
+  # A node is ready before it owns slots. Let them arrive before the next node stops. Kubernetes before 1.34 does not wait.
   minReadySeconds: 20
   selector:
     matchLabels: {app: {{ $name }}, part: node}

@@ -3,7 +3,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: {{ .Release.Name }}
-  labels: {{ toJson .Values.podMonitor.labels }}
+  {{- include "stonepot.labels" (dict "root" . "labels" .Values.podMonitor.labels) | nindent 2 }}
 spec:
   selector:
     matchLabels: {app: {{ .Release.Name }}}
@@ -13,9 +13,9 @@ spec:
   podMetricsEndpoints:
     - port: http
       authorization:
-        credentials: {name: {{ include "stonepot.secretName" . }}, key: admin-token}
+        credentials: {name: {{ include "stonepot.secretName" . }}, key: {{ .Values.metricsTokenKey | default "admin-token" | quote }}}
       # The labels that the alerts and the dashboard expect.
       relabelings:
-        - {targetLabel: job, replacement: stonepot/{{ .Release.Namespace }}/{{ .Release.Name }}}
+        - {targetLabel: job, replacement: {{ include "stonepot.job" . }}}
         - {targetLabel: instance, sourceLabels: [__meta_kubernetes_pod_name]}
 {{- end }}

@@ -1,12 +1,13 @@
+{{- $test := dict "root" . "values" .Values.gateways "part" "test" -}}
 apiVersion: v1
 kind: Pod
 metadata:
   name: {{ .Release.Name }}-test
-  labels: {app: {{ .Release.Name }}, part: test}
+  {{- include "stonepot.labels" $test | nindent 2 }}
   annotations:
     helm.sh/hook: test
 spec:
-  {{- include "stonepot.pod" (dict "root" . "values" .Values.gateways) | nindent 2 }}
+  {{- include "stonepot.pod" $test | nindent 2 }}
   restartPolicy: Never
   containers:
     - name: stonepot
@@ -23,4 +24,4 @@ spec:
       resources:
         requests: {cpu: 100m, memory: 128Mi}
         limits: {memory: 1Gi}
-      {{- include "stonepot.container" . | nindent 6 }}
+      {{- include "stonepot.container" $test | nindent 6 }}
