@@ -26,18 +26,22 @@ extension CustomerService {
 }
 
 extension RecordTransaction {
+  /// The number with `+91` if it has ten digits, or the other way round, and the customer who is stored under that.
+  package func otherForm(of phone: PhoneNumber, _ tenant: TenantID) throws -> (phone: PhoneNumber, customer: Customer?)?
+  {
+    try phone.inOtherForm.map { ($0, try customer(tenant, $0)) }
+  }
+
   /// The customer with a contact's number, or with that number without `+91`. The contact keeps `+91`, so that it can be
   /// dialled from abroad.
   package func customer(_ tenant: TenantID, ofContact phone: PhoneNumber) throws -> Customer? {
     if let known = try customer(tenant, phone) { return known }
-    return try phone.text.hasPrefix("+") ? phone.inOtherForm.flatMap { try customer(tenant, $0) } : nil
+    return try phone.text.hasPrefix("+") ? otherForm(of: phone, tenant)?.customer : nil
   }
 
   /// The numbers in contacts that mean this customer.
   package func contactPhones(_ tenant: TenantID, of phone: PhoneNumber) throws -> [PhoneNumber] {
-    guard !phone.text.hasPrefix("+"), let long = phone.inOtherForm, try customer(tenant, long) == nil else {
-      return [phone]
-    }
+    guard !phone.text.hasPrefix("+"), case (let long, nil)? = try otherForm(of: phone, tenant) else { return [phone] }
     return [phone, long]
   }
 }

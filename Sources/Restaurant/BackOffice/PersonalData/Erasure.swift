@@ -91,9 +91,7 @@ extension RecordTransaction {
   /// The number of a second record of this customer, with or without `+91`. Where the ten digits are a local number,
   /// they may be somebody else's, so the name must be the same.
   fileprivate func duplicate(of customer: Customer) throws -> PhoneNumber? {
-    guard let phone = customer.phone.inOtherForm, let other = try self.customer(customer.tenant, phone) else {
-      return nil
-    }
+    guard case (let phone, let other?)? = try otherForm(of: customer.phone, customer.tenant) else { return nil }
     let rule = try settings(of: customer.tenant).phoneRule(.tenDigits)
     let lines = Set([phone, customer.phone].compactMap { rule.international($0) })
     return lines.count == 1 || other.name.folded == customer.name.folded ? phone : nil

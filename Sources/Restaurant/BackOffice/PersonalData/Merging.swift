@@ -73,8 +73,10 @@ extension RecordTransaction {
   fileprivate func replacements(
     _ tenant: TenantID, from old: PhoneNumber, to new: PhoneNumber, marker: String
   ) throws -> [(from: String, to: String)] {
-    guard !old.text.hasPrefix("+"), let long = old.inOtherForm else { return [(old.text, new.text)] }
-    let isCustomer = try customer(tenant, long) != nil
+    guard !old.text.hasPrefix("+"), let (long, other) = try otherForm(of: old, tenant) else {
+      return [(old.text, new.text)]
+    }
+    let isCustomer = other != nil
     guard try isCustomer || long == new || !contacts(tenant, with: long).isEmpty else { return [(old.text, new.text)] }
     return [(long.text, marker), (old.text, new.text), (marker, isCustomer ? long.text : new.text)]
   }

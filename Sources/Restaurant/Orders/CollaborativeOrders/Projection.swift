@@ -176,9 +176,7 @@ extension RecordTransaction {
     for participant in Set(state.participants.map(\.id) + [state.owner]) {
       guard let phone = PhoneNumber(customer: participant.value, of: state.tenant) else { continue }
       // Clients keep old ids, and numbers may have been rewritten since.
-      phones[participant] = try [phone, phone.inOtherForm].compactMap(\.self).first { phone in
-        try customer(state.tenant, phone) != nil
-      }
+      phones[participant] = try (customer(state.tenant, phone) ?? otherForm(of: phone, state.tenant)?.customer)?.phone
     }
     return phones
   }

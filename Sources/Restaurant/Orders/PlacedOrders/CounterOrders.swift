@@ -112,7 +112,8 @@ extension TenantTurn {
   fileprivate func take(
     _ asked: CounterRequest, for contact: Contact, from menu: Menu, id: String, sitting: String, at now: Timestamp
   ) throws {
-    let name = try requireComplete(contact, for: asked, at: now)
+    let known = try contact.phone.flatMap { try customer(tenant, ofContact: $0) }
+    let name = try requireComplete(contact, of: known, for: asked, at: now)
     // Callers are apart on a table's bill.
     let guest = Participant(
       id: contact.phone == nil ? .table : ParticipantID("counter_\(id)"),
@@ -139,8 +140,7 @@ extension TenantTurn {
       id: id, tenant: tenant, circle: room.name, room: room, initiatedBy: guest.id, kind: asked.type,
       isForMembers: false, isOpen: true, status: .finalized, state: state, createdAt: now, updatedAt: now)
     try insert(order)
-    if let given = contact.phone {
-      let phone = try customer(tenant, ofContact: given)?.phone ?? given
+    if let phone = known?.phone ?? contact.phone {
       try insert(
         KnownParticipant(order: id, tenant: tenant, phone: phone, id: guest.id, name: guest.name, joinedAt: now))
     }
@@ -162,9 +162,8 @@ extension TenantTurn {
 
   /// - Returns: the name to call out, if there is one.
   private func requireComplete(
-    _ contact: Contact, for asked: CounterRequest, at now: Timestamp
+    _ contact: Contact, of known: Customer?, for asked: CounterRequest, at now: Timestamp
   ) throws -> String? {
-    let known = try contact.phone.flatMap { try customer(tenant, ofContact: $0) }
     guard contact.phone == nil || known != nil || contact.name != nil else {
       throw RecordRejection(.invalidField, "name must be given for a new customer")
     }
