@@ -18,7 +18,7 @@ package enum Allergens {
 
   /// Nil if the field is missing or ignored. `null` is an empty list.
   static func read(from dish: inout InputObject) throws(WireError) -> [String]? {
-    guard try dish.allNames().contains("allergens") else { return nil }
+    do throws(JSONError) { guard try dish.has("allergens") else { return nil } } catch { throw WireError(error) }
     return try dish.value("allergens") { reader throws(WireError) -> [String]? in
       let json = try reader.strictly { reader throws(JSONError) in try reader.verbatim() }
       do {

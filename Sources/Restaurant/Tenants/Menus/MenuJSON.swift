@@ -97,7 +97,7 @@ extension InputObject {
     }
   }
 
-  func allNames() throws(WireError) -> [String] {
+  private func allNames() throws(WireError) -> [String] {
     do throws(JSONError) { return try names() } catch { throw WireError(error) }
   }
 
