@@ -30,7 +30,8 @@ def block(members: list[str]) -> str:
 
 
 def union(types: list[str]) -> str:
-    return " | ".join(dict.fromkeys(types)) or "undefined"
+    members = [member for text in types for member in ([text] if re.search('[({<"]', text) else text.split(" | "))]
+    return " | ".join(dict.fromkeys(members)) or "undefined"
 
 
 def operand(text: str) -> str:

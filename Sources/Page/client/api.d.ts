@@ -1980,11 +1980,11 @@ export type SetupRequest = {
   /** The manager's. Default: `Owner`. */
   "ownerName"?: Name | string;
   /** As in the settings. Default: unchanged. */
-  "country"?: string | string;
+  "country"?: string;
   /** As in the settings. Default: unchanged, or `--currency`. */
-  "currency"?: string | string;
+  "currency"?: string;
   /** A name of the IANA time zone database, or an offset such as `GMT+5:30`. */
-  "timeZone"?: string | string;
+  "timeZone"?: string;
   /** Says which device it is. */
   "device"?: Name | string;
 };
@@ -2044,7 +2044,7 @@ export type Settings = {
 /** Missing fields stay unchanged, empty ones are removed. */
 export type SettingsChange = {
   /** An ISO 4217 code such as `INR`, or `KWD/2` for fewer decimals. The menu follows at once, with the same numbers. */
-  "currency"?: string | string;
+  "currency"?: string;
   /** Default: unchanged. */
   "name"?: Name | string;
   /** Default: unchanged. */
@@ -2052,12 +2052,12 @@ export type SettingsChange = {
   "address"?: Note | string;
   "phone"?: Name | string;
   "taxNumber"?: Name | string;
-  "logo"?: string | string;
-  "colour"?: string | string;
+  "logo"?: string;
+  "colour"?: string;
   /** An ISO 3166-1 code such as `IN`. Without one, phone numbers are read as in the country of `timeZone`. */
-  "country"?: string | string;
+  "country"?: string;
   /** An IANA name such as `Asia/Kolkata`. With an offset such as `GMT+5:30`, pages show the device's time. */
-  "timeZone"?: string | string;
+  "timeZone"?: string;
   "openingHours"?: ({
     "days": ("mon" | "tue" | "wed" | "thu" | "fri" | "sat" | "sun")[];
     "opens": string;
@@ -2074,7 +2074,7 @@ export type SettingsChange = {
 export type ClosedDates = {
   "from": string;
   /** The last closed day. Default: `from`. */
-  "to"?: string | string;
+  "to"?: string;
 };
 
 /** After how many days data is deleted. Replaced as a whole. What is missing is kept for ever. */
