@@ -59,6 +59,8 @@ Rooms:
     a histogram of the time from an operation's arrival in its room until it is published. Rising: see the store
   operations_refused_total: >-
     refused by the rules or because of a failure
+  operations_failed_total: >-
+    refused because the store could not save them, or their outcome is unknown
   operations_overloaded_total: >-
     too many were waiting: the store is slow, or one room is very busy
   oldest_report_age_seconds: >-
@@ -81,6 +83,12 @@ Store:
     nothing was written: disk full, file locked or database down; the log has the reason
   store_commits_unknown_total store_reconnects_total: >-
     commits with unknown outcome; the store was reopened. Check the database and the network
+  store_lost_commits_total: >-
+    how often the store has got a new history, because it has lost commits or may have
+  store_two_primaries: >-
+    1 for ten minutes after a new connection has found a second server that accepts writes: a split brain
+  clock_offset_seconds: >-
+    clock skew: how far this machine's clock is ahead of PostgreSQL's
   store_commits_stale_total: >-
     refused writes of deposed owners. A few are normal when slots move by force
   store_commits_conflicting_total: >-
@@ -98,6 +106,9 @@ Store:
     failed attempts to make one; the log has the reason
 
 Cluster:
+  not_ready{cause}: >-
+    1 for the cause why the process is not ready, checked every 5 s: `starting`, `store`, `commits`, `old_primary`,
+    `store_copy`, `no_owner`, `unreachable`
   slots: >-
     slots that this node owns; all nodes together have 1024
   slots_unreachable: >-

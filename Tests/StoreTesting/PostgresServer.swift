@@ -90,6 +90,13 @@ package final class PostgresServer: Sendable {
       case $command in
       stop) kill -QUIT $server; wait $server; server= ;;
       start) start "$1" "$2" ;;
+      snapshot) $as "$2/pg_basebackup" -D next -h "$1" -U stonepot -N -c fast >> log 2>&1 < /dev/null; touch done ;;
+      upgrade)
+        kill -INT $server; wait $server
+        $as "$2/initdb" -D next -U stonepot -A trust -E UTF8 --locale=C --no-sync >> log 2>&1 < /dev/null
+        $as "$2/pg_upgrade" -b "$2" -B "$2" -d data -D next -U stonepot -p 5433 -P 5433 -N >> log 2>&1 < /dev/null
+        mv data old && mv next data; start "$1" "$2"; touch done ;;
+      restore) kill -QUIT $server; wait $server; mv data old && mv next data; start "$1" "$2"; touch done ;;
       esac
     done
     if [ -n "$server" ]; then kill -CONT $server; kill -QUIT $server; wait $server; fi
@@ -165,6 +172,21 @@ package final class PostgresServer: Sendable {
     try await waitUntilItAnswers()
   }
 
+  package enum Maintenance: String {
+    /// Copies the server's files.
+    case snapshot
+    /// Kills the server, and starts it on that copy.
+    case restore
+    /// Shuts the server down, and replaces it by one that `pg_upgrade` has made.
+    case upgrade
+  }
+
+  package func perform(_ maintenance: Maintenance) async throws {
+    say(maintenance.rawValue)
+    try await eventually("the \(maintenance)") { unlink(directory + "/done") == 0 }
+    try await waitUntilItAnswers()
+  }
+
   private func say(_ command: String) {
     let bytes = Array((command + "\n").utf8)
     _ = bytes.withUnsafeBytes { write(commands, $0.baseAddress, $0.count) }
@@ -207,6 +229,8 @@ extension PostgresConfiguration {
     configuration.patience = .seconds(100)
     configuration.answerTimeout = .seconds(100)
     configuration.lockTimeout = .seconds(100)
+    configuration.failoverTimeout = .seconds(100)
+    configuration.idleTimeout = .seconds(3000)
     return configuration
   }
 }
@@ -222,6 +246,13 @@ package final class RawPostgres {
     self.connection = connection
     PQsetNoticeProcessor(connection, { _, _ in }, nil)
     try query("SET search_path = stonepot, public")
+  }
+
+  /// Runs a statement as the beginning of a pipeline whose rest never arrives.
+  package func beginPipeline(_ sql: String) throws {
+    guard PQenterPipelineMode(connection) == 1, PQsendQueryParams(connection, sql, 0, nil, nil, nil, nil, 0) == 1,
+      PQflush(connection) == 0
+    else { throw RawError(message: String(cString: PQerrorMessage(connection))) }
   }
 
   deinit { PQfinish(connection) }

@@ -145,12 +145,8 @@ struct RecordStoreTests {
     let half = try? await store.readRecords { try $0.run("SELECT 1 FROM half") }
     #expect((half != nil) == (engine == .postgres), "only PostgreSQL commits each step")
     await store.close()
-    await #expect {
-      _ = try await place.open([Self.things])
-    } throws: { error in
-      guard case .refused(let message) = error as? StoreError else { return false }
-      return message.contains("version 2") && message.contains("only supports up to 1")
-    }
+    // The previous release starts, until the feature level rises.
+    try await place.open([Self.things]).close()
     // A program without records leaves them unchanged.
     try await place.open([]).close()
     let mended = RecordMigration(number: 3, sql: "CREATE TABLE half (id int8); INSERT INTO half VALUES (7)")

@@ -14,8 +14,8 @@ operations:
       200: {description: Yes., body: {text/plain: string}}
       503:
         description: >-
-          The store does not accept writes, a gateway reaches no store or knows no owner, or the process is starting or
-          stopping.
+          The store does not accept writes, a gateway reaches no store or knows no owner, a node has not been
+          reached by its peers, or the process is starting or stopping.
         body: {text/plain: string}
 
   GET /v1/process:

@@ -132,12 +132,14 @@ package struct Gateway: Sendable {
     }
   }
 
-  /// The same for the admin token's file.
-  package func reloadAdminToken() {
-    switch settings.adminTokenFile?.reload() {
-    case nil, .unchanged: break
-    case .replaced: logger.notice("the admin token was replaced")
-    case .refused(let reason): logger.warning("the admin token was not replaced: \(reason)")
+  /// The same for the files of the admin token and the metrics token.
+  package func reloadOperatorTokens() {
+    for (name, file) in [("admin", settings.adminTokenFile), ("metrics", settings.metricsTokenFile)] {
+      switch file?.reload() {
+      case nil, .unchanged: break
+      case .replaced: logger.notice("the \(name) token was replaced")
+      case .refused(let reason): logger.warning("the \(name) token was not replaced: \(reason)")
+      }
     }
   }
 

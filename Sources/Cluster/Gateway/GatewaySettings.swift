@@ -82,6 +82,8 @@ package struct GatewaySettings: Sendable {
   }
   package var adminTokenFile: AdminTokenFile?
   private var fixedAdminToken: AdminToken?
+  /// Only for reading `/metrics`.
+  package var metricsTokenFile: AdminTokenFile?
   package var monitoring = Monitoring.everybody
   /// Chooses the requests and operations that are traced; nil: none are.
   package var sampler: TraceSampler?

@@ -207,11 +207,11 @@ extension Room {
       refuse(.identityMismatch, sender, in: &turn)
       return
     }
-    guard let context = turn.context else { return refuse(.storeUnavailable, sender, in: &turn) }
+    guard let context = turn.context else { return refuse(failure(.storeUnavailable), sender, in: &turn) }
     switch machine.decide(operation, context: context, now: turn.now, hostAbsence: watchHost(of: machine, at: turn.now))
     {
     case .accepted(let records):
-      if let lost = turn.lost { return refuse(lost.notice, sender, in: &turn) }
+      if let lost = turn.lost { return refuse(failure(lost.notice), sender, in: &turn) }
       if machine.head == .zero, let limit = admitBeginning(with: records, on: machine, by: entry.address, in: &turn) {
         environment.metrics.refusedRoom(because: limit)
         logRefusal(because: limit, of: entry.address, at: turn.now)
@@ -237,7 +237,7 @@ extension Room {
       tellStateIfAsked(operation, sender, of: machine, in: &turn)
     case .rejected(let refusal):
       if let lost = turn.lost, lost.operations.contains(operation.id) {
-        refuse(lost.notice, sender, in: &turn)
+        refuse(failure(lost.notice), sender, in: &turn)
       } else {
         refuse(refusal, sender, in: &turn)
       }
@@ -250,18 +250,18 @@ extension Room {
   ) -> RoomReply<Logic.State> {
     hear(question, in: &turn)
     guard let operation = question.operation else { return .stands(at: machine.head, machine.state) }
-    guard let context = turn.context else { return .refused(.storeUnavailable) }
+    guard let context = turn.context else { return .refused(failure(.storeUnavailable)) }
     switch machine.decide(operation, context: context, now: turn.now, hostAbsence: watchHost(of: machine, at: turn.now))
     {
     case .accepted(let records):
-      if let lost = turn.lost { return .refused(lost.notice) }
+      if let lost = turn.lost { return .refused(failure(lost.notice)) }
       apply(records, to: &machine, in: &turn)
       return .stands(at: records.last?.sequence ?? machine.head, machine.state)
     case .settled(let sequence): return .stands(at: sequence, machine.state)
     case .rejected(let refusal):
       environment.metrics.refusals.increment()
       turn.trace?.refuse(refusal.code)
-      if let lost = turn.lost, lost.operations.contains(operation.id) { return .refused(lost.notice) }
+      if let lost = turn.lost, lost.operations.contains(operation.id) { return .refused(failure(lost.notice)) }
       return .refused(RefusalNotice(code: refusal.code, message: refusal.message))
     }
   }
@@ -350,6 +350,12 @@ extension Room {
       sender.opId == nil || environment.encoder.asksForState(operation.command)
     else { return }
     turn.say(sync(for: sender.session, in: entry.dialect, of: machine, in: &turn), to: sender.subscriber)
+  }
+
+  /// Counts a refusal that the rules did not cause.
+  private func failure(_ notice: RefusalNotice) -> RefusalNotice {
+    environment.metrics.failures.increment()
+    return notice
   }
 
   private func refuse(_ refusal: Refusal<Logic.Rejection>, _ sender: Sender, in turn: inout Turn<Logic>) {

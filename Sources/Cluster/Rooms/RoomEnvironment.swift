@@ -110,6 +110,7 @@ public struct RoomMetrics: Sendable {
   /// of rooms.
   let operations = Timer(label: "stonepot_operation_seconds")
   let refusals = Counter(label: "stonepot_operations_refused_total")
+  let failures = Counter(label: "stonepot_operations_failed_total")
   let overloads = Counter(label: "stonepot_operations_overloaded_total")
   let snapshots = Counter(label: "stonepot_snapshots_total")
   let deletions = Counter(label: "stonepot_rooms_deleted_total")

@@ -44,7 +44,7 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
     let store: any RoomStore & RecordStore
     let records: Application.Records
     do {
-      (store, records) = try await openStore(telling: histories, group, beginning)
+      (store, records) = try await openStore(commitsRooms: true, telling: histories, group, beginning)
     } catch is StartWait.Stopped {
       return logger.notice("stopped")
     }
@@ -74,6 +74,7 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
     let stop = await stopSignal()
     let metrics = PrometheusRegistry()
     MetricsSystem.bootstrap(metrics)
+    Hindrance.record(.starting)
     logSettings()
     let descriptors = Descriptors.raiseLimit()
     var gatewaySettings = settings.gateway
@@ -91,7 +92,8 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
     }
     let hasFiles =
       gatewaySettings.certificate != nil || gatewaySettings.tokens?.hasFile == true
-      || gatewaySettings.adminTokenFile != nil || settings.peers?.secretFile != nil || settings.peers?.tls != nil
+      || gatewaySettings.adminTokenFile != nil || gatewaySettings.metricsTokenFile != nil
+      || settings.peers?.secretFile != nil || settings.peers?.tls != nil
     return Beginning(
       metrics: metrics, gateway: gatewaySettings, peers: try loadPeerCredentials(),
       hangups: hasFiles ? await UnixSignalsSequence(trapping: .sighup) : nil,
@@ -132,19 +134,20 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
       name: settings.peers?.name ?? SoleControl.name, node: rooms.member?.agent.me ?? rooms.claims.node,
       metrics: beginning.metrics, records: application.clusterRecords(of: records), startedAt: time.now(),
       roomCount: { rooms.registry.warmCount }, writeStats: added.writeStats, agent: rooms.member?.agent)
-    let readiness = Readiness(of: store, for: .writes, logger: logger)
+    let readiness = Readiness(of: store, rooms.member, for: .writes, logger: logger)
     let gateway = try await Gateway(
       settings: beginning.gateway,
       application: application.makeGateway(beginning.gateway, backend: (records, rooms.link), logger: logger),
       link: rooms.link, group: group, numbers: rooms.numbers,
       operationSeed: randomName(), time: time, metrics: beginning.metrics, logger: logger,
-      hindrance: { await readiness.hindrance() ?? rooms.member?.hindrance },
+      hindrance: { await readiness.reason() },
       cluster: rooms.control(stats, address: settings.gateway.address),
       store: store)
     let cluster: [any Service] = rooms.member.map { [ClusterService(member: $0)] } ?? []
     let own: [any Service] = [
       RoomsService(registry: rooms.registry, gateway: gateway, agent: rooms.member?.agent, logger: logger),
       StoreMetricsService(store: store, commitsRooms: true), ClusterStatsService(stats: stats, gateway: gateway),
+      readiness,
     ]
     let services = added.stoppedLast + cluster + added.stoppedAfterRooms + own + added.stoppedFirst
     try await run(gateway, rooms.member, services, rooms.succession(in: settings.store), beginning)
@@ -168,7 +171,9 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
     let beginning = try await begin()
     let group = makeLoops()
     // Records are accessed here, and rooms at their owners. Nodes are verified against the store, so it comes first.
-    let opened = settings.isStoreGiven ? try await openStore(telling: StoreHistories(), group, beginning) : nil
+    let opened =
+      settings.isStoreGiven
+      ? try await openStore(commitsRooms: false, telling: StoreHistories(), group, beginning) : nil
     let (store, records) = (opened?.store, opened.flatMap { application.clusterRecords(of: $0.records) })
     let member = ClusterMember(
       peers, settings, rooms: nil, store: store, records: records, credentials: beginning.peers,
@@ -180,16 +185,19 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
     let stats = ClusterStats(
       name: peers.name, node: member.agent.me, metrics: beginning.metrics, records: records, startedAt: time.now(),
       agent: member.agent)
-    let readiness = store.map { Readiness(of: $0, for: .answers, logger: logger) }
+    let readiness = Readiness(
+      of: store, member, for: settings.isReadyInStoreOutage ? .answersUnlessOutage : .answers, logger: logger)
     let gateway = try await Gateway(
       settings: beginning.gateway,
       application: application.makeGateway(
         beginning.gateway, backend: opened.map { ($0.records, member.agent.link) }, logger: logger),
       link: member.agent.link, group: group, operationSeed: randomName(),
       time: time, metrics: beginning.metrics, logger: logger,
-      hindrance: { await readiness?.hindrance() ?? member.hindrance },
+      hindrance: { await readiness.reason() },
       cluster: MemberControl(agent: member.agent, stats: stats), store: store)
-    var own: [any Service] = [DrainService(gateway: gateway), ClusterStatsService(stats: stats, gateway: gateway)]
+    var own: [any Service] = [
+      DrainService(gateway: gateway), ClusterStatsService(stats: stats, gateway: gateway), readiness,
+    ]
     if let store { own.append(StoreMetricsService(store: store, commitsRooms: false)) }
     try await run(gateway, member, own, SuccessionService(member: member), beginning)
     await store?.close()
@@ -280,7 +288,7 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
 
   /// Waits for an unavailable store, and fails on permanent errors.
   private func openStore(
-    telling histories: StoreHistories, _ group: any EventLoopGroup, _ beginning: Beginning
+    commitsRooms: Bool, telling histories: StoreHistories, _ group: any EventLoopGroup, _ beginning: Beginning
   ) async throws -> (store: any RoomStore & RecordStore, records: Application.Records) {
     try await beginning.wait.value(saying: "waiting for the store") { takesLong in
       while true {
@@ -288,7 +296,7 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
           let store = try await settings.store.open(
             cluster: settings.cluster, mode: settings.peers == nil ? .exclusive : .shared,
             records: Application.migrations,
-            connections: settings.storeConnections, logger: logger
+            connections: settings.storeConnections, commitsRooms: commitsRooms, logger: logger
           ) { histories.tell($0.history) }
           // A store that can only be read, for example because the disk is full, would fail a moment later.
           do {

@@ -2,6 +2,7 @@ import Foundation
 import Gateway
 import Link
 import Logging
+import NIOCore
 import NIOPosix
 import Store
 
@@ -72,13 +73,16 @@ struct StartWait: Sendable {
     saying reason: String, telling event: AsyncStream<Event>.Continuation
   ) -> Task<Void, Never> {
     Task {
+      // Not the shared group, whose threads and descriptors would stay.
+      let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
       do {
         let gateway = try await Gateway.standIn(
-          settings: settings, application: application, group: MultiThreadedEventLoopGroup.singleton, time: WallClock(),
-          metrics: metrics, logger: logger, reason: reason)
+          settings: settings, application: application, group: group, time: WallClock(), metrics: metrics,
+          logger: logger, reason: reason)
         try await gateway.run { port in
           logger.notice("\(reason); until then port \(port) only answers /healthz, /readyz and /metrics")
         }
+        try await group.shutdownGracefully()
       } catch {
         event.yield(.portFailed(error))
       }

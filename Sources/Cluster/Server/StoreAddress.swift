@@ -65,10 +65,11 @@ package enum StoreAddress: CustomStringConvertible {
   ///   - records: the records' schema, to which a writer upgrades.
   ///   - takesLong: whether a transaction may wait for a file or a pipe.
   ///   - connections: the writer's included; nil for the engine's default.
-  ///   - historyChanged: as in `PostgresConfiguration`.
+  ///   - commitsRooms: as in `PostgresConfiguration`.
+  ///   - historyChanged: the same; nil except in servers.
   package func open(
     cluster: String, mode: SQLiteConfiguration.Mode, records: [RecordMigration],
-    takesLong: Bool = false, connections: Int? = nil, logger: Logger? = nil,
+    takesLong: Bool = false, connections: Int? = nil, commitsRooms: Bool = false, logger: Logger? = nil,
     historyChanged: (@Sendable (StoreIdentity) -> Void)? = nil
   ) async throws -> any RoomStore & RecordStore {
     let isWriter = mode != .readOnly
@@ -86,7 +87,10 @@ package enum StoreAddress: CustomStringConvertible {
       configuration.records = records
       configuration.logger = logger
       configuration.historyChanged = historyChanged
-      if historyChanged != nil { configuration.markInterval = .milliseconds(750) }
+      configuration.commitsRooms = commitsRooms
+      if historyChanged != nil {
+        (configuration.markInterval, configuration.clock) = (.milliseconds(750), WallClock.checked)
+      }
       if takesLong { configuration.answerTimeout = .seconds(3600) }
       if let connections { configuration.sessions = connections - 1 }
       return try await PostgresStore.open(configuration)

@@ -11,6 +11,14 @@ struct StoreLabel {
   private static let featureLevel = FeatureLevel.current.rawValue
   /// Present in `meta` while a migration is partly done.
   static let progressKey: StaticString = "migration_progress"
+  /// The last migration that the previous release must not see: 0.4.0 refuses a `records_version` that it does not know. The
+  /// key has `CopiedSchema.notePrefix`. The value begins with a letter, or 0.4.0 would delete it as an old mark.
+  static let pendingKey: StaticString = "mark -records_version"
+
+  /// The last migration of the records that was applied.
+  static func recordsVersion(_ read: (StaticString) throws -> String?) rethrows -> Int {
+    try [read("records_version"), read(pendingKey)].compactMap { $0.flatMap { Int($0.trimmingPrefix("v")) } }.max() ?? 0
+  }
 
   /// The store's name for error messages.
   let place: String
@@ -48,17 +56,17 @@ struct StoreLabel {
     return true
   }
 
-  func markApplied(_ migration: RecordMigration) throws { try write("records_version", "\(migration.number)") }
-
-  /// - Throws: `StoreError.refused` if the records are a newer program's.
-  func nextRecordMigration() throws -> RecordMigration? {
-    let version = try number("records_version")
-    // A program without records ignores them.
-    guard let newest = records.last?.number else { return nil }
-    guard version <= newest else {
-      throw StoreError.refused(
-        "\(place) has records of version \(version), but this program only supports up to \(newest)")
+  func markApplied(_ migration: RecordMigration) throws {
+    if let level = migration.level, try number("feature_level") < level.rawValue {
+      try write(Self.pendingKey, "v\(migration.number)")
+    } else {
+      try write("records_version", "\(migration.number)")
     }
+  }
+
+  /// A later release's migrations are no obstacle until it raises the feature level, which `check` refuses.
+  func nextRecordMigration() throws -> RecordMigration? {
+    let version = try Self.recordsVersion(read)
     return records.first { $0.number == version + 1 }
   }
 

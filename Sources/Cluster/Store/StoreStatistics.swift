@@ -1,4 +1,4 @@
-/// Counters since the store was opened, and queue lengths; for metrics.
+/// Counters since the store was opened, queue lengths and faults; for metrics and probes.
 public struct StoreStatistics: Sendable, Equatable {
   /// Committed transactions. Each needed one fsync, besides checkpoints.
   public var transactions = 0
@@ -24,6 +24,16 @@ public struct StoreStatistics: Sendable, Equatable {
   public var totalTransactionNanoseconds: Int64 = 0
   /// How often the connection was replaced after an error that left its state unknown.
   public var reconnects = 0
+  /// How often the history has changed because commits were lost, or may have been.
+  public var historyChanges = 0
+  /// Why no commit can be written now, whatever other calls can do.
+  public var commitFailure: StoreError?
+  /// Whether the only server that responds has an older timeline than the one in use.
+  public var isOnOldPrimary = false
+  /// Whether a new connection has found a second primary within the last ten minutes.
+  public var hasTwoPrimaries = false
+  /// How far the system's clock is ahead of the store's; nil if that is the same clock.
+  public var clockOffset: Duration?
 
   public init() {}
 }

@@ -8,7 +8,8 @@ extension RecordTransaction {
   /// - Throws: `upgrade_pending`.
   package func require(_ level: FeatureLevel) throws {
     guard try supports(level) else {
-      throw RecordRejection(.upgradePending, "upgrade in progress: retry a minute after all servers are upgraded")
+      throw RecordRejection(
+        .upgradePending, "upgrade in progress: retry a minute after all servers are upgraded and any hold is removed")
     }
   }
 }

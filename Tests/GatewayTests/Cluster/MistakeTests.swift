@@ -31,6 +31,42 @@ struct MistakeTests {
     }
   }
 
+  @Test("a node is not ready while its peer address leads elsewhere")
+  func unreachable() async throws {
+    try await withPrograms { directory async throws in
+      let cluster = try await ProcessCluster(in: directory, on: .postgres, count: 1)
+      let address = "127.0.0.1:\(try await FreePorts.find(1)[0])"
+      let node = try await start("node", store: cluster.store, "--peer-address", address, "--join", cluster.peers)
+      defer { node.child.kill(SIGKILL) }
+      let probe = try await RawConnection.open(node.port)
+      try await eventually("the peer to be verified") { try await probe.get("/v1/cluster").body.contains("node-0") }
+      #expect(try await probe.get("/readyz").body.contains("have not reached this one"))
+      #expect(try await probe.get("/metrics").body.contains(#"stonepot_not_ready{cause="unreachable"} 1"#))
+    }
+  }
+
+  @Test("a gateway may stay ready without the store, but only if the nodes have lost it too")
+  func storeOutage() async throws {
+    try await withPrograms { directory async throws in
+      let server = try await PostgresServer()
+      let (url, admin) = (try server.makeDatabase(), try RawPostgres(server.url(of: "postgres")))
+      try admin.query("CREATE ROLE gateway LOGIN IN ROLE stonepot")
+      let node = try await start("node", store: url)
+      let gateway = try await start(
+        "gateway", store: url.replacing("user=stonepot", with: "user=gateway"), "--ready-in-store-outage", "--join",
+        "127.0.0.1:\(try await FreePorts.find(1)[0])")
+      defer { for process in [node, gateway] { process.child.kill(SIGKILL) } }
+      let probe = try await RawConnection.open(gateway.port)
+      try await eventually("readiness") { try await probe.get("/readyz").status == 200 }
+      try admin.query("ALTER ROLE gateway NOLOGIN")
+      try admin.query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'gateway'")
+      try await eventually("no readiness") { try await probe.get("/readyz").body == "the store does not answer\n" }
+      await server.stop()
+      try await eventually("readiness") { try await probe.get("/readyz").status == 200 }
+      #expect(try await probe.get("/metrics").body.contains(#"stonepot_not_ready{cause="store"} 1"#))
+    }
+  }
+
   @Test("a gateway without nodes is not ready, finds a moved node in the store, and reports its other settings")
   func moved() async throws {
     try await withPrograms { directory async throws in

@@ -53,6 +53,7 @@ struct StoreFaultTests {
       if let code = fault.code {
         if answer == nil { answer = try await asha.answer(to: "During") }
         #expect(answer == .refused(code: code))
+        #expect(try await probe.get("/metrics").body.contains(/\nstonepot_operations_failed_total [1-9]/))
         // During the fault a new client is refused, or sees only what was acknowledged.
         if fault != .lock { try await expectRefused(&asha, server.port) }
         let state = try await RawConnection.open(server.port).get("/party/room")

@@ -66,6 +66,25 @@ struct OperatorTests {
     }
   }
 
+  @Test("the metrics token reads metrics, and nothing else")
+  func metricsToken() async throws {
+    try await withPrograms { directory async throws in
+      let (file, token) = (directory.file("metrics.token"), "the token of Prometheus")
+      try token.write(toFile: file, atomically: true, encoding: .utf8)
+      let server = try await ServingProcess.start(
+        directory.file("rooms.sqlite"),
+        ["--monitoring", "operators", "--admin-token", Self.token, "--metrics-token-file", file])
+      let connection = try await RawConnection.open(server.port)
+      for (path, bearer, status) in [
+        ("/metrics", token, 200), ("/metrics", Self.token, 200), ("/metrics", "another", 401),
+        ("/v1/cluster", token, 401), ("/v1/cluster/rooms", token, 401),
+      ] {
+        let headers = ["Authorization: Bearer \(bearer)", "X-Forwarded-For: 192.0.2.1"]
+        #expect(try await connection.get(path, headers: headers).status == status, "\(path) with \(bearer)")
+      }
+    }
+  }
+
   @Test("a gateway counts requests by route, without what clients have chosen, and its calls to the store")
   func metrics() async throws {
     try await withPrograms { directory async throws in

@@ -29,7 +29,7 @@ struct SharedBodyTests {
       let endpoints = try await [scene.endpoint("https://a.example"), scene.endpoint("https://b.example")]
       _ = try await scene.store.writeRecords { try $0.run("UPDATE meta SET value = '1' WHERE key = 'feature_level'") }
       let old = try await publish("old", in: scene)
-      try await scene.store.writeRecords { try $0.raiseFeatureLevel() }
+      _ = try await scene.store.writeRecords { try $0.raiseFeatureLevel() }
       scene.clock.advance(by: .seconds(1))
       let new = try await publish("new", in: scene)
       #expect(try await [copies(of: old, in: scene), copies(of: new, in: scene)] == [3, 1])

@@ -1,5 +1,6 @@
 import HTTPTypes
 package import Hummingbird
+import Link
 import NIOCore
 import RoomCore
 import Rooms
@@ -19,6 +20,10 @@ extension SessionHub {
     let isProxied = request.headers[.forwardedFor] != nil || request.headers[.forwarded] != nil
     if !isProxied, ClientAddress(of: context.channel.remoteAddress)?.isLoopback == true { return }
     try requireAdminToken(request)
+  }
+
+  func hasMetricsToken(_ request: Request) -> Bool {
+    request.bearer.flatMap { settings.metricsTokenFile?.value.matches($0, at: time.now()) } ?? false
   }
 
   /// - Throws: unless the request has the admin token, or a code that was signed with it.

@@ -5,7 +5,9 @@ package import RoomCore
 /// The operator's token, of which only digests are kept.
 package struct AdminToken: Sendable {
   package struct TooShort: Error, CustomStringConvertible {
-    package var description: String { "the admin token must have at least \(AdminToken.minBytes) bytes" }
+    let name: String
+
+    package var description: String { "the \(name) token must have at least \(AdminToken.minBytes) bytes" }
   }
 
   package static let minBytes = 16
@@ -18,8 +20,8 @@ package struct AdminToken: Sendable {
   /// Signs codes.
   private let signer: Signer
 
-  package init(_ token: String) throws(TooShort) {
-    guard token.utf8.count >= Self.minBytes else { throw TooShort() }
+  package init(_ token: String, name: String = "admin") throws(TooShort) {
+    guard token.utf8.count >= Self.minBytes else { throw TooShort(name: name) }
     digest = SHA256.hash(data: Array(token.utf8))
     signer = Signer(secret: token, purpose: "operator")
   }
@@ -51,13 +53,13 @@ package struct AdminToken: Sendable {
 package typealias AdminTokenFile = ReplaceableFiles<AdminToken>
 
 extension AdminTokenFile {
-  package convenience init(adminToken path: String) throws(UnusableFiles) {
+  package convenience init(adminToken path: String, name: String = "admin") throws(UnusableFiles) {
     try self.init([path]) { contents throws(UnusableFiles) in
       guard let text = String(validating: contents[0], as: UTF8.self) else {
         throw UnusableFiles("\(path) is not UTF-8")
       }
       do {
-        return try AdminToken(text.bare)
+        return try AdminToken(text.bare, name: name)
       } catch {
         throw UnusableFiles("\(path) cannot be used: \(error)")
       }

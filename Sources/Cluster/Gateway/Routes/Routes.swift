@@ -36,7 +36,7 @@ package struct Routes: Sendable {
     router.get("healthz") { _, _ in Self.text("ok\n") }
     router.get("readyz") { _, _ in await ready() }
     router.get("metrics") { request, context in
-      try hub.admitMonitor(request, context)
+      if !hub.hasMetricsToken(request) { try hub.admitMonitor(request, context) }
       return Self.text(metrics.render(), contentType: "text/plain; version=0.0.4; charset=utf-8")
     }
     if hub.settings.waitsFor != nil {

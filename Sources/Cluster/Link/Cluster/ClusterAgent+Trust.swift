@@ -9,6 +9,15 @@ extension ClusterAgent {
   /// Whether this process's store is a copy of the one that its peers use. Operations that it takes would be lost.
   package var isOnCopy: Bool { store != nil && state.withLock { $0.trust.verifier.isOnCopy } }
 
+  /// Whether half of the store's other nodes have connected to this one since it started. Its name may still lead to its
+  /// predecessor, and a roll-out must not go on before then.
+  package var wasReached: Bool {
+    state.withLock { state in
+      if !state.wasReached { state.wasReached = state.trust.isReached(state.swim.me) }
+      return state.wasReached
+    }
+  }
+
   func trusts(_ line: any PeerLine) -> Bool { state.withLock { $0.trust.trusts(line, $0.swim) } }
 
   func connected(_ line: any PeerLine) {
@@ -104,8 +113,18 @@ extension ClusterAgent {
     for node in nodes { lines.last { $0.peer.node == node }?.send(.heartbeatRequest(at: clock())) }
   }
 
+  /// Asks all nodes. Only those that can write to the store respond.
+  package func requestHeartbeats() {
+    requestHeartbeats(from: state.withLock { $0.trust.dialedNodeLines.map(\.peer.node) })
+  }
+
+  package func hasHeartbeatResponse(within age: Duration) -> Bool {
+    state.withLock { $0.lastHeartbeatResponse + age > clock() }
+  }
+
   func received(_ response: HeartbeatResponse, from node: NodeID) {
     let directives = state.withLock { state in
+      state.lastHeartbeatResponse = clock()
       state.latency.receive(response, from: node)
       return state.trust.receive(response, from: node, now: clock())
     }

@@ -43,6 +43,8 @@ package final class ClusterAgent: Sendable {
     /// No timeout of the governor is near, so the decision after each read of the store is enough.
     var isAtRest = false
     var isLeaving = false
+    var wasReached = false
+    var lastHeartbeatResponse = MonotonicTime.distantPast
     /// When each member was last heard from directly.
     var heardAt: [NodeID: MonotonicTime] = [:]
     /// The last members that this process has seen die or leave, oldest first.

@@ -24,6 +24,13 @@ struct PeerTrust: Sendable {
   /// Whether the cluster's nodes use two stores, or are moving to a new history.
   var isSplit: Bool { !diverged.isEmpty }
 
+  func isReached(_ me: NodeID) -> Bool {
+    guard verifier.table != nil else { return false }
+    let others = Set(verifier.freshRows.keys.map(\.stableName)).subtracting([me.stableName])
+    let callers = others.intersection(lines.filter { $0.direction == .incoming }.map(\.peer.node.stableName))
+    return callers.count * 2 >= others.count
+  }
+
   /// Call it after each change of connections or verdicts.
   ///
   /// - Parameter history: of this process's store; nil if it has none.

@@ -53,7 +53,7 @@ public struct StoreVerifier: Sendable {
     freshRows.filter { isVerified($0.key) }.map { ($0.key, $0.value.address) }.sorted { $0.node < $1.node }
   }
 
-  private var freshRows: [NodeID: HeartbeatTable.Row] { table?.freshRows(deadlines) ?? [:] }
+  public var freshRows: [NodeID: HeartbeatTable.Row] { table?.freshRows(deadlines) ?? [:] }
 
   private func isInDoubt(_ node: NodeID) -> Bool {
     guard isVerified(node), let row = table?.rows[node] else { return !isForeign(node) }

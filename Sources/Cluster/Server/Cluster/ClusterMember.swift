@@ -52,7 +52,7 @@ struct ClusterMember: Sendable {
         server: RoomServer(registry: rooms.registry, numbers: rooms.numbers) { table.owner(of: $0) })
     }
     agent = ClusterAgent(
-      own: own, seeds: peers.seeds, incarnation: UInt64(Date().timeIntervalSince1970 * 1000),
+      own: own, seeds: peers.seeds, incarnation: UInt64(clamping: WallClock().now().millis),
       seed: .random(in: .min ... .max), table: table, link: ClusterLink(routing: table, scheduler: lane),
       rooms: serving,
       store: store, witness: rooms?.witness,
@@ -76,9 +76,10 @@ struct ClusterMember: Sendable {
   }
 
   /// Why the process is not ready because of its cluster; nil if it is.
-  var hindrance: String? {
-    if agent.isOnCopy { return "the store is a copy of the one that the cluster uses" }
-    return network.identity.kind == .gateway && !agent.reachesOwners ? "no slot has an owner" : nil
+  var hindrance: Hindrance? {
+    if agent.isOnCopy { return .storeCopy }
+    if network.identity.kind == .gateway { return agent.reachesOwners ? nil : .noOwner }
+    return agent.wasReached ? nil : .unreachable
   }
 
   /// Until the task is cancelled.

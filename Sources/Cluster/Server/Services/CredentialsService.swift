@@ -4,7 +4,7 @@ import NIOPosix
 import ServiceLifecycle
 import UnixSignals
 
-/// Checks certificates, peer secrets, token keys and the admin token for changes, every 10 s and on SIGHUP.
+/// Checks certificates, peer secrets, token keys and operators' tokens for changes, every 10 s and on SIGHUP.
 struct CredentialsService: Service {
   let gateway: Gateway
   let network: PeerNetwork?
@@ -30,7 +30,7 @@ struct CredentialsService: Service {
     _ = try? await NIOThreadPool.singleton.runIfActive {
       gateway.reloadCertificate()
       gateway.reloadTokenKeys()
-      gateway.reloadAdminToken()
+      gateway.reloadOperatorTokens()
       network?.reloadCredentials()
     }
   }

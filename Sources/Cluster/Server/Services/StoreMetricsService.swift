@@ -29,6 +29,9 @@ extension StoreStatistics {
     FloatingPointCounter(label: "stonepot_store_connection_wait_seconds_total")
       .increment(by: (connectionWaits.total - counted.connectionWaits.total) / .seconds(1))
     Meter(label: "stonepot_store_read_depth").set(readDepth)
+    Counter(label: "stonepot_store_lost_commits_total").increment(by: historyChanges - counted.historyChanges)
+    Meter(label: "stonepot_store_two_primaries").set(hasTwoPrimaries ? 1 : 0)
+    Meter(label: "stonepot_clock_offset_seconds").set((clockOffset ?? .zero) / .seconds(1))
   }
 
   fileprivate func recordCommits(since counted: StoreStatistics) {

@@ -109,6 +109,12 @@ package struct ServeOptions: ParsableArguments {
       valueName: "everybody|operators"))
   var monitoring: String?
 
+  @Option(help: ArgumentHelp("A file with a token that only reads /metrics, at least 16 bytes.", valueName: "path"))
+  var metricsTokenFile: String?
+
+  @Flag(help: "A gateway that has lost the store stays ready if the nodes have lost it too.")
+  var readyInStoreOutage = false
+
   @Flag(help: "Listen on other addresses than loopback although --auth is open.")
   var openBeyondLoopback = false
 

@@ -18,6 +18,7 @@ package struct ServeSettings {
   /// Whether the store is set explicitly. Only then a gateway serves records.
   var isStoreGiven: Bool
   var storeConnections: Int
+  var isReadyInStoreOutage: Bool
   package var cluster: String
   /// Nil for a server alone.
   package var peers: Peers?
@@ -74,6 +75,7 @@ package struct ServeSettings {
         "store", options.store, default: "sqlite:data/stonepot.sqlite", shownAs: StoreAddress.masking))
     isStoreGiven = sources.isGiven("store", options.store)
     storeConnections = try sources.int("store.connections", options.storeConnections, default: 5, in: 3...256)
+    isReadyInStoreOutage = try sources.flag("ready.in.store.outage", options.readyInStoreOutage)
     cluster = sources.name("cluster", options.cluster, default: "stonepot")
     peers = try Self.peers(&sources, options)
     if let address = peers?.address, ["0.0.0.0", "::"].contains(address.host) {
@@ -93,7 +95,8 @@ package struct ServeSettings {
         throw ValidationError("--auth token needs a secret or keys: set STONEPOT_TOKEN_SECRET, or --token-keys")
       }
       gateway.tokens = try await RoomTokens(
-        secret: secret, keys: try keys.map { try TokenKeyFile(keySet: $0) }, audience: audience)
+        secret: secret, keys: try keys.map { try TokenKeyFile(keySet: $0) }, audience: audience,
+        now: { Date(timeIntervalSince1970: Double(WallClock().now().millis) / 1000) })
     }
     gateway.publicURL = try sources.optionalString("public.url", options.publicURL).map(SettingForms.publicURL)
     (gateway.adminToken, gateway.adminTokenFile) = try Self.adminToken(&sources, options)
@@ -102,6 +105,16 @@ package struct ServeSettings {
       throw ValidationError("--monitoring must be everybody or operators")
     }
     gateway.monitoring = monitoring
+    if let path = try sources.optionalString("metrics.token.file", options.metricsTokenFile) {
+      do {
+        gateway.metricsTokenFile = try AdminTokenFile(adminToken: path, name: "metrics")
+      } catch {
+        throw ValidationError("\(error)")
+      }
+      if monitoring == .everybody {
+        warnings.append("--metrics-token-file has no effect without --monitoring operators")
+      }
+    }
     let insists = try sources.flag("open.beyond.loopback", options.openBeyondLoopback)
     isLoopbackOnly = listening.isLoopback
     if isOpen, !isLoopbackOnly, !insists {

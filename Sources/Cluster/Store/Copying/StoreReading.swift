@@ -5,8 +5,8 @@ extension RecordStore {
   /// The version of the records' schema; 0 if there are none.
   public func recordsVersion() async throws -> Int { try await readRecords { try $0.version() } }
 
-  /// Gives the store a new history after it was restored, because clients may have seen later positions. No server may
-  /// be using it.
+  /// Gives the store a new history after it was restored, because clients may have seen later positions. Servers
+  /// on PostgreSQL follow it; a file must not be in use.
   public func renewHistory(_ name: String) async throws {
     _ = try await writeRecords { try $0.run("UPDATE meta SET value = $1 WHERE key = 'history'", name) }
   }
@@ -38,7 +38,7 @@ extension RecordStore {
 
 extension RecordTransaction {
   fileprivate func version() throws -> Int {
-    try first(String.self, "SELECT value FROM meta WHERE key = 'records_version'").flatMap { Int($0) } ?? 0
+    try StoreLabel.recordsVersion { try first(String.self, "SELECT value FROM meta WHERE key = $1", "\($0)") }
   }
 
   private static var rowsAtOnce: Int { 200 }

@@ -37,6 +37,8 @@ enum CopiedSchema {
   ]
   /// The beginning of the keys of `PostgresMark`s.
   static let markPrefix = "mark "
+  /// Of other facts about this store. They look like marks, because the export of 0.4.0 would copy any other new key.
+  static let notePrefix = markPrefix + "-"
   /// Of the tokens that changes of slots leave in PostgreSQL.
   static let slotTokenPrefix = "slots "
 

@@ -35,7 +35,7 @@ struct PostgresMigrator {
   var isDue: Bool {
     get throws {
       try !PostgresDatabase.hasStore(connection) || label.number("schema_version") != settings.migrations.last?.number
-        || (!settings.records.isEmpty && label.number("records_version") != settings.records.last?.number)
+        || label.nextRecordMigration() != nil
     }
   }
 
@@ -47,9 +47,7 @@ struct PostgresMigrator {
     try connection.run(
       """
       SET statement_timeout = 0; SET lock_timeout = 0;
-      SELECT set_config(name, value, false) FROM pg_settings
-      JOIN (VALUES ('idle_session_timeout', '60s'), ('client_connection_check_interval', '1s')) AS wanted(name, value)
-      USING (name)
+      SELECT set_config(name, '1s', false) FROM pg_settings WHERE name = 'client_connection_check_interval'
       """)
     try lock()
     let isInUse = try PostgresDatabase.hasStore(connection) && label.number("records_version") > 0

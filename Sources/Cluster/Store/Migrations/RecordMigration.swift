@@ -11,14 +11,18 @@ public struct RecordMigration: Sendable {
   }
 
   public let number: Int
+  /// The feature level of the release that brings it; nil up to 0.4.0. Until the store has that level, the previous release
+  /// may start and write at any time. So it only adds tables, indexes, and columns that may be left out.
+  public let level: FeatureLevel?
   public let sql: String
   /// Follows `sql` in PostgreSQL. It may change how rows are stored, but not what statements see.
   public let postgres: String
   private let online: [Step]?
 
   /// - Parameter online: replaces `sql` in a PostgreSQL store that is in use. Required if `sql` changes many rows.
-  public init(number: Int, sql: String, postgres: String = "", online: [Step]? = nil) {
+  public init(number: Int, level: FeatureLevel? = nil, sql: String, postgres: String = "", online: [Step]? = nil) {
     self.number = number
+    self.level = level
     self.sql = sql
     self.postgres = postgres
     self.online = online

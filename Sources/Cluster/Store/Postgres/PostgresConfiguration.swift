@@ -17,8 +17,13 @@ public struct PostgresConfiguration: Sendable {
   /// positions than the store. From then on the store has the given identity.
   public var historyChanged: (@Sendable (StoreIdentity) -> Void)?
   /// How often the process leaves a `PostgresMark` and looks at the history id; nil, the default, for programs that only
-  /// run briefly. Shorter: hears of a new history sooner. Longer: fewer writes.
+  /// run briefly. Shorter: hears of a new history sooner. Longer: fewer writes. Only with it does the process end
+  /// stalled sessions, and go on comparing its clock.
   public var markInterval: Duration?
+  /// Compared with the server's clock.
+  public var clock: CheckedClock?
+  /// Whether the connection for commits is kept open and checked while it is idle. False for processes without rooms.
+  public var commitsRooms = false
 
   /// Only commits wait for the writer, and one statement is one transaction.
   public var bounds = GroupBounds()
@@ -32,8 +37,14 @@ public struct PostgresConfiguration: Sendable {
   public var answerTimeout = Duration.seconds(5)
   /// The timeout for connecting, 3 s by default. libpq uses whole seconds, at least two.
   public var connectTimeout = Duration.seconds(3)
+  /// How long a process waits for the others to find a new server, 8 s by default: they may first have to give up a
+  /// statement and a connection. Shorter: a new history although nothing was lost. Longer: a later start.
+  public var failoverTimeout = Duration.seconds(8)
   /// How long a statement may wait for a lock, 2 s by default. Claims wait for commits in progress, which are short.
   public var lockTimeout = Duration.seconds(2)
+  /// After how long the server ends a session whose process is silent, 15 s by default. Longer: those of a vanished
+  /// process fill the server for longer. Shorter: more pings.
+  public var idleTimeout = Duration.seconds(15)
   /// Connections for everything except commits, 4 by default. Each costs a server process.
   public var sessions = 4
   /// How many calls may run or wait on these, 65 536 by default. Further calls fail and may be repeated.
@@ -55,6 +66,8 @@ public struct PostgresConfiguration: Sendable {
     self.cluster = cluster
     self.history = history
   }
+
+  var pingInterval: Duration { idleTimeout / 3 }
 
   var migrations: [SchemaStep] {
     PostgresSchema.migrations + extraMigrations.map { SchemaStep(number: $0.number, sql: $0.sql) }

@@ -1,5 +1,6 @@
 internal import CPostgres
 internal import Foundation
+internal import RoomCore
 
 /// A connection, used by one thread at a time. It blocks that thread, but never longer than a statement's timeout.
 ///
@@ -21,11 +22,16 @@ final class PostgresConnection {
   var mayWrite = false
   /// When the present call was given this connection.
   var callBeganAt = ContinuousClock.now
+  /// Whether the last statement outside of a pipeline has changed or returned a row.
+  private(set) var hasAffectedRows = false
+
+  /// One of the servers that the URL names, as libpq's parameters.
+  typealias Host = [(name: String, value: String)]
 
   /// Connects.
   ///
   /// The defaults here let it notice a dead server within seconds instead of hours. The URL's parameters override them.
-  init(_ settings: PostgresConfiguration) throws(PostgresFailure) {
+  init(_ settings: PostgresConfiguration, host: Host = []) throws(PostgresFailure) {
     answerTimeout = settings.answerTimeout
     let seconds = max(2, settings.connectTimeout.components.seconds)
     let options: [(String, String)] = [
@@ -33,8 +39,8 @@ final class PostgresConnection {
       ("keepalives_count", "3"), ("tcp_user_timeout", "\(settings.answerTimeout.components.seconds * 1000)"),
       ("fallback_application_name", "stonepot"), ("dbname", settings.url), ("client_encoding", "UTF8"),
     ]
-    let names = options.map { strdup($0.0) }
-    let values = options.map { strdup($0.1) }
+    let names = (options.map(\.0) + host.map(\.name)).map { strdup($0) }
+    let values = (options.map(\.1) + host.map(\.value)).map { strdup($0) }
     defer { for text in names + values { free(text) } }
     let pointer = (names.map { UnsafePointer($0) } + [nil]).withUnsafeBufferPointer { names in
       (values.map { UnsafePointer($0) } + [nil]).withUnsafeBufferPointer { values in
@@ -55,6 +61,27 @@ final class PostgresConnection {
 
   /// The server process of this connection, as reported when it was opened. A pooler reports something else.
   var process: Int32 { PQbackendPID(pointer) }
+
+  /// All servers that the URL, its service or the environment name.
+  var hosts: [Host] {
+    guard let options = PQconninfo(pointer) else { return [] }
+    defer { PQconninfoFree(options) }
+    var lists: [(name: String, values: [String])] = []
+    var option = options
+    while let name = option.pointee.keyword.map({ String(cString: $0) }) {
+      if ["host", "hostaddr", "port"].contains(name), let value = option.pointee.val {
+        lists.append((name, String(cString: value).components(separatedBy: ",")))
+      }
+      option += 1
+    }
+    return (0..<(lists.map(\.values.count).max() ?? 0)).map { index in
+      lists.map { name, values in
+        // One port is that of all hosts. An empty one would not replace the URL's list.
+        let value = values[min(index, values.count - 1)]
+        return (name, name == "port" && value.isEmpty ? "5432" : value)
+      }
+    }
+  }
 
   /// From 0 to below 1, different for each connection.
   var share: Double { Double(process.magnitude % 16) / 16 }
@@ -133,6 +160,7 @@ final class PostgresConnection {
     while let result = try nextResult(until: deadline) {
       switch PQresultStatus(result) {
       case PGRES_COMMAND_OK, PGRES_TUPLES_OK:
+        hasAffectedRows = strcmp(PQcmdTuples(result), "0") != 0
         last = PostgresResult(result)
       default:
         failure = failure ?? self.failure(result)
@@ -157,30 +185,35 @@ final class PostgresConnection {
 
   /// - Returns: nil at the end of a statement's results.
   func nextResult(until deadline: ContinuousClock.Instant) throws(PostgresFailure) -> OpaquePointer? {
+    // Older versions of libpq leave the rest of a TLS record above 8 KB inside OpenSSL, where `poll` does not see it. So
+    // they read again as soon as the socket is empty, and from time to time in case that read has begun another record.
+    let isEncrypted = PQsslInUse(pointer) == 1
+    var maxWaitMillis = isEncrypted ? Self.tlsPollMillis : .max
     while PQisBusy(pointer) == 1 {
-      _ = try wait(for: Int16(POLLIN), until: deadline)
+      let events = try wait(for: Int16(POLLIN), until: deadline, maxMillis: maxWaitMillis)
       try consume()
+      if isEncrypted { maxWaitMillis = events == 0 ? Self.tlsPollMillis : 0 }
     }
     return PQgetResult(pointer)
   }
+
+  private static let tlsPollMillis: Int32 = 50
 
   private func consume() throws(PostgresFailure) {
     guard PQconsumeInput(pointer) == 1 else { throw lost }
   }
 
+  /// - Returns: the events that have occurred; none after `maxMillis`.
   private func wait(
-    for events: Int16, until deadline: ContinuousClock.Instant
+    for events: Int16, until deadline: ContinuousClock.Instant, maxMillis: Int32 = .max
   ) throws(PostgresFailure) -> Int16 {
-    while true {
-      let left = deadline - clock.now
-      guard left > .zero else { throw .lost("the server did not answer within \(answerTimeout)") }
-      let (seconds, attoseconds) = left.components
-      var poller = pollfd(fd: PQsocket(pointer), events: events, revents: 0)
-      // Rounded up, so that the last poll does not return immediately.
-      let count = poll(&poller, 1, Int32(clamping: seconds * 1000 + attoseconds / 1_000_000_000_000_000 + 1))
-      if count > 0 { return poller.revents }
-      guard count == 0 || errno == EINTR else { throw .lost(String(cString: strerror(errno))) }
-    }
+    let left = deadline - clock.now
+    guard left > .zero else { throw .lost("the server did not answer within \(answerTimeout)") }
+    var poller = pollfd(fd: PQsocket(pointer), events: events, revents: 0)
+    // Rounded up, so that the last poll does not return immediately.
+    let count = poll(&poller, 1, min(maxMillis, Int32(clamping: left.clampedMillis + 1)))
+    guard count >= 0 || errno == EINTR else { throw .lost(String(cString: strerror(errno))) }
+    return count > 0 ? poller.revents : 0
   }
 
   /// The connection's last error.

@@ -16,14 +16,16 @@ enum PostgresDatabase {
     var isNoted: Bool { noted.timeline == timeline.number && (noted.origin ?? origin) == origin }
   }
 
+  typealias Opened = (connection: PostgresConnection, greeting: Greeting)
+
   /// A connection that waits for the disk at each commit, to the configured database.
   ///
   /// - Parameter isFirst: also checks for a pooler and, depending on the settings, creates or upgrades the schema.
   static func connect(
-    _ settings: PostgresConfiguration, isFirst: Bool = false
-  ) throws(StoreError) -> (PostgresConnection, Greeting) {
+    _ settings: PostgresConfiguration, host: PostgresConnection.Host = [], isFirst: Bool = false
+  ) throws(StoreError) -> Opened {
     do {
-      let connection = try PostgresConnection(settings)
+      let connection = try PostgresConnection(settings, host: host)
       try setUp(connection, settings)
       if isFirst { try PostgresPooler.check(connection, settings) }
       connection.server = try PostgresServerInfo(connection)
@@ -37,17 +39,14 @@ enum PostgresDatabase {
     }
   }
 
-  private static func setUp(_ connection: PostgresConnection, _ settings: PostgresConfiguration) throws {
-    guard try connection.run("SELECT pg_is_in_recovery()::int").asText(0) == "0" else {
-      // It may be promoted later, or still be starting.
-      throw StoreError.unavailable(
-        "the server is a hot standby, which takes no writes and may lag behind; name the primary, or promote it")
-    }
+  /// Gives a session the settings for commits.
+  static func setUp(_ connection: PostgresConnection, _ settings: PostgresConfiguration) throws {
     // A claim must see the commits that it waited for, so it needs a new snapshot per statement. Plans are made once
     // and must use the indexes, because tables that are empty then will grow. The server does not notice that a connection
     // was closed, so it needs a timeout of its own; that does not apply to a commit's wait for a standby.
-    try connection.run(
+    let result = try connection.run(
       """
+      \(PostgresDeadSessions.timeouts(settings));
       SET search_path = \(PostgresSchema.name);
       SET synchronous_commit = on;
       SET default_transaction_isolation = 'read committed';
@@ -56,8 +55,14 @@ enum PostgresDatabase {
       SET jit = off;
       SET statement_timeout = \((settings.answerTimeout * 2).clampedMillis);
       SET idle_in_transaction_session_timeout = \(settings.answerTimeout.clampedMillis);
-      SET lock_timeout = \(settings.lockTimeout.clampedMillis)
+      SET lock_timeout = \(settings.lockTimeout.clampedMillis);
+      SELECT pg_is_in_recovery()::int
       """)
+    guard result.asText(0) == "0" else {
+      // It may be promoted later, or still be starting.
+      throw StoreError.unavailable(
+        "the server is a hot standby, which takes no writes and may lag behind; name the primary, or promote it")
+    }
   }
 
   // MARK: Schema
@@ -136,6 +141,17 @@ enum PostgresDatabase {
       return StoreIdentity(
         cluster: greeting.identity.cluster, history: try meta("history", on: connection) ?? greeting.identity.history)
     }
+  }
+
+  /// Whether `pg_upgrade` has made this server from the one with that origin. It needs a clean shutdown, so nothing is lost.
+  /// Unlike a dump that happens to give the table the same OID, it leaves rows that are older than their table.
+  static func isUpgraded(_ opened: Opened, from origin: String?) throws -> Bool {
+    let (old, new) = ((origin ?? "").split(separator: "/"), opened.greeting.origin.split(separator: "/"))
+    let (isOtherSystem, isSameTable) = (old.first != new.first, old.last == new.last)
+    let sql = """
+      SELECT FROM meta m, pg_type t WHERE m.key = 'cluster' AND t.typrelid = m.tableoid AND age(m.xmin) > age(t.xmin)
+      """
+    return try isOtherSystem && isSameTable && opened.connection.run(sql).count > 0
   }
 
   private static func origin(_ connection: PostgresConnection) throws -> String {

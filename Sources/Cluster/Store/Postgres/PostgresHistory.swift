@@ -1,4 +1,5 @@
 internal import Foundation
+internal import Logging
 internal import RoomCore
 internal import Synchronization
 
@@ -9,8 +10,8 @@ internal import Synchronization
 /// witnesses: its last confirmed commit of a room, and its last `PostgresMark`. Standbys follow one sequential log, so
 /// if a witness is there, so is everything that was confirmed before it was sent. The mark decides about claims and
 /// records that were confirmed later. If anything is missing or in doubt, the store gets a new history and all clients
-/// load the full state, which is always correct. A base backup or disk snapshot that is started unchanged cannot be
-/// distinguished from the original server, so whoever restores one must run `store new-history`.
+/// load the full state, which is always correct. A base backup or disk snapshot that is started unchanged differs
+/// from the original server only by its older marks. If no process runs meanwhile, it needs `store new-history`.
 ///
 /// An old primary that was not fenced may still answer on existing connections. Its answers are ignored as soon as
 /// another connection has found the new timeline.
@@ -26,23 +27,31 @@ final class PostgresHistory: Sendable {
     var mark: PostgresMark?
     /// The latest beginning and the latest confirmation of all claims and writes of records.
     var write: Span?
+
+    /// One from before the mark may have been trimmed, or deleted with its room.
+    var commitAfterMark: (commit: RoomCommit, span: Span)? {
+      if let commit, let mark, commit.span.upperBound <= mark.sentAt { nil } else { commit }
+    }
   }
 
   private struct State {
     var identity: StoreIdentity
     /// The latest timeline seen on any connection.
     var timeline: PostgresTimeline
-    /// The latest timeline that was checked.
-    var verified: PostgresTimeline
+    /// The latest server that was checked; nil after a failback.
+    var verified: PostgresDatabase.Greeting?
     var last = Confirmed()
-    /// All histories so far. A new one must differ from them.
-    var known: Set<String>
+    /// All so far. A new one must differ from them.
+    var histories: Set<String>
+    var failback = PostgresFailback()
+    var twoPrimariesSeenAt: ContinuousClock.Instant?
+    var historyChanges = 0
 
-    init(_ identity: StoreIdentity, timeline: PostgresTimeline) {
+    init(_ identity: StoreIdentity, _ greeting: PostgresDatabase.Greeting) {
       self.identity = identity
-      self.timeline = timeline
-      verified = timeline
-      known = [identity.history]
+      timeline = greeting.timeline
+      verified = greeting
+      histories = [identity.history]
     }
   }
 
@@ -51,31 +60,43 @@ final class PostgresHistory: Sendable {
   /// Held while a history is adopted and reported, so that a later one cannot overtake it. Listeners may read `state`.
   private let adoption = Mutex(())
 
-  /// Checks the database when this process opens it.
-  init(
-    _ settings: PostgresConfiguration, _ greeting: PostgresDatabase.Greeting, on connection: PostgresConnection
-  ) throws(StoreError) {
+  private init(_ settings: PostgresConfiguration, _ initial: State) {
     self.settings = settings
-    var identity = greeting.identity
-    if settings.migrates, !greeting.isNoted || greeting.noted.origin == nil {
-      do {
-        let isKept = try greeting.isNoted || Self.isCheckedByAnother(greeting, settings, on: connection)
-        let history = isKept ? nil : Self.newHistory(settings, besides: [identity.history])
-        identity = try PostgresDatabase.note(greeting, rewoundTo: history, on: connection)
-      } catch {
-        throw StoreError(postgres: error)
-      }
-    }
-    state = Mutex(State(identity, timeline: greeting.timeline))
+    state = Mutex(initial)
   }
 
-  /// Gives the processes that ran before a failover the time to connect and look for their witnesses.
-  private static func isCheckedByAnother(
-    _ greeting: PostgresDatabase.Greeting, _ settings: PostgresConfiguration, on connection: PostgresConnection
-  ) throws -> Bool {
-    guard greeting.noted.origin == greeting.origin, try PostgresMark.isAnyRecent(on: connection) else { return false }
-    // They may first have to give up a statement and a connection to the old server.
-    let deadline = connection.clock.now + settings.answerTimeout + settings.connectTimeout
+  /// Opens a process's first connection, and checks the database.
+  static func open(_ settings: PostgresConfiguration) throws(StoreError) -> (PostgresHistory, PostgresConnection) {
+    do {
+      let found = try PostgresDatabase.connect(settings, isFirst: true)
+      let other = try PostgresPrimaries.preferred(to: found, present: nil, settings)
+      let (connection, greeting) = other ?? found
+      var initial = State(greeting.identity, greeting)
+      if settings.migrates { try PostgresSequences.repair(on: connection) }
+      if settings.migrates, !greeting.isNoted || greeting.noted.origin == nil {
+        let isKept = try isChecked((connection, greeting), settings)
+        let history = isKept ? nil : newHistory(settings, besides: initial.histories)
+        initial = State(try PostgresDatabase.note(greeting, rewoundTo: history, on: connection), greeting)
+        if !isKept, greeting.noted.origin == greeting.origin {
+          initial.historyChanges = 1
+          settings.logger?.warning("the database has failed over or was restored, and may have lost commits")
+        }
+      }
+      if other != nil { initial.twoPrimariesSeenAt = .now }
+      return (PostgresHistory(settings, initial), connection)
+    } catch {
+      throw StoreError(postgres: error)
+    }
+  }
+
+  /// For a process without witnesses. Gives those that ran before a failover the time to connect and look for theirs.
+  private static func isChecked(_ opened: PostgresDatabase.Opened, _ settings: PostgresConfiguration) throws -> Bool {
+    let (connection, greeting) = opened
+    if try greeting.isNoted || PostgresDatabase.isUpgraded(opened, from: greeting.noted.origin) { return true }
+    guard greeting.noted.origin == greeting.origin, try PostgresMark.isAny(within: .seconds(600), on: connection) else {
+      return false
+    }
+    let deadline = connection.clock.now + settings.failoverTimeout
     while try !PostgresDatabase.greeting(connection, settings).isNoted {
       guard connection.clock.now < deadline else { return false }
       Thread.sleep(forTimeInterval: 0.1)
@@ -99,6 +120,14 @@ final class PostgresHistory: Sendable {
   /// The present server's timeline.
   var timeline: PostgresTimeline { state.withLock { $0.timeline } }
 
+  func report(to statistics: inout StoreStatistics) {
+    state.withLock { state in
+      statistics.historyChanges = state.historyChanges
+      statistics.isOnOldPrimary = state.failback.refused != nil
+      statistics.hasTwoPrimaries = state.twoPrimariesSeenAt.map { .now - $0 < .seconds(600) } ?? false
+    }
+  }
+
   // MARK: What was told
 
   /// Takes the results of commits, and remembers the last one as a witness.
@@ -111,16 +140,21 @@ final class PostgresHistory: Sendable {
     let sentAt = connection.clock.now
     let outcomes = try write()
     guard let last = outcomes.lastIndex(of: .committed) else { return outcomes }
-    try told(on: connection) { $0.commit = (commits[commits.startIndex + last], sentAt...connection.clock.now) }
+    try told(on: connection, preventsFailback: true) {
+      $0.commit = (commits[commits.startIndex + last], sentAt...connection.clock.now)
+    }
     return outcomes
   }
 
   /// Takes the result of a claim or of a write of records.
   ///
+  /// - Parameter preventsFailback: whether anybody would miss it after a failback.
   /// - Throws: as for commits.
-  func written(on connection: PostgresConnection) throws(PostgresFailure) {
+  func written(on connection: PostgresConnection, preventsFailback: Bool) throws(PostgresFailure) {
     let beganAt = connection.callBeganAt
-    try told(on: connection) { $0.write = max(beganAt, $0.write?.lowerBound ?? beganAt)...connection.clock.now }
+    try told(on: connection, preventsFailback: preventsFailback) {
+      $0.write = max(beganAt, $0.write?.lowerBound ?? beganAt)...connection.clock.now
+    }
   }
 
   /// Renews this process's mark, and checks the database's present history id.
@@ -132,14 +166,16 @@ final class PostgresHistory: Sendable {
     if connection.timeline == known.timeline {
       adopt(StoreIdentity(cluster: known.identity.cluster, history: history))
     }
-    try told(on: connection) { $0.mark = mark }
-    if known.last.mark == nil { try PostgresMark.deleteOld(on: connection) }
+    try told(on: connection, preventsFailback: false) { $0.mark = mark }
   }
 
-  private func told(on connection: PostgresConnection, _ note: (inout Confirmed) -> Void) throws(PostgresFailure) {
+  private func told(
+    on connection: PostgresConnection, preventsFailback: Bool, _ note: (inout Confirmed) -> Void
+  ) throws(PostgresFailure) {
     let isPresent = state.withLock { state in
       guard connection.timeline == state.timeline else { return false }
       note(&state.last)
+      state.failback.confirmed(preventingFailback: preventsFailback)
       return true
     }
     guard isPresent else { throw .lost("the server was replaced by another before its answer was taken") }
@@ -147,71 +183,113 @@ final class PostgresHistory: Sendable {
 
   // MARK: Looking
 
-  /// Checks each new connection.
+  /// Opens a connection to the server that this process uses or should follow, and checks its history.
   ///
-  /// - Throws: also if another connection has found a later timeline, because then this server is an old primary that
-  ///   was not fenced. After an older backup was restored, processes must be restarted.
-  func look(at greeting: PostgresDatabase.Greeting, on connection: PostgresConnection) throws(StoreError) {
+  /// - Throws: also if it only finds an old primary.
+  func connect() throws(StoreError) -> PostgresConnection {
+    do {
+      let found = try PostgresDatabase.connect(settings)
+      let other = try PostgresPrimaries.preferred(to: found, present: timeline, settings)
+      if other != nil { state.withLock { $0.twoPrimariesSeenAt = .now } }
+      try look(at: other ?? found)
+      return (other ?? found).connection
+    } catch {
+      throw StoreError(postgres: error)
+    }
+  }
+
+  private func look(at opened: PostgresDatabase.Opened) throws {
+    let (connection, greeting) = opened
+    var identity = greeting.identity
+    guard identity.cluster == self.identity.cluster else {
+      throw StoreError.unavailable("the database is not the one that was opened")
+    }
+    let known = try follow(opened)
+    if settings.migrates, case let finding = try check(opened, known), finding != .unchanged {
+      try PostgresSequences.repair(on: connection)
+      let history = finding == .lost ? Self.newHistory(settings, besides: known.histories) : nil
+      identity = try PostgresDatabase.note(greeting, rewoundTo: history, on: connection)
+    }
+    adopt(identity, verified: greeting)
+  }
+
+  /// Makes this server the present one. From now on responses of another are ignored, so nothing is confirmed while the
+  /// witnesses are looked for.
+  private func follow(_ opened: PostgresDatabase.Opened) throws -> State {
+    let found = opened.greeting.timeline
     let known = state.withLock { state in
-      // From now on answers of an older server are ignored, so nothing is confirmed while the witness is looked for.
-      if greeting.timeline.mayFollow(state.timeline) { state.timeline = greeting.timeline }
+      state.failback.saw(opened.greeting, present: state.timeline)
+      if found.mayFollow(state.timeline) { state.timeline = found }
       return state
     }
-    guard greeting.identity.cluster == known.identity.cluster else {
-      throw .unavailable("the database is not the one that was opened")
-    }
-    guard greeting.timeline == known.timeline else {
-      throw .unavailable(
-        "the server was replaced: it is on timeline \(greeting.timeline.number), another on \(known.timeline.number)")
-    }
-    var identity = greeting.identity
-    // A server that this process has left behind: it was restored to an earlier time, or another connection has stored
-    // the new timeline meanwhile.
-    let isPast =
-      greeting.identity.history != known.identity.history && known.known.contains(greeting.identity.history)
-    let isNew = greeting.timeline != known.verified || !greeting.isNoted || isPast
-    if settings.migrates, isNew {
-      do {
-        let isOthers = !known.known.contains(greeting.identity.history)
-        let isKnown = try isOthers || (!isPast && hasAll(known.last, greeting, on: connection))
-        identity = try PostgresDatabase.note(
-          greeting, rewoundTo: isKnown ? nil : Self.newHistory(settings, besides: known.known), on: connection)
-      } catch {
-        throw StoreError(postgres: error)
+    if found == known.timeline { return known }
+    let isAllowed = try known.failback.vote(on: opened, settings)
+    let followed = state.withLock { state -> State? in
+      // The later server may have responded meanwhile.
+      if isAllowed, state.failback.refused?.since == known.failback.refused?.since {
+        (state.timeline, state.verified, state.failback) = (found, nil, PostgresFailback())
       }
+      return state.timeline == found ? state : nil
     }
-    adopt(identity, verified: greeting.timeline)
+    guard let followed else {
+      throw StoreError.unavailable(
+        """
+        the server is an old primary on timeline \(found.number), and lacks what was written on timeline \
+        \(known.timeline.number). Bring that server back, or give its writes up: stonepot store new-history --store THIS_SERVER
+        """)
+    }
+    return followed
   }
 
-  /// Whether the server has everything that was confirmed to this process.
-  private func hasAll(
-    _ last: Confirmed, _ greeting: PostgresDatabase.Greeting, on connection: PostgresConnection
-  ) throws -> Bool {
-    if last.commit == nil, last.mark == nil, last.write == nil {
-      return try greeting.isNoted || Self.isCheckedByAnother(greeting, settings, on: connection)
-    }
-    if let mark = last.mark, try mark.mayHaveOutrunStandby || !mark.isStored(of: settings.history, on: connection) {
-      return false
-    }
-    var witnessesSentAt = last.mark.map { [$0.sentAt] } ?? []
-    func isWitnessed(_ span: Span) -> Bool { witnessesSentAt.contains { span.upperBound <= $0 } }
-    // One from before the mark may have been trimmed, or deleted with its room.
-    if let (commit, span) = last.commit, !isWitnessed(span) {
-      guard try PostgresCommits.has(commit, on: connection) else { return false }
-      witnessesSentAt.append(span.lowerBound)
-    }
-    guard let write = last.write, !isWitnessed(write) else { return true }
-    return try last.mark?.vouches(for: write, on: connection) ?? false
+  private enum Finding {
+    case unchanged
+    /// Another server, which has everything.
+    case complete
+    case lost
   }
 
-  /// - Parameter verified: the timeline that was checked or has a new history; nil if none was.
-  private func adopt(_ identity: StoreIdentity, verified timeline: PostgresTimeline? = nil) {
+  private func check(_ opened: PostgresDatabase.Opened, _ known: State) throws -> Finding {
+    let history = opened.greeting.identity.history
+    let isOtherServer = opened.greeting.timeline != known.verified?.timeline || !opened.greeting.isNoted
+    // Another process has already started a new history.
+    guard known.histories.contains(history) else { return isOtherServer ? .complete : .unchanged }
+    // One that this process has left behind: the server was restored to an earlier time, or another connection has replaced
+    // the history meanwhile.
+    guard history == known.identity.history else { return .lost }
+    if isOtherServer { return try hasAll(opened, known) ? .complete : .lost }
+    // A disk snapshot differs only by its witnesses.
+    return try known.last.mark == nil || hasWitnesses(known.last, on: opened.connection) ? .unchanged : .lost
+  }
+
+  /// Whether the server has this process's last mark, and its last commit if that is later.
+  private func hasWitnesses(_ last: Confirmed, on connection: PostgresConnection) throws -> Bool {
+    if let mark = last.mark, try !mark.isStored(of: settings.history, on: connection) { return false }
+    return try last.commitAfterMark.map { try PostgresCommits.has($0.commit, on: connection) } ?? true
+  }
+
+  /// Whether another server has everything that was confirmed to this process.
+  private func hasAll(_ opened: PostgresDatabase.Opened, _ known: State) throws -> Bool {
+    let last = known.last
+    if last.commit == nil, last.mark == nil, last.write == nil { return try Self.isChecked(opened, settings) }
+    guard try hasWitnesses(last, on: opened.connection) else { return false }
+    if try PostgresDatabase.isUpgraded(opened, from: known.verified?.origin) { return true }
+    if last.mark?.mayHaveOutrunStandby == true { return false }
+    let witnessesSentAt = [last.mark?.sentAt, last.commitAfterMark?.span.lowerBound].compactMap(\.self)
+    guard let write = last.write, !witnessesSentAt.contains(where: { write.upperBound <= $0 }) else { return true }
+    return try last.mark?.vouches(for: write, on: opened.connection) ?? false
+  }
+
+  /// - Parameter verified: the server that was checked or has a new history; nil if none was.
+  private func adopt(_ identity: StoreIdentity, verified: PostgresDatabase.Greeting? = nil) {
     adoption.withLock { _ in
       let isNew = state.withLock { state in
-        // Another connection may have replaced this history since it was read.
-        let isNew = state.known.insert(identity.history).inserted
-        if isNew { (state.identity, state.last) = (identity, Confirmed()) }
-        if let timeline, timeline.mayFollow(state.verified) { state.verified = timeline }
+        // Another connection may have replaced this history or this server since they were read.
+        let isNew = state.histories.insert(identity.history).inserted
+        if isNew {
+          (state.identity, state.last) = (identity, Confirmed())
+          state.historyChanges += 1
+        }
+        if verified?.timeline == state.timeline { state.verified = verified }
         return isNew
       }
       if isNew { settings.historyChanged?(identity) }

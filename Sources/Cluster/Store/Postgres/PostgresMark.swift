@@ -1,3 +1,5 @@
+internal import RoomCore
+
 /// A row in `meta` that a process renews regularly, to find out after a failover how much of its work has arrived.
 ///
 /// If the mark is there, so is everything that was confirmed before it was sent. For later writes it remembers what the
@@ -17,7 +19,17 @@ struct PostgresMark: Sendable {
 
   // MARK: Writing
 
-  private static let now = PostgresSchema.micros("clock_timestamp()")
+  static let now = PostgresSchema.micros("clock_timestamp()")
+
+  private static let upsert =
+    "INSERT INTO meta (key, value) VALUES ($1, \(now)::text) ON CONFLICT (key) DO UPDATE SET value = excluded.value"
+  private static let touch = PostgresStatement("touch", upsert)
+
+  /// Stores the server's time under a key.
+  static func touch(_ key: String, on connection: PostgresConnection) throws(PostgresFailure) {
+    _ = try connection.run(touch, PostgresParameters([.text(key)]))
+  }
+
   private static let write = writing(
     "(current_setting('synchronous_standby_names') <> '')::int4, (SELECT count(*) FROM pg_stat_get_wal_senders())")
   /// Assumes the worst case, an asynchronous standby.
@@ -27,7 +39,7 @@ struct PostgresMark: Sendable {
     PostgresStatement(
       "mark",
       """
-      INSERT INTO meta (key, value) VALUES ($1, \(now)::text) ON CONFLICT (key) DO UPDATE SET value = excluded.value
+      \(upsert)
       RETURNING value::int8, \(replication), (SELECT value FROM meta WHERE key = 'history')
       """)
   }
@@ -45,21 +57,28 @@ struct PostgresMark: Sendable {
     return (mark, result.string(0, 3))
   }
 
-  /// The times have the same number of digits, so they can be compared as texts.
-  private static func marks(_ comparison: String, secondsAgo: Int) -> String {
-    "meta WHERE key LIKE '\(CopiedSchema.markPrefix)%' AND value \(comparison) (\(now) - \(secondsAgo)000000)::text"
-  }
+  /// The processes' marks, for a `FROM`.
+  static let all = """
+    (SELECT * FROM meta WHERE key LIKE '\(CopiedSchema.markPrefix)%' AND key NOT LIKE '\(CopiedSchema.notePrefix)%')
+    """
 
-  /// Deletes the marks of processes that have ended.
+  /// An SQL expression for an earlier time. Times have the same number of digits, so they can be compared as texts.
+  static func time(_ age: Duration, before time: String = now) -> String { "(\(time) - \(age.clampedMillis)000)::text" }
+
+  /// Deletes the marks and notes of processes that have ended.
   static func deleteOld(on connection: PostgresConnection) throws(PostgresFailure) {
-    try connection.run("DELETE FROM \(marks("<", secondsAgo: 86400))")
+    try connection.run(
+      """
+      DELETE FROM meta WHERE key LIKE '\(CopiedSchema.markPrefix)%' AND key <> '\(PostgresClock.key)'
+        AND value < \(time(.seconds(86400)))
+      """)
   }
 
   // MARK: After a failover
 
-  /// Whether any process was running shortly before.
-  static func isAnyRecent(on connection: PostgresConnection) throws(PostgresFailure) -> Bool {
-    try connection.run("SELECT FROM \(marks(">", secondsAgo: 600)) LIMIT 1").count > 0
+  /// Whether any process has left a mark within this time.
+  static func isAny(within age: Duration, on connection: PostgresConnection) throws(PostgresFailure) -> Bool {
+    try connection.run("SELECT FROM \(all) AS marks WHERE value > \(time(age)) LIMIT 1").count > 0
   }
 
   private static let find = PostgresStatement("find_mark", "SELECT FROM meta WHERE key = $1 AND value::int8 >= $2")

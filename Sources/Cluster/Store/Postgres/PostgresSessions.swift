@@ -7,7 +7,8 @@ internal import Synchronization
 /// The threads for everything except commits. Each has a connection and runs one call at a time.
 ///
 /// If a call finds that the server is gone, all waiting calls fail. Otherwise each would have to fail to connect by
-/// itself. If the server or its pooler is full, the threads that have a connection do all the work.
+/// itself. If the server or its pooler is full, the threads that have a connection do all the work. Idle threads ping
+/// their connections, or the server would end them (`PostgresDeadSessions`).
 final class PostgresSessions: Sendable {
   enum Kind: Sendable {
     /// Claims, heartbeats and similar: few and small, and the cluster waits for them.
@@ -36,13 +37,19 @@ final class PostgresSessions: Sendable {
     case lost(PostgresFailure)
   }
 
+  /// Unchecked, because other threads only touch `connection` under the lock, while the worker is among the sleepers.
+  private final class Worker: @unchecked Sendable {
+    let wake = DispatchSemaphore(value: 0)
+    var connection: PostgresConnection?
+  }
+
   private struct State {
     var urgent = Deque<Job>()
     var waiting: FairQueue<Job>
     var underWay = 0
     var journalsUnderWay = 0
     /// Idle threads. The last one is woken first, because it and its server process are still in the processor's caches.
-    var sleepers: [DispatchSemaphore] = []
+    var sleepers: [Worker] = []
     /// Threads that have a connection.
     var connected = 0
     var isClosing = false
@@ -51,7 +58,7 @@ final class PostgresSessions: Sendable {
 
     /// - Returns: the thread that the caller must wake, if there is work for one.
     mutating func takeSleeper() -> DispatchSemaphore? {
-      !urgent.isEmpty || waiting.hasRunnable ? sleepers.popLast() : nil
+      !urgent.isEmpty || waiting.hasRunnable ? sleepers.popLast()?.wake : nil
     }
   }
 
@@ -160,8 +167,19 @@ final class PostgresSessions: Sendable {
 
   private func beginClosing(_ state: inout State) {
     state.isClosing = true
-    for sleeper in state.sleepers { sleeper.signal() }
+    for sleeper in state.sleepers { sleeper.wake.signal() }
     state.sleepers = []
+  }
+
+  /// Gives an idle connection away, unless it is the last one.
+  func takeConnection() -> PostgresConnection? {
+    let taken = Worker()
+    state.withLock { state in
+      guard state.connected > 1, let index = state.sleepers.firstIndex(where: { $0.connection != nil }) else { return }
+      taken.connection = state.sleepers[index].connection.take()
+      state.connected -= 1
+    }
+    return taken.connection
   }
 
   // MARK: The threads' side
@@ -169,30 +187,52 @@ final class PostgresSessions: Sendable {
   /// The next job; nil when closed.
   ///
   /// - Parameter last: the workload of the thread's previous job, unless that was urgent.
-  private func next(after last: StoreWorkload?, isConnected: Bool, wake: DispatchSemaphore) -> Job? {
+  private func next(after last: StoreWorkload?, for worker: Worker) -> Job? {
     if let last { state.withLock { $0.waiting.finish(last) } }
     while true {
+      let isConnected = worker.connection != nil
       let (job, sleeper, isEnd) = state.withLock { state -> (Job?, DispatchSemaphore?, Bool) in
         if let job = state.urgent.popFirst() ?? state.waiting.take(now: .now) {
           return (job, state.takeSleeper(), false)
         }
-        if !state.isClosing { state.sleepers.insert(wake, at: isConnected ? state.sleepers.count : 0) }
+        if !state.isClosing { state.sleepers.insert(worker, at: isConnected ? state.sleepers.count : 0) }
         return (nil, nil, state.isClosing)
       }
       sleeper?.signal()
       if let job { return job }
       if isEnd { return nil }
-      wake.wait()
+      if !worker.wake.wait(atMost: settings.pingInterval) { ping(worker) }
     }
   }
 
+  private func ping(_ worker: Worker) {
+    let wasAsleep = state.withLock { state in
+      state.sleepers.firstIndex { $0 === worker }.map { state.sleepers.remove(at: $0) } != nil
+    }
+    // Otherwise it is being woken.
+    guard wasAsleep else { return worker.wake.wait() }
+    do {
+      try worker.connection?.run("SELECT 1")
+    } catch {
+      // The next call connects again, and reports it if that fails.
+      setConnection(nil, of: worker)
+    }
+  }
+
+  private func setConnection(_ connection: PostgresConnection?, of worker: Worker) {
+    let old = exchange(&worker.connection, with: connection)
+    let change = (connection == nil ? 0 : 1) - (old == nil ? 0 : 1)
+    state.withLock { $0.connected += change }
+  }
+
   private func work() {
+    let worker = Worker()
     var connection: PostgresConnection? {
-      didSet { state.withLock { $0.connected += (connection == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) } }
+      get { worker.connection }
+      set { setConnection(newValue, of: worker) }
     }
     var last: StoreWorkload?
-    let wake = DispatchSemaphore(value: 0)
-    while let job = next(after: last, isConnected: connection != nil, wake: wake) {
+    while let job = next(after: last, for: worker) {
       last = job.kind.isUrgent ? nil : job.workload
       if connection?.isSound != true || connection?.timeline != history.timeline {
         connection = nil
@@ -250,8 +290,7 @@ final class PostgresSessions: Sendable {
   }
 
   private func connect() throws(StoreError) -> PostgresConnection {
-    let (connection, greeting) = try PostgresDatabase.connect(settings)
-    try history.look(at: greeting, on: connection)
+    let connection = try history.connect()
     do {
       // Reads of records need plans for their values, for example for a page of rooms.
       // The server cancels a slow statement just before this side gives up, so the connection stays usable.

@@ -12,29 +12,34 @@ internal import Synchronization
 public final class PostgresStore: RoomStore {
   private let settings: PostgresConfiguration
   private let writer: PostgresWriter
-  private let sessions: PostgresSessions
+  private var sessions: PostgresSessions { writer.sessions }
   private let roster = PostgresRoster()
-  private let marking: Task<Void, Never>?
+  private let clock: PostgresClock?
+  private let tasks: [Task<Void, Never>]
 
   private init(_ settings: PostgresConfiguration, _ writer: PostgresWriter) {
     self.settings = settings
     self.writer = writer
-    sessions = PostgresSessions(settings, writer.history, writer.counters)
-    marking = settings.markInterval.map { [sessions, history = writer.history] interval in
-      Task {
-        await ContinuousClock().repeatEvery(interval) {
-          do throws(StoreError) {
-            try await sessions.call(.urgentWrite) { try history.mark(on: $0) }
-          } catch {
-            // The last mark still counts. Other calls report that the store is unavailable.
-          }
-        }
-      }
+    let clock = settings.clock.map { PostgresClock($0, logger: settings.logger) }
+    self.clock = clock
+    guard let markInterval = settings.markInterval else {
+      tasks = []
+      return
     }
+    let (sessions, history) = (writer.sessions, writer.history)
+    tasks = [
+      sessions.repeating(every: markInterval) { try history.mark(on: $0) },
+      sessions.repeating(every: settings.pingInterval) { connection in
+        try clock?.compare(on: connection)
+        try PostgresDeadSessions.endStalled(on: connection, settings)
+      },
+      // After a long outage, running processes must first have found their marks again.
+      sessions.repeating(every: .seconds(86400), after: .seconds(60)) { try PostgresMark.deleteOld(on: $0) },
+    ]
   }
 
   deinit {
-    marking?.cancel()
+    for task in tasks { task.cancel() }
     writer.stop()
     sessions.stop()
   }
@@ -43,7 +48,9 @@ public final class PostgresStore: RoomStore {
   ///
   /// - Throws: `.refused` if the server is a standby, or the store belongs to another cluster or a newer program.
   public static func open(_ configuration: PostgresConfiguration) async throws(StoreError) -> PostgresStore {
-    PostgresStore(configuration, try await PostgresWriter.open(configuration).get())
+    let store = PostgresStore(configuration, try await PostgresWriter.open(configuration).get())
+    if let clock = store.clock { try await store.sessions.call(.urgentWrite) { try clock.compare(on: $0) } }
+    return store
   }
 
   /// May change while the store is open: see `PostgresConfiguration.historyChanged`.
@@ -54,11 +61,14 @@ public final class PostgresStore: RoomStore {
     (statistics.queueDepth, statistics.queueBytes) = writer.depth
     statistics.readDepth = sessions.depth
     statistics.connectionWaits = sessions.waits
+    statistics.commitFailure = writer.failure
+    statistics.clockOffset = clock?.offset
+    writer.history.report(to: &statistics)
     return statistics
   }
 
   public func close() async {
-    marking?.cancel()
+    for task in tasks { task.cancel() }
     await writer.close()
     await sessions.close()
   }
@@ -72,14 +82,20 @@ public final class PostgresStore: RoomStore {
     return try await sessions.call(kind, for: workload) { try body($0, history) }
   }
 
+  /// The tables whose sequences would give out ids that are taken. Opening the store for writing repairs them.
+  public func tablesWithLaggingSequences() async throws(StoreError) -> [String] {
+    try await sessions.call(.load) { try PostgresSequences.behind(on: $0) }
+  }
+
   // MARK: Ownership
 
   public func claim(_ claims: [SlotClaim], for node: NodeID) async throws(StoreError) -> [Slot: Epoch] {
+    if let failure = writer.failure { throw failure }
     let history = writer.history
     return try await sessions.call(.urgentWrite) { connection in
       let won = try PostgresWrites.claim(claims, for: node, on: connection)
       // If it were lost, another node could get the same epoch.
-      if !won.isEmpty { try history.written(on: connection) }
+      if !won.isEmpty { try history.written(on: connection, preventsFailback: false) }
       return won
     }
   }
@@ -95,6 +111,7 @@ public final class PostgresStore: RoomStore {
   // MARK: Nodes
 
   public func beat(_ node: NodeID, address: String, pid: Int32) async throws(StoreError) {
+    if let failure = writer.failure { throw failure }
     try await sessions.call(.urgentWrite) { try PostgresWrites.beat(node, address: address, pid: pid, on: $0) }
   }
 
@@ -203,6 +220,24 @@ public final class PostgresStore: RoomStore {
   private func checkSize(_ text: [UInt8]) throws(StoreError) {
     guard text.count <= settings.maxTextBytes else {
       throw .refused("the store cannot hold this: \(text.count) bytes in one text")
+    }
+  }
+}
+
+extension PostgresSessions {
+  fileprivate func repeating(
+    every interval: Duration, after delay: Duration = .zero,
+    _ body: @escaping @Sendable (PostgresConnection) throws -> Void
+  ) -> Task<Void, Never> {
+    Task {
+      do { try await Task.sleep(for: delay) } catch { return }
+      await ContinuousClock().repeatEvery(interval) {
+        do throws(StoreError) {
+          try await self.call(.urgentWrite, body)
+        } catch {
+          // The last result still counts. Other calls report that the store is unavailable.
+        }
+      }
     }
   }
 }

@@ -14,6 +14,9 @@ internal import Synchronization
 ///
 /// If the server returns an error, nothing was written. If a single entry may be the cause, it is found by bisection,
 /// so that only its room is affected.
+///
+/// Commits get a connection first: if the server has none left, the writer takes one from the pool. While it is idle it runs
+/// an empty commit from time to time, so `failure` is also known, and ends, in a node without rooms.
 final class PostgresWriter: Sendable {
   private struct Work: GroupWork {
     let commit: RoomCommit
@@ -25,14 +28,34 @@ final class PostgresWriter: Sendable {
 
   private let settings: PostgresConfiguration
   private let queue: GroupQueue<Work>
-  let counters: PostgresCounters
+  let counters = PostgresCounters()
   let history: PostgresHistory
+  /// The store's pool.
+  let sessions: PostgresSessions
+  private let failing = Mutex<(error: StoreError, since: ContinuousClock.Instant)?>(nil)
 
-  private init(_ settings: PostgresConfiguration, _ history: PostgresHistory, _ counters: PostgresCounters) {
+  /// A connection that is replaced at once is no failure.
+  private static let gracePeriod = Duration.seconds(1)
+  private static let maxPause = Duration.milliseconds(500)
+
+  private init(_ settings: PostgresConfiguration, _ history: PostgresHistory) {
     self.settings = settings
     self.history = history
-    self.counters = counters
+    sessions = PostgresSessions(settings, history, counters)
     queue = GroupQueue(settings.bounds)
+  }
+
+  /// Why no commit can be written now.
+  var failure: StoreError? {
+    guard settings.commitsRooms, let (error, since) = failing.withLock({ $0 }) else { return nil }
+    return .now - since > Self.gracePeriod ? error : nil
+  }
+
+  private func setFailure(_ error: StoreError?) {
+    failing.withLock { failing in
+      let since = failing?.since ?? .now
+      failing = error.map { ($0, since) }
+    }
   }
 
   /// Connects on a new thread, which becomes the writer.
@@ -40,9 +63,8 @@ final class PostgresWriter: Sendable {
     await withUnsafeContinuation { continuation in
       let thread = Thread {
         let opened = Result { () throws(StoreError) in
-          let (connection, greeting) = try PostgresDatabase.connect(settings, isFirst: true)
-          let history = try PostgresHistory(settings, greeting, on: connection)
-          return Loop(PostgresWriter(settings, history, PostgresCounters()), connection)
+          let (history, connection) = try PostgresHistory.open(settings)
+          return Loop(PostgresWriter(settings, history), connection)
         }
         switch opened {
         case .failure(let error):
@@ -93,11 +115,31 @@ final class PostgresWriter: Sendable {
     }
 
     func run() {
-      while let work = writer.queue.next() {
-        for group in Self.groups(of: work) { perform(group) }
+      while let work = writer.queue.next(within: idleInterval) {
+        if work.isEmpty { check() } else { for group in Self.groups(of: work) { perform(group) } }
       }
       connection = nil
       writer.queue.closed()
+    }
+
+    private var idleInterval: Duration {
+      writer.failing.withLock { $0 == nil } ? writer.settings.pingInterval : maxPause
+    }
+
+    private func check() {
+      guard writer.settings.commitsRooms else {
+        connection = nil
+        return
+      }
+      do {
+        let connection = try connect()
+        try admitWrite(on: connection)
+        _ = try PostgresCommits.add([], on: connection)
+        writer.setFailure(nil)
+      } catch {
+        if (error as? PostgresFailure)?.spoilsConnection == true { connection = nil }
+        writer.setFailure(StoreError(postgres: error).blamingNobody)
+      }
     }
 
     /// A statement must not contain two commits of one room, because both would see the same end. This only happens if
@@ -140,8 +182,9 @@ final class PostgresWriter: Sendable {
           let started = clock.now
           do throws(PostgresFailure) {
             let outcomes = try writer.history.commit(commits, on: connection) { () throws(PostgresFailure) in
-              try PostgresCommits.add(commits, on: connection)
+              try Self.add(commits, on: connection)
             }
+            writer.setFailure(nil)
             writer.counters.count(transactionOf: commits.count, took: clock.now - started)
             return isRepetition ? outcomes.map(\.afterRepetition) : outcomes
           } catch {
@@ -154,6 +197,7 @@ final class PostgresWriter: Sendable {
                   + outcomes(of: commits[middle...], wereSent: isRepetition, until: deadline)
               }
               let reason = error.concernsOneEntry ? error.storeError : error.storeError.blamingNobody
+              if !error.concernsOneEntry { writer.setFailure(reason) }
               return Array(repeating: isRepetition ? .unknown(reason) : .failed(reason), count: commits.count)
             }
             isRepetition = true
@@ -162,12 +206,24 @@ final class PostgresWriter: Sendable {
         } catch {
           failure = error.blamingNobody
         }
+        writer.setFailure(failure)
         guard !isDown || isRepetition, clock.now < deadline else {
           isDown = true
           return Array(repeating: isRepetition ? .unknown(failure) : .failed(failure), count: commits.count)
         }
         Thread.sleep(forTimeInterval: Double(pause.components.attoseconds) * 1e-18)
-        pause = min(pause * 2, .milliseconds(500))
+        pause = min(pause * 2, maxPause)
+      }
+    }
+
+    private static func add(
+      _ commits: ArraySlice<RoomCommit>, on connection: PostgresConnection
+    ) throws(PostgresFailure) -> [CommitOutcome] {
+      do {
+        return try PostgresCommits.add(commits, on: connection)
+      } catch {
+        guard error.isDuplicate, try PostgresSequences.repair(on: connection) else { throw error }
+        return try PostgresCommits.add(commits, on: connection)
       }
     }
 
@@ -178,11 +234,27 @@ final class PostgresWriter: Sendable {
         if connection.isSound, connection.timeline == writer.history.timeline { return connection }
         self.connection = nil
       }
-      let (connection, greeting) = try PostgresDatabase.connect(writer.settings)
-      try writer.history.look(at: greeting, on: connection)
+      let connection: PostgresConnection
+      do throws(StoreError) {
+        connection = try writer.history.connect()
+      } catch {
+        guard let taken = try takeFromPool() else { throw error }
+        connection = taken
+      }
       self.connection = connection
       writer.counters.countReconnect()
       return connection
+    }
+
+    private func takeFromPool() throws(StoreError) -> PostgresConnection? {
+      guard let taken = writer.sessions.takeConnection(), taken.isSound, taken.timeline == writer.history.timeline
+      else { return nil }
+      do {
+        try PostgresDatabase.setUp(taken, writer.settings)
+      } catch {
+        throw StoreError(postgres: error)
+      }
+      return taken
     }
 
     private func admitWrite(on connection: PostgresConnection) throws(StoreError) {

@@ -32,13 +32,17 @@ extension PostgresStore: RecordStore {
     try await run(body, .write, nil)
   }
 
+  public func writeDisposable(_ body: @escaping @Sendable (any RecordTransaction) throws -> Void) async throws {
+    try await run(body, .write, nil, isDisposable: true)
+  }
+
   /// How long a transaction is repeated after conflicts.
   private static let patience = Duration.seconds(3)
 
   /// - Parameter begin: how the transaction begins; nil for a single statement without one.
   private func run<Value: Sendable>(
     _ body: @escaping @Sendable (any RecordTransaction) throws -> Value, _ kind: PostgresSessions.Kind,
-    _ begin: PostgresBeginning?
+    _ begin: PostgresBeginning?, isDisposable: Bool = false
   ) async throws -> Value {
     let (body, start) = (RecordBody(body), ContinuousClock.now)
     let workload: StoreWorkload = begin?.isTurn == true ? .shared : .current
@@ -46,7 +50,12 @@ extension PostgresStore: RecordStore {
       while true {
         let result: Value? = try await records(kind, for: workload) { connection, history in
           do {
-            return try Self.repeating(body, kind, begin, on: connection, history)
+            let value = try Self.repeating(body, kind, begin, on: connection)
+            if !kind.isRead, !isDisposable {
+              // Idle workers poll their queues with single statements that change nothing.
+              try history.written(on: connection, preventsFailback: begin != nil || connection.hasAffectedRows)
+            }
+            return value
           } catch let failure as PostgresFailure where failure.isLockTimeout && begin?.isTurn == true {
             // By then the server has ended a session that hangs.
             guard ContinuousClock.now < start + connection.answerTimeout + Self.patience else { throw failure }
@@ -65,7 +74,7 @@ extension PostgresStore: RecordStore {
   /// Runs a transaction until it has no conflict.
   private static func repeating<Value>(
     _ body: RecordBody<Value>, _ kind: PostgresSessions.Kind, _ begin: PostgresBeginning?,
-    on connection: PostgresConnection, _ history: PostgresHistory
+    on connection: PostgresConnection
   ) throws -> Value {
     let deadline = connection.clock.now + patience
     var pause = 0.001
@@ -77,9 +86,7 @@ extension PostgresStore: RecordStore {
           try records.finish()
           return value
         }
-        let value = try begin.map { try connection.pipelinedTransaction($0, run) } ?? run()
-        if !kind.isRead { try history.written(on: connection) }
-        return value
+        return try begin.map { try connection.pipelinedTransaction($0, run) } ?? run()
       } catch let failure as PostgresFailure {
         // Nothing was written. The other transaction may still be waiting for the disk.
         guard failure.isConflict || failure.isDuplicate, connection.clock.now < deadline else { throw failure }

@@ -40,9 +40,16 @@ public protocol RecordStore: Sendable {
   func writeWithOneStatement<Value: Sendable>(
     _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
   ) async throws -> Value
+
+  /// The same for what is written again soon, so that nobody misses it after a failover.
+  func writeDisposable(_ body: @escaping @Sendable (any RecordTransaction) throws -> Void) async throws
 }
 
 extension RecordStore {
+  public func writeDisposable(_ body: @escaping @Sendable (any RecordTransaction) throws -> Void) async throws {
+    try await writeWithOneStatement(body)
+  }
+
   public func readWithOneStatement<Value: Sendable>(
     _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
   ) async throws -> Value { try await readRecords(body) }

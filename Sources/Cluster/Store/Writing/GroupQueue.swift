@@ -1,4 +1,5 @@
 internal import Dispatch
+internal import RoomCore
 internal import Synchronization
 
 /// An entry in the queue of a store's writing thread.
@@ -102,6 +103,15 @@ final class GroupQueue<Work: GroupWork>: Sendable {
     return state.withLock { state in state.gathered > 0 ? take(from: &state) : nil }
   }
 
+  /// The same, but with no entries after `timeout`.
+  func next(within timeout: Duration) -> [Work]? {
+    // A signal that comes after the timeout only causes another look.
+    while !hasWork() {
+      guard wake.wait(atMost: timeout) else { return [] }
+    }
+    return next()
+  }
+
   /// Whether there is an entry, or none will come. Otherwise the thread will be woken.
   private func hasWork() -> Bool {
     state.withLock { state in
@@ -136,5 +146,12 @@ final class GroupQueue<Work: GroupWork>: Sendable {
       return state.closers
     }
     for closer in closers { closer.resume() }
+  }
+}
+
+extension DispatchSemaphore {
+  /// - Returns: false after the timeout.
+  func wait(atMost timeout: Duration) -> Bool {
+    wait(timeout: .now() + .milliseconds(Int(timeout.clampedMillis))) == .success
   }
 }

@@ -341,5 +341,6 @@ package enum DirectorySchema {
         DELETE FROM sales_rollups;
         """),
     EventSchema.bodies,
+    UpgradeWatch.migration,
   ]
 }

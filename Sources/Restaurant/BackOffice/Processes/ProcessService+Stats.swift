@@ -6,7 +6,7 @@ extension ProcessService: ProcessStatsStore {
   /// Replaces the stats of this process, or of an earlier one with its name.
   package func write(stats text: String, of node: NodeID, named name: String) async throws {
     let now = directory.now()
-    try await directory.store.writeWithOneStatement { records -> Void in
+    try await directory.store.writeDisposable { records in
       try records.run(
         """
         INSERT INTO processes (name, node, written_at, figures) VALUES ($1, $2, $3, $4)

@@ -1,14 +1,18 @@
 import JSONText
 package import Logging
 package import RecordCore
-import RoomCore
-import Store
+package import RoomCore
+package import Store
 
-/// Raises the store's feature level when the last process of an older release has gone.
+/// Raises the store's feature level when the last process of an older release has gone, unless an operator holds it.
 ///
-/// No older process can start on a migrated store, and each that runs rewrites its stats every two seconds. So they have
-/// gone when their rows stay as they are, which takes no comparison of clocks.
+/// Each process rewrites its stats every two seconds. So the older ones have gone when their rows stay as they are, which
+/// takes no comparison of clocks.
 package struct UpgradeWatch: Sendable {
+  /// When each level was reached. Only a backup from before that time opens in the previous release.
+  static let migration = RecordMigration(
+    number: 34, level: .rollback, sql: "CREATE TABLE feature_levels (level int8 PRIMARY KEY, raised_at int8 NOT NULL);")
+
   private static let interval = Duration.seconds(10)
   /// A minute, which is longer than a process takes to stop.
   private static let quietChecks = 6
@@ -17,6 +21,7 @@ package struct UpgradeWatch: Sendable {
   private let isAlone: Bool
   private var older: [ProcessStats] = []
   private var unchangedChecks = 0
+  private var hasLoggedHold = false
 
   /// - Parameter isAlone: whether no other process can have the store open.
   package init(_ directory: Directory, isAlone: Bool) {
@@ -46,9 +51,31 @@ package struct UpgradeWatch: Sendable {
     unchangedChecks = found == older ? unchangedChecks + 1 : 0
     older = found
     guard isAlone || unchangedChecks >= Self.quietChecks else { return false }
-    try await directory.store.writeRecords { try $0.raiseFeatureLevel() }
+    let now = directory.now()
+    let isRaised = try await directory.store.writeRecords { records in
+      guard try records.raiseFeatureLevel() else { return false }
+      try records.run(
+        "INSERT INTO feature_levels (level, raised_at) VALUES ($1, $2) ON CONFLICT (level) DO NOTHING",
+        FeatureLevel.current.rawValue, now)
+      return true
+    }
+    guard isRaised else {
+      if !exchange(&hasLoggedHold, with: true) {
+        logger.notice("the feature level is held, so the previous release can start: stonepot store finalize ends that")
+      }
+      return false
+    }
     logger.notice("the upgrade is complete: no older process uses the store, and none can any more")
     return true
+  }
+}
+
+extension RecordTransaction {
+  /// When the store got this program's feature level; nil if it has not, or was created with it.
+  package func upgradeTime() throws -> Timestamp? {
+    guard try supports(.current) else { return nil }
+    return try first(
+      Timestamp.self, "SELECT raised_at FROM feature_levels WHERE level = $1", FeatureLevel.current.rawValue)
   }
 }
 

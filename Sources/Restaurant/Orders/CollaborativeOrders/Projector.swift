@@ -169,6 +169,8 @@ package final class Projector: Sendable {
       oldest.record(Double(now.millis - first.millis) / 1000)
       return look
     } catch {
+      // The age of the oldest report is unknown now, so this must raise the alert.
+      failures.increment()
       logger.warning("reports of rooms cannot be read", metadata: ["reason": "\(error)"])
       throttle.force()
       return Look()

@@ -55,7 +55,7 @@ struct AuditMoney: AsyncParsableCommand {
       try audit.add(stripeReport, of: .stripe)
       try audit.add(razorpayReport, of: .razorpay)
       try await store.withStore(takesLong: true) { store in
-        guard try await store.recordsVersion() == DirectorySchema.migrations.last?.number else {
+        guard try await store.hasCurrentRecords() else {
           throw StartFailure(
             message: "the store has no records yet, or an earlier program's: start a server on it once to upgrade it")
         }

@@ -28,7 +28,7 @@ struct AuditRooms: AsyncParsableCommand {
     try await endWithFindings {
       var audit = RecordAudit()
       try await store.withStore { store in
-        guard try await store.recordsVersion() == DirectorySchema.migrations.last?.number else {
+        guard try await store.hasCurrentRecords() else {
           throw StartFailure(
             message: "the store has no records yet, or an earlier program's: start a server on it once to upgrade it")
         }

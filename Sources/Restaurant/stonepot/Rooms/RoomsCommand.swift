@@ -47,6 +47,11 @@ struct StoreOption: ParsableArguments {
   }
 }
 
+extension RecordStore {
+  /// Whether all of this program's migrations have been applied.
+  func hasCurrentRecords() async throws -> Bool { try await recordsVersion() >= DirectorySchema.migrations.count }
+}
+
 extension RoomStore {
   func forEachRoom(_ body: (RoomID) async throws -> Void) async throws {
     var last: RoomID?

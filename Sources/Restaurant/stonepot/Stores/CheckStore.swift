@@ -34,6 +34,10 @@ struct CheckStore: AsyncParsableCommand {
       } else {
         try await store.withStore(takesLong: true) { store in
           try await store.readAll({ _ in }, look)
+          for table in try await (store as? PostgresStore)?.tablesWithLaggingSequences() ?? [] {
+            let finding = "the sequence of \(table) is behind its rows: start a server as its owner to repair it"
+            print(check.withLock { $0.find(finding) })
+          }
         }
       }
       let done = check.withLock { $0 }

@@ -41,7 +41,7 @@ struct ContentCheck {
     return nil
   }
 
-  private mutating func find(_ line: String) -> String {
+  mutating func find(_ line: String) -> String {
     findings += 1
     firstFinding = firstFinding ?? line
     return line

@@ -8,8 +8,8 @@ struct MigrateStore: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "migrate", abstract: "Migrate a store to this program's schema, ahead of a roll-out.",
     discussion: """
-      A cluster of the previous release keeps serving, but its processes cannot start again afterwards. An interrupted \
-      migration continues where it was stopped.
+      A cluster of the previous release keeps serving, and its processes can start again until the feature level rises. \
+      An interrupted migration continues where it was stopped.
 
       Example: stonepot store migrate --dry-run --store sqlite:data/stonepot.sqlite
       """)
@@ -24,11 +24,6 @@ struct MigrateStore: AsyncParsableCommand {
     var version = 0
     // Read-only, so that a mistyped address does not become a new store.
     try await store.withStore { version = try await $0.recordsVersion() }
-    guard version <= migrations.count else {
-      throw StartFailure(
-        message: "the store has records of version \(version), but this program only supports up to \(migrations.count)"
-      )
-    }
     guard version < migrations.count else { return print("no migration is due: the records are at version \(version)") }
     if dryRun {
       for migration in migrations[version...] {

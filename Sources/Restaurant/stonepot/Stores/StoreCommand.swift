@@ -9,11 +9,11 @@ struct StoreCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "store",
     abstract:
-      "Export, import, check, migrate and restore a store, or convert phone numbers.",
+      "Export, import, check, migrate and restore a store, hold its feature level, or convert phone numbers.",
     discussion: "Example: stonepot store export --store sqlite:data/stonepot.sqlite > store.jsonl",
     subcommands: [
-      ExportStore.self, ImportStore.self, CheckStore.self, MigrateStore.self, RestoreStore.self, NewHistory.self,
-      RewritePhones.self,
+      ExportStore.self, ImportStore.self, CheckStore.self, MigrateStore.self, HoldStore.self, FinalizeStore.self,
+      RestoreStore.self, NewHistory.self, RewritePhones.self,
     ])
 }
 
@@ -93,7 +93,14 @@ private struct ImportStore: AsyncParsableCommand {
         message: "\(file) has records of version \(version), but this program only supports up to \(known.count)")
     }
     // Uses the export's own schema version first. Later steps then upgrade the data like that of any store.
-    try await store.withStore(mode: .exclusive, records: Array(known.prefix(version)), takesLong: true) { store in
+    // After a rollback, the export may also have what the next release's migrations have added.
+    let later = known.dropFirst(version)
+    let records = Array(known.prefix(version) + later.prefix { $0.level != nil && $0.level == later.first?.level })
+    try await store.withStore(mode: .exclusive, records: records, takesLong: true) { store in
+      let found = try await store.recordsVersion()
+      guard found == records.count else {
+        throw StartFailure(message: "the store has records of version \(found), not \(version): import into a new one")
+      }
       try await store.fill(input.next)
     }
     try await store.withStore(mode: .exclusive) { _ in }
@@ -106,7 +113,7 @@ private struct NewHistory: AsyncParsableCommand {
     commandName: "new-history", abstract: "Start a new history after a restore, so that clients load everything again.",
     discussion: """
       Run this on each restored backup before a server starts on it. Otherwise clients that had seen later changes would \
-      show wrong orders.
+      show wrong orders. It also makes running servers accept an old primary whose successor is gone.
 
       Example: stonepot store new-history --store sqlite:data/stonepot.sqlite
       """)
