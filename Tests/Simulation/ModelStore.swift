@@ -15,6 +15,10 @@ final class ModelStore: @unchecked Sendable {
     var lostAnswerPercent = 0
     /// Processes that cannot reach the store.
     var unreachable: Set<String> = []
+    /// Those whose packets are dropped, so that they wait for the whole timeout.
+    var silenced: Set<String> = []
+    /// Nodes that get no connection for commits from a full server.
+    var withoutWriter: Set<String> = []
     /// Processes for which each way takes this much longer.
     var distance: [String: Int64] = [:]
   }
@@ -250,15 +254,21 @@ final class StoreClient: RoomStore, @unchecked Sendable {
   var statistics: StoreStatistics { StoreStatistics() }
 
   private var scheduler: Scheduler { store.scheduler }
-  private var isCutOff: Bool { store.weather.unreachable.contains(life.name) }
-  private static let timeout: Int64 = 500_000_000
+  private var isSilenced: Bool { store.weather.silenced.contains(life.name) }
+  private var isCutOff: Bool { isSilenced || store.weather.unreachable.contains(life.name) }
+  private var hasWriter: Bool { !store.weather.withoutWriter.contains(life.name) }
+  private var timeout: Int64 { isSilenced ? 5_000_000_000 : 500_000_000 }
+
+  private func requireWriter() throws(StoreError) {
+    guard hasWriter || store.mutant == .heartbeatWithoutWriter else { throw .unavailable("the server is full") }
+  }
 
   private func ask<Answer>(_ body: @escaping () throws(StoreError) -> Answer) async throws(StoreError) -> Answer {
     let result = await withUnsafeContinuation {
       (continuation: UnsafeContinuation<Boxed<Result<Answer, StoreError>>, Never>) in
       let fails = isCutOff || store.happens(store.weather.failurePercent)
       let (there, back) = (store.delay(for: life), store.delay(for: life))
-      scheduler.after(fails ? Self.timeout : there) { [self] in
+      scheduler.after(fails ? timeout : there) { [self] in
         let answer: Result<Answer, StoreError>
         let isLost = !fails && (isCutOff || store.happens(store.weather.lostAnswerPercent))
         if fails {
@@ -268,7 +278,7 @@ final class StoreClient: RoomStore, @unchecked Sendable {
           answer = isLost ? .failure(.unavailable("its answer was lost")) : done
         }
         let boxed = Boxed(answer)
-        scheduler.after(isLost ? Self.timeout : back, as: life) { continuation.resume(returning: boxed) }
+        scheduler.after(isLost ? timeout : back, as: life) { continuation.resume(returning: boxed) }
       }
     }
     return try result.value.get()
@@ -281,8 +291,8 @@ final class StoreClient: RoomStore, @unchecked Sendable {
   }
 
   func commit(_ commit: RoomCommit, completion: @escaping @Sendable (CommitOutcome) -> Void) {
-    let fails = isCutOff || store.happens(store.weather.failurePercent)
-    arrivesAt = max(arrivesAt, scheduler.now + (fails ? Self.timeout : store.delay(for: life)))
+    let fails = isCutOff || !hasWriter || store.happens(store.weather.failurePercent)
+    arrivesAt = max(arrivesAt, scheduler.now + (fails ? timeout : store.delay(for: life)))
     if store.mutant == .ackBeforeCommit { commit.lane.post { completion(.committed) } }
     scheduler.after(arrivesAt - scheduler.now) { [self] in
       let isLost = !fails && (isCutOff || store.happens(store.weather.lostAnswerPercent))
@@ -301,14 +311,15 @@ final class StoreClient: RoomStore, @unchecked Sendable {
           .unknown(.unavailable("its answer was lost"))
         }
       guard store.mutant != .ackBeforeCommit else { return }
-      scheduler.after(isLost ? Self.timeout : store.delay(for: life), as: life) {
+      scheduler.after(isLost ? timeout : store.delay(for: life), as: life) {
         commit.lane.post { completion(told) }
       }
     }
   }
 
   func claim(_ claims: [SlotClaim], for node: NodeID) async throws(StoreError) -> [Slot: Epoch] {
-    try await ask { [store] () throws(StoreError) in store.claim(claims, for: node) }
+    try requireWriter()
+    return try await ask { [store] () throws(StoreError) in store.claim(claims, for: node) }
   }
 
   func release(_ slots: [Slot: Epoch]) async throws(StoreError) {
@@ -320,6 +331,7 @@ final class StoreClient: RoomStore, @unchecked Sendable {
   }
 
   func beat(_ node: NodeID, address: String, pid: Int32) async throws(StoreError) {
+    try requireWriter()
     try await ask { [store] () throws(StoreError) in store.beat(node, address: address, pid: pid) }
   }
 

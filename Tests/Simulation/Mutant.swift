@@ -24,6 +24,10 @@ enum Mutant: String, CaseIterable {
   case noReplay = "no-replay"
   /// Sessions are not told that their room has a new owner.
   case deafSessions = "deaf-sessions"
+  /// A node that cannot commit goes on writing heartbeats.
+  case heartbeatWithoutWriter = "heartbeat-without-writer"
+  /// Rooms are not told that a session has ended.
+  case leakedSessions = "leaked-sessions"
 
   /// The number of seeds within which the bug must be found.
   var bound: Int { 20 }
@@ -31,7 +35,7 @@ enum Mutant: String, CaseIterable {
   /// Whether the bug breaks safety or liveness.
   var breaks: Violation.Kind {
     switch self {
-    case .noReplay, .deafSessions: .liveness
+    case .noReplay, .deafSessions, .heartbeatWithoutWriter, .leakedSessions: .liveness
     default: .safety
     }
   }

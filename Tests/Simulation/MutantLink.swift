@@ -31,6 +31,7 @@ final class MutantLink: RoomLink, @unchecked Sendable {
   func send(
     _ request: RoomRequest<AnyCommand>, to room: RoomID, from subscriber: any RoomSubscriber
   ) -> Admission {
+    if mutant == .leakedSessions, case .close = request { return .taken }
     guard case .operation(let operation, let session, let opId) = request else {
       return link.send(request, to: room, from: ear(of: subscriber))
     }

@@ -111,6 +111,12 @@ final class VirtualClient: @unchecked Sendable {
     lost(socket.number)
   }
 
+  /// Closes the connection for good.
+  func leave() {
+    socket?.clientCloses()
+    socket = nil
+  }
+
   /// - Parameter code: nil if the connection was closed by the gateway's machine.
   func closed(_ number: Int, code: Int?) {
     guard socket?.number == number else { return }

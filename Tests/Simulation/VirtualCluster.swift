@@ -21,7 +21,11 @@ final class VirtualCluster: @unchecked Sendable {
   /// The store as it was before the first fault.
   private var backup: ModelStore?
   private var hasStray = false
+  /// Whether faults repeat, and the store is also silent or full.
+  private var hasOutages: Bool { seed.isMultiple(of: 2) }
+  private var hasLastingFault: Bool { seed.isMultiple(of: 4) }
   private let roomNames: [RoomID]
+  private var isHealed = false
   private(set) var isFinishing = false
 
   /// All operations that clients have named, and the client of each.
@@ -96,17 +100,13 @@ final class VirtualCluster: @unchecked Sendable {
     let isWrong = { self.violation != nil }
     scheduler.run(until: chaos.upperBound, orUntil: isWrong)
     heal()
+    let deadline = scheduler.now + 30 * Self.second
     scheduler.run(until: scheduler.now + 2 * Self.second, orUntil: isWrong)
     isFinishing = true
-    let patience = scheduler.now + 40 * Self.second
-    while violation == nil, let waiting = stillWaiting {
-      guard scheduler.now < patience else {
-        violate(.liveness, waiting)
-        break
-      }
-      scheduler.run(until: scheduler.now + Self.second / 4, orUntil: isWrong)
-    }
+    wait(until: deadline) { stillWaiting }
     if violation == nil { judge() }
+    for client in clients { client.leave() }
+    wait(until: scheduler.now + 30 * Self.second) { leak }
     counts.fenced = store.fenced
     counts.claims = store.claims
     counts.commits = store.commits
@@ -117,12 +117,30 @@ final class VirtualCluster: @unchecked Sendable {
     fingerprint.combine(scheduler.now)
   }
 
+  /// Runs until `problem` is nil.
+  private func wait(until deadline: Int64, for problem: () -> String?) {
+    while violation == nil, let problem = problem() {
+      guard scheduler.now < deadline else { return violate(.liveness, problem) }
+      scheduler.run(until: scheduler.now + Self.second / 4) { self.violation != nil }
+    }
+  }
+
+  /// What is still held after all clients have left.
+  private var leak: String? {
+    let processes = nodes + gateways
+    if let holdings = processes.lazy.compactMap(\.holdings).first { return holdings }
+    let count = network.streams.count
+    return count <= processes.count * (processes.count - 1)
+      ? nil : "\(processes.count) processes have \(count) connections"
+  }
+
   private var stillWaiting: String? {
     for client in clients {
       if let waiting = client.waitsFor(head: head(of: client.room)) { return waiting }
     }
-    if let row = store.slots.first(where: { row in !nodes.contains { $0.node == row.owner && !$0.life.hasEnded } }) {
-      return "nobody that lives owns slot \(row.slot)"
+    let owners = nodes.filter { !$0.life.hasEnded && !store.weather.withoutWriter.contains($0.life.name) }
+    if let row = store.slots.first(where: { row in !owners.contains { $0.node == row.owner } }) {
+      return "nobody that can commit owns slot \(row.slot)"
     }
     return nil
   }
@@ -209,7 +227,7 @@ final class VirtualCluster: @unchecked Sendable {
     case crash, pause, drain, crashGateway
     case isolate, island, oneWay, cutOffStore, cutOffBoth, cutOffGateway
     case badGossip, slowNetwork, brokenStreams
-    case slowStore, failingStore, lostAnswers, distantStore, stray
+    case slowStore, failingStore, lostAnswers, distantStore, stray, silentStore, fullServer
     case leavingClient, slowClient, clockStep
 
     /// Faults that often lead to two owners of a room are more frequent.
@@ -219,19 +237,37 @@ final class VirtualCluster: @unchecked Sendable {
       .cutOffStore, .cutOffBoth, .cutOffBoth, .cutOffGateway, .badGossip, .slowNetwork, .brokenStreams, .slowStore,
       .failingStore, .lostAnswers, .leavingClient, .slowClient, .clockStep, .distantStore, .stray, .stray,
     ]
+    static let outageLots = lots + repeatElement([.silentStore, .fullServer], count: 3).joined()
   }
 
   private func disturb(until end: Int64) {
     guard scheduler.now < end else { return }
     counts.faults += 1
-    befall(chance.pick(Fault.lots))
+    let fault = chance.pick(hasOutages ? Fault.outageLots : Fault.lots)
+    let node = nodes.isEmpty ? nil : chance.pick(nodes)
+    let time = Int64(chance.below(6_000)) * 1_000_000 + 500_000_000
+    befall(fault, node, for: time)
+    if hasOutages, chance.once(in: 2) {
+      // Again, while the cluster recovers from it.
+      scheduler.after(time + Int64(chance.below(2_000_000_000))) { [self] in
+        guard scheduler.now < end else { return }
+        counts.faults += 1
+        befall(fault, nodes.first { $0.life.name == node?.life.name }, for: time)
+      }
+    }
     scheduler.after(Int64(200_000_000 + chance.below(1_300_000_000))) { self.disturb(until: end) }
   }
 
-  private func befall(_ fault: Fault) {
-    let node = nodes.isEmpty ? nil : chance.pick(nodes)
-    let time = Int64(chance.below(6_000)) * 1_000_000 + 500_000_000
+  private func befall(_ fault: Fault, _ node: VirtualProcess?, for time: Int64) {
     switch fault {
+    case .silentStore, .fullServer:
+      let names = chance.once(in: 2) ? Self.nodeNames + Self.gatewayNames : node.map { [$0.life.name] } ?? []
+      let path: WritableKeyPath<ModelStore.Weather, Set<String>> = fault == .silentStore ? \.silenced : \.withoutWriter
+      change("\(fault) for \(names.joined(separator: ", "))", for: time) {
+        $0.store.weather[keyPath: path].formUnion(names)
+      } back: {
+        if !$0.isHealed { $0.store.weather[keyPath: path].subtract(names) }
+      }
     case .crash:
       guard let node, !node.life.isPaused else { return }
       crash(node)
@@ -384,6 +420,11 @@ final class VirtualCluster: @unchecked Sendable {
     network.unblock()
     store.weather = ModelStore.Weather()
     for node in nodes + gateways { node.life.resume() }
+    isHealed = true
+    guard hasLastingFault else { return }
+    let name = chance.pick(Self.nodeNames)
+    note("but \(name) never gets a connection for commits again")
+    store.weather.withoutWriter = [name]
   }
 
   // MARK: - Readings

@@ -119,6 +119,13 @@ final class VirtualProcess: @unchecked Sendable {
 
   var reachesOwners: Bool { agent.reachesOwners }
 
+  /// What the process holds for clients; nil if nothing.
+  var holdings: String? {
+    let node = agent.report.node
+    let (sessions, rooms) = ((hub?.sessionCount ?? 0) + (node?.remoteSessions ?? 0), node?.warmRooms ?? 0)
+    return sessions + rooms == 0 ? nil : "\(life.name) has \(sessions) sessions and \(rooms) rooms"
+  }
+
   func hasMember(_ node: NodeID) -> Bool { agent.state.withLock { $0.swim.knows(node) } }
 
   /// Stops as after SIGTERM.

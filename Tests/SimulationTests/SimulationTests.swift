@@ -23,7 +23,9 @@ struct SimulationTests {
     #expect(try await simulate(arguments).output == first)
   }
 
-  @Test("a planted bug is found", arguments: try await mutants().prefix(3 * rounds))
+  @Test(
+    "a planted bug is found",
+    arguments: Set(try await mutants().prefix(3 * rounds) + ["heartbeat-without-writer", "leaked-sessions"]))
   func mutant(name: String) async throws {
     let (exit, output) = try await simulate(["--mutant", name])
     #expect(exit == .code(0), "\(output.suffix(4000))")
