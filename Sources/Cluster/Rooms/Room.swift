@@ -508,6 +508,7 @@ public actor Room<Encoder: RoomEncoder> {
   /// Closes the mailbox and answers the remaining requests.
   private func refuseWaiting(_ ending: RoomEnding, _ refusal: RefusalNotice) {
     for mail in mailbox.close() {
+      if ending == .unavailable, mail.isOperation { environment.metrics.failures.increment() }
       switch mail {
       // The session sends it to the next owner.
       case .request(.operation, let subscriber) where subscriber.keepsOperations: break
