@@ -107,6 +107,15 @@ struct PostgresReplacementTests {
     await store.close()
   }
 
+  @Test func aHostThatClosesEachConnectionDoesNotHideTheNextOne() async throws {
+    let proxy = try await DroppingProxy(before: old)
+    try proxy.drop(above: 0)
+    let store = try await PostgresStore.open(
+      .patient("postgres:///postgres?host=\(proxy.directory),\(old.directory)&user=stonepot&connect_timeout=100"))
+    try await commit(1, to: store)
+    await store.close()
+  }
+
   /// Two processes move to a promoted standby, which then goes away while the old primary comes back.
   private func failOverAndLoseTheNewPrimary(
     after body: (PostgresStore) async throws -> Void

@@ -33,6 +33,31 @@ final class PostgresConnection {
   /// The defaults here let it notice a dead server within seconds instead of hours. The URL's parameters override them.
   init(_ settings: PostgresConfiguration, host: Host = []) throws(PostgresFailure) {
     answerTimeout = settings.answerTimeout
+    pointer = try Self.connect(settings, host: host)
+    PQsetnonblocking(pointer, 1)
+    PQsetNoticeProcessor(pointer, { _, _ in }, nil)
+  }
+
+  /// libpq tries no further host after one that accepts the connection and closes it, as a server does while it dies, and a
+  /// proxy for as long as its server is down. So the remaining ones are tried here.
+  private static func connect(_ settings: PostgresConfiguration, host: Host) throws(PostgresFailure) -> OpaquePointer {
+    guard let first = attempt(settings, host: host) else { throw .lost("out of memory") }
+    if PQstatus(first) == CONNECTION_OK { return first }
+    defer { PQfinish(first) }
+    let (name, port) = (PQhost(first).map { String(cString: $0) }, PQport(first).map { String(cString: $0) })
+    let rest = hosts(of: first).drop { host in
+      !host.contains { $0.name != "port" && $0.value == name }
+        || host.contains { $0.name == "port" && $0.value != port }
+    }
+    for host in rest.dropFirst() {
+      let next = attempt(settings, host: host)
+      if let next, PQstatus(next) == CONNECTION_OK { return next }
+      PQfinish(next)
+    }
+    throw .lost(message(of: first))
+  }
+
+  private static func attempt(_ settings: PostgresConfiguration, host: Host) -> OpaquePointer? {
     let seconds = max(2, settings.connectTimeout.components.seconds)
     let options: [(String, String)] = [
       ("connect_timeout", "\(seconds)"), ("keepalives_idle", "5"), ("keepalives_interval", "2"),
@@ -42,19 +67,11 @@ final class PostgresConnection {
     let names = (options.map(\.0) + host.map(\.name)).map { strdup($0) }
     let values = (options.map(\.1) + host.map(\.value)).map { strdup($0) }
     defer { for text in names + values { free(text) } }
-    let pointer = (names.map { UnsafePointer($0) } + [nil]).withUnsafeBufferPointer { names in
+    return (names.map { UnsafePointer($0) } + [nil]).withUnsafeBufferPointer { names in
       (values.map { UnsafePointer($0) } + [nil]).withUnsafeBufferPointer { values in
         PQconnectdbParams(names.baseAddress, values.baseAddress, 1)
       }
     }
-    guard let pointer else { throw .lost("out of memory") }
-    guard PQstatus(pointer) == CONNECTION_OK else {
-      defer { PQfinish(pointer) }
-      throw .lost(Self.message(of: pointer))
-    }
-    self.pointer = pointer
-    PQsetnonblocking(pointer, 1)
-    PQsetNoticeProcessor(pointer, { _, _ in }, nil)
   }
 
   deinit { PQfinish(pointer) }
@@ -63,7 +80,9 @@ final class PostgresConnection {
   var process: Int32 { PQbackendPID(pointer) }
 
   /// All servers that the URL, its service or the environment name.
-  var hosts: [Host] {
+  var hosts: [Host] { Self.hosts(of: pointer) }
+
+  private static func hosts(of pointer: OpaquePointer) -> [Host] {
     guard let options = PQconninfo(pointer) else { return [] }
     defer { PQconninfoFree(options) }
     var lists: [(name: String, values: [String])] = []
