@@ -75,6 +75,24 @@ struct PostgresHealingTests {
     withExtendedLifetime(stalled) {}
   }
 
+  @Test func commitsCountAsFailingWhileOnlySmallStatementsArrive() async throws {
+    let server = try await PostgresServer.shared()
+    let proxy = try await DroppingProxy(before: server)
+    var configuration = PostgresConfiguration.patient(database.url.replacing(server.directory, with: proxy.directory))
+    (configuration.commitsRooms, configuration.patience) = (true, .zero)
+    let store = try await PostgresStore.open(configuration)
+    var writer = Writer(store)
+    try await writer.claim(a)
+    try proxy.drop(above: 8000)
+    #expect(await writer.commit(a, 1, text: "[\"\(String(repeating: "x", count: 30_000))\"]") != .committed)
+    let before = store.statistics.reconnects
+    try await eventually("three probes that fail") { store.statistics.reconnects >= before + 3 }
+    #expect(store.statistics.commitFailure != nil)
+    try proxy.drop(above: .max)
+    try await eventually("commits to work") { store.statistics.commitFailure == nil }
+    await store.close()
+  }
+
   // MARK: A full server
 
   /// Lets the role open no further connection, and ends the one for commits.

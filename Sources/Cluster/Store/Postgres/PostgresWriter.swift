@@ -109,6 +109,9 @@ final class PostgresWriter: Sendable {
     private var isDown = false
     private let clock = ContinuousClock()
 
+    /// Larger than a jumbo frame.
+    private static let largeStatement = "SELECT 1" + String(repeating: " ", count: 16 * 1024)
+
     init(_ writer: PostgresWriter, _ connection: PostgresConnection) {
       self.writer = writer
       self.connection = connection
@@ -134,6 +137,8 @@ final class PostgresWriter: Sendable {
       do {
         let connection = try connect()
         try admitWrite(on: connection)
+        // A path that drops only large packets must not pass for healed.
+        if writer.failing.withLock({ $0 != nil }) { try connection.run(Self.largeStatement) }
         _ = try PostgresCommits.add([], on: connection)
         writer.setFailure(nil)
       } catch {
