@@ -8,7 +8,7 @@ internal import Synchronization
 /// starts while they differ believes the store only if other processes have agreed with it lately.
 public final class CheckedClock: Sendable {
   /// Smaller differences are left to NTP.
-  static let tolerance = Duration.seconds(60)
+  private static let tolerance = Duration.seconds(60)
 
   enum Verdict {
     case agreed, systemIsWrong, storeIsWrong
@@ -34,7 +34,7 @@ public final class CheckedClock: Sendable {
     return millis == .min ? nil : Timestamp(millis: millis).advanced(by: .now - start)
   }
 
-  private static func agree(_ one: Timestamp, _ other: Timestamp) -> Bool {
+  static func agree(_ one: Timestamp, _ other: Timestamp) -> Bool {
     abs(one.millis - other.millis) <= tolerance.clampedMillis
   }
 

@@ -25,7 +25,6 @@ extension RecordTransaction {
   package func supports(_ level: FeatureLevel) throws -> Bool { try featureLevel() >= level.rawValue }
 
   /// - Returns: false if an operator holds the present level.
-  @discardableResult
   package func raiseFeatureLevel() throws -> Bool {
     let level = try featureLevel()
     guard level < FeatureLevel.current.rawValue else { return true }

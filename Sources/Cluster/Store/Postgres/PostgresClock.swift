@@ -26,8 +26,7 @@ final class PostgresClock: Sendable {
     let (now, agreedAt) = (Timestamp(millis: row.int64(0, 0)), row.optional(0, 1).map(Timestamp.init(millis:)))
     let (verdict, offset) = clock.compare(with: now, agreedAt: agreedAt)
     if last.withLock({ exchange(&$0, with: (verdict, offset)) }).verdict != verdict { log(verdict, offset) }
-    if verdict == .agreed, agreedAt.map({ abs(now.millis - $0.millis) > CheckedClock.tolerance.clampedMillis }) ?? true
-    {
+    if verdict == .agreed, agreedAt.map({ CheckedClock.agree(now, $0) }) != true {
       try PostgresMark.touch(Self.key, on: connection)
     } else if verdict == .storeIsWrong, agreedAt != nil {
       try connection.run("DELETE FROM meta WHERE key = '\(Self.key)'")

@@ -29,7 +29,7 @@ public final class PostgresStore: RoomStore {
     let (sessions, history) = (writer.sessions, writer.history)
     tasks = [
       sessions.repeating(every: markInterval) { try history.mark(on: $0) },
-      sessions.repeating(every: settings.pingInterval) { connection in
+      sessions.repeating(every: settings.pingInterval, after: settings.pingInterval) { connection in
         try clock?.compare(on: connection)
         try PostgresDeadSessions.endStalled(on: connection, settings)
       },

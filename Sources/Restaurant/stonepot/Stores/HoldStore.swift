@@ -16,7 +16,7 @@ struct HoldStore: AsyncParsableCommand {
   @OptionGroup var store: StoreOption
 
   func run() async throws {
-    let level = try await store.setFeatureLevelHeld(true).level
+    let level = try await store.setFeatureLevelHeld(true)
     print(
       level < FeatureLevel.current.rawValue
         ? "feature level \(level) is held: its release can start until stonepot store finalize is run"
@@ -36,7 +36,11 @@ struct FinalizeStore: AsyncParsableCommand {
   @OptionGroup var store: StoreOption
 
   func run() async throws {
-    let (level, time) = try await store.setFeatureLevelHeld(false)
+    let level = try await store.setFeatureLevelHeld(false)
+    var time: Timestamp?
+    try await store.withStore { store in
+      if try await store.hasCurrentRecords() { time = try await store.readRecords { try $0.upgradeTime() } }
+    }
     print(
       level < FeatureLevel.current.rawValue
         ? "feature level \(level) is not held, and rises when only this release uses the store"
@@ -45,19 +49,17 @@ struct FinalizeStore: AsyncParsableCommand {
 }
 
 extension StoreOption {
-  /// - Returns: the level, and `upgradeTime`.
-  fileprivate func setFeatureLevelHeld(_ isHeld: Bool) async throws -> (level: Int, since: Timestamp?) {
-    var (level, time) = (0, Timestamp?.none)
+  /// - Returns: the level.
+  fileprivate func setFeatureLevelHeld(_ isHeld: Bool) async throws -> Int {
     // Read-only first, so that a mistyped address does not become a new store.
-    try await withStore { store in
-      if try await store.hasCurrentRecords() { time = try await store.readRecords { try $0.upgradeTime() } }
-    }
+    try await withStore { _ in }
+    var level = 0
     try await withStore(mode: .shared, records: []) { store in
       level = try await store.writeRecords { records in
         try records.setFeatureLevelHeld(isHeld)
         return try records.featureLevel()
       }
     }
-    return (level, time)
+    return level
   }
 }
