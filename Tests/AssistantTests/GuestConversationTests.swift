@@ -1,5 +1,6 @@
 import JSONText
 import Ordering
+import RecordTypes
 import RecordsTesting
 import RoomCore
 import StoreTesting
@@ -58,6 +59,27 @@ struct GuestConversationTests {
       answer()
       return try await call(GuestConversationTests.finalize, asked.confirmation)
     }
+  }
+
+  @Test("the agent lists the circles of the browser that its page names, and starts an order with one")
+  func circles() async throws {
+    let harness = try await AssistantHarness(.sqlite)
+    let own = OwnCircles(GuestAccess(harness.orders, rule: .anybody))
+    _ = try await harness.orders.directory.tenants.put(tenant, name: "Test", guests: .anybody)
+    let asha = Visitor(tenant: tenant, key: "the secret of Asha's browser")
+    var ids: [String] = []
+    for name in ["Family", "Lunch"] {
+      let request = try NewCircleRequest(Array(#"{"name":"\#(name)","memberName":"Asha"}"#.utf8))
+      ids.append(try await own.create(request, by: asha).id)
+    }
+    let talk = try await Talk(harness, "a")
+    #expect(try await talk.call("start_circle_order", #"{"circleId":"\#(ids[0])"}"#).status == "circle_not_found")
+    talk.conversation.identify(key: asha.key, link: nil)
+    #expect(try await talk.call("get_guest_circles")["message"]?.text?.contains("Family") == true)
+    #expect(try await talk.call("start_circle_order").status == "choose_circle")
+    #expect(try await talk.call("start_circle_order", #"{"circleId":"family"}"#).status == "started")
+    #expect(talk.display == .circle(id: ids[0]))
+    #expect(try await own.list(of: asha).circles.filter { $0.running != nil }.map(\.circle.name) == ["Family"])
   }
 
   @Test(

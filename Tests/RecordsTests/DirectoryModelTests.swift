@@ -123,7 +123,7 @@ struct DirectoryModelTests {
     for id in told.circles.keys {
       let circle = try await directory.circles.get("t", id)
       #expect(circle.members.count { $0.role == .owner } == 1)
-      for member in circle.members { _ = try await directory.customers.get("t", member.phone) }
+      for member in circle.members { _ = try await directory.customers.get("t", try #require(member.phone)) }
       // Concurrent starts give one order, and it exists.
       #expect(Set(circle.activeOrders) == told.running[id] ?? [] && circle.activeOrders.count <= 1)
       for order in circle.activeOrders { #expect(try await directory.carts.get("t", order).circle == id) }

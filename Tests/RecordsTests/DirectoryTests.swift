@@ -83,7 +83,7 @@ struct DirectoryTests {
     #expect(try await directory.customers.get("t", ravi).isVerified)
     let accepted = try await directory.circles.acceptInvitation("t", circle.id, ravi)
     let handedOver = try await directory.circles.transfer("t", circle.id, to: ravi, by: asha)
-    #expect(accepted[ravi]?.status == .accepted && handedOver.owner == ravi)
+    #expect(accepted[ravi]?.status == .accepted && handedOver.owner?.phone == ravi)
     let second = try await directory.circles.create("t", name: "Friends", kind: .friends, owner: ravi)
     let first = try await directory.circles.list("t", of: ravi, size: 1)
     #expect(first.entries.map(\.id) == [second.id])

@@ -79,7 +79,7 @@ struct QuotaTests {
       for _ in 0..<70 { try await create(isLimited: false) }
       scene.clock.advance(by: .seconds(24 * 3600))
       try await invite(51)
-      #expect(try await untilRefused { _ in try await create() } == (Circle.maxPerCustomer - 91, .tooManyCircles))
+      #expect(try await untilRefused { _ in try await create() } == (Circle.maxPerPerson - 91, .tooManyCircles))
     }
   }
 

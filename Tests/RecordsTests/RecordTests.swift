@@ -93,67 +93,6 @@ struct RecordTests {
     #expect(customer == before)
   }
 
-  // MARK: Circles
-
-  private func circle() throws -> Circle {
-    try Circle.make(id: "c", tenant: "t", name: "Home", kind: .family, owner: asha, at: start)
-  }
-
-  @Test("members can invite, accept and leave; only the owner can remove others, and cannot leave")
-  func circles() throws {
-    var circle = try circle()
-    #expect(try circle.invite(ravi, by: asha, at: start))
-    #expect(try !circle.invite(ravi, by: asha, at: start), "twice is once")
-    #expect(circle[ravi]?.status == .invited && circle.version == 2)
-    #expect(try circle.accept(ravi, at: start))
-    #expect(try circle.invite(meera, by: ravi, at: start))
-    #expect(refusal { _ = try circle.remove(asha, by: asha, at: start) } == .ownerStays)
-    #expect(refusal { _ = try circle.remove(meera, by: ravi, at: start) } == .notOwner)
-    #expect(try circle.remove(meera, by: meera, at: start))
-    #expect(refusal { _ = try circle.accept(meera, at: start) } == .notMember)
-    #expect(refusal { _ = try circle.invite(asha, by: meera, at: start) } == .notMember)
-    #expect(circle.members.map(\.phone) == [asha, ravi])
-  }
-
-  @Test("the owner can transfer a circle, and leave afterwards")
-  func transfer() throws {
-    var circle = try circle()
-    _ = try circle.invite(ravi, by: asha, at: start)
-    #expect(refusal { _ = try circle.transfer(to: ravi, by: ravi, at: start) } == .notOwner)
-    #expect(refusal { _ = try circle.transfer(to: meera, by: asha, at: start) } == .notMember)
-    #expect(try circle.transfer(to: ravi, by: asha, at: start))
-    #expect(circle.owner == ravi && circle.members.count { $0.role == .owner } == 1)
-    #expect(try circle.remove(asha, by: asha, at: start))
-    #expect(circle.createdBy == .customer(asha))
-  }
-
-  @Test("when the owner leaves, another member becomes owner, if possible one who has accepted")
-  func leaving() throws {
-    var circle = try circle()
-    _ = try circle.invite(meera, by: asha, at: start)
-    _ = try circle.invite(ravi, by: asha, at: start)
-    _ = try circle.accept(ravi, at: start)
-    try circle.leave(asha, at: start)
-    #expect(circle.owner == ravi && circle.members.map(\.phone) == [meera, ravi] && circle.status == .active)
-    #expect(refusal { try circle.leave(asha, at: start) } == .notMember)
-    try circle.leave(ravi, at: start)
-    #expect(circle.owner == meera && circle.status == .active, "who was only invited may be ordering with it")
-    try circle.leave(meera, at: start)
-    #expect(circle.members.isEmpty && circle.status == .closed)
-  }
-
-  @Test("a circle needs a name and has a limited size")
-  func bounds() throws {
-    #expect(
-      refusal { _ = try Circle.make(id: "c", tenant: "t", name: "", kind: .friends, owner: asha, at: start) }
-        == .invalidField)
-    var circle = try circle()
-    for number in 1..<Circle.maxMembers {
-      _ = try circle.invite(Self.phone("\(1_000_000_000 + number)"), by: asha, at: start)
-    }
-    #expect(refusal { _ = try circle.invite(ravi, by: asha, at: start) } == .limitExceeded)
-  }
-
   // MARK: Orders
 
   private func order() throws -> PlacedOrder {
@@ -221,25 +160,6 @@ struct RecordTests {
   // MARK: Erasing
 
   private let pseudonym = Pseudonym("x")
-
-  @Test("the circle of an erased owner goes to the longest-standing member, first to those who have accepted")
-  func inherited() throws {
-    var circle = try Circle.make(id: "c", tenant: "t", name: "Ashas", kind: .family, owner: asha, at: start)
-    _ = try circle.invite(ravi, by: asha, at: start)
-    _ = try circle.invite(meera, by: asha, at: start)
-    var unanswered = circle
-    _ = try circle.accept(meera, at: start)
-    let version = circle.version
-    circle.erase(asha, as: pseudonym, at: start)
-    #expect(circle.owner == meera && circle.members.map(\.phone) == [ravi, meera] && circle.version == version + 1)
-    #expect(circle.createdBy == .erased(pseudonym) && circle.status == .active && circle.name == "Ashas")
-    unanswered.erase(asha, as: pseudonym, at: start)
-    #expect(unanswered.owner == ravi)
-    unanswered.erase(meera, as: pseudonym, at: start)
-    #expect(unanswered.owner == ravi && unanswered.status == .active)
-    unanswered.erase(ravi, as: pseudonym, at: start)
-    #expect(unanswered.owner == nil && unanswered.status == .closed && unanswered.name == Circle.closedName)
-  }
 
   @Test("the order of an erased customer keeps its dishes, and its texts only until it is prepared")
   func anonymous() throws {

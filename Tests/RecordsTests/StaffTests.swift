@@ -117,7 +117,7 @@ struct StaffTests {
       { _ = try await directory.circles.create("t", name: "Work", kind: .friends, owner: asha, staff: meera) },
       { _ = try await directory.circles.invite("t", circle, mia, name: "Mia", by: asha, staff: meera) },
       { _ = try await directory.circles.acceptInvitation("t", circle, ravi, staff: meera) },
-      { _ = try await directory.circles.removeMember("t", circle, ravi, by: asha, staff: meera) },
+      { _ = try await directory.circles.close("t", circle, by: meera) },
       { try await directory.sittings.clearTable("t", "4", by: meera) },
       { try await directory.personalData.eraseCustomer("t", asha, by: meera) },
     ]

@@ -5,6 +5,11 @@ prefixes:
   /v1/cluster/: {security: [adminToken], errors: [NotFound]}
   /v1/me/: {security: [customerLink], errors: [WrongLink, RateLimited, Unavailable]}
   /v1/process/: {errors: [Unavailable]}
+  /v1/restaurants/{tenant}/circle-invitations/: {security: [browserSecret], errors: [RateLimited, Unavailable]}
+  /v1/restaurants/{tenant}/circles/: {security: [browserSecret], errors: [RateLimited, Unavailable]}
+  /v1/restaurants/{tenant}/customer-links/: {security: [browserSecret], errors: [RateLimited, Unavailable]}
+  /v1/restaurants/{tenant}/device/: {security: [browserSecret], errors: [RateLimited, Unavailable]}
+  /v1/restaurants/{tenant}/device-codes/: {security: [browserSecret], errors: [RateLimited, Unavailable]}
   /v1/restaurants/{tenant}/visits/: {security: [browserSecret], errors: [OrderNotFound, RateLimited, Unavailable]}
   /v1/rooms/: {security: [roomToken], errors: [WrongToken, RateLimited, RoomUnavailable]}
   # routes.txt adds API keys and staff.

@@ -20,6 +20,34 @@ operations:
             parameters: {tenant: $request.path.tenant, circle: $response.body#/id}
     errors: [CustomerNotFound, InvalidOrRepeated]
 
+  GET /v1/tenants/{tenant}/circles:
+    id: listCircles
+    summary: List all circles, newest first
+    parameters: [pageSize, pageToken]
+    responses:
+      200:
+        description: A page.
+        body:
+          properties:
+            circles: {type: array, items: Circle, maxItems: 200}
+            nextPageToken?: {type: string, description: Missing on the last page.}
+
+  POST /v1/tenants/{tenant}/circles/{circle}/close:
+    id: closeCircle
+    summary: Close a circle
+    description: Its members can no longer open it or start an order. One that is running goes on.
+    parameters: [ifMatch, ifNoneMatch]
+    responses: {200: Circle}
+    errors: [CircleNotFound]
+
+  DELETE /v1/tenants/{tenant}/circles/{circle}/memberships/{memberId}:
+    id: removeMembership
+    summary: Remove any member, also a guest or the owner
+    description: They leave the running order, too. The longest member takes an owner's place.
+    parameters: [ifMatch, ifNoneMatch]
+    responses: {200: Circle}
+    errors: [CircleNotFound, RoomUnavailable]
+
   GET /v1/tenants/{tenant}/circles/{circle}:
     id: getCircle
     summary: Read a circle
@@ -38,6 +66,7 @@ operations:
         body:
           properties:
             members: {type: array, items: Member}
+            guests?: {type: array, items: GuestMember}
     errors: [CircleNotFound]
 
   POST /v1/tenants/{tenant}/circles/{circle}/members:
@@ -94,7 +123,18 @@ errors:
 schemas:
   Member:
     properties:
+      id?: Id
       phone: Phone
+      name?: string
+      role: {type: string, enum: [owner, member]}
+      status: {type: string, enum: [invited, accepted]}
+      joinedAt: Time
+
+  GuestMember:
+    description: A member who is no customer.
+    properties:
+      id: Id
+      name: string
       role: {type: string, enum: [owner, member]}
       status: {type: string, enum: [invited, accepted]}
       joinedAt: Time
@@ -107,9 +147,10 @@ schemas:
       tenantId: string
       name: Name
       type: CircleType
-      createdBy: {type: string, description: 'A phone number, or `erased_…`.'}
+      createdBy: {type: string, description: 'A phone number, `erased_…`, or empty for a guest.'}
       status: {type: string, enum: [active, closed]}
       members: {type: array, items: Member, maxItems: 100}
+      guests?: {type: array, items: GuestMember}
       activeOrders: {type: array, items: Id, description: Running collaborative orders.}
       createdAt: Time
       updatedAt: Time
@@ -148,3 +189,5 @@ schemas:
       status: {type: string, enum: [invited, accepted]}
       joinedAt: Time
       createdBy?: Phone
+      guestName?: {type: string, description: If they are in it as a guest.}
+      devices?: {type: integer, description: The number of browsers that act for them.}

@@ -58,17 +58,20 @@ operations:
   PUT /v1/restaurants/{tenant}/visits/{room}/circle:
     id: saveGuestCircle
     summary: Save the people of an order as a circle, or rename it
+    description: All of them are members at once, and the order's host is the owner.
     body:
       properties:
         name: Name
     responses:
       200: {description: The visit with its circle., body: Visit}
+    errors: [NotMember, CircleClosed]
 
   DELETE /v1/restaurants/{tenant}/visits/{room}/circle:
     id: leaveGuestCircle
     summary: Leave a circle of guests
-    description: The circle is deleted with its last member.
+    description: The circle ends with its last member.
     responses: {204: Done}
+    errors: [RoomUnavailable]
 
   POST /v1/restaurants/{tenant}/visits/{room}/next-order:
     id: enterNextOrder
@@ -181,19 +184,20 @@ errors:
     description: The order cannot be started or joined now.
 
 schemas:
+  PlacedSummary:
+    properties:
+      id: string
+      number?: integer
+      status: OrderStatus
+
   Visit:
     properties:
       sessionId: string
       participantId: ParticipantId
       order: CollaborativeOrder
       isWaiting?: {type: boolean, description: True while the kitchen waits for payments; otherwise missing.}
-      placed:
-        type: array
-        items:
-          properties:
-            id: string
-            number?: integer
-            status: OrderStatus
+      placed: {type: array, items: PlacedSummary}
+      owed?: {type: number, description: 'What the guest still has to pay, if anything. At a table it is for all rounds.'}
       circle?:
         properties:
           name: Name

@@ -49,13 +49,13 @@ errors:
 schemas:
   NoticeKind:
     type: string
-    enum: [invited, choose, deadline, placed, due, left_out, ready, changed, cancelled]
+    enum: [invited, choose, deadline, placed, due, left_out, ready, changed, cancelled, link]
     description: >-
       `invited`: the circle orders, or somebody wants the customer in a circle. `choose`: the others are waiting.
       `deadline`: ten minutes are left. `placed`: the order is placed. `due`: a share must be paid. `left_out`: a dish
       was sold out at the deadline; browsers that get `placed` get this, too. `ready`: the food is ready. `changed`: the
       restaurant has changed a dish or a share of theirs. `cancelled`: it has cancelled the order. Browsers that get
-      `placed` get both.
+      `placed` get both. `link`: a customer has asked for their link; only webhooks get it.
 
   NoticeLanguage: {type: string, enum: [en, hi]}
 

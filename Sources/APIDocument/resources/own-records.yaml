@@ -29,6 +29,26 @@ operations:
       200: {description: The customer., body: Customer}
     errors: [CustomerNotFound]
 
+  PATCH /v1/me:
+    id: changeMe
+    summary: Change the customer's name, email or addresses
+    body:
+      properties:
+        name?: Name | null
+        email?: {type: string | null, maxLength: 254, description: An empty one removes it.}
+        addresses?:
+          type: array | null
+          maxItems: 20
+          description: All of them, with at most one for `home` and one for `work`. The first is the default unless another says so.
+          items:
+            properties:
+              label: AddressLabel
+              isDefault?: boolean | null
+              address: Address
+    responses:
+      200: {description: The customer., body: Customer}
+    errors: [CustomerNotFound]
+
   GET /v1/me/orders:
     id: getMyOrders
     summary: The customer's orders, shared ones included, newest first
@@ -73,7 +93,7 @@ operations:
     summary: Leave a circle, or decline an invitation
     description: If the owner leaves, the longest member becomes the owner. Without members the circle is closed.
     responses: {204: Done}
-    errors: [NotMember, CircleNotFound]
+    errors: [NotMember, CircleNotFound, RoomUnavailable]
 
   POST /v1/me/circles/{circle}/members:
     id: inviteToMyCircle

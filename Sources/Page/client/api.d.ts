@@ -169,7 +169,18 @@ export type VoiceSettingsChange = {
 };
 
 export type Member = {
+  "id"?: Id;
   "phone": Phone;
+  "name"?: string;
+  "role": "owner" | "member";
+  "status": "invited" | "accepted";
+  "joinedAt": Time;
+};
+
+/** A member who is no customer. */
+export type GuestMember = {
+  "id": Id;
+  "name": string;
   "role": "owner" | "member";
   "status": "invited" | "accepted";
   "joinedAt": Time;
@@ -182,10 +193,11 @@ export type Circle = {
   "tenantId": string;
   "name": Name;
   "type": CircleType;
-  /** A phone number, or `erased_…`. */
+  /** A phone number, `erased_…`, or empty for a guest. */
   "createdBy": string;
   "status": "active" | "closed";
   "members": Member[];
+  "guests"?: GuestMember[];
   /** Running collaborative orders. */
   "activeOrders": Id[];
   "createdAt": Time;
@@ -223,6 +235,10 @@ export type Membership = {
   "status": "invited" | "accepted";
   "joinedAt": Time;
   "createdBy"?: Phone;
+  /** If they are in it as a guest. */
+  "guestName"?: string;
+  /** The number of browsers that act for them. */
+  "devices"?: number;
 };
 
 /** The cluster as this process sees it. A server alone is its only member. */
@@ -884,17 +900,21 @@ export type Speech = {
   } | null;
 };
 
+export type PlacedSummary = {
+  "id": string;
+  "number"?: number;
+  "status": OrderStatus;
+};
+
 export type Visit = {
   "sessionId": string;
   "participantId": ParticipantId;
   "order": CollaborativeOrder;
   /** True while the kitchen waits for payments; otherwise missing. */
   "isWaiting"?: boolean;
-  "placed": {
-    "id": string;
-    "number"?: number;
-    "status": OrderStatus;
-  }[];
+  "placed": PlacedSummary[];
+  /** What the guest still has to pay, if anything. At a table it is for all rounds. */
+  "owed"?: number;
   /** If its people were saved, and the browser has not left them. */
   "circle"?: {
     "name": Name;
@@ -1336,8 +1356,8 @@ export type MenuImport = {
   "removed": string[];
 };
 
-/** `invited`: the circle orders, or somebody wants the customer in a circle. `choose`: the others are waiting. `deadline`: ten minutes are left. `placed`: the order is placed. `due`: a share must be paid. `left_out`: a dish was sold out at the deadline; browsers that get `placed` get this, too. `ready`: the food is ready. `changed`: the restaurant has changed a dish or a share of theirs. `cancelled`: it has cancelled the order. Browsers that get `placed` get both. */
-export type NoticeKind = "invited" | "choose" | "deadline" | "placed" | "due" | "left_out" | "ready" | "changed" | "cancelled";
+/** `invited`: the circle orders, or somebody wants the customer in a circle. `choose`: the others are waiting. `deadline`: ten minutes are left. `placed`: the order is placed. `due`: a share must be paid. `left_out`: a dish was sold out at the deadline; browsers that get `placed` get this, too. `ready`: the food is ready. `changed`: the restaurant has changed a dish or a share of theirs. `cancelled`: it has cancelled the order. Browsers that get `placed` get both. `link`: a customer has asked for their link; only webhooks get it. */
+export type NoticeKind = "invited" | "choose" | "deadline" | "placed" | "due" | "left_out" | "ready" | "changed" | "cancelled" | "link";
 
 export type NoticeLanguage = "en" | "hi";
 
@@ -1631,6 +1651,61 @@ export type Figures = {
     "quantity": number;
     "total": Amount;
   }[];
+};
+
+export type LinkCode = string;
+
+/** A circle as one of its members sees it. Somebody who is only invited sees no orders. */
+export type VisitorCircle = {
+  "id": Id;
+  "name": Name;
+  "type": CircleType;
+  "mayStartOrder": boolean;
+  /** The order from which the visitor came into it. */
+  "originSessionId"?: string;
+  "members": ({
+    "id": Id;
+    "name"?: string;
+    /** The last two digits of somebody who is invited by number. */
+    "phone"?: string;
+    "role": "owner" | "member";
+    "status": "invited" | "accepted";
+    "isYou"?: boolean;
+  })[];
+  "runningOrder"?: {
+    "sessionId": string;
+    "hasJoined": boolean;
+    "isLocked": boolean;
+    "hostName"?: string;
+    "names": string[];
+    "deadline"?: Time;
+  };
+  /** The last order, and those of the last five that are less than a day old or not paid by the visitor. */
+  "orders": CircleOrder[];
+};
+
+/** Without dietary notes. */
+export type CircleOrder = {
+  "sessionId": string;
+  /** The visitor's, if they have taken part. */
+  "participantId"?: ParticipantId;
+  "order": CollaborativeOrder;
+  "placed": PlacedSummary[];
+  /** True while the kitchen waits for payments; otherwise missing. */
+  "isWaiting"?: boolean;
+  /** What the visitor still has to pay, if anything. */
+  "owed"?: number;
+};
+
+export type CirclePlace = {
+  "tenantId": string;
+  "sessionId": string;
+  "participantId": ParticipantId;
+  /** The WebSocket URL for this member, as in `Seat`. */
+  "roomUrl": string;
+  "circleName": Name;
+  /** Whether this request has started the order. */
+  "isNew"?: boolean;
 };
 
 /** A circle as one of its members sees it. */
@@ -2547,6 +2622,39 @@ export type TenantRoutes = {
     };
     response: Circle;
   };
+  /** List all circles, newest first */
+  "GET /circles": {
+    request: {
+      query?: {
+        "page_size"?: number;
+        "page_token"?: string;
+      };
+    };
+    response: {
+      "circles": Circle[];
+      /** Missing on the last page. */
+      "nextPageToken"?: string;
+    };
+  };
+  /** Close a circle */
+  "POST /circles/{circle}/close": {
+    request: {
+      path: {
+        "circle": Id;
+      };
+    };
+    response: Circle;
+  };
+  /** Remove any member, also a guest or the owner */
+  "DELETE /circles/{circle}/memberships/{memberId}": {
+    request: {
+      path: {
+        "circle": Id;
+        "memberId": Id;
+      };
+    };
+    response: Circle;
+  };
   /** Read a circle */
   "GET /circles/{circle}": {
     request: {
@@ -2565,6 +2673,7 @@ export type TenantRoutes = {
     };
     response: {
       "members": Member[];
+      "guests"?: GuestMember[];
     };
   };
   /** Invite somebody to a circle */
@@ -4136,6 +4245,238 @@ export type RestaurantRoutes = {
     };
     response: undefined;
   };
+  /** List the visitor's circles, with those to which they are invited */
+  "POST /circles/search": {
+    request: {
+      body: {
+        "sessionIds": string[];
+      };
+    };
+    response: {
+      "circles": VisitorCircle[];
+      /** Whether the restaurant has a webhook for `guest.notified`. */
+      "sendsMessages": boolean;
+    };
+  };
+  /** Create a circle */
+  "POST /circles": {
+    request: {
+      body: {
+        "name": Name;
+        /** Default: `family`. */
+        "type"?: CircleType;
+        /** A guest's name. Default: the one in `sessionId`. */
+        "memberName"?: string;
+        /** An ended order of this browser. Its other guests are invited. */
+        "sessionId"?: string;
+      };
+    };
+    response: VisitorCircle;
+  };
+  /** Rename a circle, or hand it over */
+  "PATCH /circles/{circle}": {
+    request: {
+      path: {
+        "circle": Id;
+      };
+      body: {
+        "name"?: Name;
+        /** A member who has accepted. */
+        "ownerId"?: string;
+      };
+    };
+    response: VisitorCircle;
+  };
+  /** Accept an invitation by number or from an order */
+  "POST /circles/{circle}/accept": {
+    request: {
+      path: {
+        "circle": Id;
+      };
+    };
+    response: VisitorCircle;
+  };
+  /** Leave a circle, decline, or remove somebody */
+  "DELETE /circles/{circle}/members/{memberId}": {
+    request: {
+      path: {
+        "circle": Id;
+        "memberId": Id;
+      };
+    };
+    response: undefined;
+  };
+  /** Get a link into a circle */
+  "POST /circles/{circle}/invitations": {
+    request: {
+      path: {
+        "circle": Id;
+      };
+      body?: {
+        /** Also invites this customer. An unknown number becomes an unverified customer. */
+        "phone"?: Phone;
+        /** The name of such a new customer. */
+        "name"?: string;
+        /** Somebody who is invited, or has lost their phone. */
+        "memberId"?: string;
+      };
+    };
+    response: {
+      /** Its code follows `#`. It is a secret. */
+      "url": string;
+      /** The link as a QR code, in SVG. */
+      "qr": string;
+      "expiresAt": Time;
+      /** Whether this request has given the restaurant's servers a message for `phone`. */
+      "isSent": boolean;
+      /** `phone` in E.164, if its country is known. */
+      "internationalPhone"?: string;
+    };
+  };
+  /** End all links of a circle */
+  "DELETE /circles/{circle}/invitations": {
+    request: {
+      path: {
+        "circle": Id;
+      };
+    };
+    response: undefined;
+  };
+  /** Read who invites to what */
+  "POST /circle-invitations/preview": {
+    request: {
+      body: {
+        "code": LinkCode;
+      };
+    };
+    response: {
+      "circleName": Name;
+      "type": CircleType;
+      "inviterName": string;
+      "memberCount": number;
+      /** Only if the visitor is a member already. */
+      "circleId"?: Id;
+    };
+  };
+  /** Become a member by a link */
+  "POST /circle-invitations/accept": {
+    request: {
+      body: {
+        "code": LinkCode;
+        /** Required of guests. */
+        "memberName"?: string;
+      };
+    };
+    response: VisitorCircle;
+  };
+  /** Join the circle's running order, or start it */
+  "POST /circles/{circle}/order": {
+    request: {
+      path: {
+        "circle": Id;
+      };
+    };
+    response: CirclePlace;
+  };
+  /** List the orders that a circle has placed, newest first */
+  "GET /circles/{circle}/orders": {
+    request: {
+      path: {
+        "circle": Id;
+      };
+      query?: {
+        "page_size"?: number;
+        "page_token"?: string;
+      };
+    };
+    response: {
+      "orders": CircleOrder[];
+      /** Missing on the last page. */
+      "nextPageToken"?: string;
+    };
+  };
+  /** Read the member's place in an order that they have joined */
+  "GET /circles/{circle}/orders/{room}": {
+    request: {
+      path: {
+        "circle": Id;
+        "room": string;
+      };
+    };
+    response: CirclePlace;
+  };
+  /** Change a guest's name in all their circles */
+  "PATCH /device": {
+    request: {
+      body: {
+        "name": Name;
+      };
+    };
+    response: undefined;
+  };
+  /** Delete what is stored of this browser */
+  "DELETE /device": {
+    request: {};
+    response: undefined;
+  };
+  /** List this browser's subscriptions for its circles, and read the key for subscribing */
+  "GET /device/notices": {
+    request: {};
+    response: PushSubscriptions;
+  };
+  /** Subscribe this browser to the orders of its circles */
+  "PUT /device/notices": {
+    request: {
+      body: PushSubscriptionRequest;
+    };
+    response: PushSubscription;
+  };
+  /** End such a subscription */
+  "DELETE /device/notices/{browser}": {
+    request: {
+      path: {
+        "browser": string;
+      };
+    };
+    response: undefined;
+  };
+  /** Create a code for a second device */
+  "POST /device-codes": {
+    request: {
+      body: {
+        /** For the other device, at most 32 KiB. It is stored encrypted. */
+        "data": string;
+      };
+    };
+    response: {
+      "code": string;
+      "url": string;
+      /** `url` as a QR code, in SVG. */
+      "qr": string;
+      "expiresAt": Time;
+    };
+  };
+  /** Let this browser act in the circles of the one that made the code */
+  "POST /device-codes/redeem": {
+    request: {
+      body: {
+        /** Case, blanks and hyphens do not count. */
+        "code": LinkCode;
+      };
+    };
+    response: {
+      "data": string;
+    };
+  };
+  /** Have a customer's link sent to their number */
+  "POST /customer-links": {
+    request: {
+      body: {
+        "phone": Phone;
+      };
+    };
+    response: undefined;
+  };
   /** When a restaurant takes orders */
   "GET /times": {
     request: {
@@ -4259,6 +4600,23 @@ export type ServerRoutes = {
   /** Read the link's customer */
   "GET /v1/me": {
     request: {};
+    response: Customer;
+  };
+  /** Change the customer's name, email or addresses */
+  "PATCH /v1/me": {
+    request: {
+      body: {
+        "name"?: Name;
+        /** An empty one removes it. */
+        "email"?: string;
+        /** All of them, with at most one for `home` and one for `work`. The first is the default unless another says so. */
+        "addresses"?: {
+          "label": AddressLabel;
+          "isDefault"?: boolean;
+          "address": Address;
+        }[];
+      };
+    };
     response: Customer;
   };
   /** The customer's orders, shared ones included, newest first */

@@ -41,6 +41,8 @@ struct ToolServices: Sendable {
 struct Guest: Sendable {
   let seat: GuestSeat
   let name: String?
+  /// Nil until their page has said who it is.
+  let visitor: @Sendable () async throws -> Visitor?
 }
 
 /// A call whose arguments have been validated.
@@ -161,7 +163,7 @@ struct ToolCall: Sendable {
     }
   }
 
-  private static func choose(among circles: [Circle]) -> ToolFailure {
+  static func choose(among circles: [Circle]) -> ToolFailure {
     let choices = circles.prefix(10).map { "\($0.name) (\($0.kind.rawValue), id \($0.id))" }
     return ToolFailure("choose_circle", "Ask which circle is meant, and give its id: \(enumeration(choices, "or")).")
   }

@@ -21,6 +21,39 @@ package struct CustomerRequest: RecordRequest, Equatable {
   }
 }
 
+/// `{name?, email?, addresses?}`: what customers change themselves. An empty `email` removes it.
+package struct ProfileRequest: RecordRequest {
+  let name: String?
+  let email: String?
+  /// All of them.
+  let addresses: [SavedAddress]?
+
+  package init(from body: inout InputObject) throws(WireError) {
+    name = try body.optional("name")
+    email = try (body.optional("email") as String?)?.trimmed
+    addresses = try (body.optional("addresses") as Addresses?)?.list
+  }
+
+  private struct Addresses: FieldValue {
+    let list: [SavedAddress]
+
+    static let rule = "an array of at most \(Customer.maxAddresses) objects with label and address"
+
+    static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> Addresses? {
+      guard case .array = kind else { return nil }
+      let list = try reader.elements(atMost: Customer.maxAddresses) { _, reader throws(WireError) -> SavedAddress? in
+        guard case .object = try reader.kind() else { return nil }
+        return try reader.requestObject(in: "addresses") { saved throws(WireError) in
+          try SavedAddress(
+            label: saved.required("label"), address: saved.required("address"),
+            isDefault: saved.optional("isDefault") ?? false)
+        }
+      }
+      return list.map(Addresses.init)
+    }
+  }
+}
+
 /// `{text}`: a part of a name or a number.
 package struct CustomerSearch: RecordRequest, Equatable {
   package let text: String
@@ -28,7 +61,7 @@ package struct CustomerSearch: RecordRequest, Equatable {
   package init(from body: inout InputObject) throws(WireError) { text = try body.required("text") }
 }
 
-/// `{phone}`: a customer's new number.
+/// `{phone}`: a customer's number.
 package struct NumberRequest: RecordRequest, Equatable {
   package let phone: String
 

@@ -93,7 +93,30 @@ extension CustomerService {
     return isTheirs && customer.linksRevokedAt == nil ? customer : nil
   }
 
-  /// Ends all links that were created for a customer, and the notifications of browsers that have opened one.
+  /// The same for a code that a browser has kept. Browsers keep old ones, and then come as guests.
+  package func owner(ofCode code: String?, by links: CustomerLinks) async throws -> Customer? {
+    guard let link = code.flatMap({ links.customer(of: $0, at: directory.now()) }) else { return nil }
+    return try await owner(of: link)
+  }
+
+  /// Has a customer's link sent to their number. The caller does not learn whether there is such a customer.
+  ///
+  /// - Throws: `no_messages`, `too_many_invitations`, `limit_exceeded`.
+  package func sendLink(to phone: PhoneNumber, for visitor: Visitor) async throws {
+    let tenant = visitor.tenant
+    try await directory.writeNow(tenant) { records, now in
+      guard try records.sendsMessages(tenant) else {
+        throw RecordRejection(.noMessages, "this restaurant sends no messages: ask its staff for your link")
+      }
+      try directory.use(.message, by: visitor, in: records, at: now)
+      try records.use(.links(tenant, sentTo: phone), at: now)
+      guard try records.customer(tenant, phone) != nil else { return }
+      try records.add(
+        Notice(kind: .link, tenant: tenant, subject: "link", participant: nil, phone: phone, circle: nil, at: now))
+    }
+  }
+
+  /// Ends all links that were created for a customer, and the circles and notifications of browsers that have opened one.
   ///
   /// - Throws: `customer_not_found`.
   package func revokeLinks(_ tenant: TenantID, _ phone: PhoneNumber, by staff: StaffMember? = nil) async throws {
@@ -103,6 +126,7 @@ extension CustomerService {
       try records.run(
         "UPDATE customers SET links_revoked_at = $1 WHERE tenant = $2 AND phone = $3", millis, tenant, phone)
       try records.unsubscribeBrowsers(tenant, of: phone)
+      try records.forgetBrowsersInCircles(tenant, of: phone)
       try records.log(StaffAction(.customerLinksRevoked), by: staff, at: now)
     }
   }

@@ -32,6 +32,32 @@ extension CustomerService {
     }
   }
 
+  /// - Throws: `customer_not_found`, `invalid_field`.
+  package func changeProfile(
+    _ tenant: TenantID, _ phone: PhoneNumber, _ request: ProfileRequest
+  ) async throws -> Customer {
+    try await directory.writeNow(tenant) { records, now in
+      let before = try records.requireCustomer(tenant, phone)
+      var customer = before
+      if request.email == "" { customer.email = nil }
+      if let addresses = request.addresses {
+        customer.addresses = []
+        for var saved in addresses {
+          saved.address = saved.address.filled ?? Address()
+          try saved.address.check("addresses.address")
+          guard saved.label == .other || addresses.count(where: { $0.label == saved.label }) == 1 else {
+            throw RecordRejection(.invalidField, "addresses must have only one with the label \(saved.label.rawValue)")
+          }
+          try customer.save(saved)
+        }
+      }
+      let change = CustomerChange(name: request.name, email: request.email == "" ? nil : request.email)
+      if try !customer.apply(change, at: now), customer != before { customer.touch(at: now) }
+      if customer != before { try records.update(customer) }
+      return customer
+    }
+  }
+
   /// - Throws: `customer_not_found`.
   package func get(_ tenant: TenantID, _ phone: PhoneNumber) async throws -> Customer {
     try await directory.store.readWithOneStatement { try $0.requireCustomer(tenant, phone) }

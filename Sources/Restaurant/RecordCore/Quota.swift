@@ -35,6 +35,52 @@ package struct Quota: Sendable {
       rule: "the people of one order start at most 10 more orders per day")
   }
 
+  /// Each notifies the other members.
+  package static func orders(ofCircle id: String) -> Quota {
+    Quota(
+      id: shortDigest("circle\n\(id)"), most: 50, period: day, code: .tooManyOrders,
+      rule: "a circle starts at most 50 orders per day")
+  }
+
+  /// What somebody without an account can have stored or sent.
+  package enum VisitorAction: String, Sendable {
+    case circle = "new circles"
+    case circleLink = "invitation links"
+    case circleJoin = "joins of circles"
+    case deviceCode = "device codes"
+    /// Each may become a customer, and a text message that the tenant pays for.
+    case message = "messages to phone numbers"
+  }
+
+  /// Anybody can make up browsers, so their network address and all of a tenant's visitors are counted, too.
+  package static func visitors(_ action: VisitorAction, _ tenant: TenantID, browser: String, address: String?)
+    -> [Quota]
+  {
+    let (code, max): (RecordRejection.Code, (browser: Int, address: Int, tenant: Int)) =
+      switch action {
+      case .circle: (.tooManyCircles, (20, 200, 10_000))
+      case .circleJoin: (.tooManyCircles, (20, 1000, 50_000))
+      case .circleLink: (.tooManyInvitations, (100, 1000, 50_000))
+      case .deviceCode: (.limitExceeded, (20, 100, 5000))
+      case .message: (.tooManyInvitations, (20, 50, 500))
+      }
+    func daily(_ key: String, _ most: Int, _ who: String) -> Quota {
+      Quota(
+        id: shortDigest("\(action.rawValue)\n\(tenant)\n\(key)"), most: most, period: day, code: code,
+        rule: "\(who) at most \(most) \(action.rawValue) per day")
+    }
+    return [
+      daily("browser \(browser)", max.browser, "a browser has"),
+      address.map { daily("address \($0)", max.address, "a network address has") },
+      daily("all", max.tenant, "a restaurant's guests have"),
+    ].compactMap(\.self)
+  }
+
+  /// Anybody can ask for it, and each is a text message.
+  package static func links(_ tenant: TenantID, sentTo phone: PhoneNumber) -> Quota {
+    daily(tenant, 3, "links", phone, .limitExceeded, "links")
+  }
+
   package static func circles(_ tenant: TenantID, createdBy phone: PhoneNumber) -> Quota {
     daily(tenant, 20, "circles", phone, .tooManyCircles, "new circles")
   }

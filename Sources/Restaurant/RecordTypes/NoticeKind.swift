@@ -20,6 +20,8 @@ package enum NoticeKind: String, Sendable, CaseIterable, FieldValue {
   case ready
   /// The restaurant has refused or cancelled their order.
   case cancelled
+  /// A customer has asked for the link to their own page. No browser gets it.
+  case link
 
   /// The kinds that a browser can choose.
   package static let topics = allCases.filter { $0.topic == $0 }
@@ -29,6 +31,7 @@ package enum NoticeKind: String, Sendable, CaseIterable, FieldValue {
     switch self {
     case .leftOut, .changed, .cancelled: .placed
     case .round: .choose
+    case .link: .invited
     default: self
     }
   }
@@ -40,7 +43,7 @@ package enum NoticeKind: String, Sendable, CaseIterable, FieldValue {
   package var life: Duration {
     switch self {
     case .deadline: .seconds(5 * 60)
-    case .choose, .round: .seconds(30 * 60)
+    case .choose, .round, .link: .seconds(30 * 60)
     case .invited, .placed, .due, .leftOut, .changed, .ready, .cancelled: .seconds(2 * 3600)
     }
   }
@@ -49,7 +52,7 @@ package enum NoticeKind: String, Sendable, CaseIterable, FieldValue {
   package var isUrgent: Bool {
     switch self {
     case .choose, .deadline, .due, .leftOut, .round, .changed, .ready, .cancelled: true
-    case .invited, .placed: false
+    case .invited, .placed, .link: false
     }
   }
 }

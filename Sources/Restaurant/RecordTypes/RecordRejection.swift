@@ -9,6 +9,13 @@ package struct RecordRejection: Error, Equatable, Sendable {
     case invalidField = "invalid_field"
     case customerNotFound = "customer_not_found"
     case circleNotFound = "circle_not_found"
+    case memberNotFound = "member_not_found"
+    /// The number is that of a member who has accepted.
+    case alreadyMember = "already_member"
+    /// A code for a second device works once, and not for long.
+    case codeNotFound = "code_not_found"
+    /// The tenant has no webhook for messages.
+    case noMessages = "no_messages"
     case orderNotFound = "order_not_found"
     case menuNotFound = "menu_not_found"
     case tenantNotFound = "tenant_not_found"

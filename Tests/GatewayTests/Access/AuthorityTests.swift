@@ -468,7 +468,8 @@ struct AuthorityTests {
       }
       let after = try await records.personalData.exportCustomer("a", phone)
       #expect(
-        after.customer == before.0.customer && after.circles == before.0.circles && after.orders == before.0.orders)
+        after.customer == before.0.customer && after.circles.map(\.circle) == before.0.circles.map(\.circle)
+          && after.orders == before.0.orders)
       #expect(try await records.menus.get("a") == before.1)
       #expect(try await records.circles.get("a", scene.circle) == before.2)
       #expect(try await records.credentials.keys(of: "a").entries.first { $0.id == scene.aID }?.revokedAt == nil)

@@ -69,6 +69,7 @@ struct DocumentTests {
       try await DocumentedSittings(port: port).check(&caller)
       try await ownRecords(&caller)
       try await DocumentedVisits(port: port, subscription: Self.subscription).check(&caller)
+      try await DocumentedCircles(port: port, subscription: Self.subscription).check(&caller)
       try await deliveries(&caller)
       try await DocumentedSetup().check(&caller)
       try await staff(&caller)

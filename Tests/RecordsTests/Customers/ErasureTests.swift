@@ -79,7 +79,7 @@ struct ErasureTests {
     let directory = scene.harness.directory
     let export = try await directory.personalData.exportCustomer("t", asha)
     #expect(export.customer.email == "asha@example.com" && export.customer.addresses.count == 1)
-    #expect(export.circles.map(\.id) == [scene.joined.id, scene.closing.id, scene.handedOn.id])
+    #expect(export.circles.map(\.circle.id) == [scene.joined.id, scene.closing.id, scene.handedOn.id])
     #expect(export.orders.count == scene.ashasOrders && Set(export.orders.map(\.id)).count == scene.ashasOrders)
     #expect(export.orders.allSatisfy { $0.orderer == .customer(asha) })
     #expect(
@@ -130,12 +130,13 @@ struct ErasureTests {
     #expect(ravis.items[0].addedBy == "t_\(pseudonym.text)")
 
     let handedOn = try await directory.circles.get("t", scene.handedOn.id)
-    #expect(handedOn.owner == meera && handedOn.members.map(\.phone) == [ravi, meera] && handedOn.status == .active)
+    #expect(
+      handedOn.owner?.phone == meera && handedOn.members.map(\.phone) == [ravi, meera] && handedOn.status == .active)
     let closed = try await directory.circles.get("t", scene.closing.id)
     #expect(closed.status == .closed && closed.members.isEmpty && closed.name == Circle.closedName)
     #expect(try await directory.circles.get("t", scene.joined.id).members.map(\.phone) == [ravi])
     let left = try await directory.circles.get("t", scene.left.id)
-    #expect(left.createdBy == .erased(pseudonym) && left.owner == ravi)
+    #expect(left.createdBy == .erased(pseudonym) && left.owner?.phone == ravi)
 
     #expect(
       try await DirectoryHarness.refusal { try await directory.personalData.eraseCustomer("t", asha) }

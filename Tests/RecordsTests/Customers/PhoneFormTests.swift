@@ -46,7 +46,7 @@ struct PhoneFormTests {
     #expect(old.isEmpty, "the old number still stands in \(old)")
     let new = try PhoneNumber("+91" + asha.text, form: .e164)
     #expect(try await directory.customers.get("t", new).name == "Somebody")
-    #expect(try await directory.circles.list("t", of: new).entries.map(\.owner) == [new])
+    #expect(try await directory.circles.list("t", of: new).entries.map(\.owner?.phone) == [new])
     #expect(try await directory.orders.list("t", of: new).entries.map(\.id) == [order.id])
 
     #expect(
@@ -70,7 +70,7 @@ struct PhoneFormTests {
     #expect(try await directory.personalData.reach(of: .e164) == (2, 1))
     #expect(try await directory.customers.get("t", asha).name == asha.text)
     #expect(try await directory.customers.get("t", new).name == new.text)
-    #expect(try await directory.circles.get("t", circle.id).owner == asha)
+    #expect(try await directory.circles.get("t", circle.id).owner?.phone == asha)
     await harness.store.close()
   }
 

@@ -122,8 +122,7 @@ struct CollaborativeOrderTests {
 
     for round in 0..<2 {
       _ = try await orders.join("t", seat.order.id, by: try Self.phone(1))
-      _ = try await directory.circles.removeMember("t", circle.id, try Self.phone(1), by: try Self.phone(0))
-      try await orders.dismiss("t", try Self.phone(1), from: circle.id)
+      _ = try await orders.removeFromCircle("t", circle.id, try Self.phone(1), by: try Self.phone(0))
       let view = try await orders.view("t", seat.order.id)
       #expect(view.state.participants.map(\.name) == ["Asha"], "round \(round)")
       _ = try await directory.circles.invite("t", circle.id, try Self.phone(1), name: nil, by: try Self.phone(0))

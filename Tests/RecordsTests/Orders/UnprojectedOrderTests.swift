@@ -103,17 +103,19 @@ struct UnprojectedOrderTests {
     await node.stop()
   }
 
-  @Test("a member who left the circle but is still in its order leaves it by the same request again")
+  @Test("a member stays in the circle while its order cannot be reached, and leaves both by the same request again")
   func leavesAgain() async throws {
     let node = try await TestNode(try await RecordPlace(.sqlite, records: DirectorySchema.migrations))
     let circle = try await circle(node.directory)
     let seat = try await node.orders.start("t", circle: circle.id, by: asha)
     _ = try await node.orders.join("t", seat.order.id, by: ravi)
-    // As if the process had ended after this step.
-    _ = try await node.directory.circles.removeMember("t", circle.id, ravi, by: ravi)
-    #expect(try await node.orders.view("t", seat.order.id).state.participants.count == 2)
+    node.link.refuse(with: .storeUnavailable)
     #expect(
-      try await code { _ = try await node.orders.removeFromCircle("t", circle.id, ravi, by: ravi) } == "not_member")
+      try await code { _ = try await node.orders.removeFromCircle("t", circle.id, ravi, by: ravi) }
+        == "store_unavailable")
+    #expect(try await node.directory.circles.get("t", circle.id)[ravi] != nil)
+    node.link.refuse(with: nil)
+    #expect(try await node.orders.removeFromCircle("t", circle.id, ravi, by: ravi)[ravi] == nil)
     #expect(try await node.orders.view("t", seat.order.id).state.participants.map(\.name) == ["Asha"])
     await node.stop()
   }

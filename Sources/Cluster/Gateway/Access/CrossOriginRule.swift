@@ -48,7 +48,7 @@ struct CrossOriginRule: RouterMiddleware {
   /// Request headers in openapi.json, and those of W3C Trace Context.
   private static let sendable = """
     Authorization, Content-Type, If-Match, If-None-Match, Idempotency-Key, Last-Event-ID, MCP-Protocol-Version, Mcp-Session-Id, \
-    Mcp-Method, Mcp-Name, Prefer, Stonepot-Session, traceparent, tracestate
+    Mcp-Method, Mcp-Name, Prefer, Stonepot-Customer-Link, Stonepot-Session, traceparent, tracestate
     """
 
   /// Response headers that pages may read.

@@ -68,7 +68,9 @@ struct GuestBriefing {
     var nextRound = Tool.startOrder
     nextRound.description = "Begin or join the table's next round, after its last order was finalized."
     let more: [Tool] =
-      atTable ? [nextRound, .getTableBill, .requestBill, .splitTableBill] : [.setFulfilment, .getOrderTimes]
+      atTable
+      ? [nextRound, .getTableBill, .requestBill, .splitTableBill]
+      : [.setFulfilment, .getOrderTimes, .getGuestCircles, .startCircleOrder]
     return (everywhere + more).map { tool in
       guard [Tool.addItem.name, Tool.setDietaryNote.name].contains(tool.name) else { return tool.without(withheld) }
       var adding = tool.without(hasMenu ? withheld.union(["price", "dishType"]) : withheld)
@@ -90,6 +92,7 @@ struct GuestBriefing {
       - Take the dishes first. Only at the end, and only if the guest is the host, ask for what finalizing says is missing: \
       the type of the order, address, name and phone number
       - Use set_fulfilment for type, address and time, and tell the guest its fee and minimum
+      - If the guest wants to order with their family or friends, look with get_guest_circles and call start_circle_order
       """
     return """
       You take a guest's order by voice on a restaurant's order page. The guest sees the cart on their screen, and so do the \
@@ -116,7 +119,7 @@ struct GuestBriefing {
       - Inviting others: "Invite", which has the link to share
       - Cancelling the order, removing somebody, making another guest the host, or having the order placed at its \
       deadline: "Host options"
-      - Earlier orders, groups, invoices and notifications are on the page, too. You cannot look anybody up
+      - Earlier orders, making and changing groups, invoices and notifications are on the page, too. You cannot look anybody up
       - You cannot call the staff, or change an order that is placed. For that, the guest speaks to the restaurant
 
       \(Instructions.collecting(rule, withEmail: false))

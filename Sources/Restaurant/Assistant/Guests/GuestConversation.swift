@@ -1,4 +1,5 @@
 import BackOffice
+import Customers
 import JSONText
 import Ordering
 package import Orders
@@ -23,6 +24,8 @@ package final class GuestConversation: Sendable {
     case summary([UInt8])
     /// The guest now orders in the table's next round, which has another room.
     case round(sessionID: String)
+    /// The guest now takes part in the order of one of their circles. Its page has another conversation.
+    case circle(id: String)
   }
 
   private struct State {
@@ -51,6 +54,12 @@ package final class GuestConversation: Sendable {
   /// Never shown to the guest or the model.
   private let session: String
   private let state: Mutex<State>
+  private let identity = Identity()
+
+  /// What the guest's page has said of itself.
+  private final class Identity: Sendable {
+    let value = Mutex<(key: String, link: String?)?>(nil)
+  }
 
   /// Begins a conversation. The guest joins the room's order only when they want something of it.
   ///
@@ -62,7 +71,12 @@ package final class GuestConversation: Sendable {
     _ assistant: Assistant, guests: GuestAccess, seat: GuestSeat, language: String, name: String? = nil
   ) async throws {
     let briefing = try await GuestBriefing(assistant.services, seat: seat, language: language, name: name)
-    self.assistant = assistant.serving(Guest(seat: seat, name: name), guests: guests, with: briefing.registry)
+    let guest = Guest(seat: seat, name: name) { [identity, services = assistant.services] in
+      guard let (key, code) = identity.value.withLock({ $0 }) else { return nil }
+      let customer = try await services.directory.customers.owner(ofCode: code, by: services.links)
+      return Visitor(tenant: seat.tenant, key: key, customer: customer)
+    }
+    self.assistant = assistant.serving(guest, guests: guests, with: briefing.registry)
     keywords = briefing.keywords
     tenant = seat.tenant
     session = try await assistant.begin(seat.tenant).record.id
@@ -78,6 +92,13 @@ package final class GuestConversation: Sendable {
   package func declarations(_ dialect: ToolDialect) -> [UInt8] {
     assistant.registry.declarations(dialect, isBlocking: true)
   }
+
+  /// Lets the agent see the guest's circles.
+  ///
+  /// - Parameters:
+  ///   - key: the browser's secret.
+  ///   - link: the code of a customer's link.
+  package func identify(key: String, link: String?) { identity.value.withLock { $0 = (key, link) } }
 
   package func agentSpoke(audioBytes: Int) { state.withLock { $0.summary?.audioBytes += audioBytes } }
 
@@ -169,6 +190,8 @@ extension GuestConversation.Display {
       self = .summary(writer.bytes)
     } else if let id = result["dishId"]?.text {
       self = .dish(id: id)
+    } else if let id = result["circleId"]?.text {
+      self = .circle(id: id)
     } else {
       return nil
     }

@@ -58,22 +58,28 @@ extension Tool {
     answers: [
       Parameter("circleId", .text()), Parameter("members", .list(of: .object([]))),
       Parameter("phoneReadBack", .text(most: 400)),
+      Parameter("invitationUrl", .text(most: 2000), "The link for the customer to pass on; never read it aloud"),
+      Parameter("isSent", .flag, "Whether the restaurant sends them a message"),
     ], effect: .adds
   ) { call in
     let phone = try await call.customer()
     let guest = call.required(try await call.phone("phone"), "phone")
     let circle = try await call.circle(of: phone)
     let wasMember = circle[guest] != nil
-    _ = try await call.directory.circles.invite(
+    let now = try await call.directory.circles.invite(
       call.tenant, circle.id, guest, name: call.text("name"), by: phone, isLimited: true)
-    let (now, names) = try await call.directory.circles.namedMembers(call.tenant, of: circle.id)
-    let name = names[guest] ?? "Your guest"
+    let link = try await call.directory.circles.invitation(call.tenant, circle.id, for: guest, by: phone)
+    let name = now[guest]?.name ?? "Your guest"
     let message = wasMember ? "\(name) is in \(circle.name) already." : "\(name) is invited to \(circle.name)."
+    let advice = link?.isSent == false ? " No message was sent, so they need the link from you." : ""
     return ToolOutcome(
-      .done(wasMember ? "already_member" : "invited", message) { writer in
+      .done(wasMember ? "already_member" : "invited", message + advice) { writer in
         writer.field("circleId", circle.id)
-        writer.members(of: now, names)
+        writer.memberNames(of: now)
         writer.field("phoneReadBack", guest.readBack)
+        guard let link else { return }
+        writer.field("invitationUrl", link.invitation.url(on: call.services.pages, of: call.tenant))
+        writer.field("isSent", link.isSent)
       }, .circle(OrderState.CircleNote(circle)))
   }
 
@@ -84,12 +90,11 @@ extension Tool {
   ) { call in
     let phone = try await call.customer()
     let circle = try await call.circle(of: phone)
-    let (now, names) = try await call.directory.circles.namedMembers(call.tenant, of: circle.id)
-    let members = now.members.map { names[$0.phone] ?? "somebody" }
+    let members = circle.members.map(\.name)
     return ToolOutcome(
       .done("ok", "In \(circle.name) there \(members.count == 1 ? "is" : "are") \(enumeration(members)).") { writer in
         writer.field("circleId", circle.id)
-        writer.members(of: now, names)
+        writer.memberNames(of: circle)
       }, .circle(OrderState.CircleNote(circle)))
   }
 }
@@ -109,10 +114,10 @@ extension JSONWriter {
   }
 
   /// Of others' numbers only the last two digits are shown, as in rooms.
-  fileprivate mutating func members(of circle: Circle, _ names: [PhoneNumber: String]) {
+  fileprivate mutating func memberNames(of circle: Circle) {
     objects("members", circle.members) { writer, member in
-      writer.field("name", names[member.phone])
-      writer.field("phone", "********" + member.phone.ending)
+      writer.field("name", member.name)
+      writer.field("phone", member.phone.map { "********" + $0.ending })
       writer.field("role", member.role.rawValue)
       writer.field("status", member.status.rawValue)
     }

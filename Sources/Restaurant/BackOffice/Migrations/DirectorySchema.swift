@@ -342,5 +342,6 @@ package enum DirectorySchema {
         """),
     EventSchema.bodies,
     UpgradeWatch.migration,
+    CircleSchema.migration,
   ]
 }

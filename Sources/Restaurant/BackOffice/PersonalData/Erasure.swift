@@ -11,8 +11,8 @@ package import Tenants
 /// Everything that the records contain about a customer.
 package struct CustomerExport: Sendable {
   package let customer: Customer
-  /// Last joined first.
-  package let circles: [Circle]
+  /// Last joined first, and then those in which they are a guest.
+  package let circles: [(circle: Circle, member: Circle.Member)]
   /// Newest first.
   package let orders: [PlacedOrder]
   /// Those that were entered with their number, oldest first.
@@ -54,7 +54,7 @@ extension PersonalDataService {
     let now = directory.now()
     return try await directory.store.readRecords { records in
       let customer = try records.requireCustomer(tenant, phone)
-      let circles = try records.allCircles(tenant, of: phone)
+      let circles = try records.memberships(tenant, of: phone)
       return CustomerExport(
         customer: customer, circles: circles, orders: try records.allOrders(tenant, of: phone),
         contacts: try records.contacts(tenant, with: phone).map(\.contact), exportedAt: now)
@@ -121,12 +121,15 @@ extension RecordTransaction {
     _ customer: Customer, _ findings: Findings, with redaction: Redaction, at now: Timestamp
   ) throws {
     let (tenant, phone, pseudonym) = (customer.tenant, customer.phone, redaction.pseudonym)
-    for before in try allCircles(tenant, of: phone) {
-      var circle = before
-      circle.erase(phone, as: pseudonym, at: now)
-      try update(circle, from: before)
+    for (circle, member) in try memberships(tenant, of: phone) {
+      try change(circle) { $0.erase(member, as: pseudonym, at: now) }
+      for browser in member.browsers { try forgetVisitor(browser: browser) }
     }
     try eraseContacts(of: customer)
+    // A guest who has typed the number may be somebody else, so they only lose their name.
+    for (circle, member) in try memberships(tenant, of: phone) {
+      try change(circle) { $0.change(member, at: now) { $0.name = Redaction.guest } }
+    }
     var redaction = redaction
     let mentions = findings.traces.flatMap(\.found.collaborativeOrders)
     var changed = try eraseParticipant(phone, mentions: mentions, with: &redaction, at: now)
@@ -164,6 +167,24 @@ extension RecordTransaction {
 }
 
 extension RecordTransaction {
+  /// With the guests who have ordered as this customer.
+  fileprivate func memberships(_ tenant: TenantID, of phone: PhoneNumber) throws -> [(
+    circle: Circle, member: Circle.Member
+  )] {
+    try allCircles(tenant, of: phone).map { ($0, try $0.requireMember(phone)) }
+      + guestsInCircles(tenant, knownAs: phone).compactMap { id, member in
+        try circle(tenant, id).flatMap { circle in circle[id: member].flatMap { $0.phone == nil ? (circle, $0) : nil } }
+      }
+  }
+
+  /// It is read again, because somebody may be in it twice.
+  fileprivate func change(_ circle: Circle, _ body: (inout Circle) -> Void) throws {
+    let before = try requireCircle(circle.tenant, circle.id)
+    var circle = before
+    body(&circle)
+    try update(circle, from: before)
+  }
+
   func allCircles(_ tenant: TenantID, of phone: PhoneNumber) throws -> [Circle] {
     try all { try circles(tenant, of: phone, size: Self.pageSize, after: $0) }
   }

@@ -153,10 +153,12 @@ extension Circle {
   fileprivate mutating func changeNumber(from old: PhoneNumber, to new: PhoneNumber, at now: Timestamp) {
     let both = members.filter { $0.phone == old || $0.phone == new }
     guard let first = both.first, let place = members.firstIndex(of: first) else { return }
-    members[place] = Member(
-      phone: new, role: both.contains { $0.role == .owner } ? .owner : .member,
-      status: both.contains { $0.status == .accepted } ? .accepted : .invited, joinedAt: first.joinedAt)
-    members = members.enumerated().filter { $0.offset == place || !both.contains($0.element) }.map(\.element)
+    var kept = first
+    (kept.phone, kept.browsers) = (new, self[new]?.browsers ?? [])
+    kept.role = both.contains { $0.role == .owner } ? .owner : .member
+    kept.status = both.contains { $0.status == .accepted } ? .accepted : .invited
+    members[place] = kept
+    members.removeAll { $0.id != kept.id && both.contains($0) }
     if createdBy == .customer(old) { createdBy = .customer(new) }
     touch(at: now)
   }

@@ -37,6 +37,42 @@ extension MemberRequest {
   }
 }
 
+/// `{name?, ownerId?}`
+package struct CircleChangeRequest: RecordRequest {
+  package let name: String?
+  package let owner: String?
+
+  package init(from body: inout InputObject) throws(WireError) {
+    (name, owner) = try (body.optional("name"), body.optional("ownerId"))
+  }
+}
+
+/// `{}` for anybody, `{phone, name?}` or `{memberId}`
+package struct CircleInvitationRequest: RecordRequest {
+  package let phone: String?
+  package let name: String?
+  package let member: String?
+
+  package init(from body: inout InputObject) throws(WireError) {
+    phone = try (body.optional("phone") as PhoneText?)?.text
+    name = try body.optional("name", emptyIsAbsent: true)
+    member = try body.optional("memberId")
+    guard phone == nil || member == nil else { throw WireError(.invalidMessage, "give phone or memberId, not both") }
+  }
+}
+
+/// `{code, memberName?}`: that of an invitation or of a device.
+package struct CodeRequest: RecordRequest {
+  package let code: String
+  package let memberName: String?
+
+  package init(from body: inout InputObject) throws(WireError) {
+    code = try body.required("code")
+    guard code.isName(maxBytes: 200) else { throw WireError(.invalidMessage, "code must have 1 to 200 bytes of text") }
+    memberName = try body.optional("memberName", emptyIsAbsent: true)
+  }
+}
+
 extension Circle.Kind: FieldValue {}
 
 extension JSONWriter {
@@ -52,45 +88,67 @@ extension JSONWriter {
     times(circle.createdAt, circle.updatedAt, circle.version)
   }
 
+  /// Programs expect a number for each of `members`, so guests have a list of their own.
   package mutating func members(of circle: Circle) {
-    objects("members", circle.members) { writer, member in
-      writer.field("phone", member.phone.text)
-      writer.field("role", member.role.rawValue)
-      writer.field("status", member.status.rawValue)
-      writer.field("joinedAt", member.joinedAt.millis)
-    }
+    objects("members", circle.members.filter { $0.phone != nil }) { $0.member($1) }
+    let guests = circle.members.filter { $0.phone == nil }
+    if !guests.isEmpty { objects("guests", guests) { $0.member($1) } }
   }
 
-  /// A circle in a member's data export, without the others' numbers.
-  package mutating func membership(_ circle: Circle, of phone: PhoneNumber) {
-    guard let member = circle[phone] else { preconditionFailure("a circle of somebody who is not in it") }
+  private mutating func member(_ member: Circle.Member) {
+    field("id", member.id)
+    field("phone", member.phone?.text)
+    field("name", member.name)
+    field("role", member.role.rawValue)
+    field("status", member.status.rawValue)
+    field("joinedAt", member.joinedAt.millis)
+  }
+
+  /// A circle in a member's data export, without the others.
+  package mutating func membership(_ member: Circle.Member, in circle: Circle) {
     field("id", circle.id)
     field("name", circle.name)
     field("type", circle.kind.rawValue)
     field("role", member.role.rawValue)
     field("status", member.status.rawValue)
     field("joinedAt", member.joinedAt.millis)
-    if circle.createdBy == .customer(phone) { field("createdBy", phone.text) }
+    if let phone = member.phone {
+      if circle.createdBy == .customer(phone) { field("createdBy", phone.text) }
+    } else {
+      field("guestName", member.name)
+    }
+    if !member.browsers.isEmpty { field("devices", member.browsers.count) }
   }
 
-  /// A circle as a member sees it, with the others' names. Of invited people who have not accepted, only the last
-  /// digits of the number are shown.
-  package mutating func circle(_ circle: Circle, with names: [PhoneNumber: String], seenBy phone: PhoneNumber) {
+  /// A circle as a customer sees it, with the others' names.
+  package mutating func circle(_ circle: Circle, seenBy phone: PhoneNumber) {
     field("id", circle.id)
     field("name", circle.name)
     field("type", circle.kind.rawValue)
     field("status", circle.status.rawValue)
-    objects("members", circle.members) { writer, member in
-      if member.status == .accepted || member.phone == phone {
-        writer.field("name", names[member.phone])
-      } else {
-        writer.field("phone", "********" + member.phone.ending)
-      }
-      writer.field("role", member.role.rawValue)
-      writer.field("status", member.status.rawValue)
-      if member.phone == phone { writer.field("isYou", true) }
-    }
+    objects("members", circle.members) { $0.member($1, isReader: $1.phone == phone) }
     array("activeOrders", circle.activeOrders) { writer, order in writer.string(order) }
+  }
+
+  /// Of customers who have not accepted, only the last digits of the number are shown.
+  package mutating func member(_ member: Circle.Member, isReader: Bool) {
+    if let phone = member.phone, member.status == .invited, !isReader {
+      field("phone", "********" + phone.ending)
+    } else {
+      field("name", member.name)
+    }
+    field("role", member.role.rawValue)
+    field("status", member.status.rawValue)
+    if isReader { field("isYou", true) }
+  }
+
+  /// Who invites to what. Whoever has the link sees no other member.
+  package mutating func invitation(_ link: InvitationPreview, seenBy visitor: Visitor) {
+    field("circleName", link.circle.name)
+    field("type", link.circle.kind.rawValue)
+    field("inviterName", link.inviter.name)
+    field("memberCount", link.circle.members.count { $0.status == .accepted })
+    if link.circle[visitor]?.status == .accepted { field("circleId", link.circle.id) }
   }
 }
 

@@ -5,6 +5,7 @@ package import RoomCore
 package import Store
 package import Tenants
 
+/// What is done to a circle in the name of a customer, who is named by their number, and what staff do.
 extension CircleService {
   /// - Parameters:
   ///   - id: the circle's id, derived from the idempotency key so that a retry creates nothing; nil: a new one.
@@ -14,28 +15,28 @@ extension CircleService {
     _ tenant: TenantID, name: String, kind: Circle.Kind, owner: PhoneNumber, id: String? = nil, isLimited: Bool = false,
     staff: StaffMember? = nil
   ) async throws -> Circle {
-    let circle = try Circle.make(
-      id: id ?? directory.makeID(), tenant: tenant, name: name, kind: kind, owner: owner, at: directory.now())
-    return try await directory.write(tenant) { records in
-      if id != nil, let known = try records.circle(tenant, circle.id) {
+    try TextRule.name.require(name, "name")
+    let circleID = id ?? directory.makeID()
+    return try await directory.writeNow(tenant) { records, now in
+      if id != nil, let known = try records.circle(tenant, circleID) {
         guard (known.name, known.kind, known.createdBy) == (name, kind, .customer(owner)) else {
           throw RecordRejection(otherRequest: "a circle")
         }
         return known
       }
-      _ = try records.requireCustomer(tenant, owner)
+      let member = Circle.Member(phone: owner, name: try records.requireCustomer(tenant, owner).name)
       if isLimited, directory.hasGuestQuotas {
         try records.requirePlaceInCircles(tenant, for: owner)
-        try records.use(.circles(tenant, createdBy: owner), at: circle.createdAt)
+        try records.use(.circles(tenant, createdBy: owner), at: now)
       }
-      try records.insert(circle)
-      for member in circle.members { try records.put(member, in: circle) }
-      try records.log(StaffAction(.circleChanged, circle.id), by: staff, at: circle.createdAt)
+      let circle = try Circle.make(id: circleID, tenant: tenant, name: name, kind: kind, owner: member, at: now)
+      try records.add(circle)
+      try records.log(StaffAction(.circleChanged, circle.id), by: staff, at: now)
       return circle
     }
   }
 
-  /// An unknown number becomes an unverified customer with the given name.
+  /// Any member may invite others. Existing members stay unchanged.
   ///
   /// - Parameter isLimited: whether the inviter asks for it, and not the tenant.
   package func invite(
@@ -43,19 +44,14 @@ extension CircleService {
     isLimited: Bool = false, staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Circle {
     try CustomerChange(name: name).check()
-    return try await changeCircle(tenant, circle, by: staff, if: condition) { circle, now, records in
-      guard try circle.invite(phone, by: inviter, at: now) else { return false }
+    return try await change(tenant, circle, by: staff, if: condition) { circle, now, records in
+      try circle.requireMember(inviter)
+      guard circle[phone] == nil else { return }
+      try records.invite(phone, called: name, to: &circle, at: now)
       if isLimited, directory.hasGuestQuotas {
         try records.requirePlaceInCircles(tenant, for: phone)
         try records.use(.invitations(tenant, by: inviter), at: now)
       }
-      if try records.customer(tenant, phone) == nil {
-        try records.insert(
-          Customer(
-            tenant: tenant, phone: phone, name: name ?? "Guest", isVerified: false, createdAt: now, updatedAt: now))
-      }
-      try records.notify(tenant, .invited, of: circle.id, order: nil, to: [phone], at: now)
-      return true
     }
   }
 
@@ -63,24 +59,9 @@ extension CircleService {
     _ tenant: TenantID, _ circle: String, _ phone: PhoneNumber, staff: StaffMember? = nil,
     if condition: Precondition = .none
   ) async throws -> Circle {
-    try await changeCircle(tenant, circle, by: staff, if: condition) { circle, now, _ in
-      try circle.accept(phone, at: now)
-    }
-  }
-
-  package func removeMember(
-    _ tenant: TenantID, _ circle: String, _ phone: PhoneNumber, by remover: PhoneNumber,
-    staff: StaffMember? = nil, if condition: Precondition = .none
-  ) async throws -> Circle {
-    try await changeCircle(tenant, circle, by: staff, if: condition) { circle, now, _ in
-      try circle.remove(phone, by: remover, at: now)
-    }
-  }
-
-  package func leave(_ tenant: TenantID, _ circle: String, _ phone: PhoneNumber) async throws -> Circle {
-    try await changeCircle(tenant, circle, by: nil, if: .none) { circle, now, _ in
-      try circle.leave(phone, at: now)
-      return true
+    try await change(tenant, circle, by: staff, if: condition) { circle, now, records in
+      let member = try circle.requireMember(phone)
+      if member.status == .invited { try records.accept(member, in: &circle, at: now) }
     }
   }
 
@@ -88,8 +69,18 @@ extension CircleService {
     _ tenant: TenantID, _ circle: String, to phone: PhoneNumber, by giver: PhoneNumber,
     staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Circle {
-    try await changeCircle(tenant, circle, by: staff, if: condition) { circle, now, _ in
-      try circle.transfer(to: phone, by: giver, at: now)
+    try await change(tenant, circle, by: staff, if: condition) { circle, now, _ in
+      try circle.transfer(to: circle[phone], by: circle[giver], at: now)
+    }
+  }
+
+  /// Its members can no longer open it or start an order. One that is running goes on.
+  package func close(
+    _ tenant: TenantID, _ circle: String, by staff: StaffMember? = nil, if condition: Precondition = .none
+  ) async throws -> Circle {
+    try await change(tenant, circle, by: staff, if: condition) { circle, now, records in
+      circle.close(at: now)
+      try records.withdrawInvitations(to: circle)
     }
   }
 
@@ -108,114 +99,87 @@ extension CircleService {
     }
   }
 
-  private func changeCircle(
-    _ tenant: TenantID, _ id: String, by staff: StaffMember?, if condition: Precondition,
-    _ change: @escaping @Sendable (inout Circle, _ now: Timestamp, any RecordTransaction) throws -> Bool
+  /// A tenant's circles, newest first.
+  package func list(_ tenant: TenantID, size: Int, after: PageToken?) async throws -> Page<Circle> {
+    try await directory.store.readRecords { records in
+      try records.page(Circle.ofTenant, tenant, size: size, after: after).map { try records.requireCircle(tenant, $0) }
+    }
+  }
+
+  /// Loads, changes and saves a circle in its tenant's turn.
+  @discardableResult
+  package func change(
+    _ tenant: TenantID, _ id: String, by staff: StaffMember? = nil, if condition: Precondition = .none,
+    _ change: @escaping @Sendable (inout Circle, _ now: Timestamp, any RecordTransaction) throws -> Void
   ) async throws -> Circle {
     try await directory.writeNow(tenant) { records, now in
       let before = try records.requireCircle(tenant, id)
       try condition.check(before.version)
       var circle = before
-      if try change(&circle, now, records) { try records.update(circle, from: before) }
+      try change(&circle, now, records)
+      try records.update(circle, from: before)
       try records.log(StaffAction(.circleChanged, id), by: staff, at: now)
       return circle
+    }
+  }
+
+  /// Deletes old links, and the guests and browsers of circles that have neither ordered nor changed for a year.
+  package func deleteExpired() async throws {
+    let now = directory.now()
+    // A link that has just expired says so.
+    try await directory.deleteRows(
+      of: "circle_invitations", key: "code", where: "expires_at", isBefore: now.advanced(by: .seconds(-30 * 86400)))
+    let limit = now.advanced(by: .seconds(-365 * 86400))
+    while true {
+      let unused: [(TenantID, String)] = try await directory.store.readWithOneStatement { records in
+        try records.run(
+          "SELECT tenant, id FROM circles WHERE used_at < $1 ORDER BY used_at LIMIT $2", limit, Directory.batchSize
+        ).map { try ($0["tenant"], $0["id"]) }
+      }
+      for (tenant, id) in unused {
+        try await change(tenant, id) { circle, now, records in
+          let expired = try records.run(
+            "UPDATE circles SET used_at = NULL WHERE id = $1 AND used_at < $2 RETURNING id", id, limit)
+          guard !expired.isEmpty else { return }
+          for member in circle.members {
+            if member.phone == nil { circle.leave(member, at: now) }
+            circle.change(member, at: now) { $0.browsers = [] }
+          }
+        }
+      }
+      if unused.count < Directory.batchSize { return }
     }
   }
 }
 
 extension RecordTransaction {
-  package func requireCircle(_ tenant: TenantID, _ id: String) throws -> Circle {
-    guard let circle = try circle(tenant, id) else { throw RecordRejection(.circleNotFound, "there is no such circle") }
-    return circle
-  }
-
-  package func circles(_ tenant: TenantID, of phone: PhoneNumber, size: Int, after: PageToken?) throws -> Page<Circle> {
-    try page(Circle.ofCustomer, tenant, phone, size: size, after: after).map { try requireCircle(tenant, $0) }
-  }
-
-  fileprivate func requirePlaceInCircles(_ tenant: TenantID, for phone: PhoneNumber) throws {
-    let most = Circle.maxPerCustomer
-    guard try page(Circle.ofCustomer, tenant, phone, size: most).entries.count < most else {
-      throw RecordRejection(.tooManyCircles, "a customer is in at most \(most) circles")
+  /// Adds an invited customer, and tells them. An unknown number becomes an unverified customer with the given name.
+  @discardableResult
+  func invite(
+    _ phone: PhoneNumber, called name: String?, to circle: inout Circle, at now: Timestamp
+  ) throws -> Circle.Member {
+    let known = try customer(circle.tenant, phone)
+    let member = try circle.add(
+      Circle.Member(phone: phone, name: known?.name ?? name ?? "Guest", status: .invited), at: now)
+    if known == nil {
+      try insert(
+        Customer(
+          tenant: circle.tenant, phone: phone, name: member.name, isVerified: false, createdAt: now, updatedAt: now))
     }
+    try notify(.invited, of: circle, order: nil, to: [member], at: now)
+    return member
   }
 
-  fileprivate func circle(_ tenant: TenantID, _ id: String) throws -> Circle? {
-    let rows = try run(Circle.withMembers, tenant, id)
-    guard let row = rows.first else { return nil }
-    var circle = try Circle(row: row)
-    circle.activeOrders = try (row["running_order"] as String?).map { [$0] } ?? []
-    circle.members = try rows.compactMap { row in
-      // A circle without members has one row.
-      guard let phone = try row["phone"] as PhoneNumber? else { return nil }
-      return try Circle.Member(phone: phone, role: row["role"], status: row["membership"], joinedAt: row["joined_at"])
+  /// The link that was made for them ends, so that nobody else takes their place with it.
+  func accept(_ member: Circle.Member, in circle: inout Circle, at now: Timestamp) throws {
+    circle.change(member, at: now) { $0.status = .accepted }
+    try withdrawInvitations(to: circle, for: member)
+  }
+
+  func requirePlaceInCircles(_ tenant: TenantID, for phone: PhoneNumber) throws {
+    let max = Circle.maxPerPerson
+    guard try page(Circle.ofCustomer, tenant, phone, size: max).entries.count < max else {
+      throw RecordRejection(.tooManyCircles, "a customer is in at most \(max) circles")
     }
-    return circle
-  }
-
-  package func update(_ circle: Circle, from before: Circle) throws {
-    try update(circle)
-    for member in circle.members where before[member.phone] != member { try put(member, in: circle) }
-    for member in before.members where circle[member.phone] == nil {
-      try run("DELETE FROM circle_members WHERE circle = $1 AND phone = $2", circle.id, member.phone)
-    }
-  }
-
-  fileprivate func put(_ member: Circle.Member, in circle: Circle) throws {
-    try run(
-      """
-      INSERT INTO circle_members (circle, phone, tenant, role, status, joined_at) VALUES ($1, $2, $3, $4, $5, $6)
-      ON CONFLICT (circle, phone) DO UPDATE SET role = excluded.role, status = excluded.status
-      """, circle.id, member.phone, circle.tenant, member.role, member.status, member.joinedAt)
   }
 }
-
-extension Circle {
-  static let ofCustomer = PageQuery(
-    "SELECT circle, joined_at FROM circle_members", where: "tenant = $1 AND phone = $2", by: "joined_at", "circle"
-  ) { try $0["circle"] as String }
-
-  /// A row for each member, in joining order, with the circle's running order.
-  fileprivate static let withMembers = """
-    SELECT \(sqlTable.columns(of: "c")), m.phone, m.role, m.status AS membership, m.joined_at, (
-      SELECT id FROM collaborative_orders o
-      WHERE o.circle = c.id AND for_members = 1 AND o.status IN ('active', 'locked') AND o.tenant = c.tenant
-    ) AS running_order
-    FROM circles c LEFT JOIN circle_members m ON m.circle = c.id
-    WHERE c.tenant = $1 AND c.id = $2 ORDER BY m.joined_at, m.phone
-    """
-}
-
-/// Without its members and orders.
-extension Circle: StoredRecord {
-  package enum Column: Int, TableColumn {
-    case id, tenant, name, type, status, version, createdBy, createdAt, updatedAt
-  }
-
-  package static let sqlTable = Table<Column>("circles", key: [.id], fixed: [.tenant, .createdAt])
-
-  package func value(of column: Column) -> any ColumnValue {
-    switch column {
-    case .id: id
-    case .tenant: tenant
-    case .name: name
-    case .type: kind
-    case .status: status
-    case .version: version
-    case .createdBy: createdBy
-    case .createdAt: createdAt
-    case .updatedAt: updatedAt
-    }
-  }
-
-  package init(_ row: Row<Column>) throws {
-    try self.init(
-      id: row[.id], tenant: row[.tenant], name: row[.name], kind: row[.type], createdBy: row[.createdBy],
-      status: row[.status], members: [], createdAt: row[.createdAt], updatedAt: row[.updatedAt], version: row[.version])
-  }
-}
-
-extension Circle.Kind: TextColumn {}
-extension Circle.Membership: TextColumn {}
-extension Circle.Role: TextColumn {}
-extension Circle.Status: TextColumn {}

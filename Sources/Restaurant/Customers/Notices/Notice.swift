@@ -15,7 +15,9 @@ package struct Notice: Sendable {
   package let participant: (room: RoomID, id: ParticipantID)?
   /// Nil for guests without an account.
   package let phone: PhoneNumber?
-  /// For customers who can enter the order, or the circle, from their own page.
+  /// A browser of a circle's member, if that is all that it is sent to.
+  package let browser: String?
+  /// For members who can enter the order, or the circle, from their own page.
   package let circle: String?
   package let at: Timestamp
   /// Why the order was cancelled. It is read from the order when the notice is passed on.
@@ -23,13 +25,14 @@ package struct Notice: Sendable {
 
   package init(
     kind: NoticeKind, tenant: TenantID, subject: String, participant: (room: RoomID, id: ParticipantID)?,
-    phone: PhoneNumber?, circle: String?, at: Timestamp, reason: String? = nil
+    phone: PhoneNumber?, browser: String? = nil, circle: String?, at: Timestamp, reason: String? = nil
   ) {
     self.kind = kind
     self.tenant = tenant
     self.subject = subject
     self.participant = participant
     self.phone = phone
+    self.browser = browser
     self.circle = circle
     self.at = at
     self.reason = reason
@@ -37,12 +40,12 @@ package struct Notice: Sendable {
 
   /// Sorted as the notices are told: by time, and then by this.
   package var id: String {
-    let person = participant.map { "\($0.room.name)\n\($0.id.value)" } ?? phone?.text ?? ""
+    let person = participant.map { "\($0.room.name)\n\($0.id.value)" } ?? phone?.text ?? browser ?? ""
     return "\(kind.rank)-\(shortDigest("\(subject)\n\(person)\n\(at.millis)"))"
   }
 
-  /// The kind that a browser must have chosen. A circle of guests is told through their subscriptions for the order from
-  /// which it was saved, and an order invites nobody.
+  /// The kind that a browser must have chosen. Guests are also told of a circle through their subscriptions for the order
+  /// from which it was made, and an order invites nobody.
   package var topic: NoticeKind { kind == .invited && participant != nil ? .choose : kind.topic }
 
   /// After this time nobody is told any more.
@@ -68,19 +71,32 @@ package struct Notice: Sendable {
 }
 
 extension RecordTransaction {
-  /// Tells members of a circle who take no part in its order, unless they were told too much today.
+  /// Tells members of a circle who take no part in its order, unless they are customers who were told too much today.
   ///
   /// - Parameter order: nil if it is only about the circle.
   package func notify(
-    _ tenant: TenantID, _ kind: NoticeKind, of circle: String, order: String?, to members: some Sequence<PhoneNumber>,
-    at now: Timestamp
+    _ kind: NoticeKind, of circle: Circle, order: String?, to members: some Sequence<Circle.Member>, at now: Timestamp
   ) throws {
-    for phone in members where try count(.notices(tenant, to: phone), at: now) == nil {
+    func tell(phone: PhoneNumber? = nil, browser: String? = nil, seat: Circle.Seat? = nil) throws {
+      // A saved group is known to its clients by its room.
+      let name = circle.savedFrom == nil ? circle.id : seat?.room.name ?? circle.id
       try add(
         Notice(
-          kind: kind, tenant: tenant, subject: order ?? circle, participant: nil, phone: phone, circle: circle, at: now)
-      )
+          kind: kind, tenant: circle.tenant, subject: order ?? circle.id,
+          participant: seat.map { ($0.room, $0.participant) }, phone: phone, browser: browser, circle: name, at: now))
     }
+    for member in members {
+      if let phone = member.phone, try count(.notices(circle.tenant, to: phone), at: now) == nil {
+        try tell(phone: phone)
+      }
+      if let seat = member.origin { try tell(seat: seat) }
+      for browser in member.browsers { try tell(browser: browser) }
+    }
+  }
+
+  func mayNotify(_ phone: PhoneNumber, of tenant: TenantID, at now: Timestamp) throws -> Bool {
+    let quota = Quota.notices(tenant, to: phone)
+    return try used(quota, at: now) < quota.most
   }
 
   package func add(_ notice: Notice) throws {
@@ -103,7 +119,7 @@ extension Notice: StoredRecord {
     case .kind: kind
     case .subject: subject
     case .room: participant?.room
-    case .participant: participant?.id
+    case .participant: participant?.id.value ?? browser
     case .phone: phone
     case .circle: circle
     case .at: at
@@ -114,7 +130,8 @@ extension Notice: StoredRecord {
     let room: RoomID? = try row[.room]
     try self.init(
       kind: row[.kind], tenant: row[.tenant], subject: row[.subject],
-      participant: room.map { ($0, try row[.participant]) }, phone: row[.phone], circle: row[.circle], at: row[.at])
+      participant: room.map { ($0, try row[.participant]) }, phone: row[.phone],
+      browser: room == nil ? row[.participant] : nil, circle: row[.circle], at: row[.at])
   }
 }
 

@@ -24,6 +24,8 @@ enum NoticeTexts {
     case (.en, .round): "Your table is ordering another round. Would you like anything?"
     case (.en, .changed): "The restaurant has changed a dish. Please check your order."
     case (.en, .cancelled): "Sorry, your order was cancelled."
+    case (.en, .link): "Here is the link to your orders and groups. Do not pass it on."
+    case (.hi, .link): "यह आपके ऑर्डर और ग्रुप का लिंक है। इसे किसी और को न भेजें।"
     case (.hi, .invited) where isOfCircle: "आपको साथ में ऑर्डर करने वाले एक ग्रुप में बुलाया गया है।"
     case (.hi, .invited): "आपका ग्रुप ऑर्डर कर रहा है। आपको क्या चाहिए?"
     case (.hi, .choose): "सब आपका इंतज़ार कर रहे हैं। आपको क्या चाहिए?"

@@ -7,13 +7,25 @@ package import RoomCore
 package import Store
 import Tenants
 
+/// A circle's member in the room of an order.
+package struct OrderMember: Equatable, Sendable {
+  package let id: ParticipantID
+  package let name: String
+  /// Nil for a guest.
+  let phone: PhoneNumber?
+}
+
+extension OrderMember {
+  fileprivate init(_ known: KnownParticipant) { self.init(id: known.id, name: known.name, phone: known.phone) }
+}
+
 /// A member's access to a collaborative order.
 package struct OrderAdmission: Sendable {
   package let order: CollaborativeOrderRecord
   /// Who has started the order, and joins its room first.
-  package let initiator: KnownParticipant
+  package let initiator: OrderMember
   /// The member.
-  package let participant: KnownParticipant
+  package let participant: OrderMember
   /// Whether this request has started the order.
   package var isNew = false
 }
@@ -34,21 +46,15 @@ extension CartService {
     return try await directory.write(tenant) { records in
       let circle = try records.requireCircle(tenant, circle)
       try circle.requireMember(phone)
-      guard circle.status == .active else { throw RecordRejection(.circleClosed, "the circle is closed") }
+      try circle.requireActive()
       if let running = try records.runningOrder(tenant, of: circle.id) {
         return try records.admit(phone, to: running, as: ParticipantID(participant), at: now)
       }
       try records.settings(of: tenant).service.requireServes(try records.requireCustomer(tenant, phone), kind)
       if isLimited, directory.hasGuestQuotas { try records.use(.orders(tenant, startedBy: phone), at: now) }
-      let order = CollaborativeOrderRecord(
-        id: id, tenant: tenant, circle: circle.id, room: room, initiatedBy: ParticipantID(participant), kind: kind,
-        isForMembers: true, isOpen: false, createdAt: now, updatedAt: now)
-      try records.insert(order)
-      try records.publish(RecordEvent(.collaborativeOrderStarted, of: order))
-      var admission = try records.admit(phone, to: order, as: order.initiatedBy, at: now)
-      try records.notifyAbsent(.invited, from: order, at: now)
-      admission.isNew = true
-      return admission
+      return try records.startOrder(of: circle, in: room, host: ParticipantID(participant), kind: kind, at: now) {
+        try records.admit(phone, to: $0, as: $0.initiatedBy, at: now)
+      }
     }
   }
 
@@ -73,7 +79,7 @@ extension CartService {
       guard let participant = try records.participant(phone, of: order) else {
         throw RecordRejection(.notJoined, "only participants of the order may do this")
       }
-      return try records.admission(participant, order)
+      return try records.admission(OrderMember(participant), order)
     }
   }
 
@@ -127,7 +133,8 @@ extension CartService {
   /// Orders started before `$1` whose rooms do not exist yet, because whoever started them never got there.
   private static let unopened = """
     c WHERE is_open = 0 AND created_at < $1 AND status IN ('active', 'locked') AND EXISTS (
-      SELECT 1 FROM order_participants p WHERE p.collaborative_order = c.id AND p.participant = c.initiated_by)
+      SELECT 1 FROM order_participants p WHERE p.collaborative_order = c.id AND p.participant = c.initiated_by
+      UNION ALL SELECT 1 FROM circle_seats s WHERE s.room = c.id AND s.participant = c.initiated_by)
     """
 
   /// Of this process's tenants.
@@ -148,11 +155,9 @@ extension CartService {
     }
   }
 
-  /// The running orders in which somebody takes part.
-  ///
-  /// - Parameter circle: nil for all circles.
+  /// The running orders in which a customer takes part.
   package func runningSeats(
-    _ tenant: TenantID, of phone: PhoneNumber, in circle: String?
+    _ tenant: TenantID, of phone: PhoneNumber
   ) async throws -> [(order: CollaborativeOrderRecord, participant: KnownParticipant)] {
     try await directory.store.readRecords { records in
       // At most one for each of their circles.
@@ -162,7 +167,7 @@ extension CartService {
         WHERE tenant = $1 AND for_members = 1 AND status IN ('active', 'locked')
           AND id IN (SELECT collaborative_order FROM order_participants WHERE tenant = $1 AND phone = $2)
         """, tenant, phone)
-      return try orders.filter { circle == nil || $0.circle == circle }.compactMap { order in
+      return try orders.compactMap { order in
         try records.participant(phone, of: order).map { (order, $0) }
       }
     }
@@ -200,31 +205,57 @@ extension RecordTransaction {
     return order
   }
 
-  fileprivate func runningOrder(_ tenant: TenantID, of circle: String) throws -> CollaborativeOrderRecord? {
+  func runningOrder(_ tenant: TenantID, of circle: String) throws -> CollaborativeOrderRecord? {
     try select(
       CollaborativeOrderRecord.self,
       "WHERE circle = $1 AND for_members = 1 AND status IN ('active', 'locked') AND tenant = $2", circle, tenant
     ).first
   }
 
-  fileprivate func admit(
+  func admit(
     _ phone: PhoneNumber, to order: CollaborativeOrderRecord, as id: ParticipantID, at now: Timestamp
   ) throws -> OrderAdmission {
-    if let known = try participant(phone, of: order) { return try admission(known, order) }
+    if let known = try participant(phone, of: order) { return try admission(OrderMember(known), order) }
     let name = try requireCustomer(order.tenant, phone).name
     let new = KnownParticipant(order: order.id, tenant: order.tenant, phone: phone, id: id, name: name, joinedAt: now)
     try insert(new)
-    return try admission(new, order)
+    return try admission(OrderMember(new), order)
   }
 
-  fileprivate func initiator(of order: CollaborativeOrderRecord) throws -> KnownParticipant {
+  fileprivate func initiator(of order: CollaborativeOrderRecord) throws -> OrderMember {
+    if let member = try seats(in: order.room)[order.initiatedBy].flatMap({
+      try circle(order.tenant, order.circle)?[id: $0]
+    }) {
+      return OrderMember(id: order.initiatedBy, name: member.name, phone: nil)
+    }
     guard let initiator = try participant(order.initiatedBy, of: order) else {
       throw RecordRejection(.orderNotFound, "it is not known any more who started this order")
     }
-    return initiator
+    return OrderMember(initiator)
   }
 
-  fileprivate func admission(_ known: KnownParticipant, _ order: CollaborativeOrderRecord) throws -> OrderAdmission {
-    OrderAdmission(order: order, initiator: order.isOpen ? known : try initiator(of: order), participant: known)
+  func admission(_ member: OrderMember, _ order: CollaborativeOrderRecord) throws -> OrderAdmission {
+    OrderAdmission(order: order, initiator: order.isOpen ? member : try initiator(of: order), participant: member)
+  }
+}
+
+extension TenantTurn {
+  /// Stores a circle's new order, and tells the other members.
+  ///
+  /// - Parameter admit: lets the host in.
+  func startOrder(
+    of circle: Circle, in room: RoomID, host: ParticipantID, kind: OrderType, at now: Timestamp,
+    admitting admit: (CollaborativeOrderRecord) throws -> OrderAdmission
+  ) throws -> OrderAdmission {
+    let order = CollaborativeOrderRecord(
+      id: room.name, tenant: tenant, circle: circle.id, room: room, initiatedBy: host, kind: kind, isForMembers: true,
+      isOpen: false, createdAt: now, updatedAt: now)
+    try insert(order)
+    try publish(RecordEvent(.collaborativeOrderStarted, of: order))
+    var admission = try admit(order)
+    try notifyAbsent(.invited, from: order, at: now)
+    try noteUse(of: circle, at: now)
+    admission.isNew = true
+    return admission
   }
 }

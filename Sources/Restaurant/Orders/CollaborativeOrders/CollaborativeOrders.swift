@@ -61,7 +61,7 @@ package struct CollaborativeOrders: Sendable {
     try await enter(try await directory.carts.joinOrder(tenant, order, phone), from: source)
   }
 
-  private func enter(_ admission: OrderAdmission, from source: OperationSource) async throws -> OrderSeat {
+  func enter(_ admission: OrderAdmission, from source: OperationSource) async throws -> OrderSeat {
     if !admission.order.isOpen { try await open(admission) }
     let view = try await ask(
       join(admission.participant, .membership, of: admission.order, from: source), admission.order)
@@ -75,9 +75,14 @@ package struct CollaborativeOrders: Sendable {
   private func checkMembership(of admission: OrderAdmission) async throws {
     let (order, participant) = (admission.order, admission.participant)
     do {
-      _ = try await directory.carts.admission(order.tenant, order.id, participant.phone)
+      if let phone = participant.phone {
+        _ = try await directory.carts.admission(order.tenant, order.id, phone)
+      } else if try await directory.store.readWithOneStatement({ try $0.seats(in: order.room) })[participant.id] == nil
+      {
+        throw RecordRejection.notMember
+      }
     } catch let rejection as RecordRejection where rejection.code == .notMember || rejection.code == .notJoined {
-      try await dismiss(participant, from: order)
+      try await dismiss(participant.id, from: order.room)
       throw rejection
     }
   }
@@ -131,7 +136,7 @@ package struct CollaborativeOrders: Sendable {
   private static let patience = Duration.seconds(10)
 
   private func join(
-    _ participant: KnownParticipant, _ authority: OrderCommand.JoinAuthority, of order: CollaborativeOrderRecord,
+    _ participant: OrderMember, _ authority: OrderCommand.JoinAuthority, of order: CollaborativeOrderRecord,
     from source: OperationSource = .records
   ) -> Operation<OrderCommand> {
     let join = OrderCommand.Join(
@@ -231,48 +236,35 @@ package struct CollaborativeOrders: Sendable {
 
   // MARK: Leaving
 
-  /// Removes somebody from a circle and from its running order. Must be repeated until it succeeds.
+  /// Removes a customer from a circle and from its running order.
   package func removeFromCircle(
     _ tenant: TenantID, _ circle: String, _ phone: PhoneNumber, by remover: PhoneNumber,
     staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Circle {
-    try await dismissing(tenant, phone, from: circle, isOwnWish: remover == phone) {
-      try await directory.circles.removeMember(tenant, circle, phone, by: remover, staff: staff, if: condition)
+    try await removeMembers(tenant, of: circle, by: staff, if: condition) { circle, now in
+      try circle.remove(circle[phone], by: try circle.requireMember(remover), at: now)
+      return remover == phone
     }
   }
 
-  /// Removes somebody who leaves by themselves. The owner may leave, too.
+  /// Removes a customer who leaves by themselves. The owner may leave, too.
   package func leaveCircle(_ tenant: TenantID, _ circle: String, _ phone: PhoneNumber) async throws {
-    _ = try await dismissing(tenant, phone, from: circle, isOwnWish: true) {
-      try await directory.circles.leave(tenant, circle, phone)
+    try await removeMembers(tenant, of: circle) { circle, now in
+      circle.leave(try circle.requireMember(phone), at: now)
+      return true
     }
   }
 
-  /// Removes somebody from a circle, and then from its running order.
-  private func dismissing(
-    _ tenant: TenantID, _ phone: PhoneNumber, from id: String, isOwnWish: Bool, _ remove: () async throws -> Circle
-  ) async throws -> Circle {
+  /// Removes a customer from their circles' running orders.
+  package func dismiss(_ tenant: TenantID, _ phone: PhoneNumber) async throws {
+    for (order, participant) in try await directory.carts.runningSeats(tenant, of: phone) {
+      try await dismiss(participant.id, from: order.room)
+    }
+  }
+
+  func dismiss(_ participant: ParticipantID, from room: RoomID) async throws {
     do {
-      let circle = try await remove()
-      try await dismiss(tenant, phone, from: id)
-      return circle
-    } catch let rejection as RecordRejection where rejection.code == .notMember && isOwnWish {
-      // An earlier attempt may have stopped after the circle.
-      try await dismiss(tenant, phone, from: id)
-      throw rejection
-    }
-  }
-
-  /// Removes somebody from their circles' running orders.
-  package func dismiss(_ tenant: TenantID, _ phone: PhoneNumber, from circle: String? = nil) async throws {
-    for (order, participant) in try await directory.carts.runningSeats(tenant, of: phone, in: circle) {
-      try await dismiss(participant, from: order)
-    }
-  }
-
-  private func dismiss(_ participant: KnownParticipant, from order: CollaborativeOrderRecord) async throws {
-    do {
-      _ = try await ask(operation(.dismiss, by: participant.id), order)
+      _ = try await ask(operation(.dismiss, by: participant), room)
     } catch let notice as RefusalNotice
       where notice.code == OrderRejection.Kind.notJoined.rawValue || notice.isEndOfOrder
     {
@@ -322,7 +314,7 @@ package struct CollaborativeOrderView: Sendable {
 /// A participant's place in an order.
 package struct OrderSeat: Sendable {
   package let order: CollaborativeOrderRecord
-  package let participant: KnownParticipant
+  package let participant: OrderMember
   /// Whether this request has started the order.
   package let isNew: Bool
   package let view: CollaborativeOrderView
@@ -331,10 +323,10 @@ package struct OrderSeat: Sendable {
 extension RefusalNotice {
   private static let ends = [OrderRejection.Kind.orderFinalized, .orderCancelled, .orderExpired].map(\.rawValue)
 
-  fileprivate var isEndOfOrder: Bool { Self.ends.contains(code) }
+  var isEndOfOrder: Bool { Self.ends.contains(code) }
 
   /// - Returns: nil if the order is running.
-  fileprivate init?(endOf order: CollaborativeOrder) {
+  init?(endOf order: CollaborativeOrder) {
     let kind: OrderRejection.Kind
     switch order.status {
     case .active, .locked: return nil

@@ -17,6 +17,7 @@ extension RecordTransaction {
     let entered = try self.contact(of: state).map { try keep(placed: $0, for: type) }
     let isByStaff = entered.map { $0.enteredBy == nil } ?? false
     let customer = try entered.flatMap { try self.customer(with: $0, at: now) }
+    if let entered { try saveAddress(of: entered, in: order, typedAs: customer, at: now) }
     var contact = entered?.contact
     if state.fulfilment?.contact == nil, type == .delivery {
       let phone = try people(of: state, in: order)[state.initiatedBy]
@@ -88,18 +89,30 @@ extension RecordTransaction {
     )
   }
 
+  /// Adds an order's address to the record of the customer who has entered it with their own link, or for whom staff have.
+  /// A record that has all its addresses keeps them.
+  private func saveAddress(
+    of entered: OrderContact, in order: CollaborativeOrderRecord, typedAs typed: PhoneNumber?, at now: Timestamp
+  ) throws {
+    guard let address = entered.contact.address, address.street != nil,
+      let phone = try entered.enteredBy.map({ try phones(in: order)[$0] }) ?? typed,
+      var customer = try customer(order.tenant, phone), customer.addresses.count < Customer.maxAddresses,
+      !customer.addresses.contains(where: { $0.address == address })
+    else { return }
+    try customer.save(SavedAddress(label: customer.addresses.isEmpty ? .home : .other, address: address))
+    customer.touch(at: now)
+    try update(customer)
+  }
+
   /// The customer with a contact's number, who is created if the number is new. A typed number proves nothing, so one
-  /// who is known stays as they are, and only staff give a new one an address.
+  /// who is known stays as they are.
   private func customer(with entered: OrderContact, at now: Timestamp) throws -> PhoneNumber? {
     guard let phone = entered.contact.phone else { return nil }
     if let known = try self.customer(entered.tenant, ofContact: phone) { return known.phone }
-    var customer = Customer(
+    let customer = Customer(
       tenant: entered.tenant, phone: phone, name: entered.contact.name ?? Redaction.guest,
       isVerified: entered.enteredBy == nil, createdAt: now,
       updatedAt: now)
-    if customer.isVerified, let address = entered.contact.address {
-      try customer.save(SavedAddress(label: .home, address: address))
-    }
     try insert(customer)
     return phone
   }

@@ -80,7 +80,7 @@ extension CollaborativeOrders {
     let (order, initiator) = (admission.order, admission.initiator)
     return try await directory.writeNow(order.tenant) { records, now in
       let service = try records.settings(of: order.tenant).service
-      guard let customer = try records.customer(order.tenant, initiator.phone),
+      guard let customer = try initiator.phone.flatMap({ try records.customer(order.tenant, $0) }),
         let area = service.area(of: customer.deliveryAddress)
       else { return nil }
       // The id is the same when the room is opened again.

@@ -1,3 +1,4 @@
+import Customers
 package import Ordering
 import RecordCore
 import RecordTypes
@@ -26,7 +27,7 @@ package struct GuestAccess: Sendable {
   /// - Parameter tenant: nil if it has no record.
   package func rule(of tenant: Tenant?) -> GuestRule { tenant?.guests ?? rule }
 
-  private func rule(of tenant: TenantID) async throws -> GuestRule {
+  func rule(of tenant: TenantID) async throws -> GuestRule {
     try await directory.store.readWithOneStatement {
       try $0.first(GuestRule.self, "SELECT guests FROM tenants WHERE id = $1", tenant)
     } ?? rule
@@ -41,9 +42,7 @@ package struct GuestAccess: Sendable {
   package func begin(
     _ tenant: TenantID, key: String, isCustomer: Bool
   ) async throws -> (entry: Entry, invitation: Invitation) {
-    guard isCustomer ? true : try await rule(of: tenant) == .anybody else {
-      throw RecordRejection(.noGuests, "only the restaurant and its customers may start an order")
-    }
+    guard isCustomer ? true : try await rule(of: tenant) == .anybody else { throw RecordRejection.noVisitors }
     let entry = directory.invitations.beginOrder(tenant, key: key)
     return (entry, try await directory.invitations.invite(toNew: entry))
   }
@@ -60,7 +59,7 @@ package struct GuestAccess: Sendable {
   ) async throws -> (entry: Entry, invitation: Invitation) {
     if let name { try TextRule.name.require(name, "name") }
     let (invitation, last, ownRule) = try await directory.invitations.get(withCode: code)
-    try requireGuests(under: ownRule ?? rule)
+    try (ownRule ?? rule).requireGuests()
     var room = last
     if case .table = invitation.place {
       room = try await seat(invitation, last, .scanning(key: key), refusesNewParty: refusesNewParty)
@@ -69,19 +68,11 @@ package struct GuestAccess: Sendable {
     let entry = try await directory.sittings.entry(invitation.tenant, to: room, key: key)
     try await requireWelcome(entry.participant, in: room, by: invitation)
     try await directory.invitations.count(entry, for: invitation)
-    if let name { try await join(entry, called: name) }
+    if let name { try await join(entry, called: name, key: key) }
     return (entry, invitation)
   }
 
-  func requireGuests(at tenant: TenantID) async throws {
-    try requireGuests(under: await rule(of: tenant))
-  }
-
-  private func requireGuests(under rule: GuestRule) throws {
-    guard rule != .nobody else {
-      throw RecordRejection(.noGuests, "this restaurant only admits people with an account")
-    }
-  }
+  func requireGuests(at tenant: TenantID) async throws { try await rule(of: tenant).requireGuests() }
 
   /// Who was removed needs an invitation from after that.
   func requireWelcome(_ person: ParticipantID, in room: RoomID, by invitation: Invitation) async throws {
@@ -110,10 +101,31 @@ package struct GuestAccess: Sendable {
     try await orders.ask(nil, room).state
   }
 
-  private func join(_ entry: Entry, called name: String) async throws {
+  private func join(_ entry: Entry, called name: String, key: String) async throws {
     let join = OrderCommand.Join(name: name, tenant: entry.tenant, authority: .membership)
-    _ = try await orders.ask(orders.operation(.join(join), by: entry.participant, from: .person), entry.room)
+    let operation = orders.operation(.join(join), by: entry.participant, from: .person)
+    guard let order = try await orders.ask(operation, entry.room).state, order.isForMembers else { return }
+    // A member who comes by the order's link must leave it with the circle, too.
+    let browser = Visitor(tenant: entry.tenant, key: key).browser
+    try await directory.write(entry.tenant) { records in
+      guard let circle = try records.circle(entry.tenant, order.circle), let member = circle[browser: browser] else {
+        return
+      }
+      try records.seat(member, of: circle, at: entry)
+    }
   }
+}
+
+extension GuestRule {
+  func requireGuests() throws {
+    guard self != .nobody else {
+      throw RecordRejection(.noGuests, "this restaurant only admits people with an account")
+    }
+  }
+}
+
+extension RecordRejection {
+  static let noVisitors = RecordRejection(.noGuests, "only the restaurant and its customers may start an order")
 }
 
 extension RefusalNotice {

@@ -1,4 +1,5 @@
 import Billing
+import Customers
 import Ordering
 import RecordCore
 import RecordTypes
@@ -9,49 +10,44 @@ import Store
 package struct Visit: Sendable {
   /// The most rooms that one request names.
   static let maxAtOnce = 60
-  /// A circle's order that was left running is not joined after this time.
-  private static let mealTime = Duration.seconds(6 * 3600)
 
-  let record: CollaborativeOrderRecord
-  let state: CollaborativeOrder
+  let receipt: Receipt
   /// The browser's user.
   let guest: Participant
-  let placed: [PlacedOrder]
-  /// Whether the kitchen waits for payments.
-  let isWaiting: Bool
   /// It is not stored until it has a name or an order.
-  var circle: GuestCircle
-  /// The invitation to the circle's running order, as far as the records know.
-  var running: Invitation?
+  var group: SavedGroup
+  /// The circle that its people were saved as, and what is stored of it.
+  var circle: Circle?
+  let storedCircle: Circle?
+  /// The invitation to the running order of its people, as far as the records know.
+  let running: Invitation?
 
   package var participant: ParticipantID { guest.id }
 
-  var members: [Participant] { state.participants.filter { !circle.leavers.contains($0.id) } }
-  var isMember: Bool { !circle.leavers.contains(guest.id) }
+  var others: [Participant] { receipt.state.participants.filter { $0.id != guest.id } }
+  var member: Circle.Member? { circle.flatMap { $0.status == .active ? $0[origin: guest.id] : nil } }
+  var isMember: Bool { circle == nil ? !group.leavers.contains(guest.id) : member != nil }
 
   /// - Returns: nil if the order has not ended, or the browser had no part in it.
   init?(_ entry: Entry, in records: any RecordTransaction, at now: Timestamp) throws {
-    guard let record = try records.order(in: entry.room, of: entry.tenant), record.status.isTerminal,
-      let state = record.state, let guest = state.participants.first(where: { $0.id == entry.participant })
+    guard let record = try records.order(in: entry.room, of: entry.tenant),
+      record.state?.participants.contains(where: { $0.id == entry.participant }) == true,
+      let receipt = try Receipt(record, for: entry.participant, in: records), let guest = receipt.guest
     else { return nil }
-    self.record = record
-    self.state = state
-    self.guest = guest
-    placed = try records.ordersPlaced(entry.tenant, by: record.id)
-    isWaiting = try placed.isEmpty && records.bill(entry.tenant, record.id)?.status == .open
-    circle =
-      try records.select(GuestCircle.self, "WHERE collaborative_order = $1", record.id).first
-      ?? GuestCircle(order: record.id, tenant: entry.tenant, usedAt: now)
-    guard let id = circle.invitation, let latest = try records.invitations("id = $1", id).first, let room = latest.room,
-      now < latest.invitation.createdAt.advanced(by: Self.mealTime),
-      try records.order(in: room, of: entry.tenant)?.status.isTerminal != true
-    else { return }
-    running = latest.invitation
+    (self.receipt, self.guest) = (receipt, guest)
+    group =
+      try records.savedGroup(ofOrder: record.id) ?? SavedGroup(order: record.id, tenant: entry.tenant, usedAt: now)
+    running = try records.nextOrder(of: group, at: now)?.invitation
+    let stored = try records.circle(entry.tenant, SavedGroup.circleID(ofOrder: record.id))
+    storedCircle = stored?.members.isEmpty == false ? stored : nil
+    circle = try storedCircle ?? group.circle(of: record, receipt.state)
+    // They have left through a process of 0.4.0.
+    for leaver in group.leavers { if let member = circle?[origin: leaver] { circle?.leave(member, at: now) } }
   }
 }
 
 extension RecordTransaction {
-  fileprivate func order(in room: RoomID, of tenant: TenantID) throws -> CollaborativeOrderRecord? {
+  func order(in room: RoomID, of tenant: TenantID) throws -> CollaborativeOrderRecord? {
     try collaborativeOrder(tenant, try orderID(notedAs: room.name))
   }
 

@@ -1,4 +1,5 @@
 import Billing
+import Customers
 package import JSONText
 import Ordering
 import RecordTypes
@@ -26,32 +27,37 @@ package struct VisitsRequest: RecordRequest {
 }
 
 /// `{name}`
-package struct GuestCircleRequest: RecordRequest {
+package struct NameRequest: RecordRequest {
   package let name: String
 
   package init(from body: inout InputObject) throws(WireError) { name = try body.required("name") }
 }
 
 extension JSONWriter {
-  /// Only what the guest could see in the room: no customer, and no contact.
   package mutating func visit(_ visit: Visit) {
-    field("sessionId", visit.record.room.name)
-    field("participantId", visit.guest.id.value)
-    object("order") { $0.collaborativeOrder(visit.record, visit.state, at: nil) }
-    objects("placed", visit.placed) { writer, order in
+    receipt(visit.receipt)
+    guard let circle = visit.circle, let own = visit.member else { return }
+    object("circle") { writer in
+      writer.field("name", circle.name)
+      writer.objects("members", circle.members.filter { $0.status == .accepted }) { writer, member in
+        writer.field("name", member.name)
+        writer.field("isYou", member.id == own.id)
+      }
+      writer.field("isOrdering", visit.running != nil || !circle.activeOrders.isEmpty)
+    }
+  }
+
+  /// Only what the guest could see in the room: no customer, and no contact.
+  mutating func receipt(_ receipt: Receipt) {
+    field("sessionId", receipt.record.room.name)
+    field("participantId", receipt.guest?.id.value)
+    object("order") { $0.collaborativeOrder(receipt.record, receipt.state, at: nil) }
+    objects("placed", receipt.placed) { writer, order in
       writer.field("id", order.id)
       if let number = order.number { writer.field("number", number) }
       writer.field("status", order.status.rawValue)
     }
-    if visit.isWaiting { field("isWaiting", true) }
-    guard let name = visit.circle.name, visit.isMember else { return }
-    object("circle") { writer in
-      writer.field("name", name)
-      writer.objects("members", visit.members) { writer, member in
-        writer.field("name", member.name)
-        writer.field("isYou", member.id == visit.guest.id)
-      }
-      writer.field("isOrdering", visit.running != nil)
-    }
+    if receipt.isWaiting { field("isWaiting", true) }
+    if receipt.owed > .zero { money("owed", receipt.owed, receipt.state.currency) }
   }
 }

@@ -1,9 +1,9 @@
 import Billing
-import Customers
+package import Customers
 import Ordering
 import RecordCore
 import RecordTypes
-import RoomCore
+package import RoomCore
 import Store
 
 /// What guests without an account have ordered before, and ordering again with the same people.
@@ -11,22 +11,19 @@ import Store
 /// The server keeps no list of a browser's orders, and no phone number leads here. The browser names its rooms, and its
 /// secret gives its id in each.
 package struct Visits: Sendable {
-  private let orders: CollaborativeOrders
   private let guests: GuestAccess
 
-  private var directory: Directory { orders.directory }
+  private var orders: CollaborativeOrders { guests.orders }
+  private var directory: Directory { guests.directory }
 
-  package init(_ orders: CollaborativeOrders, guests: GuestAccess) {
-    self.orders = orders
-    self.guests = guests
-  }
+  package init(_ guests: GuestAccess) { self.guests = guests }
 
   /// Newest first. Rooms that are no visits of the browser are left out.
   package func visits(_ entries: [Entry]) async throws -> [Visit] {
     let now = directory.now()
     return try await directory.store.readRecords { records in
       try entries.compactMap { try Visit($0, in: records, at: now) }
-        .sorted { ($1.record.createdAt, $1.record.id) < ($0.record.createdAt, $0.record.id) }
+        .sorted { ($1.receipt.record.createdAt, $1.group.order) < ($0.receipt.record.createdAt, $0.group.order) }
     }
   }
 
@@ -41,86 +38,130 @@ package struct Visits: Sendable {
 
   /// Saves the people of an order as a circle, or renames it. Who has left it is a member again.
   ///
-  /// - Throws: `order_not_found`, `invalid_field`.
+  /// - Throws: `order_not_found`, `invalid_field`, `circle_closed`, `not_member` for somebody who was removed.
   package func saveCircle(_ entry: Entry, name: String) async throws -> Visit {
     try TextRule.name.require(name, "name")
     _ = try await visit(entry)
     return try await directory.writeNow(entry.tenant) { records, now in
       var visit = try records.requireVisit(entry, at: now)
-      visit.circle.name = name
-      visit.circle.leavers.removeAll { $0 == entry.participant }
-      visit.circle.usedAt = now
-      try records.insert(visit.circle, onConflict: .update)
+      let hasLeft = visit.group.leavers.contains(entry.participant)
+      visit.group.leavers.removeAll { $0 == entry.participant }
+      (visit.group.name, visit.group.usedAt) = (name, now)
+      let present = visit.circle?.members.isEmpty == false ? visit.circle : nil
+      guard var circle = try present ?? visit.group.circle(of: visit.receipt.record, visit.receipt.state) else {
+        preconditionFailure("a group without the one who saves it")
+      }
+      try circle.requireActive()
+      if circle[origin: entry.participant] == nil {
+        guard hasLeft else { throw RecordRejection.notMember }
+        let seat = Circle.Seat(room: entry.room, participant: entry.participant)
+        circle.addWithoutLimit(Circle.Member(name: visit.guest.name, origin: seat), at: now)
+      }
+      try circle.rename(to: name, at: now)
+      try records.insert(visit.group, onConflict: .update)
+      try records.save(circle, replacing: visit.storedCircle)
+      visit.circle = circle
       return visit
     }
   }
 
-  /// The circle is deleted with its last member. Doing it again changes nothing.
+  /// The circle ends with its last member. Doing it again changes nothing.
   ///
   /// - Throws: `order_not_found`.
   package func leaveCircle(_ entry: Entry) async throws {
-    try await directory.writeNow(entry.tenant) { records, now in
+    let circle = try await directory.writeNow(entry.tenant) { records, now in
       var visit = try records.requireVisit(entry, at: now)
-      guard visit.isMember else { return }
-      visit.circle.leavers.append(entry.participant)
-      if visit.members.isEmpty {
-        try records.run("DELETE FROM guest_circles WHERE collaborative_order = $1", visit.circle.order)
-      } else {
-        try records.update(visit.circle)
+      if let circle = visit.circle {
+        try records.save(circle, replacing: visit.storedCircle)
+      } else if visit.isMember {
+        visit.group.leavers.append(entry.participant)
+        try records.update(visit.group)
       }
+      return visit.circle?.id
+    }
+    guard let circle else { return }
+    try await orders.removeMembers(entry.tenant, of: circle) { circle, now in
+      if let member = circle[origin: entry.participant] { circle.leave(member, at: now) }
+      return true
     }
   }
 
-  /// Joins the running order of an earlier order's people, or starts one and tells the others.
+  /// Joins the running order of an earlier order's people, or starts one and tells the others. An order that starts here is
+  /// one of guests: whoever has its invitation joins it without the records.
   ///
-  /// - Parameters:
-  ///   - key: the secret of the browser.
-  ///   - willStart: may refuse a new order.
+  /// - Parameter willStart: may refuse a new order.
   /// - Throws: `order_not_found`, `not_member`, `no_guests`, `too_many_orders`, `invitation_ended`, `RefusalNotice`.
   package func nextOrder(
-    after entry: Entry, key: String, willStart: () throws -> Void
+    after room: RoomID, by visitor: Visitor, willStart: () throws -> Void
   ) async throws -> (entry: Entry, invitation: Invitation, isNew: Bool) {
+    let entry = Entry(tenant: visitor.tenant, room: room, key: visitor.key)
     let visit = try await visit(entry)
     guard visit.isMember else { throw RecordRejection(.notMember, "this browser has left the circle") }
-    let invitation: Invitation
-    var isNew = false
-    if let running = visit.running, try await !hasEnded(running) {
-      invitation = running
-    } else {
+    if visit.circle != nil { try await OwnCircles(guests).claim([entry], for: visitor) }
+    var found = try await runningOrder(of: visit).map { (invitation: $0, isNew: false) }
+    if found == nil {
       try willStart()
-      let own = try await guests.begin(entry.tenant, key: key, isCustomer: false)
-      invitation = try await start(own.invitation, in: own.entry.room, by: entry, replacing: visit.circle.invitation)
-      isNew = invitation.id == own.invitation.id
+      let own = try await guests.begin(entry.tenant, key: visitor.key, isCustomer: false)
+      let invitation = try await start(own.invitation, in: own.entry.room, by: entry, replacing: visit.group.invitation)
+      found = invitation.map { ($0, $0.id == own.invitation.id) }
     }
-    let next = try await guests.enter(invitation.code, key: key, name: nil).entry
+    guard let (invitation, isNew) = found else {
+      // A member has just started one on the circle's page.
+      return try await nextOrder(after: room, by: visitor) {}
+    }
+    let next = try await guests.enter(invitation.code, key: visitor.key, name: nil).entry
     // Joined here, so that whoever has started the order is its host, however slow their page is.
-    let join = OrderCommand.Join(name: visit.guest.name, tenant: next.tenant, circle: next.room.name)
-    _ = try await orders.ask(orders.operation(.join(join), by: next.participant), next.room)
+    if let id = visit.circle?.id {
+      _ = try await OwnCircles(guests).order(with: id, by: visitor)
+    } else {
+      let join = OrderCommand.Join(name: visit.guest.name, tenant: next.tenant, circle: next.room.name)
+      _ = try await orders.ask(orders.operation(.join(join), by: next.participant), next.room)
+    }
     return (next, invitation, isNew)
   }
 
-  /// The room knows it before the records do.
-  private func hasEnded(_ invitation: Invitation) async throws -> Bool {
-    guard case .order(let room) = invitation.place else { return true }
-    return try await guests.order(in: room)?.status.isTerminal ?? false
+  private func runningOrder(of visit: Visit) async throws -> Invitation? {
+    if let room = visit.circle?.activeOrders.first.flatMap({ RoomID($0) }), try await !hasEnded(room) {
+      let unlimited = try await directory.invitations.list(to: room).last {
+        $0.withdrawnAt == nil && $0.expiresAt == nil && $0.mostGuests == nil
+      }
+      return if let unlimited { unlimited } else {
+        try await directory.invitations.invite(visit.group.tenant, to: room)
+      }
+    }
+    guard let running = visit.running, case .order(let room) = running.place else { return nil }
+    return try await hasEnded(room) ? nil : running
   }
 
-  /// - Returns: the invitation, or that of another member who was faster.
+  /// The room knows it before the records do.
+  private func hasEnded(_ room: RoomID) async throws -> Bool {
+    guard try await guests.order(in: room)?.status.isTerminal == true else { return false }
+    try await orders.update(room)
+    return true
+  }
+
+  /// - Returns: the invitation, or that of another member who was faster; nil if that has none.
   private func start(
     _ invitation: Invitation, in room: RoomID, by entry: Entry, replacing last: String?
-  ) async throws -> Invitation {
+  ) async throws -> Invitation? {
     try await directory.writeNow(entry.tenant) { records, now in
       var visit = try records.requireVisit(entry, at: now)
+      guard visit.circle?.activeOrders.isEmpty != false else { return nil }
       if let faster = visit.running, faster.id != last { return faster }
-      try records.use(.orders(ofGuestCircle: visit.circle.order), at: now)
-      visit.circle.invitation = invitation.id
-      visit.circle.usedAt = now
-      try records.insert(visit.circle, onConflict: .update)
-      for member in visit.members where member.id != entry.participant {
-        let notice = Notice(
-          kind: .invited, tenant: entry.tenant, subject: room.name, participant: (entry.room, member.id), phone: nil,
-          circle: visit.circle.name == nil ? nil : entry.room.name, at: now)
-        try records.insert(notice, onConflict: .ignore)
+      try records.use(.orders(ofGuestCircle: visit.group.order), at: now)
+      (visit.group.invitation, visit.group.usedAt) = (invitation.id, now)
+      try records.insert(visit.group, onConflict: .update)
+      if let circle = visit.circle {
+        try records.noteUse(of: circle, at: now)
+        let others = circle.members.filter { $0.status == .accepted && $0.id != visit.member?.id }
+        try records.notify(.invited, of: circle, order: room.name, to: others, at: now)
+        return invitation
+      }
+      for other in visit.others where !visit.group.leavers.contains(other.id) {
+        try records.add(
+          Notice(
+            kind: .invited, tenant: entry.tenant, subject: room.name, participant: (entry.room, other.id), phone: nil,
+            circle: nil, at: now))
       }
       return invitation
     }

@@ -83,7 +83,7 @@ package struct Notices: Sendable {
       var seen: Set<String> = []
       let subscriptions = notice.readers.flatMap { browsers[$0] ?? [] }.filter { seen.insert($0.browser).inserted }
       pushes += subscriptions.filter { $0.kinds.contains(notice.topic) }.map { (notice, $0) }
-      guard !webhooks.isEmpty else { continue }
+      guard !webhooks.isEmpty, notice.browser == nil else { continue }
       let customer = try notice.phone.flatMap { try records.customer(tenant, $0) }
       let language = customer?.language ?? subscriptions.first?.language ?? .en
       events.append(event(for: notice, customer, from: restaurant, in: language, at: now))
@@ -135,6 +135,10 @@ private enum NoticeQueries {
 extension Notice {
   /// As whom the person may have subscribed.
   fileprivate var readers: [PushReader] {
-    [participant.map { .participant($0.id, in: $0.room) }, phone.map { .customer($0, of: tenant) }].compactMap { $0 }
+    guard kind != .link else { return [] }
+    return [
+      participant.map { .participant($0.id, in: $0.room) }, phone.map { .customer($0, of: tenant) },
+      browser.map { .visitor(browser: $0, of: tenant) },
+    ].compactMap { $0 }
   }
 }

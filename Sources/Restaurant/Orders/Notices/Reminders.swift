@@ -59,10 +59,12 @@ extension CollaborativeOrder {
 extension RecordTransaction {
   /// Tells members of an order's circle who do not take part.
   func notifyAbsent(_ kind: NoticeKind, from order: CollaborativeOrderRecord, at now: Timestamp) throws {
-    let present = Set(try participants(of: order).map(\.phone))
-    let members = try requireCircle(order.tenant, order.circle).members.map(\.phone)
-    try notify(
-      order.tenant, kind, of: order.circle, order: order.id, to: members.filter { !present.contains($0) }, at: now)
+    let (customers, guests) = try (Set(participants(of: order).map(\.phone)), Set(seats(in: order.room).values))
+    let circle = try requireCircle(order.tenant, order.circle)
+    let absent = circle.members.filter { member in
+      !guests.contains(member.id) && (member.phone.map { !customers.contains($0) } ?? (member.status == .accepted))
+    }
+    try notify(kind, of: circle, order: order.id, to: absent, at: now)
   }
 
   /// Whether a browser of theirs gets notices of this kind, or the tenant's servers may send a message.
@@ -71,7 +73,7 @@ extension RecordTransaction {
   ) throws -> Bool {
     var subscriptions = try subscriptions(of: .participant(participant, in: order.room))
     if let phone = try self.participant(participant, of: order)?.phone {
-      if try !webhooks(of: order.tenant, subscribedTo: .guestNotified).isEmpty { return true }
+      if try sendsMessages(order.tenant) { return true }
       subscriptions += try self.subscriptions(of: .customer(phone, of: order.tenant))
     }
     return subscriptions.contains { $0.kinds.contains(kind) }

@@ -76,6 +76,9 @@ enum AgentMessage {
     case .display(.round(let room)):
       writer.field("type", word: "round")
       writer.field("sessionId", room)
+    case .display(.circle(let id)):
+      writer.field("type", word: "circle")
+      writer.field("circleId", id)
     case .refused(let refusal):
       writer.field("type", word: "refused")
       writer.field("code", refusal.code)

@@ -141,6 +141,7 @@ final class ConversationSession: WebSocketApplication, Watched {
       if entry.isPushToTalk { askedAt = now }
       send(.speechEnded)
     case .interrupt(let playedMillis): send(.interrupt(playedMillis: playedMillis))
+    case .identify(let key, let link): running?.calls.tools.identify(key: key, link: link)
     case .text(let text):
       guard pace.takeText(at: now) else { throw .tooManyTexts }
       askedAt = now

@@ -16,6 +16,7 @@ enum GuestMessage: Equatable {
   case speech(isOn: Bool)
   case interrupt(playedMillis: Int)
   case text(String)
+  case identify(key: String, link: String?)
 
   static let maxTextLength = 500
 
@@ -43,7 +44,12 @@ enum GuestMessage: Equatable {
         throw MessageRefusal(code: "text_too_long", message: "a text has at most \(Self.maxTextLength) characters")
       }
       self = .text(text)
-    default: throw .invalid("type must be speech, interrupt or text")
+    case "identify":
+      guard let key = message["guest"]?.text, (16...200).contains(key.utf8.count) else {
+        throw .invalid("guest must be the browser's secret of 16 to 200 bytes")
+      }
+      self = .identify(key: key, link: message["customerLink"]?.text)
+    default: throw .invalid("type must be speech, interrupt, text or identify")
     }
   }
 }

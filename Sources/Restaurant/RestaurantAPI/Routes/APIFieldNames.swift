@@ -4,6 +4,7 @@ import HTTPTypes
 /// Header names that HTTPTypes lacks.
 extension HTTPField.Name {
   static let accelBuffering = known("X-Accel-Buffering")
+  static let customerLink = known("Stonepot-Customer-Link")
   static let forwardedProto = known("X-Forwarded-Proto")
   static let idempotencyKey = known("Idempotency-Key")
   static let ignoredFields = known("Stonepot-Ignored-Fields")

@@ -54,7 +54,8 @@ extension Problem {
       case .invalidPageToken: 400
       case .customerNotFound, .circleNotFound, .orderNotFound, .menuNotFound, .tenantNotFound, .keyNotFound,
         .webhookNotFound, .deliveryNotFound, .sessionNotFound, .invitationNotFound, .staffNotFound,
-        .billNotFound, .paymentNotFound, .refundNotFound, .sittingNotFound, .invoiceNotFound:
+        .billNotFound, .paymentNotFound, .refundNotFound, .sittingNotFound, .invoiceNotFound, .memberNotFound,
+        .codeNotFound:
         404
       case .wrongCode: 401
       case .linkUsed, .linkExpired: 410
@@ -64,7 +65,7 @@ extension Problem {
         409
       case .tooManyOrders, .tooManyCircles, .tooManyInvitations, .tooManyRecordings: 409
       case .typeNotOffered, .outsideArea, .timeUnavailable, .timeFull, .restaurantClosed, .ordersPaused: 409
-      case .tableClosed, .tableOccupied, .splitFixed, .sittingEnded, .upgradePending: 409
+      case .tableClosed, .tableOccupied, .splitFixed, .sittingEnded, .upgradePending, .alreadyMember, .noMessages: 409
       case .providerUnavailable: 503
       case .notAPicture, .unsupportedPicture, .damagedPicture, .tooManyPixels: 422
       case .pictureTooLarge: 413

@@ -158,7 +158,9 @@ struct ProcessRecords: Sendable {
         while try await directory.events.deleteExpired() > 0 {}
         try await directory.quotas.deleteExpired()
         try await directory.setup.deleteExpiredLinks()
-        try await directory.carts.deleteGuestCircles()
+        try await directory.carts.deleteSavedGroups()
+        try await directory.carts.deleteDeviceCodes()
+        try await directory.circles.deleteExpired()
         try await directory.fulfilment.deleteUnusedContacts()
         try await directory.fulfilment.deletePlaces()
         try await directory.pictures.deleteUnused()

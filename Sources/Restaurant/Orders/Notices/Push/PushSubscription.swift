@@ -12,12 +12,15 @@ package import Wire
 package enum PushReader: Hashable, Sendable {
   case participant(ParticipantID, in: RoomID)
   case customer(PhoneNumber, of: TenantID)
+  /// For the circles in which this browser acts for a member.
+  case visitor(browser: String, of: TenantID)
 
   /// Room, participant, tenant and phone. A subscription holds for all rounds of a sitting.
   var columns: [any ColumnValue] {
     switch self {
     case .participant(let id, let room): [room.sitting ?? room.name, id, "", ""]
     case .customer(let phone, let tenant): ["", "", tenant, phone]
+    case .visitor(let browser, let tenant): ["", browser, tenant, ""]
     }
   }
 }
@@ -92,7 +95,7 @@ extension Notices {
       return try !records.execute(Self.subscribing, subscription.map { $0.stored }, ifChanged: browser).isEmpty
     }
     guard isAdded else {
-      let isRoomFull = try await subscriptions(of: reader).count < PushSubscription.maxPerReader && !reader.isCustomer
+      let isRoomFull = try await subscriptions(of: reader).count < PushSubscription.maxPerReader
       throw RecordRejection(
         .limitExceeded,
         isRoomFull

@@ -39,9 +39,7 @@ struct GuestRoutes: Sendable {
         if isOverloaded { throw RefusalNotice.loadShed }
         if let address = context.rateLimitKey { try starts?.count(address) }
       }
-      let link = request.bearer.flatMap { services.assistant.links.customer(of: $0, at: urls.time.now()) }
-      // Browsers keep old links. Without a customer they come as guests.
-      let customer = if let link { try await services.directory.customers.owner(of: link) } else { Customer?.none }
+      let customer = try await services.directory.customers.owner(ofCode: request.bearer, by: services.assistant.links)
       let (entry, invitation) = try await enter(asked, customer)
       shedder?.record(from: start, to: .now())
       if let customer, customer.tenant == entry.tenant {

@@ -8,6 +8,7 @@ import JSONText
 import Ordering
 import Orders
 import RecordCore
+import RecordTypes
 import RoomCore
 import Rooms
 
@@ -22,6 +23,11 @@ struct OwnRecordRoutes: Sendable {
   func add(to router: RouteGroup) {
     asCustomer(.get, "", router) { call, phone in
       let customer = try await directory.customers.get(call.tenant, phone)
+      return .object { $0.customer(customer) }
+    }
+    asCustomer(.patch, "", router) { call, phone in
+      let customer = try await directory.customers.changeProfile(
+        call.tenant, phone, try ProfileRequest(try await call.body()))
       return .object { $0.customer(customer) }
     }
     asCustomer(.get, "orders", router) { call, phone in
@@ -40,26 +46,25 @@ struct OwnRecordRoutes: Sendable {
     asCustomer(.get, "", router) { call, phone in
       let page = try await directory.circles.list(
         call.tenant, of: phone, size: try call.pageSize(), after: try call.pageToken())
-      let names = try await directory.circles.namesInCircles(call.tenant, of: phone)
-      return .list("circles", page) { $0.circle($1, with: names, seenBy: phone) }
+      return .list("circles", page) { $0.circle($1, seenBy: phone) }
     }
     asCustomer(.post, "", router) { call, phone in
       let asked = try CircleRequest(try await call.body(), by: phone)
       let circle = try await directory.circles.create(
         call.tenant, name: asked.name, kind: asked.kind, owner: phone, id: try call.repeatable("circle"),
         isLimited: true)
-      return try await answer(circle, phone, status: .created)
+      return answer(circle, phone, status: .created)
     }
     asCustomer(.post, "{circle}/members", router) { call, phone in
       let asked = try MemberRequest(try await call.body(), by: phone)
       let guest = try await services.phone(asked.phone, "phone", in: call)
       let circle = try await directory.circles.invite(
         call.tenant, call.parameter("circle"), guest, name: asked.name, by: phone, isLimited: true)
-      return try await answer(circle, phone)
+      return answer(circle, phone)
     }
     asCustomer(.post, "{circle}/accept", router) { call, phone in
       let circle = try await directory.circles.acceptInvitation(call.tenant, call.parameter("circle"), phone)
-      return try await answer(circle, phone)
+      return answer(circle, phone)
     }
     asCustomer(.delete, "{circle}", router) { call, phone in
       try await services.orders.leaveCircle(call.tenant, call.parameter("circle"), phone)
@@ -73,7 +78,7 @@ struct OwnRecordRoutes: Sendable {
   }
 
   private func place(
-    _ order: CollaborativeOrderRecord, _ known: KnownParticipant, _ request: Request, isNew: Bool = false
+    _ order: CollaborativeOrderRecord, _ known: OrderMember, _ request: Request, isNew: Bool = false
   ) async throws -> Response {
     let url = try await urls.url(of: order.room, known.id, tenant: order.tenant, asked: request)
     return .object { writer in
@@ -82,11 +87,8 @@ struct OwnRecordRoutes: Sendable {
     }
   }
 
-  private func answer(
-    _ circle: Circle, _ phone: PhoneNumber, status: HTTPResponse.Status = .ok
-  ) async throws -> Response {
-    let names = try await directory.circles.namedMembers(circle.tenant, of: circle.id).names
-    return .object(status: status) { $0.circle(circle, with: names, seenBy: phone) }
+  private func answer(_ circle: Circle, _ phone: PhoneNumber, status: HTTPResponse.Status = .ok) -> Response {
+    .object(status: status) { $0.circle(circle, seenBy: phone) }
   }
 
   /// Adds a route for customers, who have their link's code as bearer token.

@@ -1,3 +1,4 @@
+import Customers
 import Gateway
 import HTTPTypes
 import Hummingbird
@@ -29,7 +30,7 @@ struct VisitRoutes: Sendable {
   private func circle(_ router: RouteGroup) {
     router.answerGuest(.put, "circle", authority) { request, context, body in
       let entry = try Browser(request, context).entry(in: context)
-      let visit = try await visits.saveCircle(entry, name: try GuestCircleRequest(body).name)
+      let visit = try await visits.saveCircle(entry, name: try NameRequest(body).name)
       return .object { $0.visit(visit) }
     }
     router.answerGuest(.delete, "circle", authority) { request, context, _ in
@@ -38,7 +39,9 @@ struct VisitRoutes: Sendable {
     }
     router.answerGuest(.post, "next-order", authority) { request, context, _ in
       let browser = try Browser(request, context)
-      let next = try await visits.nextOrder(after: try browser.entry(in: context), key: browser.key) {
+      let next = try await visits.nextOrder(
+        after: try browser.entry(in: context).room, by: Visitor(tenant: browser.tenant, key: browser.key)
+      ) {
         if let address = context.rateLimitKey { try starts?.count(address) }
       }
       return .object { writer in
@@ -68,7 +71,8 @@ struct VisitRoutes: Sendable {
   }
 }
 
-private struct Browser {
+/// A request with a browser's secret as bearer token.
+struct Browser {
   let tenant: TenantID
   let key: String
 

@@ -6,7 +6,7 @@ import Orders
 import RecordCore
 import Tenants
 
-/// The circles of a tenant's customers.
+/// The circles of a tenant's customers and guests.
 struct CircleRoutes: Sendable {
   let services: RecordServices
 
@@ -20,6 +20,25 @@ struct CircleRoutes: Sendable {
         owner: try await services.phone(asked.owner, "owner", in: call),
         id: try call.repeatable("circle"), staff: call.member)
       return .entity(circle.version, status: .created) { $0.circle(circle) }
+    }
+    router.answer(.get, "circles", staff: .till) { call in
+      let page = try await directory.circles.list(call.tenant, size: try call.pageSize(), after: try call.pageToken())
+      return .list("circles", page) { $0.circle($1) }
+    }
+    router.answer(.post, "circles/{circle}/close", staff: .manager) { call in
+      let circle = try await directory.circles.close(
+        call.tenant, call.parameter("circle"), by: call.member, if: call.condition)
+      return .entity(circle.version) { $0.circle(circle) }
+    }
+    router.answer(.delete, "circles/{circle}/memberships/{memberId}", staff: .manager) { call in
+      let id = call.parameter("memberId")
+      let circle = try await services.orders.removeMembers(
+        call.tenant, of: call.parameter("circle"), by: call.member, if: call.condition
+      ) { circle, now in
+        if let member = circle[id: id] { circle.leave(member, at: now) }
+        return false
+      }
+      return .entity(circle.version) { $0.circle(circle) }
     }
     router.answer(.get, "circles/{circle}", staff: .till) { call in
       let circle = try await directory.circles.get(call.tenant, call.parameter("circle"))

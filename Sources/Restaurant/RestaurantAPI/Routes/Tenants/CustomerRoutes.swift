@@ -78,7 +78,7 @@ struct CustomerRoutes: Sendable {
       return .object { writer in
         writer.field("exportedAt", export.exportedAt.millis)
         writer.object("customer") { $0.customer(export.customer) }
-        writer.objects("circles", export.circles) { writer, circle in writer.membership(circle, of: phone) }
+        writer.objects("circles", export.circles) { $0.membership($1.member, in: $1.circle) }
         writer.objects("orders", export.orders) { writer, order in writer.order(order) }
         writer.field("contacts", export.contacts)
       }

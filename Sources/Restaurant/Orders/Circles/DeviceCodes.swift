@@ -1,0 +1,105 @@
+import Crypto
+package import Customers
+import Ordering
+import RecordCore
+import RecordTypes
+package import RoomCore
+import Store
+
+/// A code with which a second browser takes over a person's circles, and gets what the first one's page has packed for it.
+///
+/// That has secrets, so it is stored under a key that only the code gives.
+package struct DeviceCode: Sendable {
+  /// Crockford's base 32, so ten characters are 50 bits.
+  private static let alphabet = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ")
+  private static let length = 10
+  fileprivate static let lifetime = Duration.seconds(600)
+  package static let maxDataBytes = 32 * 1024
+
+  package let text: String
+
+  fileprivate init(random bytes: [UInt8]) {
+    text = String(bytes.prefix(Self.length).map { Self.alphabet[Int($0) % Self.alphabet.count] })
+  }
+
+  /// As people type it: in any case, in groups, and with letters for the digits that look like them.
+  package init(typed: String) {
+    let digits: [Character: Character] = ["O": "0", "I": "1", "L": "1"]
+    text = String(typed.uppercased().filter { $0.isLetter || $0.isNumber }.map { digits[$0] ?? $0 })
+  }
+
+  fileprivate func id(at tenant: TenantID) -> String { shortDigest("device code\n\(tenant)\n\(text)") }
+
+  /// It is used once, so the nonce may be constant.
+  private var key: SymmetricKey { SymmetricKey(data: SHA256.hash(data: Array("device key\n\(text)".utf8))) }
+
+  fileprivate func seal(_ data: String) throws -> String {
+    let box = try ChaChaPoly.seal(Array(data.utf8), using: key, nonce: .init(data: [UInt8](repeating: 0, count: 12)))
+    return Base64URL.text(of: box.combined)
+  }
+
+  fileprivate func open(_ sealed: String) throws -> String {
+    guard let bytes = Base64URL.bytes(of: sealed[...]) else { throw StoreError.corrupt("a device code cannot be read") }
+    return String(decoding: try ChaChaPoly.open(.init(combined: bytes), using: key), as: UTF8.self)
+  }
+}
+
+extension OwnCircles {
+  /// It replaces the browser's earlier code.
+  ///
+  /// - Throws: `invalid_field`, `limit_exceeded`.
+  package func makeDeviceCode(for visitor: Visitor, data: String) async throws -> (
+    code: DeviceCode, expiresAt: Timestamp
+  ) {
+    guard data.utf8.count <= DeviceCode.maxDataBytes else {
+      throw RecordRejection(.invalidField, "data must have at most \(DeviceCode.maxDataBytes) bytes")
+    }
+    let code = DeviceCode(random: directory.makeSecret())
+    let sealed = try code.seal(data)
+    return try await directory.writeNow(visitor.tenant) { records, now in
+      let end = now.advanced(by: DeviceCode.lifetime)
+      try directory.use(.deviceCode, by: visitor, in: records, at: now)
+      try records.run("DELETE FROM device_codes WHERE browser = $1", visitor.browser)
+      try records.run(
+        "INSERT INTO device_codes (id, browser, sealed, expires_at) VALUES ($1, $2, $3, $4)",
+        code.id(at: visitor.tenant),
+        visitor.browser, sealed, end)
+      return (code, end)
+    }
+  }
+
+  /// Lets the visitor's browser act for whomever the code's browser acts for. That one gains nothing, so a stranger's code
+  /// opens nothing of the visitor's.
+  ///
+  /// - Returns: the data.
+  /// - Throws: `code_not_found`, `limit_exceeded`.
+  package func redeem(_ code: DeviceCode, by visitor: Visitor) async throws -> String {
+    let (id, now) = (code.id(at: visitor.tenant), directory.now())
+    let unknown = RecordRejection(
+      .codeNotFound, "this code is wrong, used or expired: make a new one on the other device")
+    // Wrong codes do not take the tenant's turn.
+    let isKnown = try await directory.store.readWithOneStatement {
+      try !$0.run("SELECT id FROM device_codes WHERE id = $1", id).isEmpty
+    }
+    guard isKnown else { throw unknown }
+    let sealed: String = try await directory.write(visitor.tenant) { records in
+      let rows = try records.run("DELETE FROM device_codes WHERE id = $1 RETURNING browser, sealed, expires_at", id)
+      guard let row = rows.first, now < (try row["expires_at"] as Timestamp) else { throw unknown }
+      let first: String = try row["browser"]
+      for before in try records.circles(visitor.tenant, ofBrowser: first) {
+        guard let member = before[browser: first] else { continue }
+        var circle = before
+        try circle.add(browser: visitor.browser, to: member, at: now)
+        try records.update(circle, from: before)
+      }
+      return try row["sealed"]
+    }
+    return try code.open(sealed)
+  }
+}
+
+extension CartService {
+  package func deleteDeviceCodes() async throws {
+    try await directory.deleteRows(of: "device_codes", where: "expires_at", isBefore: directory.now())
+  }
+}
