@@ -42,7 +42,7 @@ const features = [
 ];
 if (!features.every(Boolean)) await import("./compat/polyfills.js");
 
-if (room || code) loadOrder();
+if (room || code && !isOwn) loadOrder();
 else addEventListener("pointerdown", loadOrder, { once: true });
 
 // A restaurant's own words/en.js may lack texts.
@@ -86,9 +86,7 @@ addEventListener(
 addEventListener("hashchange", () => secret() && location.reload());
 
 async function showOwnRecords() {
-  const wanted = Object.fromEntries(new URLSearchParams(location.search));
-  history.replaceState(null, "", location.pathname);
-  (await pending(import("./me/me.js"))).open(restaurant, code, wanted);
+  (await pending(import("./me/me.js"))).open(restaurant, code, readStorage(lastOrder));
 }
 
 /** A script could not be loaded, or has failed. Browsers only try again after a reload. @param {unknown} error @returns {never} */
@@ -122,18 +120,21 @@ function welcome(trouble) {
     );
     document.querySelector(".top .languages")?.before(invite);
   }
+  const isCustomer = readStorage(() => localStorage.getItem(`stonepot:me:${restaurant.tenant}`));
+  const startCircle = async () => (await pending(import("./me/welcome.js"))).startCircle(restaurant, greeting);
   const greeting = make(
     "section.welcome",
     null,
     running && make("a.button.main", { href: `${restaurant.path}order/${running}` }, words.backToOrder),
     running && restaurant.letsGuestsBegin && button(words.newOrder, () => begin({})),
-    readStorage(() => localStorage.getItem(`stonepot:me:${restaurant.tenant}`)) &&
-      make("a.button", { href: `${restaurant.path}me` }, words.mine),
+    isCustomer && make("a.button", { href: `${restaurant.path}me` }, words.mine),
+    !running && (restaurant.letsGuestsBegin || isCustomer) &&
+      button([icon("people"), words.startCircle], startCircle, "quiet.new-circle"),
     restaurant.isSample && make("p.hint", null, words.sampleMenu),
   );
   menu.parentElement?.before(greeting);
   if (trouble) document.querySelector("main")?.prepend(make("p.warning.closed", { role: "alert" }, trouble));
-  if (readStorage(() => Object.keys(localStorage).some((name) => name.startsWith("stonepot:entry:")))) {
+  if (readStorage(() => Object.keys(localStorage).some((name) => /^stonepot:(entry|circles|me):/.test(name)))) {
     // The menu works without it.
     pending(import("./me/welcome.js")).then(({ welcomeBack }) => welcomeBack(restaurant, greeting), () => {});
   }

@@ -7,6 +7,7 @@ from playwright.sync_api import Page
 from conftest import ENTER, Server, idle
 from tour_after import after_tour
 from tour_back import back_tour
+from tour_circles import circles_tour
 
 # People who have already joined the order.
 FRIENDS = """
@@ -64,7 +65,7 @@ def word(page: Page, name: str) -> str:
     page.locator("header.top").wait_for()
     script = """async name => {
       const load = (file) => import(new URL(`shared/${file}.js`, document.querySelector("script").src));
-      await (await load("all-words")).addWords();
+      await (await load("all-words")).addWords({ circles: (await load("../words/en/circles")).default });
       return (await load("text")).words[name];
     }"""
     return page.evaluate(script, name)
@@ -210,6 +211,10 @@ def tour(page: Page, server: Server) -> Iterator[str]:
     yield from after_tour(page, server, press)
     yield from where_and_when(page, server)
 
+    yield from circles_tour(page, server, press)
     page.goto(introduce_customers(server)["Asha"])
     page.locator(".history summary").first.click()
     yield "own"
+    press("newAddress")
+    page.locator("dialog[open]").wait_for()
+    yield "own-address"

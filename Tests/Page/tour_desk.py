@@ -238,6 +238,16 @@ def desk_tour(page: Page, server: Server) -> Iterator[str]:
     yield "correcting"
     close()
     close()
+    circle = server.ask("POST", f"{BASE}/circles", {"name": "Rao family", "type": "family", "owner": "9876543200"})
+    server.ask("POST", f"{BASE}/circles/{circle['id']}/members", {"phone": "9876543201", "by": "9876543200"})
+    page.locator("div.customers > button").click()
+    page.locator("dialog li button").first.wait_for()
+    yield "circles"
+    page.locator("dialog li button").first.click()
+    page.locator(".circle-members").wait_for()
+    yield "circle"
+    close()
+    close()
     for served in server.ask("GET", f"{BASE}/orders?status=delivered&page_size=12")["orders"]:
         server.ask("POST", f"{BASE}/orders/{served['id']}/invoices")
     page.locator("[data-view=figures]").click()

@@ -365,7 +365,7 @@ class StandIn:
         return 404, {"error": path}
 
     def began(self, session: Session) -> None:
-        # A key is tried with the tools for callers. A guest's page has none for circles.
+        # A key is tried with the tools for callers. A guest's page has none for customers.
         if any(tool["name"] == "get_my_circles" for tool in session.tools):
             return
         self.sessions.append(session)

@@ -7,7 +7,7 @@ import { BillWatch } from "../pay/watch.js";
 import { button, make, write } from "../shared/dom.js";
 import { loaded } from "../shared/sheet.js";
 import { dayAndTime, names, words } from "../shared/text.js";
-import { comeBack } from "../visits/offer.js";
+import { comeBack } from "../circles/offer.js";
 import { changeList, showChanges } from "./changes.js";
 import { billLines, dishLines, plates } from "./costs.js";
 import { Heading } from "./heading.js";

@@ -36,6 +36,7 @@
  * @property {{ dishId: string }} dish
  * @property {{ text: string, order: object, shares: object[], fulfilment?: object }} summary
  * @property {{ sessionId: string }} round
+ * @property {{ circleId: string }} circle
  * @property {object} reconnecting
  * @property {{ code: string, message: string }} refused
  * @property {{ reason: string }} ended One of the server's reasons, or `network`. It does not follow `close`.
@@ -106,6 +107,16 @@ export class Conversation {
   /** @param {string} text What the guest has typed. */
   sendText(text) {
     this.#send(JSON.stringify({ type: "text", text }));
+  }
+
+  /**
+   * Lets the agent list the guest's circles and order with one. Call it after `ready`.
+   *
+   * @param {string} guest The browser's secret.
+   * @param {string} [customerLink] The code of a customer's link.
+   */
+  identify(guest, customerLink) {
+    this.#send(JSON.stringify({ type: "identify", guest, customerLink }));
   }
 
   /** @param {boolean} isOn Whether the button of push-to-talk is down. */

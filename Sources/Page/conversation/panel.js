@@ -93,7 +93,7 @@ export class OrderTalk extends HTMLElement {
    * @param {Plan} plan
    * @param {{ host: string }} provider
    * @param {HTMLElement} opener It gets the focus back.
-   * @param {(room: string) => void} goOn Opens the table's next round.
+   * @param {(next: import("./talk.js").Next) => void} goOn Opens another order.
    */
   constructor(session, plan, { host }, opener, goOn) {
     super();

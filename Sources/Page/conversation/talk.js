@@ -1,6 +1,6 @@
 import { Conversation } from "../client/conversation.js";
 import { hasEnded } from "../client/stonepot.js";
-import { token } from "../shared/entry.js";
+import { guest, ownCode, token } from "../shared/entry.js";
 import { VoiceActivity } from "../shared/microphone/activity.js";
 import { playInSilentMode } from "../shared/microphone/audio-session.js";
 import { troubleOf } from "../shared/microphone/troubles.js";
@@ -12,12 +12,14 @@ import { Resampler } from "./resampler.js";
 
 /** `open`: hands-free. `push`: while a button is down. `typed`: without a microphone. @typedef {"open" | "push" | "typed"} Mode */
 
+/** A table's next round, or a circle's order. @typedef {{ sessionId: string } | { circleId: string }} Next */
+
 /**
  * @typedef {object} Watcher
  * @property {(conversation: Conversation) => void} connected
  * @property {() => void} changed
  * @property {(level: number) => void} level Of what is sent, from 0 to 1.
- * @property {(room: string) => void} movedOn The agent has taken the guest into their table's next round, and has finished.
+ * @property {(next: Next) => void} movedOn The agent has taken the guest into another order, and has finished.
  */
 
 /** In milliseconds. */
@@ -59,8 +61,8 @@ export class Talk {
   #awaited;
   /** Ends the wait for it. @type {ReturnType<typeof setTimeout> | undefined} */
   #patience;
-  /** The room of the table's next round, if the agent has gone on to it. @type {string | undefined} */
-  #round;
+  /** Where the agent has gone on to. @type {Next | undefined} */
+  #next;
   #isMarked = false;
   #session;
   #watcher;
@@ -191,6 +193,7 @@ export class Talk {
       this.#resampler ??= new Resampler(this.#context.sampleRate, inputRate);
       this.#player ??= new Player(this.#context, outputRate, () => this.#settle());
       this.endsAt = performance.now() + secondsLeft * 1000;
+      conversation.identify(guest(), ownCode(this.#session.entry.tenantId));
       this.#become("live");
     });
     conversation.on("reconnecting", () => this.#become("reconnecting"));
@@ -202,11 +205,13 @@ export class Talk {
       if (this.#awaited === "rest") this.#awaited = undefined;
       this.#settle();
     });
-    // As after "Yes, and then a lassi". That round has another page, which would cut the agent off.
-    conversation.on("round", ({ sessionId }) => {
-      this.#round = sessionId;
+    // As after "Yes, and then a lassi". That order has another page, which would cut the agent off.
+    const moveOn = (/** @type {Next} */ next) => {
+      this.#next = next;
       this.#awaitLastWords();
-    });
+    };
+    conversation.on("round", moveOn);
+    conversation.on("circle", moveOn);
     conversation.on("interrupted", () => this.#stopPlaying());
     conversation.on("ended", ({ reason }) => this.#close(reason));
     this.#watcher.connected(conversation);
@@ -277,6 +282,6 @@ export class Talk {
     if (this.state !== "closing" || this.#awaited || this.isAgentSpeaking) return this.#watcher.changed();
     this.end();
     // Without a network the next page would not open. The table's bill has the way there, too.
-    if (this.#round && navigator.onLine) this.#watcher.movedOn(this.#round);
+    if (this.#next && navigator.onLine) this.#watcher.movedOn(this.#next);
   }
 }

@@ -103,7 +103,12 @@ export class Following {
     const plan = this.#plan;
     const present = await fulfilment(this.#send);
     this.#learn(present);
-    if (this.isChosen) return plan.tell();
+    if (this.isChosen) {
+      // A circle's order begins with the last one's type and address, and the host may have chosen a time before.
+      const wantedAt = plan.keptTime;
+      plan.keepTime();
+      return wantedAt && !this.#order?.fulfilment?.wantedAt ? this.#set({ wantedAt }) : plan.tell();
+    }
     // A circle's order may have been started with a type.
     const isGiven = present.orderType !== "dine-in" && plan.types.includes(present.orderType);
     /** @type {Change} */

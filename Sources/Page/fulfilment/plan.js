@@ -57,8 +57,7 @@ export class Plan extends EventTarget {
     this.restaurant = restaurant;
     const last = readStorage(() => localStorage.getItem(this.#key));
     this.orderType = this.types.find((type) => type === last) ?? this.types[0];
-    const time = Number(readStorage(() => sessionStorage.getItem(this.#key)));
-    if (time > Date.now()) this.wantedAt = time;
+    this.wantedAt = this.keptTime;
     const renew = () => document.hidden || this.renew();
     setInterval(renew, 60_000);
     document.addEventListener("visibilitychange", renew);
@@ -142,6 +141,11 @@ export class Plan extends EventTarget {
   /** For the order that this tab starts next. @param {number} [time] */
   keepTime(time) {
     sessionStorage.setItem(this.#key, `${time ?? ""}`);
+  }
+
+  get keptTime() {
+    const time = Number(readStorage(() => sessionStorage.getItem(this.#key)));
+    return time > Date.now() ? time : undefined;
   }
 
   /** Asks when the restaurant takes orders. */

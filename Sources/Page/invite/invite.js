@@ -78,6 +78,34 @@ export function copyButton(shown, label = words.copy) {
   return copy;
 }
 
+/** @param {string} svg */
+export const qrCode = (svg) =>
+  make("img.qr", { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt: words.qr, width: 220, height: 220 });
+
+/**
+ * A link as QR code and as text, and the ways to send it.
+ *
+ * @param {{ url: string, qr?: string }} link
+ * @param {string} text The message that it is sent with.
+ * @param {string} [phone] As for `whatsApp`.
+ * @returns {import("../shared/dom.js").Child[]}
+ */
+export function linkAndWays({ url, qr }, text, phone) {
+  const shown = make("output.link", null, url);
+  return [
+    loopbackNote(url),
+    qr && qrCode(qr),
+    shown,
+    make(
+      "div.ways",
+      null,
+      copyButton(shown),
+      "share" in navigator && button([icon("share"), words.share], () => share(text, url)),
+      newTabLink([icon("chat"), words.whatsApp], whatsApp(`${text} ${url}`, phone)),
+    ),
+  ];
+}
+
 /**
  * Shows an order's link as text and QR code, and ways to send it.
  *
@@ -92,30 +120,12 @@ export async function invite(session) {
   } catch (error) {
     return say(session.isHost ? reason(error) : words.hostInvites);
   }
-  const link = invitation.url;
-  const text = words.invitation(restaurant.name);
-  const shown = make("output.link", null, link);
   // A table's invitation is managed by the restaurant.
   const mayReplace = session.isHost && invitation.id && !invitation.table &&
     (session.hasRemoved || (room.order?.participants.length ?? 0) > 1);
   const isReplaced = await sheet(words.inviteTitle, (/** @type {(isReplaced?: boolean) => void} */ close) => [
     make("p.hint", null, words.inviteHint),
-    loopbackNote(link),
-    invitation.qr && make("img.qr", {
-      src: `data:image/svg+xml,${encodeURIComponent(invitation.qr)}`,
-      alt: words.qr,
-      width: 220,
-      height: 220,
-    }),
-    shown,
-    make(
-      "div.ways",
-      null,
-      copyButton(shown),
-      "share" in navigator &&
-        button([icon("share"), words.share], () => share(text, link)),
-      newTabLink([icon("chat"), words.whatsApp], whatsApp(`${text} ${link}`)),
-    ),
+    ...linkAndWays(invitation, words.invitation(restaurant.name)),
     mayReplace && button(words.newLink, async () => {
       await attempt(async () => {
         await replaceInvitation(entry);

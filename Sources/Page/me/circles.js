@@ -1,80 +1,126 @@
+import { inviteToCircle, nameOf } from "../circles/invite.js";
+import { showMembers } from "../circles/members.js";
+import { invitation } from "../circles/offer.js";
+import { isInvited, ofCircle } from "../circles/own.js";
+import { begin } from "../order/begin.js";
+import { words } from "../shared/all-words.js";
 import { button, make } from "../shared/dom.js";
-import { attempt } from "../shared/sheet.js";
-import { names, words } from "../shared/text.js";
-import { askFor } from "../visits/ask-for.js";
-import { isSureToLeave } from "./saved.js";
-
-/** @import { Customer } from "./customer.js" */
-
-/** @typedef {import("../client/api.d.ts").OwnCircle} Circle */
+import { enterCircle } from "../shared/entry.js";
+import { attempt, sheet } from "../shared/sheet.js";
+import { clock, names } from "../shared/text.js";
+import { orderRow, placedIn } from "./history.js";
+import { linkTo, ownItems, receiptsOf } from "./receipts.js";
 
 /**
- * The customer's circles.
- *
- * @param {Customer} customer
- * @param {(circle: string, name: string) => Promise<void>} order Opens the circle's order.
- * @param {string} [wanted] The circle whose running order is opened at once.
+ * @import { Circle } from "../circles/own.js"
+ * @import { Again } from "../shared/remembered.js"
+ * @import { Restaurant } from "../shared/restaurant.js"
  */
-export async function circles({ ask }, order, wanted) {
-  const all = make("ul.circles");
 
-  const draw = async () => {
-    /** @type {{ circles: Circle[] }} */
-    const { circles } = await ask("/circles?page_size=200");
-    all.replaceChildren(...circles.filter(({ status }) => status === "active").map(row));
-    const running = circles.find(({ id, activeOrders }) => id === wanted && activeOrders.length > 0);
-    wanted = undefined;
-    if (running) await order(running.id, running.name);
+/** What the reader had the last time with a circle. @param {Circle} circle @returns {Again[]} */
+const lastDishes = (circle) => receiptsOf(circle.orders, circle).map(ownItems).find((items) => items.length > 0) ?? [];
+
+/**
+ * Opens a circle's order, which begins if none is running.
+ *
+ * @param {Restaurant} restaurant
+ * @param {Circle} circle
+ * @param {Again[]} [again] Put into the cart. Without them, the reader's last dishes are offered there.
+ */
+export function orderWith(restaurant, circle, again) {
+  const offered = again || circle.runningOrder?.hasJoined ? [] : lastDishes(circle);
+  return begin(restaurant, { again, offered }, () => enterCircle(restaurant.tenant, circle.id));
+}
+
+/**
+ * A circle with what its member wants most: its order.
+ *
+ * @param {Restaurant} restaurant
+ * @param {Circle} circle
+ * @param {() => unknown} changed
+ * @param {boolean} [isBrief] For the menu: without its name, its members' list and its past orders.
+ */
+export function circleCard(restaurant, circle, changed, isBrief = false) {
+  const title = !isBrief && make("h4", null, circle.name);
+  if (isInvited(circle)) return make("li", null, title, invitation(restaurant.tenant, circle, changed));
+  const { name, runningOrder: running } = circle;
+  const others = (/** @type {string} */ wanted) =>
+    names(circle.members.filter(({ isYou, status }) => !isYou && status === wanted).map(nameOf));
+  const [friends, invited] = [others("accepted"), others("invited")];
+  /** It ignores a second tap. @param {string} label @param {() => Promise<unknown>} action @param {string} [kind] */
+  const busy = (label, action, kind) => {
+    const element = button(label, async () => {
+      if (element.ariaBusy === "true") return;
+      element.ariaBusy = "true";
+      await attempt(action);
+      element.ariaBusy = "false";
+    }, kind);
+    return element;
   };
-
-  /**
-   * Runs an action and shows the result.
-   *
-   * @param {() => Promise<unknown>} deed
-   */
-  const act = (deed) => () => attempt(() => deed().then(draw));
-
-  /** @param {Circle} circle */
-  const row = ({ id, name, members, activeOrders }) => {
-    const path = `/circles/${encodeURIComponent(id)}`;
-    const isInvited = members.find(({ isYou }) => isYou)?.status === "invited";
-    const others = (/** @type {"accepted" | "invited"} */ wanted) =>
-      members.filter(({ isYou, status }) => !isYou && status === wanted).map((member) =>
-        member.name ?? words.numberEnding(member.phone?.replace(/\*+/, "") ?? "")
-      );
-    const [friends, asked] = [others("accepted"), others("invited")];
-    const leave = act(async () => (isInvited || await isSureToLeave(name)) && ask(path, null, "DELETE"));
-    const invite = act(async () => {
-      const guest = await askFor(words.inviteTo(name), words.invite, {
-        phone: { label: words.phone, type: "tel", required: true, autocomplete: "off" },
-        name: { label: words.theirName, autocomplete: "off" },
-      });
-      if (guest) await ask(`${path}/members`, { phone: guest.phone, name: guest.name || undefined });
-    });
-    return make(
-      "li",
+  const label = !running
+    ? words.orderWith(name)
+    : running.hasJoined
+    ? words.backToCircle(name)
+    : words.joinCircle(name);
+  const mayOrder = Boolean(running || circle.mayStartOrder);
+  const again = running?.hasJoined ? [] : lastDishes(circle);
+  const invite = busy(
+    isBrief ? words.inviteTo(name) : words.invite,
+    () => inviteToCircle(restaurant, circle).then(changed),
+    friends ? "" : "main",
+  );
+  return make(
+    "li",
+    null,
+    title,
+    running
+      ? make("p", null, runningText(running))
+      : make("p.hint", null, friends ? words.with(friends) : words.onlyYou),
+    !isBrief && invited && make("p.hint", null, words.unanswered(invited)),
+    !isBrief && !mayOrder && make("p.hint", null, words.noCircleOrders),
+    make(
+      "div.ways",
       null,
-      make("h4", null, name),
-      make("p.hint", null, friends.length > 0 ? words.with(names(friends)) : words.onlyYou),
-      asked.length > 0 && make("p.hint", null, words.unanswered(names(asked))),
-      make(
-        "div.ways",
-        null,
-        isInvited
-          ? button(words.accept, act(() => ask(`${path}/accept`, {})), "main")
-          : button(activeOrders.length > 0 ? words.joinOrder : words.orderTogether, act(() => order(id, name)), "main"),
-        !isInvited && button(words.invite, invite),
-        button(isInvited ? words.decline : words.leave, leave, "quiet"),
-      ),
+      !friends && invite,
+      mayOrder && busy(label, () => orderWith(restaurant, circle), friends || running ? "main" : ""),
+      mayOrder && again.length > 0 && busy(words.sameAgain, () => orderWith(restaurant, circle, again)),
+    ),
+    !isBrief && make(
+      "div.ways",
+      null,
+      friends && invite,
+      busy(words.members, () => showMembers(restaurant, circle.id).then(changed)),
+      circle.orders.length > 0 && busy(words.circleOrders, () => showOrders(restaurant, circle)),
+    ),
+  );
+}
+
+/** Who is ordering, and until when. @param {NonNullable<Circle["runningOrder"]>} running */
+function runningText({ names: people, deadline, isLocked }) {
+  const end = isLocked ? words.isClosed : deadline && words.until(clock(deadline));
+  const shown = people.length > 4 ? [...people.slice(0, 3), words.moreNames(people.length - 3)] : people;
+  return [make("strong", null, words.orderingNow), ...[names(shown), end].filter(Boolean).map((part) => ` · ${part}`)];
+}
+
+/** @param {Restaurant} restaurant @param {Circle} circle */
+async function showOrders(restaurant, circle) {
+  const rows = make("ul.history");
+  let query = "";
+  const read = async () => {
+    const { orders, nextPageToken } = await ofCircle(restaurant.tenant, circle)(`/orders?page_size=10${query}`);
+    query = `&page_token=${encodeURIComponent(nextPageToken)}`;
+    older.hidden = !nextPageToken;
+    rows.append(
+      ...receiptsOf(orders, circle).map((receipt) => {
+        const again = ownItems(receipt);
+        return orderRow(placedIn(receipt), [
+          again.length > 0 && button(words.sameAgain, () => attempt(() => orderWith(restaurant, circle, again))),
+          linkTo(restaurant, receipt),
+        ]);
+      }),
     );
   };
-
-  const create = act(async () => {
-    const circle = await askFor(words.newCircle, words.create, {
-      name: { label: words.circleName, required: true, maxLength: 60, placeholder: words.circleExample },
-    });
-    if (circle) await ask("/circles", { name: circle.name, type: "friends" });
-  });
-  await draw();
-  return [all, button(words.newCircle, create)];
+  const older = button(words.older, () => attempt(read));
+  await read();
+  await sheet(words.ordersOf(circle.name), () => [rows, older]);
 }

@@ -1,9 +1,9 @@
 /**
- * A customer's own records and actions.
+ * A customer's own record, and a way to send requests below `/v1/me`.
  *
- * @typedef {object} Customer
- * @property {string} name
- * @property {(path: string, body?: object | null, method?: string) => Promise<any>} ask
+ * @typedef {import("../client/api.d.ts").Customer & {
+ *   ask: (path: string, body?: object | null, method?: string) => Promise<any>,
+ * }} Customer
  */
 
 export {};

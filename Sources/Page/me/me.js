@@ -1,23 +1,27 @@
-import { offerOfCircles, offerOfSavedCircles } from "../notices/offer.js";
-import { ofCustomer, renew } from "../notices/push.js";
+import { createCircle } from "../circles/create.js";
+import { mayCreateCircle } from "../circles/offer.js";
+import { ownCircles, watchCircles } from "../circles/own.js";
+import { offerOfCircles, renewCircles } from "../notices/offer.js";
 import { go } from "../order/begin.js";
-import { addWords } from "../shared/all-words.js";
+import { addWords, words } from "../shared/all-words.js";
 import { addressText } from "../shared/address.js";
-import { button, make } from "../shared/dom.js";
-import { askOwn, enterCircle, ownCode, ownName, returnToOrder } from "../shared/entry.js";
+import { button, icon, make } from "../shared/dom.js";
+import { askOwn, ownCode, ownName, returnToOrder } from "../shared/entry.js";
 import { reason, Refused } from "../shared/http.js";
 import { ownContact } from "../shared/remembered.js";
 import { attempt, say, sheet } from "../shared/sheet.js";
-import { words } from "../shared/text.js";
-import { askFor } from "../visits/ask-for.js";
 import { forget, ownVisits } from "../visits/browser.js";
-import { ofCircles } from "../visits/offer.js";
-import { circles } from "./circles.js";
-import { history } from "./history.js";
-import { goTogether, orderWith, savedCircle } from "./saved.js";
+import english from "../words/en/circles.js";
+import { circleCard, orderWith } from "./circles.js";
+import { confirmDeviceCode, enterDeviceCode, showDeviceCode } from "./devices.js";
+import { history as pastOrders } from "./history.js";
+import { joinCircle } from "./join.js";
+import { changeName, profile, requestLink } from "./profile.js";
+import { openReceipts, ownReceipts } from "./receipts.js";
+import { openOrder } from "./welcome.js";
 
 /**
- * @import { Visit } from "../client/visits.js"
+ * @import { Circle } from "../circles/own.js"
  * @import { Restaurant } from "../shared/restaurant.js"
  * @import { Customer } from "./customer.js"
  */
@@ -25,40 +29,96 @@ import { goTogether, orderWith, savedCircle } from "./saved.js";
 /**
  * Shows the circles and orders of this browser, and of the customer whose link it has.
  *
+ * The address may have a code: a customer's, with `?join` an invitation's, or with `?device` that of another device. A
+ * notification leads to `?circle=`, which opens that circle's running order, or with `&order=` back to one of its orders.
+ *
  * @param {Restaurant} restaurant
- * @param {string} [code] The code in the address.
- * @param {{ circle?: string, order?: string }} [wanted] Where a message has led them: into a circle's running order, or
- *   back to an order in which they take part.
+ * @param {string | undefined} code
+ * @param {string | undefined} running The room of this browser's running order.
  */
-export async function open(restaurant, code, { circle, order } = {}) {
-  await addWords();
+export async function open(restaurant, code, running) {
   const { tenant } = restaurant;
+  const query = new URLSearchParams(location.search);
+  const deviceCode = query.has("device") && location.hash.slice(1);
+  // Secrets leave the address. An invitation stays until it is used, so that a reload finds it.
+  const clearAddress = () => history.replaceState(null, "", location.pathname);
+  if (!query.has("join")) clearAddress();
+  if (!query.has("join") && !query.has("device")) ownCode(tenant, code);
+  await addWords({ circles: english });
   const place = make("div.own");
   document.querySelector("main")?.append(place);
   const back = make("a.button", { href: restaurant.path }, words.toTheMenu);
-  ownCode(tenant, code);
+  const groups = make("ul.circles");
+  /** @type {Circle[]} */
+  let shown = [];
+  let trouble = "";
 
-  /** @param {string} [wanted] The circle whose running order is opened at once. */
-  const draw = async (wanted) => {
-    const [visits, customer] = await Promise.all([ownVisits(tenant), customerOf(restaurant)]);
-    if (customer && wanted && order) return go(restaurant, await returnToOrder(tenant, wanted, order), {});
-    const saved = visits.find(({ sessionId }) => sessionId === wanted)?.circle;
-    if (wanted && saved?.isOrdering) await attempt(() => orderWith(restaurant, wanted, saved.name));
-    else if (saved) say(words.problems.order_ended);
+  const redraw = () => attempt(draw);
+  /** @param {Circle[]} circles */
+  const drawCircles = (circles) => {
+    shown = circles;
+    groups.replaceChildren(...circles.map((circle) => circleCard(restaurant, circle, redraw)));
+  };
+  const draw = async () => {
+    const [visits, { circles, sendsMessages }, customer] = await Promise.all([
+      ownVisits(tenant),
+      ownCircles(tenant),
+      customerOf(restaurant),
+    ]);
     const name = ownName() ?? ownName(customer?.name);
+    const receipts = ownReceipts(visits, circles);
+    const isShown = circles.some(({ runningOrder }) => runningOrder?.sessionId === running);
+    const present = [
+      running && !isShown && make("a.button.main", { href: `${restaurant.path}order/${running}` }, words.backToOrder),
+      ...openReceipts(receipts).map((receipt, index) => openOrder(restaurant, receipt, index === 0, false)),
+    ].filter(Boolean).map((part) => part.localName === "li" ? part : make("li", null, part));
+    const past = await pastOrders(restaurant, receipts, circles, customer, redraw);
+    const warning = trouble || !customer && ownCode(tenant) && words.oldLink;
+    trouble = "";
+    drawCircles(circles);
+    if (circles.length > 0 || customer) renewCircles(tenant);
     place.replaceChildren(...[
       make("header", null, make("h2", null, name ? words.hello(customer?.name ?? name) : words.mine), back),
-      !customer && ownCode(tenant) && make("p.warning", { role: "alert" }, words.oldLink),
-      await circlesOf(restaurant, visits, customer, wanted, () => draw()),
-      await history(restaurant, visits, customer, () => draw()),
-      (name || visits.length > 0 || ownCode(tenant) || ownContact()) && device(restaurant, visits),
+      warning && make("p.warning", { role: "alert" }, warning),
+      present.length > 0 && make("ul.again", { "aria-label": words.openOrders }, present),
+      (circles.length > 0 || mayCreateCircle(restaurant)) && make(
+        "section.groups",
+        null,
+        make("h3", null, words.myCircles),
+        circles.length > 0 ? groups : make("p.hint", null, words.circlesHint),
+        (circles.length > 0 || customer) && offerOfCircles(tenant),
+        mayCreateCircle(restaurant) &&
+          button([icon("people"), words.newCircle], () => attempt(() => createCircle(tenant).then(draw))),
+      ),
+      past,
+      customer && profile(tenant, customer, redraw),
+      device(restaurant, redraw, { customer, sendsMessages, isKnown: Boolean(name) || receipts.length > 0 }),
     ].filter((part) => part));
   };
+
   try {
-    await draw(circle);
+    if (query.has("join")) await joinCircle(restaurant, place, code ?? "-", await customerOf(restaurant));
+    if (deviceCode) await confirmDeviceCode(tenant, deviceCode);
+    const [circle, order] = [query.get("circle"), query.get("order")];
+    if (circle && order) return go(restaurant, await returnToOrder(tenant, circle, order), {}, true);
+    clearAddress();
   } catch (error) {
-    place.replaceChildren(make("p.nothing", null, reason(error)), back, device(restaurant, []));
+    trouble = reason(error);
   }
+  try {
+    await draw();
+  } catch (error) {
+    return place.replaceChildren(
+      make("p.nothing", null, reason(error)),
+      back,
+      device(restaurant, redraw, { isKnown: true }),
+    );
+  }
+  watchCircles(tenant, () => shown, drawCircles);
+  const wanted = !query.has("order") && query.get("circle");
+  const circle = shown.find(({ id, originSessionId }) => id === wanted || originSessionId === wanted);
+  if (circle?.runningOrder) await attempt(() => orderWith(restaurant, circle));
+  else if (circle?.members.some(({ isYou, status }) => isYou && status === "accepted")) say(words.problems.order_ended);
 }
 
 /**
@@ -70,7 +130,7 @@ async function customerOf({ tenant }) {
   /** @type {Customer["ask"]} */
   const ask = (path, body, method) => askOwn(tenant, path, body, method);
   try {
-    return { name: (await ask("")).name, ask };
+    return { ...await ask(""), ask };
   } catch (error) {
     if (error instanceof Refused && error.code === "unauthorized") return undefined;
     throw error;
@@ -78,55 +138,25 @@ async function customerOf({ tenant }) {
 }
 
 /**
- * @param {Restaurant} restaurant
- * @param {Visit[]} visits
- * @param {Customer | undefined} customer
- * @param {string | undefined} wanted
- * @param {() => Promise<unknown>} redraw
- */
-async function circlesOf(restaurant, visits, customer, wanted, redraw) {
-  const { tenant } = restaurant;
-  const saved = visits.filter(({ circle }) => circle);
-  if (!customer && saved.length === 0) return undefined;
-  const section = make("section.groups", null, make("h3", null, words.myCircles));
-  if (saved.length > 0) {
-    section.append(make("ul.circles", null, ...saved.map((visit) => savedCircle(restaurant, visit, redraw))));
-    renew(ofCircles(tenant, saved), "order");
-  }
-  if (!customer) {
-    section.append(offerOfSavedCircles(ofCircles(tenant, saved)));
-    return section;
-  }
-  const enterOrder = async (/** @type {string} */ circle, /** @type {string} */ name) =>
-    goTogether(restaurant, await enterCircle(tenant, circle), name);
-  renew(ofCustomer(tenant), "circles");
-  section.append(...await circles(customer, enterOrder, wanted), offerOfCircles(tenant));
-  return section;
-}
-
-/**
- * What the browser remembers, and the way to delete it.
+ * What the browser remembers, and the ways to bring it elsewhere and to delete it.
  *
  * @param {Restaurant} restaurant
- * @param {Visit[]} visits
+ * @param {() => unknown} changed
+ * @param {{ customer?: Customer, sendsMessages?: boolean, isKnown: boolean }} reader
  */
-function device({ tenant, path }, visits) {
+function device({ tenant, path }, changed, { customer, sendsMessages, isKnown }) {
   const contact = ownContact();
+  const hasData = isKnown || Boolean(contact ?? ownCode(tenant));
+  /** @param {(tenant: string) => Promise<unknown>} action */
+  const act = (action) => () => attempt(() => action(tenant).then(changed));
   const forgetAll = async () => {
     const isSure = await sheet(words.forgetTitle, (/** @type {(isSure?: boolean) => void} */ close) => [
       make("p", null, words.forgetMeans),
       make("div.ways", null, button(words.forget, () => close(true), "danger"), button(words.notNow, () => close())),
     ]);
     if (!isSure) return;
-    await forget(tenant, visits);
+    await forget(tenant);
     location.replace(`${path}me`);
-  };
-  const rename = async () => {
-    const name = { label: words.yourName, value: ownName() ?? "", required: true, maxLength: 60 };
-    const answer = await askFor(words.changeName, words.saveDetails, { name });
-    if (!answer?.name) return;
-    ownName(answer.name);
-    location.reload();
   };
   return make(
     "section.device",
@@ -134,7 +164,15 @@ function device({ tenant, path }, visits) {
     make("h3", null, words.onThisDevice),
     contact && make("p", null, [contact.name, contact.phone].filter(Boolean).join(" · ")),
     contact?.deliveryAddress && make("p", null, addressText(contact.deliveryAddress)),
-    make("p.hint", null, words.onlyHere),
-    make("div.ways", null, button(words.changeName, rename), button(words.forgetDevice, forgetAll, "danger")),
+    make("p.hint", null, hasData ? words.onlyHere : words.newDeviceHint),
+    make(
+      "div.ways",
+      null,
+      hasData && button(words.otherDevice, () => attempt(() => showDeviceCode(tenant))),
+      button(words.enterCode, act(enterDeviceCode)),
+      sendsMessages && !customer && button(words.getLink, () => requestLink(tenant)),
+      hasData && !customer && button(words.changeName, act(changeName)),
+      hasData && button(words.forgetDevice, forgetAll, "danger"),
+    ),
   );
 }

@@ -2,7 +2,7 @@ import { button, icon, make, toggle } from "../shared/dom.js";
 import { reason } from "../shared/http.js";
 import { say, sheet } from "../shared/sheet.js";
 import { words } from "../shared/text.js";
-import { isPossible, ofCustomer, ofParticipant, subscribe, wanted } from "./push.js";
+import { isPossible, ofCircles, ofParticipant, renew, subscribe, wanted } from "./push.js";
 
 /**
  * @import { Entry } from "../shared/entry.js"
@@ -93,11 +93,12 @@ function offer(ask, topic, label, session) {
 export const offerOfOrder = (session) =>
   offer(ofParticipant(session.entry), "order", session.isRound ? words.tellOfRounds : words.tellWhenReady, session);
 
-/** For a customer whose circles may order. @param {string} tenant */
-export const offerOfCircles = (tenant) => offer(ofCustomer(tenant), "circles", words.tellOfCircles);
+/** For somebody whose circles may order. @param {string} tenant */
+export const offerOfCircles = (tenant) => offer(ofCircles(tenant), "circles", words.tellOfCircles);
 
-/** For circles that were saved from orders, and have those orders' subscriptions. @param {Ask} ask */
-export const offerOfSavedCircles = (ask) => offer(ask, "order", words.tellOfCircles);
+/** Who wants to hear that others are waiting hears of their circles, too, until they choose. @param {string} tenant */
+export const renewCircles = (tenant) =>
+  renew(ofCircles(tenant), "circles", wanted("circles") ?? (wanted("order")?.includes("choose") ? all.circles : []));
 
 /** Shows what somebody is told of an order. @param {Session} session */
 export const chooseNotices = (session) => choose(ofParticipant(session.entry), "order", session);

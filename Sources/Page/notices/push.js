@@ -4,13 +4,13 @@
  * @module
  */
 
-import { askOwn, token } from "../shared/entry.js";
+import { askOwn, ofVisitor, ownCode, token } from "../shared/entry.js";
 import { call } from "../shared/http.js";
 import { locale, readStorage } from "../shared/text.js";
 
 /** @import { Entry } from "../shared/entry.js" */
 
-/** @typedef {Exclude<import("../client/api.d.ts").NoticeKind, "cancelled" | "changed" | "left_out">} Kind */
+/** @typedef {Exclude<import("../client/api.d.ts").NoticeKind, "cancelled" | "changed" | "left_out" | "link">} Kind */
 
 /**
  * Sends a request about somebody's subscriptions.
@@ -25,8 +25,22 @@ export const ofParticipant = (entry) => async (path, body = null, method) => {
   return call(`/v1/rooms/${entry.sessionId}/notices${path}${who}`, body, await token(entry), method);
 };
 
-/** @param {string} tenant @returns {Ask} */
-export const ofCustomer = (tenant) => (path, body, method) => askOwn(tenant, `/notices${path}`, body, method);
+/**
+ * For this browser's circles, and for those of the customer whose link it has. One of the two is enough: the link may have
+ * expired, and a customer may have no circle yet.
+ *
+ * @param {string} tenant
+ * @returns {Ask}
+ */
+export const ofCircles = (tenant) => async (path, body, method) => {
+  const results = await Promise.allSettled([
+    ofVisitor(tenant)(`/device/notices${path}`, { body: body ?? undefined, method }),
+    ...ownCode(tenant) ? [askOwn(tenant, `/notices${path}`, body, method)] : [],
+  ]);
+  const result = results.find(({ status }) => status === "fulfilled") ?? results[0];
+  if (result.status === "rejected") throw result.reason;
+  return result.value;
+};
 
 /** Safari on a phone only has it for pages on the home screen. */
 export const isPossible = "serviceWorker" in navigator && "PushManager" in globalThis && "Notification" in globalThis;
@@ -78,9 +92,9 @@ export async function subscribe(ask, topic, kinds) {
  *
  * @param {Ask} ask
  * @param {"order" | "circles"} topic
+ * @param {Kind[]} [kinds]
  */
-export async function renew(ask, topic) {
-  const kinds = wanted(topic);
+export async function renew(ask, topic, kinds = wanted(topic)) {
   // Without a network, the next visit does it.
   if (kinds && kinds.length > 0) await subscribe(ask, topic, kinds).catch(() => {});
 }

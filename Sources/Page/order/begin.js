@@ -17,10 +17,11 @@ import { say } from "../shared/sheet.js";
  * @typedef {object} Wish
  * @property {{ dish: string, choice: Choice }[]} [first]
  * @property {Again[]} [again] Dishes of an earlier order.
+ * @property {Again[]} [offered] The same, if they have yet to say that they want them.
  * @property {ReturnType<import("../shared/dictation/dictation.js").Dictation["pack"]>} [spoken] What was said or typed.
  * @property {boolean} [invites]
  * @property {boolean} [talks] Whether they want the voice agent.
- * @property {boolean} [isNew] Whether a circle's order has started with it.
+ * @property {boolean} [isNew] Whether the next order of some people has started with it.
  */
 
 /** With these refusals the order has ended, so the choices go into the next one. */
@@ -46,13 +47,14 @@ export const pageOf = (restaurant, { sessionId, tenantId }) =>
  * @param {Restaurant} restaurant
  * @param {Pick<Entry, "sessionId" | "tenantId">} entry
  * @param {Wish} wish
+ * @param {boolean} [isRedirect] Whether going back skips this page.
  */
-export function go(restaurant, entry, { again, ...wish }) {
+export function go(restaurant, entry, { again, ...wish }, isRedirect = false) {
   if (again) keepDishes(again);
   sessionStorage.setItem(key, JSON.stringify(wish));
   // Until the next page replaces this one.
   pending(new Promise((resolve) => addEventListener("pagehide", resolve, { once: true })));
-  location.assign(pageOf(restaurant, entry));
+  location[isRedirect ? "replace" : "assign"](pageOf(restaurant, entry));
 }
 
 /** The choices for the order that this page opens. @type {Wish} */
@@ -65,13 +67,14 @@ let place;
  *
  * @param {Restaurant} restaurant
  * @param {Wish} wish
- * @param {string} [running] The room of the running order.
+ * @param {string | (() => Promise<Entry>)} [running] The room of the running order, or a way into another one.
  * @returns {Promise<boolean>} Whether the next page is on its way.
  */
 export async function begin(restaurant, wish, running) {
   const { tenant } = restaurant;
   wanted = { ...wanted, ...wish, first: [...wanted.first ?? [], ...wish.first ?? []] };
-  place ??= running ? { sessionId: running, tenantId: tenant } : enter({ tenantId: tenant }, tenant);
+  if (typeof running === "function") place ??= running();
+  else place ??= running ? { sessionId: running, tenantId: tenant } : enter({ tenantId: tenant }, tenant);
   try {
     go(restaurant, await place, wanted);
     return true;

@@ -4,7 +4,9 @@ import { enter, placeIn } from "../shared/entry.js";
 import { reason, Refused } from "../shared/http.js";
 import { takeDishes } from "../shared/remembered.js";
 import { Session } from "../shared/session.js";
+import { say } from "../shared/sheet.js";
 import { steadyUnderFinger } from "../shared/steady.js";
+import { names, words } from "../shared/text.js";
 import { begin, endings, pageOf, takeWish } from "./begin.js";
 import { preload } from "./open.js";
 import { OrderPage } from "./page.js";
@@ -13,6 +15,7 @@ import { OrderPage } from "./page.js";
  * @import { Plan } from "../fulfilment/plan.js"
  * @import { OrderMenu } from "../menu/menu.js"
  * @import { Entry } from "../shared/entry.js"
+ * @import { Again } from "../shared/remembered.js"
  * @import { Restaurant } from "../shared/restaurant.js"
  * @import { Wish } from "./begin.js"
  */
@@ -68,13 +71,19 @@ export async function join(restaurant, menu, plan, { room = "", code }) {
  * @param {Session} session
  * @param {OrderPage} page
  */
-async function grant({ first = [], again = [], invites, isNew }, session, page) {
+async function grant({ first = [], again = [], offered = [], invites, isNew }, session, page) {
   if (isNew) session.shareByDish();
+  /** @param {string} [dish] */
+  const find = (dish) => session.restaurant.menu.dishes.find(({ name, available }) => available && name === dish);
+  /** @param {Again[]} items */
+  const repeat = async (items) => (await pending(import("../shared/choose-dish.js"))).orderAgain(items, session, find);
+  if (offered.length > 0) {
+    const dishes = names([...new Set(offered.map(({ dishName }) => dishName))]);
+    say(words.lastOrder(dishes), { label: words.sameAgain, act: () => repeat(offered) });
+  }
   if (first.length + again.length === 0 && !invites || !await session.enter()) return;
   // The first to join is the host, so join before anybody else has the link.
   if (invites) page.invite();
-  /** @param {string} [dish] */
-  const find = (dish) => session.restaurant.menu.dishes.find(({ name, available }) => available && name === dish);
   const refusals = await Promise.all(first.map(({ dish: name, choice }) => {
     const dish = find(name);
     return dish && session.add(dish, choice);
@@ -82,7 +91,7 @@ async function grant({ first = [], again = [], invites, isNew }, session, page) 
   if (refusals.some((code) => typeof code === "string" && endings.has(code))) {
     return begin(session.restaurant, { first });
   }
-  if (again.length > 0) await (await pending(import("../shared/choose-dish.js"))).orderAgain(again, session, find);
+  if (again.length > 0) await repeat(again);
 }
 
 /**

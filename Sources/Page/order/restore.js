@@ -36,7 +36,8 @@ export function restoring(session) {
   };
   return async (again) => {
     const place = await next();
-    go(restaurant, place, { again, isNew: place.isNew });
+    // The server sets a circle's split.
+    go(restaurant, place, { again, isNew: place.isNew && !circle });
   };
 }
 

@@ -11,11 +11,12 @@ import { pending } from "./dom.js";
 import { locale, words as known } from "./text.js";
 
 /**
+ * @import circles from "../words/en/circles.js"
  * @import conversation from "../words/en/conversation.js"
  * @import dictation from "../words/en/dictation.js"
  */
 
-export const words = /** @type {typeof known & typeof conversation & typeof dictation} */ (known);
+export const words = /** @type {typeof known & typeof circles & typeof conversation & typeof dictation} */ (known);
 
 /** The languages that have a folder with the parts of `words/en/`. Another has all its texts in its one file. */
 const inParts = ["hi"];
@@ -26,7 +27,7 @@ export const language = () => locale.split("-")[0];
 /**
  * The English texts are there at once, and those of the reader's language when it has resolved.
  *
- * @param {{ conversation?: typeof conversation, dictation?: typeof dictation }} [more] Parts that few readers need.
+ * @param {{ circles?: typeof circles, conversation?: typeof conversation, dictation?: typeof dictation }} [more] Parts that few readers need.
  */
 export async function addWords(more = {}) {
   const parts = { order, after, ...more };

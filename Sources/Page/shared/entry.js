@@ -5,7 +5,7 @@
  */
 
 import { randomName } from "../client/stonepot.js";
-import { call } from "./http.js";
+import { call, request } from "./http.js";
 
 /** @import { Refused } from "./http.js" */
 
@@ -34,6 +34,7 @@ import { call } from "./http.js";
  * @property {number} [at] When it was issued.
  * @property {string} [circle] The circle, if they joined as one of its members.
  * @property {string} [circleName] What the people are called whose order they have opened.
+ * @property {string} [guest] The secret of the device from which it was taken over.
  */
 
 /** @typedef {import("../client/api.d.ts").OrderStatus} PlacedStatus */
@@ -59,6 +60,27 @@ export function guest() {
   return made;
 }
 
+export const hasSecret = () => localStorage.getItem(keys.guest) !== null;
+
+/**
+ * Sends requests below a restaurant's path, as this browser and as the customer whose link it has.
+ *
+ * @param {string} tenant
+ * @param {string} [secret]
+ * @returns {import("../client/requests.js").Send}
+ */
+export const ofVisitor = (tenant, secret = guest()) => (path, { body, method = body ? "POST" : "GET", key } = {}) => {
+  const headers = new Headers({ authorization: `Bearer ${secret}` });
+  const link = ownCode(tenant);
+  if (link) headers.set("stonepot-customer-link", link);
+  if (key) headers.set("idempotency-key", key);
+  return request(`/v1/restaurants/${encodeURIComponent(tenant)}${path}`, {
+    method,
+    headers,
+    body: body && JSON.stringify(body),
+  });
+};
+
 /**
  * The name of this browser's user; undefined if they have not given one.
  *
@@ -74,13 +96,15 @@ export function ownName(name) {
  *
  * @param {{ code: string, name?: string } | { tenantId: string } | { sessionId: string }} asked
  * @param {string} tenant The tenant of this page.
+ * @param {string} [secret] That of another device, for its orders.
  * @returns {Promise<Entry>}
  */
-export async function enter(asked, tenant) {
+export async function enter(asked, tenant, secret) {
   /** @type {Entry} */
   let entry;
   try {
-    entry = { ...await call("/v1/guests", { guest: guest(), ...asked }, ownCode(tenant)), at: Date.now() };
+    entry = { ...await call("/v1/guests", { guest: secret ?? guest(), ...asked }, ownCode(tenant)), at: Date.now() };
+    if (secret && secret !== guest()) entry.guest = secret;
   } catch (error) {
     // A gateway without records admits everybody to any room and has no invitations.
     if (!("tenantId" in asked) || /** @type {Refused} */ (error).code !== "not_found") throw error;
@@ -98,6 +122,19 @@ export function keep(entry) {
   // Keep the invitation of an earlier visit.
   const { invitation, circle, circleName } = entryTo(entry.sessionId, entry.tenantId);
   localStorage.setItem(keys.entry(entry.sessionId), JSON.stringify({ invitation, circle, circleName, ...entry }));
+}
+
+/**
+ * Keeps a place from another device, unless this one has its own. The server is asked for its token when it is needed.
+ *
+ * @param {Omit<Entry, "roomUrl">} other
+ * @param {string} tenantId
+ */
+export function adopt({ sessionId, participantId, table, at = 0, circle, circleName, guest }, tenantId) {
+  if (!/^[\w.:~-]+$/.test(sessionId) || localStorage.getItem(keys.entry(sessionId))) return;
+  const { roomUrl } = entryTo(sessionId, tenantId);
+  const expiredAt = Math.min(at, Date.now() - lifetime - 1);
+  keep({ tenantId, sessionId, participantId, roomUrl, table, at: expiredAt, circle, circleName, guest });
 }
 
 /**
@@ -129,7 +166,8 @@ export const askOwn = (tenant, path, body = null, method) => call(`/v1/me${path}
  * @returns {Promise<Entry & { isNew?: boolean }>}
  */
 export async function enterCircle(tenant, circle) {
-  const entry = { ...await askOwn(tenant, `/circles/${encodeURIComponent(circle)}/order`, {}), at: Date.now(), circle };
+  const place = await ofVisitor(tenant)(`/circles/${encodeURIComponent(circle)}/order`, { method: "POST" });
+  const entry = { ...place, at: Date.now(), circle };
   keep(entry);
   return entry;
 }
@@ -168,8 +206,8 @@ export async function placeIn(room, tenant) {
   const rounds = Object.keys(localStorage).filter((key) => key.startsWith(prefix))
     .map((key) => key.slice(prefix.length)).filter((other) => firstRound(other) === firstRound(room));
   if (rounds.length > 0 && !rounds.includes(room)) {
-    const { invitation } = entryTo(rounds[0], tenant);
-    keep({ ...await enter({ sessionId: room }, tenant), invitation });
+    const { invitation, guest } = entryTo(rounds[0], tenant);
+    keep({ ...await enter({ sessionId: room }, tenant, guest), invitation });
   }
   return entryTo(room, tenant);
 }
@@ -183,11 +221,11 @@ const codeOf = ({ invitation }) => invitation && new URL(invitation.url).hash.sl
  * @param {Entry} entry
  * @returns {Promise<Entry>}
  */
-const comeBack = ({ sessionId, tenantId, circle }) =>
-  circle ? returnToOrder(tenantId, circle, sessionId) : enter({ sessionId }, tenantId);
+const comeBack = ({ sessionId, tenantId, circle, guest }) =>
+  circle ? returnToOrder(tenantId, circle, sessionId) : enter({ sessionId }, tenantId, guest);
 
 /**
- * A customer's place in an order of a circle, in which they have taken part before.
+ * A member's place in an order of a circle, in which they have taken part before.
  *
  * @param {string} tenant
  * @param {string} circle
@@ -195,8 +233,8 @@ const comeBack = ({ sessionId, tenantId, circle }) =>
  * @returns {Promise<Entry>}
  */
 export async function returnToOrder(tenant, circle, order) {
-  const path = `/collaborative-orders/${encodeURIComponent(order)}`;
-  const entry = { ...await askOwn(tenant, path), at: Date.now(), circle };
+  const path = `/circles/${encodeURIComponent(circle)}/orders/${encodeURIComponent(order)}`;
+  const entry = { ...await ofVisitor(tenant)(path), at: Date.now(), circle };
   keep(entry);
   return entry;
 }

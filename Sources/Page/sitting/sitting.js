@@ -12,7 +12,7 @@ import { button, make, write } from "../shared/dom.js";
 import { totalWithTips } from "../shared/party.js";
 import { loaded } from "../shared/sheet.js";
 import { money, words } from "../shared/text.js";
-import { comeBack } from "../visits/offer.js";
+import { comeBack } from "../circles/offer.js";
 import { restButton } from "./pay-rest.js";
 import { dishesOf, isAloneAt, roundsOf } from "./rounds.js";
 import { enterNextRound, followMove } from "./seat.js";

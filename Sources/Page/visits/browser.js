@@ -1,102 +1,87 @@
 /**
- * This browser's earlier orders, which only its secret opens.
+ * This browser's earlier orders, which only its secret opens, or that of the device from which it has taken them over.
  *
  * @module
  */
 
-import { leaveCircle, nextOrder, visits } from "../client/visits.js";
-import { enter, guest } from "../shared/entry.js";
-import { call } from "../shared/http.js";
+import { nextOrder, visits } from "../client/visits.js";
+import { enter, entryTo, guest, ofVisitor } from "../shared/entry.js";
 import { readStorage } from "../shared/text.js";
 
 /**
- * @import { Send } from "../client/requests.js"
- * @import { Order } from "../client/stonepot.d.ts"
  * @import { Visit } from "../client/visits.js"
  * @import { Entry } from "../shared/entry.js"
  */
 
-/** @param {string} tenant @returns {Send} */
-export const ofBrowser = (tenant) => (path, { body, method } = {}) =>
-  call(`/v1/restaurants/${encodeURIComponent(tenant)}${path}`, body ?? null, guest(), method);
+/**
+ * Says that this browser has circles. It has the rooms from which they were made, which count even if there are many newer
+ * ones.
+ *
+ * @param {string} tenant
+ */
+export const circlesKey = (tenant) => `stonepot:circles:${tenant}`;
 
-/** The rooms from which circles were saved. They count even if there are many newer ones. @param {string} tenant */
-const circlesKey = (tenant) => `stonepot:circles:${tenant}`;
-
-/** @param {string} tenant @returns {string[]} */
-function roomsAt(tenant) {
-  /** @type {Entry[]} */
-  const entries = Object.keys(localStorage).filter((key) => key.startsWith("stonepot:entry:"))
-    .map((key) => JSON.parse(localStorage.getItem(key) ?? ""));
-  const latest = entries.filter(({ tenantId }) => tenantId === tenant).sort((a, b) => (b.at ?? 0) - (a.at ?? 0));
-  const saved = JSON.parse(localStorage.getItem(circlesKey(tenant)) ?? "[]");
-  return [...new Set([...saved.slice(0, 20), ...latest.map(({ sessionId }) => sessionId)])].slice(0, 60);
-}
+/** The secret with which this browser's user has taken part. @param {string} room @param {string} tenant */
+export const secretIn = (room, tenant) => entryTo(room, tenant).guest ?? guest();
 
 /**
  * @param {string} tenant
- * @returns {Promise<Visit[]>} Newest first.
+ * @returns {Entry[]} At most 60.
+ */
+export const roomsAt = (tenant) =>
+  readStorage(() => {
+    /** @type {Entry[]} */
+    const entries = Object.keys(localStorage).filter((key) => key.startsWith("stonepot:entry:"))
+      .map((key) => JSON.parse(localStorage.getItem(key) ?? ""));
+    const latest = entries.filter(({ tenantId }) => tenantId === tenant).sort((a, b) => (b.at ?? 0) - (a.at ?? 0));
+    const saved = JSON.parse(localStorage.getItem(circlesKey(tenant)) ?? "[]");
+    return [...new Set([...saved.slice(0, 20), ...latest.map(({ sessionId }) => sessionId)])].slice(0, 60)
+      .map((room) => entryTo(room, tenant));
+  }) ?? [];
+
+/**
+ * @param {string} tenant
+ * @returns {Promise<Visit[]>}
  */
 export async function ownVisits(tenant) {
-  const rooms = readStorage(() => roomsAt(tenant)) ?? [];
-  if (rooms.length === 0) return [];
-  const found = await visits(ofBrowser(tenant), rooms);
-  const saved = found.filter(({ circle }) => circle).map(({ sessionId }) => sessionId);
-  localStorage.setItem(circlesKey(tenant), JSON.stringify(saved));
-  return found;
+  const bySecret = Map.groupBy(roomsAt(tenant), (entry) => entry.guest ?? guest());
+  const found = [...bySecret].map(([secret, entries]) =>
+    visits(ofVisitor(tenant, secret), entries.map(({ sessionId }) => sessionId))
+  );
+  return (await Promise.all(found)).flat();
 }
 
 /**
- * Whether an order's guests still wait for their food. The kitchen may not have it yet, because it waits for payment.
- *
- * @param {Visit} visit
- */
-export const isUnderWay = ({ order, placed, isWaiting }) =>
-  (isWaiting || placed.some(({ status }) => status !== "delivered" && status !== "cancelled")) &&
-  // Not every kitchen says that it has served an order.
-  Date.now() < (order.fulfilment?.wantedAt ?? order.updatedAt) + 3 * 3600_000;
-
-/**
- * The circle that has all people of an order. They have other ids in each order, so names must do.
- *
- * @param {Order} order
- * @param {Visit[]} visits
- */
-export const circleOf = ({ sessionId, participants }, visits) =>
-  visits.find((visit) =>
-    visit.circle && (visit.sessionId === sessionId ||
-      participants.every(({ name }) => visit.circle?.members.some((member) => member.name === name)))
-  )?.circle;
-
-/**
- * Joins the running order of an earlier order's people, or starts it.
+ * Joins the next order of an earlier order's people, or starts it.
  *
  * @param {string} tenant
  * @param {string} room The earlier order's.
  * @returns {Promise<Entry & { isNew: boolean }>}
  */
 export async function enterNextOrder(tenant, room) {
-  const { code, isNew } = await nextOrder(ofBrowser(tenant), room);
-  return { ...await enter({ code }, tenant), isNew };
+  const secret = secretIn(room, tenant);
+  const { code, isNew } = await nextOrder(ofVisitor(tenant, secret), room);
+  return { ...await enter({ code }, tenant, secret), isNew };
 }
 
 /** What staff and operators keep in the same browser, and the language. */
 const notOfGuests = /^stonepot:(staff|desk|menu-before|operator|language)/;
 
 /**
- * Leaves the circles at this restaurant, ends notifications, and deletes all that the browser keeps of its guest.
+ * Takes this browser out of its circles at all restaurants, ends notifications, and deletes all that it keeps of its guest.
  *
  * @param {string} tenant
- * @param {Visit[]} visits
  */
-export async function forget(tenant, visits) {
+export async function forget(tenant) {
   const unsubscribe = async () => {
     const worker = await navigator.serviceWorker?.getRegistration();
     await (await worker?.pushManager?.getSubscription())?.unsubscribe();
   };
-  const leaving = visits.filter(({ circle }) => circle).map(({ sessionId }) =>
-    leaveCircle(ofBrowser(tenant), sessionId)
+  const prefix = circlesKey("");
+  const others = Object.keys(localStorage).filter((key) => key.startsWith(prefix)).map((key) =>
+    key.slice(prefix.length)
   );
+  const leaving = [...new Set([tenant, ...others])].map((one) => ofVisitor(one)("/device", { method: "DELETE" }));
   // The device forgets even without a network.
   await Promise.allSettled([unsubscribe(), ...leaving]);
   for (const storage of [localStorage, sessionStorage]) {

@@ -1,6 +1,5 @@
 /** The texts of the first load. The others are in `hi/`. @type {Partial<typeof import("./en/menu.js").default>} */
 export default {
-  orderTogether: "साथ में ऑर्डर करें",
   backToOrder: "अपने ऑर्डर पर लौटें",
   sampleMenu: "यह नमूना मेन्यू है।",
   closedUntil: (time, day) => `अभी बंद है, ${day ? `${day} ` : ""}${time} पर खुलेगा`,
@@ -11,6 +10,7 @@ export default {
   closedToday: "आज बंद है",
   invite: "बुलाएँ",
   newOrder: "नया ऑर्डर शुरू करें",
+  startCircle: "परिवार या दोस्तों का ग्रुप बनाएँ",
   mine: "मेरे ऑर्डर",
 
   search: "खोजें या ऑर्डर लिखें",
@@ -89,6 +89,8 @@ export default {
     menu_not_found: "इस रेस्टोरेंट का मेन्यू अभी नहीं आया है।",
     no_guests: "यहाँ रेस्टोरेंट के लिंक या टेबल के कोड से ही ऑर्डर होता है।",
     not_member: "यह सिर्फ़ ग्रुप के लोग कर सकते हैं।",
+    already_member: "यह नंबर पहले से ग्रुप में है।",
+    code_not_found: "यह कोड ग़लत है या पुराना हो गया। दूसरे डिवाइस पर नया बनाएँ।",
     not_joined: "आप इस ऑर्डर में शामिल नहीं हैं।",
     removed: "होस्ट ने आपको इस ऑर्डर से हटा दिया है। नया लिंक माँगें।",
     not_owner: "यह सिर्फ़ होस्ट या ग्रुप बनाने वाले कर सकते हैं।",

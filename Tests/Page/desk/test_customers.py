@@ -83,3 +83,28 @@ def test_a_customers_data_are_exported_and_erased(desk, page):
     press(page, "Erase this customer")
     press(page, "Erase")
     expect(page.get_by_text("No customers found")).to_be_visible()
+
+
+def test_a_manager_sees_a_circle_removes_a_member_and_closes_it(desk, staff):
+    visitor, secret = "/v1/restaurants/t", "the secret of Nani's browser"
+    circle = desk.ask("POST", f"{visitor}/circles", {"name": "<i>Home</i>", "memberName": "Nani"}, secret)["id"]
+    desk.ask("POST", f"{visitor}/circles/{circle}/invitations", {"phone": "9876543211"}, secret)
+    place = desk.ask("POST", f"{visitor}/circles/{circle}/order", None, secret)
+    for kind, data in [("add_item", {"dishName": "Samosa", "quantity": 1}), ("finalize", {})]:
+        operation = {"participantId": place["participantId"], "type": kind, "data": data}
+        desk.ask("POST", f"{BASE}/collaborative-orders/{place['sessionId']}/operations", operation)
+    page = staff.page
+    page.goto(f"{desk.url}/at/t/desk#customers")
+    press(page, "Family and friends groups")
+    page.get_by_role("button", name="<i>Home</i>").click()
+    expect(page.locator(".circle-members li")).to_contain_text(["Guest · owner", "9876543211 · invited"])
+    expect(page.locator(".past")).to_contain_text("₹45")
+    check(page)
+    press(page, "Remove: Ravi")
+    press(page, "Remove")
+    expect(page.locator(".circle-members li")).to_have_count(1)
+    press(page, "Close group")
+    expect(page.get_by_role("dialog").last).to_contain_text("This cannot be undone")
+    press(page, "Close group")
+    expect(page.locator(".warning", has_text="Closed")).to_be_visible()
+    assert desk.ask("POST", f"{visitor}/circles/search", {"sessionIds": []}, secret)["circles"] == []

@@ -23,10 +23,18 @@ ZONE = ZoneInfo("Asia/Kolkata")
 
 # The drill names a store. The evening then runs on a cluster, and a node is killed in each scene.
 CLUSTER_STORE = os.environ.get("EVENING_STORE")
+TOKENS = ("--auth", "token", "--token-secret", OPERATOR, "--admin-token", OPERATOR)
 
 
 class Stage:
-    def __init__(self, serve: Callable[..., Server], folder: Path, environment: pytest.MonkeyPatch) -> None:
+    def __init__(
+        self,
+        serve: Callable[..., Server],
+        folder: Path,
+        environment: pytest.MonkeyPatch,
+        cluster_store: str | None = CLUSTER_STORE,
+        access: tuple[str, ...] = TOKENS,
+    ) -> None:
         self.people: list[Person] = []
         self.nodes: list[Server] = []
         self.chance = random.Random(seed := os.environ.get("STONEPOT_SEED", secrets.token_hex(4)))  # noqa: S311
@@ -40,12 +48,11 @@ class Stage:
         environment.setenv("FAULTS_PATH", str(folder / "nothing"))
         environment.setenv("STONEPOT_WEBHOOK_PRIVATE_ADDRESSES", "true")
         environment.setenv("STONEPOT_HOST_AWAY", "2")
-        access = ["--auth", "token", "--token-secret", OPERATOR, "--admin-token", OPERATOR]
-        if not CLUSTER_STORE:
+        if not cluster_store:
             self.server = serve(*access)
             self.store = f"sqlite:{self.server.folder}/stonepot.sqlite"
             return
-        self.store = CLUSTER_STORE
+        self.store = cluster_store
         peers = [f"127.0.0.1:{free_port()}" for _ in range(4)]
         shared = ["--store", self.store, "--join", ",".join(peers), "--admin-token", OPERATOR]
         for number, peer in enumerate(peers[1:], 1):

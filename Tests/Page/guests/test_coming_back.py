@@ -35,7 +35,7 @@ def save(one: Person, name: str) -> None:
     expect(one.page.get_by_text(f"Saved as {name}").first).to_be_visible()
 
 
-def test_a_family_is_one_tap_away(tokens, person):
+def test_the_people_of_an_order_are_offered_its_group(tokens, person):
     asha, ravi = person("Asha"), person("Ravi")
     meet(tokens, asha, ravi)
     place(asha)
@@ -49,6 +49,10 @@ def test_a_family_is_one_tap_away(tokens, person):
     expect(asha.page.get_by_role("heading", name="Ordering with Family")).to_be_visible()
     asha.add("Palak Paneer")
 
+    ravi.page.reload()
+    expect(ravi.page.locator(".come-back")).to_contain_text("Asha invites you to Family")
+    press(ravi.page, "I'm in")
+    expect(ravi.page.locator(".come-back")).to_contain_text("Saved as Family")
     ravi.page.goto(tokens.url)
     expect(ravi.page.locator(".again")).to_contain_text("Ordering now")
     press(ravi.page, "Join Family")
@@ -56,8 +60,6 @@ def test_a_family_is_one_tap_away(tokens, person):
     ravi.add("Samosa")
     expect(asha.cart).to_contain_text("Samosa")
     place(asha)
-    # The same people are not saved twice.
-    expect(ravi.page.locator(".come-back")).to_contain_text("Saved as Family")
 
     ravi.page.get_by_role("link", name="My orders").click()
     expect(ravi.page.locator(".history > li")).to_have_count(2)
@@ -69,16 +71,16 @@ def test_a_family_is_one_tap_away(tokens, person):
 
 
 @pytest.mark.service_worker
-def test_a_notification_leads_into_the_groups_order(serve, person, pushes):
+def test_a_group_that_a_released_client_has_saved_notifies_and_orders(serve, person, pushes):
     server = serve("--webhook-private-addresses")
     asha, ravi = person("Asha"), person("Ravi")
     allow(ravi, pushes)
     meet(server, asha, ravi)
     place(asha)
-    save(asha, "Family")
-    ravi.page.goto(f"{server.url}/me")
-    press(ravi.page, "Notify me when my group orders")
+    press(ravi.page, "Notify me when it's ready")
     expect(ravi.page.get_by_role("button", name="Notifications are on")).to_be_visible()
+    room, secret = asha.page.url.split("/")[-1], asha.page.evaluate("localStorage['stonepot:guest']")
+    server.ask("PUT", f"/v1/restaurants/~sample/visits/{room}/circle", {"name": "Family"}, secret)
 
     asha.page.goto(server.url)
     press(asha.page, "Order with Family")
@@ -93,6 +95,9 @@ def test_forgetting_leaves_the_group_and_nothing_in_the_browser(server, person):
     meet(server, asha, ravi)
     place(asha)
     save(ravi, "Lunch")
+    asha.page.goto(server.url)
+    press(asha.page, "I'm in")
+    expect(asha.page.locator(".again")).to_contain_text("With Ravi")
     ravi.page.goto(f"{server.url}/me")
     ravi.page.evaluate("localStorage.setItem('stonepot:desk-muted', '1')")
     press(ravi.page, "Forget me on this device")
@@ -104,10 +109,11 @@ def test_forgetting_leaves_the_group_and_nothing_in_the_browser(server, person):
 
     asha.page.goto(f"{server.url}/me")
     expect(asha.page.locator(".circles")).to_contain_text("Only you so far")
+    press(asha.page, "Members")
     press(asha.page, "Leave")
     expect(asha.page.get_by_role("dialog")).to_contain_text("Leave Lunch?")
     press(asha.page, "Leave")
-    expect(asha.page.locator(".circles")).to_have_count(0)
+    expect(asha.page.locator(".circles > li")).to_have_count(0)
     press(asha.page, "Change my name")
     asha.page.get_by_label("Your name").fill("Asha Rao")
     press(asha.page, "Save")

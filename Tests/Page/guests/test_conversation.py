@@ -188,3 +188,24 @@ def test_at_a_table_the_talk_leads_from_round_to_round(provider, serve, person):
     expect(talk.get_by_role("button", name="Start talking")).to_be_visible()
     expect(asha.cart).to_contain_text("Lassi")
     expect(sitting(asha)).to_contain_text("2 rounds")
+
+
+def test_the_agent_starts_an_order_with_the_speakers_circle_and_takes_her_dishes_along(provider, serve, person):
+    inn = Inn(serve, *provider.options)
+    inn.ask("PATCH", "/voice-settings", {"isOn": True, "key": provider.key})
+    asha = person("Asha")
+    asha.begin(inn.server, "Lassi")
+    asha.page.evaluate("sessionStorage.clear()")
+    secret = asha.page.evaluate("localStorage['stonepot:guest']")
+    inn.server.ask("POST", "/v1/restaurants/t/circles", {"name": "Family", "memberName": "Asha"}, secret)
+    asha.page.reload()
+    press(asha.page, "Talk")
+    press(asha.page, "Start talking")
+    agent = provider.accept()
+    agent.hear("order with my family", millis=600)
+    assert [circle["name"] for circle in agent.call("get_guest_circles")["circles"]] == ["Family"]
+    assert agent.call("start_circle_order", {"circleId": "Family"})["status"] == "started"
+    agent.say("You are ordering with Family now.")
+    expect(asha.page.get_by_role("heading", name="Ordering with Family")).to_be_visible()
+    asha.wait_for_dish("Lassi")
+    until(lambda: len(inn.ask("GET", "/collaborative-orders")["collaborativeOrders"]) == 1)

@@ -36,6 +36,7 @@
  * @property {{ dishId: string }} dish
  * @property {{ text: string, order: object, shares: object[], fulfilment?: object }} summary
  * @property {{ sessionId: string }} round
+ * @property {{ circleId: string }} circle
  * @property {object} reconnecting
  * @property {{ code: string, message: string }} refused
  * @property {{ reason: string }} ended One of the server's reasons, or `network`. It does not follow `close`.
@@ -59,6 +60,13 @@ export class Conversation {
     sendAudio(samples: Float32Array): void;
     /** @param {string} text What the guest has typed. */
     sendText(text: string): void;
+    /**
+     * Lets the agent list the guest's circles and order with one. Call it after `ready`.
+     *
+     * @param {string} guest The browser's secret.
+     * @param {string} [customerLink] The code of a customer's link.
+     */
+    identify(guest: string, customerLink?: string): void;
     /** @param {boolean} isOn Whether the button of push-to-talk is down. */
     setSpeaking(isOn: boolean): void;
     /**
@@ -139,6 +147,9 @@ export type ConversationEvents = {
     };
     round: {
         sessionId: string;
+    };
+    circle: {
+        circleId: string;
     };
     reconnecting: object;
     refused: {

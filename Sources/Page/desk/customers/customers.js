@@ -63,6 +63,7 @@ export function open(member) {
     clearTimeout(typing);
     typing = setTimeout(look, pause);
   });
-  const element = make("div.customers", null, make("search.find", null, search), said, found);
+  const circles = button(words.allCircles, async () => (await loaded(import("./circles.js")))?.showAll(member));
+  const element = make("div.customers", null, make("search.find", null, search), said, found, circles);
   return { element, open: () => matchMedia("(pointer: fine)").matches && search.focus() };
 }

@@ -7,6 +7,8 @@ import { addressOf, pathOf } from "../data/customers.js";
 import { nameOf } from "../data/orders.js";
 import { words } from "../data/words.js";
 import { dishLine } from "../parts/dish-line.js";
+import { circleRow } from "./circles.js";
+import { pagedList } from "./paged-list.js";
 
 /**
  * @import { Member } from "../data/api.js"
@@ -56,7 +58,7 @@ export async function show(customer, member) {
           button(words.personalLink, async () => (await loaded(import("./edit.js")))?.link(now)),
           button(words.revokeLinks, async () => (await loaded(import("./edit.js")))?.revoke(now)),
         ),
-        circles(now),
+        circles(now, member),
         orders(now),
         may(member, "manager") && make(
           "div.ways",
@@ -85,13 +87,15 @@ const facts = (customer) =>
     make("dd", null, addressOf(customer) || words.noAddress),
   );
 
-/** The circles are read when they are needed. @param {Customer} customer */
-function circles(customer) {
-  const place = make("section", { hidden: true });
+/** The circles are read when they are needed. @param {Customer} customer @param {Member} member */
+function circles(customer, member) {
+  const place = make("section.customers", { hidden: true });
   ask(`${pathOf(customer)}/circles?page_size=50`).then(({ circles }) => {
     if (circles.length === 0) return;
-    const names = circles.map((/** @type {{ name: string }} */ { name }) => make("li", null, name));
-    place.append(make("h3", null, words.circles), make("ul", null, ...names));
+    const rows = circles.map((/** @type {import("../../client/api.d.ts").Circle} */ circle) =>
+      circleRow(circle, member)
+    );
+    place.append(make("h3", null, words.circles), make("ul", null, rows));
     place.hidden = false;
   }).catch((error) => say(reason(error)));
   return place;
@@ -99,25 +103,9 @@ function circles(customer) {
 
 /** @param {Customer} customer */
 function orders(customer) {
-  const rows = make("ul.past");
-  const nothing = make("p.hint", { hidden: true }, words.noPastOrders);
-  let token = "";
-  const read = async () => {
-    try {
-      const page = await ask(`${pathOf(customer)}/orders?page_size=10${token}`);
-      rows.append(...page.orders.map(past));
-      nothing.hidden = rows.childElementCount > 0;
-      older.hidden = !page.nextPageToken;
-      token = `&page_token=${encodeURIComponent(page.nextPageToken)}`;
-    } catch (error) {
-      // Can be tried again.
-      older.hidden = false;
-      say(reason(error));
-    }
-  };
-  const older = make("button.quiet", { type: "button", hidden: true, onclick: read }, words.olderOrders);
-  read();
-  return make("section", null, make("h3", null, words.pastOrders), nothing, rows, older);
+  const labels = { nothing: words.noPastOrders, more: words.olderOrders };
+  const list = pagedList("ul.past", `${pathOf(customer)}/orders?page_size=10`, "orders", past, labels);
+  return make("section", null, make("h3", null, words.pastOrders), list);
 }
 
 /** @param {PlacedOrder} order */

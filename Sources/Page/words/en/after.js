@@ -233,68 +233,12 @@ export default {
   cancelMeans: "Nothing is cooked, and all payments are refunded.",
   notNow: "Not now",
 
-  // A customer's own circles and orders
-  /** @param {string} name */
-  hello: (name) => `Hello, ${name}`,
-  toTheMenu: "View menu",
-  oldLink: "This link is no longer valid. Ask the restaurant for a new one.",
-  welcomeBack: "Welcome back",
+  // Ordering again
   /** @param {string} dishes */
   lastOrder: (dishes) => `Last order: ${dishes}`,
-  orderAgain: "Order again",
-  trackOrder: "Track order",
-  /** @param {string} table */
-  backToTable: (table) => `Back to table ${table}`,
-  pastOrders: "Past orders",
-  unpaid: "Not paid",
-  completed: "Completed",
-  savePeople: "Save these people as a group",
-  saveCircle: "Save",
-  /** @param {string} name */
-  circleSaved: (name) => `Saved as ${name}. Next time, order with them in one tap.`,
-  /** @param {string} name */
-  orderWith: (name) => `Order with ${name}`,
-  /** @param {string} name */
-  joinCircle: (name) => `Join ${name}`,
   /** @param {string} name */
   orderingWith: (name) => `Ordering with ${name}`,
-  orderingNow: "Ordering now",
-  rename: "Rename",
-  onThisDevice: "On this device",
-  onlyHere: "This browser remembers your name, address and orders. Typing your number elsewhere does not show them.",
-  changeName: "Change my name",
-  forgetDevice: "Forget me on this device",
-  forgetTitle: "Forget you on this device?",
-  forgetMeans: "Your name, address, groups and orders are removed from this browser, also any open or unpaid order. " +
-    "The restaurant keeps its own records.",
-  forget: "Forget me",
-  myCircles: "My groups",
-  /** @param {string} names */
-  with: (names) => `With ${names}`,
-  /** @param {string} names */
-  unanswered: (names) => `No answer yet from ${names}`,
-  /** @param {string} digits */
-  numberEnding: (digits) => `number …${digits}`,
-  onlyYou: "Only you so far",
-  joinOrder: "Join their order",
-  accept: "I'm in",
-  decline: "No, thanks",
-  leave: "Leave",
-  /** @param {string} circle */
-  leaveTitle: (circle) => `Leave ${circle}?`,
-  /** @param {string} circle */
-  inviteTo: (circle) => `Invite to ${circle}`,
-  phone: "Phone number",
-  theirName: "Their name",
-  newCircle: "New group",
-  create: "Create",
-  circleName: "Group name",
-  circleExample: "Home, Friday lunch …",
-  searchOrders: "Search your orders",
-  noOrders: "No orders yet.",
-  older: "Show older orders",
-  mineAgain: "Order my items again",
-  allAgain: "Order all again",
+  sameAgain: "The same again",
   /** @param {string} part A size or an option. */
   partSoldOut: (part) => `Sold out: ${part}`,
   changeDish: "Change",

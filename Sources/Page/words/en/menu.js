@@ -1,7 +1,6 @@
 /** English texts of the first load: the menu, and what guests can choose before there is an order. */
 export default {
   // The restaurant's page
-  orderTogether: "Order together",
   backToOrder: "Back to your order",
   sampleMenu: "This is a sample menu.",
   /** @param {string} time @param {string} [day] Such as `tomorrow`, if it is not today. */
@@ -15,6 +14,7 @@ export default {
   closedToday: "Closed today",
   invite: "Invite",
   newOrder: "Start a new order",
+  startCircle: "Start a family or friends group",
   mine: "My orders",
 
   // The menu
@@ -118,6 +118,9 @@ export default {
     too_many_orders: "Too many orders were started from here. Try again later, or ask the staff.",
     too_many_circles: "You have too many groups. Use an existing one, or try again tomorrow.",
     too_many_invitations: "Too many invites for now. Send your link to more people, or try again tomorrow.",
+    not_member: "Only members of the group can do this.",
+    already_member: "This number is in the group already.",
+    code_not_found: "This code is wrong or has expired. Make a new one on your other device.",
     menu_not_found: "This restaurant has no menu yet.",
     split_fixed: "Someone has already paid, so the split can't be changed.",
     sitting_ended: "This bill is closed. To order again, scan the table's QR code.",

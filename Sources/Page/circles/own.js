@@ -1,0 +1,67 @@
+/**
+ * The circles of this browser, and of the customer whose link it has.
+ *
+ * @module
+ */
+
+import { hasSecret, ofVisitor } from "../shared/entry.js";
+import { circlesKey, roomsAt } from "../visits/browser.js";
+
+/**
+ * @typedef {import("../client/api.d.ts").VisitorCircle} Circle
+ * @typedef {Circle["members"][number]} Member
+ * @typedef {{ circles: Circle[], sendsMessages: boolean }} OwnCircles
+ */
+
+/**
+ * @param {string} tenant
+ * @param {string[]} [sessionIds] The orders from which circles may have been made since the last time.
+ * @returns {Promise<OwnCircles>} Those that need the reader come first.
+ */
+export async function ownCircles(tenant, sessionIds = roomsAt(tenant).map(({ sessionId }) => sessionId)) {
+  // Looking leaves nothing in a browser that has no secret yet.
+  const send = ofVisitor(tenant, hasSecret() ? undefined : crypto.getRandomValues(new Uint32Array(8)).join(""));
+  /** @type {OwnCircles} */
+  const found = await send("/circles/search", { body: { sessionIds } });
+  const rooms = found.circles.flatMap(({ originSessionId }) => originSessionId ?? []);
+  if (found.circles.length > 0) localStorage.setItem(circlesKey(tenant), JSON.stringify(rooms));
+  else localStorage.removeItem(circlesKey(tenant));
+  const rank = (/** @type {Circle} */ circle) => circle.runningOrder ? 2 : Number(isInvited(circle));
+  found.circles.sort((one, other) => rank(other) - rank(one));
+  return found;
+}
+
+/** How often an open page asks whether a circle has begun to order. */
+const pollMillis = 15_000;
+
+/**
+ * Reports changes while the page is seen. Without a response the last one stays.
+ *
+ * @param {string} tenant
+ * @param {() => Circle[]} shown
+ * @param {(circles: Circle[]) => void} changed
+ */
+export function watchCircles(tenant, shown, changed) {
+  const poll = async () => {
+    if (document.hidden || shown().length === 0 || document.querySelector("dialog[open]")) return;
+    const found = await ownCircles(tenant, []).catch(() => undefined);
+    if (found && JSON.stringify(found.circles) !== JSON.stringify(shown())) changed(found.circles);
+  };
+  setInterval(poll, pollMillis);
+  document.addEventListener("visibilitychange", poll);
+}
+
+/**
+ * Sends requests below a circle's path.
+ *
+ * @param {string} tenant
+ * @param {Circle} circle
+ * @returns {import("../client/requests.js").Send}
+ */
+export const ofCircle = (tenant, { id }) => (path, options) => ofVisitor(tenant)(`/circles/${id}${path}`, options);
+
+/** The reader. @param {Circle} circle */
+export const ownMember = ({ members }) => /** @type {Member} */ (members.find(({ isYou }) => isYou));
+
+/** Whether the reader has yet to accept. @param {Circle} circle */
+export const isInvited = (circle) => ownMember(circle).status === "invited";
