@@ -127,9 +127,10 @@ function welcome(trouble) {
     null,
     running && make("a.button.main", { href: `${restaurant.path}order/${running}` }, words.backToOrder),
     running && restaurant.letsGuestsBegin && button(words.newOrder, () => begin({})),
-    isCustomer && make("a.button", { href: `${restaurant.path}me` }, words.mine),
     !running && (restaurant.letsGuestsBegin || isCustomer) &&
-      button([icon("people"), words.startCircle], startCircle, "quiet.new-circle"),
+      button([icon("people"), words.startCircle], startCircle, "quiet"),
+    // Also for a new device, which enters its code there.
+    make("a.button.quiet", { href: `${restaurant.path}me` }, words.mine),
     restaurant.isSample && make("p.hint", null, words.sampleMenu),
   );
   menu.parentElement?.before(greeting);

@@ -78,14 +78,14 @@ operations:
     parameters: [ifMatch, ifNoneMatch]
     body: MemberRequest
     responses: {200: Circle}
-    errors: [NotMember, MemberNotFound, LimitExceeded]
+    errors: [NotMember, MemberNotFound, CircleRefused]
 
   POST /v1/tenants/{tenant}/circles/{circle}/members/{phone}/accept:
     id: acceptInvitation
     summary: Accept an invitation to a circle
     parameters: [ifMatch, ifNoneMatch]
     responses: {200: Circle}
-    errors: [NotMember, CircleNotFound]
+    errors: [NotMember, CircleNotFound, CircleClosed]
 
   DELETE /v1/tenants/{tenant}/circles/{circle}/members/{phone}:
     id: removeMemberFromCircle

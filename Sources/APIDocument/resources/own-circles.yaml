@@ -57,7 +57,7 @@ operations:
     summary: Leave a circle, decline, or remove somebody
     description: >-
       Only the owner removes others. They leave the running order, too. Removing a member who had accepted ends all links of the
-      circle. If the owner leaves, the longest member becomes the owner.
+      circle and of that order. If the owner leaves, the longest member becomes the owner.
     parameters: [customerLinkHeader]
     responses: {204: Done}
     errors: [NotMember, CircleNotFound, CircleClosed, RoomUnavailable]
@@ -290,7 +290,6 @@ schemas:
           sessionId: string
           hasJoined: boolean
           isLocked: boolean
-          hostName?: string
           names: {type: array, items: string}
           deadline?: Time
       orders:

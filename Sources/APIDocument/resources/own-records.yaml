@@ -103,13 +103,13 @@ operations:
         phone: Phone
         name?: string | null
     responses: {200: OwnCircle}
-    errors: [NotMember, CircleNotFound, TooMany]
+    errors: [NotMember, CircleNotFound, CircleRefused]
 
   POST /v1/me/circles/{circle}/accept:
     id: acceptMyInvitation
     summary: Accept an invitation to a circle
     responses: {200: OwnCircle}
-    errors: [NotMember, CircleNotFound]
+    errors: [NotMember, CircleNotFound, CircleClosed]
 
   POST /v1/me/circles/{circle}/order:
     id: enterOrderOfMyCircle

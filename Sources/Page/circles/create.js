@@ -2,13 +2,16 @@ import { randomName } from "../client/stonepot.js";
 import { addWords, words } from "../shared/all-words.js";
 import { make } from "../shared/dom.js";
 import { ofVisitor, ownName } from "../shared/entry.js";
-import { askFor } from "../visits/ask-for.js";
-import { circlesKey, secretIn } from "../visits/browser.js";
+import { askFor, radios } from "../shared/ask-for.js";
+import { circlesKey } from "../visits/browser.js";
 import circles from "../words/en/circles.js";
 
-/** @import { Circle } from "./own.js" */
+/**
+ * @import { Field } from "../shared/ask-for.js"
+ * @import { Circle } from "./own.js"
+ */
 
-/** @returns {Parameters<typeof askFor>[2][string]} */
+/** @returns {Field} */
 export const circleNameField = (value = "") => ({
   label: words.circleName,
   required: true,
@@ -18,7 +21,7 @@ export const circleNameField = (value = "") => ({
   value,
 });
 
-/** @returns {Parameters<typeof askFor>[2][string]} */
+/** @returns {Field} */
 export const ownNameField = (value = ownName() ?? "") => ({
   label: words.yourName,
   required: true,
@@ -37,23 +40,20 @@ export const ownNameField = (value = ownName() ?? "") => ({
 export async function createCircle(tenant, sessionId) {
   await addWords({ circles });
   const key = randomName();
-  const kind = (/** @type {"family" | "friends"} */ value) =>
-    make(
-      "label",
-      null,
-      make("input", { type: "radio", name: "type", value, defaultChecked: value === "family" }),
-      words.circleTypes[value],
-    );
   return askFor(
     sessionId ? words.savePeople : words.newCircle,
     sessionId ? words.saveCircle : words.create,
     { name: circleNameField(), ...ownName() ? {} : { memberName: ownNameField() } },
     {
-      more: make("fieldset", { "aria-label": words.circleType }, kind("family"), kind("friends")),
+      more: make(
+        "fieldset",
+        { "aria-label": words.circleType },
+        radios("type", Object.entries(words.circleTypes), "family"),
+      ),
       /** @returns {Promise<Circle>} */
       save: async ({ name, type, memberName }) => {
         const body = { name, type, memberName: ownName(memberName), sessionId };
-        const circle = await ofVisitor(tenant, sessionId && secretIn(sessionId, tenant))("/circles", { body, key });
+        const circle = await ofVisitor(tenant)("/circles", { body, key });
         localStorage[circlesKey(tenant)] ??= "[]";
         return circle;
       },

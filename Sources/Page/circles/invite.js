@@ -3,8 +3,8 @@ import { words } from "../shared/all-words.js";
 import { button, make } from "../shared/dom.js";
 import { ownName } from "../shared/entry.js";
 import { attempt, sheet } from "../shared/sheet.js";
-import { askFor } from "../visits/ask-for.js";
-import { ofCircle, ownMember } from "./own.js";
+import { askFor } from "../shared/ask-for.js";
+import { nameOf, ofCircle, ownMember } from "./own.js";
 
 /**
  * @import { Restaurant } from "../shared/restaurant.js"
@@ -87,6 +87,3 @@ export async function inviteAgain(restaurant, circle, member) {
     ...ways(restaurant, circle, link),
   ]);
 }
-
-/** @param {Member} member */
-export const nameOf = ({ name, phone = "" }) => name ?? words.numberEnding(phone.replace(/\*+/, ""));

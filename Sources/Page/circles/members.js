@@ -2,10 +2,10 @@ import { words } from "../shared/all-words.js";
 import { confirm } from "../shared/confirm.js";
 import { button, icon, make } from "../shared/dom.js";
 import { attempt, sheet } from "../shared/sheet.js";
-import { askFor } from "../visits/ask-for.js";
+import { askFor } from "../shared/ask-for.js";
 import { circleNameField } from "./create.js";
-import { inviteAgain, nameOf } from "./invite.js";
-import { ofCircle, ownCircles, ownMember } from "./own.js";
+import { inviteAgain } from "./invite.js";
+import { nameOf, ofCircle, ownCircles, ownMember } from "./own.js";
 
 /**
  * @import { Restaurant } from "../shared/restaurant.js"

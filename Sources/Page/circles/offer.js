@@ -1,7 +1,7 @@
 import { renewCircles } from "../notices/offer.js";
 import { addWords, words } from "../shared/all-words.js";
 import { button, icon, make } from "../shared/dom.js";
-import { ownCode } from "../shared/entry.js";
+import { entryTo, ownCode } from "../shared/entry.js";
 import { attempt } from "../shared/sheet.js";
 import english from "../words/en/circles.js";
 import { createCircle } from "./create.js";
@@ -15,8 +15,8 @@ import { isInvited, ofCircle, ownCircles, ownMember } from "./own.js";
  * @import { Circle } from "./own.js"
  */
 
-/** @param {Restaurant} restaurant */
-export const mayCreateCircle = ({ letsGuestsBegin, tenant }) => letsGuestsBegin || ownCode(tenant) !== undefined;
+/** Who may start an order may make a circle. @param {Restaurant} restaurant */
+export const mayStartOrder = ({ letsGuestsBegin, tenant }) => letsGuestsBegin || ownCode(tenant) !== undefined;
 
 /**
  * The circle that was made from an order, or has all its people. They have other ids in each order, so names must do.
@@ -36,10 +36,10 @@ export const circleOf = ({ sessionId, circleId, participants }, circles) =>
  * @param {() => unknown} created
  */
 export const createButton = (tenant, { sessionId }, created) =>
-  button(
-    [icon("people"), words.savePeople],
-    () => attempt(async () => await createCircle(tenant, sessionId) && created()),
-  );
+  // Only the device that has taken part proves it.
+  !entryTo(sessionId, tenant).guest &&
+  button([icon("people"), words.savePeople], () =>
+    attempt(async () => await createCircle(tenant, sessionId) && created()));
 
 /**
  * Who invites the reader, with the buttons to answer.
@@ -86,7 +86,7 @@ export function comeBack({ restaurant, entry, room: { order, me } }) {
     shown = state;
     const saved = circle && make("p.hint", { tabIndex: -1 }, words.circleSaved(circle.name));
     const parts = !circle
-      ? [mayCreateCircle(restaurant) && createButton(tenant, order, draw)]
+      ? [mayStartOrder(restaurant) && createButton(tenant, order, draw)]
       : isInvited(circle)
       ? invitation(tenant, circle, draw)
       : [saved, button(words.inviteTo(circle.name), () => attempt(() => inviteToCircle(restaurant, circle)))];
@@ -95,10 +95,10 @@ export function comeBack({ restaurant, entry, room: { order, me } }) {
     if (circle && !isInvited(circle)) renewCircles(tenant);
   };
   // The receipt works without it. Another guest may make the circle while it is open.
-  const renew = () => document.hidden || draw().catch(() => {});
-  renew();
-  document.addEventListener("visibilitychange", renew);
-  const timer = setInterval(renew, 20_000);
+  const refresh = () => document.hidden || draw().catch(() => {});
+  refresh();
+  document.addEventListener("visibilitychange", refresh);
+  const timer = setInterval(refresh, 20_000);
   setTimeout(() => clearInterval(timer), 15 * 60_000);
   return place;
 }

@@ -4,6 +4,8 @@
  * @module
  */
 
+import { randomName } from "../client/stonepot.js";
+import { words } from "../shared/all-words.js";
 import { hasSecret, ofVisitor } from "../shared/entry.js";
 import { circlesKey, roomsAt } from "../visits/browser.js";
 
@@ -20,7 +22,7 @@ import { circlesKey, roomsAt } from "../visits/browser.js";
  */
 export async function ownCircles(tenant, sessionIds = roomsAt(tenant).map(({ sessionId }) => sessionId)) {
   // Looking leaves nothing in a browser that has no secret yet.
-  const send = ofVisitor(tenant, hasSecret() ? undefined : crypto.getRandomValues(new Uint32Array(8)).join(""));
+  const send = ofVisitor(tenant, hasSecret() ? undefined : randomName() + randomName());
   /** @type {OwnCircles} */
   const found = await send("/circles/search", { body: { sessionIds } });
   const rooms = found.circles.flatMap(({ originSessionId }) => originSessionId ?? []);
@@ -65,3 +67,6 @@ export const ownMember = ({ members }) => /** @type {Member} */ (members.find(({
 
 /** Whether the reader has yet to accept. @param {Circle} circle */
 export const isInvited = (circle) => ownMember(circle).status === "invited";
+
+/** Somebody who is invited by number has given no name yet. @param {Member} member */
+export const nameOf = ({ name, phone = "" }) => name ?? words.numberEnding(phone.replace(/\*+/, ""));

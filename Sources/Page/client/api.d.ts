@@ -1676,7 +1676,6 @@ export type VisitorCircle = {
     "sessionId": string;
     "hasJoined": boolean;
     "isLocked": boolean;
-    "hostName"?: string;
     "names": string[];
     "deadline"?: Time;
   };

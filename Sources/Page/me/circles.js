@@ -1,11 +1,13 @@
-import { inviteToCircle, nameOf } from "../circles/invite.js";
+import { inviteToCircle } from "../circles/invite.js";
 import { showMembers } from "../circles/members.js";
 import { invitation } from "../circles/offer.js";
-import { isInvited, ofCircle } from "../circles/own.js";
+import { isInvited, nameOf, ofCircle } from "../circles/own.js";
 import { begin } from "../order/begin.js";
+import { busyButton } from "../pay/act.js";
 import { words } from "../shared/all-words.js";
 import { button, make } from "../shared/dom.js";
 import { enterCircle } from "../shared/entry.js";
+import { pagedList } from "../shared/paged-list.js";
 import { attempt, sheet } from "../shared/sheet.js";
 import { clock, names } from "../shared/text.js";
 import { orderRow, placedIn } from "./history.js";
@@ -47,16 +49,8 @@ export function circleCard(restaurant, circle, changed, isBrief = false) {
   const others = (/** @type {string} */ wanted) =>
     names(circle.members.filter(({ isYou, status }) => !isYou && status === wanted).map(nameOf));
   const [friends, invited] = [others("accepted"), others("invited")];
-  /** It ignores a second tap. @param {string} label @param {() => Promise<unknown>} action @param {string} [kind] */
-  const busy = (label, action, kind) => {
-    const element = button(label, async () => {
-      if (element.ariaBusy === "true") return;
-      element.ariaBusy = "true";
-      await attempt(action);
-      element.ariaBusy = "false";
-    }, kind);
-    return element;
-  };
+  /** @param {string} label @param {() => Promise<unknown>} action */
+  const busy = (label, action, isMain = false) => busyButton(isMain ? "button.main" : "button", label, action);
   const label = !running
     ? words.orderWith(name)
     : running.hasJoined
@@ -67,7 +61,7 @@ export function circleCard(restaurant, circle, changed, isBrief = false) {
   const invite = busy(
     isBrief ? words.inviteTo(name) : words.invite,
     () => inviteToCircle(restaurant, circle).then(changed),
-    friends ? "" : "main",
+    !friends,
   );
   return make(
     "li",
@@ -82,7 +76,7 @@ export function circleCard(restaurant, circle, changed, isBrief = false) {
       "div.ways",
       null,
       !friends && invite,
-      mayOrder && busy(label, () => orderWith(restaurant, circle), friends || running ? "main" : ""),
+      mayOrder && busy(label, () => orderWith(restaurant, circle), Boolean(friends || running)),
       mayOrder && again.length > 0 && busy(words.sameAgain, () => orderWith(restaurant, circle, again)),
     ),
     !isBrief && make(
@@ -103,24 +97,19 @@ function runningText({ names: people, deadline, isLocked }) {
 }
 
 /** @param {Restaurant} restaurant @param {Circle} circle */
-async function showOrders(restaurant, circle) {
-  const rows = make("ul.history");
-  let query = "";
-  const read = async () => {
-    const { orders, nextPageToken } = await ofCircle(restaurant.tenant, circle)(`/orders?page_size=10${query}`);
-    query = `&page_token=${encodeURIComponent(nextPageToken)}`;
-    older.hidden = !nextPageToken;
-    rows.append(
-      ...receiptsOf(orders, circle).map((receipt) => {
-        const again = ownItems(receipt);
-        return orderRow(placedIn(receipt), [
-          again.length > 0 && button(words.sameAgain, () => attempt(() => orderWith(restaurant, circle, again))),
-          linkTo(restaurant, receipt),
-        ]);
-      }),
-    );
+function showOrders(restaurant, circle) {
+  /** @param {Circle["orders"][number]} order */
+  const row = (order) => {
+    const [receipt] = receiptsOf([order], circle);
+    const again = ownItems(receipt);
+    return orderRow(placedIn(receipt), [
+      again.length > 0 && button(words.sameAgain, () => attempt(() => orderWith(restaurant, circle, again))),
+      linkTo(restaurant, receipt),
+    ]);
   };
-  const older = button(words.older, () => attempt(read));
-  await read();
-  await sheet(words.ordersOf(circle.name), () => [rows, older]);
+  const [send, labels] = [ofCircle(restaurant.tenant, circle), { nothing: words.noOrders, more: words.older }];
+  return sheet(
+    words.ordersOf(circle.name),
+    () => pagedList("ul.history", send, "/orders?page_size=10", "orders", row, labels),
+  );
 }

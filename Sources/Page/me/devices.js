@@ -14,7 +14,7 @@ import { adopt, guest, ofVisitor, ownCode, ownName } from "../shared/entry.js";
 import { loopbackNote } from "../shared/loopback.js";
 import { keepContact, ownContact } from "../shared/remembered.js";
 import { say, sheet } from "../shared/sheet.js";
-import { askFor } from "../visits/ask-for.js";
+import { askFor } from "../shared/ask-for.js";
 import { roomsAt } from "../visits/browser.js";
 
 /**

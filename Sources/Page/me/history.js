@@ -1,5 +1,5 @@
 import { dishLine } from "../cart/cart.js";
-import { circleOf, createButton, mayCreateCircle } from "../circles/offer.js";
+import { circleOf, createButton, mayStartOrder } from "../circles/offer.js";
 import { begin } from "../order/begin.js";
 import { words } from "../shared/all-words.js";
 import { button, make } from "../shared/dom.js";
@@ -114,7 +114,7 @@ export async function history(restaurant, receipts, circles, customer, saved) {
 
   for (const receipt of receipts) {
     const { order } = receipt;
-    const maySave = mayCreateCircle(restaurant) && order.participants.length > 1 && !circleOf(order, circles);
+    const maySave = mayStartOrder(restaurant) && order.participants.length > 1 && !circleOf(order, circles);
     add(placedIn(receipt), [linkTo(restaurant, receipt), maySave && createButton(restaurant.tenant, order, saved)]);
   }
   await read();

@@ -1,10 +1,9 @@
 import { ownNameField } from "../circles/create.js";
 import { words } from "../shared/all-words.js";
-import { make, write } from "../shared/dom.js";
+import { make } from "../shared/dom.js";
 import { ofVisitor, ownName } from "../shared/entry.js";
-import { reason } from "../shared/http.js";
 import { say } from "../shared/sheet.js";
-import { field } from "../visits/ask-for.js";
+import { form } from "../shared/ask-for.js";
 
 /**
  * @import { Restaurant } from "../shared/restaurant.js"
@@ -27,31 +26,21 @@ export async function joinCircle(restaurant, place, code, customer) {
   });
   if (circleId) return;
   const { promise, resolve } = Promise.withResolvers();
-  const [submit, warning] = [make("button.main", null, words.joinGroup), make("p.warning", { role: "alert" })];
-  /** @param {SubmitEvent} event */
-  const onsubmit = async (event) => {
-    event.preventDefault();
-    const memberName = `${new FormData(/** @type {HTMLFormElement} */ (event.target)).get("name") ?? ""}`.trim();
-    submit.disabled = true;
-    try {
-      await send("/circle-invitations/accept", { body: { code, memberName } });
-      ownName(memberName);
-      say(words.joinedCircle(circleName));
-      resolve(undefined);
-    } catch (error) {
-      submit.disabled = false;
-      write(warning, reason(error));
-    }
+  /** @param {Record<string, string>} texts */
+  const save = async ({ memberName }) => {
+    await send("/circle-invitations/accept", { body: { code, memberName } });
+    ownName(memberName);
+    say(words.joinedCircle(circleName));
+    resolve(undefined);
   };
   place.replaceChildren(make(
-    "form.invitation",
-    { onsubmit },
+    "div.invitation",
+    null,
     make("h2", null, words.invitesYou(inviterName, circleName)),
     make("p", null, words.joinMeans(restaurant.name)),
     make("p.hint", null, words.memberCount(memberCount)),
-    customer ? make("p", null, words.joinAs(customer.name)) : field("name", ownNameField()),
-    warning,
-    submit,
+    customer && make("p", null, words.joinAs(customer.name)),
+    form(words.joinGroup, customer ? {} : { memberName: ownNameField() }, save),
     make("a.button.quiet", { href: restaurant.path }, words.decline),
   ));
   await promise;

@@ -1,24 +1,24 @@
 import { createCircle } from "../circles/create.js";
-import { mayCreateCircle } from "../circles/offer.js";
-import { ownCircles, watchCircles } from "../circles/own.js";
+import { mayStartOrder } from "../circles/offer.js";
+import { isInvited, ownCircles, watchCircles } from "../circles/own.js";
 import { offerOfCircles, renewCircles } from "../notices/offer.js";
 import { go } from "../order/begin.js";
 import { addWords, words } from "../shared/all-words.js";
 import { addressText } from "../shared/address.js";
+import { confirm } from "../shared/confirm.js";
 import { button, icon, make } from "../shared/dom.js";
 import { askOwn, ownCode, ownName, returnToOrder } from "../shared/entry.js";
 import { reason, Refused } from "../shared/http.js";
 import { ownContact } from "../shared/remembered.js";
-import { attempt, say, sheet } from "../shared/sheet.js";
+import { attempt, say } from "../shared/sheet.js";
 import { forget, ownVisits } from "../visits/browser.js";
 import english from "../words/en/circles.js";
 import { circleCard, orderWith } from "./circles.js";
 import { confirmDeviceCode, enterDeviceCode, showDeviceCode } from "./devices.js";
 import { history as pastOrders } from "./history.js";
 import { joinCircle } from "./join.js";
-import { changeName, profile, requestLink } from "./profile.js";
-import { openReceipts, ownReceipts } from "./receipts.js";
-import { openOrder } from "./welcome.js";
+import { editDetails, profile, requestLink } from "./profile.js";
+import { openReceipts, ownReceipts, receiptRow } from "./receipts.js";
 
 /**
  * @import { Circle } from "../circles/own.js"
@@ -51,7 +51,7 @@ export async function open(restaurant, code, running) {
   const groups = make("ul.circles");
   /** @type {Circle[]} */
   let shown = [];
-  let trouble = "";
+  let errorMessage = "";
 
   const redraw = () => attempt(draw);
   /** @param {Circle[]} circles */
@@ -70,24 +70,24 @@ export async function open(restaurant, code, running) {
     const isShown = circles.some(({ runningOrder }) => runningOrder?.sessionId === running);
     const present = [
       running && !isShown && make("a.button.main", { href: `${restaurant.path}order/${running}` }, words.backToOrder),
-      ...openReceipts(receipts).map((receipt, index) => openOrder(restaurant, receipt, index === 0, false)),
+      ...openReceipts(receipts).map((receipt, index) => receiptRow(restaurant, receipt, index === 0)),
     ].filter(Boolean).map((part) => part.localName === "li" ? part : make("li", null, part));
     const past = await pastOrders(restaurant, receipts, circles, customer, redraw);
-    const warning = trouble || !customer && ownCode(tenant) && words.oldLink;
-    trouble = "";
+    const warning = errorMessage || !customer && ownCode(tenant) && words.oldLink;
+    errorMessage = "";
     drawCircles(circles);
     if (circles.length > 0 || customer) renewCircles(tenant);
     place.replaceChildren(...[
       make("header", null, make("h2", null, name ? words.hello(customer?.name ?? name) : words.mine), back),
       warning && make("p.warning", { role: "alert" }, warning),
       present.length > 0 && make("ul.again", { "aria-label": words.openOrders }, present),
-      (circles.length > 0 || mayCreateCircle(restaurant)) && make(
+      (circles.length > 0 || mayStartOrder(restaurant)) && make(
         "section.groups",
         null,
         make("h3", null, words.myCircles),
         circles.length > 0 ? groups : make("p.hint", null, words.circlesHint),
         (circles.length > 0 || customer) && offerOfCircles(tenant),
-        mayCreateCircle(restaurant) &&
+        mayStartOrder(restaurant) &&
           button([icon("people"), words.newCircle], () => attempt(() => createCircle(tenant).then(draw))),
       ),
       past,
@@ -103,7 +103,7 @@ export async function open(restaurant, code, running) {
     if (circle && order) return go(restaurant, await returnToOrder(tenant, circle, order), {}, true);
     clearAddress();
   } catch (error) {
-    trouble = reason(error);
+    errorMessage = reason(error);
   }
   try {
     await draw();
@@ -118,7 +118,7 @@ export async function open(restaurant, code, running) {
   const wanted = !query.has("order") && query.get("circle");
   const circle = shown.find(({ id, originSessionId }) => id === wanted || originSessionId === wanted);
   if (circle?.runningOrder) await attempt(() => orderWith(restaurant, circle));
-  else if (circle?.members.some(({ isYou, status }) => isYou && status === "accepted")) say(words.problems.order_ended);
+  else if (circle && !isInvited(circle)) say(words.problems.order_ended);
 }
 
 /**
@@ -150,13 +150,13 @@ function device({ tenant, path }, changed, { customer, sendsMessages, isKnown })
   /** @param {(tenant: string) => Promise<unknown>} action */
   const act = (action) => () => attempt(() => action(tenant).then(changed));
   const forgetAll = async () => {
-    const isSure = await sheet(words.forgetTitle, (/** @type {(isSure?: boolean) => void} */ close) => [
-      make("p", null, words.forgetMeans),
-      make("div.ways", null, button(words.forget, () => close(true), "danger"), button(words.notNow, () => close())),
-    ]);
-    if (!isSure) return;
-    await forget(tenant);
-    location.replace(`${path}me`);
+    /** @param {string} title @param {string[]} lines */
+    const ask = (title, lines) => confirm(title, lines, words.forget, words.notNow, "danger");
+    const goesOn = (/** @type {unknown} */ error) =>
+      ask(words.stillInCircles, [reason(error), words.stillInCirclesMeans]);
+    if (await ask(words.forgetTitle, [words.forgetMeans]) && await forget(tenant, goesOn)) {
+      location.replace(`${path}me`);
+    }
   };
   return make(
     "section.device",
@@ -171,7 +171,7 @@ function device({ tenant, path }, changed, { customer, sendsMessages, isKnown })
       hasData && button(words.otherDevice, () => attempt(() => showDeviceCode(tenant))),
       button(words.enterCode, act(enterDeviceCode)),
       sendsMessages && !customer && button(words.getLink, () => requestLink(tenant)),
-      hasData && !customer && button(words.changeName, act(changeName)),
+      hasData && !customer && button(words.changeName, act(editDetails)),
       hasData && button(words.forgetDevice, forgetAll, "danger"),
     ),
   );

@@ -6,7 +6,7 @@ import { button, make } from "../shared/dom.js";
 import { ofVisitor, ownName } from "../shared/entry.js";
 import { keepContact, ownContact } from "../shared/remembered.js";
 import { attempt, say } from "../shared/sheet.js";
-import { askFor } from "../visits/ask-for.js";
+import { askFor, radios } from "../shared/ask-for.js";
 
 /**
  * @import { Customer } from "./customer.js"
@@ -19,7 +19,7 @@ import { askFor } from "../visits/ask-for.js";
  * @param {string} tenant
  * @param {Customer} [customer]
  */
-export function changeName(tenant, customer) {
+export function editDetails(tenant, customer) {
   const email = { label: words.email, type: "email", maxLength: 254, value: customer?.email ?? "" };
   const fields = { name: ownNameField(customer?.name), ...customer && { email } };
   return askFor(customer ? words.changeDetails : words.changeName, words.saveDetails, fields, {
@@ -52,13 +52,11 @@ export function profile(tenant, customer, changed) {
     const others = customer.addresses.filter((one) => one !== saved);
     const labels = /** @type {const} */ (["home", "work", "other"])
       .filter((label) => label === "other" || others.every((one) => one.label !== label));
-    const radio = (/** @type {SavedAddress["label"]} */ value) =>
-      make(
-        "label",
-        null,
-        make("input", { type: "radio", name: "label", value, defaultChecked: value === (saved?.label ?? labels[0]) }),
-        words.addressLabels[value],
-      );
+    const choices = radios(
+      "label",
+      labels.map((label) => [label, words.addressLabels[label]]),
+      saved?.label ?? labels[0],
+    );
     const isDefault = make("input", { type: "checkbox", defaultChecked: saved?.isDefault ?? others.length === 0 });
     const fields = ["street", ...addressParts.filter((part) => part !== "street")].map((part) => {
       const name = /** @type {typeof addressParts[number]} */ (part);
@@ -66,7 +64,7 @@ export function profile(tenant, customer, changed) {
       return [name, { label: words[`contact_${name}`], required: name === "street", maxLength: 100, value }];
     });
     return askFor(saved ? words.editAddress : words.newAddress, words.saveDetails, Object.fromEntries(fields), {
-      more: make("fieldset", null, labels.map(radio), make("label", null, isDefault, words.isDefaultAddress)),
+      more: make("fieldset", null, choices, make("label", null, isDefault, words.isDefaultAddress)),
       save: ({ label, ...address }) =>
         save([
           ...others.map((one) => ({ ...one, isDefault: one.isDefault && !isDefault.checked })),
@@ -111,7 +109,7 @@ export function profile(tenant, customer, changed) {
     make(
       "div.ways",
       null,
-      button(words.changeDetails, act(() => changeName(tenant, customer))),
+      button(words.changeDetails, act(() => editDetails(tenant, customer))),
       button(words.newAddress, act(() => edit())),
     ),
   );

@@ -41,6 +41,9 @@ export function ownReceipts(visits, circles) {
 /** @param {Receipt} receipt */
 export const ownItems = ({ order, participantId }) => order.items.filter(({ addedBy }) => addedBy === participantId);
 
+/** @param {Receipt} receipt */
+export const ownOrAllItems = (receipt) => ownItems(receipt).length > 0 ? ownItems(receipt) : receipt.order.items;
+
 /** @param {{ dishName: string }[]} items */
 export const dishNames = (items) => names([...new Set(items.map(({ dishName }) => dishName))]);
 
@@ -55,7 +58,7 @@ const isUnderWay = ({ order, placed, isWaiting }) =>
   Date.now() < (order.fulfilment?.wantedAt ?? order.updatedAt) + 3 * hour;
 
 /** Until a table has paid, there are more rounds and a bill. @param {Receipt} receipt */
-function presentTable({ sessionId, order }) {
+function currentTable({ sessionId, order }) {
   if (Date.now() > order.updatedAt + 3 * hour) return undefined;
   const entry = entryTo(sessionId, order.tenantId);
   return entry.table ?? entry.invitation?.table ?? tableOf(sessionId);
@@ -73,7 +76,7 @@ export function linkTo({ path }, receipt) {
   if (!participantId || Date.now() > order.updatedAt + roomMillis) return false;
   // Another device of a member asks the circle for its place.
   const href = circleId ? `${path}me?circle=${circleId}&order=${sessionId}` : `${path}order/${sessionId}`;
-  const table = presentTable(receipt);
+  const table = currentTable(receipt);
   if (table) return make("a.button.main", { href }, words.backToTable(table));
   if (owed) return make("a.button.main", { href }, words.payOwed(money(owed, order.currency)));
   return make("a.button", { href }, isUnderWay(receipt) ? words.trackOrder : words.viewReceipt);
@@ -93,4 +96,18 @@ export function openReceipts(receipts) {
   );
   const sitting = (/** @type {Receipt} */ { sessionId }) => sessionId.replace(/^(table-.*):\d+$/, "$1");
   return open.filter((receipt) => open.find((one) => sitting(one) === sitting(receipt)) === receipt);
+}
+
+/**
+ * An order's dishes, with the way to it.
+ *
+ * @param {Restaurant} restaurant
+ * @param {Receipt} receipt
+ * @param {boolean} isLast
+ * @param {HTMLElement | false} [more] Another button.
+ */
+export function receiptRow(restaurant, receipt, isLast, more) {
+  const dishes = dishNames(ownOrAllItems(receipt));
+  const ways = make("div.ways", null, linkTo(restaurant, receipt), more);
+  return make("li", null, make("p.hint", null, isLast ? words.lastOrder(dishes) : dishes), ways);
 }

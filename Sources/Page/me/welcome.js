@@ -1,16 +1,16 @@
 import { createCircle } from "../circles/create.js";
 import { inviteToCircle } from "../circles/invite.js";
-import { mayCreateCircle } from "../circles/offer.js";
-import { ownCircles, watchCircles } from "../circles/own.js";
+import { mayStartOrder } from "../circles/offer.js";
+import { isInvited, ownCircles, watchCircles } from "../circles/own.js";
+import { isUndecided, offerOfCircles, renewCircles } from "../notices/offer.js";
 import { begin } from "../order/begin.js";
 import { addWords, words } from "../shared/all-words.js";
 import { button, make } from "../shared/dom.js";
-import { ownCode } from "../shared/entry.js";
 import { attempt } from "../shared/sheet.js";
 import { ownVisits } from "../visits/browser.js";
 import english from "../words/en/circles.js";
 import { circleCard } from "./circles.js";
-import { dishNames, linkTo, openReceipts, ownItems, ownReceipts } from "./receipts.js";
+import { openReceipts, ownOrAllItems, ownReceipts, receiptRow } from "./receipts.js";
 
 /**
  * @import { Circle } from "../circles/own.js"
@@ -20,7 +20,7 @@ import { dishNames, linkTo, openReceipts, ownItems, ownReceipts } from "./receip
  */
 
 /** Reads everything again, once the section exists. @type {(() => Promise<void>) | undefined} */
-let renew;
+let refresh;
 
 /**
  * Shows somebody who comes back their circles and their open orders, above the menu.
@@ -30,7 +30,7 @@ let renew;
  */
 export async function welcomeBack(restaurant, welcome) {
   await addWords({ circles: english });
-  if (renew) return renew();
+  if (refresh) return refresh();
   const { tenant } = restaurant;
   const place = make("section.again", { hidden: true, "aria-label": words.welcomeBack });
   welcome.after(place);
@@ -42,27 +42,25 @@ export async function welcomeBack(restaurant, welcome) {
     const shown = circles.filter((circle, index) => index < 2 || circle.runningOrder);
     const open = openReceipts(ownReceipts(visits, circles)).slice(0, 3);
     place.hidden = open.length + shown.length === 0;
-    welcome.querySelector(".new-circle")?.toggleAttribute("hidden", shown.length > 0);
+    const isMember = circles.some((circle) => !isInvited(circle));
     place.replaceChildren(
-      make(
-        "header",
-        null,
-        make("h2", null, words.welcomeBack),
-        // A customer has that link among the buttons above.
-        !ownCode(tenant) && make("a", { href: `${restaurant.path}me` }, words.mine),
-      ),
+      make("h2", null, words.welcomeBack),
       make(
         "ul",
         null,
         shown.map((circle) => circleCard(restaurant, circle, read, true)),
-        open.map((receipt, index) => openOrder(restaurant, receipt, index === 0)),
+        open.map((receipt, index) =>
+          receiptRow(restaurant, receipt, index === 0, index === 0 && againButton(restaurant, receipt))
+        ),
+        isMember && isUndecided("circles") && make("li", null, offerOfCircles(tenant)),
       ),
     );
   };
   // The menu works without it, so a failure is not shown.
-  const read = renew = () =>
+  const read = refresh = () =>
     Promise.all([ownVisits(tenant), ownCircles(tenant)]).then((found) => {
       [visits, { circles }] = found;
+      if (circles.length > 0) renewCircles(tenant);
       draw();
     }, () => {});
   watchCircles(tenant, () => circles, (present) => {
@@ -85,29 +83,10 @@ export const startCircle = (restaurant, welcome) =>
     if (!circle) return;
     welcomeBack(restaurant, welcome);
     await inviteToCircle(restaurant, circle);
-    await renew?.();
+    await refresh?.();
   });
 
-/**
- * @param {Restaurant} restaurant
- * @param {Receipt} receipt
- * @param {boolean} isLast
- * @param {boolean} [offersAgain]
- */
-export function openOrder(restaurant, receipt, isLast, offersAgain = isLast) {
-  const own = ownItems(receipt);
-  const again = own.length > 0 ? own : receipt.order.items;
-  // A circle has its own button for that.
-  const mayRepeat = offersAgain && !receipt.circleId && mayCreateCircle(restaurant);
-  return make(
-    "li",
-    null,
-    make("p.hint", null, isLast ? words.lastOrder(dishNames(again)) : dishNames(again)),
-    make(
-      "div.ways",
-      null,
-      linkTo(restaurant, receipt),
-      mayRepeat && button(words.orderAgain, () => begin(restaurant, { again })),
-    ),
-  );
-}
+/** A circle has its own button for that. @param {Restaurant} restaurant @param {Receipt} receipt */
+const againButton = (restaurant, receipt) =>
+  !receipt.circleId && mayStartOrder(restaurant) &&
+  button(words.orderAgain, () => begin(restaurant, { again: ownOrAllItems(receipt) }));

@@ -103,13 +103,16 @@ export const renewCircles = (tenant) =>
 /** Shows what somebody is told of an order. @param {Session} session */
 export const chooseNotices = (session) => choose(ofParticipant(session.entry), "order", session);
 
+/** Whether the browser could be told, and its user has not said yet. @param {"order" | "circles"} topic */
+export const isUndecided = (topic) => isPossible && Notification.permission !== "denied" && !wanted(topic);
+
 /**
  * Offers it in passing, to somebody who has just chosen and may close the page now.
  *
  * @param {Entry} entry
  */
 export function offerInPassing(entry) {
-  if (!isPossible || Notification.permission === "denied" || wanted("order")) return;
+  if (!isUndecided("order")) return;
   say(words.tellLater, {
     label: words.tellMe,
     act: async () => await accept(ofParticipant(entry), "order", all.order) && say(words.youAreTold),

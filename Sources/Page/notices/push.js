@@ -37,9 +37,11 @@ export const ofCircles = (tenant) => async (path, body, method) => {
     ofVisitor(tenant)(`/device/notices${path}`, { body: body ?? undefined, method }),
     ...ownCode(tenant) ? [askOwn(tenant, `/notices${path}`, body, method)] : [],
   ]);
-  const result = results.find(({ status }) => status === "fulfilled") ?? results[0];
-  if (result.status === "rejected") throw result.reason;
-  return result.value;
+  const errors = results.flatMap((result) => result.status === "rejected" ? [result.reason] : []);
+  const done = results.find((result) => result.status === "fulfilled");
+  const error = errors.find(({ code }) => !done || !["unauthorized", "not_member"].includes(code));
+  if (error) throw error;
+  return done?.value;
 };
 
 /** Safari on a phone only has it for pages on the home screen. */

@@ -279,7 +279,8 @@ export async function introduce(entry, name) {
  */
 export async function invitationTo(entry) {
   const { invitation } = entry;
-  if (invitation && !invitation.maxGuests && !(Number(invitation.expiresAt) < Date.now())) return invitation;
+  const isForAll = invitation && !invitation.maxGuests && !(Number(invitation.expiresAt) < Date.now());
+  if (isForAll && !(entry.circle && await isWithdrawn(entry, invitation))) return invitation;
   try {
     const made = await call(`/v1/rooms/${entry.sessionId}/invitations`, {}, await token(entry));
     entry.invitation = made;
@@ -289,6 +290,13 @@ export async function invitationTo(entry) {
     if (/** @type {Refused} */ (error).code !== "not_found") throw error;
     return { url: location.href };
   }
+}
+
+/** That happens when a circle removes a member. Only the host may ask. @param {Entry} entry @param {Invitation} invitation */
+async function isWithdrawn(entry, { id }) {
+  /** @type {{ invitations: Invitation[] }} */
+  const { invitations } = await call(`/v1/rooms/${entry.sessionId}/invitations`, null, await token(entry));
+  return !invitations.some((one) => one.id === id && one.url);
 }
 
 /**

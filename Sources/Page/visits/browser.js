@@ -21,9 +21,6 @@ import { readStorage } from "../shared/text.js";
  */
 export const circlesKey = (tenant) => `stonepot:circles:${tenant}`;
 
-/** The secret with which this browser's user has taken part. @param {string} room @param {string} tenant */
-export const secretIn = (room, tenant) => entryTo(room, tenant).guest ?? guest();
-
 /**
  * @param {string} tenant
  * @returns {Entry[]} At most 60.
@@ -59,7 +56,7 @@ export async function ownVisits(tenant) {
  * @returns {Promise<Entry & { isNew: boolean }>}
  */
 export async function enterNextOrder(tenant, room) {
-  const secret = secretIn(room, tenant);
+  const secret = entryTo(room, tenant).guest;
   const { code, isNew } = await nextOrder(ofVisitor(tenant, secret), room);
   return { ...await enter({ code }, tenant, secret), isNew };
 }
@@ -71,8 +68,10 @@ const notOfGuests = /^stonepot:(staff|desk|menu-before|operator|language)/;
  * Takes this browser out of its circles at all restaurants, ends notifications, and deletes all that it keeps of its guest.
  *
  * @param {string} tenant
+ * @param {(error: unknown) => Promise<boolean | undefined>} goesOn Asked if it stays in a circle, and could never leave it.
+ * @returns {Promise<boolean>} Whether it has forgotten.
  */
-export async function forget(tenant) {
+export async function forget(tenant, goesOn) {
   const unsubscribe = async () => {
     const worker = await navigator.serviceWorker?.getRegistration();
     await (await worker?.pushManager?.getSubscription())?.unsubscribe();
@@ -82,11 +81,14 @@ export async function forget(tenant) {
     key.slice(prefix.length)
   );
   const leaving = [...new Set([tenant, ...others])].map((one) => ofVisitor(one)("/device", { method: "DELETE" }));
+  const failed = (await Promise.allSettled(leaving)).find((result) => result.status === "rejected");
+  if (failed && others.length > 0 && !await goesOn(failed.reason)) return false;
   // The device forgets even without a network.
-  await Promise.allSettled([unsubscribe(), ...leaving]);
+  await Promise.allSettled([unsubscribe()]);
   for (const storage of [localStorage, sessionStorage]) {
     for (const key of Object.keys(storage)) {
       if (key.startsWith("stonepot:") && !notOfGuests.test(key)) storage.removeItem(key);
     }
   }
+  return true;
 }

@@ -29,7 +29,7 @@ package struct Quota: Sendable {
   }
 
   /// Each notifies the other members.
-  package static func orders(ofGuestCircle order: String) -> Quota {
+  package static func orders(ofSavedGroup order: String) -> Quota {
     Quota(
       id: shortDigest("guest circle\n\(order)"), most: 10, period: day, code: .tooManyOrders,
       rule: "the people of one order start at most 10 more orders per day")

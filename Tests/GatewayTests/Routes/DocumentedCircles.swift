@@ -128,7 +128,7 @@ struct DocumentedCircles {
         continue
       }
       #expect(!"\(circle)".contains(Self.phone) && !"\(circle)".contains("peanuts"))
-      seen[who] = "\(circle["orders"].elements.count) \(circle["runningOrder"]["hostName"].string ?? "")"
+      seen[who] = "\(circle["orders"].elements.count) \(circle["runningOrder"]["names"][0].string ?? "")"
     }
     #expect(seen == [.owner: "1 Asha", .member: "1 Asha", .invited: "0 "])
   }

@@ -52,7 +52,7 @@ def test_a_family_orders_together_and_again_a_week_later(setting, serve, person,
     allow(ravi, pushes)
 
     asha.page.goto(menu)
-    press(asha.page, "Start a family or friends group")
+    press(asha.page, "Start a group")
     asha.page.get_by_label("Group name").fill("Family")
     asha.page.get_by_label("Your name").fill("Asha")
     press(asha.page, "Create")
@@ -103,7 +103,8 @@ def test_a_family_orders_together_and_again_a_week_later(setting, serve, person,
     stage.set_clock("19:00", days=7)
     ravi.page.goto(f"{menu}me")
     press(ravi.page, "Use on another device")
-    tablet.page.goto(f"{menu}me")
+    tablet.page.goto(menu)
+    tablet.page.get_by_role("link", name="My orders").click()
     press(tablet.page, "Enter a code")
     tablet.page.get_by_label("Code").last.fill(ravi.page.locator(".device-code").inner_text().lower())
     press(tablet.page, "Continue")

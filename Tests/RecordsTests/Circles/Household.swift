@@ -81,6 +81,18 @@ struct Household {
     try await scene.node.orders.update(host.room)
   }
 
+  /// Starts an order, and has it delivered.
+  @discardableResult
+  func deliver(with id: String, by visitor: Visitor, to contact: Contact) async throws -> CirclePlace {
+    try await offerDelivery()
+    let host = try await own.order(with: id, by: visitor)
+    _ = try await scene.node.orders.setFulfilment(
+      FulfilmentChange(type: .delivery, contact: .replace(contact)), in: host.room, try await state(at: host),
+      by: host.participant)
+    try await place(host)
+    return host
+  }
+
   func rows(_ sql: String) async throws -> Int { try await scene.node.store.readRecords { try $0.run(sql).count } }
 }
 

@@ -89,12 +89,8 @@ struct OwnCircleTests {
       let home = Household(scene)
       let owner = try await home.customer("Asha", asha)
       _ = try await home.customer("Ravi", ravi)
-      try await home.offerDelivery()
-      let host = try await home.own.order(with: try await home.create(by: owner), by: owner)
-      _ = try await scene.node.orders.setFulfilment(
-        FulfilmentChange(type: .delivery, contact: .replace(Contact(name: "Ravi", phone: ravi, address: address))),
-        in: host.room, try await home.state(at: host), by: host.participant)
-      try await home.place(host)
+      try await home.deliver(
+        with: home.create(by: owner), by: owner, to: Contact(name: "Ravi", phone: ravi, address: address))
       let customers = scene.node.directory.customers
       #expect(try await [customers.get("t", asha), customers.get("t", ravi)].map(\.deliveryAddress) == [address, nil])
     }
@@ -130,6 +126,8 @@ struct OwnCircleTests {
       _ = try await home.own.order(with: id, by: home["Ravi"])
       let invitation = try await scene.node.directory.invitations.invite("t", to: host.room)
       _ = try await home.guests.enter(invitation.code, key: Household.key("Nani"), name: "Nani")
+      _ = try await home.own.redeem(home.own.makeDeviceCode(for: home["Ravi"], data: "").code, by: home["tablet"])
+      _ = try await home.guests.enter(invitation.code, key: Household.key("tablet"), name: "Ravi")
       for name in ["Ravi", "Nani"] {
         try await home.own.remove(try await home.member(name, of: id).id, from: id, by: home["Asha"])
         #expect(try await refusal { _ = try await home.own.order(with: id, by: home[name]) } == .notMember)
@@ -138,6 +136,9 @@ struct OwnCircleTests {
             == .notJoined)
       }
       #expect(try await home.state(at: host).participants.map(\.name) == ["Asha"])
+      #expect(
+        try await refusal { _ = try await home.guests.enter(invitation.code, key: Household.key("x"), name: "R") }
+          == .invitationEnded)
       #expect(
         try await refusal { _ = try await home.own.join(by: code, as: home["Ravi"], called: "R") }
           == .invitationNotFound)
@@ -228,8 +229,11 @@ struct OwnCircleTests {
       _ = try await home.create(by: home["tablet"])
       let first = try await home.own.order(with: id, by: home["Asha"])
       let code = try await home.own.makeDeviceCode(for: home["Asha"], data: "no peanuts").code
-      #expect(
-        try await home.rows("SELECT id FROM device_codes WHERE sealed LIKE '%peanuts%' OR id = '\(code.text)'") == 0)
+      let sealed = try await scene.node.store.readRecords {
+        try $0.first(String.self, "SELECT sealed FROM device_codes")
+      }
+      let stored = try #require(sealed.flatMap { Base64URL.bytes(of: $0[...]) })
+      #expect(!String(decoding: stored, as: UTF8.self).contains("peanuts"))
       let typed = DeviceCode(typed: " \(code.text.prefix(5))-\(code.text.dropFirst(5).lowercased())")
       #expect(try await home.own.redeem(typed, by: home["tablet"]) == "no peanuts")
       #expect(try await refusal { _ = try await home.own.redeem(code, by: home["Mallory"]) } == .codeNotFound)
@@ -253,40 +257,125 @@ struct OwnCircleTests {
     }
   }
 
-  @Test("somebody who is invited again keeps their orders, and their lost phone is out")
-  func lostPhone() async throws {
-    try await withNotices(.sqlite) { scene in
+  @Test(
+    "a link for a new phone puts the lost one out, and gives no order with that member's number",
+    arguments: Engine.allCases)
+  func lostPhone(engine: Engine) async throws {
+    try await withNotices(engine) { scene in
       let home = Household(scene)
       let id = try await home.family("Ravi", "Nani")
-      let before = try await home.own.order(with: id, by: home["Ravi"])
-      try await home.place(before)
+      let hosted = try await home.deliver(
+        with: id, by: home["Ravi"], to: Contact(name: "R", phone: ravi, address: address))
+      let host = try await home.own.order(with: id, by: home["Asha"])
+      let joined = try await home.own.order(with: id, by: home["Ravi"])
+      _ = try await scene.node.orders.setFulfilment(
+        FulfilmentChange(type: .delivery, contact: .replace(Contact(name: "A", phone: asha, address: address))),
+        in: host.room, try await home.state(at: host), by: host.participant)
+      try await home.place(host)
+      let running = try await home.own.order(with: id, by: home["Asha"])
+      _ = try await home.own.order(with: id, by: home["Ravi"])
+
       let invitee = CircleInvitation.Invitee.member(try await home.member("Ravi", of: id).id)
       #expect(try await refusal { _ = try await home.link(invitee, to: id, by: "Nani") } == .notOwner)
       _ = try await home.own.join(by: try await home.link(invitee, to: id), as: home["new phone"], called: "Ravi")
       #expect(
-        try await home.own.place(in: before.room, of: id, for: home["new phone"]).participant == before.participant)
+        try await home.own.place(in: joined.room, of: id, for: home["new phone"]).participant == joined.participant)
+      #expect(
+        try await refusal { _ = try await home.own.place(in: hosted.room, of: id, for: home["new phone"]) }
+          == .notJoined)
+      #expect(try await home.state(at: running).participants.map(\.name) == ["Asha"])
+      _ = try await home.own.order(with: id, by: home["new phone"])
+      #expect(
+        try await refusal { _ = try await home.guests.comeBack(to: running.room, key: Household.key("Ravi")) }
+          == .notJoined)
       #expect(try await home.names(in: id) == ["Asha", "Ravi", "Nani"])
       #expect(try await home.circleNames(of: home["Ravi"]) == [])
     }
   }
 
+  @Test("a customer's new phone that has their own link puts the lost one out, too, and uses the link up")
+  func lostPhoneOfCustomer() async throws {
+    try await withNotices(.sqlite) { scene in
+      let home = Household(scene)
+      let id = try await home.family()
+      let lost = try await home.customer("Ravi", ravi)
+      _ = try await home.own.join(by: try await home.link(.anybody, to: id), as: lost, called: nil)
+      let code = try await home.link(.member(try await home.member("Ravi", of: id).id), to: id)
+      let new = Visitor(tenant: "t", key: Household.key("new phone"), customer: lost.customer)
+      #expect(try await home.own.join(by: code, as: new, called: nil)[ravi]?.browsers == [new.browser])
+      #expect(
+        try await refusal { _ = try await home.circles.preview(code, for: home["Mallory"]) } == .invitationNotFound)
+    }
+  }
+
   // MARK: The end
 
-  @Test("export and erasure cover a guest who has ordered with a customer's link", arguments: Engine.allCases)
+  @Test(
+    "a customer is erased with their browsers, and a guest who has typed their number loses the name",
+    arguments: Engine.allCases)
   func erasure(engine: Engine) async throws {
     try await withNotices(engine) { scene in
       let home = Household(scene)
-      let id = try await home.family("Ravi")
+      let id = try await home.family()
       let linked = try await home.customer("Ravi", ravi)
-      _ = try await home.create(by: linked)
+      _ = try await home.own.join(by: try await home.link(.anybody, to: id), as: linked, called: nil)
       _ = try await scene.subscribe(.visitor(browser: linked.browser, of: "t"), "/ravi")
-      try await home.place(try await home.own.order(with: id, by: linked))
+      try await home.deliver(with: id, by: home["Asha"], to: Contact(name: "Ravi", phone: ravi, address: address))
       let export = try await scene.node.directory.personalData.exportCustomer("t", ravi)
-      #expect(export.circles.map(\.member.phone) == [ravi, nil])
+      #expect(export.circles.map(\.member.browsers.count) == [1])
       try await scene.node.orders.eraseCustomer("t", ravi)
-      #expect(try await home.names(in: id) == ["Asha"])
+      #expect(try await home.names(in: id) == ["Guest"])
       #expect(try await home.rows("SELECT 1 FROM circle_browsers WHERE browser = '\(linked.browser)'") == 0)
       #expect(try await home.rows("SELECT 1 FROM push_browsers") == 0)
+    }
+  }
+
+  @Test(
+    "a stranger's link in a guest's browser gets nothing of that guest's circle, and an address leaves with its member")
+  func strangersLink() async throws {
+    try await withNotices(.sqlite) { scene in
+      let home = Household(scene)
+      let id = try await home.family("Ravi")
+      let mallory = try await home.customer("Mallory", NoticeScene.mina).customer
+      let misled = Visitor(tenant: "t", key: Household.key("Ravi"), customer: mallory)
+      try await home.deliver(with: id, by: misled, to: Contact(name: "Ravi", phone: ravi, address: address))
+      let export = try await scene.node.directory.personalData.exportCustomer("t", NoticeScene.mina)
+      #expect(export.customer == mallory && export.circles.isEmpty && export.orders.isEmpty)
+      try await home.own.forget(home["Ravi"])
+      let next = try await home.own.order(with: id, by: home["Asha"])
+      let contact = try await scene.node.directory.fulfilment.contact(
+        of: home.state(at: next), shownTo: next.participant)
+      #expect(contact == Contact(name: "Asha"))
+    }
+  }
+
+  @Test(
+    "a circle of guests outlasts 0.4.0, which closes it when its last customer leaves; what staff close stays closed")
+  func closedByOldRelease() async throws {
+    try await withNotices(.sqlite) { scene in
+      let home = Household(scene)
+      let id = try await home.create(by: try await home.customer("Asha", asha))
+      _ = try await home.own.join(by: try await home.link(.anybody, to: id), as: home["Ravi"], called: "Ravi")
+      try await scene.node.store.writeRecords { records in
+        try records.run("DELETE FROM circle_members")
+        try records.run("UPDATE circles SET status = 'closed'")
+      }
+      #expect(try await home.own.change(id, name: "Ours", owner: nil, by: home["Ravi"]).name == "Ours")
+      _ = try await home.circles.close("t", id)
+      #expect(try await home.circleNames(of: home["Ravi"]) == [])
+    }
+  }
+
+  @Test("an order whose room has not opened is opened by the next member, also if its initiator has left")
+  func unopened() async throws {
+    try await withNotices(.sqlite) { scene in
+      let home = Household(scene)
+      let id = try await home.family("Ravi")
+      scene.node.link.refuse(with: .storeUnavailable)
+      await #expect(throws: RefusalNotice.storeUnavailable) { _ = try await home.own.order(with: id, by: home["Ravi"]) }
+      scene.node.link.refuse(with: nil)
+      try await home.own.forget(home["Ravi"])
+      #expect(try await home.state(at: home.own.order(with: id, by: home["Asha"])).participants.map(\.name) == ["Asha"])
     }
   }
 

@@ -166,6 +166,13 @@ struct VisitTests {
       try await scene.node.store.writeRecords { [group] in try $0.update(group) }
       #expect(try await home.circleNames(of: home["Nani"], rooms: [family.room]) == [])
       #expect(try await home.names(in: circle.id) == ["Asha"])
+
+      // It does not begin anew when staff remove its last member.
+      try await scene.node.orders.removeMembers("t", of: circle.id) { circle, now in
+        circle.leave(circle.members[0], at: now)
+        return .removed
+      }
+      #expect(try await home.circleNames(of: home["Ravi"], rooms: [family.room]) == [])
     }
   }
 

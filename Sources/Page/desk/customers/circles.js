@@ -1,11 +1,11 @@
 import { button, icon, make } from "../../shared/dom.js";
+import { pagedList } from "../../shared/paged-list.js";
 import { attempt, sheet } from "../../shared/sheet.js";
-import { dayAndTime, money, names } from "../../shared/text.js";
+import { names } from "../../shared/text.js";
 import { ask, may } from "../data/api.js";
 import { words } from "../data/words.js";
 import { confirm } from "../parts/confirm.js";
-import { dishLine } from "../parts/dish-line.js";
-import { pagedList } from "./paged-list.js";
+import { pastRow } from "./past-row.js";
 
 /**
  * @import { Circle, CollaborativeOrder, GuestMember, Member as CircleMember } from "../../client/api.d.ts"
@@ -41,7 +41,7 @@ export const showAll = (member) =>
     make(
       "section.customers",
       null,
-      pagedList("ul", "/circles?page_size=20", "circles", (circle) => circleRow(circle, member), {
+      pagedList("ul", ask, "/circles?page_size=20", "circles", (circle) => circleRow(circle, member), {
         nothing: words.noCircles,
         more: words.olderCircles,
       }),
@@ -94,16 +94,29 @@ async function show(id, member) {
       null,
       make("h3", null, words.pastOrders),
       circle.activeOrders.length > 0 && make("p", null, words.isOrdering),
-      pagedList("ul.past", `${path}/collaborative-orders?status=finalized&page_size=10`, "collaborativeOrders", past, {
-        nothing: words.noPastOrders,
-        more: words.olderOrders,
-      }),
+      pagedList(
+        "ul.past",
+        ask,
+        `${path}/collaborative-orders?status=finalized&page_size=10`,
+        "collaborativeOrders",
+        past,
+        {
+          nothing: words.noPastOrders,
+          more: words.olderOrders,
+        },
+      ),
     ),
     mayChange && circle.status === "active" && button(
       words.closeCircle,
       () =>
         close(
-          change(`${words.closeCircle}: ${circle.name}`, words.closeCircleMeans, words.closeCircle, "/close", "POST"),
+          change(
+            `${words.closeCircle}: ${circle.name}`,
+            `${words.closeCircleMeans} ${words.cannotBeUndone}`,
+            words.closeCircle,
+            "/close",
+            "POST",
+          ),
         ),
       "danger",
     ),
@@ -114,22 +127,4 @@ async function show(id, member) {
 }
 
 /** @param {CollaborativeOrder} order */
-const past = ({ createdAt, total = 0, currency = "", participants = [], items = [] }) =>
-  make(
-    "li",
-    null,
-    make(
-      "details.bag",
-      null,
-      make(
-        "summary",
-        null,
-        make("b", null, icon("people")),
-        make("span", null, dayAndTime(createdAt)),
-        make("span", null, money(total, currency)),
-        make("small", null, names(participants.map(({ name }) => name))),
-        icon("more"),
-      ),
-      make("ul", null, items.map(dishLine)),
-    ),
-  );
+const past = (order) => pastRow(icon("people"), order, names((order.participants ?? []).map(({ name }) => name)));

@@ -1,14 +1,13 @@
-import { button, icon, make } from "../../shared/dom.js";
+import { button, make } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
+import { pagedList } from "../../shared/paged-list.js";
 import { loaded, say, sheet } from "../../shared/sheet.js";
-import { dayAndTime, money } from "../../shared/text.js";
 import { ask, may } from "../data/api.js";
 import { addressOf, pathOf } from "../data/customers.js";
 import { nameOf } from "../data/orders.js";
 import { words } from "../data/words.js";
-import { dishLine } from "../parts/dish-line.js";
 import { circleRow } from "./circles.js";
-import { pagedList } from "./paged-list.js";
+import { pastRow } from "./past-row.js";
 
 /**
  * @import { Member } from "../data/api.js"
@@ -104,27 +103,9 @@ function circles(customer, member) {
 /** @param {Customer} customer */
 function orders(customer) {
   const labels = { nothing: words.noPastOrders, more: words.olderOrders };
-  const list = pagedList("ul.past", `${pathOf(customer)}/orders?page_size=10`, "orders", past, labels);
+  const list = pagedList("ul.past", ask, `${pathOf(customer)}/orders?page_size=10`, "orders", past, labels);
   return make("section", null, make("h3", null, words.pastOrders), list);
 }
 
 /** @param {PlacedOrder} order */
-const past = (order) =>
-  make(
-    "li",
-    null,
-    make(
-      "details.bag",
-      null,
-      make(
-        "summary",
-        null,
-        make("b", null, nameOf(order)),
-        make("span", null, dayAndTime(order.createdAt)),
-        make("span", null, money(order.total, order.currency)),
-        make("small", null, words[`status_${order.status}`]),
-        icon("more"),
-      ),
-      make("ul", null, ...order.items.map(dishLine)),
-    ),
-  );
+const past = (order) => pastRow(nameOf(order), order, words[`status_${order.status}`]);

@@ -29,6 +29,8 @@ export default {
   forgetTitle: "Forget you on this device?",
   forgetMeans: "Your name, address, groups and orders are removed from this browser, also any open or unpaid order. " +
     "The restaurant keeps its own records.",
+  stillInCircles: "You have not left your groups",
+  stillInCirclesMeans: "If this device forgets you now, your name stays in them, and only their owner can remove it.",
   forget: "Forget me",
   myCircles: "My groups",
   /** @param {string} names */

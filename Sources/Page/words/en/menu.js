@@ -14,7 +14,7 @@ export default {
   closedToday: "Closed today",
   invite: "Invite",
   newOrder: "Start a new order",
-  startCircle: "Start a family or friends group",
+  startCircle: "Start a group",
   mine: "My orders",
 
   // The menu

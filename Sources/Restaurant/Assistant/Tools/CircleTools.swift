@@ -59,27 +59,26 @@ extension Tool {
       Parameter("circleId", .text()), Parameter("members", .list(of: .object([]))),
       Parameter("phoneReadBack", .text(most: 400)),
       Parameter("invitationUrl", .text(most: 2000), "The link for the customer to pass on; never read it aloud"),
-      Parameter("isSent", .flag, "Whether the restaurant sends them a message"),
+      Parameter("isSent", .flag, "Whether this call has had a message sent to them"),
     ], effect: .adds
   ) { call in
     let phone = try await call.customer()
     let guest = call.required(try await call.phone("phone"), "phone")
     let circle = try await call.circle(of: phone)
     let wasMember = circle[guest] != nil
-    let now = try await call.directory.circles.invite(
-      call.tenant, circle.id, guest, name: call.text("name"), by: phone, isLimited: true)
-    let link = try await call.directory.circles.invitation(call.tenant, circle.id, for: guest, by: phone)
+    let (now, link, isSent) = try await call.directory.circles.inviteWithLink(
+      call.tenant, circle.id, guest, name: call.text("name"), by: phone)
     let name = now[guest]?.name ?? "Your guest"
     let message = wasMember ? "\(name) is in \(circle.name) already." : "\(name) is invited to \(circle.name)."
-    let advice = link?.isSent == false ? " No message was sent, so they need the link from you." : ""
+    let advice = !wasMember && !isSent ? " No message was sent, so they need the link from you." : ""
     return ToolOutcome(
       .done(wasMember ? "already_member" : "invited", message + advice) { writer in
         writer.field("circleId", circle.id)
         writer.memberNames(of: now)
         writer.field("phoneReadBack", guest.readBack)
         guard let link else { return }
-        writer.field("invitationUrl", link.invitation.url(on: call.services.pages, of: call.tenant))
-        writer.field("isSent", link.isSent)
+        writer.field("invitationUrl", link.url(on: call.services.pages, of: call.tenant))
+        writer.field("isSent", isSent)
       }, .circle(OrderState.CircleNote(circle)))
   }
 

@@ -9,6 +9,7 @@ enum CircleSchema {
     number: 35, level: .rollback,
     sql: """
       ALTER TABLE circles ADD COLUMN saved_from text;
+      ALTER TABLE circles ADD COLUMN closed_at int8;
       ALTER TABLE circles ADD COLUMN used_at int8;
       ALTER TABLE circle_members ADD COLUMN id text;
       CREATE INDEX circles_by_creation ON circles (tenant, created_at, id);

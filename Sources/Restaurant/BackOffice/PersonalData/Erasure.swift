@@ -121,14 +121,15 @@ extension RecordTransaction {
     _ customer: Customer, _ findings: Findings, with redaction: Redaction, at now: Timestamp
   ) throws {
     let (tenant, phone, pseudonym) = (customer.tenant, customer.phone, redaction.pseudonym)
-    for (circle, member) in try memberships(tenant, of: phone) {
-      try change(circle) { $0.erase(member, as: pseudonym, at: now) }
-      for browser in member.browsers { try forgetVisitor(browser: browser) }
-    }
     try eraseContacts(of: customer)
-    // A guest who has typed the number may be somebody else, so they only lose their name.
     for (circle, member) in try memberships(tenant, of: phone) {
-      try change(circle) { $0.change(member, at: now) { $0.name = Redaction.guest } }
+      guard member.phone != nil else {
+        // The guest may be somebody else, who has typed the number or opened the link.
+        try changeCircle(tenant, circle.id) { $0.change(member, at: now) { $0.name = Redaction.guest } }
+        continue
+      }
+      try changeCircle(tenant, circle.id) { $0.erase(member, as: pseudonym, at: now) }
+      for browser in member.browsers { try forgetVisitor(browser: browser) }
     }
     var redaction = redaction
     let mentions = findings.traces.flatMap(\.found.collaborativeOrders)
@@ -167,7 +168,7 @@ extension RecordTransaction {
 }
 
 extension RecordTransaction {
-  /// With the guests who have ordered as this customer.
+  /// With the guests whom an order connects with this customer.
   fileprivate func memberships(_ tenant: TenantID, of phone: PhoneNumber) throws -> [(
     circle: Circle, member: Circle.Member
   )] {
@@ -175,14 +176,6 @@ extension RecordTransaction {
       + guestsInCircles(tenant, knownAs: phone).compactMap { id, member in
         try circle(tenant, id).flatMap { circle in circle[id: member].flatMap { $0.phone == nil ? (circle, $0) : nil } }
       }
-  }
-
-  /// It is read again, because somebody may be in it twice.
-  fileprivate func change(_ circle: Circle, _ body: (inout Circle) -> Void) throws {
-    let before = try requireCircle(circle.tenant, circle.id)
-    var circle = before
-    body(&circle)
-    try update(circle, from: before)
   }
 
   func allCircles(_ tenant: TenantID, of phone: PhoneNumber) throws -> [Circle] {

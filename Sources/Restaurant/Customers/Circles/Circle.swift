@@ -52,6 +52,8 @@ package struct Circle: Versioned, Equatable, Sendable {
   /// The circles that people can bring themselves or each other into.
   package static let maxPerPerson = 100
   package static let maxBrowsersPerMember = 10
+  /// How long guests and browsers are kept after the last order or change.
+  package static let retention = Duration.seconds(365 * 86400)
 
   package let id: String
   package let tenant: TenantID
@@ -65,6 +67,8 @@ package struct Circle: Versioned, Equatable, Sendable {
   package var activeOrders: [String] = []
   /// The id of the collaborative order whose people were saved as this circle, all at once.
   package var savedFrom: String?
+  /// When staff closed it.
+  package var closedAt: Timestamp?
   package let createdAt: Timestamp
   package var updatedAt: Timestamp
   /// Counts changes, from 1.
@@ -87,6 +91,9 @@ package struct Circle: Versioned, Equatable, Sendable {
   package subscript(id id: String) -> Member? { members.first { $0.id == id } }
 
   package var owner: Member? { members.first { $0.role == .owner } }
+
+  /// The room of its running order.
+  package var activeRoom: RoomID? { activeOrders.first.flatMap { RoomID($0) } }
 
   // MARK: Changes
 
@@ -123,7 +130,7 @@ package struct Circle: Versioned, Equatable, Sendable {
 
   package mutating func close(at now: Timestamp) {
     guard status == .active else { return }
-    status = .closed
+    (status, closedAt) = (.closed, now)
     touch(at: now)
   }
 

@@ -56,9 +56,16 @@ extension CircleService {
   package func invite(
     _ invitee: CircleInvitation.Invitee, to id: String, by visitor: Visitor
   ) async throws -> (invitation: CircleInvitation, isSent: Bool) {
-    if case .phone(_, let name) = invitee { try CustomerChange(name: name).check() }
     let (tenant, code) = (visitor.tenant, directory.makeID())
-    let made: (CircleInvitation, Bool)? = try await directory.writeNow(tenant) { records, now in
+    if case .phone(_, let name) = invitee {
+      try CustomerChange(name: name).check()
+      // Counted also if it is refused, or members could find each other's numbers by trying.
+      try await directory.writeNow(tenant) { records, now in
+        _ = try records.requireCircle(tenant, id).requireMember(visitor)
+        try directory.use(.message, by: visitor, in: records, at: now)
+      }
+    }
+    return try await directory.writeNow(tenant) { records, now in
       let before = try records.requireCircle(tenant, id)
       let inviter = try before.requireMember(visitor)
       var (circle, isSent) = (before, false)
@@ -71,15 +78,12 @@ extension CircleService {
         if let invitation = known.first { return (invitation, false) }
       case .phone(let phone, let name):
         member = circle[phone]
-        if member?.status == .accepted {
-          // The refusal is counted, or members could find each other's numbers by trying.
-          try directory.use(.message, by: visitor, in: records, at: now)
-          return nil
+        guard member?.status != .accepted else {
+          throw RecordRejection(.alreadyMember, "this number is that of a member")
         }
         if member == nil {
-          try records.requirePlaceInCircles(tenant, for: phone)
-          try directory.use(.message, by: visitor, in: records, at: now)
-          isSent = try records.sendsMessages(tenant) && records.mayNotify(phone, of: tenant, at: now)
+          try records.requireBelowMaxCircles(tenant, for: phone)
+          isSent = try records.wouldSendMessage(to: phone, of: tenant, at: now)
           member = try records.invite(phone, called: name, to: &circle, at: now)
         }
       case .member(let id):
@@ -93,27 +97,32 @@ extension CircleService {
       try records.add(invitation, to: circle)
       return (invitation, isSent)
     }
-    guard let made else { throw RecordRejection(.alreadyMember, "this number is that of a member") }
-    return made
   }
 
-  /// The link to pass on to a customer whom a member has invited by number.
+  /// Invites a number in the name of a customer, who gets a link to pass on.
   ///
-  /// - Returns: nil if they have accepted.
-  package func invitation(
-    _ tenant: TenantID, _ id: String, for phone: PhoneNumber, by inviter: PhoneNumber
-  ) async throws -> (invitation: CircleInvitation, isSent: Bool)? {
+  /// - Returns: no link for a member who has accepted.
+  package func inviteWithLink(
+    _ tenant: TenantID, _ id: String, _ phone: PhoneNumber, name: String?, by inviter: PhoneNumber
+  ) async throws -> (circle: Circle, link: CircleInvitation?, isSent: Bool) {
+    try CustomerChange(name: name).check()
     let code = directory.makeID()
     return try await directory.writeNow(tenant) { records, now in
-      let circle = try records.requireCircle(tenant, id)
-      let inviter = try circle.requireMember(inviter)
-      guard circle.status == .active, let member = circle[phone], member.status == .invited else { return nil }
+      var isSent = false
+      let circle = try records.changeCircle(tenant, id) { circle in
+        isSent = try circle[phone] == nil && records.wouldSendMessage(to: phone, of: tenant, at: now)
+        try invite(phone, called: name, to: &circle, by: inviter, isLimited: true, in: records, at: now)
+      }
+      guard let member = circle[phone], member.status == .invited else { return (circle, nil, isSent) }
+      // A retry must not end the link that the first call has returned.
       let known = try records.select(
         CircleInvitation.self, "WHERE circle = $1 AND member = $2 AND expires_at > $3", id, member.id,
         now.advanced(by: CircleInvitation.minLifetime))
-      let invitation = known.first ?? CircleInvitation(code: code, to: circle, by: inviter, for: member.id, at: now)
-      if known.isEmpty { try records.add(invitation, to: circle) }
-      return (invitation, try records.sendsMessages(tenant))
+      if let link = known.first { return (circle, link, isSent) }
+      let link = CircleInvitation(
+        code: code, to: circle, by: try circle.requireMember(inviter), for: member.id, at: now)
+      try records.add(link, to: circle)
+      return (circle, link, isSent)
     }
   }
 
@@ -135,38 +144,42 @@ extension CircleService {
     return try await directory.store.readRecords { try $0.preview(code, of: visitor.tenant, at: now) }
   }
 
-  /// Makes the visitor a member by a link. Nothing changes if they are one.
+  /// Makes the visitor a member by a link. Nothing changes if they are one, unless the link is for their own place.
   ///
   /// Whoever takes a customer's place without that customer's own link is a guest from then on.
   ///
   /// - Parameter name: what a guest is called.
-  /// - Returns: also the customer whose place they have taken.
+  /// - Returns: also the member whose browsers or number no longer count, as they were.
   /// - Throws: `invitation_not_found`, `invitation_ended`, `invalid_field`, `too_many_circles`, `limit_exceeded`.
   package func join(
-    by code: String, as visitor: Visitor, called name: String?
-  ) async throws -> (circle: Circle, replaced: Circle.Member?) {
-    try await directory.writeNow(visitor.tenant) { records, now in
-      let link = try records.preview(code, of: visitor.tenant, at: now)
-      var circle = link.circle
-      if let own = circle[visitor] {
-        guard own.status == .invited else { return (circle, nil) }
-        try records.accept(own, by: visitor, in: &circle, at: now)
-      } else {
-        let newcomer = try visitor.member(called: name)
-        try records.requirePlaceInCircles(for: visitor)
-        try directory.use(.circleJoin, by: visitor, in: records, at: now)
-        if let member = link.member {
-          circle.change(member, at: now) {
-            ($0.phone, $0.name, $0.browsers, $0.origin) = (newcomer.phone, newcomer.name, newcomer.browsers, nil)
-          }
-          try records.accept(member, in: &circle, at: now)
-        } else {
-          try circle.add(newcomer, at: now)
-        }
+    by code: String, as visitor: Visitor, called name: String?, in records: TenantTurn, at now: Timestamp
+  ) throws -> (circle: Circle, replaced: Circle.Member?) {
+    let link = try records.preview(code, of: visitor.tenant, at: now)
+    var circle = link.circle
+    var replaced: Circle.Member?
+    if let own = circle[visitor] {
+      if own.status == .accepted {
+        guard own.id == link.member?.id else { return (circle, nil) }
+        replaced = own
+        circle.change(own, at: now) { ($0.browsers, $0.origin) = ([], nil) }
       }
-      try records.update(circle, from: link.circle)
-      return (circle, link.member.flatMap { $0.phone.map { circle[$0] == nil } == true ? $0 : nil })
+      try records.accept(circle.requireMember(id: own.id), by: visitor, in: &circle, at: now)
+    } else {
+      let newcomer = try visitor.member(called: name)
+      try records.requireBelowMaxCircles(for: visitor)
+      try directory.use(.circleJoin, by: visitor, in: records, at: now)
+      replaced = link.member
+      if let member = link.member {
+        circle.change(member, at: now) {
+          ($0.phone, $0.name, $0.browsers, $0.origin) = (newcomer.phone, newcomer.name, newcomer.browsers, nil)
+        }
+        try records.accept(member, in: &circle, at: now)
+      } else {
+        try circle.add(newcomer, at: now)
+      }
     }
+    try records.update(circle, from: link.circle)
+    return (circle, replaced)
   }
 
   /// Accepts an invitation by number or from an order.
@@ -199,7 +212,7 @@ extension RecordTransaction {
   }
 
   fileprivate func add(_ invitation: CircleInvitation, to circle: Circle) throws {
-    try keepMemberIDs(of: circle)
+    try persistMemberIDs(of: circle)
     if let member = invitation.member.flatMap({ circle[id: $0] }) { try withdrawInvitations(to: circle, for: member) }
     try insert(invitation)
   }

@@ -148,7 +148,9 @@ extension JSONWriter {
     field("type", link.circle.kind.rawValue)
     field("inviterName", link.inviter.name)
     field("memberCount", link.circle.members.count { $0.status == .accepted })
-    if link.circle[visitor]?.status == .accepted { field("circleId", link.circle.id) }
+    if let own = link.circle[visitor], own.status == .accepted, own.id != link.member?.id {
+      field("circleId", link.circle.id)
+    }
   }
 }
 

@@ -26,7 +26,7 @@ extension CircleService {
       }
       let member = Circle.Member(phone: owner, name: try records.requireCustomer(tenant, owner).name)
       if isLimited, directory.hasGuestQuotas {
-        try records.requirePlaceInCircles(tenant, for: owner)
+        try records.requireBelowMaxCircles(tenant, for: owner)
         try records.use(.circles(tenant, createdBy: owner), at: now)
       }
       let circle = try Circle.make(id: circleID, tenant: tenant, name: name, kind: kind, owner: member, at: now)
@@ -45,14 +45,21 @@ extension CircleService {
   ) async throws -> Circle {
     try CustomerChange(name: name).check()
     return try await change(tenant, circle, by: staff, if: condition) { circle, now, records in
-      try circle.requireMember(inviter)
-      guard circle[phone] == nil else { return }
-      try records.invite(phone, called: name, to: &circle, at: now)
-      if isLimited, directory.hasGuestQuotas {
-        try records.requirePlaceInCircles(tenant, for: phone)
-        try records.use(.invitations(tenant, by: inviter), at: now)
-      }
+      try invite(phone, called: name, to: &circle, by: inviter, isLimited: isLimited, in: records, at: now)
     }
+  }
+
+  func invite(
+    _ phone: PhoneNumber, called name: String?, to circle: inout Circle, by inviter: PhoneNumber, isLimited: Bool,
+    in records: any RecordTransaction, at now: Timestamp
+  ) throws {
+    try circle.requireMember(inviter)
+    try circle.requireActive()
+    guard circle[phone] == nil else { return }
+    try records.invite(phone, called: name, to: &circle, at: now)
+    guard isLimited, directory.hasGuestQuotas else { return }
+    try records.requireBelowMaxCircles(circle.tenant, for: phone)
+    try records.use(.invitations(circle.tenant, by: inviter), at: now)
   }
 
   package func acceptInvitation(
@@ -61,6 +68,7 @@ extension CircleService {
   ) async throws -> Circle {
     try await change(tenant, circle, by: staff, if: condition) { circle, now, records in
       let member = try circle.requireMember(phone)
+      try circle.requireActive()
       if member.status == .invited { try records.accept(member, in: &circle, at: now) }
     }
   }
@@ -113,23 +121,23 @@ extension CircleService {
     _ change: @escaping @Sendable (inout Circle, _ now: Timestamp, any RecordTransaction) throws -> Void
   ) async throws -> Circle {
     try await directory.writeNow(tenant) { records, now in
-      let before = try records.requireCircle(tenant, id)
-      try condition.check(before.version)
-      var circle = before
-      try change(&circle, now, records)
-      try records.update(circle, from: before)
+      let circle = try records.changeCircle(tenant, id) { circle in
+        try condition.check(circle.version)
+        try change(&circle, now, records)
+      }
       try records.log(StaffAction(.circleChanged, id), by: staff, at: now)
       return circle
     }
   }
 
-  /// Deletes old links, and the guests and browsers of circles that have neither ordered nor changed for a year.
+  /// Deletes old links and device codes, and the guests and browsers of circles that have neither ordered nor changed for a year.
   package func deleteExpired() async throws {
     let now = directory.now()
+    try await directory.deleteRows(of: "device_codes", where: "expires_at", isBefore: now)
     // A link that has just expired says so.
     try await directory.deleteRows(
       of: "circle_invitations", key: "code", where: "expires_at", isBefore: now.advanced(by: .seconds(-30 * 86400)))
-    let limit = now.advanced(by: .seconds(-365 * 86400))
+    let limit = now.advanced(by: .zero - Circle.retention)
     while true {
       let unused: [(TenantID, String)] = try await directory.store.readWithOneStatement { records in
         try records.run(
@@ -176,7 +184,7 @@ extension RecordTransaction {
     try withdrawInvitations(to: circle, for: member)
   }
 
-  func requirePlaceInCircles(_ tenant: TenantID, for phone: PhoneNumber) throws {
+  func requireBelowMaxCircles(_ tenant: TenantID, for phone: PhoneNumber) throws {
     let max = Circle.maxPerPerson
     guard try page(Circle.ofCustomer, tenant, phone, size: max).entries.count < max else {
       throw RecordRejection(.tooManyCircles, "a customer is in at most \(max) circles")

@@ -34,6 +34,21 @@ extension RecordTransaction {
       if circle.members.last?.id != id { circle.members.append(try Circle.Member(row).joined(as: id, at: joinedAt)) }
       if let browser: String = try row["browser"] { circle.members[circle.members.count - 1].browsers.insert(browser) }
     }
+    // 0.4.0 sees no guests. When the last customer leaves there, it closes the circle and leaves it without an owner.
+    if let heir = circle.members.firstIndex(where: { $0.phone == nil && $0.status == .accepted }) {
+      if circle.closedAt == nil { circle.status = .active }
+      if circle.owner == nil { circle.members[heir].role = .owner }
+    }
+    return circle
+  }
+
+  /// Loads, changes and saves a circle.
+  @discardableResult
+  package func changeCircle(_ tenant: TenantID, _ id: String, _ body: (inout Circle) throws -> Void) throws -> Circle {
+    let before = try requireCircle(tenant, id)
+    var circle = before
+    try body(&circle)
+    try update(circle, from: before)
     return circle
   }
 
@@ -65,13 +80,17 @@ extension RecordTransaction {
     for member in circle.members where before[id: member.id] != member {
       try put(member, in: circle, replacing: before)
     }
-    try keepMemberIDs(of: circle)
+    // Or its people would be members again.
+    if circle.members.isEmpty, let order = circle.savedFrom {
+      try run("DELETE FROM guest_circles WHERE collaborative_order = $1", order)
+    }
+    try persistMemberIDs(of: circle)
     try noteUse(of: circle, at: circle.updatedAt)
   }
 
   /// A member whom 0.4.0 has stored has no id, and gets one from their position. It must be stored before positions change, and
   /// before another row names it.
-  package func keepMemberIDs(of circle: Circle) throws {
+  package func persistMemberIDs(of circle: Circle) throws {
     for member in circle.members where member.id.hasPrefix(Circle.provisionalPrefix) {
       try run(
         "UPDATE circle_members SET id = $3 WHERE circle = $1 AND phone = $2 AND id IS NULL", circle.id, member.phone,
@@ -83,6 +102,17 @@ extension RecordTransaction {
   package func noteUse(of circle: Circle, at time: Timestamp) throws {
     guard circle.members.contains(where: { $0.phone == nil || !$0.browsers.isEmpty }) else { return }
     try run("UPDATE circles SET used_at = $2 WHERE id = $1 AND (used_at IS NULL OR used_at < $2)", circle.id, time)
+  }
+
+  /// Ends what a customer's links have let browsers do in circles.
+  package func forgetBrowsersInCircles(_ tenant: TenantID, of phone: PhoneNumber) throws {
+    for row in try run(
+      "SELECT circle, id FROM circle_members WHERE tenant = $1 AND phone = $2 AND id IS NOT NULL", tenant, phone)
+    {
+      try run(
+        "DELETE FROM circle_browsers WHERE circle = $1 AND member = $2", try row["circle"] as String,
+        try row["id"] as String)
+    }
   }
 
   private func put(_ member: Circle.Member, in circle: Circle, replacing before: Circle?) throws {
@@ -153,7 +183,7 @@ extension Circle {
 /// Without its members and orders.
 extension Circle: StoredRecord {
   package enum Column: Int, TableColumn {
-    case id, tenant, name, type, status, version, createdBy, savedFrom, createdAt, updatedAt
+    case id, tenant, name, type, status, version, createdBy, savedFrom, closedAt, createdAt, updatedAt
   }
 
   package static let sqlTable = Table<Column>("circles", key: [.id], fixed: [.tenant, .savedFrom, .createdAt])
@@ -168,6 +198,7 @@ extension Circle: StoredRecord {
     case .version: version
     case .createdBy: createdBy
     case .savedFrom: savedFrom
+    case .closedAt: closedAt
     case .createdAt: createdAt
     case .updatedAt: updatedAt
     }
@@ -176,7 +207,8 @@ extension Circle: StoredRecord {
   package init(_ row: Row<Column>) throws {
     try self.init(
       id: row[.id], tenant: row[.tenant], name: row[.name], kind: row[.type], createdBy: row[.createdBy],
-      status: row[.status], members: [], savedFrom: row[.savedFrom], createdAt: row[.createdAt],
+      status: row[.status], members: [], savedFrom: row[.savedFrom], closedAt: row[.closedAt],
+      createdAt: row[.createdAt],
       updatedAt: row[.updatedAt], version: row[.version])
   }
 }

@@ -1,4 +1,4 @@
-package import Ordering
+import Ordering
 package import RecordCore
 import RecordTypes
 package import RoomCore
@@ -81,27 +81,11 @@ extension RecordTransaction {
   }
 
   /// - Throws: `too_many_circles`.
-  package func requirePlaceInCircles(for visitor: Visitor) throws {
-    if let phone = visitor.customer?.phone { try requirePlaceInCircles(visitor.tenant, for: phone) }
+  package func requireBelowMaxCircles(for visitor: Visitor) throws {
+    if let phone = visitor.customer?.phone { try requireBelowMaxCircles(visitor.tenant, for: phone) }
     let count = try first(Int.self, "SELECT count(*) FROM circle_browsers WHERE browser = $1", visitor.browser) ?? 0
     guard count < Circle.maxPerPerson else {
       throw RecordRejection(.tooManyCircles, "a browser is in at most \(Circle.maxPerPerson) circles")
-    }
-  }
-
-  /// Whether the tenant's servers get notifications, which they may send as text messages.
-  package func sendsMessages(_ tenant: TenantID) throws -> Bool {
-    try !webhooks(of: tenant, subscribedTo: .guestNotified).isEmpty
-  }
-
-  /// Ends what a customer's links have let browsers do in circles.
-  package func forgetBrowsersInCircles(_ tenant: TenantID, of phone: PhoneNumber) throws {
-    for row in try run(
-      "SELECT circle, id FROM circle_members WHERE tenant = $1 AND phone = $2 AND id IS NOT NULL", tenant, phone)
-    {
-      try run(
-        "DELETE FROM circle_browsers WHERE circle = $1 AND member = $2", try row["circle"] as String,
-        try row["id"] as String)
     }
   }
 }

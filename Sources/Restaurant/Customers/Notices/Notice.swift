@@ -94,9 +94,15 @@ extension RecordTransaction {
     }
   }
 
-  func mayNotify(_ phone: PhoneNumber, of tenant: TenantID, at now: Timestamp) throws -> Bool {
+  /// Whether a notification to this number would become a message now.
+  func wouldSendMessage(to phone: PhoneNumber, of tenant: TenantID, at now: Timestamp) throws -> Bool {
     let quota = Quota.notices(tenant, to: phone)
-    return try used(quota, at: now) < quota.most
+    return try sendsMessages(tenant) && used(quota, at: now) < quota.most
+  }
+
+  /// Whether the tenant's servers get notifications, which they may send as text messages.
+  package func sendsMessages(_ tenant: TenantID) throws -> Bool {
+    try !webhooks(of: tenant, subscribedTo: .guestNotified).isEmpty
   }
 
   package func add(_ notice: Notice) throws {

@@ -89,9 +89,7 @@ extension OwnCircles {
     if member.phone == nil { try rule.requireGuests() }
     func seat(in room: RoomID) throws -> OrderMember {
       let entry = Entry(tenant: circle.tenant, room: room, key: visitor.key)
-      let id = try records.seat(member, of: circle, at: entry)
-      if let customer = visitor.customer { try records.note(id, in: room, is: customer, at: now) }
-      return OrderMember(id: id, name: member.name, phone: nil)
+      return OrderMember(id: try records.seat(member, of: circle, at: entry), name: member.name, phone: nil)
     }
     func admit(to order: CollaborativeOrderRecord) throws -> OrderAdmission {
       if let phone = member.phone, try records.seats(in: order.room).values.allSatisfy({ $0 != member.id }) {
@@ -171,7 +169,7 @@ extension Circle {
 extension RecordTransaction {
   /// The room of a circle's running order, as far as the records know.
   func runningRoom(of circle: Circle, at now: Timestamp) throws -> RoomID? {
-    if let id = circle.activeOrders.first { return RoomID(id) }
+    if let room = circle.activeRoom { return room }
     return try circle.savedFrom.flatMap { try savedGroup(ofOrder: $0) }.flatMap { try nextOrder(of: $0, at: now) }?.room
   }
 
@@ -192,17 +190,21 @@ extension RecordTransaction {
   fileprivate func habits(of member: Circle.Member, in circle: Circle) throws -> Habits {
     let orders = try placedOrders(of: circle, size: OwnCircles.recentOrders, after: nil).entries
     let last = try orders.compactMap { order in
-      try order.state.map { (state: $0, own: try participant(member, of: circle, in: order.room)) }
+      try order.state.map { (state: $0, room: order.room, own: try participant(member, of: circle, in: order.room)) }
     }
     var habits = Habits()
     if last.first?.state.split == .equal { habits.split = .equal }
-    if let (state, own) = last.first(where: { $0.own != nil }) {
+    if let (state, _, own) = last.first(where: { $0.own != nil }) {
       habits.dietaryNote = own.flatMap { state.dietaryNotes[$0] }
     }
     guard let type = last.first?.state.fulfilment?.type, type != .dineIn else { return habits }
     var contact = Contact(name: member.name)
-    for (state, own) in last {
-      guard let entered = try self.contact(of: state) else { continue }
+    for (state, room, own) in last {
+      // The address of somebody who has left goes with them.
+      guard let entered = try self.contact(of: state), let host = entered.enteredBy,
+        try seats(in: room)[host] != nil
+          || participants(ofCart: room.name).contains(where: { $0.id == host && circle[$0.phone] != nil })
+      else { continue }
       if contact.address == nil { (contact.address, contact.note) = (entered.contact.address, entered.contact.note) }
       // Members do not see each other's numbers.
       if contact.phone == nil, own != nil, entered.enteredBy == own {
@@ -216,5 +218,5 @@ extension RecordTransaction {
 
 extension CollaborativeOrderRecord {
   fileprivate static let placedByMembers = pages(
-    where: "tenant = $1 AND circle = $2 AND status = 'finalized' AND for_members + 0 = 1 AND created_at >= $3")
+    where: "tenant = $1 AND circle = $2 AND status = 'finalized' AND for_members = 1 AND created_at >= $3")
 }

@@ -14,16 +14,22 @@ extension RecordTransaction {
         room, phone)
       if let known { return known }
     }
+    // Through the primary key: the index by member has a row for each of their orders.
     return try first(
       ParticipantID.self, "SELECT participant FROM circle_seats WHERE room = $1 AND member = $2 AND circle || '' = $3",
       room, member.id, circle.id)
+  }
+
+  func runningSeat(of member: Circle.Member, in circle: Circle, at now: Timestamp) throws -> Circle.Seat? {
+    guard let room = try runningRoom(of: circle, at: now) else { return nil }
+    return try participant(member, of: circle, in: room).map { Circle.Seat(room: room, participant: $0) }
   }
 
   /// - Returns: their id in the room: the entry's, unless they have come with another browser before.
   @discardableResult
   func seat(_ member: Circle.Member, of circle: Circle, at entry: Entry) throws -> ParticipantID {
     if let known = try participant(member, of: circle, in: entry.room) { return known }
-    try keepMemberIDs(of: circle)
+    try persistMemberIDs(of: circle)
     try run(
       "INSERT INTO circle_seats (room, member, circle, participant) VALUES ($1, $2, $3, $4)", entry.room, member.id,
       circle.id, entry.participant)
@@ -37,7 +43,7 @@ extension RecordTransaction {
     }
   }
 
-  /// The guests in circles who have taken part in an order as this customer.
+  /// The guests in circles whom an order connects with this customer, by a link or a typed number.
   package func guestsInCircles(_ tenant: TenantID, knownAs phone: PhoneNumber) throws -> [(
     circle: String, member: String
   )] {

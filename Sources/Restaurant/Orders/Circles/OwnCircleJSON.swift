@@ -46,7 +46,6 @@ extension JSONWriter {
     field("sessionId", order.room.name)
     field("hasJoined", people.contains { $0.id == order.participant })
     field("isLocked", order.state?.status == .locked)
-    field("hostName", people.first { $0.id == order.state?.owner }?.name)
     array("names", people) { writer, person in writer.string(person.name) }
     if let deadline = order.state?.deadline { field("deadline", deadline.millis) }
   }

@@ -2,10 +2,10 @@ import Billing
 package import Customers
 import Ordering
 import RecordCore
-package import RecordTypes
+import RecordTypes
 package import RoomCore
-package import Store
-package import Tenants
+import Store
+import Tenants
 
 /// A circle as one of its members sees it.
 package struct OwnCircle: Sendable {
@@ -51,17 +51,17 @@ package struct OwnCircles: Sendable {
       }
       return (circles, try records.sendsMessages(visitor.tenant))
     }
-    return (await withPresentOrders(found), sendsMessages)
+    return (await withCurrentOrders(found), sendsMessages)
   }
 
   package func view(of circle: Circle, for visitor: Visitor) async throws -> OwnCircle {
     let (now, rule) = (directory.now(), try await guests.rule(of: visitor.tenant))
     let found = try await directory.store.readRecords { try $0.view(of: circle, for: visitor, under: rule, at: now) }
-    return await withPresentOrders([found])[0]
+    return await withCurrentOrders([found])[0]
   }
 
-  /// Only a room knows its host and its people. One that cannot be reached is as it last reported.
-  private func withPresentOrders(_ circles: [OwnCircle]) async -> [OwnCircle] {
+  /// Only a room knows its people. One that cannot be reached is as it last reported.
+  private func withCurrentOrders(_ circles: [OwnCircle]) async -> [OwnCircle] {
     await withTaskGroup { group in
       for (index, circle) in circles.enumerated() {
         guard let room = circle.running?.room else { continue }
@@ -97,7 +97,7 @@ package struct OwnCircles: Sendable {
         }
         return known
       }
-      try records.requirePlaceInCircles(for: visitor)
+      try records.requireBelowMaxCircles(for: visitor)
       try directory.use(.circle, by: visitor, in: records, at: now)
       var circle = try Circle.make(
         id: id, tenant: visitor.tenant, name: request.name, kind: request.kind, owner: owner, at: now)
@@ -111,20 +111,31 @@ package struct OwnCircles: Sendable {
     }
   }
 
-  /// Makes the visitor a member by a link. A customer whose place they take leaves the running order.
+  /// Makes the visitor a member by a link.
+  ///
+  /// Whoever held that place before leaves the running order. The link may have been forwarded, so it does not give the orders in
+  /// which they have entered their number and address.
   ///
   /// - Throws: `no_guests`, and what `CircleService.join` does.
   package func join(by code: String, as visitor: Visitor, called name: String?) async throws -> Circle {
     if visitor.customer == nil { try await guests.requireGuests(at: visitor.tenant) }
-    let (circle, replaced) = try await directory.circles.join(by: code, as: visitor, called: name)
-    guard let replaced, let room = circle.activeOrders.first.flatMap({ RoomID($0) }) else { return circle }
-    let seat = try await directory.store.readRecords { try $0.participant(replaced, of: circle, in: room) }
-    if let seat { try await orders.dismiss(seat, from: room) }
+    let (circle, seat) = try await directory.writeNow(visitor.tenant) { records, now -> (Circle, Circle.Seat?) in
+      let (circle, replaced) = try directory.circles.join(by: code, as: visitor, called: name, in: records, at: now)
+      guard let replaced else { return (circle, nil) }
+      let seat = try records.runningSeat(of: replaced, in: circle, at: now)
+      try records.run(
+        """
+        DELETE FROM circle_seats WHERE circle = $1 AND member = $2 AND (room = $3 OR EXISTS (
+          SELECT 1 FROM order_contacts WHERE collaborative_order = room AND entered_by = participant))
+        """, circle.id, replaced.id, seat?.room.name ?? "")
+      return (circle, seat)
+    }
+    if let seat { try await orders.dismiss(seat.participant, from: seat.room) }
     return circle
   }
 
   /// - Throws: `not_member`.
-  package func requireCircle(of visitor: Visitor) async throws {
+  package func requireAnyMembership(of visitor: Visitor) async throws {
     guard try await !directory.store.readRecords({ try $0.circles(of: visitor) }).isEmpty else {
       throw RecordRejection.notMember
     }
@@ -149,109 +160,17 @@ package struct OwnCircles: Sendable {
   package func remove(_ memberID: String, from id: String, by visitor: Visitor) async throws {
     try await orders.removeMembers(visitor.tenant, of: id) { circle, now in
       let own = try circle.requireMember(visitor, mayBeInvited: true)
-      if own.id == memberID {
-        circle.leave(own, at: now)
-      } else {
+      guard own.id == memberID else {
         try circle.remove(circle[id: memberID], by: own, at: now)
+        return .removed
       }
-      return own.id == memberID
+      circle.leave(own, at: now)
+      return .left
     }
   }
-
-  /// Gives a guest another name in all their circles.
-  package func rename(_ visitor: Visitor, to name: String) async throws {
-    try TextRule.name.require(name, "name")
-    try await directory.writeNow(visitor.tenant) { records, now in
-      for before in try records.circles(visitor.tenant, ofBrowser: visitor.browser) {
-        guard let member = before[browser: visitor.browser], member.phone == nil else { continue }
-        var circle = before
-        circle.change(member, at: now) { $0.name = name }
-        try records.update(circle, from: before)
-      }
-    }
-  }
-
-  /// Deletes what is stored of a browser. A guest leaves the circles in which they have no other.
-  package func forget(_ visitor: Visitor) async throws {
-    let (tenant, browser) = (visitor.tenant, visitor.browser)
-    for circle in try await directory.store.readRecords({ try $0.circles(tenant, ofBrowser: browser) }) {
-      try await orders.removeMembers(tenant, of: circle.id) { circle, now in
-        guard let member = circle[browser: browser] else { return true }
-        if member.phone == nil, member.browsers.count == 1 {
-          circle.leave(member, at: now)
-        } else {
-          // The seat would let this browser, and its notifications, back in.
-          circle.change(member, at: now) { ($0.browsers, $0.origin) = ($0.browsers.subtracting([browser]), nil) }
-        }
-        return true
-      }
-    }
-    try await directory.write(tenant) { try $0.forgetVisitor(browser: browser) }
-  }
-}
-
-extension CollaborativeOrders {
-  /// Takes people out of a circle and out of its running order.
-  ///
-  /// They leave the room first: if it cannot be reached, nothing has changed and the request can be repeated. They leave it
-  /// again afterwards, because they may have come back in between.
-  ///
-  /// - Parameter remove: changes the circle, and returns whether they leave of their own accord. Else all links end, because
-  ///   they may know them.
-  @discardableResult
-  package func removeMembers(
-    _ tenant: TenantID, of id: String, by staff: StaffMember? = nil, if condition: Precondition = .none,
-    _ remove: @escaping @Sendable (inout Circle, _ now: Timestamp) throws -> Bool
-  ) async throws -> Circle {
-    let now = directory.now()
-    @Sendable func plan(in records: any RecordTransaction) throws -> CircleRemoval {
-      let before = try records.requireCircle(tenant, id)
-      try condition.check(before.version)
-      var circle = before
-      let isOwnWish = try remove(&circle, now)
-      let gone = before.members.filter { circle[id: $0.id] == nil }
-      let room = gone.isEmpty ? nil : try records.runningRoom(of: before, at: now)
-      let seats = try gone.compactMap { member in
-        try room.flatMap { room in
-          try records.participant(member, of: before, in: room).map { Circle.Seat(room: room, participant: $0) }
-        }
-      }
-      return CircleRemoval(before: before, after: circle, gone: gone, seats: seats, isOwnWish: isOwnWish)
-    }
-    for seat in try await directory.store.readRecords(plan).seats {
-      try await dismiss(seat.participant, from: seat.room)
-    }
-    let done = try await directory.write(tenant) { records in
-      let removal = try plan(in: records)
-      try records.update(removal.after, from: removal.before)
-      if removal.isOwnWish {
-        try records.noteLeavers(removal.gone, of: removal.after)
-      } else if removal.gone.contains(where: { $0.status == .accepted }) {
-        try records.withdrawInvitations(to: removal.after)
-      }
-      try records.log(StaffAction(.circleChanged, id), by: staff, at: now)
-      return removal
-    }
-    for seat in done.seats { try await dismiss(seat.participant, from: seat.room) }
-    return done.after
-  }
-}
-
-private struct CircleRemoval: Sendable {
-  let before, after: Circle
-  let gone: [Circle.Member]
-  /// Theirs in the running order.
-  let seats: [Circle.Seat]
-  let isOwnWish: Bool
 }
 
 extension RecordTransaction {
-  /// Deletes what a browser has outside of circles.
-  package func forgetVisitor(browser: String) throws {
-    try run("DELETE FROM device_codes WHERE browser = $1", browser)
-    try forgetBrowsers("room = '' AND participant = $1", browser)
-  }
-
   /// Somebody who is only invited sees no orders.
   fileprivate func view(of circle: Circle, for visitor: Visitor, under rule: GuestRule, at now: Timestamp) throws
     -> OwnCircle
@@ -264,10 +183,10 @@ extension RecordTransaction {
         room: room, participant: participant(member, of: circle, in: room),
         state: collaborativeOrder(circle.tenant, room.name)?.state)
     }
-    let today = now.advanced(by: .seconds(-86400))
+    let dayAgo = now.advanced(by: .seconds(-86400))
     view.receipts = try receipts(of: circle, for: member, size: OwnCircles.recentOrders, after: nil).entries
       .enumerated()
-      .filter { $0.offset == 0 || $0.element.owed > .zero || $0.element.record.updatedAt > today }.map(\.element)
+      .filter { $0.offset == 0 || $0.element.owed > .zero || $0.element.record.updatedAt > dayAgo }.map(\.element)
     return view
   }
 }

@@ -88,7 +88,7 @@ extension RecordTransaction {
     try select(SavedGroup.self, "WHERE collaborative_order = $1", id).first
   }
 
-  /// An order's id is its room's name, for one of guests with its time.
+  /// An order's id is its room's name. That of guests adds `~` and its time, so it is found in a range.
   fileprivate func savedRooms(among rooms: [RoomID]) throws -> Set<RoomID> {
     let found = try values(
       String?.self,
@@ -119,15 +119,11 @@ extension RecordTransaction {
     try add(circle)
   }
 
-  /// They may come back by saving the group again. The row is deleted with the circle's last member.
+  /// They may come back by saving the group again.
   func noteLeavers(_ members: [Circle.Member], of circle: Circle) throws {
     guard !members.isEmpty, var group = try circle.savedFrom.flatMap(savedGroup(ofOrder:)) else { return }
-    if circle.members.isEmpty {
-      try run("DELETE FROM guest_circles WHERE collaborative_order = $1", group.order)
-    } else {
-      group.leavers += members.compactMap(\.origin?.participant).filter { !group.leavers.contains($0) }
-      try update(group)
-    }
+    group.leavers += members.compactMap(\.origin?.participant).filter { !group.leavers.contains($0) }
+    try update(group)
   }
 }
 
@@ -159,7 +155,7 @@ extension SavedGroup: StoredRecord {
 extension CartService {
   /// Deletes saved groups that have not ordered for a year.
   package func deleteSavedGroups() async throws {
-    let limit = directory.now().advanced(by: .seconds(-365 * 24 * 3600))
+    let limit = directory.now().advanced(by: .zero - Circle.retention)
     try await directory.deleteRows(of: "guest_circles", key: "collaborative_order", where: "used_at", isBefore: limit)
   }
 }

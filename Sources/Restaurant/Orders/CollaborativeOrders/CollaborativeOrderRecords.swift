@@ -151,7 +151,7 @@ extension CartService {
         CollaborativeOrderRecord.self, "\(Self.unopened) AND \(SQL.unindexedTenant) = $3 ORDER BY created_at LIMIT $2",
         time,
         limit, tenant
-      ).map { try records.admission(try records.initiator(of: $0), $0) }
+      ).compactMap { order in try records.initiator(of: order).map { try records.admission($0, order) } }
     }
   }
 
@@ -222,20 +222,20 @@ extension RecordTransaction {
     return try admission(OrderMember(new), order)
   }
 
-  fileprivate func initiator(of order: CollaborativeOrderRecord) throws -> OrderMember {
-    if let member = try seats(in: order.room)[order.initiatedBy].flatMap({
-      try circle(order.tenant, order.circle)?[id: $0]
-    }) {
-      return OrderMember(id: order.initiatedBy, name: member.name, phone: nil)
+  /// Nil if they have left the circle or were erased.
+  fileprivate func initiator(of order: CollaborativeOrderRecord) throws -> OrderMember? {
+    guard let member = try seats(in: order.room)[order.initiatedBy] else {
+      return try participant(order.initiatedBy, of: order).map(OrderMember.init)
     }
-    guard let initiator = try participant(order.initiatedBy, of: order) else {
-      throw RecordRejection(.orderNotFound, "it is not known any more who started this order")
+    return try circle(order.tenant, order.circle)?[id: member].map {
+      OrderMember(id: order.initiatedBy, name: $0.name, phone: nil)
     }
-    return OrderMember(initiator)
   }
 
+  /// A room that its initiator has not opened is opened by the next who comes.
   func admission(_ member: OrderMember, _ order: CollaborativeOrderRecord) throws -> OrderAdmission {
-    OrderAdmission(order: order, initiator: order.isOpen ? member : try initiator(of: order), participant: member)
+    OrderAdmission(
+      order: order, initiator: order.isOpen ? member : try initiator(of: order) ?? member, participant: member)
   }
 }
 

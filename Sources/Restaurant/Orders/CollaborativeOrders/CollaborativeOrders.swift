@@ -243,7 +243,7 @@ package struct CollaborativeOrders: Sendable {
   ) async throws -> Circle {
     try await removeMembers(tenant, of: circle, by: staff, if: condition) { circle, now in
       try circle.remove(circle[phone], by: try circle.requireMember(remover), at: now)
-      return remover == phone
+      return remover == phone ? .left : .removedByNumber
     }
   }
 
@@ -251,7 +251,7 @@ package struct CollaborativeOrders: Sendable {
   package func leaveCircle(_ tenant: TenantID, _ circle: String, _ phone: PhoneNumber) async throws {
     try await removeMembers(tenant, of: circle) { circle, now in
       circle.leave(try circle.requireMember(phone), at: now)
-      return true
+      return .left
     }
   }
 

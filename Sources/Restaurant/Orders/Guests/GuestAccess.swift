@@ -65,11 +65,29 @@ package struct GuestAccess: Sendable {
       room = try await seat(invitation, last, .scanning(key: key), refusesNewParty: refusesNewParty)
     }
     guard let room else { throw RecordRejection(.invitationNotFound, "this invitation leads to no order") }
-    let entry = try await directory.sittings.entry(invitation.tenant, to: room, key: key)
-    try await requireWelcome(entry.participant, in: room, by: invitation)
+    let order = try await order(in: room)
+    let entry = try await entry(invitation.tenant, to: room, with: order, key: key)
+    if order?.refuses(entry.participant, admittedAt: invitation.createdAt) == true { throw RefusalNotice.removed }
     try await directory.invitations.count(entry, for: invitation)
     if let name { try await join(entry, called: name, key: key) }
     return (entry, invitation)
+  }
+
+  /// A browser's place in a room. A circle's member is the same person on all their devices.
+  private func entry(_ tenant: TenantID, to room: RoomID, with order: CollaborativeOrder?, key: String) async throws
+    -> Entry
+  {
+    var entry = try await directory.sittings.entry(tenant, to: room, key: key)
+    guard let order, order.isForMembers else { return entry }
+    let browser = Visitor(tenant: tenant, key: key).browser
+    let seated: ParticipantID? = try await directory.store.readRecords { records in
+      guard let circle = try records.circle(tenant, order.circle), let member = circle[browser: browser] else {
+        return nil
+      }
+      return try records.participant(member, of: circle, in: room)
+    }
+    entry.participant = seated ?? entry.participant
+    return entry
   }
 
   func requireGuests(at tenant: TenantID) async throws { try await rule(of: tenant).requireGuests() }
@@ -89,7 +107,7 @@ package struct GuestAccess: Sendable {
     guard let order = found else {
       throw RecordRejection(.orderNotFound, "nobody has started an order in this room")
     }
-    let entry = try await directory.sittings.entry(order.tenant, to: room, key: key)
+    let entry = try await entry(order.tenant, to: room, with: order, key: key)
     guard order.participants.contains(where: { $0.id == entry.participant }) else {
       throw RecordRejection(.notJoined, "this browser does not take part in the order")
     }

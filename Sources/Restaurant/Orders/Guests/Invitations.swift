@@ -200,7 +200,12 @@ extension InvitationService {
   /// Remembers that a guest is a customer, so that the order is among the customer's own.
   package func note(_ entry: Entry, is phone: PhoneNumber) async throws {
     try await directory.writeNow(entry.tenant) { records, now in
-      try records.note(entry.participant, in: entry.room, is: try records.requireCustomer(entry.tenant, phone), at: now)
+      // A guest in a circle stays one, whoever's link their browser has opened.
+      guard try records.seats(in: entry.room)[entry.participant] == nil else { return }
+      let name = try records.requireCustomer(entry.tenant, phone).name
+      let known = KnownParticipant(
+        order: entry.room.name, tenant: entry.tenant, phone: phone, id: entry.participant, name: name, joinedAt: now)
+      try records.insert(known, onConflict: .ignore)
     }
   }
 
@@ -212,13 +217,6 @@ extension InvitationService {
 }
 
 extension RecordTransaction {
-  func note(_ participant: ParticipantID, in room: RoomID, is customer: Customer, at now: Timestamp) throws {
-    let known = KnownParticipant(
-      order: room.name, tenant: customer.tenant, phone: customer.phone, id: participant, name: customer.name,
-      joinedAt: now)
-    try insert(known, onConflict: .ignore)
-  }
-
   /// Whether a table has a code.
   package func hasTables(_ tenant: TenantID) throws -> Bool {
     try !run(

@@ -82,7 +82,7 @@ package struct Visits: Sendable {
     guard let circle else { return }
     try await orders.removeMembers(entry.tenant, of: circle) { circle, now in
       if let member = circle[origin: entry.participant] { circle.leave(member, at: now) }
-      return true
+      return .left
     }
   }
 
@@ -121,7 +121,7 @@ package struct Visits: Sendable {
   }
 
   private func runningOrder(of visit: Visit) async throws -> Invitation? {
-    if let room = visit.circle?.activeOrders.first.flatMap({ RoomID($0) }), try await !hasEnded(room) {
+    if let room = visit.circle?.activeRoom, try await !hasEnded(room) {
       let unlimited = try await directory.invitations.list(to: room).last {
         $0.withdrawnAt == nil && $0.expiresAt == nil && $0.mostGuests == nil
       }
@@ -148,7 +148,7 @@ package struct Visits: Sendable {
       var visit = try records.requireVisit(entry, at: now)
       guard visit.circle?.activeOrders.isEmpty != false else { return nil }
       if let faster = visit.running, faster.id != last { return faster }
-      try records.use(.orders(ofGuestCircle: visit.group.order), at: now)
+      try records.use(.orders(ofSavedGroup: visit.group.order), at: now)
       (visit.group.invitation, visit.group.usedAt) = (invitation.id, now)
       try records.insert(visit.group, onConflict: .update)
       if let circle = visit.circle {

@@ -159,7 +159,6 @@ struct ProcessRecords: Sendable {
         try await directory.quotas.deleteExpired()
         try await directory.setup.deleteExpiredLinks()
         try await directory.carts.deleteSavedGroups()
-        try await directory.carts.deleteDeviceCodes()
         try await directory.circles.deleteExpired()
         try await directory.fulfilment.deleteUnusedContacts()
         try await directory.fulfilment.deletePlaces()

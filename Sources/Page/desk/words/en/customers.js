@@ -18,8 +18,7 @@ export default {
   removeMember: "Remove",
   removeMemberMeans: "They leave the group and its running order at once, and the group's links stop working.",
   closeCircle: "Close group",
-  closeCircleMeans:
-    "Its members can no longer open it or start an order. A running order goes on. This cannot be undone.",
+  closeCircleMeans: "Its members can no longer open it or start an order. A running order goes on.",
   pastOrders: "Orders",
   noPastOrders: "No orders yet",
   olderOrders: "Show older orders",

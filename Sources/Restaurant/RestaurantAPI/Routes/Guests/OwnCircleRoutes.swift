@@ -92,7 +92,8 @@ struct OwnCircleRoutes: Sendable {
   private func invitations(_ router: RouteGroup) {
     asVisitor(.post, "circles/{circle}/invitations", router) { call in
       let request = try CircleInvitationRequest(call.body.isEmpty ? Array("{}".utf8) : call.body)
-      var (invitee, international) = (request.member.map(CircleInvitation.Invitee.member) ?? .anybody, String?.none)
+      var invitee = request.member.map(CircleInvitation.Invitee.member) ?? .anybody
+      var international: String?
       if let text = request.phone {
         let phone = try await services.phone(text, "phone", in: call.record)
         invitee = .phone(phone, name: request.name)
@@ -133,7 +134,7 @@ struct OwnCircleRoutes: Sendable {
     }
     asVisitor(.get, "device/notices", router) { try await notices.list($0.visitor.reader) }
     asVisitor(.put, "device/notices", router) { call in
-      try await own.requireCircle(of: call.visitor)
+      try await own.requireAnyMembership(of: call.visitor)
       return try await notices.subscribe(call.visitor.reader, try PushRequest(call.body), call.record.request)
     }
     asVisitor(.delete, "device/notices/{browser}", router) { call in

@@ -36,7 +36,7 @@ struct CircleRoutes: Sendable {
         call.tenant, of: call.parameter("circle"), by: call.member, if: call.condition
       ) { circle, now in
         if let member = circle[id: id] { circle.leave(member, at: now) }
-        return false
+        return .removed
       }
       return .entity(circle.version) { $0.circle(circle) }
     }

@@ -4,7 +4,7 @@ import Ordering
 import RecordCore
 import RecordTypes
 package import RoomCore
-import Store
+package import Store
 
 /// A code with which a second browser takes over a person's circles, and gets what the first one's page has packed for it.
 ///
@@ -14,7 +14,7 @@ package struct DeviceCode: Sendable {
   private static let alphabet = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ")
   private static let length = 10
   fileprivate static let lifetime = Duration.seconds(600)
-  package static let maxDataBytes = 32 * 1024
+  fileprivate static let maxDataBytes = 32 * 1024
 
   package let text: String
 
@@ -86,20 +86,49 @@ extension OwnCircles {
       let rows = try records.run("DELETE FROM device_codes WHERE id = $1 RETURNING browser, sealed, expires_at", id)
       guard let row = rows.first, now < (try row["expires_at"] as Timestamp) else { throw unknown }
       let first: String = try row["browser"]
-      for before in try records.circles(visitor.tenant, ofBrowser: first) {
-        guard let member = before[browser: first] else { continue }
-        var circle = before
-        try circle.add(browser: visitor.browser, to: member, at: now)
-        try records.update(circle, from: before)
+      for circle in try records.circles(visitor.tenant, ofBrowser: first) {
+        guard let member = circle[browser: first] else { continue }
+        try records.changeCircle(circle.tenant, circle.id) { try $0.add(browser: visitor.browser, to: member, at: now) }
       }
       return try row["sealed"]
     }
     return try code.open(sealed)
   }
+
+  /// Gives a guest another name in all their circles.
+  package func rename(_ visitor: Visitor, to name: String) async throws {
+    try TextRule.name.require(name, "name")
+    try await directory.writeNow(visitor.tenant) { records, now in
+      for circle in try records.circles(visitor.tenant, ofBrowser: visitor.browser) {
+        guard let member = circle[browser: visitor.browser], member.phone == nil else { continue }
+        try records.changeCircle(circle.tenant, circle.id) { $0.change(member, at: now) { $0.name = name } }
+      }
+    }
+  }
+
+  /// Deletes what is stored of a browser. A guest leaves the circles in which they have no other.
+  package func forget(_ visitor: Visitor) async throws {
+    let (tenant, browser) = (visitor.tenant, visitor.browser)
+    for circle in try await directory.store.readRecords({ try $0.circles(tenant, ofBrowser: browser) }) {
+      try await orders.removeMembers(tenant, of: circle.id) { circle, now in
+        guard let member = circle[browser: browser] else { return .left }
+        if member.phone == nil, member.browsers.count == 1 {
+          circle.leave(member, at: now)
+        } else {
+          // The origin would let this browser, and its notifications, back in.
+          circle.change(member, at: now) { ($0.browsers, $0.origin) = ($0.browsers.subtracting([browser]), nil) }
+        }
+        return .left
+      }
+    }
+    try await directory.write(tenant) { try $0.forgetVisitor(browser: browser) }
+  }
 }
 
-extension CartService {
-  package func deleteDeviceCodes() async throws {
-    try await directory.deleteRows(of: "device_codes", where: "expires_at", isBefore: directory.now())
+extension RecordTransaction {
+  /// Deletes what a browser has outside of circles.
+  package func forgetVisitor(browser: String) throws {
+    try run("DELETE FROM device_codes WHERE browser = $1", browser)
+    try forgetBrowsers("room = '' AND participant = $1", browser)
   }
 }

@@ -1,25 +1,25 @@
-import { make } from "../../shared/dom.js";
-import { reason } from "../../shared/http.js";
-import { say } from "../../shared/sheet.js";
-import { ask } from "../data/api.js";
+import { make } from "./dom.js";
+import { reason } from "./http.js";
+import { say } from "./sheet.js";
 
 /**
  * A list that reads its first page at once, and more at a tap.
  *
  * @param {string} kind Of the list's element.
+ * @param {(path: string) => Promise<any>} send
  * @param {string} path With a query.
  * @param {string} name The list's field.
  * @param {(entry: any) => HTMLElement} row
  * @param {{ nothing: string, more: string }} labels
  * @returns {HTMLElement[]}
  */
-export function pagedList(kind, path, name, row, labels) {
+export function pagedList(kind, send, path, name, row, labels) {
   const rows = make(kind);
   const nothing = make("p.hint", { hidden: true }, labels.nothing);
   let token = "";
   const read = async () => {
     try {
-      const page = await ask(`${path}${token}`);
+      const page = await send(`${path}${token}`);
       rows.append(...page[name].map(row));
       nothing.hidden = rows.childElementCount > 0;
       more.hidden = !page.nextPageToken;

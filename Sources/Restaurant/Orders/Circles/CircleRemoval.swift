@@ -1,0 +1,67 @@
+package import Customers
+import Ordering
+import RecordCore
+package import RecordTypes
+package import RoomCore
+import Store
+package import Tenants
+
+/// Why somebody is no longer in a circle.
+package enum CircleDeparture: Sendable {
+  case left
+  /// The links into the circle and into its running order end, because they may know them.
+  case removed
+  /// By a request that names phone numbers. The order's invitations stay, because its sender may have given them to guests.
+  case removedByNumber
+}
+
+private struct CircleRemoval: Sendable {
+  let before, after: Circle
+  let gone: [Circle.Member]
+  /// Theirs in the running order.
+  let seats: [Circle.Seat]
+  let departure: CircleDeparture
+}
+
+extension CollaborativeOrders {
+  /// Takes people out of a circle and out of its running order.
+  ///
+  /// They leave the room first: if it cannot be reached, nothing has changed and the request can be repeated. They leave it
+  /// again afterwards, because they may have come back in between.
+  @discardableResult
+  package func removeMembers(
+    _ tenant: TenantID, of id: String, by staff: StaffMember? = nil, if condition: Precondition = .none,
+    _ remove: @escaping @Sendable (inout Circle, _ now: Timestamp) throws -> CircleDeparture
+  ) async throws -> Circle {
+    let now = directory.now()
+    @Sendable func plan(in records: any RecordTransaction) throws -> CircleRemoval {
+      let before = try records.requireCircle(tenant, id)
+      try condition.check(before.version)
+      var circle = before
+      let departure = try remove(&circle, now)
+      let gone = before.members.filter { circle[id: $0.id] == nil }
+      let seats = try gone.compactMap { try records.runningSeat(of: $0, in: before, at: now) }
+      return CircleRemoval(before: before, after: circle, gone: gone, seats: seats, departure: departure)
+    }
+    for seat in try await directory.store.readRecords(plan).seats {
+      try await dismiss(seat.participant, from: seat.room)
+    }
+    let done = try await directory.write(tenant) { records in
+      let removal = try plan(in: records)
+      try records.update(removal.after, from: removal.before)
+      if removal.departure == .left {
+        try records.noteLeavers(removal.gone, of: removal.after)
+      } else if removal.gone.contains(where: { $0.status == .accepted }) {
+        try records.withdrawInvitations(to: removal.after)
+        if removal.departure == .removed, let room = removal.before.activeRoom {
+          try records.run(
+            "UPDATE invitations SET withdrawn_at = $2 WHERE session_id = $1 AND withdrawn_at IS NULL", room, now)
+        }
+      }
+      try records.log(StaffAction(.circleChanged, id), by: staff, at: now)
+      return removal
+    }
+    for seat in done.seats { try await dismiss(seat.participant, from: seat.room) }
+    return done.after
+  }
+}
