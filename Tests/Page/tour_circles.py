@@ -82,7 +82,7 @@ def circles_tour(page: Page, server: Server, press: Callable[[str], None]) -> It
     show("[name=code]")
     yield "entering-code"
 
-    circle = server.ask("POST", f"{VISITOR}/circles", {"name": "शुक्रवार का लंच", "memberName": "दादी"}, DADI)
+    circle = server.ask("POST", f"{VISITOR}/circles", {"name": "Sunday lunch", "memberName": "Dadi"}, DADI)
     page.goto(server.ask("POST", f"{VISITOR}/circles/{circle['id']}/invitations", {}, DADI)["url"])
     show(".invitation")
     yield "circle-invitation"

@@ -1,6 +1,6 @@
 import { createCircle } from "../circles/create.js";
 import { mayStartOrder } from "../circles/offer.js";
-import { isInvited, ownCircles, watchCircles } from "../circles/own.js";
+import { isInvited, ofCircle, ownCircles, watchCircles } from "../circles/own.js";
 import { offerOfCircles, renewCircles } from "../notices/offer.js";
 import { go } from "../order/begin.js";
 import { addWords, words } from "../shared/all-words.js";
@@ -118,7 +118,23 @@ export async function open(restaurant, code, running) {
   const wanted = !query.has("order") && query.get("circle");
   const circle = shown.find(({ id, originSessionId }) => id === wanted || originSessionId === wanted);
   if (circle?.runningOrder) await attempt(() => orderWith(restaurant, circle));
-  else if (circle && !isInvited(circle)) say(words.problems.order_ended);
+  else if (circle && isInvited(circle)) await attempt(() => acceptIfOrdering(restaurant, circle));
+  else if (circle) say(words.problems.order_ended);
+}
+
+/**
+ * A customer whom a message calls to a circle's order is led into it, also if they have not answered the invitation.
+ *
+ * @param {Restaurant} restaurant
+ * @param {Circle} circle
+ */
+async function acceptIfOrdering(restaurant, circle) {
+  const customer = await customerOf(restaurant);
+  /** @type {import("../client/api.d.ts").OwnCircle[]} */
+  const circles = customer ? (await customer.ask("/circles?page_size=200")).circles : [];
+  if (!circles.some(({ id, activeOrders }) => id === circle.id && activeOrders.length > 0)) return;
+  await ofCircle(restaurant.tenant, circle)("/accept", { method: "POST" });
+  await orderWith(restaurant, circle);
 }
 
 /**

@@ -10,7 +10,7 @@ export default {
   closedToday: "आज बंद है",
   invite: "बुलाएँ",
   newOrder: "नया ऑर्डर शुरू करें",
-  startCircle: "ग्रुप बनाएँ",
+  startCircle: "परिवार और दोस्त",
   mine: "मेरे ऑर्डर",
 
   search: "खोजें या ऑर्डर लिखें",

@@ -7,6 +7,11 @@ import Testing
 @Suite("The way back from an upgrade", .timeLimit(.minutes(10)))
 struct RollbackTests {
   private static let asOfTheLastRelease = [
+    "DROP TABLE circle_guests", "DROP TABLE circle_browsers", "DROP TABLE circle_seats",
+    "DROP TABLE circle_invitations", "DROP TABLE device_codes", "DROP INDEX circles_by_creation",
+    "DROP INDEX circles_by_use", "ALTER TABLE circles DROP COLUMN saved_from",
+    "ALTER TABLE circles DROP COLUMN closed_at", "ALTER TABLE circles DROP COLUMN used_at",
+    "ALTER TABLE circle_members DROP COLUMN id",
     "DROP TABLE feature_levels", "UPDATE meta SET value = '33' WHERE key = 'records_version'",
     "UPDATE meta SET value = '4' WHERE key = 'feature_level'",
   ]

@@ -52,7 +52,7 @@ def test_a_family_orders_together_and_again_a_week_later(setting, serve, person,
     allow(ravi, pushes)
 
     asha.page.goto(menu)
-    press(asha.page, "Start a group")
+    press(asha.page, "Family and friends")
     asha.page.get_by_label("Group name").fill("Family")
     asha.page.get_by_label("Your name").fill("Asha")
     press(asha.page, "Create")

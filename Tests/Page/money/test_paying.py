@@ -129,7 +129,7 @@ def test_a_cancelled_order_that_nobody_had_paid(server, order):
     asha.page.goto(f"{server.url}/me")
     expect(asha.page.locator(".history")).to_contain_text("Not paid")
     asha.page.goto(server.url)
-    asha.page.get_by_role("link", name="Track order").click()
+    asha.page.get_by_role("link", name="Pay ₹45").click()
     press(asha.page, "Cancel order")
     press(asha.page, "Cancel order")
     for one in [asha, ravi]:

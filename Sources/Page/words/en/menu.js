@@ -14,7 +14,7 @@ export default {
   closedToday: "Closed today",
   invite: "Invite",
   newOrder: "Start a new order",
-  startCircle: "Start a group",
+  startCircle: "Family and friends",
   mine: "My orders",
 
   // The menu
