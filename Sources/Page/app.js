@@ -128,7 +128,7 @@ function welcome(trouble) {
     running && make("a.button.main", { href: `${restaurant.path}order/${running}` }, words.backToOrder),
     running && restaurant.letsGuestsBegin && button(words.newOrder, () => begin({})),
     !running && (restaurant.letsGuestsBegin || isCustomer) &&
-      button([icon("people"), words.startCircle], startCircle, "quiet"),
+      button(words.startCircle, startCircle, "quiet"),
     // Also for a new device, which enters its code there.
     make("a.button.quiet", { href: `${restaurant.path}me` }, words.mine),
     restaurant.isSample && make("p.hint", null, words.sampleMenu),
