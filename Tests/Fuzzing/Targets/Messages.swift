@@ -26,6 +26,7 @@ private func checkInConversation(_ line: [UInt8]) {
     case .interrupt(let millis): promise((0...86_400_000).contains(millis), "\(millis) ms were played")
     case .text(let text):
       promise((1...GuestMessage.maxTextLength).contains(text.unicodeScalars.count), "an empty or long text: \(text)")
+    case .identify(let key, _): promise((16...200).contains(key.utf8.count), "a short or long secret: \(key)")
     }
   } catch {
     promise(!error.message.isEmpty, "a refusal without a message")
