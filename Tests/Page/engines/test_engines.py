@@ -11,6 +11,7 @@ import pytest
 from selenium import webdriver
 from selenium.webdriver.common.options import ArgOptions
 from selenium.webdriver.common.utils import is_connectable
+from selenium.webdriver.remote.client_config import ClientConfig
 from selenium.webdriver.support.wait import WebDriverWait
 
 from blackbox import free_port, until
@@ -57,7 +58,9 @@ def engine(request, tmp_path):
     with subprocess.Popen([*command, f"--port={port}"], env=environment, start_new_session=True) as driver:
         try:
             until(lambda: is_connectable(port, "127.0.0.1"))
-            with Browser(f"http://127.0.0.1:{port}", options=options) as browser:
+            # By default a request to a browser that hangs waits for ever.
+            config = ClientConfig(f"http://127.0.0.1:{port}", timeout=120)
+            with Browser(config.remote_server_addr, options=options, client_config=config) as browser:
                 yield browser
         finally:
             os.killpg(driver.pid, signal.SIGTERM)
