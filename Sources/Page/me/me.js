@@ -69,9 +69,10 @@ export async function open(restaurant, code, running) {
     const receipts = ownReceipts(visits, circles);
     const isShown = circles.some(({ runningOrder }) => runningOrder?.sessionId === running);
     const present = [
-      running && !isShown && make("a.button.main", { href: `${restaurant.path}order/${running}` }, words.backToOrder),
+      running && !isShown &&
+      make("li", null, make("a.button.main", { href: `${restaurant.path}order/${running}` }, words.backToOrder)),
       ...openReceipts(receipts).map((receipt, index) => receiptRow(restaurant, receipt, index === 0)),
-    ].filter(Boolean).map((part) => part.localName === "li" ? part : make("li", null, part));
+    ].filter(Boolean);
     const past = await pastOrders(restaurant, receipts, circles, customer, redraw);
     const warning = errorMessage || !customer && ownCode(tenant) && words.oldLink;
     errorMessage = "";
@@ -94,6 +95,7 @@ export async function open(restaurant, code, running) {
       customer && profile(tenant, customer, redraw),
       device(restaurant, redraw, { customer, sendsMessages, isKnown: Boolean(name) || receipts.length > 0 }),
     ].filter((part) => part));
+    return customer;
   };
 
   try {
@@ -105,8 +107,10 @@ export async function open(restaurant, code, running) {
   } catch (error) {
     errorMessage = reason(error);
   }
+  /** @type {Customer | undefined} */
+  let customer;
   try {
-    await draw();
+    customer = await draw();
   } catch (error) {
     return place.replaceChildren(
       make("p.nothing", null, reason(error)),
@@ -118,7 +122,7 @@ export async function open(restaurant, code, running) {
   const wanted = !query.has("order") && query.get("circle");
   const circle = shown.find(({ id, originSessionId }) => id === wanted || originSessionId === wanted);
   if (circle?.runningOrder) await attempt(() => orderWith(restaurant, circle));
-  else if (circle && isInvited(circle)) await attempt(() => acceptIfOrdering(restaurant, circle));
+  else if (circle && isInvited(circle)) await attempt(() => acceptIfOrdering(restaurant, circle, customer));
   else if (circle) say(words.problems.order_ended);
 }
 
@@ -127,9 +131,9 @@ export async function open(restaurant, code, running) {
  *
  * @param {Restaurant} restaurant
  * @param {Circle} circle
+ * @param {Customer} [customer]
  */
-async function acceptIfOrdering(restaurant, circle) {
-  const customer = await customerOf(restaurant);
+async function acceptIfOrdering(restaurant, circle, customer) {
   /** @type {import("../client/api.d.ts").OwnCircle[]} */
   const circles = customer ? (await customer.ask("/circles?page_size=200")).circles : [];
   if (!circles.some(({ id, activeOrders }) => id === circle.id && activeOrders.length > 0)) return;
