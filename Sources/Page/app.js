@@ -48,7 +48,7 @@ else addEventListener("pointerdown", loadOrder, { once: true });
 // A restaurant's own words/en.js may lack texts.
 Object.assign(words, { ...english, ...words });
 
-const { about } = restaurant;
+const { about, country } = restaurant;
 keepTimeOf(about.timeZone);
 const logo = about.logo && make("img", { src: about.logo, alt: "" });
 if (about.colour) document.documentElement.style.setProperty("--brand", about.colour);
@@ -56,7 +56,7 @@ if (about.colour) document.documentElement.style.setProperty("--brand", about.co
 const [closedDates] = await Promise.all([
   // The menu is shown without them if they cannot be loaded.
   about.closedDates && import("./shared/closed-dates.js").catch(() => undefined),
-  speak(new URLSearchParams(location.search).get("lang")),
+  speak(new URLSearchParams(location.search).get("lang"), { country, currency: restaurant.menu.currency }),
   // A picture within the page has its size before it is shown. Others get a fixed one.
   about.logo?.startsWith("data:") && logo.decode().catch(() => logo.hidden = true),
 ]);

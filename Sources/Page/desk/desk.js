@@ -8,7 +8,7 @@ import "../compat/polyfills.js";
 import { keepTimeOf } from "../shared/days.js";
 import { button, icon, make, pending, write } from "../shared/dom.js";
 import { languageSwitch } from "../shared/languages.js";
-import { region } from "../shared/region.js";
+import { region, setDeskCountry } from "../shared/region.js";
 import { loaded, sheet } from "../shared/sheet.js";
 import { steadyUnderFinger } from "../shared/steady.js";
 import { clock } from "../shared/text.js";
@@ -48,7 +48,7 @@ const opened = new Map();
 /** @type {View | undefined} */
 let shown;
 
-await pending(speakDesk());
+await pending(speakDesk(restaurant.country));
 keepTimeOf(restaurant.about.timeZone);
 region.country = restaurant.about.country;
 document.title = restaurant.name;
@@ -262,7 +262,7 @@ new SharedEvents(`stonepot:events:${restaurant.tenant}:${member.id}:${member.rol
 /** @param {import("./data/settings.js").Settings & { country?: string, timeZone?: string }} settings */
 function takeSettings(settings) {
   keepTimeOf(settings.timeZone);
-  region.country = settings.country;
+  setDeskCountry(settings.country, restaurant.country);
   board.takeSettings(settings);
 }
 

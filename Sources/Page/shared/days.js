@@ -34,14 +34,34 @@ function clockIn(zone) {
   return clock;
 }
 
-/** The time zone with this name, or the browser's if it does not know the name. @param {string} [name] */
-export function zoneNamed(name) {
-  try {
-    return new Intl.DateTimeFormat("en", { timeZone: name || undefined }).resolvedOptions().timeZone;
-  } catch {
-    return new Intl.DateTimeFormat("en").resolvedOptions().timeZone;
+/** Zones that every browser knows, for names and offsets that the server accepts and some browsers do not. */
+const standIns = /** @type {Record<string, string>} */ ({
+  "IST": "Asia/Kolkata",
+  "Europe/Kyiv": "Europe/Kiev",
+  "+04:30": "Asia/Kabul",
+  "+05:30": "Asia/Kolkata",
+  "+05:45": "Asia/Kathmandu",
+  "+06:30": "Asia/Yangon",
+  "+09:30": "Australia/Darwin",
+});
+
+/** The browser's name for a time zone of the server's, such as `GMT+5:30`; none if it has none. @param {string} name */
+export function knownZone(name) {
+  const [, sign, hours, minutes = "00"] = /^(?:GMT|UTC)([+-])(\d\d?)\D?(\d\d)?$/.exec(name) ?? [];
+  const given = sign ? `${sign}${hours.padStart(2, "0")}:${minutes}` : name;
+  // The signs of these names are reversed.
+  const whole = sign && minutes === "00" && `Etc/GMT${sign === "+" ? "-" : "+"}${+hours}`;
+  for (const timeZone of [whole || standIns[given] || given, given]) {
+    try {
+      return new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
+    } catch {
+      // Only newer browsers take an offset.
+    }
   }
 }
+
+/** The time zone with this name, or the browser's if it does not know the name. @param {string} [name] */
+export const zoneNamed = (name) => name && knownZone(name) || new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 /** The wall time at an instant. @param {number} instant @param {string} zone */
 export function wallTime(instant, zone) {

@@ -8,6 +8,7 @@ import { sum } from "../client/money.js";
 import { addressText } from "./address.js";
 import { zoneNamed } from "./days.js";
 import { make } from "./dom.js";
+import { numberFormat } from "./region.js";
 import { locale, percent, wishes, words } from "./text.js";
 
 /** @import { Invoice } from "../client/invoices.js" */
@@ -40,7 +41,7 @@ export const recipientOf = ({ contact: { name, phone, deliveryAddress } = {}, wa
 
 /** With all decimals, so that a column of amounts lines up. @param {number} amount @param {string} currency */
 export const exactly = (amount, currency) =>
-  new Intl.NumberFormat(locale, { style: "currency", currency, currencyDisplay: "narrowSymbol" }).format(amount + 0);
+  numberFormat({ style: "currency", currency, currencyDisplay: "narrowSymbol" }).format(amount + 0);
 
 /** Whether a tax number has the form of India's. @param {string} number */
 const isGSTIN = (number) => /^\d\d[A-Z]{5}\d{4}[A-Z\d]{4}$/i.test(number);

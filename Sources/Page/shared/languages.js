@@ -2,14 +2,14 @@ import { button, make } from "./dom.js";
 // As a whole, because a restaurant's own text.js may lack the list. Then there is no switch.
 import * as text from "./text.js";
 
-const { languages = [], languageKey, readStorage } = text;
+const { languages = [], offeredLanguages = () => languages, languageKey, readStorage } = text;
 
 /** A button for each other language, named in that language. */
 export const languageSwitch = () =>
   make(
     "span.languages",
     null,
-    languages.filter((lang) => lang !== text.locale.split("-")[0]).map((lang) => {
+    offeredLanguages().filter((lang) => lang !== text.locale.split("-")[0]).map((lang) => {
       const name = new Intl.DisplayNames(lang, { type: "language" }).of(lang);
       return Object.assign(button(name, () => switchTo(lang)), { lang });
     }),

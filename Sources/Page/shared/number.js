@@ -7,7 +7,7 @@
 import { latinDigits } from "./address.js";
 import { groupingByPoints } from "./countries.js";
 import { make } from "./dom.js";
-import { region } from "./region.js";
+import { numberFormat, region } from "./region.js";
 import { say } from "./sheet.js";
 import { words } from "./text.js";
 
@@ -21,7 +21,7 @@ import { words } from "./text.js";
  * @param {(text: string) => number} [read]
  */
 export function numberField(text, placeholder, current, set, read = typedNumber) {
-  const show = () => field.value = current() || "";
+  const show = () => field.value = fieldText(current() || "");
   const field = make("input.amount", {
     inputMode: "decimal",
     placeholder,
@@ -35,6 +35,14 @@ export function numberField(text, placeholder, current, set, read = typedNumber)
   show();
   return make("label.switch", null, make("span", null, text), field);
 }
+
+/**
+ * A number for a field, with a decimal comma where that is usual. Before three decimals it would mark thousands.
+ *
+ * @param {number | string} number
+ */
+export const fieldText = (number) =>
+  numberFormat().format(.5).includes(",") ? `${number}`.replace(/\.(?=\d\d?$)/, ",") : `${number}`;
 
 /** Whether `15.000` is fifteen thousand in the restaurant's country. */
 export const groupsByPoints = () => groupingByPoints.includes(region.country ?? "");

@@ -12,6 +12,7 @@
  * @property {boolean} letsGuestsBegin Whether visitors may start an order.
  * @property {{ currency: string, dishes: Dish[], includedTaxes?: { name: string, rate: number }[] }} menu
  * @property {About} about
+ * @property {string} [country] The one that it has set, or else that of its time zone.
  * @property {"eachRound"} [defaultTablesPay] In a store from before 0.3.0.
  * @property {PaymentRules} [payments] Missing if guests do not pay here.
  */

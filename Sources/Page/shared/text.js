@@ -13,7 +13,23 @@ export const languages = ["en", "hi"];
 /** The page's texts. It has only those of the menu, until all-words.js adds the others. */
 export const words = /** @type {import("../words/en.js").Words} */ ({ ...en });
 
-export let locale = "en-IN";
+/** For texts, dates and times. Its language is the page's. */
+export let locale = "en";
+
+/** For amounts and other numbers, which have no words and so can be written as in any language. */
+export let numberLocale = "en";
+
+/**
+ * Where the page is read.
+ *
+ * @typedef {object} Place
+ * @property {string} [country] The restaurant's.
+ * @property {string} [currency]
+ * @property {boolean} [isDesk] Its devices are shared and print for guests, so their own settings come second.
+ */
+
+/** @type {Place} */
+let place = {};
 
 export const languageKey = "stonepot:language";
 
@@ -21,8 +37,9 @@ export const languageKey = "stonepot:language";
  * Uses the requested language, the one that the reader has chosen, or the first available one of the browser's.
  *
  * @param {string | null} wanted
+ * @param {Place} [where]
  */
-export async function speak(wanted) {
+export async function speak(wanted, where) {
   // A link's language is for this browser tab.
   wanted = readStorage(() => {
     if (wanted) sessionStorage.setItem(languageKey, wanted);
@@ -32,9 +49,55 @@ export async function speak(wanted) {
   const chosen = asked.find((tag) => languages.includes(tag.split("-")[0])) ?? "en";
   const language = chosen.split("-")[0];
   if (language !== "en") Object.assign(words, (await import(`../words/${language}.js`)).default);
-  locale = chosen.includes("-") ? chosen : `${language}-IN`;
+  locale = chosen === "hi" ? "hi-IN" : chosen;
+  device = wanted?.includes("-") && wanted === chosen ? chosen : navigator.languages[0];
+  useFormats(where);
   document.documentElement.lang = locale;
   document.documentElement.dir = isRightToLeft(locale) ? "rtl" : "ltr";
+}
+
+/** The tag of the reader's first language, which need not be the page's. @type {string | undefined} */
+let device;
+
+/**
+ * Writes amounts as the restaurant's country does, like its printed menu, and dates and times as the reader's device
+ * does. Each stands in for the other.
+ *
+ * @param {Place} [where]
+ */
+export function useFormats(where = {}, tag = device) {
+  place = where;
+  const language = locale.split("-")[0];
+  const own = localeOf(tag);
+  const { country } = place;
+  const local = country && own.region !== country ? localeOf(`und-${country}`) : own;
+  const numbers = local.maximize();
+  // Other scripts bring their own digits, signs or direction.
+  numberLocale = `${/Latn|Cyrl|Grek/.test(numbers.script ?? "") ? numbers.language : language}-${numbers.region}`;
+  if (language !== "en") return;
+  // A plain `en` says nothing about the reader.
+  const dates = (place.isDesk || own.baseName === "en" ? local : own).maximize();
+  const { hour12 } = new Intl.DateTimeFormat(dates, { hour: "numeric" }).resolvedOptions();
+  // Browsers and speech recognition have English for few regions, and American English for the rest.
+  const region = hour12 || dates.language === "en" ? dates.region : "GB";
+  locale = new Intl.DateTimeFormat(`en-${region}`).resolvedOptions().locale;
+}
+
+/** Some browsers report a tag that is not valid, such as `en-US@posix`. */
+function localeOf(tag = "en") {
+  try {
+    return new Intl.Locale(tag);
+  } catch {
+    return new Intl.Locale("en");
+  }
+}
+
+/** Hindi is offered in India, and to those who have it on their device or have chosen a language before. */
+export function offeredLanguages() {
+  const { country, currency = "INR" } = place;
+  const wantsHindi = (country ? country === "IN" : currency === "INR") ||
+    navigator.languages.some((tag) => /^hi\b/.test(tag)) || readStorage(() => localStorage.getItem(languageKey));
+  return languages.filter((language) => language !== "hi" || wantsHindi);
 }
 
 /**
@@ -68,10 +131,10 @@ const formats = new Map();
  */
 export function money(amount, currency) {
   const isWhole = Number.isInteger(amount);
-  const key = `${locale} ${currency} ${isWhole}`;
+  const key = `${numberLocale} ${currency} ${isWhole}`;
   let format = formats.get(key);
   if (!format) {
-    format = new Intl.NumberFormat(locale, {
+    format = new Intl.NumberFormat(numberLocale, {
       style: "currency",
       currency,
       currencyDisplay: "narrowSymbol",
@@ -83,7 +146,8 @@ export function money(amount, currency) {
 }
 
 /** @param {number} number */
-export const percent = (number) => `${new Intl.NumberFormat(locale, { maximumFractionDigits: 3 }).format(number)} %`;
+export const percent = (number) =>
+  `${new Intl.NumberFormat(numberLocale, { maximumFractionDigits: 3 }).format(number)} %`;
 
 /** @param {readonly string[]} names */
 export const names = (names) => new Intl.ListFormat(locale, { type: "conjunction" }).format(names);

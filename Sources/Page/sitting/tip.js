@@ -2,7 +2,7 @@ import { toMajor, toMinor } from "../client/money.js";
 import { actButton } from "../pay/act.js";
 import { setTip } from "../pay/bill.js";
 import { make } from "../shared/dom.js";
-import { numberField } from "../shared/number.js";
+import { fieldText, numberField } from "../shared/number.js";
 import { attempt } from "../shared/sheet.js";
 import { percent, words } from "../shared/text.js";
 
@@ -33,7 +33,7 @@ export function tipChoice(entry, watch) {
     if (element.hidden) return;
     const tip = own()?.tip ?? 0;
     buttons.forEach((one, index) => one.setAttribute("aria-pressed", `${tipAt(rates[index]) === tip}`));
-    if (document.activeElement !== input) input.value = tip || "";
+    if (document.activeElement !== input) input.value = fieldText(tip || "");
   });
   return element;
 }

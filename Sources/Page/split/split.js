@@ -1,10 +1,10 @@
 import { bill, missing, shares, toMajor, toMinor } from "../client/stonepot.js";
 import { face } from "../people/people.js";
 import { button, list, make, write } from "../shared/dom.js";
-import { groupsByPoints, typedNumber } from "../shared/number.js";
+import { fieldText, groupsByPoints, typedNumber } from "../shared/number.js";
 import { whyNot } from "../shared/session.js";
 import { say, sheet } from "../shared/sheet.js";
-import { money, words } from "../shared/text.js";
+import { money, percent, words } from "../shared/text.js";
 
 /**
  * @import { Order } from "../client/stonepot.d.ts"
@@ -92,7 +92,7 @@ class SplitForm {
     this.kind = splitType;
     /** Numbers as typed. @type {Map<string, string>} */
     this.typed = new Map(
-      splitDetails?.map((part) => [part.participantId, `${part.amount ?? part.percentage ?? part.shares}`]),
+      splitDetails?.map((part) => [part.participantId, fieldText(part.amount ?? part.percentage ?? part.shares ?? "")]),
     );
     const choices = kinds.map((value) => {
       const radio = { type: "radio", name: "kind", value, defaultChecked: value === splitType };
@@ -148,8 +148,8 @@ class SplitForm {
 
   #showLack() {
     const lack = this.lack();
-    const percent = this.kind === "percentage" ? `${Math.abs(lack)} %` : "";
-    const amount = this.kind === "custom" ? money(Math.abs(lack), this.#bill.state().currency) : percent;
+    const share = this.kind === "percentage" ? percent(Math.abs(lack)) : "";
+    const amount = this.kind === "custom" ? money(Math.abs(lack), this.#bill.state().currency) : share;
     write(this.#rest, lack === 0 ? "" : lack > 0 ? words.missing(amount) : words.tooMuch(amount));
   }
 

@@ -109,6 +109,18 @@ def test_a_card_says_where_its_order_goes(hill, staff):
         expect(card(page, 3)).to_contain_text(text)
 
 
+def test_a_desk_in_berlin_writes_as_germany_does_whatever_its_tablet_is_set_to(hill, person):
+    hill.ask("PATCH", "/settings", {"currency": "EUR", "timeZone": "Europe/Berlin"})
+    hill.ask("PUT", "/menu", {"dishes": [{"id": "dal", "name": DAL, "type": "veg", "price": 7.5}]})
+    hill.take("takeaway", (DAL, 1))
+    page = hill.sign_in(person("Staff", **TABLET, locale="en-US"), "manager")
+    expect(card(page, 1)).to_be_visible()
+    expect(page.get_by_role("button", name="हिन्दी")).to_have_count(0)
+    expect(page.locator("html")).to_have_attribute("lang", "en-GB")
+    page.evaluate("location.hash = 'menu'")
+    expect(page.get_by_label(f"Price · {DAL}")).to_have_value("7,50")
+
+
 def test_no_allergy_is_missed_in_a_rush(hill, staff):
     rush(hill, 20)
     note = "No peanuts, allergy. " + "Please use a clean pan and fresh oil. " * 4 + "मूंगफली से एलर्जी है"

@@ -68,3 +68,19 @@ def test_the_restaurant_opens_while_guests_choose(place, person):
     expect(page.get_by_text("Closed now, opens at 6:00 pm")).to_be_visible()
     page.clock.run_for(17 * 3600_000)
     expect(page.get_by_text("Open now")).to_be_visible()
+
+
+@pytest.mark.parametrize(
+    ("locale", "closes", "switches"), [("de-DE", "15:00", 0), ("en-US", "3:00 PM", 0), ("hi-IN", "3:00 pm", 1)]
+)
+def test_amounts_follow_the_country_and_times_the_phone(place, person, locale, closes, switches):
+    hours = [{"days": ["mon", "tue", "wed", "thu", "fri", "sat", "sun"], "opens": "12:00", "closes": "15:00"}]
+    place.ask(
+        "PATCH", "/v1/tenants/t/settings", {"currency": "EUR", "timeZone": "Europe/Berlin", "openingHours": hours}
+    )
+    place.ask("PUT", "/v1/tenants/t/menu", {"dishes": [{"id": "soup", "name": "Suppe", "type": "veg", "price": 7.5}]})
+    page = person("Anna", locale=locale).page
+    page.goto(f"{place.url}/?lang=en")
+    expect(page.locator("order-menu")).to_contain_text("7,50 €")
+    expect(page.locator("address")).to_contain_text(closes)
+    expect(page.get_by_role("button", name="हिन्दी")).to_have_count(switches)

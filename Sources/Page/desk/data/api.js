@@ -13,6 +13,7 @@ import { keepTokenFor, tokenFor } from "./device.js";
  * @property {string} name
  * @property {string} path The order page's path, ending with a slash.
  * @property {{ logo?: string, colour?: string, country?: string, timeZone?: string }} about
+ * @property {string} [country] The one that it has set, or else that of its time zone.
  * @property {"eachRound"} [defaultTablesPay] In a store from before 0.3.0.
  */
 

@@ -30,9 +30,9 @@ const en = replaced(builtIn, own);
 /** Also the order page's texts, unless the desk has its own. */
 export const words = { ...pageWords, ...en };
 
-/** Uses the requested language, or the browser's. */
-export async function speakDesk() {
-  await speak(new URLSearchParams(location.search).get("lang"));
+/** Uses the requested language, or the browser's. @param {string} [country] The restaurant's. */
+export async function speakDesk(country) {
+  await speak(new URLSearchParams(location.search).get("lang"), { country, isDesk: true });
   const translating = language() === "en" ? undefined : import(`../words/${language()}.js`);
   const [translated] = await Promise.all([translating, addWords({ dictation })]);
   if (translated) Object.assign(words, pageWords, replaced(en, translated.default));

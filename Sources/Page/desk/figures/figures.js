@@ -2,6 +2,7 @@ import { midnight, wallTime, zoneNamed } from "../../shared/days.js";
 import { button, icon, make, write } from "../../shared/dom.js";
 import { draw } from "../../shared/draw.js";
 import { reason } from "../../shared/http.js";
+import { numberFormat } from "../../shared/region.js";
 import { clock, locale, money } from "../../shared/text.js";
 import { ask } from "../data/api.js";
 import { beginning, dayEnd, length, readSales } from "../data/sales.js";
@@ -188,7 +189,7 @@ class FiguresView {
     };
     if (isDay && this.#ago === 0) texts.now = words.today;
     if (!isDay && this.#ago > 0) texts.now = words.thatWeek;
-    const compact = new Intl.NumberFormat(locale, {
+    const compact = numberFormat({
       notation: "compact",
       style: "currency",
       currency,
@@ -211,7 +212,7 @@ class FiguresView {
 }
 
 /** @param {number} value */
-const count = (value) => new Intl.NumberFormat(locale).format(value);
+const count = (value) => numberFormat().format(value);
 
 /**
  * The hours from the first to the last order of both days, and some beside them if these are few.

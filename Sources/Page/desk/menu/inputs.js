@@ -7,7 +7,8 @@
 
 import { minorDigits } from "../../client/money.js";
 import { icon, make } from "../../shared/dom.js";
-import { typedNumber } from "../../shared/number.js";
+import { fieldText, typedNumber } from "../../shared/number.js";
+import { numberFormat } from "../../shared/region.js";
 import { words } from "../data/words.js";
 import { changed } from "../parts/fields.js";
 import { isUnclear, symbol, typed } from "../parts/price-field.js";
@@ -31,7 +32,7 @@ export function priceInput(amount, currency) {
     const number = input.value.trim() ? typedNumber(input.value) : 0;
     if (!(number >= 0)) return words.noNumber;
     if (isUnclear(input.value, currency)) return words.unclearPrice(input.value.trim());
-    if (number > limits.price) return words.priceTooHigh(limits.price.toLocaleString());
+    if (number > limits.price) return words.priceTooHigh(numberFormat().format(limits.price));
     const digits = currency ? minorDigits(currency) : 3;
     return Number(number.toFixed(digits)) === number ? "" : words.tooManyDecimals(digits);
   };
@@ -39,7 +40,7 @@ export function priceInput(amount, currency) {
   const input = make("input", {
     inputMode: "decimal",
     autocomplete: "off",
-    value: amount === undefined ? "" : currency ? typed(amount, currency) : `${amount}`,
+    value: amount === undefined ? "" : currency ? typed(amount, currency) : fieldText(amount),
     oninput: () => input.setCustomValidity(trouble()),
   });
   return input;

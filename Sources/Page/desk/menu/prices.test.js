@@ -1,5 +1,5 @@
 import { typedNumber } from "../../shared/number.js";
-import { region } from "../../shared/region.js";
+import { setDeskCountry } from "../../shared/region.js";
 import { same } from "../../shared/tests/testing.js";
 import { isUnclear, typed } from "../parts/price-field.js";
 
@@ -21,13 +21,14 @@ Deno.test("a price is filled in without rounding", () => {
 });
 
 Deno.test("a price is read as the restaurant's country writes it", () => {
-  region.country = "ID";
+  setDeskCountry("ID");
   try {
     const texts = ["15.000", "1.250.000", "1.250,50", "4.50", "4,5", "15,000", "1500.000"];
     const read = texts.map((text) => isUnclear(text, "IDR") ? "?" : typedNumber(text));
     same(read, [15_000, 1_250_000, 1250.5, 4.5, 4.5, "?", "?"]);
     same([typedNumber("8.875", false), typedNumber(typed(4.5, "KWD"))], [8.875, 4.5]);
+    same([typed(7.5, "EUR"), typed(1234.567, "KWD")], ["7,50", "1234.567"]);
   } finally {
-    delete region.country;
+    setDeskCountry(undefined);
   }
 });

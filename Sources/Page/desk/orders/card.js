@@ -55,14 +55,15 @@ import { refill } from "../parts/refill.js";
 /** By how many minutes a tap moves an estimate. */
 export const step = 5;
 
-/** @type {Map<string | undefined, Intl.DateTimeFormat>} */
+/** @type {Map<string, Intl.DateTimeFormat>} */
 const clocks = new Map();
 
 /** Such as `7:45`. A card has no room for more. @param {number} time */
 function shortTime(time) {
   const timeZone = zones.shown || undefined;
-  const clock = clocks.get(timeZone) ?? new Intl.DateTimeFormat(locale, { timeStyle: "short", timeZone });
-  clocks.set(timeZone, clock);
+  const key = `${locale} ${timeZone}`;
+  const clock = clocks.get(key) ?? new Intl.DateTimeFormat(locale, { timeStyle: "short", timeZone });
+  clocks.set(key, clock);
   return clock.formatToParts(time).filter(({ type }) => type !== "dayPeriod").map(({ value }) => value).join("").trim();
 }
 

@@ -5,7 +5,7 @@
  */
 
 import { button, icon, make } from "../../shared/dom.js";
-import { groupsByPoints, typedNumber } from "../../shared/number.js";
+import { fieldText, groupsByPoints, typedNumber } from "../../shared/number.js";
 import { locale } from "../../shared/text.js";
 import { words } from "../data/words.js";
 import { isUnclear } from "./price-field.js";
@@ -125,7 +125,7 @@ export function rowList(create, label, next) {
  * @param {string | Text} [unit] After the number, or a currency before it.
  */
 export function numberInput(label, value, unit = "") {
-  const input = make("input.amount", { inputMode: "decimal", autocomplete: "off", value: value ? `${value}` : "" });
+  const input = make("input.amount", { inputMode: "decimal", autocomplete: "off", value: fieldText(value || "") });
   const read = () => input.value.trim() ? typedNumber(input.value, unit !== "%" && groupsByPoints()) : 0;
   const trouble = () => {
     if (!(read() >= 0)) return words.noNumber;
@@ -144,7 +144,7 @@ export function numberInput(label, value, unit = "") {
     read,
     /** @param {number} value */
     write: (value) => {
-      input.value = value ? `${value}` : "";
+      input.value = fieldText(value || "");
       input.setCustomValidity("");
     },
   };

@@ -6,9 +6,10 @@
 
 import { minorDigits } from "../../client/money.js";
 import { make, write } from "../../shared/dom.js";
-import { groupsByPoints, typedNumber } from "../../shared/number.js";
+import { fieldText, groupsByPoints, typedNumber } from "../../shared/number.js";
+import { numberFormat } from "../../shared/region.js";
 import { say } from "../../shared/sheet.js";
-import { locale, money } from "../../shared/text.js";
+import { money } from "../../shared/text.js";
 import { words } from "../data/words.js";
 
 /** Creating a format takes longer than a row. @type {Map<string, string>} */
@@ -18,19 +19,19 @@ const symbols = new Map();
 export function symbol(currency) {
   const known = symbols.get(currency);
   if (known) return known;
-  const format = new Intl.NumberFormat(locale, { style: "currency", currency, currencyDisplay: "narrowSymbol" });
+  const format = numberFormat({ style: "currency", currency, currencyDisplay: "narrowSymbol" });
   const found = format.formatToParts(0).find(({ type }) => type === "currency")?.value ?? currency;
   symbols.set(currency, found);
   return found;
 }
 
-/** As it is typed: `95` or `249.50`. @param {number} price @param {string} currency */
+/** As it is typed: `95`, `249.50` or `249,50`. @param {number} price @param {string} currency */
 export function typed(price, currency) {
   // The server may give a currency more decimals than the browser does.
   const fixed = price.toFixed(minorDigits(currency));
   const text = Number.isInteger(price) || Number(fixed) !== price ? `${price}` : fixed;
   // With a fourth decimal, `4.500` is not taken for thousands.
-  return typedNumber(text) > price ? `${text}0` : text;
+  return typedNumber(text) > price ? `${text}0` : fieldText(text);
 }
 
 /**

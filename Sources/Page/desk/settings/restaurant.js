@@ -1,6 +1,6 @@
 import { make, write } from "../../shared/dom.js";
 import { reason, Refused } from "../../shared/http.js";
-import { region } from "../../shared/region.js";
+import { setDeskCountry } from "../../shared/region.js";
 import { attempt } from "../../shared/sheet.js";
 import { ask, restaurant } from "../data/api.js";
 import { SharedRecord } from "../data/shared-record.js";
@@ -129,7 +129,7 @@ export function restaurantForm(member) {
     },
     saved: (saved) => {
       if (saved.includes(name)) showName(name.get());
-      if (saved.includes(country)) region.country = country.get();
+      if (saved.includes(country)) setDeskCountry(country.get());
       // The charges show its sign.
       if (saved.includes(currency)) attempt(loadCharges);
       if (saved.includes(colour)) document.documentElement.style.setProperty("--brand", colour.get());

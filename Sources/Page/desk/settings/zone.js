@@ -1,4 +1,4 @@
-import { zoneNamed } from "../../shared/days.js";
+import { knownZone, zoneNamed } from "../../shared/days.js";
 import { make } from "../../shared/dom.js";
 import { words } from "../data/words.js";
 
@@ -15,15 +15,6 @@ const present = new Map(Object.entries({
 
 const option = (/** @type {string} */ name) =>
   make("option", { value: name }, name.split("/").slice(1).join(", ").replaceAll("_", " ") || name);
-
-/** @param {string} timeZone */
-function isKnown(timeZone) {
-  try {
-    return Boolean(new Intl.DateTimeFormat("en", { timeZone }));
-  } catch {
-    return false;
-  }
-}
 
 const ofDevice = () => present.get(zoneNamed()) ?? zoneNamed();
 
@@ -63,7 +54,7 @@ export function zoneField() {
       select.value = value;
       if (select.value === value) return;
       const stored = option(value);
-      if (!isKnown(value)) stored.text = words.unknownZone(value);
+      if (!knownZone(value)) stored.text = words.unknownZone(value);
       select.append(stored);
       select.value = value;
     },

@@ -43,7 +43,7 @@ const send = (path, body) =>
 
 // A new link in the same tab changes only the fragment.
 addEventListener("hashchange", () => location.reload());
-await speakDesk();
+await speakDesk(guessCountry());
 const texts = words.setupLink;
 
 /** @param {string} title @param {...import("../../shared/dom.js").Child} content */

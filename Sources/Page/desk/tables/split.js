@@ -2,7 +2,7 @@ import { sum } from "../../client/money.js";
 import { setPayer, splitSitting } from "../../client/sitting.js";
 import { button, list, make, write } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
-import { typedNumber } from "../../shared/number.js";
+import { fieldText, typedNumber } from "../../shared/number.js";
 import { isListed } from "../../shared/party.js";
 import { sheet } from "../../shared/sheet.js";
 import { money } from "../../shared/text.js";
@@ -114,7 +114,7 @@ class SplitForm {
   /** @param {typeof kinds[number]} splitType */
   #choose(splitType) {
     const { id, people } = this.#read();
-    const amounts = new Map(people.map(({ participantId, share }) => [participantId, `${share}`]));
+    const amounts = new Map(people.map(({ participantId, share }) => [participantId, fieldText(share)]));
     this.#typed = splitType === "custom" ? amounts : undefined;
     if (splitType === "custom") this.draw();
     else this.#send(splitSitting(ask, id, { splitType }));

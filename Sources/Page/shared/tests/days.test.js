@@ -1,4 +1,4 @@
-import { day, hour, instantOf, midnight, monday, wallTime } from "../days.js";
+import { day, hour, instantOf, midnight, monday, wallTime, zoneNamed } from "../days.js";
 import { same } from "./testing.js";
 
 /** The length of a local day in hours. @param {string} date @param {string} zone */
@@ -25,4 +25,21 @@ Deno.test("a week begins on Monday", () => {
   for (const date of ["2026-12-21", "2026-12-23T10:00Z", "2026-12-27T23:59Z"]) {
     same(monday(Date.parse(date)), Date.parse("2026-12-21"));
   }
+});
+
+Deno.test("offsets that the server accepts are time zones, also in browsers that take no offsets", () => {
+  const minutes = {
+    "GMT+5:30": 330,
+    "UTC+0530": 330,
+    "GMT+5.45": 345,
+    "GMT+1": 60,
+    "UTC-08": -480,
+    "GMT-0": 0,
+    "IST": 330,
+  };
+  const time = Date.UTC(2026, 6, 1);
+  for (const [name, offset] of Object.entries(minutes)) {
+    same([name, wallTime(time, zoneNamed(name)) - time, /^[A-Z]/.test(zoneNamed(name))], [name, offset * 60_000, true]);
+  }
+  same(wallTime(time, zoneNamed("GMT-3:30")) - time, -210 * 60_000);
 });

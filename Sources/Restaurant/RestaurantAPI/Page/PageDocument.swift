@@ -20,6 +20,7 @@ struct Restaurant: Sendable {
     writer.field("name", name)
     writer.field("path", path)
     writer.field("about", settings.forGuests)
+    writer.field("country", settings.phoneRule(.tenDigits).country?.code)
     writer.field("defaultTablesPay", defaultTablesPay?.rawValue)
   }
 }
