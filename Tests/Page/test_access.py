@@ -23,6 +23,29 @@ async ({ direction = "", size = "" }) => {
 }
 """
 
+# Words that go on in the next line. Links, codes and addresses may break anywhere, and are no words.
+BROKEN_WORDS = r"""
+() => {
+  const broken = new Set();
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  const range = new Range();
+  const lines = () => new Set([...range.getClientRects()].filter(({ width }) => width > 0).map(({ top }) => top)).size;
+  while (texts.nextNode()) {
+    const text = texts.currentNode;
+    range.selectNode(text);
+    // Text for screen readers is in a box of one pixel.
+    if (lines() < 2 || text.parentElement.closest(".unseen")) continue;
+    const prose = text.data.replace(/\S*(:\/\/|[@_=#]|\d)\S*/g, (code) => " ".repeat(code.length));
+    for (const word of prose.matchAll(/[\p{L}\p{M}]+/gu)) {
+      range.setStart(text, word.index);
+      range.setEnd(text, word.index + word[0].length);
+      if (lines() > 1) broken.add(word[0]);
+    }
+  }
+  return [...broken];
+}
+"""
+
 
 @pytest.mark.long
 @pytest.mark.parametrize(
@@ -30,7 +53,7 @@ async ({ direction = "", size = "" }) => {
     [
         pytest.param(tour, ENGLISH, [320], {"direction": "rtl"}, id="guests-en"),
         pytest.param(tour, HINDI, [320], {"size": "125%"}, id="guests-hi"),
-        pytest.param(desk_tour, ENGLISH, [], {}, id="desk-en"),
+        pytest.param(desk_tour, ENGLISH, [1024], {}, id="desk-en"),
         pytest.param(desk_tour, HINDI, [360, 768, 1024], {}, id="desk-hi"),
     ],
 )
@@ -40,10 +63,14 @@ def test_every_view_is_accessible_and_fits_its_screens(server, person, views, op
     for view in views(page, server):
         if report := violations(page):
             found.append(f"{view}: {report}")
+        if broken := page.evaluate(BROKEN_WORDS):
+            found.append(f"{view} breaks {broken}")
         for width in widths:
             page.set_viewport_size(screen | {"width": width})
             if (needed := page.evaluate(WIDTH, text)) > width:
                 found.append(f"{view} needs {needed} of {width} pixels")
+            if broken := page.evaluate(BROKEN_WORDS):
+                found.append(f"{view} breaks {broken} at {width} pixels")
         page.set_viewport_size(screen)
     assert found == []
 
@@ -55,6 +82,14 @@ def test_the_check_finds_violations(person):
     report = violations(page)
     for finding in ["color-contrast", "heading-order", "button-name", "#pale"]:
         assert finding in report
+
+
+@pytest.mark.cold
+def test_the_check_finds_broken_words(person):
+    page = person("Asha").page
+    text = "To do: Allergy/diet, नमस्कारनमस्कार, https://example.com/somewhere"
+    page.set_content(f'<p style="width: 5ch; font-family: monospace; overflow-wrap: anywhere">{text}</p>')
+    assert {"Allergy", "नमस्कारनमस्कार"} <= set(page.evaluate(BROKEN_WORDS)) <= {"Allergy", "diet", "नमस्कारनमस्कार"}
 
 
 def test_an_order_by_keyboard_alone(server, person):
