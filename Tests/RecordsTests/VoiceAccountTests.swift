@@ -107,6 +107,16 @@ struct VoiceAccountTests {
     #expect(try await scene.secondsUsed == 30)
   }
 
+  @Test("the networks of one IPv6 range share half of the day's minutes")
+  func range() async throws {
+    let scene = try await Scene(.sqlite)
+    try await scene.change(#""isOn":true,"key":"\#(Self.key)","addressMinutes":1,"tenantMinutes":4"#)
+    for network in ["0", "1", "100", "ff00"] { _ = try await scene.begin(network, from: "2001:db8:0:\(network)") }
+    await #expect(throws: VoiceRefusal.addressMinutes) { try await scene.begin("a", from: "2001:db8:0:2") }
+    _ = try await scene.begin("b", from: "2001:db8:1:2")
+    _ = try await scene.begin("c", from: "192.0.2.2")
+  }
+
   /// Each word is a guest and their address. The last one finds all places taken.
   @Test(
     "a newcomer evicts only those who have more than their share",

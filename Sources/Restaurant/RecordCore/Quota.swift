@@ -17,6 +17,15 @@ package struct Quota: Sendable {
   private static let hour = Duration.seconds(3600)
   private static let day = Duration.seconds(24 * 3600)
 
+  /// The /48 around an IPv6 client's key for limits, which is a /64; nil for IPv4.
+  ///
+  /// One household may have the whole range (RFC 6177), and so any number of shares by address. A mobile network may also
+  /// put many guests into one. So a range gets half of what all of a tenant's guests have.
+  package static func range(around address: String?) -> String? {
+    guard let groups = address?.split(separator: ":"), groups.count == 4 else { return nil }
+    return groups.prefix(3).joined(separator: ":")
+  }
+
   /// Each goes to the kitchen.
   package static func orders(ofTableCode invitation: String, perHour most: Int) -> Quota {
     Quota(
@@ -72,6 +81,7 @@ package struct Quota: Sendable {
     return [
       daily("browser \(browser)", max.browser, "a browser has"),
       address.map { daily("address \($0)", max.address, "a network address has") },
+      range(around: address).map { daily("range \($0)", max.tenant / 2, "a range of network addresses has") },
       daily("all", max.tenant, "a restaurant's guests have"),
     ].compactMap(\.self)
   }
@@ -106,6 +116,7 @@ package struct Quota: Sendable {
     return [
       name.map { daily("guest \($0)", 60, "a guest") },
       address.map { daily("address \($0)", (most + 3) / 4, "the guests at one network address") },
+      range(around: address).map { daily("range \($0)", (most + 1) / 2, "the guests in one range of addresses") },
       daily("guests", most, "a restaurant's guests"),
     ].compactMap(\.self)
   }

@@ -36,7 +36,8 @@ package struct VoiceLease: Sendable {
   fileprivate var secondsOfDay = 0
 
   fileprivate var holder: ConversationHolder {
-    ConversationHolder(guest: shortDigest(guest), address: address.map { shortDigest("\(tenant)\n\($0)") })
+    let network = Quota.range(around: address) ?? address
+    return ConversationHolder(guest: shortDigest(guest), address: network.map { shortDigest("\(tenant)\n\($0)") })
   }
 
   fileprivate func allowances(in settings: VoiceSettings) -> [(allowance: Quota, refusal: VoiceRefusal)] {
@@ -45,6 +46,10 @@ package struct VoiceLease: Sendable {
     if let address {
       all.append(
         (.seconds(tenant, of: "address \(address)", on: day, minutes: settings.addressMinutes), .addressMinutes))
+    }
+    if let range = Quota.range(around: address) {
+      let minutes = max(settings.addressMinutes, settings.tenantMinutes / 2)
+      all.append((.seconds(tenant, of: "range \(range)", on: day, minutes: minutes), .addressMinutes))
     }
     return all
   }
