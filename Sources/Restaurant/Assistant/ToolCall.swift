@@ -31,7 +31,7 @@ struct ToolServices: Sendable {
   /// - Throws: `SpokenPhoneFault`, `StoreError`.
   func phone(_ text: String, of tenant: TenantID) async throws -> PhoneNumber {
     let form = context.phoneRule.form
-    if let number = PhoneNumber(written: text, form: form) { return number }
+    if let number = PhoneNumber(unambiguous: text, form: form) { return number }
     let rule = try await directory.tenants.settings(of: tenant).phoneRule(form)
     return try await directory.customers.phone(text, of: tenant, rule: rule)
   }

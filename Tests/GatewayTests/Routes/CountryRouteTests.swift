@@ -65,6 +65,28 @@ struct CountryRouteTests {
     }
   }
 
+  @Test("ten digits with the calling code are one customer, also one who was stored so", arguments: [false, true])
+  func callingCodeWithoutPlus(isStored: Bool) async throws {
+    try await withTara(in: "UTC") { call, _ in
+      func save(_ phone: String, status: Int = 200) async throws -> String? {
+        let body = #"{"phone":"\#(phone)","name":"Wei"}"#
+        return try await call("POST \(Self.inn)/customers", body, status: status)["customer"]["phone"].string
+      }
+      if isStored { _ = try await save("6581234567", status: 201) }
+      _ = try await call("PATCH \(Self.inn)/settings", #"{"country":"SG"}"#)
+      if !isStored { _ = try await save("6581234567", status: 201) }
+      let stored = isStored ? "6581234567" : "+6581234567"
+      for phone in ["6581234567", "8123 4567", "65 8123 4567", "+6581234567"] {
+        #expect(try await save(phone) == stored)
+        let order = Self.order.replacing("+919876543210", with: phone)
+        let placed = try await call("POST \(Self.inn)/counter-orders", order, status: 201)
+        #expect(placed["customerId"].string == "inn_\(stored)")
+      }
+      _ = try await call("DELETE \(Self.inn)/customers/6581234567", status: 204)
+      #expect(try await !call.connection.get("\(Self.inn)/orders?status=pending").body.contains("81234567"))
+    }
+  }
+
   @Test("her orders follow to a new number, also to the one with +91", arguments: ["+919876543210", "+447700900123"])
   func newNumber(phone: String) async throws {
     try await withTara(in: "Asia/Dubai") { call, _ in

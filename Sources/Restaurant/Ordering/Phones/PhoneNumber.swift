@@ -41,6 +41,16 @@ public struct PhoneNumber: Hashable, Sendable {
     }
   }
 
+  /// A text of the form that is read alike in all countries, so that the tenant's country need not be loaded. Nil also for
+  /// ten digits that have the length of a calling code with a number of its country.
+  public init?(unambiguous text: String, form: PhoneForm) {
+    self.init(written: text, form: form)
+    let mayHaveCallingCode = (1...3).contains { length in
+      Country(callingCode: String(text.prefix(length)))?.plan.lengths.contains(10 - length) == true
+    }
+    if mayHaveCallingCode { return nil }
+  }
+
   /// The last two digits, which others may see.
   public var ending: String { String(text.suffix(2)) }
 

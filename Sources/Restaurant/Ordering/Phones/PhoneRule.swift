@@ -22,11 +22,29 @@ public struct PhoneRule: Equatable, Sendable {
     return InternationalNumber(dialled: phone.text, in: country)?.text
   }
 
+  /// The other text under which a number may be stored: with or without `+91`, or, where the country's calling code and
+  /// a number have ten digits together, with or without `+`.
+  public func otherForm(of phone: PhoneNumber) -> PhoneNumber? {
+    let digits = String(phone.text.trimmingPrefix("+"))
+    guard let long = withPlus(tenDigits: digits) else { return phone.inOtherForm }
+    return long == phone ? PhoneNumber(written: digits, form: .tenDigits) : long
+  }
+
+  /// Nil unless the digits are the country's calling code and a number, as `65 8123 4567` is in Singapore.
+  private func withPlus(tenDigits digits: String) -> PhoneNumber? {
+    guard let country, digits.utf8.count == 10, digits.hasPrefix(country.plan.callingCode),
+      InternationalNumber(dialled: digits, in: country)?.text == "+" + digits
+    else { return nil }
+    return PhoneNumber(written: "+" + digits, form: .e164)
+  }
+
   /// - Parameter dialled: digits, perhaps after a plus sign.
   /// - Returns: nil without a country, or if no such number can be dialled there.
   func number(dialled: String) -> PhoneNumber? {
     guard let country else { return nil }
-    if form == .tenDigits, let number = PhoneNumber(written: dialled, form: form) { return number }
+    if form == .tenDigits, let number = PhoneNumber(written: dialled, form: form) {
+      return withPlus(tenDigits: dialled) ?? number
+    }
     guard let number = InternationalNumber(dialled: dialled, in: country) else { return nil }
     if form == .tenDigits, number.callingCode == country.plan.callingCode {
       for text in [number.significant, country.plan.nationalPrefix + number.significant] {

@@ -5,7 +5,8 @@
 /// Blanks, dashes and invisible characters are ignored. Words for larger numbers (`ninety`, `million`) are refused,
 /// because `ninety eight` may be 98 or 908.
 ///
-/// A text that `PhoneNumber` accepts gives the same number here, so stored customers are found.
+/// A text that `PhoneNumber` accepts is accepted here. It gives the same number, unless its ten digits begin with the
+/// country's calling code (`PhoneRule.otherForm`).
 public enum SpokenPhone {
   private static let maxBytes = 400
 
@@ -26,7 +27,7 @@ public enum SpokenPhone {
   fileprivate static let countryCode = "91"
 
   public static func read(_ text: String, rule: PhoneRule) throws(SpokenPhoneFault) -> PhoneNumber {
-    if let number = PhoneNumber(written: text, form: rule.form) { return number }
+    if let number = PhoneNumber(unambiguous: text, form: rule.form) { return number }
     guard text.utf8.count <= maxBytes else { throw .tooLong }
     guard !text.utf8.contains(0) else { throw .unknownWord }
     var number = try dialled(text)

@@ -16,7 +16,7 @@ extension RecordServices {
   ///
   /// - Throws: `invalid_field`.
   func phone(_ text: String, _ field: String, in call: RecordCall) async throws -> PhoneNumber {
-    if let number = PhoneNumber(written: text, form: tenant.phoneRule.form) { return number }
+    if let number = PhoneNumber(unambiguous: text, form: tenant.phoneRule.form) { return number }
     do {
       return try await directory.customers.phone(text, of: call.tenant, rule: try await phoneRule(of: call.tenant))
     } catch let error as SpokenPhoneFault {
