@@ -170,6 +170,14 @@ struct SQLiteOpeningTests {
 
   // MARK: File format
 
+  @Test func aFolderIsRefusedAsSuch() async throws {
+    let folder = file.directory + "/data"
+    try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: false)
+    await expectRefused("is a folder", "sqlite:\(folder)/stonepot.sqlite") { $0.path = folder }
+    await expectRefused("is a folder", mode: .readOnly) { $0.path = folder + "/" }
+    #expect(!FileManager.default.fileExists(atPath: folder + ".lock"))
+  }
+
   @Test func anothersFileIsRefusedAndLeftAsItIs() async throws {
     try await open { $0.cluster = "kitchen" }.close()
     await expectRefused("kitchen", "stonepot")

@@ -18,6 +18,14 @@ enum SQLiteFile {
     }
   }
 
+  /// Must come first, or a lock file would be left beside the folder.
+  static func refuseFolder(_ path: String) throws(StoreError) {
+    var isFolder: ObjCBool = false
+    guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder), isFolder.boolValue else { return }
+    let example = path + (path.hasSuffix("/") ? "" : "/") + "stonepot.sqlite"
+    throw .refused("\(path) is a folder. A SQLite store is a file, such as sqlite:\(example)")
+  }
+
   /// Opens another connection that only reads.
   static func openReader(_ settings: SQLiteConfiguration) throws(StoreError) -> SQLiteConnection {
     try connect(settings, for: .reading) { _ in }

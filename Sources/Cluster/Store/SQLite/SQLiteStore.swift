@@ -35,6 +35,7 @@ public final class SQLiteStore: RoomStore {
   ///
   /// - Throws: `.refused` if another process uses it, or it belongs to another cluster or a newer program.
   public static func open(_ configuration: SQLiteConfiguration) async throws(StoreError) -> SQLiteStore {
+    try SQLiteFile.refuseFolder(configuration.path)
     guard configuration.mode == .readOnly else {
       let (writer, identity) = try await SQLiteWriter.open(configuration).get()
       return SQLiteStore(identity: identity, access: .writer(writer))
