@@ -54,7 +54,7 @@ export class Session {
   constructor(restaurant, entry) {
     this.restaurant = restaurant;
     this.entry = entry;
-    region.country = restaurant.about.country;
+    region.country = restaurant.country;
     /** Whether the host is placing the order. */
     this.isPlacing = false;
     /** Whether the host has removed this person. */
