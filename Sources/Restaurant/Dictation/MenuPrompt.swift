@@ -5,11 +5,17 @@ import Ordering
 /// Whisper reads about 220 tokens of a prompt, and some servers refuse longer ones. If the names of the dishes do not fit,
 /// their words take their place, the most frequent first: large menus combine few words in many ways. Sizes and options
 /// fill what is left.
+///
+/// Whisper takes its prompt for the speech before the recording, and continues in that style. After an open list it
+/// writes bare names, without sizes and wishes. So the prompt ends with a question, to which an order is the answer.
 struct MenuPrompt: Sendable {
   let entries: [String]
 
   static let maxBytes = 700
+  static let question = "What would you like to order?"
   private static let separator = ", "
+  /// The last entry's separator makes room for the full stop and the blank before the question.
+  private static let maxEntryBytes = maxBytes - question.utf8.count
 
   /// Recognizers spell these without help.
   private static let plainWords: Set<String> = [
@@ -19,14 +25,14 @@ struct MenuPrompt: Sendable {
     "sandwich", "small", "medium", "large", "half", "full", "extra",
   ]
 
-  var text: String { entries.joined(separator: Self.separator) }
+  var text: String { "\(entries.joined(separator: Self.separator)). \(Self.question)" }
 
   /// Sold-out dishes count, too: people ask for them, and must be told.
   init(_ menu: Menu) {
     let names = menu.dishes.map(\.name)
-    let fits = names.reduce(0) { $0 + $1.utf8.count + Self.separator.utf8.count } <= Self.maxBytes
+    let fits = names.reduce(0) { $0 + $1.utf8.count + Self.separator.utf8.count } <= Self.maxEntryBytes
     let choices = menu.dishes.flatMap { $0.sizes.map(\.name) + $0.allOptions.map(\.name) }
-    var (entries, room, taken): ([String], Int, Set<String>) = ([], Self.maxBytes, [])
+    var (entries, room, taken): ([String], Int, Set<String>) = ([], Self.maxEntryBytes, [])
     for entry in (fits ? names : Self.byFrequency(names.flatMap(Self.unusualWords))) + Self.byFrequency(choices) {
       let size = entry.utf8.count + Self.separator.utf8.count
       guard size <= room, taken.insert(entry.lowercased()).inserted else { continue }

@@ -1,6 +1,6 @@
 /// Removes from a transcript what Whisper and its like are known to invent.
 ///
-/// They hear "you" or "Thanks for watching" in silence, or continue their prompt. And they may write the same sentence
+/// They hear "you" or "Thanks for watching" in silence, or repeat their prompt. And they may write the same sentence
 /// over and over, which would multiply an order.
 enum Transcript {
   private static let heardInSilence: Set<String> = [
@@ -8,10 +8,12 @@ enum Transcript {
   ]
   /// So many words in the prompt's order are no chance.
   private static let shortestEcho = 12
+  private static let question = words(of: MenuPrompt.question).map(\.bare)
 
   /// - Returns: an empty text if nothing was said.
   static func tidy(_ text: String, prompt: MenuPrompt) -> String {
-    let all = words(of: withoutSounds(text))
+    var all = words(of: withoutSounds(text))[...]
+    while all.lazy.map(\.bare).starts(with: question) { all.removeFirst(question.count) }
     let words = all.prefix(lengthOfOneRound(all.map(\.bare)))
     let bare = words.map(\.bare)
     let isEcho = bare.count >= shortestEcho && Self.words(of: prompt.text).map(\.bare).contains(bare)

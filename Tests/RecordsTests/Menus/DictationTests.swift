@@ -26,10 +26,17 @@ struct DictationTests {
     #expect(prompt.entries.prefix(3) == ["Xacuti", "aaoo", "aboo"] && prompt.text.utf8.count <= MenuPrompt.maxBytes)
   }
 
+  @Test("the prompt ends with a sentence, so that the model does not continue a list")
+  func promptEnding() {
+    #expect(MenuPrompt(Self.menu(["Dal", "Naan"])).text == "Dal, Naan. What would you like to order?")
+  }
+
   @Test(
     "what recognizers invent is removed, and nothing else",
     arguments: [
       (" you\n", ""), ("Thank you. Thank you. Thank you.", ""), ("[BLANK_AUDIO]", ""), (" (wind blowing)", ""),
+      ("What would you like to order?", ""), ("What would you like to order? Two naan.", "Two naan."),
+      ("I would like to order naan", "I would like to order naan"),
       ("...", ""), (names.joined(separator: ", "), ""), ("[Music] Two naan.", "Two naan."),
       ("Two butter naan. Two butter naan, two butter naan. Two", "Two butter naan."),
       ("दो बटर नान दो बटर नान", "दो बटर नान"), ("one naan, one naan", "one naan, one naan"),
