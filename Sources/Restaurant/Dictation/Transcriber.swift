@@ -15,9 +15,13 @@ package struct TranscriptionServer: Sendable {
   let key: String?
   /// How many recordings a tenant's guests may send in a day, and its staff and keys again; nil: any number.
   let recordingsPerDay: Int?
+  /// For one recording, with its wait in the server's queue. A longer one suits a slow machine, but guests wait that long
+  /// for a server that hangs.
+  package let timeout: Duration
 
-  package init(url: OutgoingURL, model: String, key: String?, recordingsPerDay: Int?) {
+  package init(url: OutgoingURL, model: String, key: String?, recordingsPerDay: Int?, timeout: Duration) {
     (self.url, self.model, self.key, self.recordingsPerDay) = (url, model, key, recordingsPerDay)
+    self.timeout = timeout
   }
 }
 
@@ -107,7 +111,8 @@ package struct Transcriber: Sendable {
     body += "\r\n--\(boundary)--\r\n".utf8
     var headers = [(name: "Content-Type", value: "multipart/form-data; boundary=\(boundary)")]
     if let key = server.key { headers.append((name: "Authorization", value: "Bearer \(key)")) }
-    return OutgoingRequest(.post, server.url, headers: headers, body: body, keptBytes: Self.maxAnswerBytes)
+    return OutgoingRequest(
+      .post, server.url, headers: headers, body: body, keptBytes: Self.maxAnswerBytes, timeout: server.timeout)
   }
 
   private func ask(about recording: Recording, _ prompt: MenuPrompt) async -> (

@@ -197,6 +197,15 @@ struct SettingsTests {
     #expect(await Self.refusal(both).contains("either"))
   }
 
+  @Test("a transcription may take 15 s, or as long as the operator says")
+  func transcriptionTimeout() async throws {
+    let named = ["--transcription-url", "http://a.example"]
+    #expect(try await Self.settings(named).transcription?.timeout == .seconds(15))
+    #expect(
+      try await Self.settings(named, ["STONEPOT_TRANSCRIPTION_TIMEOUT": "45"]).transcription?.timeout == .seconds(45))
+    #expect(await Self.refusal(named + ["--transcription-timeout", "0"]).contains("transcription-timeout"))
+  }
+
   @Test("a voice provider is named, and only its own server needs tenants' keys")
   func voice() async throws {
     #expect(try await Self.settings([], ["STONEPOT_VOICE_PROVIDER": "", "STONEPOT_VOICE_URL": ""]).voice == nil)

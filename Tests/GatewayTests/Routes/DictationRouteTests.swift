@@ -75,11 +75,12 @@ struct DictationRouteTests {
   @Test("recordings go to the operator's server with the menu's names, until an allowance is used up")
   func recordings() async throws {
     let (provider, path) = (try await Receiver.start(), "/v1/audio/transcriptions")
+    // The transcription server's own timeout counts.
     var outgoing = OutgoingSettings()
-    outgoing.attemptLimit = patience
+    outgoing.attemptLimit = .zero
     let client = try OutgoingClient(settings: outgoing, group: MultiThreadedEventLoopGroup.singleton)
     let url = try OutgoingURL(parsing: provider.url(path))
-    let named = TranscriptionServer(url: url, model: "small", key: "sk-1", recordingsPerDay: 12)
+    let named = TranscriptionServer(url: url, model: "small", key: "sk-1", recordingsPerDay: 12, timeout: patience)
     try await withServer {
       $0.transcription = (named, { await client.send($0, isTrusted: true) })
       $0.api.knowsAddresses = true
@@ -126,7 +127,9 @@ struct DictationRouteTests {
 
   /// Its tests answer in its place, so nothing is sent there.
   private static func unusedServer() throws -> TranscriptionServer {
-    TranscriptionServer(url: try OutgoingURL(parsing: "http://127.0.0.1/"), model: "m", key: nil, recordingsPerDay: nil)
+    TranscriptionServer(
+      url: try OutgoingURL(parsing: "http://127.0.0.1/"), model: "m", key: nil, recordingsPerDay: nil, timeout: patience
+    )
   }
 
   @Test("the recordings of an address, or of all guests, leave places for the staff", arguments: [true, false])

@@ -90,7 +90,7 @@ package final class OutgoingClient: Sendable {
     guard request.url.isSecure || allowsLocal else { return .failure(.insecure) }
     // A trusted connection may lead to an address that others must not reach.
     let isPooled = request.keepsAlive && !isTrusted
-    let deadline = NIODeadline.now() + TimeAmount(settings.attemptLimit)
+    let deadline = NIODeadline.now() + TimeAmount(request.timeout ?? settings.attemptLimit)
     if isPooled, let channel = pool.take(to: Server(request.url)) {
       let result = await response(on: channel.eventLoop, deadline: deadline) { promise in
         channel.eventLoop.submit { try self.reuse(channel, for: request, promise) }

@@ -18,14 +18,16 @@ package struct OutgoingRequest: Sendable {
   package var trace: TraceParent?
   /// Whether it may reuse a connection. It must be idempotent, because it is sent again if that connection has ended.
   let keepsAlive: Bool
+  /// From the lookup to the end of the response; nil: as the client's settings say.
+  let timeout: Duration?
 
   /// - Parameter headers: besides those that each request has.
   package init(
     _ method: Method, _ url: OutgoingURL, headers: [(name: String, value: String)], body: [UInt8] = [],
-    keptBytes: Int? = nil, keepsAlive: Bool = false
+    keptBytes: Int? = nil, keepsAlive: Bool = false, timeout: Duration? = nil
   ) {
     (self.url, self.method, self.headers, self.body, self.keptBytes) = (url, method, headers, body, keptBytes)
-    self.keepsAlive = keepsAlive
+    (self.keepsAlive, self.timeout) = (keepsAlive, timeout)
   }
 
   var head: HTTPRequestHead {

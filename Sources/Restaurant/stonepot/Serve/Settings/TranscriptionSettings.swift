@@ -27,6 +27,9 @@ struct TranscriptionOptions: ParsableArguments {
     help: ArgumentHelp(
       "Recordings per day for a tenant's guests, and again for its staff (default: 1000).", valueName: "n|off"))
   var transcriptionLimit: String?
+
+  @Option(help: ArgumentHelp("How long that server may take for a recording (default: 15).", valueName: "seconds"))
+  var transcriptionTimeout: Int?
 }
 
 extension TranscriptionServer {
@@ -38,6 +41,7 @@ extension TranscriptionServer {
     var key = sources.secret("transcription.key", options.transcriptionKey)?.bare ?? ""
     let file = try sources.optionalString("transcription.key.file", options.transcriptionKeyFile, isUsed: !url.isEmpty)
     let limit = try sources.limit("transcription.limit", options.transcriptionLimit, default: "1000")
+    let timeout = try sources.int("transcription.timeout", options.transcriptionTimeout, default: 15, in: 1...300)
     if url.isEmpty { return nil }
     if let file {
       guard key.isEmpty else { throw ValidationError("give either --transcription-key or --transcription-key-file") }
@@ -51,7 +55,9 @@ extension TranscriptionServer {
     guard !model.isEmpty, Self.isOneWord(model), Self.isOneWord(key) else {
       throw ValidationError("the model and the key for transcription must each be one word of ASCII")
     }
-    self.init(url: try Self.endpoint(url), model: model, key: key.isEmpty ? nil : key, recordingsPerDay: limit)
+    self.init(
+      url: try Self.endpoint(url), model: model, key: key.isEmpty ? nil : key, recordingsPerDay: limit,
+      timeout: .seconds(timeout))
   }
 
   private static func isOneWord(_ text: String) -> Bool { text.utf8.allSatisfy { 0x21...0x7E ~= $0 } }
