@@ -9,7 +9,10 @@ import { language, words } from "../all-words.js";
 import { VoiceActivity } from "../microphone/activity.js";
 import { allowMicrophone } from "../microphone/audio-session.js";
 import { troubleOf } from "../microphone/troubles.js";
+// As a whole, because a restaurant's own text.js may lack the key.
+import * as texts from "../text.js";
 import { endingOf, waits } from "./ending.js";
+import { spokenLanguage } from "./language.js";
 
 /**
  * @import { Speech } from "../../client/dictation.js"
@@ -55,7 +58,10 @@ export function microphone({ transcription }, send) {
     const listen = async (listener) => {
       const audio = await withMicrophone(() => record(listener));
       listener.enter("transcribing");
-      return transcribe(send, audio, language());
+      const isChosen = Boolean(
+        texts.readStorage(() => sessionStorage[texts.languageKey] ?? localStorage[texts.languageKey]),
+      );
+      return transcribe(send, audio, spokenLanguage({ page: language(), isChosen, device: navigator.language }));
     };
     return { notice: words.audioGoesTo(transcription.host), listen };
   }
