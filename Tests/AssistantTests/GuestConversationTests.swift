@@ -48,9 +48,9 @@ struct GuestConversationTests {
       return result.fields
     }
 
-    /// The agent says something, and then the guest.
+    /// The agent speaks long enough for a summary, and then the guest.
     func answer() {
-      conversation.agentSpoke(audioBytes: 2)
+      conversation.agentSpoke(for: .seconds(20))
       conversation.guestSpoke()
     }
 
@@ -102,8 +102,11 @@ struct GuestConversationTests {
     talk.answer()
     let cutOff = try await talk.call(Self.finalize, id: "cut off")
     talk.conversation.guestSpoke()
-    talk.conversation.agentSpoke(audioBytes: 100)
-    talk.conversation.guestSpoke(audioBytesAgo: 100)
+    // Nor is the "okay" to a "one moment", even if its caption comes after the summary.
+    talk.conversation.agentSpoke(for: .seconds(1))
+    talk.conversation.guestSpoke()
+    talk.conversation.agentSpoke(for: .seconds(20))
+    talk.conversation.guestSpoke(before: .seconds(20))
     #expect(try await talk.call(Self.finalize, cutOff.confirmation).status == "confirmation_missing")
     talk.answer()
     #expect(await talk.conversation.cancel(["cut off"]) == nil)

@@ -15,6 +15,8 @@ from voice_stand_in import PATIENCE, Json, Session, StandIn, stand_in, tone
 
 OPERATOR = "the operators' token of these tests"
 DISH = {"id": "naan", "name": "Butter Naan", "type": "veg", "price": 60}
+# Long enough to read the summary of one dish.
+SUMMARY_MILLIS = 5000
 NAAN = {"dishName": "Butter Naan", "quantity": 2}
 
 
@@ -110,7 +112,11 @@ def test_a_spoken_order_is_placed_although_calls_repeat_and_the_provider_goes_aw
         assert agent.call("capture_customer_info", {"name": "Asha", "phone": "9876543210"})["success"]
         token = {"confirmationToken": agent.call("finalize_collaborative_order")["confirmationToken"]}
         assert agent.call("finalize_collaborative_order", token)["status"] == "confirmation_missing"
-        agent.say("Two naan for 120. Right?")
+        agent.say("One moment.", millis=1000)
+        guest.speak()
+        agent.hear("okay")
+        assert agent.call("finalize_collaborative_order", token)["status"] == "confirmation_missing"
+        agent.say("Two naan for 120. Right?", millis=SUMMARY_MILLIS)
         guest.speak()
         agent.hear("yes")
         assert agent.call("finalize_collaborative_order", token)["status"] == "finalized"
@@ -135,7 +141,7 @@ def test_wherever_a_caption_comes_only_a_yes_after_the_summary_places_the_order(
         caption_at("after the call")
         result = agent.result(call)
         caption_at("after the result")
-        agent.say(result["status"])
+        agent.say(result["status"], millis=SUMMARY_MILLIS if "summary" in result else 200)
         guest.expect("turn_ended")
         caption_at("after the turn")
         if place == "after a pause" and not arguments and inn.provider.name != "openai":

@@ -82,7 +82,7 @@ def test_speech_becomes_a_line_in_another_cart_and_a_yes_places_the_order(provid
 
     agent.hear("no that is all")
     summary = agent.call("finalize_collaborative_order")
-    agent.say("Two samosas and a lassi. Shall I place the order?")
+    agent.say("Two samosas and a lassi. Shall I place the order?", millis=8000)
     expect(talk.get_by_role("region", name="Review your order")).to_contain_text("2 × Samosa")
     expect(talk.locator(".total")).to_contain_text("₹140")
     check(asha.page)

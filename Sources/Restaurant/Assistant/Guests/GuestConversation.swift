@@ -28,10 +28,18 @@ package final class GuestConversation: Sendable {
     case circle(id: String)
   }
 
+  /// The order as it was last given to the agent to read aloud.
+  private struct Summary {
+    let token: String
+    let call: String?
+    /// How much longer the agent must speak before it can have read it. It falls below zero.
+    var unread: Duration
+    var isAnswered = false
+  }
+
   private struct State {
     var bucket: TokenBucket
-    /// The last summary, how much the agent has said since, and whether the guest has spoken after some of that.
-    var summary: (token: String, call: String?, audioBytes: Int, isAnswered: Bool)?
+    var summary: Summary?
     /// Calls of which it is not known whether they took effect. Only additions outlast the next call: another change
     /// may be wanted anew.
     var unsettled: [(fingerprint: String, id: String?, isAddition: Bool)] = []
@@ -46,6 +54,8 @@ package final class GuestConversation: Sendable {
   /// A model that loops must not keep the store busy. These are far below a client's own rate.
   static let callBurst = 40
   private static let callsPerSecond = 2.0
+  /// People say about 15 characters a second. This is 40, because an agent may shorten or translate a summary.
+  private static let minReadingTimePerCharacter = Duration.milliseconds(25)
 
   /// The names of dishes, as hints for captions.
   package let keywords: [String]
@@ -100,16 +110,19 @@ package final class GuestConversation: Sendable {
   ///   - link: the code of a customer's link.
   package func identify(key: String, link: String?) { identity.value.withLock { $0 = (key, link) } }
 
-  package func agentSpoke(audioBytes: Int) { state.withLock { $0.summary?.audioBytes += audioBytes } }
+  package func agentSpoke(for duration: Duration) { state.withLock { $0.summary?.unread -= duration } }
 
   /// Who types or taps has the summary on their screen.
   package func guestTyped() { state.withLock { $0.summary?.isAnswered = true } }
 
-  /// Notes that the guest has said something. It answers a summary only if the agent had begun to read that.
+  /// Notes that the guest has said something. It answers a summary only if the agent had spoken long enough to read that:
+  /// the "okay" after a "one moment" does not.
   ///
-  /// - Parameter audioBytesAgo: how much the agent has said since, if the news comes late.
-  package func guestSpoke(audioBytesAgo: Int = 0) {
-    state.withLock { if $0.summary?.audioBytes ?? 0 > audioBytesAgo { $0.summary?.isAnswered = true } }
+  /// - Parameter agentSpeech: how long the agent has spoken since, if the news comes late.
+  package func guestSpoke(before agentSpeech: Duration = .zero) {
+    state.withLock { state in
+      if let unread = state.summary?.unread, unread + agentSpeech <= .zero { state.summary?.isAnswered = true }
+    }
   }
 
   /// Runs a call, once for each id. Errors are results, too.
@@ -136,7 +149,8 @@ package final class GuestConversation: Sendable {
       state.unsettled = state.unsettled.suffix(Self.callBurst)
       if result.isRetryable { state.unsettled.append((fingerprint, id, request.tool == Tool.addItem.name)) }
       if let token = fields["confirmationToken"]?.text, token != state.summary?.token {
-        state.summary = (token, request.id, 0, false)
+        let length = fields["summary"]?.text?.count ?? 0
+        state.summary = Summary(token: token, call: request.id, unread: Self.minReadingTimePerCharacter * length)
       }
       guard let room = fields["sessionId"]?.text, room != state.room else { return nil }
       state.room = room

@@ -158,6 +158,11 @@ final class ConversationSession: WebSocketApplication, Watched {
 
   // MARK: - Provider and tools to client
 
+  /// A sample has two bytes.
+  private func duration(ofAgentAudio bytes: Int) -> Duration {
+    rates.map { .seconds(bytes) / (2 * $0.output) } ?? .zero
+  }
+
   private func take(_ event: VoiceEvent) {
     guard let connection, let (tenant, calls) = running.map({ ($0.tenant, $0.calls) }) else { return }
     let now = NIODeadline.now()
@@ -170,7 +175,7 @@ final class ConversationSession: WebSocketApplication, Watched {
       say(.ready(inputRate: inputRate, outputRate: outputRate, secondsLeft: max(0, left)))
     case .audio(let samples):
       noteAnswer(in: metrics.answering, at: now)
-      calls.tools.agentSpoke(audioBytes: samples.readableBytes)
+      calls.tools.agentSpoke(for: duration(ofAgentAudio: samples.readableBytes))
       if let rates { pace.play(bytes: samples.readableBytes, rate: rates.output, at: now) }
       let frame = samples.withUnsafeReadableBytes { Frames.frame(.binary, $0, allocator: connection.allocator) }
       show(frame, isAudio: true)
@@ -180,7 +185,7 @@ final class ConversationSession: WebSocketApplication, Watched {
     case .guestSpoke:
       pace.noteActivity(at: now)
       calls.guestSpoke()
-    case .guestSpokeEarlier(let bytes): calls.tools.guestSpoke(audioBytesAgo: bytes)
+    case .guestSpokeEarlier(let bytes): calls.tools.guestSpoke(before: duration(ofAgentAudio: bytes))
     case .interrupted:
       pace.stopPlaying(at: now)
       backlog.dropAudio()
