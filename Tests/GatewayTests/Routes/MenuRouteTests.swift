@@ -138,12 +138,15 @@ struct MenuRouteTests {
   }
 
   @Test(
-    "a dish keeps its allergens unless the request has a list of them, or null",
+    "a dish keeps its allergens unless the request has a list of them, or null, and bad entries do not drop good ones",
     arguments: [
       (#""id":"1","name":"Dal""#, ["milk"]), (#""id":"1","name":"Dal","allergens":null"#, []),
       (#""id":"1","name":"Dal","allergens":"none""#, ["milk"]), (#""id":"1","name":"Dal Fry""#, ["milk"]),
       (#""id":"2","name":"dal""#, ["milk"]), (#""id":"3","name":"Rice""#, []),
       (#""id":"1","name":"Dal","allergens":[]"#, []), (#""id":"1","name":"Dal","allergens":["soy"]"#, ["soy"]),
+      (#""id":"1","name":"Dal","allergens":["soy","",7,null,"nuts"," "]"#, ["soy", "nuts"]),
+      (#""id":"1","name":"Dal","allergens":["",{"name":"soy"}]"#, ["milk"]),
+      (#""id":"1","name":"Dal","allergens":\#((1...31).map { "E\($0)" })"#, (1...30).map { "E\($0)" }),
     ] as [(String, [String])])
   func allergens(fields: String, expected: [String]) async throws {
     try await withServer { server async throws in

@@ -174,8 +174,9 @@ schemas:
         description: Pages show no sign. It counts only for a `non-veg` dish without a `diet`.
       allergens?:
         description: >-
-          An array of at most 30 strings of 1 to 120 characters; `[]` and `null` clear them. Anything else is an ignored field.
-          If the field is missing or ignored, the dish keeps its stored allergens. Dishes are matched by name, then by id.
+          An array of at most 30 strings of 1 to 120 characters; `[]` and `null` clear them. Anything else is reported as an
+          ignored field, but an array's first 30 valid entries count. If the field is missing or has none, the dish keeps its
+          stored allergens. Dishes are matched by name, then by id.
       spicy?: {type: boolean | null, default: false}
       aliases?: Aliases
       sizes?:

@@ -5,7 +5,7 @@ import RoomCore
 import Wire
 
 /// A dish's `allergens` in a request. Programs for earlier releases may send anything under that name, so what is no
-/// list of allergens is an ignored field.
+/// list of allergens is an ignored field. Of a list with bad entries the others count, because guests rely on them.
 package enum Allergens {
   package static let maxCount = 30
 
@@ -21,18 +21,17 @@ package enum Allergens {
     do throws(JSONError) { guard try dish.has("allergens") else { return nil } } catch { throw WireError(error) }
     return try dish.value("allergens") { reader throws(WireError) -> [String]? in
       let json = try reader.strictly { reader throws(JSONError) in try reader.verbatim() }
-      do {
-        let allergens = try JSONReader.read(json) { reader throws(JSONError) in try [String].read(from: &reader) }
-        try check(allergens, "allergens")
-        return allergens
-      } catch {
-        try UnknownFields.current?.ignore(
-          "allergens",
-          because: "must be an array of at most \(maxCount) strings of 1 to \(TextRule.name.maxLength) characters")
-        return nil
-      }
+      let entries = (try? JSONTree(parsing: json))?.elements
+      let allergens = Array((entries ?? []).compactMap(\.text).filter(isValid).prefix(maxCount))
+      if allergens.count == entries?.count { return allergens }
+      try UnknownFields.current?.ignore(
+        "allergens",
+        because: "must be an array of at most \(maxCount) strings of 1 to \(TextRule.name.maxLength) characters")
+      return allergens.isEmpty ? nil : allergens
     } ?? .some([])
   }
+
+  private static func isValid(_ allergen: String) -> Bool { (try? check([allergen], "allergens")) != nil }
 
   /// Gives the dishes with these ids the allergens that they have so far. A dish is recognized by its name, because some
   /// programs number their dishes anew each time, and a renamed one by its id.
