@@ -35,7 +35,9 @@ struct MenuDraft {
       let sparse = Plausibility.warning(for: table, dishRows: rows.count - before)
       let prefix = isOneOfSeveral ? "sheet \(table.sheet.name.excerpt): " : ""
       for warning in table.columns.warnings + (table.till?.warnings ?? []) + [sparse].compactMap(\.self) {
-        warnings.append(MenuWarning(warning.code, prefix + warning.message, at: warning.place))
+        var prefixed = MenuWarning(warning.code, prefix + warning.message, at: warning.place)
+        if table.sheet.name == tables.main.sheet.name { prefixed.column = warning.column }
+        warnings.append(prefixed)
       }
     }
     if !choices.ignoresCurrency { checkCurrencies() }

@@ -18,6 +18,7 @@ extension JSONWriter {
     objects("warnings", file.warnings) { writer, warning in
       writer.field("code", warning.code.rawValue)
       writer.field("message", warning.message)
+      writer.field("column", warning.column)
       guard let place = warning.place else { return }
       writer.field("sheet", place.sheet)
       writer.field("row", place.row)

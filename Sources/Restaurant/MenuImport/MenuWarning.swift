@@ -3,7 +3,7 @@ package struct MenuWarning: Equatable, Sendable {
   package enum Code: String, CaseIterable, Sendable {
     /// The prices have the sign of another currency than the menu's.
     case currency
-    /// What a column has was not said by its heading, or a column of prices is not used.
+    /// What a column has was not said by its heading, or a column that may matter is not used.
     case columns
     /// A dish names meat, fish or egg, but is said to be vegetarian.
     case meat
@@ -34,6 +34,8 @@ package struct MenuWarning: Equatable, Sendable {
   package let message: String
   /// Nil if it is about the whole file.
   package var place: MenuPlace?
+  /// The letter of the preview's column whose role the owner should choose.
+  var column: String?
 
   init(_ code: Code, _ message: String, at place: MenuPlace? = nil) {
     self.code = code

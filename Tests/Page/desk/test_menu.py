@@ -210,6 +210,26 @@ def test_files_that_need_an_answer_or_cannot_be_read(staff, page):
     expect(page.get_by_text("This file is empty.")).to_be_visible()
 
 
+def test_columns_of_yes_and_no_are_asked_about_one_by_one_and_the_sections_column_is_named(desk, page):
+    rows = [
+        "type,categorie,nom,prix,en vente,sans viande",
+        "plat,Soupes,Bisque,9,non,non",
+        "plat,Soupes,Potage,7,oui,oui",
+    ]
+    choose(page, "carte.csv", "\n".join([*rows, "boisson,Jus,Pomme,4,oui,oui"]))
+    sheet = page.get_by_role("dialog")
+    expect(sheet).to_contain_text("The sections are from column B (categorie), not from column A (type)")
+    check(page)
+    page.get_by_label("Column E (en vente) seems to say yes or no").select_option("Available?")
+    expect(sheet).not_to_contain_text("Column E (en vente)")
+    page.get_by_label("Column F (sans viande) seems to say yes or no").select_option("Veg? Yes or no")
+    expect(sheet).not_to_contain_text("seems to say yes or no")
+    press(page, "Replace the menu")
+    expect(sheet).to_have_count(0)
+    read = [(dish["section"], dish["available"], dish["type"]) for dish in dishes(desk).values()]
+    assert read == [("Soupes", False, "non-veg"), ("Soupes", True, "veg"), ("Jus", True, "veg")]
+
+
 def test_the_owner_corrects_a_file_and_guests_see_no_sign_where_nobody_gave_one(desk, page, person):
     rows = ["Group,Item,Rate", "Rice & more,Lemon Rice,$6/$9", "Rice & more,Prawn Pulao,$12", "Drinks,Soda,$2"]
     choose(page, "july.csv", "\n".join([*rows, "Drinks,Eggnog,$4"]))

@@ -206,6 +206,9 @@ schemas:
                 `currency`, `columns`, `meat`, `mark`, `price`, `availability`, `sizes`, `unnamed_sizes`, `section`,
                 `name`, `description`, `id`, `picture`, `sheets`, `choice` or `unmarked`. More may come.
             message: string
+            column?:
+              type: string
+              description: The letter of a column of `table` that seems to say yes or no. It is not used until it is given a role.
             sheet?: string
             row?: {type: integer, minimum: 1}
             name?: string

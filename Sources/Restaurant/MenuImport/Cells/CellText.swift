@@ -1,8 +1,11 @@
+import Foundation
 import Ordering
 
-/// The words of `text`, for lists of words in the source.
+/// The words of `text`, for lists of words in the source. Each also counts without its accents, as programs and capitals
+/// have it.
 func wordSet(_ text: String) -> Set<String> {
-  Set(text.split(whereSeparator: \.isWhitespace).map { String($0).folded })
+  let plain = text.decomposedStringWithCanonicalMapping.unicodeScalars.filter { !(0x300..<0x370 ~= $0.value) }
+  return Set("\(text) \(String(plain))".split(whereSeparator: \.isWhitespace).map { String($0).folded })
 }
 
 /// What people type into a table's cells.

@@ -46,7 +46,8 @@ extension Menu.Dish {
 extension DishMark {
   private static let spellings: [(mark: DishMark, words: Set<String>)] = [
     (.veg, vegWords.union(wordSet("v vg ve veggie pureveg purevegetarian onlyveg vegonly jain"))),
-    (.vegan, ["vegan"]),
+    (.veg, translatedVegWords),
+    (.vegan, veganWords),
     (.egg, wordSet("egg eggs eggetarian eggitarian eggeterian containsegg containseggs अंडा")),
     (
       .nonVeg,
@@ -54,6 +55,9 @@ extension DishMark {
     ),
     (.unmarked, ["unmarked"]),
   ]
+  static let translatedVegWords = wordSet(
+    "vegetariano vegetariana vegetarisch végétarien végétarienne vegetarisk wegetariańskie vejetaryen")
+  static let veganWords = wordSet("vegan vegano vegana végan végane végétalien veganistisch vegansk wegańskie")
   private static let signs: [Character: DishMark] = ["🟢": .veg, "🟩": .veg, "🔴": .nonVeg, "🟥": .nonVeg, "🔺": .nonVeg]
   private static let vegWords = wordSet("veg vej vegetarian vegeterian vegitarian शाकाहारी वेज")
   private static let denials = wordSet("non not no n नॉन")

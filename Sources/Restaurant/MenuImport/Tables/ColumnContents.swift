@@ -21,6 +21,8 @@ struct ColumnContents {
   private var remarks = 0
   private var length = 0
   private var different: Set<String> = []
+  /// The first three different cells, folded. That tells whether there are more than two.
+  private(set) var values: Set<String> = []
   /// How often a text is not the one above it.
   private var changes = 0
   private var steps = 0
@@ -32,6 +34,7 @@ struct ColumnContents {
     if first == nil { first = (row, text.excerpt) }
     guard examined < most else { return }
     examined += 1
+    if values.count < 3 { values.insert(text.excerpt.folded) }
     let number = Int(text)
     if let number, let before = last.number, number > before, before == number - 1 { steps += 1 }
     if text != last.text { changes += 1 }
@@ -75,6 +78,19 @@ struct ColumnContents {
   /// Whether some texts are marks, or all are letters that may be.
   var mayHaveMarks: Bool { marks > 0 || averageLength <= 2 }
   var hasFlags: Bool { examined > 0 && flags * 10 >= examined * 9 }
+  /// Also with some other answers, as `x`, `S` and `N`, or if only one of the two words is known.
+  var hasYesOrNo: Bool {
+    // A column of nothing but 1 has counts.
+    guard texts > 0 || values.count > 1 || prices.isEmpty else { return false }
+    return isMost(flags)
+      || texts == examined && (1...2).contains(values.count) && (flags > 0 || values.allSatisfy { $0.utf8.count == 1 })
+  }
+  /// As yes and no in an unknown language, but also as two sections.
+  var hasTwoWords: Bool {
+    texts == examined && values.count == 2 && hasRepeats && !values.contains { $0.contains(" ") }
+  }
+  /// Whether no text comes again after another.
+  var isGrouped: Bool { changes <= different.count }
   /// `yes` or `x`, with a few such as `traces`.
   var hasTicks: Bool { flags > 0 || averageLength <= 2 || hasRepeats }
   var hasOnlyYes: Bool { examined > 0 && yeses == examined }

@@ -61,6 +61,7 @@ struct ColumnHeading {
   private static let names = wordSet(
     """
     name names dish dishes item items product products particulars title नाम व्यंजन आइटम nombre nome nom naam nama producto produto
+    produit prodotto produkt gericht speise gerecht plato plat piatto prato nazwa
     """)
   private static let aroundNames = wordSet("menu food of the en english list")
   /// Without blanks. The desk says `Also called`.
@@ -68,28 +69,51 @@ struct ColumnHeading {
   private static let roles: [(role: ColumnRole, words: Set<String>)] = [
     (
       .description,
-      wordSet("description descriptions desc details ingredients notes note about descripción descrição विवरण")
+      wordSet("description descriptions desc details ingredients notes note about विवरण")
+        .union(wordSet("descripción descrição descrizione beschreibung beschrijving omschrijving opis"))
     ),
     (
       .section,
       wordSet(
         """
         section sections category categories catagory cat subcategory sub course group heading श्रेणी categoria categoría catégorie
-        kategorie kategori
+        kategorie kategori kategoria rubrik rubrique sección sezione seção
         """)
     ),
-    (.soldOut, wordSet("soldout unavailable oos inactive disabled hidden hide discontinued archived")),
-    (.available, wordSet("available availability avail stock instock active enabled visible status उपलब्ध")),
+    (
+      .soldOut,
+      wordSet(
+        """
+        soldout unavailable oos inactive disabled hidden hide discontinued archived agotado esgotado esaurito épuisé
+        indisponible ausverkauft uitverkocht
+        """)
+    ),
+    (
+      .available,
+      wordSet(
+        """
+        available availability avail stock instock active enabled visible status उपलब्ध disponible disponibile disponível
+        disponibilidad disponibilité disponibilità verfügbar verfuegbar erhältlich beschikbaar dostępne dostępny
+        activo ativo attivo actif aktiv
+        """)
+    ),
     (.size, wordSet("size sizes portion variant variants variation")),
-    (.type, wordSet("type diet dietary veg nonveg vegnonveg vegetarian vegan egg nv प्रकार शाकाहारी")),
+    (.type, wordSet("type diet dietary veg nonveg vegnonveg vegetarian egg nv प्रकार शाकाहारी")),
+    (.type, DishMark.translatedVegWords.union(DishMark.veganWords)),
   ]
+  private static let negations = wordSet("not no non não nicht niet nie pas")
 
   init(_ text: String, _ currency: Currency) {
     self.text = text.excerpt
     guard text.isShort else { return }
     let words = text.foldedWords.filter { CurrencySign($0, beside: currency) == nil }
     label = Self.label(of: text, currency)
-    markOfYes = DishMark(word: words.filter { !["is", "has", "y", "yes", "no"].contains($0) }.joined(separator: " "))
+    // The `no` of `No vegetariano` or `No egg` turns the answer round.
+    let asked = words.first == "no" ? words : words.filter { $0 != "no" }
+    markOfYes =
+      [Self.withoutAnswers(words), asked].lazy.compactMap { words in
+        DishMark(word: words.filter { !["is", "has", "y", "yes"].contains($0) }.joined(separator: " "))
+      }.first
     isInMinorUnits = words.contains(where: Self.minorUnits.contains) && words.contains(where: Self.isPriceWord)
     if text.isBlank {
       meaning = .blank
@@ -151,20 +175,28 @@ struct ColumnHeading {
     return .price(rest.contains(where: Self.finals.contains) ? .final : rest.isEmpty ? .plain : .special)
   }
 
+  /// Without the `yes/no` or `oui/non` at the end.
+  private static func withoutAnswers(_ words: [String]) -> [String] {
+    words.suffix(2).map(TypedAnswer.init) == [.flag(true), .flag(false)] ? Array(words.dropLast(2)) : words
+  }
+
   private static func meaning(of words: [String]) -> Meaning {
     // `Available (yes/no)` is no number.
-    let words = words.contains("yes") ? words.filter { $0 != "yes" && $0 != "no" } : words
+    let words = words.contains("yes") ? words.filter { $0 != "yes" && $0 != "no" } : withoutAnswers(words)
     if words.contains("currency") { return .currency }
     if words.first == "aliases" || aliases.contains(words.joined()) { return .role(.aliases) }
     if listsAllergens(words) { return .role(.allergens) }
     if words.contains("stock"), words.contains(where: ["low", "min", "minimum", "max", "optimal"].contains) {
       return .other
     }
+    let role = roles.first { words.contains(where: $0.words.contains) }?.role
+    // Before the others, where `no` is short for number.
+    if role == .available, words.count == 2, negations.contains(words[0]) { return .role(.soldOut) }
     if words.contains(where: others.contains) { return .other }
     if ["soldout", "outofstock", "notavailable"].contains(where: { words.joined().contains($0) }) {
       return .role(.soldOut)
     }
-    if let known = roles.first(where: { words.contains(where: $0.words.contains) }) { return .role(known.role) }
+    if let role { return .role(role) }
     if ["itemname", "dishname", "productname", "foodname", "menuitem", "food"].contains(words.joined()) {
       return .name(isPlain: true)
     }

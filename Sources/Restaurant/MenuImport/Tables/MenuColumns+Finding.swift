@@ -27,21 +27,23 @@ extension MenuColumns {
     findMarks(in: range)
     findName(in: range)
     findDetails(in: range)
-    findSections(in: range)
+    let questions = yesOrNoColumns(in: range)
+    findSections(in: range, besides: questions)
+    ask(about: questions)
     warnOfDroppedPrices(in: range)
   }
 
-  private func free(in range: Range<Int>, where isWanted: (MenuColumn) -> Bool) -> [Int] {
+  func free(in range: Range<Int>, where isWanted: (MenuColumn) -> Bool) -> [Int] {
     range.filter { all[$0].role == .ignore && !all[$0].isChosen && !all[$0].isHidden && isWanted(all[$0]) }
   }
 
-  private func first(_ role: ColumnRole, in range: Range<Int>) -> Int? { range.first { all[$0].role == role } }
+  func first(_ role: ColumnRole, in range: Range<Int>) -> Int? { range.first { all[$0].role == role } }
 
-  private func isChosen(_ roles: ColumnRole..., in range: Range<Int>) -> Bool {
+  func isChosen(_ roles: ColumnRole..., in range: Range<Int>) -> Bool {
     all[range].contains { $0.isChosen && roles.contains($0.role) }
   }
 
-  private mutating func assume(_ place: Int, is role: ColumnRole, _ what: String) {
+  mutating func assume(_ place: Int, is role: ColumnRole, _ what: String) {
     all[place].role = role
     warnings.append(MenuWarning(.columns, "\(all[place].title) was read as \(what), because of its contents"))
   }
@@ -112,6 +114,38 @@ extension MenuColumns {
       warnings.append(
         MenuWarning(
           .columns, "\(column.title) seems to have prices, too, and is not used: they are from \(all[used].title)"))
+    }
+  }
+
+  // MARK: Yes and no
+
+  /// Those that have no role. No list of words has all languages, so two other words count too, if they do not look like
+  /// sections.
+  private func yesOrNoColumns(in range: Range<Int>) -> [Int] {
+    let name = first(.name, in: range) ?? range.upperBound - 1
+    return free(in: range) { column in
+      let contents = column.contents
+      guard column.heading.saysNothing else {
+        return column.heading.meaning == .role(.section) ? contents.hasFlags && !isExported : contents.hasYesOrNo
+      }
+      if contents.hasYesOrNo { return true }
+      guard contents.hasTwoWords else { return false }
+      // Two ideographs are a whole title.
+      let hasShortWord = contents.values.contains {
+        $0.count <= 3 && !$0.unicodeScalars.contains(where: \.properties.isIdeographic)
+      }
+      return !contents.isGrouped || column.heading.text.hasSuffix("?") || hasShortWord && column.index > all[name].index
+        || all[range].contains { $0 !== column && $0.contents.values == contents.values }
+    }
+  }
+
+  /// It may say which dishes are sold out or have meat, so it is not dropped in silence.
+  private mutating func ask(about places: [Int]) {
+    for column in places.map({ all[$0] }) where column.heading.meaning != .other {
+      var warning = MenuWarning(
+        .columns, "\(column.title) seems to say yes or no, and is not used: choose what it means")
+      warning.column = MenuColumn.letter(column.index)
+      warnings.append(warning)
     }
   }
 
@@ -194,35 +228,6 @@ extension MenuColumns {
       let place = free(in: name..<range.upperBound, where: { $0.heading.saysNothing && $0.contents.hasSentences }).first
     {
       assume(place, is: .description, "descriptions")
-    }
-  }
-
-  private mutating func findSections(in range: Range<Int>) {
-    guard !isChosen(.section, in: range), let name = first(.name, in: range) else { return }
-    // Numbers of sections are no titles.
-    let headed = free(in: range) { column in
-      column.heading.meaning == .role(.section)
-        && (isExported || !column.contents.hasPrices && !column.contents.hasFlags)
-    }
-    // A second column has parts of sections, or else a translation.
-    let whole = headed.first { !all[$0].heading.isAboutParts }
-    for place in headed where place == whole || all[place].heading.isAboutParts { all[place].role = .section }
-    guard headed.isEmpty, !isExported else { return }
-    let firstDish = all[name].contents.first?.row ?? 0
-    let likely = free(in: range) { column in
-      let contents = column.contents
-      if column.heading.meaning == .role(.type) { return contents.hasTexts }
-      guard column.heading.saysNothing || column.heading.isAboutNames, contents.hasTitles else { return false }
-      if contents.filled * 10 >= rowCount * 9 { return contents.hasRepeats && contents.hasSeveralTexts }
-      // Notes on single dishes are as rare as sections, but stand behind the names.
-      return column.index < all[name].index
-        || contents.isInCapitals && contents.filled > 1 && contents.first?.row == firstDish
-    }
-    guard let place = likely.first else { return }
-    if place < name || all[place].heading.meaning == .role(.type) {
-      all[place].role = .section
-    } else {
-      assume(place, is: .section, "sections")
     }
   }
 }

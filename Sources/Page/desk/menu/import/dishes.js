@@ -10,6 +10,7 @@ import { sentence } from "../../data/dishes.js";
 import { words } from "../../data/words.js";
 import { markOf } from "./choices.js";
 import { few, fold, placeOf, pricesOf } from "./preview.js";
+import { columnQuestion } from "./table.js";
 
 /**
  * @import { Dish } from "../../../shared/dishes.js"
@@ -109,11 +110,13 @@ export function sizeChoices({ warnings, dishes }, choices, choose) {
 }
 
 /** The warnings by their kind. @param {Understood} understood @param {Choose} choose */
-export function warningLists({ warnings, dishes }, choose) {
+export function warningLists(understood, choose) {
+  const { warnings, dishes } = understood;
   const byName = new Map(dishes.map((dish) => [dish.name, dish]));
   /** @param {Warning} warning */
   const line = (warning) => {
-    const { code, name, row, message } = warning;
+    const { code, name, row, column, message } = warning;
+    if (column) return columnQuestion(column, understood, choose);
     const dish = ["meat", "mark"].includes(code) && byName.get(name ?? "");
     return make(
       "li",

@@ -144,7 +144,7 @@ class TakeOver {
 
   /** @param {Understood} understood @param {Menu} before @param {string} [note] */
   #show(understood, before, note) {
-    const { added, changed, removed, dishes, leftOut, warnings, table } = understood;
+    const { added, changed, removed, dishes, leftOut, warnings } = understood;
     const isSame = added.length + changed.length + removed.length === 0;
     const { menu } = this.dishes;
     if (isSame && menu && this.#unsure && menu.version > this.#unsure.version) return this.#finish(this.#unsure, menu);
@@ -158,7 +158,7 @@ class TakeOver {
       dishes.length === 0 && make("p", null, words.chooseColumns),
       dishes.length > 0 && leftOut.length > 0 && make("p", null, words.rowsLeftOut(leftOut.length)),
       sheetChoice(understood, choose),
-      fold("table", words.firstRows, undefined, true, ...fileTable(table, choose)),
+      fold("table", words.firstRows, undefined, true, ...fileTable(understood, choose)),
       dishes.length === 0 && templateButton(),
       ...sizeChoices(understood, choices, choose),
       ...warningLists(understood, choose),

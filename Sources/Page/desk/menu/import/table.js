@@ -27,6 +27,8 @@ const roles = [
   "allergens",
   "ignore",
 ];
+/** What a column of yes and no can mean. */
+const rolesOfYes = /** @type {const} */ (["veg", "available", "sold-out", "spicy", "allergens", "ignore"]);
 /** A dish has one of each. */
 const single = ["name", "size", "description"];
 
@@ -63,23 +65,61 @@ export function sheetChoice({ sheets, otherSheets }, choose) {
 }
 
 /**
- * @param {Understood["table"]} table
+ * Changes what a column means. The others are sent too, so that they stay as they are shown, except those that the server
+ * asks about: that would answer its question.
+ *
+ * @param {Understood} understood
+ * @param {Choose} choose
+ * @returns {(column: Column, change: Partial<Column>) => void}
+ */
+const columnSetter = ({ table, warnings }, choose) => (column, change) =>
+  choose((choices) => {
+    const all = table.columns.flatMap((shown) => {
+      const isAsked = shown.letter !== column.letter && warnings.some((warning) => warning.column === shown.letter);
+      return choices.columns.find(({ letter }) => letter === shown.letter) ?? (isAsked ? [] : shown);
+    });
+    const same = all.filter(({ role }) => role === change.role && single.includes(role));
+    choices.columns = all.map((one) =>
+      one.letter === column.letter
+        ? { ...one, ...change }
+        : same.length === 1 && one === same[0]
+        ? { ...one, role: "ignore" }
+        : one
+    );
+  });
+
+/**
+ * Asks what a column of yes and no means.
+ *
+ * @param {string} letter
+ * @param {Understood} understood
  * @param {Choose} choose
  */
-export function fileTable({ headings, columns, rows }, choose) {
-  /** All columns are sent, so that the others stay as they are shown. @param {Column} column @param {Partial<Column>} change */
-  const set = (column, change) =>
-    choose((choices) => {
-      const all = choices.columns.length > 0 ? choices.columns : columns;
-      const same = all.filter(({ role }) => role === change.role && single.includes(role));
-      choices.columns = all.map((one) =>
-        one.letter === column.letter
-          ? { ...one, ...change }
-          : same.length === 1 && one === same[0]
-          ? { ...one, role: "ignore" }
-          : one
-      );
-    });
+export function columnQuestion(letter, understood, choose) {
+  const { headings, columns, rows } = understood.table;
+  const place = columns.findIndex((column) => column.letter === letter);
+  const heading = rows.find(({ row }) => row === headings)?.cells[place];
+  const question = words.askColumn(words.column(letter) + (heading ? ` (${heading})` : ""));
+  const select = make(
+    "select",
+    {
+      "aria-label": question,
+      "data-key": `question ${letter}`,
+      onchange: () => columnSetter(understood, choose)(columns[place], { role: select.value }),
+    },
+    make("option", { value: "", selected: true, disabled: true }, words.chooseMeaning),
+    ...rolesOfYes.map((value) => make("option", { value }, words.columnRoles[value])),
+  );
+  return make("li", null, make("span", null, question), select);
+}
+
+/**
+ * @param {Understood} understood
+ * @param {Choose} choose
+ */
+export function fileTable(understood, choose) {
+  const { headings, columns, rows } = understood.table;
+  const set = columnSetter(understood, choose);
   const hasSizes =
     columns.filter(({ role }) => role === "price").length > columns.filter(({ role }) => role === "name").length &&
     columns.some(({ role }) => role === "name");

@@ -59,6 +59,9 @@ export default {
   chooseColumns: "Choose the columns with names and prices above, or fill in the template.",
   /** @param {string} letter */
   column: (letter) => `Column ${letter}`,
+  /** @param {string} column */
+  askColumn: (column) => `${column} seems to say yes or no. What does it mean?`,
+  chooseMeaning: "Choose",
   columnRoles: {
     name: "Dish",
     price: "Price",

@@ -50,6 +50,8 @@ export default {
   tooManyChoices: "एक बार में इतने ही सुधार हो सकते हैं। अभी मेन्यू लगा दें, और बाक़ी वहीं बदलें।",
   chooseColumns: "कॉलम के ऊपर चुनें कि नाम और दाम कहाँ हैं, या नमूना भरें।",
   column: (letter) => `कॉलम ${letter}`,
+  askColumn: (column) => `लगता है ${column} में हाँ या नहीं लिखा है। इसका क्या मतलब है?`,
+  chooseMeaning: "चुनें",
   columnRoles: {
     name: "डिश",
     price: "दाम",
