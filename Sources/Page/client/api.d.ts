@@ -1235,7 +1235,7 @@ export type DishRequest = {
   "diet"?: Diet;
   /** Pages show no sign. It counts only for a `non-veg` dish without a `diet`. */
   "unmarked"?: boolean;
-  /** An array of at most 30 strings of 1 to 120 characters; `[]` and `null` clear them. Anything else is an ignored field. If the field is missing or ignored, the dish keeps its stored allergens. Dishes are matched by name, then by id. */
+  /** An array of at most 30 strings of 1 to 120 characters; `[]` and `null` clear them. Anything else is reported as an ignored field, but an array's first 30 valid entries count. If the field is missing or has none, the dish keeps its stored allergens. Dishes are matched by name, then by id. */
   "allergens"?: unknown;
   "spicy"?: boolean;
   "aliases"?: Aliases;
@@ -1317,6 +1317,8 @@ export type MenuImport = {
     /** `currency`, `columns`, `meat`, `mark`, `price`, `availability`, `sizes`, `unnamed_sizes`, `section`, `name`, `description`, `id`, `picture`, `sheets`, `choice` or `unmarked`. More may come. */
     "code": string;
     "message": string;
+    /** The letter of a column of `table` that seems to say yes or no. It is not used until it is given a role. */
+    "column"?: string;
     "sheet"?: string;
     "row"?: number;
     "name"?: string;
