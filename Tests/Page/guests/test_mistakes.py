@@ -41,11 +41,13 @@ def test_a_new_price_and_a_dish_that_sells_out(server, person):
     asha.begin(server)
     asha.add("Dal")
     asha.wait_for_dish("Dal")
-    # This browser is told of the new menu, but cannot get it.
-    asha.page.route(f"{server.url}/", lambda route: route.abort())
-    with asha.page.expect_event("requestfailed"):
-        put_menu(35, is_there=False)
-    asha.page.unroute(f"{server.url}/")
+    # Until the next tap this browser cannot get the new menu, however often and late it is told of it.
+    asha.page.evaluate("""() => {
+      const online = fetch;
+      window.fetch = () => Promise.reject(new TypeError("offline"));
+      addEventListener("click", () => window.fetch = online, { capture: true, once: true });
+    }""")
+    put_menu(35, is_there=False)
     asha.add("Tea")
     expect(asha.page.get_by_text("The price of this item has changed")).to_be_visible()
     expect(asha.page.locator("order-menu")).to_contain_text("₹35")
