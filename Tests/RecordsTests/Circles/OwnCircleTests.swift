@@ -277,7 +277,13 @@ struct OwnCircleTests {
 
       let invitee = CircleInvitation.Invitee.member(try await home.member("Ravi", of: id).id)
       #expect(try await refusal { _ = try await home.link(invitee, to: id, by: "Nani") } == .notOwner)
-      _ = try await home.own.join(by: try await home.link(invitee, to: id), as: home["new phone"], called: "Ravi")
+      let code = try await home.link(invitee, to: id)
+      scene.node.link.refuse(with: .storeUnavailable)
+      await #expect(throws: RefusalNotice.self) {
+        try await home.own.join(by: code, as: home["new phone"], called: "Ravi")
+      }
+      scene.node.link.refuse(with: nil)
+      _ = try await home.own.join(by: code, as: home["new phone"], called: "Ravi")
       #expect(
         try await home.own.place(in: joined.room, of: id, for: home["new phone"]).participant == joined.participant)
       #expect(

@@ -45,6 +45,12 @@ package struct InvitationPreview: Sendable {
   let inviter: Circle.Member
   /// Whose place it gives.
   let member: Circle.Member?
+
+  /// The member whose browsers or number no longer count once the visitor has used the link.
+  package func memberReplaced(by visitor: Visitor) -> Circle.Member? {
+    guard let own = circle[visitor] else { return member }
+    return own.status == .accepted && own.id == member?.id ? own : nil
+  }
 }
 
 extension CircleService {
@@ -156,11 +162,10 @@ extension CircleService {
   ) throws -> (circle: Circle, replaced: Circle.Member?) {
     let link = try records.preview(code, of: visitor.tenant, at: now)
     var circle = link.circle
-    var replaced: Circle.Member?
+    let replaced = link.memberReplaced(by: visitor)
     if let own = circle[visitor] {
       if own.status == .accepted {
-        guard own.id == link.member?.id else { return (circle, nil) }
-        replaced = own
+        guard replaced != nil else { return (circle, nil) }
         circle.change(own, at: now) { ($0.browsers, $0.origin) = ([], nil) }
       }
       try records.accept(circle.requireMember(id: own.id), by: visitor, in: &circle, at: now)
@@ -168,7 +173,6 @@ extension CircleService {
       let newcomer = try visitor.member(called: name)
       try records.requireBelowMaxCircles(for: visitor)
       try directory.use(.circleJoin, by: visitor, in: records, at: now)
-      replaced = link.member
       if let member = link.member {
         circle.change(member, at: now) {
           ($0.phone, $0.name, $0.browsers, $0.origin) = (newcomer.phone, newcomer.name, newcomer.browsers, nil)
@@ -225,7 +229,7 @@ extension RecordTransaction {
     try circle.add(browser: visitor.browser, to: member, at: now)
   }
 
-  fileprivate func preview(_ code: String, of tenant: TenantID, at now: Timestamp) throws -> InvitationPreview {
+  package func preview(_ code: String, of tenant: TenantID, at now: Timestamp) throws -> InvitationPreview {
     guard let invitation = try select(CircleInvitation.self, "WHERE code = $1", code).first,
       let circle = try circle(tenant, invitation.circle), circle.status == .active,
       let inviter = circle[id: invitation.invitedBy], invitation.member.map({ circle[id: $0] != nil }) ?? true

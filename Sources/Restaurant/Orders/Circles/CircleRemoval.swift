@@ -18,16 +18,25 @@ package enum CircleDeparture: Sendable {
 private struct CircleRemoval: Sendable {
   let before, after: Circle
   let gone: [Circle.Member]
-  /// Theirs in the running order.
-  let seats: [Circle.Seat]
   let departure: CircleDeparture
 }
 
 extension CollaborativeOrders {
-  /// Takes people out of a circle and out of its running order.
+  /// Makes a change by which people lose their seats in a running order.
   ///
   /// They leave the room first: if it cannot be reached, nothing has changed and the request can be repeated. They leave it
   /// again afterwards, because they may have come back in between.
+  func write<Result: Sendable>(
+    _ tenant: TenantID, dismissing seats: @escaping @Sendable (any RecordTransaction) throws -> [Circle.Seat],
+    _ change: @escaping @Sendable (TenantTurn) throws -> Result
+  ) async throws -> Result {
+    for seat in try await directory.store.readRecords(seats) { try await dismiss(seat.participant, from: seat.room) }
+    let (ended, result) = try await directory.write(tenant) { records in (try seats(records), try change(records)) }
+    for seat in ended { try await dismiss(seat.participant, from: seat.room) }
+    return result
+  }
+
+  /// Takes people out of a circle and out of its running order.
   @discardableResult
   package func removeMembers(
     _ tenant: TenantID, of id: String, by staff: StaffMember? = nil, if condition: Precondition = .none,
@@ -40,13 +49,12 @@ extension CollaborativeOrders {
       var circle = before
       let departure = try remove(&circle, now)
       let gone = before.members.filter { circle[id: $0.id] == nil }
-      let seats = try gone.compactMap { try records.runningSeat(of: $0, in: before, at: now) }
-      return CircleRemoval(before: before, after: circle, gone: gone, seats: seats, departure: departure)
+      return CircleRemoval(before: before, after: circle, gone: gone, departure: departure)
     }
-    for seat in try await directory.store.readRecords(plan).seats {
-      try await dismiss(seat.participant, from: seat.room)
-    }
-    let done = try await directory.write(tenant) { records in
+    return try await write(tenant) { records in
+      let removal = try plan(in: records)
+      return try removal.gone.compactMap { try records.runningSeat(of: $0, in: removal.before, at: now) }
+    } _: { records in
       let removal = try plan(in: records)
       try records.update(removal.after, from: removal.before)
       if removal.departure == .left {
@@ -59,9 +67,7 @@ extension CollaborativeOrders {
         }
       }
       try records.log(StaffAction(.circleChanged, id), by: staff, at: now)
-      return removal
+      return removal.after
     }
-    for seat in done.seats { try await dismiss(seat.participant, from: seat.room) }
-    return done.after
   }
 }

@@ -42,7 +42,7 @@ package struct OwnCircles: Sendable {
   package func list(of visitor: Visitor, rooms: Set<RoomID> = []) async throws -> (
     circles: [OwnCircle], sendsMessages: Bool
   ) {
-    let entries = rooms.map { Entry(tenant: visitor.tenant, room: $0, key: visitor.key) }
+    let entries = try await directory.sittings.entries(visitor.tenant, to: Array(rooms), key: visitor.key)
     if !entries.isEmpty { try await claim(entries, for: visitor) }
     let (now, rule) = (directory.now(), try await guests.rule(of: visitor.tenant))
     let (found, sendsMessages) = try await directory.store.readRecords { records in
@@ -51,23 +51,23 @@ package struct OwnCircles: Sendable {
       }
       return (circles, try records.sendsMessages(visitor.tenant))
     }
-    return (await withCurrentOrders(found), sendsMessages)
+    return (try await withCurrentOrders(found), sendsMessages)
   }
 
   package func view(of circle: Circle, for visitor: Visitor) async throws -> OwnCircle {
     let (now, rule) = (directory.now(), try await guests.rule(of: visitor.tenant))
     let found = try await directory.store.readRecords { try $0.view(of: circle, for: visitor, under: rule, at: now) }
-    return await withCurrentOrders([found])[0]
+    return try await withCurrentOrders([found])[0]
   }
 
   /// Only a room knows its people. One that cannot be reached is as it last reported.
-  private func withCurrentOrders(_ circles: [OwnCircle]) async -> [OwnCircle] {
-    await withTaskGroup { group in
+  private func withCurrentOrders(_ circles: [OwnCircle]) async throws -> [OwnCircle] {
+    try await withThrowingTaskGroup { group in
       for (index, circle) in circles.enumerated() {
         guard let room = circle.running?.room else { continue }
-        group.addTask { (index, try? await guests.order(in: room)) }
+        group.addTask { (index, try await reachableOrder(in: room)) }
       }
-      return await group.reduce(into: circles) { circles, present in
+      return try await group.reduce(into: circles) { circles, present in
         guard let state = present.1 else { return }
         if state.status.isTerminal {
           circles[present.0].running = nil
@@ -75,6 +75,16 @@ package struct OwnCircles: Sendable {
           circles[present.0].running?.state = state
         }
       }
+    }
+  }
+
+  private func reachableOrder(in room: RoomID) async throws -> CollaborativeOrder? {
+    do {
+      return try await guests.order(in: room)
+    } catch StoreError.unavailable {
+      return nil
+    } catch is RefusalNotice {
+      return nil
     }
   }
 
@@ -86,7 +96,9 @@ package struct OwnCircles: Sendable {
     guard visitor.customer != nil ? true : try await guests.rule(of: visitor.tenant) == .anybody else {
       throw RecordRejection.noVisitors
     }
-    let entry = request.room.map { Entry(tenant: visitor.tenant, room: $0, key: visitor.key) }
+    let entry = try await directory.sittings.entries(
+      visitor.tenant, to: request.room.map { [$0] } ?? [], key: visitor.key
+    ).first
     let visit = if let entry { try await Visits(guests).visit(entry) } else { Visit?.none }
     let owner = try visitor.member(called: request.memberName ?? visit?.guest.name)
     let id = id.map { shortDigest("\($0)\n\(visitor.browser)") } ?? directory.makeID()
@@ -119,19 +131,25 @@ package struct OwnCircles: Sendable {
   /// - Throws: `no_guests`, and what `CircleService.join` does.
   package func join(by code: String, as visitor: Visitor, called name: String?) async throws -> Circle {
     if visitor.customer == nil { try await guests.requireGuests(at: visitor.tenant) }
-    let (circle, seat) = try await directory.writeNow(visitor.tenant) { records, now -> (Circle, Circle.Seat?) in
+    let now = directory.now()
+    @Sendable func seat(in records: any RecordTransaction) throws -> [Circle.Seat] {
+      let link = try records.preview(code, of: visitor.tenant, at: now)
+      // A request that will be refused for its name puts nobody out.
+      if link.circle[visitor] == nil { _ = try visitor.member(called: name) }
+      guard let replaced = link.memberReplaced(by: visitor) else { return [] }
+      return try records.runningSeat(of: replaced, in: link.circle, at: now).map { [$0] } ?? []
+    }
+    return try await orders.write(visitor.tenant, dismissing: seat) { records in
+      let running = try seat(in: records).first?.room
       let (circle, replaced) = try directory.circles.join(by: code, as: visitor, called: name, in: records, at: now)
-      guard let replaced else { return (circle, nil) }
-      let seat = try records.runningSeat(of: replaced, in: circle, at: now)
+      guard let replaced else { return circle }
       try records.run(
         """
         DELETE FROM circle_seats WHERE circle = $1 AND member = $2 AND (room = $3 OR EXISTS (
           SELECT 1 FROM order_contacts WHERE collaborative_order = room AND entered_by = participant))
-        """, circle.id, replaced.id, seat?.room.name ?? "")
-      return (circle, seat)
+        """, circle.id, replaced.id, running?.name ?? "")
+      return circle
     }
-    if let seat { try await orders.dismiss(seat.participant, from: seat.room) }
-    return circle
   }
 
   /// - Throws: `not_member`.

@@ -18,6 +18,11 @@ package struct Visits: Sendable {
 
   package init(_ guests: GuestAccess) { self.guests = guests }
 
+  /// A browser's places in these rooms.
+  package func entries(_ tenant: TenantID, to rooms: [RoomID], key: String) async throws -> [Entry] {
+    try await directory.sittings.entries(tenant, to: rooms, key: key)
+  }
+
   /// Newest first. Rooms that are no visits of the browser are left out.
   package func visits(_ entries: [Entry]) async throws -> [Visit] {
     let now = directory.now()
@@ -92,9 +97,9 @@ package struct Visits: Sendable {
   /// - Parameter willStart: may refuse a new order.
   /// - Throws: `order_not_found`, `not_member`, `no_guests`, `too_many_orders`, `invitation_ended`, `RefusalNotice`.
   package func nextOrder(
-    after room: RoomID, by visitor: Visitor, willStart: () throws -> Void
+    after room: RoomID, by visitor: Visitor, retries: Int = 2, willStart: () throws -> Void
   ) async throws -> (entry: Entry, invitation: Invitation, isNew: Bool) {
-    let entry = Entry(tenant: visitor.tenant, room: room, key: visitor.key)
+    let entry = try await directory.sittings.entry(visitor.tenant, to: room, key: visitor.key)
     let visit = try await visit(entry)
     guard visit.isMember else { throw RecordRejection(.notMember, "this browser has left the circle") }
     if visit.circle != nil { try await OwnCircles(guests).claim([entry], for: visitor) }
@@ -107,7 +112,8 @@ package struct Visits: Sendable {
     }
     guard let (invitation, isNew) = found else {
       // A member has just started one on the circle's page.
-      return try await nextOrder(after: room, by: visitor) {}
+      guard retries > 0 else { throw StoreError.unavailable("the circle's order changes too often") }
+      return try await nextOrder(after: room, by: visitor, retries: retries - 1) {}
     }
     let next = try await guests.enter(invitation.code, key: visitor.key, name: nil).entry
     // Joined here, so that whoever has started the order is its host, however slow their page is.
