@@ -58,6 +58,8 @@ public struct CollaborativeOrder: Sendable, Equatable {
   public var fulfilment: Fulfilment?
   /// Allergies and diets, in each person's own words. Those of somebody who has left stay with their items.
   public var dietaryNotes: [ParticipantID: String] = [:]
+  /// What items' notes say about allergies and diets, by item id. Only the records have it, for a final order with notes.
+  public var dietaryStatements: [String: [String]]?
 }
 
 public enum OrderStatus: String, Sendable {

@@ -29,6 +29,33 @@ struct KitchenNoteTests {
     }
   }
 
+  @Test("a round stores what its notes state, and later rounds read that instead of the notes")
+  func storedStatements() async throws {
+    try await TableScene.with { scene in
+      let room = try await scene.scan("asha")
+      try await scene.fill(room, [("asha", 1)])
+      for note in ["extra nuts", "mild\n⚠ nuts"] {
+        let dish = OrderCommand.NewItem(dishName: "Dal", dishType: .veg, quantity: 1, price: 4, customization: note)
+        try await scene.send(.addItem(dish), as: "asha", in: room)
+      }
+      try await scene.place(room, as: "asha")
+      let round = try #require(try await scene.sitting(room).rounds.first)
+      #expect(round.placed.flatMap(\.items).map(\.customization) == ["⚠ nuts", "extra nuts\n⚠ nuts", "mild\n⚠ nuts"])
+      var cart = round.order
+      let state = try #require(cart.state)
+      #expect(state.dietaryStatements == [state.items[2].id: ["nuts"]])
+
+      func firstNote() -> String? {
+        DietaryNotes(of: Sale(id: cart.id, carts: [cart])).applied(to: state).items[0].customization
+      }
+      cart.state?.dietaryStatements = [state.items[2].id: ["kiwi"]]
+      #expect(firstNote() == "⚠ kiwi")
+      // As an earlier release has stored it.
+      cart.state?.dietaryStatements = nil
+      #expect(firstNote() == "⚠ nuts")
+    }
+  }
+
   @Test("staff who change a line's note leave the allergy")
   func changedNote() throws {
     let line = PlacedOrder.Item(dishName: "Dal", quantity: 1, price: .zero, customization: "mild\n⚠ kiwi")

@@ -48,6 +48,10 @@ extension CollaborativeOrder: StorableObject {
     if !leftOut.isEmpty { writer.field("leftOut", leftOut) }
     if let fulfilment { writer.field("fulfilment", fulfilment) }
     if !dietaryNotes.isEmpty { writer.field("dietaryNotes", dietaryNotes) }
+    if let dietaryStatements {
+      // Each entry is an item's id, followed by its statements.
+      writer.field("dietaryStatements", dietaryStatements.sorted { $0.key < $1.key }.map { [$0.key] + $0.value })
+    }
   }
 
   public static func read(from object: inout StoredObject) throws(JSONError) -> CollaborativeOrder {
@@ -65,7 +69,8 @@ extension CollaborativeOrder: StorableObject {
       finalizedAt: object.optional("finalizedAt"), kitchenOrders: object.optional("orders") ?? .group,
       shares: object.optional("shares"), undoable: object.undoable(),
       removals: object.optional("removals") ?? [:], leftOut: object.optional("leftOut") ?? [],
-      fulfilment: object.optional("fulfilment"), dietaryNotes: object.optional("dietaryNotes") ?? [:])
+      fulfilment: object.optional("fulfilment"), dietaryNotes: object.optional("dietaryNotes") ?? [:],
+      dietaryStatements: object.dietaryStatements())
     guard order.canBeAddedUp else { throw object.failure("an order costs more than any order may") }
     return order
   }
@@ -87,5 +92,10 @@ extension StoredObject {
       (try entry.required("participant"), try entry.required("change"))
     }
     return Dictionary(entries, uniquingKeysWith: { $1 })
+  }
+
+  fileprivate mutating func dietaryStatements() throws(JSONError) -> [String: [String]]? {
+    guard let entries: [[String]] = try optional("dietaryStatements") else { return nil }
+    return Dictionary(entries.map { ($0.first ?? "", Array($0.dropFirst())) }, uniquingKeysWith: { $1 })
   }
 }

@@ -18,29 +18,48 @@ extension CartService {
   ///
   /// - Returns: the number of reports, and whether the rooms may have more.
   func project(_ rooms: [RoomID], of tenant: TenantID) async throws -> (count: Int, hasMore: Bool) {
-    let (count, hasMore, spans) = try await directory.write(tenant, needsFreshSnapshot: true) { records in
-      var (count, spans) = (0, [TraceSpan]())
+    let first = try await project(rooms, of: tenant, with: ParsedNotes())
+    guard !first.unparsed.isEmpty else { return (first.count, first.hasMore) }
+    let second = try await project(rooms, of: tenant, with: await ParsedNotes().adding(first.unparsed))
+    return (first.count + second.count, second.hasMore || !second.unparsed.isEmpty)
+  }
+
+  /// - Returns: also the notes for which final orders were left to a later turn.
+  private func project(_ rooms: [RoomID], of tenant: TenantID, with notes: ParsedNotes) async throws -> (
+    count: Int, hasMore: Bool, unparsed: [String]
+  ) {
+    let (result, spans) = try await directory.write(tenant, needsFreshSnapshot: true) { records in
+      var (count, spans, unparsed) = (0, [TraceSpan](), [String]())
       let reports = try records.reports(of: rooms, limit: Self.maxReports)
-      // The name of a deleted room can be used again, by any tenant.
-      var others: Set<RoomID> = []
-      for stored in reports where !others.contains(stored.room) {
-        let report = try Report(stored)
-        if report.state.tenant == tenant {
-          if let span = report.beginSpan() {
-            spans.append(span)
-            try span.enter { try records.project(report) }
-          } else {
-            try records.project(report)
-          }
-          count += 1
-        } else {
-          others.insert(stored.room)
+      var skipped: Set<RoomID> = []
+      for stored in reports where !skipped.contains(stored.room) {
+        var report = try Report(stored)
+        // The name of a deleted room can be used again, by any tenant.
+        guard report.state.tenant == tenant else {
+          skipped.insert(stored.room)
+          continue
         }
+        if case .finalized = report.event {
+          let missing = notes.missing(in: report.state)
+          guard missing.isEmpty else {
+            unparsed += missing
+            skipped.insert(stored.room)
+            continue
+          }
+          report.state = notes.applied(to: report.state)
+        }
+        if let span = report.beginSpan() {
+          spans.append(span)
+          try span.enter { [report] in try records.project(report) }
+        } else {
+          try records.project(report)
+        }
+        count += 1
       }
-      return (count, reports.count == Self.maxReports, spans)
+      return ((count, reports.count == Self.maxReports, unparsed), spans)
     }
     for span in spans { span.end() }
-    return (count, hasMore)
+    return result
   }
 
   private static let maxReports = 500
@@ -70,7 +89,7 @@ extension CartService {
 private struct Report {
   let stored: StoredReport
   let event: OrderEvent
-  let state: CollaborativeOrder
+  var state: CollaborativeOrder
 
   init(_ stored: StoredReport) throws(StoreError) {
     let read: (event: OrderEvent, state: OrderRoom)
@@ -138,7 +157,8 @@ extension TenantTurn {
   ) throws -> Bool {
     if try addRound(order, state, at: now) { return true }
     let settings = try paymentSettings(of: tenant)
-    let terms = try settings.ways.isEmpty || hasBill(order.id) ? nil : settings.terms
+    var terms = try settings.ways.isEmpty || hasBill(order.id) ? nil : settings.terms
+    terms?.isOnHandover = settings.ways == [.till] && settings.terms.start == .finalized && order.kind != .dineIn
     var sale = Sale(finalizing: order, terms: terms, at: now)
     try save(&sale, at: now)
     guard let bill = sale.bill else { return true }

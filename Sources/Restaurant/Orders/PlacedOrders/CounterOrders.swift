@@ -88,12 +88,13 @@ extension OrderService {
     _ tenant: TenantID, _ asked: CounterRequest, rule: PhoneRule, id: String? = nil, by staff: StaffMember? = nil
   ) async throws -> (order: PlacedOrder, bill: String?) {
     let (contact, id, sitting) = (try asked.checked(rule: rule), id ?? directory.makeID(), directory.makeID())
+    let notes = await ParsedNotes().adding(asked.items.compactMap(\.customization))
     return try await directory.writeNow(tenant) { records, now in
       guard let menu = try records.menu(tenant, or: directory.sampleMenu) else {
         throw RecordRejection(.menuNotFound, "orders at the counter need a menu, which has the prices")
       }
       let isNew = try records.collaborativeOrder(tenant, id) == nil
-      if isNew { try records.take(asked, for: contact, from: menu, id: id, sitting: sitting, at: now) }
+      if isNew { try records.take(asked, with: notes, for: contact, from: menu, id: id, sitting: sitting, at: now) }
       guard let order = try records.ordersPlaced(tenant, by: id).first else {
         throw StoreError.corrupt("order \(id) has not reached the kitchen")
       }
@@ -110,14 +111,15 @@ extension OrderService {
 extension TenantTurn {
   /// - Parameter sitting: the id for one, if the order begins it.
   fileprivate func take(
-    _ asked: CounterRequest, for contact: Contact, from menu: Menu, id: String, sitting: String, at now: Timestamp
+    _ asked: CounterRequest, with notes: ParsedNotes, for contact: Contact, from menu: Menu, id: String,
+    sitting: String, at now: Timestamp
   ) throws {
     let known = try contact.phone.flatMap { try customer(tenant, ofContact: $0) }
     let name = try requireComplete(contact, of: known, for: asked, at: now)
     // Callers are apart on a table's bill.
     let guest = Participant(
       id: contact.phone == nil ? .table : ParticipantID("counter_\(id)"),
-      name: name ?? (asked.table == nil ? Redaction.guest : "Whole table"), joinedAt: now)
+      name: name ?? (asked.table == nil ? Redaction.guest : ParticipantID.tableName), joinedAt: now)
     let seated = try guests(namedIn: asked, at: now).filter { $0.id != guest.id }
     let items = try asked.items.enumerated().map { index, wanted in
       let line = try menu.renewed(wanted)
@@ -136,6 +138,7 @@ extension TenantTurn {
       tenant, circle: room.name, of: guest, with: seated, items: items, charges: charges, currency: menu.currency,
       at: now)
     state.fulfilment = fulfilment
+    state = notes.applied(to: state)
     let order = CollaborativeOrderRecord(
       id: id, tenant: tenant, circle: room.name, room: room, initiatedBy: guest.id, kind: asked.type,
       isForMembers: false, isOpen: true, status: .finalized, state: state, createdAt: now, updatedAt: now)

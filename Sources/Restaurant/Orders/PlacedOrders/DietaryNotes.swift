@@ -6,29 +6,37 @@ import Understanding
 /// What the people of an order have said about their allergies and diets: directly, with an item, or in an earlier round.
 struct DietaryNotes {
   private var notes: [ParticipantID: [String]] = [:]
+  private var lengths: [ParticipantID: Int] = [:]
 
   /// Of one person's notes together, in Unicode scalars. A further note stays on its own item only.
   private static let maxLength = 2 * TextRule.note.maxLength
-  /// Bounds the work in a tenant's turn. The present order always fits.
-  private static let maxItems = 2 * PlacedOrder.maxItems
 
-  /// - Parameter orders: the latest first.
-  init(of orders: [CollaborativeOrder]) {
-    for order in orders {
-      for (person, note) in order.dietaryNotes { add(note, of: person) }
+  init(of sale: Sale) {
+    let carts = sale.carts.reversed().compactMap(\.state)
+    for cart in carts {
+      for (person, note) in cart.dietaryNotes {
+        for line in note.split(whereSeparator: \.isNewline) { add(String(line), of: person) }
+      }
     }
-    let items = orders.flatMap { $0.items + $0.leftOut }.filter { $0.customization != nil }
-    for item in items.prefix(Self.maxItems) {
-      for note in MenuIndex.dietaryNotes(in: item.customization ?? "") { add(note, of: item.addedBy) }
+    let changes = sale.orders.flatMap(\.changes).filter { $0.after?.customization != $0.before.customization }
+    let staffNotes = Set(changes.compactMap { $0.after?.customization })
+    for cart in carts {
+      for item in cart.items + cart.leftOut {
+        for statement in cart.statements(of: item) { add(statement, of: item.addedBy) }
+        guard !staffNotes.isEmpty, let note = item.customization, staffNotes.contains(note) else { continue }
+        for statement in MenuIndex.dietaryNotes(in: note) { add(statement, of: item.addedBy) }
+      }
     }
   }
 
-  private mutating func add(_ note: String, of person: ParticipantID) {
-    for line in note.split(whereSeparator: \.isNewline).map({ String($0).trimmed }) where !line.isEmpty {
-      let known = notes[person, default: []]
-      let length = (known + [line]).reduce(0) { $0 + $1.unicodeScalars.count }
-      if !known.contains(line), length <= Self.maxLength { notes[person] = known + [line] }
-    }
+  private mutating func add(_ line: String, of person: ParticipantID) {
+    // Most lines of a long cart end here, before their text is read.
+    let room = Self.maxLength - lengths[person, default: 0]
+    guard line.utf8.count <= 4 * room, case let line = line.trimmed, case let length = line.unicodeScalars.count,
+      length > 0, length <= room, notes[person]?.contains(line) != true
+    else { return }
+    notes[person, default: []].append(line)
+    lengths[person, default: 0] += length
   }
 
   /// The order with each person's notes in the customizations of all their items.
@@ -37,9 +45,17 @@ struct DietaryNotes {
     for (index, item) in order.items.enumerated() where item.addedBy != person {
       guard let notes = notes[item.addedBy] else { continue }
       let own = item.customization.map { [$0] } ?? []
-      let missing = notes.filter { [stated = own.flatMap(MenuIndex.dietaryNotes)] in !stated.contains($0) }
+      let missing = notes.filter { [stated = order.statements(of: item)] in !stated.contains($0) }
       order.items[index].customization = (own + missing.map(NoteMarker.dietary.mark)).joined(separator: "\n")
     }
     return order
+  }
+}
+
+extension CollaborativeOrder {
+  /// Only the carts that an earlier release has stored are parsed here.
+  fileprivate func statements(of item: OrderItem) -> [String] {
+    guard let dietaryStatements else { return item.customization.map(MenuIndex.dietaryNotes) ?? [] }
+    return dietaryStatements[item.id] ?? []
   }
 }

@@ -24,14 +24,14 @@ extension TenantTurn {
     let span = TraceParent.current.map { TraceSpan("place orders", parent: $0) }
     let people = try people(of: state, in: cart)
     // Staff order for several people under one name. The desk shows such notes above the whole order.
-    let marked = DietaryNotes(of: sale.carts.reversed().compactMap(\.state)).applied(
-      to: state, except: cart.isOfCounter ? cart.initiatedBy : nil)
+    let marked = DietaryNotes(of: sale).applied(to: state, except: cart.isOfCounter ? cart.initiatedBy : nil)
     let table = try sale.sitting?.table ?? sale.pending.table ?? tableName(of: cart.room, tenant: tenant)
     let orders = PlacedOrder.placed(of: cart, marked, at: now) { people[$0].map { .customer($0) } ?? .unknown }
     let menu = try menu(tenant, withDishes: false)
     let placed = try fulfilled(orders, of: cart, state, at: now).map { order in
       var order = order
       (order.sitting, order.tableName) = (sale.sitting?.id.name, table)
+      order.roundNumber = sale.sitting?.rounds.last?.number
       return try insertNumbered(order, from: menu)
     }
     span?.set("stonepot.orders", orders.count)
