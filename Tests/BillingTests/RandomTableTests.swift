@@ -12,6 +12,8 @@ struct RandomTableTests: BillTesting {
   private struct Evening: BillTesting {
     var table: TestTable
     var random: SplitMix64
+    /// What each has handed over without rounding, less what was undone. It is kept apart from the ledger.
+    var handedOver: [ParticipantID: Int64] = [:]
 
     init(seed: UInt64) throws {
       (table, random) = (try TestTable(), SplitMix64(seed: seed))
@@ -31,17 +33,20 @@ struct RandomTableTests: BillTesting {
     mutating func step() throws {
       let (guest, other) = (random.pick(Self.people), random.pick(Self.people + [nil]))
       let (round, amount) = (random.below(table.sale.orders.count), price())
-      switch random.below(14) {
+      switch random.below(18) {
       case 0, 1: try order(for: guest)
       case 2: try order(for: .table)
       case 3, 4: try table.cover(other, by: guest)
-      case 5, 6:
-        try table.pay(
-          other, part: random.pick([nil, amount]), tip: random.pick([nil, 30]), step: random.pick([0, 5]))
+      case 5, 6, 13: try pay(other, part: random.pick([nil, amount, amount / 4]), tip: random.pick([nil, 30]))
+      case 14: try pay(other, part: 0, tip: 20)
+      case 15: try table.payBack()
       case 7: try table.changeBill { try $0.setTip(TestTable.major(amount / 10), of: guest, at: $1) }
       case 8: try table.toggle(round: round)
       case 9: try table.setPrice(random.pick([0, amount]), inRound: round)
-      case 10: try table.discount(percent: random.pick([0, 15, 100]))
+      case 10:
+        let percent: Int64 = random.pick([0, 15, 100])
+        try checkPaidUpOweNothing { try $0.discount(percent: percent) }
+      case 16: try checkPaidUpOweNothing { try $0.discount(amount / 3) }
       case 11:
         let split: OrderCommand.SplitRequest = random.pick([.equal, .itemized])
         var division = try #require(table.sale.sitting).division
@@ -51,11 +56,55 @@ struct RandomTableTests: BillTesting {
         var neighbours = try TestTable("n\(table.sale.orders.count)")
         try neighbours.order([guest: amount])
         try neighbours.order([.table: amount])
-        try table.merge(neighbours)
+        // Who sits at both tables owes what they had at the other.
+        try checkPaidUpOweNothing(except: guest) { try $0.merge(neighbours) }
       default:
-        let writesOff = random.once(in: 4)
-        try table.changeBill { try writesOff ? $0.writeOff(at: $1) : $0.reject($0.payments.last?.id ?? "", at: $1) }
+        if random.once(in: 4) { return try table.changeBill { try $0.writeOff(at: $1) } }
+        guard let payment = try table.bill.payments.last(where: { $0.status == .paid }) else { return }
+        try table.changeBill { try $0.reject(payment.id, at: $1) }
+        handedOver[payment.participant, default: 0] -= payment.amount.minorUnits
       }
+    }
+
+    mutating func pay(_ person: ParticipantID?, part: Int64?, tip: Int64?) throws {
+      let before = try table.bill
+      try table.pay(person, part: part, tip: tip, step: random.pick([0, 5]))
+      guard person != nil || part != nil || tip != nil else {
+        for person in before.people { handedOver[person, default: 0] += before.owed(by: person).minorUnits }
+        return
+      }
+      let owed = person.map(before.owed(by:)) ?? before.owed
+      let payer = person ?? (before.people.count == 1 ? before.people[0] : .table)
+      handedOver[payer, default: 0] += (part ?? owed.minorUnits) + (tip ?? 0)
+    }
+
+    /// Who has paid in full never owes again because of a discount or a merge.
+    mutating func checkPaidUpOweNothing(except: ParticipantID? = nil, _ change: (inout TestTable) throws -> Void) throws
+    {
+      let before = try table.bill
+      let paidUp = Self.people.filter { $0 != except && before.paid(by: $0) > .zero && before.owed(by: $0) == .zero }
+      try change(&table)
+      for person in paidUp { try #require(try table.bill.owed(by: person) == .zero) }
+    }
+
+    /// Money belongs to whoever handed it over, and nobody gets more back.
+    func checkOwners() throws {
+      let bill = try table.bill
+      for person in Self.people + [.table] {
+        let given = Money(minorUnits: handedOver[person] ?? 0)
+        try #require(bill.paid(by: person) + bill.refunded(to: person) == given)
+        try #require(bill.refundTotal { $0.participant == person } <= given)
+      }
+    }
+
+    /// A refund returns what was paid.
+    mutating func checkAllGoesBack() throws {
+      for (round, order) in table.sale.orders.enumerated() where order.status != .cancelled {
+        try table.toggle(round: round)
+      }
+      try table.payBack()
+      let bill = try table.bill
+      try #require(bill.balance(.money(.cash)) == 0 && bill.people.allSatisfy { bill.paid(by: $0) == .zero })
     }
 
     func checkSums() throws {
@@ -63,6 +112,10 @@ struct RandomTableTests: BillTesting {
       try #require(sold.total == table.sale.rounds.total + bill.tips && sold.total == bill.earned + bill.writtenOff)
       try #require(
         sold.adjustment == .zero && sold.taxGroups.reduce(sold.tip) { $0 + $1.taxableValue + $1.tax } == sold.total)
+      for group in sold.taxGroups {
+        let error = abs((group.tax - group.rates.tax(on: group.taxableValue)).minorUnits)
+        try #require(error <= table.sale.rounds.count, "tax is rounded once for each round")
+      }
       if bill.status == .settled { try #require(!(sold - table.invoices.balance).hasValue) }
     }
 
@@ -97,7 +150,7 @@ struct RandomTableTests: BillTesting {
   }
 
   @Test(
-    "the sums agree, every amount can be paid, and a change and its reverse cancel out",
+    "the sums agree, money stays its payer's, every amount can be paid, and a change and its reverse cancel out",
     arguments: 1...UInt64(40 * rounds))
   func walk(seed: UInt64) throws {
     var evening = try Evening(seed: seed)
@@ -105,9 +158,11 @@ struct RandomTableTests: BillTesting {
       // Guests and staff try what they may not do.
       do { try evening.step() } catch is RecordRejection { continue }
       try evening.checkSums()
+      try evening.checkOwners()
       try evening.checkPayable()
       try evening.checkReversible()
     }
+    try evening.checkAllGoesBack()
   }
 
   @Test("refunds go to the payer", arguments: 1...UInt64(40 * rounds))

@@ -63,6 +63,14 @@ struct SupplyTests {
     #expect(amounts(Self.supply(10000, charges)) == [0, 10000, 251, 250, 0, 0])
   }
 
+  @Test("a guest's equal part of a group's tax is not shown as the tax on their dish")
+  func dividedEqually() {
+    var charges = Self.charges(on: 1000, rates: Self.gst)
+    charges.tax.amount = Money(minorUnits: 260)
+    let supply = Self.supply(1000, charges)
+    #expect(amounts(supply) == [200, 1200, 30, 30, 0, 0] && supply.hasTaxByRates)
+  }
+
   @Test("a tax that is a fixed amount shrinks with what went back")
   func fixed() {
     #expect(amounts(Self.supply(9000, Self.charges(on: 9000, tax: 1000), less: 5000)) == [-4500, 4500, 500, 0, 0])

@@ -80,14 +80,14 @@ struct TableBillTests: BillTesting {
   func till(row: [Int64]) throws {
     var table = try TestTable()
     try table.order([asha: 333, bela: 1000 + row[0]])
-    try table.pay(part: 433, step: 100)
+    try table.pay(asha, part: 433, step: 100)
     #expect(try table.owed == [0, 900 + row[0], 0])
     #expect(try table.bill.balance(.money(.cash)) == 433)
     for part in [0, -1, 1000] as [Int64] { #expect(throws: RecordRejection.self) { try table.pay(part: part) } }
     try table.pay(tip: 200, step: 100)
     #expect(
       try table.bill.balance(.money(.cash)) == 1533 + row[0] + row[1] && table.invoices.balance.tip.minorUnits == 200)
-    try table.changeBill { try $0.reject($0.payments[2].id, at: $1) }
+    try table.changeBill { try $0.reject($0.payments[1].id, at: $1) }
     #expect(try table.owed == [0, 900 + row[0], 0])
     #expect(try table.bill.balance(.money(.cash)) == 433)
   }

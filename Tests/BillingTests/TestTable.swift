@@ -41,7 +41,8 @@ struct TestTable: BillTesting {
     let state = try CollaborativeOrder(
       "t", circle: "c", of: people[0], with: Array(people.dropFirst()), items: items, charges: charges, currency: .inr,
       at: now)
-    let (room, isByStaff) = (try #require(RoomID("\(sale.id):\(sale.carts.count + 2)")), state.owner == .table)
+    var (room, isByStaff) = (try #require(RoomID(sale.id)), state.owner == .table)
+    if !sale.carts.isEmpty { try sale.changeSitting { room = try $0.nextRoom() } }
     let cart = CollaborativeOrderRecord(
       id: isByStaff ? room.name : "\(room)~0", tenant: "t", circle: "c", room: room, initiatedBy: state.owner,
       kind: .dineIn, isForMembers: false, isOpen: true, state: state, createdAt: now, updatedAt: now)
@@ -77,6 +78,13 @@ struct TestTable: BillTesting {
     try changeBill { try $0.take(payment, id: "p\($0.payments.count)", cashStep: Money(minorUnits: step), at: $1) }
   }
 
+  /// Staff hand over all refunds that are due.
+  mutating func payBack() throws {
+    try changeBill { bill, now in
+      for refund in bill.refunds.reversed() { try bill.refundedByHand(refund.id, at: now) }
+    }
+  }
+
   mutating func cover(_ guest: ParticipantID? = nil, by payer: ParticipantID) throws {
     try changeBill { $0.cover(guest, by: payer, at: $1) }
   }
@@ -96,6 +104,10 @@ struct TestTable: BillTesting {
 
   mutating func discount(percent: Int64) throws {
     try change { try $0.setDiscount(.basisPoints(percent * 100), because: "late", at: $1) }
+  }
+
+  mutating func discount(_ amount: Int64) throws {
+    try change { try $0.setDiscount(.amount(Self.major(amount)), because: "late", at: $1) }
   }
 
   mutating func merge(_ other: TestTable) throws {

@@ -160,7 +160,9 @@ schemas:
         description: What no line explains, such as money given back in a provider's dashboard.
       taxableValue:
         type: number
-        description: '`itemsTotal` − `discount` + `adjustment` − the taxes that the dishes include.'
+        description: >-
+          `itemsTotal` − `discount` + `adjustment` − the taxes that the dishes include. It counts untaxed dishes, and no
+          delivery fee: `taxGroups` has what each rate is on.
       taxes:
         type: array
         items:

@@ -11,7 +11,7 @@ struct RollbackTests {
     "DROP TABLE circle_invitations", "DROP TABLE device_codes", "DROP INDEX circles_by_creation",
     "DROP INDEX circles_by_use", "ALTER TABLE circles DROP COLUMN saved_from",
     "ALTER TABLE circles DROP COLUMN closed_at", "ALTER TABLE circles DROP COLUMN used_at",
-    "ALTER TABLE circle_members DROP COLUMN id",
+    "ALTER TABLE circle_members DROP COLUMN id", "ALTER TABLE orders DROP COLUMN round_number",
     "DROP TABLE feature_levels", "UPDATE meta SET value = '33' WHERE key = 'records_version'",
     "UPDATE meta SET value = '4' WHERE key = 'feature_level'",
   ]

@@ -69,6 +69,7 @@ struct DocumentedSittings {
     #expect(try await caller.call("moveSitting", 200, moving, #"{"table":"5"}"#)["table"] == "5")
     try await caller.call("setDiscount", 422, order, #"{"percent":101,"reason":"Late"}"#)
     try await caller.call("setDiscount", 200, order, #"{"percent":10,"reason":"Late"}"#)
+    try await caller.call("getDiscount", 200, order)
     try await caller.call("setTip", 422, guest.room, #"{"amount":-1}"#, headers: guest.headers)
     try await caller.call("setTip", 200, guest.room, #"{"amount":5}"#, headers: guest.headers)
     try await caller.call("removeBuyer", 204, order)

@@ -120,6 +120,9 @@ struct RandomSittingTests {
       try #require(try await scene.unexplainedSales() == .zero, "the report explains all that was not received")
       if let id = sittings.last {
         let shown = try await scene.directory.sittings.get("t", id)
+        let supply = Sale(shown).supply
+        let error = abs(supply.tax.minorUnits * 20 - supply.taxableValue.minorUnits) / 20
+        try #require(error <= 2 * shown.rounds.count, "the invoice's tax is 5 % of its taxable value, but for rounding")
         let (key, data) = ("\(id)/\(shown.sitting.version)", JSONWriter.object { $0.sitting(shown) })
         let event = RecordEvent(.sittingUpdated, tenant: "t", key: key, at: shown.sitting.updatedAt, data: data)
         let told = try await scene.directory.store.readRecords {

@@ -57,6 +57,27 @@ struct TableMoveTests {
     }
   }
 
+  @Test("a merged party keeps its subscriptions, in its old rooms and in new ones", arguments: Engine.allCases)
+  func subscriptions(engine: Engine) async throws {
+    try await TableScene.with(engine) { scene in
+      let (asha, bela, _) = try await seatBoth(in: scene)
+      let readers = [asha, bela].map { PushReader.participant(scene.id("bela", in: bela), in: $0) }
+      _ = try await scene.directory.store.writeRecords { records in
+        try records.run(
+          "INSERT INTO push_browsers (id, url, key, secret, language, pages, renewed_at) VALUES ('b', $1, '', '', 'en', '', 0)",
+          "https://push.example/1")
+        try records.run(
+          """
+          INSERT INTO push_subscriptions (room, participant, tenant, phone, browser, kinds, renewed_at)
+          VALUES ($1, $2, $3, $4, 'b', '["due"]', 0)
+          """, with: readers[1].columns)
+      }
+      try await scene.directory.sittings.move("t", sitting: bela.name, to: "5", merges: true)
+      let found = try await scene.directory.store.readRecords { try $0.subscriptions(of: Set(readers)) }
+      #expect(readers.map { found[$0]?.map(\.browser) } == [["b"], ["b"]])
+    }
+  }
+
   @Test("two bills with payments stay apart")
   func bothPaid() async throws {
     try await TableScene.with { scene in

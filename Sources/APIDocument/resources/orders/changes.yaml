@@ -44,6 +44,12 @@ operations:
     responses: {200: ChangePreview}
     errors: [OrderNotFound, LineNotChanged]
 
+  GET /v1/tenants/{tenant}/orders/{order}/discount:
+    id: getDiscount
+    summary: Read the discount that staff have given on an order, or on its table
+    responses: {200: {description: The discount., body: Discount}}
+    errors: [OrderNotFound]
+
   PUT /v1/tenants/{tenant}/orders/{order}/discount:
     id: setDiscount
     summary: Give a discount on an order, or on its table
@@ -101,6 +107,12 @@ schemas:
     properties:
       reason?: {anyOf: [Reason, {type: string | null, maxLength: 0}]}
     examples: [{reason: The kitchen is too busy}]
+
+  Discount:
+    properties:
+      currency: Currency
+      amount: {allOf: [Amount], description: Without the menu's discount; 0 if there is none.}
+      reason?: string
 
   DiscountRequest:
     description: Either `amount` or `percent`.

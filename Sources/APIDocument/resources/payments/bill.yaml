@@ -41,6 +41,9 @@ schemas:
       participantId: string
       way: PaymentMethod
       amount: Amount
+      rounding?:
+        type: number
+        description: What the till pays back beyond `amount`, because the cash was rounded when it came. It may be negative.
       status: {type: string, enum: [open, done, failed]}
       byHand: {type: boolean, description: Whether staff must pay it back.}
       isPaidByHand?: {type: boolean, description: Whether staff have paid it back; missing if not.}
@@ -96,7 +99,8 @@ schemas:
       refunded: {allOf: [Amount], description: What the participant has got back.}
       owed: {type: Amount, description: What is missing.}
       tip?: {allOf: [Amount], description: The part of the share that they have given with the bill.}
-      coveredBy?: {type: string, description: The participant who has taken the share over.}
+      unpaidTip?: {allOf: [Amount], description: The part of `owed` that is dropped if the share is taken over or written off.}
+      coveredBy?: {type: string, description: 'The participant who has taken the share over, or a part of it.'}
 
   LedgerEntry:
     properties:

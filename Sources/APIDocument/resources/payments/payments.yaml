@@ -248,11 +248,21 @@ schemas:
       amount?:
         type: number | null
         description: What staff have seen as owed. The request is refused if another amount is owed now.
-      part?: {type: Amount | null, description: How much of that is paid; all if it is missing.}
+      part?:
+        type: Amount | null
+        description: >-
+          How much is paid, without the tip; what is owed if it is missing. More than a participant's share pays for the
+          others. 0 adds a `tip` to an earlier payment.
       tip?: {type: Amount | null, description: Paid on top.}
+      limitTip?:
+        type: boolean | null
+        default: false
+        description: Refuses a tip that takes the payer's tips above the bill's total. Always so with a `part` of 0.
       all?:
         type: boolean | null
-        description: All that is owed, except by those whose UPI payment waits to be checked.
+        description: >-
+          For everybody, except those whose UPI payment waits to be checked. With `part` or `tip` the money is the table's
+          (the participant `counter`); without, each has paid their own share.
     examples: [{participantId: p_1, method: cash}]
     description: Either `participantId` or `all`.
 

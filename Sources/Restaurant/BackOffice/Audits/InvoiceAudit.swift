@@ -127,6 +127,8 @@ extension RecordTransaction {
     }
     let (sold, invoiced) = (try sold(ordersInvoiced(with: order)).supply, all.balance)
     guard (sold - invoiced).hasValue else { return [] }
+    // Up to 0.4.0 an invoice could have a guest's part of the tax instead of that of their dishes, and it cannot be changed.
+    if sold.total == invoiced.total, sold.hasTaxByRates, !invoiced.hasTaxByRates { return [] }
     // A table may order more after it has asked for its invoice.
     if sold.total > invoiced.total, let id = order.sitting, try sitting(invoice.tenant, id)?.isOpen == true {
       return []

@@ -343,5 +343,6 @@ package enum DirectorySchema {
     EventSchema.bodies,
     UpgradeWatch.migration,
     CircleSchema.migration,
+    RecordMigration(number: 36, level: .rollback, sql: "ALTER TABLE orders ADD COLUMN round_number int8;"),
   ]
 }

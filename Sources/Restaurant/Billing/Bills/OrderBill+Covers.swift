@@ -21,16 +21,51 @@ extension OrderBill {
     let payer = payer ?? host
     for other in people where other != payer && (person == nil || person == other) {
       dropUnpaidTip(of: other, at: now)
-      // What the other has taken over and not paid moves directly, so that covers never form a chain.
-      for cover in covers(in: debtEntries(of: other)) where cover.payer == other {
-        let amount = min(cover.amount, owed(by: other))
-        uncover(amount, of: cover, newCause(.movedUncover), at: now)
-        post(.cover, newCause(.movedCover), amount, from: .person(cover.guest), to: .person(payer), at: now)
-      }
-      let cause = newCause(.cover, key: "\(version)/\(other)")
-      post(.cover, cause, owed(by: other), from: .person(other), to: .person(payer), at: now)
+      takeOver(owed(by: other), of: other, by: payer, at: now)
     }
   }
+
+  /// Takes over a part of what the others owe, in proportion, so that none of them is singled out as having paid.
+  ///
+  /// - Parameter tag: by which `returnCovers` finds them.
+  mutating func coverInProportion(_ amount: Money, by payer: ParticipantID, tag: String, at now: Timestamp) {
+    guard amount > .zero else { return }
+    let others = debtors.filter { $0 != payer }
+    let debts = others.map { owed(by: $0) }
+    guard !debts.isEmpty else { return }
+    let parts = Apportionment.divide(min(amount, debts.reduce(.zero, +)), by: debts.map(\.minorUnits))
+    for (other, part) in zip(others, parts) { takeOver(part, of: other, by: payer, tag: tag, at: now) }
+  }
+
+  /// - Parameter amount: at most what the debtor owes.
+  mutating func takeOver(
+    _ amount: Money, of debtor: ParticipantID, by payer: ParticipantID, tag: String? = nil, at now: Timestamp
+  ) {
+    let end = tag.map(Self.suffix) ?? ""
+    var rest = amount
+    // What the debtor has taken over and not paid moves directly, so that covers never form a chain.
+    for cover in covers(in: debtEntries(of: debtor)) where cover.payer == debtor {
+      let part = min(cover.amount, rest)
+      uncover(part, of: cover, newCause(.movedUncover), at: now)
+      post(.cover, newCause(.movedCover) + end, part, from: .person(cover.guest), to: .person(payer), at: now)
+      rest -= part
+    }
+    post(.cover, newCause(.cover) + end, rest, from: .person(debtor), to: .person(payer), at: now)
+  }
+
+  /// Gives back covers whose money is gone.
+  mutating func returnCovers(tagged tag: String, atMost limit: Money, at now: Timestamp) {
+    guard limit > .zero else { return }
+    let end = Self.suffix(for: tag)
+    var rest = limit
+    for cover in covers(in: entries.indices.filter { entries[$0].cause.hasSuffix(end) }) {
+      let back = min(rest, cover.amount, covered(for: cover.guest, by: cover.payer))
+      uncover(back, of: cover, newCause(.uncover) + end, at: now)
+      rest -= back
+    }
+  }
+
+  private static func suffix(for tag: String) -> String { "\(LedgerEntry.tagMarker)\(tag)" }
 
   mutating func uncover(_ amount: Money, of cover: Cover, _ cause: String, at now: Timestamp) {
     post(.cover, cause, amount, from: .person(cover.payer), to: .person(cover.guest), at: now)
@@ -39,7 +74,7 @@ extension OrderBill {
   /// Those that stand, oldest first, one for each guest and payer.
   var covers: [Cover] { covers(in: entries.indices) }
 
-  private func covers(in range: Range<Int>) -> [Cover] {
+  private func covers(in range: some Sequence<Int>) -> [Cover] {
     var sums: [Cover] = []
     for cover in range.lazy.compactMap({ self.postedCover(at: $0) }) {
       let same = sums.firstIndex { $0.guest == cover.guest && $0.payer == cover.payer }
@@ -74,7 +109,7 @@ extension OrderBill {
     return max(.zero, cover.amount + sum { $0.account == .person(cover.payer) && $0.cause.hasSuffix(mark) })
   }
 
-  /// Ends the cause of a change to the host's share that is about another participant's order.
+  /// Ends the cause of a change to a payer's share that is about another participant's order.
   static func mark(for person: ParticipantID) -> String { "/for/\(person)" }
 
   /// Whether money from this participant would count. Otherwise it would only be sent back.
@@ -92,5 +127,11 @@ extension OrderBill {
       uncover(back, of: cover, "\(cause)/uncover/\(entries.count)", at: now)
     }
   }
+}
 
+extension LedgerEntry {
+  fileprivate static let tagMarker = "/with/"
+
+  /// Whether it belongs to a cover that somebody has asked for, and that does not follow from a payment or a discount.
+  var isChosenCover: Bool { kind == .cover && !cause.contains(Self.tagMarker) }
 }

@@ -101,6 +101,7 @@ extension OrderBill {
         at: now)
       postSigned(.fee, "rounding/\(id)/back", rounding(of: payment), from: .money(.cash), to: .fees, at: now)
       undoTips(.tillTip(payment: id), of: payment.participant, at: now)
+      returnCovers(tagged: id, atMost: owed(by: payment.participant), at: now)
     }
     try changePayment(id, at: now) { $0.status = .ended }
   }

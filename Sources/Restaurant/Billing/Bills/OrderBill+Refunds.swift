@@ -167,6 +167,7 @@ extension OrderBill {
     // What a provider does not send is paid back in cash.
     let method = refund.method.hasProvider ? PaymentMethod.cash : refund.method
     post(.refund, "refund/\(id)", refund.amount, from: .money(method), to: .person(refund.participant), at: now)
+    postRounding(.zero - rounding(of: refund), of: id, at: now)
     changeRefund(id, at: now) { $0.end(.done, refund.reason) }
   }
 

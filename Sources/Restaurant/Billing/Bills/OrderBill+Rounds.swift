@@ -46,13 +46,14 @@ extension OrderBill {
         } else if entry.has(.movedCover, in: id) {
           replay.attachSpans(to: cover)
         } else if cover.amount > .zero, !entry.has(.anyRoundCover, in: id) {
-          replay.addSpan(for: cover)
+          replay.pending.append(cover)
         }
       }
       let owesNothing = balances[person, default: .zero] <= .zero
       if owesNothing { replay.markSpansPaid(by: person) }
       guard person == guest else { continue }
       if entry.kind == .due, entry.cause.hasPrefix(ofRound) { replay.due += entry.amount }
+      if owesNothing { replay.addPendingSpans { balances[$0, default: .zero] <= .zero } }
       if entry.kind == .payment { replay.applyPayment(isReversal: entry.amount > .zero, clearsDebt: owesNothing) }
     }
     return (replay.due, replay.spans)
@@ -69,17 +70,25 @@ private struct RoundReplay {
   }
 
   var due = Money.zero
+  /// Covers of a part of the guest's debt. Which rounds they are for is only settled when all of it is paid or covered.
+  var pending: [Cover] = []
   private(set) var spans: [Span] = []
   /// Up to where the due is paid or covered; nil if that is unknown.
   private var settled: Money?
   /// Spans on their way from one payer to the next.
   private var detached: [Span] = []
 
-  /// A cover spans from what was paid or covered before up to what is due now.
-  mutating func addSpan(for cover: Cover) {
-    let lowest = max(due - cover.amount, settled ?? due - cover.amount)
-    if lowest < due { spans.append(Span(cover: cover, range: lowest..<due)) }
-    settled = due
+  /// The covers span from what was paid or covered before up to what is due now.
+  mutating func addPendingSpans(hasPaid: (ParticipantID) -> Bool) {
+    guard !pending.isEmpty else { return }
+    var highest = due
+    for cover in pending.reversed() {
+      let lowest = max(highest - cover.amount, settled ?? highest - cover.amount)
+      guard lowest < highest else { continue }
+      spans.append(Span(cover: cover, range: lowest..<highest, isPaid: hasPaid(cover.payer)))
+      highest = lowest
+    }
+    (pending, settled) = ([], due)
   }
 
   mutating func detachUnpaidSpans(of payer: ParticipantID) {

@@ -39,7 +39,19 @@ extension OrderBill {
       let back = min(freeSurplus(of: cover.guest), rest(of: cover), owed(by: cover.payer))
       uncover(back, of: cover, newCause(.uncover), at: now)
     }
+    applyTableSurplus(at: now)
     for person in people { refundSurplus(of: person, at: now, delay: refundDelay) }
+  }
+
+  /// Money without a named payer is for the whole bill. So what a cheaper share frees of it goes to the other debts first,
+  /// and comes back if that is undone.
+  private mutating func applyTableSurplus(at now: Timestamp) {
+    guard entries.contains(where: { $0.kind == .cover && $0.account == .person(.table) && !$0.isChosenCover }) else {
+      return
+    }
+    let covered = covers.reduce(Money.zero) { $1.payer == .table ? $0 + rest(of: $1) : $0 }
+    returnCovers(tagged: "surplus", atMost: min(owed(by: .table), covered - paid(by: .table)), at: now)
+    coverInProportion(freeSurplus(of: .table), by: .table, tag: "surplus", at: now)
   }
 
   /// Money that went back twice, or through a lost dispute, is not refunded once more.

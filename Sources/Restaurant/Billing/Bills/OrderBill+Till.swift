@@ -5,30 +5,32 @@ package import RoomCore
 
 /// Money that staff take. Amounts are in major units.
 package struct TillPayment: Equatable, Sendable {
-  /// Nil: everybody, except those whose UPI payment waits to be checked.
+  /// Who hands it over. Nil: it is for everybody, except those whose UPI payment waits to be checked.
   let participant: ParticipantID?
   package let method: PaymentMethod
   /// What staff have seen as owed; nil: whatever it is.
   let seen: DecimalNumber?
-  /// How much of that is paid; nil: all.
+  /// How much is paid without the tip; nil: what is owed. Zero adds a tip to an earlier payment.
   let part: DecimalNumber?
   /// Paid on top.
   package let tip: DecimalNumber?
+  /// Whether the tip has the limit of a guest's. Released clients may send any.
+  let limitsTip: Bool
 
   package init(
     from participant: ParticipantID? = nil, in method: PaymentMethod, seen: DecimalNumber? = nil,
-    part: DecimalNumber? = nil, tip: DecimalNumber? = nil
+    part: DecimalNumber? = nil, tip: DecimalNumber? = nil, limitsTip: Bool = false
   ) {
-    (self.participant, self.method, self.seen, self.part, self.tip) = (participant, method, seen, part, tip)
+    (self.participant, self.method, self.seen) = (participant, method, seen)
+    (self.part, self.tip, self.limitsTip) = (part, tip, limitsTip)
   }
 }
 
+/// Money is booked to who has handed it over, because refunds go there. What it pays of others' shares is a cover.
 extension OrderBill {
   /// With so many payments, a bill takes no more partial ones.
   private static let maxPayments = 200
 
-  /// Books a payment for each share that the money pays. The first has the tip and the rounding.
-  ///
   /// - Parameters:
   ///   - id: for the payment. A retry has the same one, and does not take the money twice.
   ///   - cashStep: to which cash is rounded when it pays the rest; zero: it is not.
@@ -37,58 +39,87 @@ extension OrderBill {
   package mutating func take(_ taken: TillPayment, id: String, cashStep: Money = .zero, at now: Timestamp)
     throws(RecordRejection)
   {
-    func partID(_ person: ParticipantID) -> String { shortDigest("\(id)\n\(person)") }
-    if let known = payments.first(where: { $0.id == id || taken.participant == nil && $0.id == partID($0.participant) })
-    {
+    func paymentID(_ person: ParticipantID) -> String {
+      taken.participant == nil ? shortDigest("\(id)\n\(person)") : id
+    }
+    if let known = payments.first(where: { $0.id == id || $0.id == paymentID($0.participant) }) {
       guard taken.participant == (known.id == id ? known.participant : nil), known.method == taken.method else {
         throw RecordRejection(otherRequest: "a payment")
       }
       return
     }
-    let (debtors, owed) = try debt(paidBy: taken)
-    var rest = try part(taken.part, of: owed)
-    var tip = try currency.money(taken.tip ?? 0, "tip", atMost: currency.maxAmount)
-    var rounding = taken.method == .cash && rest == owed ? (rest + tip).rounding(to: cashStep) : .zero
-    for person in debtors where rest > .zero {
-      let (amount, own) = (min(rest, self.owed(by: person)), taken.participant == nil ? partID(person) : id)
-      addTip(tip, of: person, as: .tillTip(payment: own), at: now)
-      try book(amount + tip, from: person, in: taken.method, id: own, at: now)
-      postSigned(.fee, "rounding/\(own)", rounding, from: .fees, to: .money(.cash), at: now)
-      (rest, tip, rounding) = (rest - amount, .zero, .zero)
+    let payer = taken.participant ?? (people.count == 1 ? people[0] : .table)
+    let isOnlyTip = taken.part?.scaled(byDigits: 0) == 0
+    let maxTip = taken.limitsTip || isOnlyTip ? max(.zero, maxTip - tip(of: payer)) : currency.maxAmount
+    if isOnlyTip { return try take(tip: taken, from: payer, atMost: maxTip, id: paymentID(payer), at: now) }
+    let owed = try debt(paidBy: taken)
+    let tip = try currency.money(taken.tip ?? 0, "tip", atMost: maxTip)
+    let step = taken.method == .cash ? cashStep : .zero
+    guard taken.participant != nil || taken.part != nil || tip > .zero else {
+      // Released clients take this to mean that everybody has paid their own share.
+      for (index, person) in debtors.enumerated() {
+        try book(self.owed(by: person), from: person, in: taken.method, id: paymentID(person), at: now)
+        if index == 0 { postRounding(owed.rounding(to: step), of: paymentID(person), at: now) }
+      }
+      return
     }
+    let (own, others) = (self.owed(by: payer), debtors.filter { $0 != payer })
+    let whole = others.reduce(own) { $0 + self.owed(by: $1) }
+    let amount =
+      try taken.part.map { number throws(RecordRejection) in try currency.money(number, "part", atMost: whole) }
+      ?? owed
+    let isRest = amount == owed || amount == whole
+    if !isRest { try requireRoomForPart() }
+    coverInProportion(amount - own, by: payer, tag: paymentID(payer), at: now)
+    for other in others where self.owed(by: other) == .zero { try endOpenPayments(of: other, at: now) }
+    addTip(tip, of: payer, as: .tillTip(payment: paymentID(payer)), at: now)
+    try book(amount + tip, from: payer, in: taken.method, id: paymentID(payer), at: now)
+    if isRest { postRounding((amount + tip).rounding(to: step), of: paymentID(payer), at: now) }
   }
 
-  /// What the till has got beyond a payment's amount; negative if cash was rounded down.
-  package func rounding(of payment: Payment) -> Money {
-    sum { $0.kind == .fee && $0.account == .money(.cash) && $0.cause == "rounding/\(payment.id)" }
+  /// Whose shares the till takes.
+  var debtors: [ParticipantID] {
+    people.filter { owed(by: $0) > .zero && claimed(by: $0) == .zero }
   }
 
-  private func debt(paidBy taken: TillPayment) throws(RecordRejection) -> (debtors: [ParticipantID], owed: Money) {
+  /// What somebody says they have paid, and staff have yet to check.
+  func claimed(by person: ParticipantID) -> Money {
+    payments.reduce(.zero) { $1.participant == person && $1.status == .claimed ? $0 + $1.amount : $0 }
+  }
+
+  private func debt(paidBy taken: TillPayment) throws(RecordRejection) -> Money {
     if let person = taken.participant {
       let owed = owed(by: person)
       if let seen = taken.seen, seen.scaled(byDigits: currency.minorDigits) != owed.minorUnits {
         throw RecordRejection(.amountChanged, "this participant now owes \(currency.text(of: owed))")
       }
       guard owed > .zero else { throw .nothingOwedByParticipant }
-      return ([person], owed)
+      return owed
     }
-    let debtors = people.filter { person in
-      owed(by: person) > .zero && !payments.contains { $0.participant == person && $0.status == .claimed }
-    }
-    guard !debtors.isEmpty else { throw RecordRejection(.nothingOwed, "there is nothing to pay") }
     let total = debtors.reduce(Money.zero) { $0 + owed(by: $1) }
+    guard total > .zero else { throw RecordRejection(.nothingOwed, "there is nothing to pay") }
     try require(taken.seen, is: total, in: currency, of: "bill")
-    return (debtors, total)
+    return total
   }
 
-  private func part(_ number: DecimalNumber?, of owed: Money) throws(RecordRejection) -> Money {
-    guard let number else { return owed }
-    let part = try currency.money(number, "part", atMost: owed)
-    guard part > .zero else { throw RecordRejection(.invalidField, "part must be more than 0") }
-    guard part == owed || payments.count < Self.maxPayments else {
-      throw RecordRejection(.limitExceeded, "this bill has \(Self.maxPayments) payments: take the rest at once")
+  /// A tip that is written on a card slip comes after its payment.
+  private mutating func take(
+    tip taken: TillPayment, from payer: ParticipantID, atMost limit: Money, id: String, at now: Timestamp
+  ) throws(RecordRejection) {
+    let tip = try currency.money(taken.tip ?? 0, "tip", atMost: limit)
+    guard tip > .zero else { throw RecordRejection(.invalidField, "part must be more than 0, unless there is a tip") }
+    let hasPaid = payments.contains { $0.status == .paid && (taken.participant == nil || $0.participant == payer) }
+    guard hasPaid, status != .cancelled else {
+      throw RecordRejection(.invalidField, "part must be more than 0: there is no payment to add a tip to")
     }
-    return part
+    try requireRoomForPart()
+    addTip(tip, of: payer, as: .tillTip(payment: id), at: now)
+    try book(tip, from: payer, in: taken.method, id: id, at: now)
+  }
+
+  private func requireRoomForPart() throws(RecordRejection) {
+    guard payments.count >= Self.maxPayments else { return }
+    throw RecordRejection(.limitExceeded, "this bill has \(Self.maxPayments) payments: take the rest at once")
   }
 
   private mutating func book(
@@ -96,23 +127,18 @@ extension OrderBill {
   ) throws(RecordRejection) {
     // What the guest has begun has another id, by which a retry would not be known. After a part they are still at the till.
     let isAll = amount == owed(by: person)
-    for other in payments
-    where isAll && other.participant == person && other.status == .open && !other.method.hasProvider {
-      try changePayment(other.id, at: now) { $0.status = .ended }
-    }
+    if isAll { try endOpenPayments(of: person, at: now) }
     if isAll, let claimed = openPayment(by: person, method, at: now) { return try confirm(claimed.id, at: now) }
     payments.append(
       Payment(
         id: id, participant: person, method: method, amount: amount, status: .open, createdAt: now, updatedAt: now))
     try confirm(id, at: now)
   }
-}
 
-extension Money {
-  /// The difference to the nearest multiple of a step. A half is rounded up.
-  fileprivate func rounding(to step: Money) -> Money {
-    guard step > .zero else { return .zero }
-    let rest = Money(minorUnits: minorUnits % step.minorUnits)
-    return (rest + rest < step ? .zero : step) - rest
+  private mutating func endOpenPayments(of person: ParticipantID, at now: Timestamp) throws(RecordRejection) {
+    for payment in payments
+    where payment.participant == person && payment.status == .open && !payment.method.hasProvider {
+      try changePayment(payment.id, at: now) { $0.status = .ended }
+    }
   }
 }

@@ -9,6 +9,9 @@ extension OrderBill {
 
   package var tips: Money { .zero - sum { $0.account == .sales && $0.isTip(of: id) } }
 
+  /// A tip above the whole bill is most likely a typing error.
+  var maxTip: Money { .zero - sum { $0.account == .sales && $0.kind == .due } }
+
   /// Replaces a guest's tip. What is paid of it stays.
   ///
   /// - Throws: `nothing_owed`, or `invalid_field` if it is more than all dues.
@@ -17,7 +20,7 @@ extension OrderBill {
   {
     try requireRoomForGuestChange()
     guard owed(by: person) > .zero else { throw .nothingOwedByParticipant }
-    let amount = try currency.money(number, "amount", atMost: .zero - sum { $0.account == .sales && $0.kind == .due })
+    let amount = try currency.money(number, "amount", atMost: maxTip)
     addTip(max(amount - tip(of: person), .zero - unpaidTip(of: person)), of: person, at: now)
   }
 
@@ -27,7 +30,7 @@ extension OrderBill {
   }
 
   /// What a guest has added since they last owed nothing. A tip at the till is paid at once.
-  private func unpaidTip(of person: ParticipantID) -> Money {
+  package func unpaidTip(of person: ParticipantID) -> Money {
     let added = entries[debtEntries(of: person)].filter {
       $0.account == .person(person) && $0.has(.guestTip, in: id)
     }
@@ -38,7 +41,7 @@ extension OrderBill {
   ///
   /// - Throws: `limit_exceeded`.
   package func requireRoomForGuestChange() throws(RecordRejection) {
-    guard entries.count(where: { $0.kind == .cover || $0.isTip(of: id) }) >= Self.maxGuestEntries else { return }
+    guard entries.count(where: { $0.isChosenCover || $0.isTip(of: id) }) >= Self.maxGuestEntries else { return }
     throw RecordRejection(.limitExceeded, "this bill was changed too often: please pay at the till")
   }
 

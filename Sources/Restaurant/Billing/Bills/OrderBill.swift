@@ -180,16 +180,19 @@ extension OrderBill {
   private mutating func waiveShares(in order: PlacedOrder, of person: ParticipantID?, at now: Timestamp) {
     let cause = "\(order.id)/cancelled/\(version)"
     var rest = order.total
-    // What the host pays for others is not cancelled with the host's own order.
-    let others = person == host ? people.reduce(Money.zero) { $0 + covered(for: $1, by: host) } : .zero
+    // What somebody pays for others is not cancelled with their own order.
+    let others = covers.reduce(Money.zero) { $1.payer == person ? $0 + self.rest(of: $1) : $0 }
     for payer in person.map({ [$0] }) ?? people {
       let part = min(rest, share(of: payer) - others)
       if waive(part, of: payer, cause, at: now) { rest -= part }
     }
-    guard let person else { return }
-    post(
-      .correction, "\(cause)\(Self.mark(for: person))", min(rest, covered(for: person, by: host), share(of: host)),
-      from: .person(host), to: .sales, at: now)
+    for cover in covers where cover.guest == person {
+      let part = min(rest, self.rest(of: cover), share(of: cover.payer))
+      post(
+        .correction, "\(cause)/\(cover.payer)\(Self.mark(for: cover.guest))", part, from: .person(cover.payer),
+        to: .sales, at: now)
+      rest -= part
+    }
   }
 
   /// A cancelled order counts again.
@@ -242,7 +245,7 @@ extension OrderBill {
 
   /// Who has chosen the till pays when they get there.
   package func paysAtTill(_ person: ParticipantID) -> Bool {
-    payments.contains { $0.participant == person && $0.method == .cash && $0.status == .open }
+    terms.isOnHandover || payments.contains { $0.participant == person && $0.method == .cash && $0.status == .open }
   }
 
   package func hasDeadline(_ person: ParticipantID) -> Bool { owed(by: person) > .zero && !paysAtTill(person) }

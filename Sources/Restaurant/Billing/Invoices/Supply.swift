@@ -44,6 +44,11 @@ package struct Supply: Equatable, Sendable {
   /// Whether all taxes are on `taxableValue`, so that the groups say nothing new.
   package var hasUniformTax: Bool { taxGroups == uniformTaxGroups }
 
+  /// Whether each tax is what its rate gives, but for rounding.
+  package var hasTaxByRates: Bool {
+    taxGroups.allSatisfy { $0.rates.isEmpty || ($0.tax - $0.rates.tax(on: max(.zero, $0.taxableValue))).isRounding }
+  }
+
   var uniformTaxGroups: [TaxGroup] {
     let rates = taxes.filter { $0.amount != .zero }.compactMap(\.rate)
     return [TaxGroup(rates: rates, taxableValue: taxableValue, tax: tax)].filter { !$0.isEmpty }
@@ -164,10 +169,11 @@ extension Supply {
       return [Tax(rate: nil, isIncluded: false, amount: part)]
     }
     var charged = rates.map { Tax(rate: $0, isIncluded: false, amount: $0.tax(on: price)) }
-    // After a change, the tax may differ from its rates by what was rounded.
+    // After a change, the tax may differ from its rates by what was rounded. It differs by more if it was divided equally
+    // among guests whose dishes bear different taxes, and the order of one of them is cancelled.
     let rounded = charged.reduce(charge.amount) { $0 - $1.amount }
     charged[highest].amount += rounded
-    let isAsCharged = food == price + charge.amount && charged[highest].amount >= .zero
+    let isAsCharged = food == price + charge.amount && charged[highest].amount >= .zero && rounded.isRounding
     return isAsCharged ? charged : taxes(rates, within: food, areIncluded: false)
   }
 
@@ -184,6 +190,9 @@ extension Supply {
 }
 
 extension Money {
+  /// Whether the roundings of ten rates and of a share can come to it.
+  fileprivate var isRounding: Bool { abs(minorUnits) <= 12 }
+
   /// A fraction of at most 1, rounded half up.
   func part(_ weight: Int64, of whole: Int64) -> Money {
     guard weight > 0 else { return .zero }

@@ -109,6 +109,10 @@ package struct PlacedOrder: Versioned, Equatable, Sendable {
   package var table: String? { tableName ?? session.flatMap { RoomID($0) }?.table }
   /// The sitting that it is a round of, if any.
   package var sitting: String?
+  /// See `Sitting.Round.number`.
+  package var roundNumber: Int?
+  /// Its number in its sitting.
+  package var round: Int? { sitting == nil ? nil : roundNumber ?? session.flatMap { RoomID($0) }?.round }
   /// The collaborative order that placed it, if any.
   package internal(set) var collaborativeOrder: String?
   /// The order that it repeats, if any.

@@ -1,5 +1,5 @@
 package import JSONText
-import Ordering
+package import Ordering
 package import RecordTypes
 package import RoomCore
 
@@ -19,7 +19,18 @@ package enum Discount: Equatable, Sendable {
 }
 
 extension Sale {
+  /// What staff have taken off the orders that are not cancelled, and why.
+  package var discount: (amount: Money, reason: String?) {
+    let active = orders.filter { $0.status != .cancelled }
+    let direct = active.map { ($0.charges ?? Charges()).staffDiscount(on: $0.items) }
+    let amounts = carts.isEmpty ? direct : carts.map { staffDiscount(of: $0) }
+    return (amounts.reduce(.zero, +), active.lazy.compactMap(\.discountReason).first)
+  }
+
   /// Replaces the discount on all that is ordered so far, in proportion to each cart's price. Zero removes it.
+  ///
+  /// Who has paid in full may have left, and must not owe again. If they would, their carts keep at least the discount that
+  /// they have, and the others get what is left of the new one.
   ///
   /// - Throws: `invalid_transition`, `invalid_field`.
   package mutating func setDiscount(_ discount: Discount, because reason: String, at now: Timestamp)
@@ -29,9 +40,37 @@ extension Sale {
       throw RecordRejection(.invalidTransition, "the order is cancelled")
     }
     guard !carts.isEmpty else { return try setDiscount(discount, ofDirect: first, because: reason, at: now) }
-    let prices = carts.map(discountablePrices)
-    let total = try discount.amount(of: prices.reduce(.zero) { $0 + $1.active }, in: first.currency)
-    for (index, amount) in Apportionment.divide(total, by: prices.map(\.active.minorUnits)).enumerated() {
+    let total = try discount.amount(
+      of: carts.reduce(.zero) { $0 + discountablePrices(of: $1).active }, in: first.currency)
+    let (before, paidUp) = (self, bill?.paidUp ?? [])
+    let theirs = carts.indices.filter { carts[$0].state?.participants.contains { paidUp.contains($0.id) } == true }
+    // With a split of the whole table, they have also paid for carts in which they had no part.
+    for protected in [[], theirs, Array(carts.indices)] {
+      self = before
+      divideDiscount(total, protecting: Set(protected), because: reason, at: now)
+      if paidUp.allSatisfy({ bill?.isCleared($0) == true }) { return }
+    }
+    guard let old = before.bill else { return }
+    changeBill(at: now) { $0.keepCleared(paidUp, since: old, at: now) }
+  }
+
+  /// - Parameter protected: the positions of the carts whose discount does not shrink.
+  private mutating func divideDiscount(
+    _ total: Money, protecting protected: Set<Int>, because reason: String, at now: Timestamp
+  ) {
+    let (prices, old) = (carts.map(discountablePrices), carts.map { staffDiscount(of: $0) })
+    var (open, rest) = (Array(carts.indices), total)
+    var amounts: [(cart: Int, amount: Money)] = []
+    while !open.isEmpty {
+      amounts = Array(zip(open, Apportionment.divide(rest, by: open.map { prices[$0].active.minorUnits })))
+      let kept = amounts.filter { protected.contains($0.cart) && $0.amount < old[$0.cart] }.map(\.cart)
+      guard !kept.isEmpty else { break }
+      open.removeAll(where: kept.contains)
+      (amounts, rest) = ([], max(.zero, kept.reduce(rest) { $0 - old[$1] }))
+    }
+    // Those that get dearer come first, or the bill could be settled in between, which would end its sitting.
+    for (index, amount) in amounts.filter({ $0.amount < old[$0.cart] }) + amounts.filter({ $0.amount >= old[$0.cart] })
+    {
       guard var state = carts[index].state else { continue }
       // A participant's cancelled order gets the same percentage, so that the others get all of the amount.
       let amendment = state.setStaffDiscount(
@@ -44,6 +83,13 @@ extension Sale {
         order.charges = parts.first { $0.0.id == person }?.1
       }
     }
+  }
+
+  /// Without the part of its cancelled orders.
+  private func staffDiscount(of cart: CollaborativeOrderRecord) -> Money {
+    guard let state = cart.state else { return .zero }
+    let prices = discountablePrices(of: cart)
+    return state.charges.staffDiscount(on: state.items).part(prices.active.minorUnits, of: prices.all.minorUnits)
   }
 
   /// What a cart's dishes cost without a discount by staff, and the part of that which is not cancelled.
@@ -73,5 +119,32 @@ extension Sale {
 extension Charges {
   fileprivate func discountablePrice(of lines: [some TaxableLine]) -> Money {
     lines.subtotal - discounted(by: .zero, on: lines).discount.amount
+  }
+
+  fileprivate func staffDiscount(on lines: [some TaxableLine]) -> Money {
+    max(.zero, min(discount.amount, lines.subtotal) - discounted(by: .zero, on: lines).discount.amount)
+  }
+}
+
+extension OrderBill {
+  /// Who has paid all of their share, or for whom others have.
+  fileprivate var paidUp: [ParticipantID] {
+    let covers = covers
+    return people.filter { person in
+      let hasPaid = paid(by: person) + claimed(by: person) > .zero
+      return isCleared(person) && (hasPaid || covers.contains { $0.guest == person && isCleared($0.payer) })
+    }
+  }
+
+  fileprivate func isCleared(_ person: ParticipantID) -> Bool { owed(by: person) <= claimed(by: person) }
+
+  /// Dividing a cart anew can raise a share although the cart gets cheaper. Those who have gained by it bear that.
+  fileprivate mutating func keepCleared(_ paidUp: [ParticipantID], since old: OrderBill, at now: Timestamp) {
+    for person in paidUp {
+      for other in people where other != person && !isCleared(person) {
+        let amount = min(owed(by: person) - claimed(by: person), old.share(of: other) - share(of: other))
+        if amount > .zero { takeOver(amount, of: person, by: other, tag: "discount", at: now) }
+      }
+    }
   }
 }

@@ -10,8 +10,11 @@ extension Sale {
       sitting.table = table
       sitting.noteActivity(at: now)
     }
-    let id = id
-    changeOrders(at: now) { ($0.sitting, $0.tableName) = (id, table) }
+    let (id, rounds) = (id, sitting?.rounds ?? [])
+    changeOrders(at: now) { order in
+      (order.sitting, order.tableName) = (id, table)
+      order.roundNumber = rounds.first { $0.order == order.collaborativeOrder }?.number
+    }
     // The bill's event has the table.
     bill?.touch(at: now)
   }
@@ -48,13 +51,43 @@ extension Sale {
     // One by one, so that the ledger has each round's dues.
     for (var round, cart) in zip(theirs.rounds, other.carts) {
       round.isBeforeMerge = true
+      round.number = own.roomCount + (round.number ?? cart.room.round)
       changeSitting { $0.add(round, at: now) }
       carts.append(cart)
       divide(after: cart.id, at: now)
     }
+    takeOverArrangements(of: theirs.division, other.bill, isSplitFixed: isSplitFixed, at: now)
     other.orders = []
     other.changeBill(at: now) { $0.cancel(at: now) }
     other.changeSitting { ($0.rounds, $0.division, $0.hasBill, $0.mergedInto) = ([], Division(), false, own.id) }
     other.endSitting(as: .cleared, at: now)
+  }
+
+  /// A party that joins keeps who pays for whom, and its tips.
+  private mutating func takeOverArrangements(
+    of division: Division, _ old: OrderBill?, isSplitFixed: Bool, at now: Timestamp
+  ) {
+    let payers = division.payers.sorted { $0.key < $1.key }
+    if !isSplitFixed {
+      changeSitting { sitting in
+        for (guest, payer) in payers {
+          sitting.division.payers = OrderLogic.payers(sitting.division.payers, after: payer, paysFor: guest, true)
+        }
+      }
+      divide(at: now)
+    }
+    // A fixed split does not change, so there the payers take the shares over on the bill.
+    let fixed =
+      isSplitFixed ? payers.map { Cover(guest: $0.key, payer: $0.value, amount: division.parts[$0.key] ?? .zero) } : []
+    guard let old else { return }
+    changeBill(at: now) { bill in
+      for cover in fixed + old.covers {
+        let amount = min(cover.amount, bill.owed(by: cover.guest))
+        if amount > .zero { bill.takeOver(amount, of: cover.guest, by: cover.payer, at: now) }
+      }
+      for person in old.people where bill.owed(by: person) > .zero {
+        bill.addTip(old.tip(of: person), of: person, at: now)
+      }
+    }
   }
 }

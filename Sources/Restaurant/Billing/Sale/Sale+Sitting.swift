@@ -69,7 +69,10 @@ extension Sale {
     guard sitting != nil else { return }
     let sharers = isShared ? sittingView?.stayingGuests : nil
     changeSitting { sitting in
-      sitting.add(Sitting.Round(order: cart.id, isTakenByStaff: cart.isOfCounter, sharedBy: sharers), at: now)
+      var round = Sitting.Round(order: cart.id, isTakenByStaff: cart.isOfCounter, sharedBy: sharers)
+      let number = sitting.roundNumber(of: cart.room)
+      if number != cart.room.round { (round.number, sitting.roomCount) = (number, number) }
+      sitting.add(round, at: now)
       if takesPayments, cart.state?.total ?? .zero > .zero { sitting.hasBill = true }
     }
     carts.append(cart)

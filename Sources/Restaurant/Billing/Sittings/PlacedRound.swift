@@ -7,6 +7,7 @@ package struct PlacedRound: Sendable {
   package let state: CollaborativeOrder
   /// Empty until the sale that has added the round is saved.
   package var placed: [PlacedOrder]
+  package let number: Int
   package let isTakenByStaff: Bool
   package let sharedBy: [ParticipantID]
 
@@ -16,6 +17,7 @@ package struct PlacedRound: Sendable {
     self.order = order
     self.state = state
     self.placed = placed
+    number = round.number ?? order.room.round
     (isTakenByStaff, sharedBy) = (round.isTakenByStaff, round.sharedBy ?? [])
   }
 
@@ -95,6 +97,7 @@ extension [PlacedRound] {
 }
 
 extension ParticipantID {
-  /// Has what staff add for nobody in particular.
+  /// Has what staff add for nobody in particular, and the money that nobody in particular has paid.
   package static let table = ParticipantID("counter")
+  package static let tableName = "Whole table"
 }

@@ -7,12 +7,14 @@ extension Sitting.Round: StorableObject {
     if isTakenByStaff { writer.field("byStaff", true) }
     writer.field("sharedBy", sharedBy)
     if isBeforeMerge { writer.field("beforeMerge", true) }
+    writer.field("number", number)
   }
 
   package static func read(from object: inout StoredObject) throws(JSONError) -> Sitting.Round {
     try Sitting.Round(
       order: object.required("order"), isTakenByStaff: object.optional("byStaff") ?? false,
-      sharedBy: object.optional("sharedBy"), isBeforeMerge: object.optional("beforeMerge") ?? false)
+      sharedBy: object.optional("sharedBy"), isBeforeMerge: object.optional("beforeMerge") ?? false,
+      number: object.optional("number"))
   }
 }
 

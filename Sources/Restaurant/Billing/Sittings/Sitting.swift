@@ -25,6 +25,8 @@ package struct Sitting: Versioned, Equatable, Sendable {
     var sharedBy: [ParticipantID]?
     /// Who comes with another table does not share it.
     var isBeforeMerge = false
+    /// Nil if it is the one in its room's name. Rounds of a merged party get new ones, so that none is there twice.
+    package internal(set) var number: Int?
   }
 
   /// The first room. Its name is also the id of the bill.
@@ -92,6 +94,9 @@ package struct Sitting: Versioned, Equatable, Sendable {
     roomCount += 1
     return room
   }
+
+  /// The number that a cart in this room gets when it is placed.
+  package func roundNumber(of room: RoomID) -> Int { room.sitting == id.name ? room.round : roomCount + 1 }
 
   /// Who orders more does not want the bill yet.
   mutating func add(_ round: Round, at now: Timestamp) {

@@ -31,7 +31,10 @@ package struct SittingView: Sendable {
       let payer = payers[guest] ?? guest
       return bill.owed(by: guest) > .zero || bill.owed(by: payer) > .zero || bill.paid(by: payer) == .zero
     }
-    return staying.isEmpty ? guests : staying
+    guard staying.isEmpty else { return staying }
+    // Somebody whose own rounds are cancelled is still there if they owe something.
+    let owing = rounds.guests.filter { bill.owed(by: $0) > .zero }
+    return owing.isEmpty ? guests : owing
   }
 
   package var roundCount: Int { rounds.count }

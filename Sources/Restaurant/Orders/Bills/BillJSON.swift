@@ -61,6 +61,8 @@ extension JSONWriter {
       writer.money("owed", bill.owed(by: person), currency)
       writer.field("coveredBy", coverers[person])
       if hasTips { writer.money("tip", bill.tip(of: person), currency) }
+      let unpaidTip = hasTips ? bill.unpaidTip(of: person) : .zero
+      if unpaidTip > .zero { writer.money("unpaidTip", unpaidTip, currency) }
     }
     objects("payments", bill.payments.filter { reader.sees($0.participant) }) { writer, payment in
       writer.payment(payment, in: bill, qr: qr)
@@ -70,6 +72,8 @@ extension JSONWriter {
       writer.field("participantId", refund.participant.value)
       writer.field("way", refund.method.rawValue)
       writer.money("amount", refund.amount, currency)
+      let rounding = bill.rounding(of: refund)
+      if rounding != .zero { writer.money("rounding", rounding, currency) }
       writer.field("status", refund.status == .sent ? Refund.Status.open.rawValue : refund.status.rawValue)
       writer.field("byHand", refund.isByHand)
       if bill.isPaidByHand(refund.id) { writer.field("isPaidByHand", true) }
@@ -139,8 +143,11 @@ extension BillView {
     for round in rounds.reversed() {
       if let guest = round.state.participants.first(where: { $0.id == person }) { return guest.name }
     }
-    return order.state?.shares?.first { $0.participant == person }?.name
-      ?? order.state?.participants.first { $0.id == person }?.name ?? (rounds.isEmpty ? nil : Redaction.guest)
+    let name =
+      order.state?.shares?.first { $0.participant == person }?.name
+      ?? order.state?.participants.first { $0.id == person }?.name
+    if name == nil, person == .table { return table == nil ? "Whole group" : ParticipantID.tableName }
+    return name ?? (rounds.isEmpty ? nil : Redaction.guest)
   }
 }
 
@@ -198,7 +205,7 @@ package struct EndedTask: RecordRequest, Equatable {
   }
 }
 
-/// `{participantId or all, method, amount?, part?, tip?}`
+/// `{participantId or all, method, amount?, part?, tip?, limitTip?}`
 package struct TakenMoney: RecordRequest, Equatable {
   package let payment: TillPayment
 
@@ -210,7 +217,7 @@ package struct TakenMoney: RecordRequest, Equatable {
     }
     payment = try TillPayment(
       from: participant, in: body.required("method"), seen: body.optional("amount", emptyIsAbsent: true),
-      part: body.optional("part"), tip: body.optional("tip"))
+      part: body.optional("part"), tip: body.optional("tip"), limitsTip: body.optional("limitTip") ?? false)
     guard !payment.method.hasProvider else {
       throw WireError(.invalidMessage, "method must be 'cash', 'card' or 'upi'")
     }

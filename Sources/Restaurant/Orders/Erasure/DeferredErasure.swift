@@ -48,18 +48,16 @@ extension RecordTransaction {
       tenant: tenant, numbers: [], pseudonym: pseudonym, names: [],
       participants: Set(try rows.map { try $0["participant"] as ParticipantID }),
       openOrders: Set(open.map(\.id) + open.compactMap(\.collaborativeOrder)),
-      signatures: (placed.map(\.id) + [sitting?.id.name ?? id]).reduce(into: [:]) { $0[$1] = signatures })
+      signatures: (placed.map(\.id) + (sitting == nil ? [id] : try partyNames(of: cart.room))).reduce(into: [:]) {
+        $0[$1] = signatures
+      })
     cart.state = try state.erasing(redaction, keepsNotes: false)
     try update(cart)
     for var order in placed {
       order.rewriteLines { if $0.addedBy.map(signatures.contains) == true { $0.customization = nil } }
       try update(order)
     }
-    let copies = try copies(
-      tenant, saying: sitting?.id.name ?? cart.room.name,
-      from: cart.createdAt.advanced(by: .zero - Directory.clockSkew),
-      to: placed.map(\.updatedAt).reduce(cart.updatedAt, max).advanced(by: Directory.clockSkew))
-    try redact(copies, with: redaction)
+    try redactEvents(of: cart, until: placed.map(\.updatedAt).reduce(cart.updatedAt, max), with: redaction)
     try run("DELETE FROM deferred_erasures WHERE cart = $1", id)
   }
 }

@@ -51,7 +51,9 @@ extension RecordTransaction {
       for seat in seatsByOrder[id] ?? [] {
         // Until an order has a record, its guests are noted under the room's name.
         let room = order?.room.name ?? id
-        try forgetBrowsers("room = $1 AND participant = $2", RoomID(room)?.sitting ?? room, seat.participant)
+        for name in try RoomID(room).map(partyNames) ?? [room] {
+          try forgetBrowsers("room = $1 AND participant = $2", name, seat.participant)
+        }
         guard order?.status.isTerminal != true else { continue }
         try noteErased(seat.participant, in: room, as: own.pseudonym, at: now)
       }
@@ -109,12 +111,18 @@ extension RecordTransaction {
     }
     let last = (placed.map(\.updatedAt) + [bill?.updatedAt, sitting?.updatedAt].compactMap(\.self))
       .reduce(order.updatedAt) { max($0, $1) }
-    let copies = try self.copies(
-      order.tenant, saying: sitting?.id.name ?? order.room.name,
-      from: order.createdAt.advanced(by: .zero - Directory.clockSkew),
-      to: last.advanced(by: Directory.clockSkew))
-    try redact(copies, with: redaction)
+    try redactEvents(of: order, until: last, with: redaction)
     return placed.map(\.id)
+  }
+
+  /// Redacts the events that may have something of an order: its own, and those of each sitting that it was a round of.
+  func redactEvents(of order: CollaborativeOrderRecord, until last: Timestamp, with redaction: Redaction) throws {
+    for name in try sitting(ofRound: order.id) == nil ? [order.room.name] : partyNames(of: order.room) {
+      let copies = try copies(
+        order.tenant, saying: name, from: order.createdAt.advanced(by: .zero - Directory.clockSkew),
+        to: last.advanced(by: Directory.clockSkew))
+      try redact(copies, with: redaction)
+    }
   }
 
   /// The rooms of running orders that anybody may join, and those whose first report may still wait.
@@ -199,6 +207,8 @@ extension CollaborativeOrder {
     for (index, item) in leftOut.enumerated() { state.leftOut[index].customization = note(item, isNeeded: false) }
     state.dietaryNotes = dietaryNotes.filter { keepsNotes || !redaction.participants.contains($0.key) }
       .mapValues(redaction.words)
+    let noted = Set((state.items + state.leftOut).filter { $0.customization != nil }.map(\.id))
+    state.dietaryStatements = dietaryStatements?.filter { noted.contains($0.key) }.mapValues { $0.map(redaction.words) }
     // Ids may contain the number, and are in many places.
     return try CollaborativeOrder(storedText: redaction.withoutNumbers(in: state.storedText))
   }

@@ -1,5 +1,5 @@
 package import Billing
-import Ordering
+package import Ordering
 import RecordCore
 package import RecordTypes
 package import RoomCore
@@ -20,6 +20,19 @@ extension OrderService {
       try condition.check(order.version)
       try records.changeLine(index, of: order, request, sample: directory.sampleMenu, by: staff, at: now)
       return try records.requireOrder(tenant, id)
+    }
+  }
+
+  /// The discount on all that shares an order's bill.
+  ///
+  /// - Throws: `order_not_found`.
+  package func discount(_ tenant: TenantID, _ id: String) async throws -> (
+    amount: Money, reason: String?, currency: Currency
+  ) {
+    try await directory.store.readRecords { records in
+      let order = try records.requireOrder(tenant, id)
+      let (amount, reason) = try records.sale(of: order).discount
+      return (amount, reason, order.currency)
     }
   }
 

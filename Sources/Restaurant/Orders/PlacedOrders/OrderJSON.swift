@@ -70,7 +70,7 @@ extension JSONWriter {
     field("sessionId", order.session)
     field("table", order.table)
     field("sittingId", order.sitting)
-    if order.sitting != nil, let room = order.session.flatMap({ RoomID($0) }) { field("round", room.round) }
+    if let round = order.round { field("round", round) }
     field("collaborativeOrderId", order.collaborativeOrder)
     field("reorderOf", order.repeats)
     field("orderType", order.kind.rawValue)

@@ -9,7 +9,7 @@ extension PlacedOrder: StoredRecord {
     case id, tenant, number, phone, currency, items, charges, total, status, timeline, repeats, version, customerName
     case sessionID, collaborativeOrder, orderType, statusUpdatedAt, createdAt, updatedAt
     case sitting, includedTaxes, changes, contact, wantedAt, startAt, expectedAt, reason, tableName
-    case discountReason, buyer
+    case discountReason, buyer, roundNumber
   }
 
   package static let sqlTable = Table<Column>("orders", key: [.id], fixed: [.tenant, .collaborativeOrder, .createdAt])
@@ -49,6 +49,7 @@ extension PlacedOrder: StoredRecord {
     case .tableName: tableName
     case .discountReason: discountReason
     case .buyer: buyer
+    case .roundNumber: roundNumber
     }
   }
 
@@ -62,7 +63,7 @@ extension PlacedOrder: StoredRecord {
       startAt: row[.startAt], expectedAt: row[.expectedAt], reason: row[.reason], status: row[.status],
       timeline: row[.timeline], createdAt: row[.createdAt], updatedAt: row[.updatedAt],
       version: row[.version])
-    (discountReason, buyer) = try (row[.discountReason], row[.buyer])
+    (discountReason, buyer, roundNumber) = try (row[.discountReason], row[.buyer], row[.roundNumber])
   }
 }
 

@@ -84,22 +84,6 @@ extension GuestAccess {
   }
 }
 
-extension SittingService {
-  /// A browser's place in a room. Its id follows from the room's name, but a guest of a merged table keeps theirs.
-  package func entry(_ tenant: TenantID, to room: RoomID, key: String) async throws -> Entry {
-    var entry = Entry(tenant: tenant, room: room, key: key)
-    guard room.sitting != nil else { return entry }
-    let known: ParticipantID? = try await directory.store.readRecords { records in
-      guard let sitting = try records.sitting(of: room) else { return nil }
-      let carts = sitting.rounds.filter { !$0.isTakenByStaff }.map(\.order)
-      let isMerged = carts.contains { CollaborativeOrderRecord.room(ofOrder: $0)?.sitting != room.sitting }
-      return isMerged ? try records.view(of: sitting).guest(withKey: key, in: room) : nil
-    }
-    entry.participant = known ?? entry.participant
-    return entry
-  }
-}
-
 extension CollaborativeOrders {
   /// Ends the sittings in which nothing has happened for too long, until the task is cancelled.
   package func watchSittings(clock: some Clock<Duration>, logger: Logger) async {
@@ -125,10 +109,5 @@ extension CollaborativeOrders {
 }
 
 extension SittingView {
-  /// The id with which a browser has taken part, also at a table that was merged with this room's.
-  func guest(withKey key: String, in room: RoomID) -> ParticipantID? {
-    ([room] + rounds.map(\.order.room)).lazy.map { Entry.participant(in: $0, key: key) }.first(where: people.contains)
-  }
-
   func hasRound(in room: RoomID) -> Bool { rounds.contains { $0.order.room == room } }
 }

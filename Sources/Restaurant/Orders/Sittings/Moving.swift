@@ -58,6 +58,8 @@ extension TenantTurn {
     try staying.merge(&ending, at: now)
     try save(&ending, at: now)
     try deleteBill(ending.id)
+    let (old, new) = ending.id == moving.id.name ? (moving.id, seated.id) : (seated.id, moving.id)
+    try moveSubscriptions(from: old, to: new)
     return staying
   }
 }

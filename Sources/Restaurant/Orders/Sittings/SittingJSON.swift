@@ -56,7 +56,7 @@ extension JSONWriter {
     sitting(found.shown)
     guard let (room, order) = found.next else { return }
     object("nextRound") { writer in
-      writer.field("round", room.round)
+      writer.field("round", found.shown.sitting.roundNumber(of: room))
       writer.field("sessionId", room.name)
       writer.field("hostName", order.participants.first { $0.id == order.owner }?.name)
       writer.field("dishes", order.items.reduce(0) { $0 + $1.quantity })
@@ -92,7 +92,7 @@ extension JSONWriter {
 
   private mutating func round(_ round: PlacedRound) {
     let currency = round.state.currency
-    field("round", round.order.room.round)
+    field("round", round.number)
     field("sessionId", round.order.room.name)
     field("placedAt", round.placed.first?.createdAt)
     if round.isTakenByStaff { field("isTakenByStaff", true) }
@@ -115,7 +115,7 @@ extension JSONWriter {
     let (shares, names, coverers) = (shown.shares, shown.rounds.names, bill?.coverers)
     objects("people", shown.people) { writer, person in
       writer.field("participantId", person.value)
-      writer.field("participantName", names[person] ?? Redaction.guest)
+      writer.field("participantName", names[person] ?? (person == .table ? ParticipantID.tableName : Redaction.guest))
       writer.money("share", bill?.share(of: person) ?? shares[person] ?? .zero, currency)
       writer.field("paidBy", division.payers[person] ?? coverers?[person])
       guard let bill else { return }

@@ -53,14 +53,6 @@ extension Sitting.Ending: TextColumn {}
 extension Division: JSONColumn {}
 
 extension RecordTransaction {
-  /// The sitting that a room is named after, or that this was merged into, if it is one of rounds.
-  func sitting(of room: RoomID) throws -> Sitting? {
-    guard let id = room.sitting else { return nil }
-    var found = try select(Sitting.self, "WHERE id = $1", id).first { $0.hasRounds }
-    while let next = found?.mergedInto { found = try select(Sitting.self, "WHERE id = $1", next).first }
-    return found
-  }
-
   /// The sitting of which a collaborative order is a round.
   func sitting(ofRound order: String) throws -> Sitting? {
     guard let room = try first(RoomID.self, "SELECT session_id FROM collaborative_orders WHERE id = $1", order) else {

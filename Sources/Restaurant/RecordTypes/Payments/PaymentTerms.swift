@@ -29,6 +29,8 @@ package struct PaymentTerms: Equatable, Sendable {
 
   /// A sitting is paid at its end, whenever that is.
   package var isOfSitting = false
+  /// Whether guests can only pay when they get their food, so that no deadline may come before that.
+  package var isOnHandover = false
 
   package init(start: Start = .finalized, unpaid: Unpaid = .host, minutes: Int = 15, isOfSitting: Bool = false) {
     self.start = start
@@ -57,11 +59,14 @@ extension PaymentTerms: StorableObject {
     writer.field("unpaid", unpaid)
     writer.field("minutes", minutes)
     if isOfSitting { writer.field("ofSitting", true) }
+    if isOnHandover { writer.field("onHandover", true) }
   }
 
   package static func read(from object: inout StoredObject) throws(JSONError) -> PaymentTerms {
-    try PaymentTerms(
+    var terms = try PaymentTerms(
       start: object.required("start"), unpaid: object.required("unpaid"), minutes: object.required("minutes"),
       isOfSitting: object.optional("ofSitting") ?? false)
+    terms.isOnHandover = try object.optional("onHandover") ?? false
+    return terms
   }
 }

@@ -1,3 +1,4 @@
+import Billing
 import Customers
 package import JSONText
 package import Ordering
@@ -85,7 +86,7 @@ extension Notices {
     guard url.isSecure || allowsPrivateAddresses else {
       throw RecordRejection(.invalidField, "endpoint must begin with https://")
     }
-    let (now, id) = (directory.now(), shortDigest(url.text))
+    let (now, id, reader) = (directory.now(), shortDigest(url.text), try await resolved(reader))
     // Without a transaction, which would conflict with those of all other guests. So requests of the same moment may exceed
     // a limit by their number.
     let isAdded = try await directory.store.writeWithOneStatement { records in
@@ -131,7 +132,13 @@ extension Notices {
     """
 
   package func subscriptions(of reader: PushReader) async throws -> [PushSubscription] {
-    try await directory.store.readWithOneStatement { try $0.subscriptions(of: reader) }
+    let reader = try await resolved(reader)
+    return try await directory.store.readWithOneStatement { try $0.subscriptions(of: reader) }
+  }
+
+  private func resolved(_ reader: PushReader) async throws -> PushReader {
+    guard reader.tableRoom != nil else { return reader }
+    return try await directory.store.readRecords { try $0.resolved(reader) }
   }
 
   /// Forgets a browser with its last subscription. Doing it again changes nothing.
@@ -140,7 +147,7 @@ extension Notices {
       try records.run(
         """
         DELETE FROM push_subscriptions WHERE room = $1 AND participant = $2 AND tenant = $3 AND phone = $4 AND browser = $5
-        """, with: reader.columns + [browser])
+        """, with: try records.resolved(reader).columns + [browser])
       if try records.run("SELECT browser FROM push_subscriptions WHERE browser = $1 LIMIT 1", browser).isEmpty {
         try records.forget(browser: browser)
       }
@@ -150,9 +157,30 @@ extension Notices {
 
 extension PushReader {
   fileprivate var isCustomer: Bool { if case .customer = self { true } else { false } }
+
+  fileprivate var tableRoom: RoomID? {
+    if case .participant(_, let room) = self, room.sitting != nil { room } else { nil }
+  }
 }
 
 extension RecordTransaction {
+  /// A table's subscriptions are stored under the sitting that has its rounds now.
+  fileprivate func resolved(_ reader: PushReader) throws -> PushReader {
+    guard case .participant(let id, let room) = reader, let sitting = try sitting(of: room) else { return reader }
+    return .participant(id, in: sitting.id)
+  }
+
+  /// For a sitting that is merged into another.
+  func moveSubscriptions(from old: RoomID, to new: RoomID) throws {
+    try run(
+      """
+      INSERT INTO push_subscriptions (room, participant, tenant, phone, browser, kinds, renewed_at)
+      SELECT CAST($2 AS text), participant, tenant, phone, browser, kinds, renewed_at FROM push_subscriptions WHERE room = $1
+      ON CONFLICT DO NOTHING
+      """, old, new)
+    try run("DELETE FROM push_subscriptions WHERE room = $1", old)
+  }
+
   func subscriptions(of reader: PushReader) throws -> [PushSubscription] {
     try run(
       """
@@ -165,7 +193,12 @@ extension RecordTransaction {
   /// The same for many, in one statement.
   func subscriptions(of readers: Set<PushReader>) throws -> [PushReader: [PushSubscription]] {
     let readers = Array(readers)
-    let list = RowList(readers.enumerated().map { [$0.offset] + $0.element.columns })
+    try expect { for room in Set(readers.compactMap(\.tableRoom)) { _ = try $0.sitting(of: room) } }
+    // 0.4.0 leaves the subscriptions of a merged party under its old name.
+    let list = RowList(
+      try readers.enumerated().flatMap { place, reader in
+        try Set([reader, resolved(reader)]).map { [place] + $0.columns }
+      })
     let matches = ["room", "participant", "tenant", "phone"].map { "s.\($0) \(indexedIn("SELECT readers.\($0)"))" }
     let rows = try run(
       """

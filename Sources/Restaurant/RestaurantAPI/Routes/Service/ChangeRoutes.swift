@@ -56,6 +56,14 @@ struct ChangeRoutes: Sendable {
       let preview = try await directory.orders.previewChange(call.tenant, call.order, call.line, asked, by: call.member)
       return .object { $0.preview(preview) }
     }
+    router.answer(.get, "discount", staff: .manager) { call in
+      let (amount, reason, currency) = try await directory.orders.discount(call.tenant, call.order)
+      return .object { writer in
+        writer.field("currency", currency.code)
+        writer.money("amount", amount, currency)
+        writer.field("reason", reason)
+      }
+    }
     router.answer(.put, "discount", staff: .manager) { call in
       let request = try DiscountRequest(try await call.body())
       return call.answer(try await directory.orders.setDiscount(call.tenant, call.order, request, by: call.member))

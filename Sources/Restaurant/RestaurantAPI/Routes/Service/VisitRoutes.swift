@@ -20,7 +20,8 @@ struct VisitRoutes: Sendable {
     let all = router.group("v1/restaurants/{tenant}/visits")
     all.answerGuest(.post, "", authority) { request, context, body in
       let browser = try Browser(request, context)
-      let found = try await visits.visits(try VisitsRequest(body).rooms.map { browser.entry(to: $0) })
+      let entries = try await visits.entries(browser.tenant, to: Array(try VisitsRequest(body).rooms), key: browser.key)
+      let found = try await visits.visits(entries)
       return .list("visits", Page(entries: found)) { $0.visit($1) }
     }
     circle(all.group("{room}"))
@@ -29,18 +30,18 @@ struct VisitRoutes: Sendable {
 
   private func circle(_ router: RouteGroup) {
     router.answerGuest(.put, "circle", authority) { request, context, body in
-      let entry = try Browser(request, context).entry(in: context)
+      let entry = try await entry(request, context)
       let visit = try await visits.saveCircle(entry, name: try NameRequest(body).name)
       return .object { $0.visit(visit) }
     }
     router.answerGuest(.delete, "circle", authority) { request, context, _ in
-      try await visits.leaveCircle(try Browser(request, context).entry(in: context))
+      try await visits.leaveCircle(try await entry(request, context))
       return Response(status: .noContent)
     }
     router.answerGuest(.post, "next-order", authority) { request, context, _ in
       let browser = try Browser(request, context)
       let next = try await visits.nextOrder(
-        after: try browser.entry(in: context).room, by: Visitor(tenant: browser.tenant, key: browser.key)
+        after: try room(in: context), by: Visitor(tenant: browser.tenant, key: browser.key)
       ) {
         if let address = context.rateLimitKey { try starts?.count(address) }
       }
@@ -66,8 +67,18 @@ struct VisitRoutes: Sendable {
   }
 
   private func reader(_ request: Request, _ context: GatewayContext) async throws -> PushReader {
-    let entry = try Browser(request, context).entry(in: context)
+    let entry = try await entry(request, context)
     return .participant(try await visits.visit(entry).participant, in: entry.room)
+  }
+
+  private func entry(_ request: Request, _ context: GatewayContext) async throws -> Entry {
+    let browser = try Browser(request, context)
+    return try await visits.entries(browser.tenant, to: [try room(in: context)], key: browser.key)[0]
+  }
+
+  private func room(in context: GatewayContext) throws(Problem) -> RoomID {
+    guard let room = context.parameter("room").flatMap({ RoomID($0) }) else { throw Problem.misnamedRoom }
+    return room
   }
 }
 
@@ -84,12 +95,5 @@ struct Browser {
     }
     self.key = key
     tenant = try RecordCall.requireTenantName(context.parameter("tenant") ?? "")
-  }
-
-  func entry(to room: RoomID) -> Entry { Entry(tenant: tenant, room: room, key: key) }
-
-  func entry(in context: GatewayContext) throws(Problem) -> Entry {
-    guard let room = context.parameter("room").flatMap({ RoomID($0) }) else { throw Problem.misnamedRoom }
-    return entry(to: room)
   }
 }
