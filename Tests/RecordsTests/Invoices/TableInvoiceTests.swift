@@ -90,4 +90,21 @@ struct TableInvoiceTests {
       #expect(try await scene.faults() == [])
     }
   }
+
+  @Test("the report has discounts, and each tax with its taxable value")
+  func report() async throws {
+    try await TableScene.with { scene in
+      try await scene.offer([200])
+      let (order, start) = (try await scene.takeRound(200), scene.directory.now())
+      let request = try DiscountRequest(Array(#"{"percent": 10, "reason": "late"}"#.utf8))
+      _ = try await scene.directory.orders.setDiscount("t", order.id, request)
+      let sales = try await scene.directory.reports.sales(
+        of: "t", from: start, to: start.advanced(by: .seconds(60)), stepMillis: 60_000, in: .inr)
+      #expect(sales.steps.map(\.discounts.minorUnits) == [2000])
+      #expect(
+        sales.taxes.map { [$0.rate?.milliPercent, $0.taxableValue.minorUnits, $0.amount.minorUnits] } == [
+          [5000, 18000, 900]
+        ])
+    }
+  }
 }

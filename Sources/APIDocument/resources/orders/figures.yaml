@@ -31,6 +31,15 @@ schemas:
           properties:
             method: {type: string, enum: [cash, card, upi, stripe, razorpay]}
             amount: number
+      taxes:
+        type: array
+        description: The steps' `tax` by rate, the lowest first. Taxes that are fixed amounts have only `amount`.
+        items:
+          properties:
+            name?: string
+            rate?: {type: number, description: In percent.}
+            taxableValue?: {allOf: [Amount], description: The dishes and fees that have this rate.}
+            amount: Amount
       reconciliation:
         description: >-
           These and the steps' `total` add up to `received`. See docs/restaurant/invoices.md#sales-and-money-received.
@@ -54,10 +63,11 @@ schemas:
               description: '`sales` + `tax` + `delivery` + `tips`. Once all is served, also `invoiced` − `credited`.'
             sales:
               allOf: [Amount]
-              description: The taxable value. With `tax`, `delivery` and `tips` it adds up to `total`.
+              description: What the dishes cost without tax. With `tax`, `delivery` and `tips` it adds up to `total`.
             tax: Amount
             delivery: Amount
             tips: Amount
+            discounts: {allOf: [Amount], description: The menu's and those of staff. They are already taken off `sales`.}
             paidBack:
               allOf: [Amount]
               description: All refunds that are done, also for cancelled orders and changed lines.

@@ -15,6 +15,8 @@ package struct Sales: Equatable, Sendable {
     package fileprivate(set) var tax = Money.zero
     package fileprivate(set) var delivery = Money.zero
     package fileprivate(set) var tips = Money.zero
+    /// The menu's and those of staff. `sales` is what is left after them.
+    package fileprivate(set) var discounts = Money.zero
     /// What 0.3.0 has written off, and what guests have got back: from a provider's dashboard, in disputes, or twice.
     package fileprivate(set) var refunded = Money.zero
     package fileprivate(set) var cancelled = 0
@@ -36,6 +38,7 @@ package struct Sales: Equatable, Sendable {
       case .tax: tax += amount
       case .delivery: delivery += amount
       case .tips: tips += amount
+      case .discounts: discounts += amount
       case .refunded: refunded += amount
       case .paidBack: paidBack += amount
       case .invoiced: invoiced += amount
@@ -50,11 +53,20 @@ package struct Sales: Equatable, Sendable {
     package internal(set) var total = Money.zero
   }
 
+  package struct Tax: Equatable, Sendable {
+    /// Nil for fixed amounts, which have no taxable value.
+    package let rate: TaxRate?
+    package fileprivate(set) var taxableValue = Money.zero
+    package fileprivate(set) var amount = Money.zero
+  }
+
   package let currency: Currency
   /// In order, without gaps.
   package fileprivate(set) var steps: [Step]
   /// Most sold first.
   package fileprivate(set) var dishes: [Dish] = []
+  /// The lowest rate first. They add up to the tax of the steps.
+  package fileprivate(set) var taxes: [Tax] = []
   /// The money that came in this time, less what was paid back in it, and before fees.
   package fileprivate(set) var received: [PaymentMethod: Money] = [:]
   package fileprivate(set) var differences: [SalesDifference: Money] = [:]
@@ -100,6 +112,9 @@ extension ReportService {
       try await addRecords(until: end)
       let sold = totals.dishes.values.sorted { ($0.quantity, $1.name) > ($1.quantity, $0.name) }
       totals.sales.dishes = Array(sold.prefix(Self.mostDishes))
+      totals.sales.taxes = totals.taxes.values.filter { $0.amount != .zero || $0.taxableValue != .zero }.sorted {
+        ($0.rate?.milliPercent ?? .max, $0.rate?.name ?? "") < ($1.rate?.milliPercent ?? .max, $1.rate?.name ?? "")
+      }
       return totals.sales
     }
   }
@@ -111,6 +126,7 @@ private struct SalesTotals {
   private let stepMillis: Int64
   var sales: Sales
   private(set) var dishes: [String: Sales.Dish] = [:]
+  private(set) var taxes: [TaxRate?: Sales.Tax] = [:]
 
   init(period: Range<Timestamp>, stepMillis: Int64, currency: Currency) {
     self.period = period.lowerBound.millis..<period.upperBound.millis
@@ -127,6 +143,10 @@ private struct SalesTotals {
     }
     for (method, series) in facts.received { sales.received[method, default: .zero] += series.sum(in: period) }
     for (reason, series) in facts.differences { sales.differences[reason, default: .zero] += series.sum(in: period) }
+    for (rate, series) in facts.taxes {
+      taxes[rate, default: Sales.Tax(rate: rate)].taxableValue += series.taxableValues.sum(in: period)
+      taxes[rate]?.amount += series.amounts.sum(in: period)
+    }
     if withDishes { for dish in facts.dishes.values { dishes.add(dish) } }
   }
 }

@@ -7,7 +7,7 @@ import Store
 
 /// A number of `Sales.Step`.
 enum SalesMeasure: String, Sendable {
-  case orders, cancelled, sales, tax, delivery, tips, refunded, paidBack, invoiced, credited
+  case orders, cancelled, sales, tax, delivery, tips, refunded, paidBack, invoiced, credited, discounts
 }
 
 /// What some orders, bills and invoices add to a sales report. Amounts keep their times, so that they fit any steps.
@@ -44,10 +44,17 @@ struct SalesFacts: Sendable {
     }
   }
 
+  struct TaxSeries: Sendable {
+    var taxableValues = Series()
+    var amounts = Series()
+  }
+
   var measures: [SalesMeasure: Series] = [:]
   var received: [PaymentMethod: Series] = [:]
   var differences: [SalesDifference: Series] = [:]
   var dishes: [String: Sales.Dish] = [:]
+  /// The key is nil for taxes that are fixed amounts.
+  var taxes: [TaxRate?: TaxSeries] = [:]
 
   mutating func add(_ value: Int64, to measure: SalesMeasure, at time: Timestamp) {
     if value != 0 { measures[measure, default: Series()].append(value, at: time.millis) }
@@ -58,6 +65,10 @@ struct SalesFacts: Sendable {
     for (key, series) in other.received { received[key, default: Series()].append(contentsOf: series) }
     for (key, series) in other.differences { differences[key, default: Series()].append(contentsOf: series) }
     for dish in other.dishes.values { dishes.add(dish) }
+    for (rate, series) in other.taxes {
+      taxes[rate, default: TaxSeries()].taxableValues.append(contentsOf: series.taxableValues)
+      taxes[rate]?.amounts.append(contentsOf: series.amounts)
+    }
   }
 }
 
@@ -81,6 +92,11 @@ extension SalesFacts: StorableObject, JSONColumn {
       writer.field("quantity", dish.quantity)
       writer.field("total", dish.total.minorUnits)
     }
+    writer.objects("taxes", taxes) { writer, tax in
+      writer.field("rate", tax.key)
+      writer.field("taxableValues", tax.value.taxableValues.numbers)
+      writer.field("amounts", tax.value.amounts.numbers)
+    }
   }
 
   static func read(from object: inout StoredObject) throws(JSONError) -> SalesFacts {
@@ -99,6 +115,13 @@ extension SalesFacts: StorableObject, JSONColumn {
         total: Money(minorUnits: dish.required("total") as Int64))
     }
     for dish in dishes { facts.dishes[dish.name] = dish }
+    let taxes = try object.elements("taxes") { tax throws(JSONError) -> (TaxRate?, TaxSeries) in
+      try (
+        tax.optional("rate"),
+        TaxSeries(taxableValues: Series(tax.required("taxableValues")), amounts: Series(tax.required("amounts")))
+      )
+    }
+    for (rate, series) in taxes { facts.taxes[rate] = series }
     return facts
   }
 }

@@ -13,11 +13,20 @@ extension JSONWriter {
       writer.field("cancelled", step.cancelled)
       let amounts: [(StaticString, Money)] = [
         ("total", step.total), ("sales", step.sales), ("tax", step.tax), ("delivery", step.delivery),
-        ("tips", step.tips),
+        ("tips", step.tips), ("discounts", step.discounts),
         ("refunded", step.refunded), ("paidBack", step.paidBack), ("invoiced", step.invoiced),
         ("credited", step.credited),
       ]
       for (name, amount) in amounts { writer.money(name, amount, sales.currency) }
+    }
+    objects("taxes", sales.taxes) { writer, tax in
+      if let rate = tax.rate {
+        writer.field("name", rate.name)
+        writer.key("rate")
+        writer.decimal(units: rate.milliPercent, digits: 3)
+        writer.money("taxableValue", tax.taxableValue, sales.currency)
+      }
+      writer.money("amount", tax.amount, sales.currency)
     }
     objects("received", PaymentMethod.allCases.filter { sales.received[$0] ?? .zero != .zero }) { writer, method in
       writer.field("method", method.rawValue)

@@ -31,6 +31,9 @@ struct SalesRollups: Sendable {
   let directory: Directory
   let source: SalesSource
 
+  /// What the column `currency` has. With a version of the facts in it, no release reads rollups that lack what it reports.
+  private var key: String { "\(source.currency.code)/\(source.currency.minorDigits)/v2" }
+
   /// Builds what is missing, and passes on the rollups of whole days in order. Some days may have none.
   func forEach(within period: Range<Timestamp>, _ body: (Range<Timestamp>, SalesFacts) async throws -> Void)
     async throws
@@ -67,7 +70,7 @@ struct SalesRollups: Sendable {
       """
       SELECT \(columns) FROM sales_rollups WHERE tenant = $1 AND day >= $2 AND day < $3 AND currency = $4
         AND facts IS \(isBuilt ? "NOT NULL" : "NULL") ORDER BY day LIMIT $5
-      """, source.tenant, days.lowerBound, days.upperBound, source.currency, days.count)
+      """, source.tenant, days.lowerBound, days.upperBound, key, days.count)
   }
 
   // MARK: Building
@@ -96,7 +99,7 @@ struct SalesRollups: Sendable {
   }
 
   private func buildBatch(_ days: Range<Int64>) async throws {
-    let (tenant, currency, claim) = (source.tenant, source.currency, directory.makeID())
+    let (tenant, currency, claim) = (source.tenant, key, directory.makeID())
     let claims: [(Int64, String)] = try await directory.write(tenant) { records in
       for day in days {
         try records.run(

@@ -127,8 +127,17 @@ extension SalesFacts {
     let amounts: [(SalesMeasure, Money)] = [
       (.sales, cart.supply.taxableValue), (.tax, cart.supply.tax), (.delivery, cart.supply.delivery),
       (.tips, cart.supply.tip), (.refunded, cart.ordered - cart.supply.total),
+      (.discounts, cart.supply.discount),
     ]
     for (measure, amount) in amounts { add(amount.minorUnits, to: measure, at: sale.at) }
+    for tax in cart.supply.taxes where tax.amount != .zero {
+      taxes[tax.rate, default: TaxSeries()].amounts.append(tax.amount.minorUnits, at: sale.at.millis)
+    }
+    for group in cart.supply.taxGroups {
+      for rate in group.rates {
+        taxes[rate, default: TaxSeries()].taxableValues.append(group.taxableValue.minorUnits, at: sale.at.millis)
+      }
+    }
   }
 }
 

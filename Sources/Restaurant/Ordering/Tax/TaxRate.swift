@@ -1,5 +1,5 @@
 /// A tax as a percentage of the items minus the discount, such as India's CGST.
-public struct TaxRate: Sendable, Equatable {
+public struct TaxRate: Sendable, Hashable {
   /// How many rates a tax may have.
   package static let maxCount = 10
   /// In thousandths of a percent.
