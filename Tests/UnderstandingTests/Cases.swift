@@ -1,7 +1,8 @@
 /// Orders at `Restaurant`, each with its `summary` in the next line. A language model wrote and labelled them: they
 /// are model-labelled, and no guest has said them.
 enum Cases {
-  static let withoutCorrections = read(quantities, names, hindi, wishes, parts, questions, refusals, dietary, remarks)
+  static let withoutCorrections = read(
+    quantities, names, hindi, wishes, parts, questions, refusals, dietary, remarks, unknownWords)
   static let all = withoutCorrections + read(corrections)
 
   private static func read(_ tables: String...) -> [(text: String, summary: String)] {
@@ -157,19 +158,19 @@ enum Cases {
     a dal tadka but don't make it sweet
       1 Dal Tadka (don't make it sweet)
     omit the cream from the dal makhani
-      1 Dal Makhani (omit the cream from)
+      uncertain “omit the cream from the dal makhani” [1 Dal Makhani (omit the cream from)]
     ek raita normal chicken se pet kharab hota hai
-      1 Raita (⚠ chicken se pet kharab hota hai)
+      uncertain “ek raita normal” [1 Raita (⚠ chicken se pet kharab hota hai)]
     घर में पूजा है प्याज वर्जित है तीन रायता
-      3 Raita (घर में पूजा है प्याज वर्जित है); unknown “घर”; unknown “पूजा”; unknown “प्याज वर्जित”
+      uncertain “वर्जित है तीन रायता” [3 Raita (घर में पूजा है प्याज वर्जित है)]; unknown “घर”; unknown “पूजा”; unknown “प्याज वर्जित”
     dosa cheese bilkul nahi
-      1 Masala Dosa (» cheese bilkul nahi); unknown “cheese”
+      uncertain “dosa cheese bilkul nahi” [1 Masala Dosa (» cheese bilkul nahi)]
     dosa, cheese: no
       1 Masala Dosa (cheese: no)
     a dosa with ghee but keep the cheese away
-      1 Masala Dosa +Ghee (⚠ keep the cheese away)
+      uncertain “a dosa with ghee” [1 Masala Dosa (» with ghee ⚠ keep the cheese away) | 1 Masala Dosa +Ghee (⚠ keep the cheese away)]
     two rotis do not brush them with butter
-      2 Tandoori Roti (» do not brush them with butter)
+      uncertain “two rotis do not brush them with butter” [2 Tandoori Roti (» do not brush them with butter)]
     a dosa. Cheese is a no go
       1 Masala Dosa (» Cheese is a no go); unknown “Cheese” [1 Cheese Kulcha | 1 Cheese Chilli Kulcha]
     a dosa with zero ghee
@@ -179,7 +180,7 @@ enum Cases {
     butter chicken, no chicken skin
       1 Half Butter Chicken (no chicken skin)
     dal tadka avoid spinach and kale onion salad
-      1 Dal Tadka (avoid spinach and kale); 1 Onion Salad
+      1 Dal Tadka (avoid spinach and kale onion salad); uncertain “kale onion salad” [1 Onion Salad]
     """
 
   private static let dietary = """
@@ -188,11 +189,11 @@ enum Cases {
     I'm allergic to corn, mint and chicken. one raita
       1 Raita (⚠ I'm allergic to corn, mint and chicken)
     a dosa with ghee my son has a cheese allergy and two rotis
-      1 Masala Dosa +Ghee (⚠ my son has a cheese allergy); 2 Tandoori Roti (⚠ my son has a cheese allergy)
+      2 Tandoori Roti (⚠ my son has a cheese allergy); uncertain “a dosa with ghee” [1 Masala Dosa (» with ghee ⚠ my son has a cheese allergy) | 1 Masala Dosa +Ghee (⚠ my son has a cheese allergy)]
     mujhe paneer se allergy hai, ek jeera rice
       1 Jeera Rice (⚠ mujhe paneer se allergy hai)
     एक मसाला डोसा घी से रिएक्शन होता है
-      1 Masala Dosa (⚠ घी से रिएक्शन होता है)
+      uncertain “एक मसाला डोसा” [1 Masala Dosa (⚠ घी से रिएक्शन होता है)]
     a raita and a dal tadka. no nuts in anything
       1 Raita (⚠ no nuts in anything); 1 Dal Tadka (⚠ no nuts in anything)
     I have allergies. Corn, chicken. Two raitas please
@@ -200,15 +201,15 @@ enum Cases {
     does the dosa have nuts? I'm allergic. one raita
       1 Raita (⚠ does the dosa have nuts? I'm allergic)
     mushrooms make my throat tight a small pizza
-      1 Small Margherita (⚠ mushrooms make my throat tight)
+      uncertain “throat tight a small pizza” [1 Small Margherita (⚠ mushrooms make my throat tight)]
     a pizza, I'm coeliac, make it large
       1 Large Margherita (⚠ I'm coeliac)
     one jain dal tadka and a butter chicken
       1 Dal Tadka (jain); 1 Half Butter Chicken
     twins are allergic 2 chicken 2 jeera rice
-      2 Jeera Rice (⚠ twins are allergic 2 chicken)
+      uncertain “2 jeera rice” [2 Jeera Rice (⚠ twins are allergic 2 chicken)]
     we have a guest with corn, milk and soya allergies she wants jeera rice
-      1 Jeera Rice (⚠ we have a guest with corn, milk and soya allergies she wants)
+      uncertain “jeera rice” [1 Jeera Rice (⚠ we have a guest with corn, milk and soya allergies she wants)]
     prawns and crab make me really ill so the dal tadka for me
       1 Dal Tadka (⚠ prawns and crab make me really ill)
     jeera rice less oil no rice flour
@@ -219,6 +220,8 @@ enum Cases {
       unknown “veg biryani” [1 Veg Fried Rice]
     I'm vegetarian, one biryani
       unknown “one biryani”; unknown “I'm vegetarian”
+    butter chicken veg
+      unknown “butter chicken”; unknown “veg” [1 Veg Fried Rice]
     a vegan butter chicken
       unknown “a vegan butter chicken”
     """
@@ -227,13 +230,13 @@ enum Cases {
     dosa ghee ka use mat karna
       1 Masala Dosa (» ghee ka use mat karna); unknown “ghee”
     a pizza, careful with mushrooms
-      1 Small Margherita (» careful with mushrooms); unknown “careful”; unknown “mushrooms”
+      uncertain “a pizza, careful with mushrooms” [1 Small Margherita (» careful with mushrooms) | 1 Small Margherita +Mushrooms (careful with mushrooms)]
     a pizza -mushrooms
       1 Small Margherita (» -mushrooms); unknown “mushrooms”
     a dal tadka, allergic to nuts, raita
-      1 Dal Tadka (⚠ allergic to nuts, raita); ambiguous “raita” [1 Raita (⚠ allergic to nuts, raita)]
+      1 Dal Tadka (⚠ allergic to nuts, raita); uncertain “raita” [1 Raita (⚠ allergic to nuts, raita)]
     a raita, last time the butter chicken sent me to hospital
-      1 Raita (⚠ last time the butter chicken sent me to hospital)
+      1 Raita (⚠ last time the butter chicken sent me to hospital); uncertain “butter chicken” [1 Half Butter Chicken (⚠ last time the butter chicken sent me to hospital)]
     two samosas no peanuts, no rush
       2 Samosa (2 pcs) (⚠ no peanuts, no rush)
     no rush, two samosas and a raita
@@ -247,7 +250,7 @@ enum Cases {
     jeera rice at 8:30
       1 Jeera Rice (at 8:30); unknown “8:30”
     table 5 jeera rice
-      1 Jeera Rice (table 5); unknown “table 5” [1 Thali +Roti]
+      uncertain “table 5 jeera rice” [1 Jeera Rice (table 5)]; unknown “table 5” [1 Thali +Roti]
     1. raita 2. jeera rice 3) 4 rotis
       1 Raita; 1 Jeera Rice; 4 Tandoori Roti
     is the dal tadka spicy?
@@ -261,7 +264,48 @@ enum Cases {
     dal tadka with a garlic naan instead of jeera rice
       1 Dal Tadka (with a garlic naan instead of jeera rice); unknown “with a garlic naan instead of jeera rice”
     a raita, please cut the dosa in half
-      1 Raita; 1 Masala Dosa (cut the dosa in half); unknown “cut”; unknown “half”
+      1 Raita (cut the dosa in half); uncertain “cut the dosa in half” [1 Masala Dosa (cut the dosa in half)]
+    """
+
+  private static let unknownWords = """
+    2 raita, ich bin allergisch gegen Buttermilk
+      2 Raita (⚠ ich bin allergisch gegen Buttermilk); uncertain “Buttermilk” [1 Buttermilk (⚠ ich bin allergisch gegen Buttermilk)]
+    2 raita, ich vertrage keine Buttermilk
+      2 Raita (ich vertrage keine Buttermilk); uncertain “ich vertrage keine Buttermilk” [1 Buttermilk (ich vertrage keine)]
+    2 dal tadka ohne raita, buttermilk
+      uncertain “2 dal tadka ohne” [2 Dal Tadka (ohne raita, buttermilk)]; uncertain “ohne raita” [1 Raita (buttermilk)]; uncertain “buttermilk” [1 Buttermilk]
+    1 raita, pas de onion salad
+      1 Raita (pas de onion salad); unknown “pas” [1 Samosa (2 pcs)]; uncertain “pas de onion salad” [1 Onion Salad]
+    1 dal tadka, raita, buttermilk bitte nicht
+      1 Dal Tadka (raita, buttermilk bitte nicht); uncertain “raita” [1 Raita (buttermilk bitte nicht)]; uncertain “buttermilk bitte nicht” [1 Buttermilk (bitte nicht)]
+    1 dal tadka. Raita? Nein danke
+      1 Dal Tadka (Raita? Nein danke); uncertain “Raita? Nein danke” [1 Raita (Nein danke)]
+    1 dosa ohne cheese
+      unknown “1 dosa ohne cheese” [1 Masala Dosa (ohne cheese) | 1 Masala Dosa +Cheese (ohne cheese)]
+    1 dosa, ghee weglassen
+      uncertain “1 dosa, ghee weglassen” [1 Masala Dosa (» ghee weglassen) | 1 Masala Dosa +Ghee (ghee weglassen)]
+    drei raita
+      uncertain “drei raita” [1 Raita (drei)]
+    raita, drei
+      uncertain “raita, drei” [1 Raita (drei)]
+    2 raita and drei buttermilk
+      2 Raita (drei buttermilk); uncertain “drei buttermilk” [1 Buttermilk (drei)]
+    2 raita, bitte schnell
+      2 Raita (bitte schnell); unknown “bitte schnell”
+    dal tadka no kale
+      1 Dal Tadka (no kale)
+    a dosa with y ghee
+      uncertain “a dosa with y ghee” [1 Masala Dosa (» with y ghee) | 1 Masala Dosa +Ghee (with y ghee)]
+    1 dal tadka, 1 raita, nuts will kill me
+      1 Dal Tadka (⚠ nuts will kill me); 1 Raita (⚠ nuts will kill me)
+    1 dal tadka, 1 raita, keep peanuts away
+      1 Dal Tadka (⚠ keep peanuts away); 1 Raita (⚠ keep peanuts away)
+    1 dal tadka, 1 raita, Erdnussallergie
+      1 Dal Tadka (⚠ Erdnussallergie); 1 Raita (⚠ Erdnussallergie)
+    soya rogan josh
+      unknown “soya rogan josh”
+    1 dosa ohne raita
+      unknown “1 dosa ohne” [1 Masala Dosa (ohne raita)]; uncertain “ohne raita” [1 Raita]
     """
 
   private static let parts = """
@@ -290,7 +334,7 @@ enum Cases {
     three sweet lassi, no sugar in one of them
       3 Sweet Lassi (no sugar in one of them); unknown “one”
     a masala dosa meal with cheese
-      1 Masala Dosa +Cheese (meal with cheese); unknown “meal”
+      uncertain “a masala dosa meal with cheese” [1 Masala Dosa (» meal with cheese) | 1 Masala Dosa +Cheese (meal with cheese)]
     til se allergy hai, ghee wala masala dosa
       1 Masala Dosa +Ghee (⚠ til se allergy hai)
     do dosa ek cheese wala aur ek bina
@@ -348,9 +392,9 @@ enum Cases {
     a raita for table 5
       1 Raita (for table 5); unknown “table 5”
     four masala aloo parathas for 2 people
-      4 Aloo Paratha (masala, for 2 people); unknown “masala”; unknown “2 people”
+      uncertain “four masala aloo parathas for 2 people” [4 Aloo Paratha (masala, for 2 people)]
     two by three hot and sour soup
-      2 Hot & Sour Soup (two by three); unknown “by three”
+      uncertain “two by three hot and sour soup” [2 Hot & Sour Soup (two by three)]
     do dosa aur ek ek chai
       2 Masala Dosa; quantity “ek ek chai” [2 Masala Chai | 1 Masala Chai]
     hello

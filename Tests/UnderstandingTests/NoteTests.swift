@@ -54,11 +54,14 @@ struct NoteTests {
       var parts = dishes.map { "2 \($0)" }
       parts.insert(clause, at: random.below(parts.count + 1))
       let text = parts.joined(separator: random.pick([" ", ", ", ". "]))
-      let lines = index.understand(text).lines
+      // Beside an unknown word a dish is only the first choice of a question.
+      let order = index.understand(text)
+      let asked = order.unclear.filter { $0.reason == .uncertain }.compactMap(\.choices.first)
+      let lines = order.lines + asked.filter { $0.quantity == 2 }
       let kept = lines.count { $0.customization?.contains(clause) == true }
       #expect(kept >= (Self.dietary.contains(form) ? dishes.count : 1), "\(text): \(lines.map(\.summary))")
       #expect(
-        lines.map(\.dish.name) == dishes && lines.allSatisfy { $0.price == $0.dish.price },
+        lines.map(\.dish.name).sorted() == dishes.sorted() && lines.allSatisfy { $0.price == $0.dish.price },
         "\(text): \(lines.map(\.summary))")
     }
   }

@@ -64,6 +64,42 @@ struct SpokenOrderTests {
     }
   }
 
+  @Test(arguments: 0..<UInt64(rounds))
+  func asksAboutWhatFollowsAnInventedWord(seed: UInt64) {
+    var random = SplitMix64(seed: seed)
+    let dishes = Restaurant.dishes.filter { $0.isAvailable && $0.groups.isEmpty && !$0.name.hasPrefix("Corn or") }
+    for _ in 0..<300 {
+      // Each piece of the text, with the dish and the option that it names.
+      var pieces: [(text: String, dish: Menu.Dish?, option: String?)] = []
+      for dish in dishes.shuffled(using: &random).prefix(1 + random.below(3)) {
+        if !pieces.isEmpty { pieces.append((random.pick([",", "and", "aur", "."]), nil, nil)) }
+        pieces += [(random.pick(["", "a", "2", "teen"]), nil, nil), (dish.name, dish, nil)]
+        for option in dish.options where option.isAvailable && random.once(in: 2) {
+          pieces += [(pieces.last?.option == nil ? "with" : "and", nil, nil), (option.name, dish, option.name)]
+        }
+      }
+      let word = String((0...random.below(7)).map { _ in random.pick(Array("abcdefghijklmnopqrstuvwxyzäñй")) })
+      let place = random.pick(pieces.indices.filter { pieces[$0].dish != nil })
+      let isUnderstood = index.understand(pieces.map(\.text).joined(separator: " ")).unclear.isEmpty
+      // Chance also makes words such as `to`, and the `l` of a litre.
+      let isUnknown = word != "l" && index.understand("2 raita, please \(word)").summary.contains("unknown “\(word)”")
+      guard isUnderstood, isUnknown else { continue }
+      let (_, dish, option) = pieces[place]
+      pieces.insert((word, nil, nil), at: place)
+      let text = pieces.map(\.text).joined(separator: " ")
+      let order = index.understand(text)
+      let isChosen = order.lines.contains {
+        $0.dish == dish && (option == nil || $0.options.contains { $0.name == option })
+      }
+      #expect(!isChosen && !order.unclear.isEmpty, "\(text): \(order.summary)")
+    }
+  }
+
+  @Test func namesTheWordsThatAChoiceTakesOutOfOtherNotes() {
+    let order = index.understand("2 raita and drei buttermilk")
+    #expect(order.unclear.map(\.note) == ["drei buttermilk"] && order.lines.map(\.customization) == ["drei buttermilk"])
+  }
+
   /// Corrections are left out: what they take back is gone with all its words.
   @Test func showsAnUnknownWordWhereverItStands() {
     for (text, _) in Cases.withoutCorrections {

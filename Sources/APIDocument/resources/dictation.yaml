@@ -182,12 +182,17 @@ schemas:
             reason:
               type: string
               description: >-
-                `unknown`, `ambiguous`, `sold_out`, `choice_needed`, `not_offered`, `quantity` or `too_long`. More may
-                come.
+                `unknown`, `uncertain`, `ambiguous`, `sold_out`, `choice_needed`, `not_offered`, `quantity` or
+                `too_long`. More may come.
             choices:
               type: array
               items: ProposedLine
               description: What may be meant. None is in `lines`, and at most one is wanted.
+            note?:
+              type: string
+              description: >-
+                Its words in the `customization` of the dishes beside it, as they may refuse something. Remove them
+                there when the guest takes a choice.
 
   Speech:
     properties:

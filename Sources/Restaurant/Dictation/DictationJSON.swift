@@ -24,6 +24,7 @@ extension JSONWriter {
       writer.field("text", unclear.text)
       writer.field("reason", unclear.reason.rawValue)
       writer.lines("choices", unclear.choices, currency)
+      writer.field("note", unclear.note)
     }
   }
 

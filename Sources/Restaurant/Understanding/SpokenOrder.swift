@@ -43,11 +43,15 @@ package struct SpokenOrder: Equatable, Sendable {
     package var reason: Reason
     /// What may be meant, the likeliest first. None of them is in `lines`; the guest picks at most one.
     package var choices: [Line]
+    /// Its words in the notes of the dishes beside it, as they may refuse something. Who takes a choice removes them.
+    package var note: String?
   }
 
   package enum Reason: String, CaseIterable, Sendable {
     /// The words mean nothing on this menu. Choices are dishes with a similar name.
     case unknown
+    /// A word beside a dish or an option is unknown, and may be a "no" or a number.
+    case uncertain
     /// Several dishes, sizes or options fit.
     case ambiguous
     /// The dish or an option is sold out. A choice is the dish without that option.

@@ -109,6 +109,23 @@ def test_a_typed_order_reaches_the_others_and_nothing_is_lost_on_its_way(serve, 
     in_cart(ravi, "Butter Naan.*3", "Paneer TikkaHalf · no onion", "Mango Lassi")
 
 
+def test_a_dish_beside_an_unknown_word_is_only_offered(serve, person):
+    inn = Inn(serve)
+    inn.ask("PUT", "/menu", MENU)
+    asha = person("Asha")
+    page = asha.page
+    asha.begin(inn.server)
+    press(page, "Say or type your order")
+    type_order(page, "1 veg biryani, ohne butter naan. Noch sweet lassi")
+    expect(proposed(page)).to_contain_text(["Veg Biryani"])
+    expect(page.locator(".unclear li")).to_contain_text(["“ohne butter naan” was not", "“Noch sweet lassi” was not"])
+    check(page)
+    press(page, "Leave out “ohne butter naan”")
+    page.get_by_role("button", name="1 × Sweet Lassi").click()
+    press(page, "Add 2 items for ₹300")
+    in_cart(asha, "Veg Biryani.*ohne butter naan(?!.*lassi)", "Sweet Lassi")
+
+
 def test_a_line_that_the_room_refuses_comes_back_and_the_others_are_added_once(serve, person):
     inn = Inn(serve)
     inn.ask("PUT", "/menu", MENU)

@@ -6,6 +6,7 @@ import { dishStepper, price } from "../dishes.js";
 import { button, icon, list, make, write } from "../dom.js";
 import { money, wishes } from "../text.js";
 import { SpokenField } from "./field.js";
+import { without } from "./notes.js";
 
 /**
  * @import { ProposedLine, Unclear } from "../../client/dictation.js"
@@ -28,8 +29,6 @@ import { SpokenField } from "./field.js";
 
 /** The largest quantity that a stepper reaches. */
 const most = 99;
-
-const counted = /^(\d+|an?|one|two|three|four|ek|do|teen|एक|दो|तीन) /i;
 
 /** An order that is said or typed: its field, the lines that it proposes, and what is unclear. Its page adds its texts. */
 export class Dictation {
@@ -154,11 +153,7 @@ export class Dictation {
   /** @param {ProposedLine[]} lines @param {Unclear[]} [unclear] */
   #propose(lines, unclear = []) {
     for (const line of lines) this.#lines.set(`${this.#count++}`, { line });
-    // Words that are in a line's note are shown there. With a quantity they may be a dish that is not coming.
-    const isInNote = (/** @type {Unclear} */ { text, reason, choices }) =>
-      reason === "unknown" && choices.length === 0 && !counted.test(text) &&
-      lines.some(({ customization }) => customization?.includes(text));
-    for (const one of unclear) if (!isInNote(one)) this.#unclear.set(`${this.#count++}`, one);
+    for (const one of unclear) this.#unclear.set(`${this.#count++}`, one);
     this.#draw();
   }
 
@@ -219,23 +214,32 @@ export class Dictation {
     return make("li", null, text, dishStepper(name, turn), make("p.warning", { role: "alert" }));
   }
 
-  /** @param {string} key @param {Unclear} unclear */
+  /** Takes a question's words out of the notes of the other dishes. @param {string} note */
+  #removeNote(note) {
+    const waiting = [...this.#lines.values()].map(({ line }) => line);
+    for (const line of [...waiting, ...[...this.#unclear.values()].flatMap(({ choices }) => choices)]) {
+      line.customization = without(line.customization, note);
+    }
+  }
+
+  /** Dismissing it leaves its words in the notes. @param {string} key @param {Unclear} unclear */
   #question(key, unclear) {
-    const { text, choices } = unclear;
+    const { text, choices, note, reason } = unclear;
     /** @param {ProposedLine[]} lines */
-    const answer = (...lines) => this.#unclear.delete(key) && this.#propose(lines);
+    const answer = (...lines) => {
+      if (!this.#unclear.delete(key)) return;
+      if (note) this.#removeNote(note);
+      this.#propose(lines);
+    };
     const correct = () => {
       this.#field.append(text);
       this.#field.focus();
       answer();
     };
-    const dismiss = button(icon("cross"), () => answer(), "round");
+    const dismiss = button(icon("cross"), () => this.#unclear.delete(key) && this.#draw(), "round");
     dismiss.ariaLabel = words.leaveOut(text);
-    const { currency } = this.#cart.menu();
-    /** @param {ProposedLine} line */
-    const choice = (line) =>
-      button(`${described(line)} · ${money(times(line.quantity, line.price, currency), currency)}`, () => answer(line));
-    const ways = choices.length > 0 ? choices.map(choice) : button(words.correctWords, correct);
+    const ways = choices.map((line) => button("", () => answer(line)));
+    if (choices.length === 0 || reason === "uncertain") ways.push(button(words.correctWords, correct));
     return make("li.warning", null, make("p", null, sentence(unclear)), dismiss, make("div.ways", null, ways));
   }
 
@@ -253,7 +257,19 @@ export class Dictation {
       write(row.querySelector("output"), `${line.quantity}`);
       write(row.lastChild, problem ?? refusal ?? "");
     });
-    list(this.#questions, [...this.#unclear], ([key]) => key, ([key, one]) => this.#question(key, one), () => {});
+    list(
+      this.#questions,
+      [...this.#unclear],
+      ([key]) => key,
+      ([key, one]) => this.#question(key, one),
+      (row, entry) => {
+        // Their notes change with the answers to other questions.
+        entry[1].choices.forEach((line, place) => {
+          const cost = money(times(line.quantity, line.price, currency), currency);
+          write(row.querySelectorAll(".ways button")[place], `${described(line)} · ${cost}`);
+        });
+      },
+    );
     const costs = this.#offers.map(({ dish, choice }) => times(choice.quantity, price(dish, choice), currency));
     write(this.#add, words.addItemsFor(countOf(this.#offers), money(sum(costs, currency), currency)));
     this.#end.hidden = this.#offers.length === 0;

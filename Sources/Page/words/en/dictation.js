@@ -43,6 +43,7 @@ export default {
   /** By the server's reason. @type {Record<string, (text: string) => string>} */
   unclearWords: {
     unknown: (text) => `Not understood: “${text}”`,
+    uncertain: (text) => `“${text}” was not fully understood. Do you want this?`,
     ambiguous: (text) => `Which do you mean by “${text}”?`,
     sold_out: (text) => `Sold out: “${text}”`,
     choice_needed: (text) => `How would you like “${text}”?`,

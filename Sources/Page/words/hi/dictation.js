@@ -32,6 +32,7 @@ export default {
   choicesChanged: "इस डिश के विकल्प बदल गए हैं। फिर से चुनने के लिए इस पर टैप करें।",
   unclearWords: {
     unknown: (text) => `समझ नहीं आया: “${text}”`,
+    uncertain: (text) => `“${text}” पूरी तरह समझ नहीं आया। क्या आपको यह चाहिए?`,
     ambiguous: (text) => `“${text}” से आपका मतलब क्या है?`,
     sold_out: (text) => `ख़त्म हो गया: “${text}”`,
     choice_needed: (text) => `“${text}” कैसा चाहिए?`,

@@ -26,9 +26,13 @@ struct Draft {
   private var declined: Set<Detail> = []
   /// A neighbour's words that complete a bare `without`.
   private var borrowed: [Int] = []
+  private let doubts: Doubts?
 
-  init(_ item: Item, as place: Int, of menu: Menu, in sentence: Sentence, dietaryNote: String?) {
-    (dish, self.dietaryNote) = (menu.dishes[place], dietaryNote)
+  /// - Parameter doubts: options that they cover stay in the note.
+  init(
+    _ item: Item, as place: Int, of menu: Menu, in sentence: Sentence, dietaryNote: String?, omitting doubts: Doubts?
+  ) {
+    (dish, self.dietaryNote, self.doubts) = (menu.dishes[place], dietaryNote, doubts)
     let details = sentence.names.details(of: place)
     for description in item.descriptions { read(description, with: details, in: sentence) }
     // `an olive pizza with black olives`
@@ -113,7 +117,7 @@ struct Draft {
       if meant.isEmpty {
         readWords(wish, in: sentence)
       } else if description.use == .asSaid, wish.attitude != .declined,
-        sentence.isContested(wish, in: description.phrases)
+        doubts?.covers(wish.words) == true || sentence.isContested(wish, in: description.phrases)
       {
         leftovers.append((wish.words, .unknown))
       } else {

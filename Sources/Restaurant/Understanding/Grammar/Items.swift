@@ -23,6 +23,10 @@ struct Item {
   var quantities: [Int]
   /// Words beside it that give no line, and stay in its note.
   var remarks: [Range<Int>] = []
+  /// Whether `Doubts` cover its dish, its count, a size or an option.
+  var isUncertain = false
+  /// Its words, if they are in its neighbours' notes.
+  var keptWords: Range<Int>?
 
   var quantity: Int { quantities.first ?? 1 }
 }
@@ -39,12 +43,19 @@ struct Items {
   /// The item whose pieces the last clause has described, as it was before.
   private var divided: (place: Int, item: Item)?
 
-  init(_ clauses: [Clause], of sentence: Sentence) {
+  init(_ clauses: [Clause], of sentence: Sentence, doubts: Doubts) {
     (self.sentence, self.clauses) = (sentence, clauses)
     for index in clauses.indices { read(index) }
     if let opening { add(opening, dish: impliedDish(of: opening)) }
     // All pieces of these were described one by one.
     all.removeAll { $0.quantities == [Self.noneLeft] }
+    for place in all.indices where all[place].dish != nil {
+      all[place].isUncertain = all[place].descriptions.flatMap(\.phrases).contains { index in
+        let phrase = sentence.phrases[index]
+        let chooses = phrase.dish != nil || phrase.detail != nil || sentence.isSize(index) || sentence.isQuantity(index)
+        return chooses && doubts.covers(phrase.words)
+      }
+    }
     // What is said before the first dish, and not understood, may be about all.
     guard let first = clauses.first, first.dish == nil,
       first.phrases.count(where: { sentence.isUnknown($0) || sentence.isNegation($0) }) > 1,
@@ -54,22 +65,41 @@ struct Items {
     for place in all.indices { all[place].remarks += words }
   }
 
-  /// Puts words into the note of the dish before them, or of the first one.
-  mutating func keep(_ remark: Range<Int>) {
-    let sure = all.indices.filter { all[$0].dish?.isSure == true }
-    let before = sure.last { sentence.words(in: all[$0].clause.phrases).lowerBound < remark.lowerBound }
-    if let place = before ?? sure.first { all[place].remarks.append(remark) }
+  /// Puts words into the note of the dish before them, or of the first one. If that is uncertain, its neighbour gets
+  /// them, too.
+  mutating func keep(_ remark: Range<Int>, except own: Int? = nil) {
+    let sure = all.indices.filter { (all[$0].dish?.isSure == true || all[$0].isUncertain) && $0 != own }
+    let before = sure.filter { sentence.words(in: all[$0].clause.phrases).lowerBound < remark.lowerBound }
+    // A first dish with a count is probably wanted, so other questions do not repeat it.
+    let isCounted = own.map { all[$0].clause.counter != nil } ?? false
+    for place in before.isEmpty ? sure.filter({ !isCounted || !all[$0].isUncertain }) : before.reversed() {
+      all[place].remarks.append(remark)
+      if !all[place].isUncertain { break }
+    }
+  }
+
+  /// Keeps the words of uncertain items that may refuse their dish.
+  mutating func keepUncertainItems(_ doubts: Doubts) {
+    for (place, item) in all.enumerated() where item.isUncertain && item.dish?.isSure == true {
+      guard let said = sentence.meantWords(in: item.clause.phrases),
+        item.clause.counter == nil || doubts.hasUnknown(max(0, said.lowerBound - 1)..<said.upperBound)
+      else { continue }
+      all[place].keptWords = said
+      keep(said, except: place)
+    }
   }
 
   /// Keeps the words of items without a sure dish, unless they only ask for one that the menu lacks: `three mojitos`.
   mutating func keepUnknownItems() {
-    for item in all where item.dish?.isSure != true {
+    for (place, item) in all.enumerated() where item.dish?.isSure != true {
       for phrases in item.descriptions.filter({ $0.use == .asSaid }).map(\.phrases) {
         let isUnknown =
           phrases.contains(where: sentence.isUnknown)
           && !(phrases == item.clause.phrases && asksForMissingDish(item.clause))
         guard isUnknown || phrases.contains(where: sentence.isNegation) else { continue }
-        for segment in sentence.segments(of: phrases) { keep(sentence.words(in: sentence.trimmed(segment))) }
+        for segment in sentence.segments(of: phrases) {
+          keep(sentence.words(in: sentence.trimmed(segment)), except: place)
+        }
       }
     }
   }

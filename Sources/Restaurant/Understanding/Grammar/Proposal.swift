@@ -5,10 +5,13 @@ struct Proposal {
   private(set) var order = SpokenOrder()
   private let menu: Menu
   private let sentence: Sentence
+  private let doubts: Doubts
   /// Whether the guest has said so of themselves.
   private let isVegetarian: Bool
   /// Items share descriptions, but their words are shown once.
   private var shown: Set<Range<Int>> = []
+  /// The words of each question.
+  private var asked: [Range<Int>] = []
   /// Looking for similar dishes takes longer than all the rest.
   private var suggestionsLeft = 3
 
@@ -21,6 +24,7 @@ struct Proposal {
   init(_ sentence: Sentence, menu: Menu) {
     var sentence = sentence
     sentence.findPhrases()
+    doubts = Doubts(in: sentence)
     let dietary = sentence.setAsideDietaryStatements()
     let statements = dietary.map(\.words)
     if !statements.isEmpty { order.dietaryNote = statements.map(sentence.note).joined(separator: "\n") }
@@ -31,13 +35,14 @@ struct Proposal {
     sentence.findDishes()
     let clauses = sentence.clauses()
     (self.menu, self.sentence) = (menu, sentence)
-    var items = Items(clauses, of: sentence)
+    var items = Items(clauses, of: sentence, doubts: doubts)
     items.keepUnknownItems()
+    items.keepUncertainItems(doubts)
     for remark in remarks {
       items.keep(remark)
       ask(remark, .unknown)
     }
-    for name in dietary.flatMap(\.names) { ask(name.words, .ambiguous, Array(suggestions(for: name.words).prefix(1))) }
+    for name in dietary.flatMap(\.names) { ask(name.words, .uncertain, Array(suggestions(for: name.words).prefix(1))) }
     var work = 0
     for item in items.all {
       let ways = min((item.dish?.owners.count ?? 0) * max(1, item.quantities.count), SpokenOrder.Unclear.maxChoices)
@@ -48,6 +53,7 @@ struct Proposal {
       }
       if let dish = item.dish, !dish.owners.isEmpty { propose(item, dish) } else { refuse(item, .unknown) }
     }
+    removeRepeatedQuestions()
     // `hello` and `two` are no orders, and the guest should see that they were heard.
     if order.lines.isEmpty, order.unclear.isEmpty, !sentence.words.isEmpty, !clauses.contains(where: { $0.dish != nil })
     {
@@ -57,19 +63,38 @@ struct Proposal {
     }
   }
 
+  /// Unknown words that a question about a dish shows need none of their own.
+  private mutating func removeRepeatedQuestions() {
+    let questions = Array(zip(order.unclear, asked))
+    let shown = Set(questions.filter { $0.0.reason == .uncertain }.flatMap(\.1))
+    let kept = questions.filter { $0.reason != .unknown || !$0.choices.isEmpty || !shown.isSuperset(of: $1) }
+    (order.unclear, asked) = (kept.map(\.0), kept.map(\.1))
+  }
+
   private mutating func propose(_ item: Item, _ dish: Match) {
-    let said = words(of: item.clause.phrases) ?? sentence.phrases[item.clause.phrases.lowerBound].words
+    var said =
+      sentence.meantWords(in: item.clause.phrases) ?? sentence.phrases[item.clause.phrases.lowerBound].words
     let owners = allowed(dish.owners, for: item, saying: said)
     guard !owners.isEmpty else { return refuse(item, .unknown) }
     let available = owners.filter { menu.dishes[$0].isAvailable }.prefix(SpokenOrder.Unclear.maxChoices)
     guard !available.isEmpty else { return refuse(item, dish.isSure ? .soldOut : .unknown) }
-    let drafts = available.map { draft(item, as: $0) }.enumerated()
+    var drafts = available.map { draft(item, as: $0) }.enumerated()
       .sorted { ($0.element.leftovers.count, $0.offset) < ($1.element.leftovers.count, $1.offset) }.map(\.element)
     let quantities = (item.quantities.isEmpty ? [1] : item.quantities).filter { quantityRange.contains(Int64($0)) }
     guard !quantities.isEmpty else { return refuse(item, .quantity) }
 
     var doubt: SpokenOrder.Reason? =
       !dish.isSure ? .unknown : dish.owners.count > 1 ? .ambiguous : item.quantities.count > 1 ? .quantity : nil
+    let name = item.clause.dish.map { sentence.phrases[$0].words.lowerBound } ?? said.lowerBound
+    // `chicken dal tadka`
+    let isOtherKind = drafts[0].leftovers.contains { $0.reason == .unknown && $0.words.upperBound == name }
+    if dish.isSure, isOtherKind, sentence.words[name].border == .none { doubt = .uncertain }
+    if item.isUncertain {
+      if dish.isSure { doubt = .uncertain }
+      said = min(doubts.lead(of: name) ?? said.lowerBound, said.lowerBound)..<said.upperBound
+      // The first choices have no option that may have been refused.
+      drafts = available.map { draft(item, as: $0, omitting: doubts) } + drafts
+    }
     let limit = max(1, SpokenOrder.Unclear.maxChoices / drafts.count / quantities.count)
     var lines: [SpokenOrder.Line] = []
     for draft in drafts {
@@ -77,11 +102,11 @@ struct Proposal {
         let result = draft.lines(quantity: quantity, atMost: limit)
         // A choice is one line.
         let isSplit = result.doubt == nil && result.lines.count > 1
-        lines += doubt != nil && isSplit ? [] : result.lines
+        lines += doubt != nil && isSplit ? [] : result.lines.filter { doubt == nil || !lines.contains($0) }
         doubt = doubt ?? result.doubt
       }
     }
-    if let doubt { ask(said, doubt, lines) } else { order.lines += lines }
+    if let doubt { ask(said, doubt, lines, kept: item.keptWords) } else { order.lines += lines }
     for (words, reason) in drafts[0].leftovers where doubt != .unknown || !said.overlaps(words) {
       guard shown.insert(words).inserted else { continue }
       let start = words.lowerBound
@@ -90,8 +115,8 @@ struct Proposal {
     }
   }
 
-  private func draft(_ item: Item, as place: Int) -> Draft {
-    Draft(item, as: place, of: menu, in: sentence, dietaryNote: order.dietaryNote)
+  private func draft(_ item: Item, as place: Int, omitting doubts: Doubts? = nil) -> Draft {
+    Draft(item, as: place, of: menu, in: sentence, dietaryNote: order.dietaryNote, omitting: doubts)
   }
 
   private func allowed(_ dishes: [Int], for item: Item, saying said: Range<Int>) -> [Int] {
@@ -103,9 +128,9 @@ struct Proposal {
   private mutating func refuse(_ item: Item, _ reason: SpokenOrder.Reason) {
     let others = item.descriptions.map(\.phrases).filter { !$0.overlaps(item.clause.phrases) }
     for phrases in others where phrases.contains(where: sentence.isUnknown) {
-      if let said = words(of: phrases), shown.insert(said).inserted { ask(said, .unknown) }
+      if let said = sentence.meantWords(in: phrases), shown.insert(said).inserted { ask(said, .unknown) }
     }
-    guard let said = words(of: item.clause.phrases) else { return }
+    guard let said = sentence.meantWords(in: item.clause.phrases) else { return }
     let isSought = item.dish == nil && item.clause.dish == nil && quantityRange.contains(Int64(item.quantity))
     ask(said, reason, isSought ? suggestions(for: said, of: item) : [])
   }
@@ -120,19 +145,12 @@ struct Proposal {
       .flatMap { draft(item, as: $0).lines(quantity: item.quantity, atMost: 1).lines }
   }
 
-  /// The words of these phrases without politeness at both ends; nil if nothing else is there.
-  private func words(of phrases: Range<Int>) -> Range<Int>? {
-    let meant = sentence.phrases[phrases].filter { phrase in
-      guard let cue = phrase.cue else { return true }
-      if cue == .filler { return phrase.words.count == 1 && sentence.words[phrase.words.lowerBound].number != nil }
-      return !cue.joins && !cue.corrects && cue != .the && cue != .with && cue != .undo && cue != .setAside
-    }
-    guard let first = meant.first, let last = meant.last else { return nil }
-    return first.words.lowerBound..<last.words.upperBound
-  }
-
-  private mutating func ask(_ words: Range<Int>, _ reason: SpokenOrder.Reason, _ choices: [SpokenOrder.Line] = []) {
+  private mutating func ask(
+    _ words: Range<Int>, _ reason: SpokenOrder.Reason, _ choices: [SpokenOrder.Line] = [], kept: Range<Int>? = nil
+  ) {
     let choices = Array(choices.prefix(SpokenOrder.Unclear.maxChoices))
-    order.unclear.append(.init(text: sentence.text(of: words), reason: reason, choices: choices))
+    asked.append(words)
+    order.unclear.append(
+      .init(text: sentence.text(of: words), reason: reason, choices: choices, note: kept.map(sentence.note)))
   }
 }

@@ -93,7 +93,8 @@ extension Sentence {
           break scan
         }
         let isWish = cue(index - 1).map { $0.declines || $0.grades || $0 == .with } == true
-        if isOwnSize || !isShared && (isSize(index) || index + 1 == start && index > floor && !fitsBefore && !isWish) {
+        let leads = index + 1 == start && (index > floor || hasBorder(before: index)) && !fitsBefore && !isWish
+        if isOwnSize || !isShared && (isSize(index) || leads) {
           start = index
         }
       default: break scan

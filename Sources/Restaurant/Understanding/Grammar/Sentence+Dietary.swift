@@ -21,8 +21,8 @@ extension Sentence {
     let found = zip([nil] + dishes, dishes + [nil]).flatMap { statements(after: $0, before: $1) }
     return found.filter { !$0.phrases.isEmpty }.map { range, isExplicit in
       let names = range.filter {
-        phrases[$0].dish?.isWhole == true && placeInAvoidedList($0) ?? 0 > 0 && !namesFood($0)
-          && !has($0, DietaryWords.allergens)
+        phrases[$0].dish?.isWhole == true && (placeInAvoidedList($0) ?? 0 > 0 || followsForeignWord($0))
+          && !namesFood($0) && !has($0, DietaryWords.allergens)
       }.map { phrases[$0] }
       return DietaryStatement(words: setAside(range), isExplicit: isExplicit, names: names)
     }
@@ -99,6 +99,8 @@ extension Sentence {
     let isWish =
       cue(segment.lowerBound) == .and || (segment.lowerBound..<food).contains { isWith($0) || cue($0)?.counts == true }
     let isAboutFood = isSubject(food) || cue(food + 1) == .link
+    // `keep peanuts away`
+    if !isWish, has(food, DietaryWords.allergens), others.contains(food) { return unknown > 0 }
     let maxUnknown = if isWish { 3 } else if isAboutFood { 0 } else { 1 }
     return segment.count > 3 && unknown > maxUnknown
   }

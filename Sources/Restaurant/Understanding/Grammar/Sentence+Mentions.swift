@@ -28,9 +28,9 @@ extension Sentence {
       return !namesFood(index)
         || isNamed && !isAvoided(index) && self.index(before: index) { !isAboutHealth($0) } == nil
     }
-    guard match.isSure, !namesFood(index), !isOnlyMentioned(index), isLongName || !isAvoided(index) else {
-      return false
-    }
+    guard match.isSure, !namesFood(index), !isOnlyMentioned(index), !followsForeignWord(index),
+      isLongName || !isAvoided(index)
+    else { return false }
     if counter == .article, isNamed { return true }
     let isRepeated = earlier.contains { phrases[$0].dish?.owners.contains(where: match.owners.contains) == true }
     guard !isRepeated, offer(of: index, by: earlier.last.flatMap { phrases[$0].dish }) == nil else { return false }
@@ -47,10 +47,7 @@ extension Sentence {
     return place > 0 && (opensOrder || isRequested || followsWish)
   }
 
-  private static let mentionCues = wordSet("than, as, had, loved, ate, tried, time")
-  private static let distances = wordSet("from, near, touch, touches, touching, touched")
-
-  /// Whether a phrase stands in a sentence about something else: `away from the pie`, `milk upsets me`.
+  /// Whether a phrase stands in a sentence about something else: `same as the pie`, `milk upsets me`.
   func isOnlyMentioned(_ index: Int) -> Bool {
     // Only like a part of a name: `आज` and `egg`.
     let weak = Score.wordOfPart - Vocabulary.Distance.near.rawValue
@@ -64,10 +61,8 @@ extension Sentence {
     guard let before = self.index(before: index, skipping: { cue($0) == .the }), phrases[before].words.count == 1 else {
       return false
     }
-    // `omit the cream from the dal` orders it, if it is the first dish.
-    if has(before, Self.distances) { return phrases[..<before].contains { $0.dish?.hasHead == true } }
     let pair = words[..<phrases[before].words.upperBound].suffix(2).map(\.plain)
-    return has(before, Self.mentionCues) && pair != ["this", "time"] || pair == ["i", "love"] || pair == ["like", "in"]
+    return pair.last == "as" || pair == ["i", "love"] || pair == ["like", "in"]
   }
 
   private func isInStatement(_ food: Int) -> Bool {

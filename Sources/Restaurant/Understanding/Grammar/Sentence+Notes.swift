@@ -71,6 +71,17 @@ extension Sentence {
     return rest.lowerBound..<(end ?? rest.upperBound)
   }
 
+  /// The words of these phrases without politeness at both ends; nil if nothing else is there.
+  func meantWords(in range: Range<Int>) -> Range<Int>? {
+    let meant = phrases[range].filter { phrase in
+      guard let cue = phrase.cue else { return true }
+      if cue == .filler { return phrase.words.count == 1 && words[phrase.words.lowerBound].number != nil }
+      return !cue.joins && !cue.corrects && cue != .the && cue != .with && cue != .undo && cue != .setAside
+    }
+    guard let first = meant.first, let last = meant.last else { return nil }
+    return first.words.lowerBound..<last.words.upperBound
+  }
+
   private static let bridges = wordSet("and, or, but, so, please, aur, ya, और, या")
 
   /// These words as they stand in the text, on one line, with a comma where others are left out.

@@ -7,12 +7,7 @@ extension Sentence {
   /// Whether a phrase asks for the option before it: `ghee wala`.
   func confirms(_ index: Int) -> Bool { !hasBorder(before: index) && has(index, Self.present) }
 
-  private static let dishKinds = wordSet("sub, sandwich, burger, pizza, wrap, roll, meal, meals, combo")
-
-  /// Any unknown word may, except one that completes a name: `a turkey sub with pickles`.
-  private func mayRefuse(_ index: Int) -> Bool { isUnknown(index) && !has(index, Self.dishKinds) }
-
-  /// Whether words around an option may mean that it is not wanted: `cheese bilkul nahi`, `cheese upsets me`.
+  /// Whether words around an option may mean that it is not wanted: `cheese off`, `cheese I don't want`.
   func isContested(_ wish: Wish, in range: Range<Int>) -> Bool {
     guard let own = range.last(where: { phrases[$0].words.overlaps(wish.words) }),
       let run = descriptionRuns(in: range).first(where: { $0.contains(own) })
@@ -23,14 +18,11 @@ extension Sentence {
     if isSubject(own), with != own - 1 { return true }
     let describesDish = continues(at: run.upperBound) && run.upperBound < range.upperBound
     guard !confirms(own + 1), !describesDish, wish.cue == nil else { return false }
-    // `careful with walnuts`, but not `no kale with walnuts`
-    if let with { return with > run.lowerBound && mayRefuse(with - 1) && cue(with - 2)?.declines != true }
-    // `cheese I don't want`
+    if with != nil { return false }
     let isDeniedLast = run.last { !isIdle($0) }.map { isNegation($0) && plain($0) != "no" } == true
     // `cheese can go`
     let verbs = behind.prefix(2).count { cue($0) == .filler && !has($0, Self.openers) && !isQuantity($0) }
     let goesOn = verbs == 2 && !trimmed(behind).isEmpty && plain(own + 1) != "for"
-    return goesOn || isDeniedLast || (run.lowerBound..<behind.upperBound).contains(where: mayRefuse)
-      || ((own + 1)..<run.upperBound).contains { cue($0) == .noBehind }
+    return goesOn || isDeniedLast || ((own + 1)..<run.upperBound).contains { cue($0) == .noBehind }
   }
 }

@@ -12,7 +12,7 @@ extension Sentence {
 
   // MARK: Numbers
 
-  private static let beforeLabel = wordSet(
+  static let beforeLabel = wordSet(
     "at, by, before, after, till, until, table, seat, room, flat, floor, gate, level, type, number, टेबल, नंबर")
 
   /// Times, tables' numbers and counts that limit a wish become unknown words. A list's numbers are set aside.

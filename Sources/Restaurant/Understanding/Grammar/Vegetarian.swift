@@ -30,11 +30,19 @@ extension Sentence {
         && phrases[$0].dish?.hasHead != true
     }
     if asksForVegetarian(words(in: (before.last ?? dish)..<dish)) { return true }
+    // `soya keema pulao`, but not `aloo chicken curry`
+    let beside = Array(before) + (continues(at: dish + 1) && cue(dish + 2) != .noBehind ? [dish + 1] : [])
+    let substitutes = beside.filter { has($0, DietaryWords.meatSubstitutes) && offer(of: $0, by: item.dish) == nil }
+    let plains = (substitutes + [dish]).flatMap { words[phrases[$0].words].map(\.plain) }
+    if !substitutes.isEmpty, Meat.named(among: plains) == nil { return true }
     guard names.dishes.match(heard[name])?.isWhole == true || Meat.named(among: words[name].map(\.plain)) != nil else {
       return isVegetarian || own.contains(where: asksForVegetarian)
     }
     // `but vegetarian`, unlike `with veg`
-    let behind = ((dish + 1)..<item.clause.phrases.upperBound).prefix {
+    // In `keema pulao veg` the last word may have been taken for another dish, too.
+    let next = item.clause.phrases.upperBound
+    let end = continues(at: next) && phrases[next].dish?.hasHead == false ? next + 1 : next
+    let behind = ((dish + 1)..<end).prefix {
       !isWith($0) && cue($0) != .and && cue($0) != .setAside
     }
     return asksForVegetarian(words(in: behind))

@@ -178,6 +178,9 @@ struct Vocabulary {
     let readings = readings(of: word)
     // `ghee is` is no plural of ghee.
     guard let distance = readings.first?.distance, distance == .same || !Cue.isOne(second.word) else { return nil }
+    // A short word must not vanish in its neighbour: `y iced`.
+    let own = (first.readings + second.readings).filter { $0.distance <= .sound }
+    if distance == .plural || distance == .sound, own.contains(where: { $0.word == readings[0].word }) { return nil }
     // The more the two words mean by themselves, the nearer their sum must be.
     let isNear =
       switch [first, second].count(where: { !$0.readings.isEmpty }) {

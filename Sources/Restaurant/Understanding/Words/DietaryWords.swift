@@ -4,6 +4,7 @@
 enum DietaryWords {
   static func isAboutHealth(_ word: String) -> Bool {
     health.contains(word) || healthStems.contains { word.utf8.starts(with: $0.utf8) }
+      || word.utf8.count > 9 && compoundStems.contains(where: word.contains)
   }
 
   /// `allergy`, which follows its food, but not `allergic` or `celiac`, which may follow an ordered dish.
@@ -14,8 +15,11 @@ enum DietaryWords {
   private static let healthStems = wordSet(
     """
     aller, lergi, alerg, alerj, alarg, alarj, allarg, allarj, allegr, allegy, allegic, elerg, elarj, elerj, ellerg, intoler, intoller
-    anaph, celia, coelia, diabet, pregnan, sensitiv, contamina, एलर्ज, अलर्ज, ऐलर्ज, एलरज, इलर्ज, इनटॉल, इंटॉल, सीलिए, सिलिए, डायब, प्रेग्न
+    anaph, celia, coelia, zoliak, diabet, pregnan, sensitiv, contamina, एलर्ज, अलर्ज, ऐलर्ज, एलरज, इलर्ज, इनटॉल, इंटॉल, सीलिए, सिलिए, डायब, प्रेग्न
     """)
+
+  /// `Erdnussallergie`
+  private static let compoundStems = ["allerg", "intoleran"]
 
   private static let health = wordSet(
     """
