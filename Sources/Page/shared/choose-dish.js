@@ -1,4 +1,5 @@
 import { addWords } from "./all-words.js";
+import { confirmAllergy } from "./allergy-question.js";
 import { allergenLine, pictureAt, price, thumbnailOf } from "./dishes.js";
 import { make, stepper, write } from "./dom.js";
 import { say, sheet } from "./sheet.js";
@@ -70,6 +71,7 @@ export const openGroup = (dish, { options }) =>
 export async function chooseDish(shop, dish, before, warning) {
   await addWords();
   const choice = await askChoice(shop, dish, before, { warning, picture: largePicture(dish) });
+  if (choice?.note) choice.note = await confirmAllergy(choice.note, shop.restaurant);
   return choice !== undefined && await shop.add(dish, choice) === true;
 }
 

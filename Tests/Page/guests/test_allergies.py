@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from conftest import check, press
+from conftest import check, idle, press
 from inn import Inn, place
 
 BASE = {"name": "Gluten-free base", "price": 50}
@@ -47,3 +47,27 @@ def test_an_allergy_is_on_all_dishes_and_ordering_again_substitutes_nothing(serv
     press(page, "Save")
     press(page, "Place order")
     assert notes(inn.order(2)) == ["⚠ kiwi"]
+
+
+def test_a_note_that_names_an_allergen_is_asked_about_once(serve, person):
+    inn = Inn(serve)
+    inn.ask("PUT", "/menu", {"dishes": [RICE, PIZZA]})
+    asha = person("Asha")
+    page = asha.page
+    asha.begin(inn.server, "Rice")
+    for note, answer in [
+        ("nuts will kill me", "Yes, an allergy"),
+        ("extra milk", "No, only this dish"),
+        ("little milk", None),
+    ]:
+        idle(page).locator(".dish", has_text="Pizza").locator(".stepper button").last.click()
+        page.locator("form.choice textarea").fill(note)
+        press(page, "Add for ₹200")
+        if answer:
+            expect(page.get_by_role("dialog", name="Is this an allergy?")).to_contain_text(note)
+            check(page)
+            press(page, answer)
+        asha.wait_for_dish(note)
+    place(asha)
+    marked = "⚠ nuts will kill me"
+    assert notes(inn.order()) == [marked, marked, f"extra milk\n{marked}", f"little milk\n{marked}"]

@@ -6,25 +6,16 @@
  * @module
  */
 
+import { allergensIn, namesIllness } from "../../shared/allergens.js";
+
 /** @import { Placed } from "../../client/placed.js" */
-
-const illness = /⚠|\b[ae]l+[ae]r[gj]|allerg|anaph[yi]la|epi.?pen|intoleran|co?eliac|(ल|ले)(र्|र)ज|सीलिएक/;
-
-const allergen = new RegExp(
-  [
-    /\b(pea|ground|wal|hazel|tree.?)?nuts?\b|cashew|almond|pista|sesame|gluten|wheat|lactose|dairy|\bsoya?\b/,
-    /shellfish|seafood|prawn|shrimp|\bm[ou]+n?g.?(ph|f)al|\bkaju\b|\bbadam\b/,
-    /म[ूु][ंँ]?ग ?फ\u093c?ली|काजू|बादाम|अखरोट|पिस्ता|नट्स|मेव[ाे]|(^|\s)तिल|ग्लूट[ेन]|गेहू|लैक्टोज|सोया|झींग/,
-  ].map(({ source }) => source).join("|"),
-);
 
 const refusal =
   /\b(no|not|non|without|free|avoid|never|skip|cannot|nahin?|bina|mat)\b|\b(do|ca)n['’]?t\b|नही|बिना|बगैर|फ्री|(^|\s)(मत|न|ना)(\s|$)/;
 
 /** @param {string} [note] */
 export function isAllergy(note = "") {
-  const text = note.normalize("NFC").toLowerCase();
-  return illness.test(text) || allergen.test(text) && refusal.test(text);
+  return namesIllness(note) || allergensIn(note).length > 0 && refusal.test(note.normalize("NFC").toLowerCase());
 }
 
 /** What is said about the dish, and each note about the person. @param {string} note */

@@ -3,6 +3,7 @@ export default {
   // The invoice
   invoice: {
     proForma: "Bill (not an invoice)",
+    invoiceCumBill: "Invoice-cum-bill of supply",
     billOfSupply: "Bill of supply",
     buyer: "Buyer",
     exempt: "Not taxed",
@@ -246,10 +247,15 @@ export default {
   soldOutInCart: (dishes) => `Just sold out: ${dishes}. Please update your cart.`,
   /** @param {string} dishes */
   leftOut: (dishes) => `Sold out, so removed and not charged: ${dishes}`,
+  isItAllergy: "Is this an allergy?",
+  isItAllergyHint: "The kitchen then sees it as a warning on all your dishes.",
+  yesAllergy: "Yes, an allergy",
+  noAllergy: "No, only this dish",
   noteHasExtra: "Your note asks for an add-on. Select add-ons above, and use the note for other requests.",
   noteSoldOut: "Your note asks for an add-on that is sold out.",
   payNowOrAtDoor: "Pay here, or when your order arrives.",
   noTip: "No tip",
+  discountGiven: "The restaurant has given a discount",
   wholeTable: "Whole table",
   /** @param {string} dish */
   onTheHouse: (dish) => `${dish} is on the house`,

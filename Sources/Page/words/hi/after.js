@@ -2,6 +2,7 @@
 export default {
   invoice: {
     proForma: "बिल (इनवॉइस नहीं)",
+    invoiceCumBill: "इनवॉइस-सह-बिल ऑफ़ सप्लाई",
     billOfSupply: "बिल ऑफ़ सप्लाई",
     buyer: "ख़रीदार",
     exempt: "बिना टैक्स",
@@ -193,10 +194,15 @@ export default {
   changeDish: "बदलें",
   soldOutInCart: (dishes) => `अभी ख़त्म हुआ: ${dishes}। कृपया अपना कार्ट बदलें।`,
   leftOut: (dishes) => `ख़त्म होने से ऑर्डर में नहीं है, इसका पैसा नहीं लगा: ${dishes}`,
+  isItAllergy: "क्या यह एलर्जी है?",
+  isItAllergyHint: "तब रसोई को यह आपकी हर डिश पर चेतावनी के रूप में दिखेगा।",
+  yesAllergy: "हाँ, एलर्जी है",
+  noAllergy: "नहीं, सिर्फ़ इस डिश के लिए",
   noteHasExtra: "आपके नोट में कुछ अतिरिक्त माँगा गया है। उसे ऊपर चुनें, और नोट में बाक़ी बातें लिखें।",
   noteSoldOut: "आपके नोट में माँगी गई चीज़ ख़त्म हो गई है।",
   payNowOrAtDoor: "यहाँ भुगतान करें, या ऑर्डर पहुँचने पर।",
   noTip: "टिप नहीं",
+  discountGiven: "रेस्टोरेंट ने छूट दी है",
   wholeTable: "पूरी टेबल",
   onTheHouse: (dish) => `${dish} हमारी ओर से मुफ़्त है`,
 };
