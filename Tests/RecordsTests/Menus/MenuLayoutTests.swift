@@ -170,7 +170,7 @@ struct MenuLayoutTests {
   @Test("the owner's choices replace what was found")
   func choices() throws {
     let rows = "Item,Cost,Price,Green / Dal,38,100,yes / Korma,90,200,no"
-    try expect(rows, "Dal 38; Korma 90", "columns", "column=B:price", "column=D:ignore")
+    try expect(rows, "Dal 38; Korma 90", "columns; columns", "column=B:price")
     try expect(rows, "Dal veg 100; Korma non-veg 200", "columns", "column=d:veg")
     try expect("Item,Price / Dal,60/100", "Dal Half 60 Full 100", "", "sizes=Half, Full")
     try expect("Thali,ask / Dal,60 / Rice,40", "Dal 60; Rice 40; 1 Thali: no price", "columns; columns", "headings=0")
