@@ -178,7 +178,7 @@ enum Cases {
     ek dosa ghee rehne do
       1 Masala Dosa (» ghee rehne do)
     butter chicken, no chicken skin
-      1 Half Butter Chicken (no chicken skin)
+      uncertain “butter chicken, no chicken skin” [1 Half Butter Chicken (no chicken skin)]
     dal tadka avoid spinach and kale onion salad
       1 Dal Tadka (avoid spinach and kale onion salad); uncertain “kale onion salad” [1 Onion Salad]
     """
@@ -189,7 +189,7 @@ enum Cases {
     I'm allergic to corn, mint and chicken. one raita
       1 Raita (⚠ I'm allergic to corn, mint and chicken)
     a dosa with ghee my son has a cheese allergy and two rotis
-      2 Tandoori Roti (⚠ my son has a cheese allergy); uncertain “a dosa with ghee” [1 Masala Dosa (» with ghee ⚠ my son has a cheese allergy) | 1 Masala Dosa +Ghee (⚠ my son has a cheese allergy)]
+      1 Masala Dosa +Ghee (⚠ my son has a cheese allergy); 2 Tandoori Roti (⚠ my son has a cheese allergy)
     mujhe paneer se allergy hai, ek jeera rice
       1 Jeera Rice (⚠ mujhe paneer se allergy hai)
     एक मसाला डोसा घी से रिएक्शन होता है
@@ -213,7 +213,7 @@ enum Cases {
     prawns and crab make me really ill so the dal tadka for me
       1 Dal Tadka (⚠ prawns and crab make me really ill)
     jeera rice less oil no rice flour
-      1 Jeera Rice (less oil no rice flour)
+      uncertain “jeera rice less oil no rice flour” [1 Jeera Rice (less oil no rice flour)]
     raita x4 cashew allergy
       4 Raita (⚠ cashew allergy)
     veg biryani
@@ -291,9 +291,19 @@ enum Cases {
     2 raita and drei buttermilk
       2 Raita (drei buttermilk); uncertain “drei buttermilk” [1 Buttermilk (drei)]
     2 raita, bitte schnell
-      2 Raita (bitte schnell); unknown “bitte schnell”
+      uncertain “2 raita, bitte schnell” [2 Raita (bitte schnell)]
     dal tadka no kale
-      1 Dal Tadka (no kale)
+      uncertain “dal tadka no kale” [1 Dal Tadka (no kale)]
+    dal tadka without kale
+      1 Dal Tadka (without kale)
+    raita no quiero
+      uncertain “raita no quiero” [1 Raita (no quiero)]
+    2 raita, lieber nicht
+      uncertain “2 raita, lieber nicht” [2 Raita (lieber nicht)]
+    a dosa with cheese, nicht
+      uncertain “a dosa with cheese, nicht” [1 Masala Dosa (» with cheese, nicht) | 1 Masala Dosa +Cheese (with cheese, nicht)]
+    two raita for the kids
+      2 Raita (for the kids)
     a dosa with y ghee
       uncertain “a dosa with y ghee” [1 Masala Dosa (» with y ghee) | 1 Masala Dosa +Ghee (with y ghee)]
     1 dal tadka, 1 raita, nuts will kill me

@@ -7,7 +7,7 @@ import Ordering
 /// fill what is left.
 ///
 /// Whisper takes its prompt for the speech before the recording, and continues in that style. After an open list it
-/// writes bare names, without sizes and wishes. So the prompt ends with a question, to which an order is the answer.
+/// may write bare names, without sizes and wishes. So the prompt ends with a question, to which an order is the answer.
 struct MenuPrompt: Sendable {
   let entries: [String]
 

@@ -43,7 +43,8 @@ package struct SpokenOrder: Equatable, Sendable {
     package var reason: Reason
     /// What may be meant, the likeliest first. None of them is in `lines`; the guest picks at most one.
     package var choices: [Line]
-    /// Its words in the notes of the dishes beside it, as they may refuse something. Who takes a choice removes them.
+    /// Its words in the notes of the dishes beside it, as they may refuse something. A client removes them when
+    /// the guest picks a choice.
     package var note: String?
   }
 

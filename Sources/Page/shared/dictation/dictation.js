@@ -6,7 +6,7 @@ import { dishStepper, price } from "../dishes.js";
 import { button, icon, list, make, write } from "../dom.js";
 import { money, wishes } from "../text.js";
 import { SpokenField } from "./field.js";
-import { without } from "./notes.js";
+import { removeFromNote } from "./notes.js";
 
 /**
  * @import { ProposedLine, Unclear } from "../../client/dictation.js"
@@ -218,7 +218,7 @@ export class Dictation {
   #removeNote(note) {
     const waiting = [...this.#lines.values()].map(({ line }) => line);
     for (const line of [...waiting, ...[...this.#unclear.values()].flatMap(({ choices }) => choices)]) {
-      line.customization = without(line.customization, note);
+      line.customization = removeFromNote(line.customization, note);
     }
   }
 

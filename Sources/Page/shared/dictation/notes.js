@@ -5,7 +5,7 @@
  * @param {string} words
  * @returns {string | undefined}
  */
-export function without(customization, words) {
+export function removeFromNote(customization, words) {
   const lines = customization?.split("\n").map((line) => {
     const start = line.startsWith("⚠ ") ? -1 : line.lastIndexOf(words);
     const [before, after] = [line.slice(0, start), line.slice(start + words.length)];

@@ -1,5 +1,5 @@
 import { same } from "../tests/testing.js";
-import { without } from "./notes.js";
+import { removeFromNote } from "./notes.js";
 
 Deno.test("a dish that the guest confirms leaves its neighbour's note, and nothing else does", () => {
   for (
@@ -11,5 +11,5 @@ Deno.test("a dish that the guest confirms leaves its neighbour's note, and nothi
       ["no Radlermaß", "Radler", "no Radlermaß"],
       [undefined, "Radler", undefined],
     ]
-  ) same(without(note, words), rest);
+  ) same(removeFromNote(note, words), rest);
 });

@@ -26,13 +26,14 @@ struct Draft {
   private var declined: Set<Detail> = []
   /// A neighbour's words that complete a bare `without`.
   private var borrowed: [Int] = []
-  private let doubts: Doubts?
+  private let uncertain: UncertainWords?
 
-  /// - Parameter doubts: options that they cover stay in the note.
+  /// - Parameter uncertain: options that they cover stay in the note.
   init(
-    _ item: Item, as place: Int, of menu: Menu, in sentence: Sentence, dietaryNote: String?, omitting doubts: Doubts?
+    _ item: Item, as place: Int, of menu: Menu, in sentence: Sentence, dietaryNote: String?,
+    omitting uncertain: UncertainWords?
   ) {
-    (dish, self.dietaryNote, self.doubts) = (menu.dishes[place], dietaryNote, doubts)
+    (dish, self.dietaryNote, self.uncertain) = (menu.dishes[place], dietaryNote, uncertain)
     let details = sentence.names.details(of: place)
     for description in item.descriptions { read(description, with: details, in: sentence) }
     // `an olive pizza with black olives`
@@ -117,7 +118,7 @@ struct Draft {
       if meant.isEmpty {
         readWords(wish, in: sentence)
       } else if description.use == .asSaid, wish.attitude != .declined,
-        doubts?.covers(wish.words) == true || sentence.isContested(wish, in: description.phrases)
+        uncertain?.covers(wish.words) == true || sentence.isContested(wish, in: description.phrases)
       {
         leftovers.append((wish.words, .unknown))
       } else {

@@ -23,7 +23,7 @@ struct Item {
   var quantities: [Int]
   /// Words beside it that give no line, and stay in its note.
   var remarks: [Range<Int>] = []
-  /// Whether `Doubts` cover its dish, its count, a size or an option.
+  /// Whether `UncertainWords` cover its dish, its count, a size or an option.
   var isUncertain = false
   /// Its words, if they are in its neighbours' notes.
   var keptWords: Range<Int>?
@@ -43,7 +43,7 @@ struct Items {
   /// The item whose pieces the last clause has described, as it was before.
   private var divided: (place: Int, item: Item)?
 
-  init(_ clauses: [Clause], of sentence: Sentence, doubts: Doubts) {
+  init(_ clauses: [Clause], of sentence: Sentence, uncertain: UncertainWords) {
     (self.sentence, self.clauses) = (sentence, clauses)
     for index in clauses.indices { read(index) }
     if let opening { add(opening, dish: impliedDish(of: opening)) }
@@ -53,7 +53,7 @@ struct Items {
       all[place].isUncertain = all[place].descriptions.flatMap(\.phrases).contains { index in
         let phrase = sentence.phrases[index]
         let chooses = phrase.dish != nil || phrase.detail != nil || sentence.isSize(index) || sentence.isQuantity(index)
-        return chooses && doubts.covers(phrase.words)
+        return chooses && uncertain.covers(phrase.words)
       }
     }
     // What is said before the first dish, and not understood, may be about all.
@@ -68,21 +68,21 @@ struct Items {
   /// Puts words into the note of the dish before them, or of the first one. If that is uncertain, its neighbour gets
   /// them, too.
   mutating func keep(_ remark: Range<Int>, except own: Int? = nil) {
-    let sure = all.indices.filter { (all[$0].dish?.isSure == true || all[$0].isUncertain) && $0 != own }
-    let before = sure.filter { sentence.words(in: all[$0].clause.phrases).lowerBound < remark.lowerBound }
+    let hosts = all.indices.filter { (all[$0].dish?.isSure == true || all[$0].isUncertain) && $0 != own }
+    let before = hosts.filter { sentence.words(in: all[$0].clause.phrases).lowerBound < remark.lowerBound }
     // A first dish with a count is probably wanted, so other questions do not repeat it.
     let isCounted = own.map { all[$0].clause.counter != nil } ?? false
-    for place in before.isEmpty ? sure.filter({ !isCounted || !all[$0].isUncertain }) : before.reversed() {
+    for place in before.isEmpty ? hosts.filter({ !isCounted || !all[$0].isUncertain }) : before.reversed() {
       all[place].remarks.append(remark)
       if !all[place].isUncertain { break }
     }
   }
 
   /// Keeps the words of uncertain items that may refuse their dish.
-  mutating func keepUncertainItems(_ doubts: Doubts) {
+  mutating func keepUncertainItems(_ uncertain: UncertainWords) {
     for (place, item) in all.enumerated() where item.isUncertain && item.dish?.isSure == true {
       guard let said = sentence.meantWords(in: item.clause.phrases),
-        item.clause.counter == nil || doubts.hasUnknown(max(0, said.lowerBound - 1)..<said.upperBound)
+        item.clause.counter == nil || uncertain.hasUnrecognized(max(0, said.lowerBound - 1)..<said.upperBound)
       else { continue }
       all[place].keptWords = said
       keep(said, except: place)

@@ -5,7 +5,7 @@ struct Proposal {
   private(set) var order = SpokenOrder()
   private let menu: Menu
   private let sentence: Sentence
-  private let doubts: Doubts
+  private let uncertain: UncertainWords
   /// Whether the guest has said so of themselves.
   private let isVegetarian: Bool
   /// Items share descriptions, but their words are shown once.
@@ -24,7 +24,7 @@ struct Proposal {
   init(_ sentence: Sentence, menu: Menu) {
     var sentence = sentence
     sentence.findPhrases()
-    doubts = Doubts(in: sentence)
+    uncertain = UncertainWords(in: sentence)
     let dietary = sentence.setAsideDietaryStatements()
     let statements = dietary.map(\.words)
     if !statements.isEmpty { order.dietaryNote = statements.map(sentence.note).joined(separator: "\n") }
@@ -35,9 +35,9 @@ struct Proposal {
     sentence.findDishes()
     let clauses = sentence.clauses()
     (self.menu, self.sentence) = (menu, sentence)
-    var items = Items(clauses, of: sentence, doubts: doubts)
+    var items = Items(clauses, of: sentence, uncertain: uncertain)
     items.keepUnknownItems()
-    items.keepUncertainItems(doubts)
+    items.keepUncertainItems(uncertain)
     for remark in remarks {
       items.keep(remark)
       ask(remark, .unknown)
@@ -86,14 +86,14 @@ struct Proposal {
     var doubt: SpokenOrder.Reason? =
       !dish.isSure ? .unknown : dish.owners.count > 1 ? .ambiguous : item.quantities.count > 1 ? .quantity : nil
     let name = item.clause.dish.map { sentence.phrases[$0].words.lowerBound } ?? said.lowerBound
-    // `chicken dal tadka`
+    // A known food that the dish does not offer: `chicken dal tadka`.
     let isOtherKind = drafts[0].leftovers.contains { $0.reason == .unknown && $0.words.upperBound == name }
     if dish.isSure, isOtherKind, sentence.words[name].border == .none { doubt = .uncertain }
     if item.isUncertain {
       if dish.isSure { doubt = .uncertain }
-      said = min(doubts.lead(of: name) ?? said.lowerBound, said.lowerBound)..<said.upperBound
+      said = min(uncertain.lead(of: name) ?? said.lowerBound, said.lowerBound)..<said.upperBound
       // The first choices have no option that may have been refused.
-      drafts = available.map { draft(item, as: $0, omitting: doubts) } + drafts
+      drafts = available.map { draft(item, as: $0, omitting: uncertain) } + drafts
     }
     let limit = max(1, SpokenOrder.Unclear.maxChoices / drafts.count / quantities.count)
     var lines: [SpokenOrder.Line] = []
@@ -108,15 +108,15 @@ struct Proposal {
     }
     if let doubt { ask(said, doubt, lines, kept: item.keptWords) } else { order.lines += lines }
     for (words, reason) in drafts[0].leftovers where doubt != .unknown || !said.overlaps(words) {
-      guard shown.insert(words).inserted else { continue }
+      guard !sentence.all(words, areIn: ContextWords.others), shown.insert(words).inserted else { continue }
       let start = words.lowerBound
       let isApart = start == 0 || sentence.words[start].border != .none || sentence.words[start - 1].plain == "and"
       ask(words, reason, reason == .unknown && isApart ? suggestions(for: words) : [])
     }
   }
 
-  private func draft(_ item: Item, as place: Int, omitting doubts: Doubts? = nil) -> Draft {
-    Draft(item, as: place, of: menu, in: sentence, dietaryNote: order.dietaryNote, omitting: doubts)
+  private func draft(_ item: Item, as place: Int, omitting uncertain: UncertainWords? = nil) -> Draft {
+    Draft(item, as: place, of: menu, in: sentence, dietaryNote: order.dietaryNote, omitting: uncertain)
   }
 
   private func allowed(_ dishes: [Int], for item: Item, saying said: Range<Int>) -> [Int] {

@@ -21,7 +21,7 @@ extension Sentence {
     let found = zip([nil] + dishes, dishes + [nil]).flatMap { statements(after: $0, before: $1) }
     return found.filter { !$0.phrases.isEmpty }.map { range, isExplicit in
       let names = range.filter {
-        phrases[$0].dish?.isWhole == true && (placeInAvoidedList($0) ?? 0 > 0 || followsForeignWord($0))
+        phrases[$0].dish?.isWhole == true && (placeInAvoidedList($0) ?? 0 > 0 || followsUnrecognizedWord($0))
           && !namesFood($0) && !has($0, DietaryWords.allergens)
       }.map { phrases[$0] }
       return DietaryStatement(words: setAside(range), isExplicit: isExplicit, names: names)

@@ -28,7 +28,7 @@ extension Sentence {
       return !namesFood(index)
         || isNamed && !isAvoided(index) && self.index(before: index) { !isAboutHealth($0) } == nil
     }
-    guard match.isSure, !namesFood(index), !isOnlyMentioned(index), !followsForeignWord(index),
+    guard match.isSure, !namesFood(index), !isOnlyMentioned(index), !followsUnrecognizedWord(index),
       isLongName || !isAvoided(index)
     else { return false }
     if counter == .article, isNamed { return true }
@@ -81,10 +81,9 @@ extension Sentence {
   func isInRemark(_ index: Int, after last: Int?) -> Bool {
     guard let last, phrases[index].dish?.isWhole == false || namesFood(index) else { return false }
     let before = ((last + 1)..<index).reversed().prefix { !hasBorder(before: $0 + 1) }
-    if namesFood(index), before.contains(where: { isNegation($0) || isUnknown($0) }) { return true }
+    if namesFood(index), before.contains(where: isNegation) { return true }
     guard !hasBorder(before: index), cue(index - 1) != .and, cue(index - 1) != .the else { return false }
-    return before.prefix { cue($0) != .and }.contains(where: isUnknown)
-      || self.index(after: index, skipping: { cue($0) == nil }).flatMap(cue) == .noBehind
+    return self.index(after: index, skipping: { cue($0) == nil }).flatMap(cue) == .noBehind
   }
 
   /// `no egg, pecans or prawns`; `kaju, badam mat daalna`

@@ -1,6 +1,6 @@
 /// An option is ordered only where its words can mean nothing else. Otherwise it stays in the note, with its clause.
 extension Sentence {
-  private static let absent = DietaryWords.free.union(wordSet("off, out, removed, left, away"))
+  private static let absent = DietaryWords.free.union(wordSet("off, out"))
   private static let present = wordSet(
     "yes, saath, sath, daal, laga, wala, wali, wale, waala, waali, साथ, डाल, लगा, वाला, वाली, वाले")
 

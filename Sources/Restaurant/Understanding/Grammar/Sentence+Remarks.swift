@@ -12,9 +12,6 @@ extension Sentence {
 
   // MARK: Numbers
 
-  static let beforeLabel = wordSet(
-    "at, by, before, after, till, until, table, seat, room, flat, floor, gate, level, type, number, टेबल, नंबर")
-
   /// Times, tables' numbers and counts that limit a wish become unknown words. A list's numbers are set aside.
   mutating func ignoreLabels() {
     var entry = 1
@@ -32,7 +29,7 @@ extension Sentence {
       {
         entry += 1
         _ = setAside(index..<index + 1)
-      } else if Self.beforeLabel.contains(lead) && (lead != "after" || cue(index - 2) != .and) || isTime
+      } else if ContextWords.beforeLabel.contains(lead) && (lead != "after" || cue(index - 2) != .and) || isTime
         || before == "#"
       {
         phrases[index] = Phrase(words: phrases[index].words)
