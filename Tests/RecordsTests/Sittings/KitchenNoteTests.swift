@@ -56,6 +56,24 @@ struct KitchenNoteTests {
     }
   }
 
+  @Test("later rounds follow a note that staff have corrected")
+  func correctedNote() async throws {
+    try await TableScene.with { scene in
+      let room = try await scene.scan("asha")
+      try await scene.fill(room, [("asha", 1)])
+      let dish = OrderCommand.NewItem(
+        dishName: "Dal", dishType: .veg, quantity: 1, price: 4, customization: "allergic to lupin")
+      try await scene.send(.addItem(dish), as: "asha", in: room)
+      try await scene.place(room, as: "asha")
+      let order = try #require(try await scene.sitting(room).rounds.first?.placed.first)
+      let orders = scene.directory.orders
+      _ = try await orders.changeLine("t", order.id, 1, LineRequest(reason: "asked", customization: "kiwi allergy"))
+      try await scene.round(("asha", 1))
+      let later = try await scene.sitting(room).rounds.last?.placed.flatMap(\.items)
+      #expect(later?.map(\.customization) == ["⚠ kiwi allergy"])
+    }
+  }
+
   @Test("staff who change a line's note leave the allergy")
   func changedNote() throws {
     let line = PlacedOrder.Item(dishName: "Dal", quantity: 1, price: .zero, customization: "mild\n⚠ kiwi")

@@ -22,9 +22,12 @@ struct DietaryNotes {
     let staffNotes = Set(changes.compactMap { $0.after?.customization })
     for cart in carts {
       for item in cart.items + cart.leftOut {
-        for statement in cart.statements(of: item) { add(statement, of: item.addedBy) }
-        guard !staffNotes.isEmpty, let note = item.customization, staffNotes.contains(note) else { continue }
-        for statement in MenuIndex.dietaryNotes(in: note) { add(statement, of: item.addedBy) }
+        guard let note = item.customization else { continue }
+        // What was stored is of the note before staff changed it.
+        let isChanged = !staffNotes.isEmpty && staffNotes.contains(note)
+        for statement in isChanged ? MenuIndex.dietaryNotes(in: note) : cart.statements(of: item) {
+          add(statement, of: item.addedBy)
+        }
       }
     }
   }
@@ -53,7 +56,7 @@ struct DietaryNotes {
 }
 
 extension CollaborativeOrder {
-  /// Only the carts that an earlier release has stored are parsed here.
+  /// A cart that an earlier release has stored has none yet, so its notes are parsed.
   fileprivate func statements(of item: OrderItem) -> [String] {
     guard let dietaryStatements else { return item.customization.map(MenuIndex.dietaryNotes) ?? [] }
     return dietaryStatements[item.id] ?? []
