@@ -129,7 +129,7 @@ export function restaurantForm(member) {
     },
     saved: (saved) => {
       if (saved.includes(name)) showName(name.get());
-      if (saved.includes(country)) setDeskCountry(country.get());
+      if (saved.includes(country)) setDeskCountry(country.get(), restaurant.country);
       // The charges show its sign.
       if (saved.includes(currency)) attempt(loadCharges);
       if (saved.includes(colour)) document.documentElement.style.setProperty("--brand", colour.get());
