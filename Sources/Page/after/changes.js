@@ -3,7 +3,7 @@ import { wishes, words } from "../shared/text.js";
 
 /** @import { Line, LineChange, Placed } from "../client/placed.js" */
 
-/** @typedef {Pick<Placed, "id" | "number" | "status" | "reason" | "changes">} Changed */
+/** @typedef {Pick<Placed, "id" | "number" | "status" | "reason" | "changes" | "discountReason">} Changed */
 
 /** @param {Line} line @param {Line} [other] Its choices are named if only they tell the two apart. */
 function nameOf(line, other) {
@@ -28,7 +28,7 @@ export const because = (reason) => reason ? words.because(words.commonReason(rea
 export const changeList = () => make("ul.changes", { "aria-live": "polite" });
 
 /**
- * Says what the restaurant has changed or cancelled, and why.
+ * Says what the restaurant has changed, cancelled or taken off, and why.
  *
  * @param {HTMLElement} place
  * @param {readonly Changed[]} orders
@@ -44,6 +44,10 @@ export function showChanges(place, orders, isAlone) {
         details: [!isAlone && change.before.addedBy, because(change.reason)].filter(Boolean).join(" · "),
       }))
   );
+  // One discount covers several orders.
+  for (const reason of new Set(orders.map(({ status, discountReason }) => status !== "cancelled" && discountReason))) {
+    if (reason) entries.push({ key: `discount ${reason}`, text: words.discountGiven, details: because(reason) });
+  }
   const row = () => make("li.warning", null, make("span"), make("small"));
   list(place, entries, ({ key }) => key, row, ({ children }, { text, details }) => {
     write(children[0], text);

@@ -881,10 +881,12 @@ export type SpokenOrder = {
   "dietaryNote"?: string;
   "unclear": {
     "text": string;
-    /** `unknown`, `ambiguous`, `sold_out`, `choice_needed`, `not_offered`, `quantity` or `too_long`. More may come. */
+    /** `unknown`, `uncertain`, `ambiguous`, `sold_out`, `choice_needed`, `not_offered`, `quantity` or `too_long`. More may come. */
     "reason": string;
     /** What may be meant. None is in `lines`, and at most one is wanted. */
     "choices": ProposedLine[];
+    /** Its words in the `customization` of the dishes beside it, as they may refuse something. Remove them there when the guest takes a choice. */
+    "note"?: string;
   }[];
 };
 
@@ -1036,7 +1038,7 @@ export type ProForma = {
   "discount": number;
   /** What no line explains, such as money given back in a provider's dashboard. */
   "adjustment": number;
-  /** `itemsTotal` − `discount` + `adjustment` − the taxes that the dishes include. */
+  /** `itemsTotal` − `discount` + `adjustment` − the taxes that the dishes include. It counts untaxed dishes, and no delivery fee: `taxGroups` has what each rate is on. */
   "taxableValue": number;
   "taxes": {
     /** Missing for a tax that is a fixed amount. */
@@ -1114,7 +1116,7 @@ export type Invoice = {
   "discount": number;
   /** What no line explains, such as money given back in a provider's dashboard. */
   "adjustment": number;
-  /** `itemsTotal` − `discount` + `adjustment` − the taxes that the dishes include. */
+  /** `itemsTotal` − `discount` + `adjustment` − the taxes that the dishes include. It counts untaxed dishes, and no delivery fee: `taxGroups` has what each rate is on. */
   "taxableValue": number;
   "taxes": {
     /** Missing for a tax that is a fixed amount. */
@@ -1500,6 +1502,13 @@ export type CancelRequest = {
   "reason"?: Reason | string;
 };
 
+export type Discount = {
+  "currency": Currency;
+  /** Without the menu's discount; 0 if there is none. */
+  "amount": Amount;
+  "reason"?: string;
+};
+
 /** Either `amount` or `percent`. */
 export type DiscountRequest = {
   /** At most the price of the dishes. */
@@ -1616,6 +1625,15 @@ export type Figures = {
     "method": "cash" | "card" | "upi" | "stripe" | "razorpay";
     "amount": number;
   })[];
+  /** The steps' `tax` by rate, the lowest first. Taxes that are fixed amounts have only `amount`. */
+  "taxes": {
+    "name"?: string;
+    /** In percent. */
+    "rate"?: number;
+    /** The dishes and fees that have this rate. */
+    "taxableValue"?: Amount;
+    "amount": Amount;
+  }[];
   /** These and the steps' `total` add up to `received`. See docs/restaurant/invoices.md#sales-and-money-received. */
   "reconciliation": {
     "notBilled": number;
@@ -1632,11 +1650,13 @@ export type Figures = {
     "orders": number;
     /** `sales` + `tax` + `delivery` + `tips`. Once all is served, also `invoiced` − `credited`. */
     "total": Amount;
-    /** The taxable value. With `tax`, `delivery` and `tips` it adds up to `total`. */
+    /** What the dishes cost without tax. With `tax`, `delivery` and `tips` it adds up to `total`. */
     "sales": Amount;
     "tax": Amount;
     "delivery": Amount;
     "tips": Amount;
+    /** The menu's and those of staff. They are already taken off `sales`. */
+    "discounts": Amount;
     /** All refunds that are done, also for cancelled orders and changed lines. */
     "paidBack": Amount;
     /** The invoices for these orders, whenever they were issued. */
@@ -1765,11 +1785,13 @@ export type TakenPaymentRequest = {
   "method": "cash" | "card" | "upi";
   /** What staff have seen as owed. The request is refused if another amount is owed now. */
   "amount"?: number;
-  /** How much of that is paid; all if it is missing. */
+  /** How much is paid, without the tip; what is owed if it is missing. More than a participant's share pays for the others. 0 adds a `tip` to an earlier payment. */
   "part"?: Amount;
   /** Paid on top. */
   "tip"?: Amount;
-  /** All that is owed, except by those whose UPI payment waits to be checked. */
+  /** Refuses a tip that takes the payer's tips above the bill's total. Always so with a `part` of 0. */
+  "limitTip"?: boolean;
+  /** For everybody, except those whose UPI payment waits to be checked. With `part` or `tip` the money is the table's (the participant `counter`); without, each has paid their own share. */
   "all"?: boolean;
 };
 
@@ -1820,6 +1842,8 @@ export type Refund = {
   "participantId": string;
   "way": PaymentMethod;
   "amount": Amount;
+  /** What the till pays back beyond `amount`, because the cash was rounded when it came. It may be negative. */
+  "rounding"?: number;
   "status": "open" | "done" | "failed";
   /** Whether staff must pay it back. */
   "byHand": boolean;
@@ -1878,7 +1902,9 @@ export type BillShare = {
   "owed": Amount;
   /** The part of the share that they have given with the bill. */
   "tip"?: Amount;
-  /** The participant who has taken the share over. */
+  /** The part of `owed` that is dropped if the share is taken over or written off. */
+  "unpaidTip"?: Amount;
+  /** The participant who has taken the share over, or a part of it. */
   "coveredBy"?: string;
 };
 
@@ -3334,6 +3360,15 @@ export type TenantRoutes = {
       body: LineChangeRequest;
     };
     response: ChangePreview;
+  };
+  /** Read the discount that staff have given on an order, or on its table */
+  "GET /orders/{order}/discount": {
+    request: {
+      path: {
+        "order": Id;
+      };
+    };
+    response: Discount;
   };
   /** Give a discount on an order, or on its table */
   "PUT /orders/{order}/discount": {

@@ -105,8 +105,9 @@ export const setPayer = (send, id, who) =>
  *
  * @param {Send} send
  * @param {string} billId
- * @param {{ method: "cash" | "card" | "upi", amount?: number } & ({ participantId: string } | { all: true })} taken
- *   `amount` is what was taken; it is refused with `amount_changed` if something else is owed.
+ * @param {Omit<API.TakenPaymentRequest, "participantId" | "all"> & ({ participantId: string } | { all: true })} taken
+ *   `amount` is what staff saw as owed; it is refused with `amount_changed` if something else is owed. `part: 0` adds a `tip` to
+ *   an earlier payment.
  * @param {string} [key] The same for a retry.
  * @returns {Promise<API.Bill>}
  */

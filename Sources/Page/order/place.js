@@ -88,7 +88,7 @@ async function review(session, plan) {
       payments && !session.isRound && make(
         "section.hint",
         null,
-        ...rulesForHost(payments, session.isAlone).map((rule) => make("p", null, rule)),
+        ...rulesForHost(payments, session.isAlone, plan.orderType).map((rule) => make("p", null, rule)),
         session.hasSplit && button(words.split, () => close("split"), "quiet"),
       ),
       make("div.ways", null, main, button(words.keepWaiting, () => close())),

@@ -135,7 +135,7 @@ function back(refunds, currency) {
     ({ status, byHand, isPaidByHand }) => byHand ? "byHand" : status === "done" && !isPaidByHand ? "sent" : status,
   );
   return [...kinds].map(([kind, refunds]) => {
-    const amount = sum(refunds.map(({ amount }) => amount), currency);
+    const amount = sum(refunds.flatMap(({ amount, rounding = 0 }) => [amount, rounding]), currency);
     return words[`refund_${kind}`](money(amount, currency));
   }).join(" ");
 }

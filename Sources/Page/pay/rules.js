@@ -1,6 +1,5 @@
-import { sum } from "../client/money.js";
 import { clock, locale, money, names, words } from "../shared/text.js";
-import { debtors } from "./standing.js";
+import { debtors, owedWithoutTips } from "./standing.js";
 
 /**
  * @import { PaymentRules } from "../shared/restaurant.js"
@@ -23,9 +22,13 @@ export const makesWait = (rules) => rules !== undefined && rules.kitchenBegins !
  *
  * @param {PaymentRules} rules
  * @param {boolean} [isAlone]
+ * @param {string} [orderType]
  */
-export function rulesForHost(rules, isAlone) {
-  const { kitchenBegins, unpaid, minutes } = rules;
+export function rulesForHost(rules, isAlone, orderType = "dine-in") {
+  const { kitchenBegins, unpaid, minutes, ways } = rules;
+  if (orderType !== "dine-in" && !makesWait(rules) && ways.every((way) => way === "till")) {
+    return [orderType === "delivery" ? words.payAtDoor : words.payAtCounter];
+  }
   const time = duration(minutes);
   if (isAlone) return makesWait(rules) ? [words.cookedOncePaid, words.payAloneWithin(time)] : [words.payHere];
   return [
@@ -87,7 +90,7 @@ export function missingFrom(bill, me, only) {
   const others = debtors(bill).filter(({ participantId: id }) => id !== me && (!only || id === only));
   return {
     who: names(others.map(({ participantName }) => participantName)),
-    amount: money(sum(others.map(({ owed }) => owed), bill.currency), bill.currency),
+    amount: money(owedWithoutTips(others, bill.currency), bill.currency),
     isNone: others.length === 0,
   };
 }

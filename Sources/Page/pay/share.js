@@ -37,7 +37,7 @@ export function stateOf(own, shares, currency, isDue = true) {
   const others = shares.filter(({ coveredBy }) => coveredBy === id).map(({ participantName }) => participantName);
   const state = owed === 0 ? words.hasPaid : paid > 0 ? words.due(money(owed, currency)) : isDue && words.hasNotPaid;
   return [
-    payer && words.paidBy(payer.participantName),
+    payer && (share > 0 ? words.paidPartlyBy : words.paidBy)(payer.participantName),
     share > 0 && state,
     others.length > 0 && words.paysFor(names(others)),
     backTo(own, currency),

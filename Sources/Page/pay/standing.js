@@ -24,6 +24,15 @@ import { sum } from "../client/money.js";
 export const debtors = ({ shares }) => shares.filter(({ owed }) => owed > 0);
 
 /**
+ * What taking these shares over, or writing them off, comes to. Their unpaid tips are dropped then.
+ *
+ * @param {readonly Share[]} shares
+ * @param {string} currency
+ */
+export const owedWithoutTips = (shares, currency) =>
+  sum(shares.flatMap(({ owed, unpaidTip = 0 }) => [owed, -unpaidTip]), currency);
+
+/**
  * @param {Bill} bill
  * @param {string} me
  * @param {string} [chosen] The payment that the participant has begun last, because several may be open.
@@ -33,7 +42,7 @@ export const debtors = ({ shares }) => shares.filter(({ owed }) => owed > 0);
 export function standing({ status, isFree, currency, shares, payments }, me, chosen, isBack) {
   const own = shares.find(({ participantId }) => participantId === me);
   if (status === "cancelled") return { kind: isFree ? "free" : "cancelled", amount: 0 };
-  if (own?.coveredBy && !own.owed) return { kind: "covered", amount: 0 };
+  if (own?.coveredBy && !own.owed && !own.paid) return { kind: "covered", amount: 0 };
   if (!own?.owed) return { kind: own?.share ? "paid" : "free", amount: 0 };
   const mine = payments.filter(({ participantId }) => participantId === me);
   const claimed = mine.filter(({ status }) => status === "claimed").map(({ amount }) => -amount);

@@ -26,6 +26,7 @@ function stands(bill, kind, amount, chosen, isBack) {
 Deno.test("a share is free, covered, paid or owed", () => {
   stands(bill({ share: 0, owed: 0 }), "free", 0);
   stands(bill({ share: 0, owed: 0, coveredBy: "ravi" }), "covered", 0);
+  stands(bill({ share: 5, paid: 5, owed: 0, coveredBy: "ravi" }), "paid", 0);
   stands(bill({ paid: 10.2, owed: 0 }), "paid", 0);
   stands(bill(), "owes", 10.2);
   stands(bill({}, [], "cancelled"), "cancelled", 0);

@@ -55,10 +55,15 @@ export const balance = (invoices) => sum(invoices.map(effect), invoices[0].curre
 /** @param {Paper} invoice */
 const isBillOfSupply = ({ seller, taxes }) => Boolean(seller.isComposition) && taxes.length === 0;
 
+/** Rule 46A of the CGST Rules: taxed and exempt dishes for a buyer without a GSTIN. @param {Paper} invoice */
+const isInvoiceCumBill = ({ seller, buyer, taxes, taxGroups = [] }) =>
+  isGSTIN(seller.taxNumber ?? "") && !buyer && taxes.length > 0 && taxGroups.some(({ rates }) => rates.length === 0);
+
 /** @param {Paper} invoice */
 export function titleOf(invoice) {
   const { invoice: texts } = words;
   if (invoice.kind !== "invoice") return invoice.kind ? texts.creditNote : texts.proForma;
+  if (isInvoiceCumBill(invoice)) return texts.invoiceCumBill;
   return isBillOfSupply(invoice) ? texts.billOfSupply : invoice.seller.taxNumber ? texts.taxInvoice : texts.plain;
 }
 

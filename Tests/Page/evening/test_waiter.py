@@ -17,10 +17,15 @@ def inn(serve) -> Inn:
 
 
 @pytest.fixture
-def desk(inn, person) -> Page:
+def manager(inn, person) -> Person:
     manager = person("Manager", **TABLET)
     manager.context.add_init_script("window.print = () => {}")
     manager.open(inn.ask("POST", "/staff", {"name": "Mira", "role": "manager"})["url"])
+    return manager
+
+
+@pytest.fixture
+def desk(manager) -> Page:
     return manager.page
 
 
@@ -74,7 +79,12 @@ def test_two_parties_merge_complain_and_one_guest_pays_the_rest(inn, desk, perso
     expect(desk.locator(".sums")).to_have_text("DiscountLong wait-₹40Total₹360")
     check(desk)
 
+    press(desk, "Discount")
+    expect(desk.locator("form.till")).to_contain_text("This replaces the discount of ₹40 (Long wait).")
+    desk.keyboard.press("Escape")
+
     expect(sitting(ravi)).to_contain_text("Dal is on the house")
+    expect(sitting(ravi)).to_contain_text(re.compile("has given a discount.*Long wait"))
     press(asha.page, "Bill, please")
     press(asha.page, "Pay the rest · ₹27")
     press(asha.page, "Add it to my share")
@@ -117,7 +127,37 @@ def test_a_party_without_phones_looks_at_its_bill_and_pays_in_parts(inn, desk):
     press(desk, "Done")
     desk.get_by_role("link", name="Reports").click()
     expect(desk.locator("main")).to_contain_text("Sales₹210.40Cash rounding-₹0.40Money received₹210.00")
+    expect(desk.locator("main")).to_contain_text(re.compile(r"Taxes by rateGST 5.2\s?%On ₹200.00₹10.40"))
     check(desk)
+
+
+def test_one_guest_hands_over_more_than_her_share_and_adds_a_tip_afterwards(inn, manager, desk, person):
+    asha, ravi = seat(inn, person("Asha"), "4", "Samosa"), seat(inn, person("Ravi"), "4", "Dal")
+    press(ravi.page, "Bill, please")
+    press(ravi.page, "10 %")
+    expect(payment(ravi).locator("output")).to_have_text("₹220")
+    expect(asha.page.get_by_role("button", name="Pay the rest · ₹200")).to_be_visible()
+    press(ravi.page, "No tip")
+    open_table(desk, "4")
+    expect(desk.locator(".shares li > span")).to_have_text(["₹40", "₹200"])
+    press(desk, "Split payment, tip or change")
+    desk.get_by_label("Payment from").select_option(label="Asha")
+    desk.get_by_role("textbox", name="Amount").fill("100")
+    press(desk, "Take payment")
+    expect(desk.locator(".shares li > span")).to_have_text(["₹100", "₹140"])
+    press(desk, "Done")
+    press(desk, "Card ₹140 from Ravi")
+
+    press(desk, "Add a tip")
+    manager.expects(422)
+    desk.get_by_role("textbox", name="Tip").fill("1500")
+    press(desk, "Take payment")
+    expect(desk.locator("form.till")).to_contain_text("240")
+    desk.get_by_role("textbox", name="Tip").fill("15")
+    expect(desk.locator("form.till")).to_contain_text("Charge ₹15")
+    check(desk)
+    press(desk, "Take payment")
+    expect(desk.locator(".shares li > span")).to_have_text(["₹100", "₹155"])
 
 
 def test_a_manager_is_told_of_tax_classes_and_sets_one(inn, desk, person):

@@ -88,6 +88,16 @@ def test_a_later_delivery_says_for_when_and_shows_the_address_only_to_who_entere
     expect(payment(ravi)).to_contain_text("Pay when your order arrives.")
 
 
+def test_a_group_that_can_only_pay_at_the_door_has_no_deadline(inn, person):
+    inn.takes("till")
+    asha, ravi = person("Asha"), person("Ravi")
+    meet(inn.server, asha, ravi, ("Samosa", "Dal"))
+    want(inn, asha, "delivery")
+    place(asha)
+    expect(payment(ravi)).to_contain_text("Pay when your order arrives.")
+    assert [bill["hasDeadline"] for bill in inn.ask("GET", "/bills?status=open")["bills"]] == [False]
+
+
 def test_a_changed_line_has_its_reason_and_who_has_paid_for_it_gets_the_difference(inn, person):
     inn.takes("till")
     asha, ravi = person("Asha"), person("Ravi")

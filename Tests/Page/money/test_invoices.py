@@ -77,6 +77,17 @@ def test_the_bill_is_a_tax_invoice_with_one_number(kitchen, staff):
     assert printed(staff, "Invoice") == [invoice]
 
 
+def test_taxed_and_untaxed_dishes_make_an_invoice_cum_bill_of_supply(kitchen, staff):
+    classes = [{"name": "Exempt", "rates": [], "dishes": ["Naan"]}]
+    kitchen.ask("PUT", f"{BASE}/menu/charges", {"tax": {"rates": RATES, "classes": classes}, "discount": 0})
+    items = [{"dishName": "Mutton"}, {"dishName": "Naan"}]
+    kitchen.ask("POST", f"{BASE}/counter-orders", {"orderType": "dine-in", "items": items})
+    staff.open(f"{kitchen.url}/at/t/desk")
+    press(staff.page, "More: #1")
+    [invoice] = printed(staff, "Invoice")
+    has_in_order(invoice, "Invoice-cum-bill of supply", "₹300.00", "₹100.00", "CGST 2.5 % ₹7.50")
+
+
 def test_paper_says_where_when_and_what_has_changed(kitchen, staff):
     items = [{"dishName": "Mutton", "quantity": 1}, {"dishName": "Naan", "quantity": 2, "customization": "No peanuts"}]
     wanted = (int(time.time() * 1000) // HOUR + 19) * HOUR

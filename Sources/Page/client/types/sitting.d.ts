@@ -23,10 +23,7 @@ export function setPayer(send: Send, id: string, who: {
     guestId: string;
     isPaying?: boolean;
 }): Promise<Sitting>;
-export function takePayment(send: Send, billId: string, taken: {
-    method: "cash" | "card" | "upi";
-    amount?: number;
-} & ({
+export function takePayment(send: Send, billId: string, taken: Omit<API.TakenPaymentRequest, "participantId" | "all"> & ({
     participantId: string;
 } | {
     all: true;

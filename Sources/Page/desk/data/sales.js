@@ -19,6 +19,7 @@ import { ask } from "./api.js";
  * @property {Sums} sum
  * @property {Sums} before The same time a week earlier: until this moment, if the day or week is not over.
  * @property {Dish[]} dishes
+ * @property {Figures["taxes"]} taxes
  * @property {Figures["received"]} received
  * @property {Figures["reconciliation"]} reconciliation
  * @property {{ from: number, to: number }} period
@@ -35,6 +36,7 @@ const summed = [
   "tax",
   "delivery",
   "tips",
+  "discounts",
   "paidBack",
   "refunded",
   "invoiced",
@@ -110,7 +112,7 @@ export async function readSales(span, start, zone, now = Date.now()) {
     return { ...found, steps, end };
   };
   const [present, past] = await Promise.all([read(start), read(start - week)]);
-  const { currency, dishes, received, reconciliation } = present;
+  const { currency, dishes, taxes, received, reconciliation } = present;
   const isOver = present.end <= now;
   const [from, to] = [past.steps[0].from, instantOf(wallTime(now, zone) - week, zone)];
   const before = isOver ? past.steps : to - from < 60_000 ? [] : (await figures(ask, { from, to }, to - from)).steps;
@@ -132,6 +134,7 @@ export async function readSales(span, start, zone, now = Date.now()) {
     sum: sum(steps, currency),
     before: sum(before, currency),
     dishes,
+    taxes,
     received,
     reconciliation,
     period,

@@ -151,7 +151,7 @@ class FiguresView {
   }
 
   /** @param {Sales} sales @param {number} start */
-  #show({ currency, steps, sum, before, dishes, received, reconciliation }, start) {
+  #show({ currency, steps, sum, before, dishes, taxes, received, reconciliation }, start) {
     const isDay = this.#span === "day";
     const amount = (/** @type {number} */ value) => money(value, currency);
     const past = this.#ago > 0
@@ -206,7 +206,7 @@ class FiguresView {
       shown.map((step) => ({ ...step, now: step.orders, before: step.before.orders, lost: step.cancelled })),
       { ...texts, title: words.orders, lost: words.status_cancelled, exact: count, short: count },
     );
-    this.#takings.replaceChildren(...takings(sum, received, reconciliation, currency));
+    this.#takings.replaceChildren(...takings(sum, taxes, received, reconciliation, currency));
     this.#dishes.replaceChildren(...dishList(dishes, amount));
   }
 }

@@ -11,7 +11,7 @@ import { button, list, make, pending, write } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
 import { amountRow, effect, exactly, invoiceSheet, titleOf } from "../../shared/invoice.js";
 import { attempt, sheet } from "../../shared/sheet.js";
-import { dayAndTime } from "../../shared/text.js";
+import { dayAndTime, percent } from "../../shared/text.js";
 import { ask, restaurant } from "../data/api.js";
 import { placeOf } from "../data/orders.js";
 import { words } from "../data/words.js";
@@ -26,11 +26,12 @@ const pageSize = 10;
 
 /**
  * @param {Sums} sums
+ * @param {Sales["taxes"]} taxes
  * @param {Sales["received"]} received
  * @param {Sales["reconciliation"]} reconciliation
  * @param {string} currency
  */
-export function takings(sums, received, reconciliation, currency) {
+export function takings(sums, taxes, received, reconciliation, currency) {
   const { takings: texts } = words;
   /** @param {keyof Sums & keyof typeof texts} name */
   const row = (name) => amountRow(texts[name], sums[name], currency);
@@ -52,7 +53,20 @@ export function takings(sums, received, reconciliation, currency) {
       amountRow(texts.credited, -sums.credited, currency),
       open !== 0 && amountRow(texts.notInvoiced, open, currency),
     ]),
-    table([amountRow(texts.paidBack, sums.paidBack, currency, texts.paidBackHint)]),
+    table([
+      amountRow(texts.discounts, sums.discounts, currency, texts.discountsHint),
+      amountRow(texts.paidBack, sums.paidBack, currency, texts.paidBackHint),
+    ]),
+    ...taxes.length === 0 ? [] : [
+      make("h3", null, texts.taxesByRate),
+      table(
+        taxes.map(({ name, rate = 0, taxableValue = 0, amount }) =>
+          name
+            ? amountRow(`${name} ${percent(rate)}`, amount, currency, texts.taxOn(exactly(taxableValue, currency)))
+            : amountRow(words.tax, amount, currency)
+        ),
+      ),
+    ],
     ...received.length === 0 ? [] : [
       make("h3", null, texts.received, make("small", null, texts.receivedHint)),
       table(received.map(({ method, amount }) => amountRow(words[`method_${method}`], amount, currency))),

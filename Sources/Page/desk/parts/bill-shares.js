@@ -1,6 +1,6 @@
 import { sum } from "../../client/money.js";
 import { button, list, make, write } from "../../shared/dom.js";
-import { isListed } from "../../shared/party.js";
+import { isListed, wholeTable } from "../../shared/party.js";
 import { loaded } from "../../shared/sheet.js";
 import { clock, money } from "../../shared/text.js";
 import { hasClaimed, hasTestMoney, hostIn, nameIn, payable } from "../data/bill-facts.js";
@@ -53,7 +53,9 @@ function shareText(bill, { participantId, share, owed, paid, coveredBy }) {
   );
   if (isDisputed) return words.dispute_open;
   if (paid > share) return words.getsBack(money(paid - share, bill.currency));
-  if (coveredBy && owed === 0 && bill.status !== "cancelled") return words.paidBy(nameIn(bill, coveredBy));
+  if (coveredBy && owed === 0 && paid === 0 && bill.status !== "cancelled") {
+    return words.paidBy(nameIn(bill, coveredBy));
+  }
   if (owed === 0 && paid === 0) return words.nothingToPay;
   if (owed > 0 && hasClaimed(bill, participantId)) return words.payment_claimed;
   const methods = bill.payments.filter((one) => one.participantId === participantId && one.status === "paid")
@@ -80,15 +82,16 @@ function ways(bill, shares, act) {
   const buttons = methodsIn(currency).map((method) => {
     const due = method === "cash" ? inCash(amount, bill) : amount;
     const [text, way] = [money(due, currency), words[`method_${method}`]];
+    // With `part`, the money is the table's, and no guest is refunded what another has handed over.
     const [who, from, done] = shares.length > 1
-      ? [{ all: true }, words.fromEverybody(text), words.allPaid(text)]
+      ? [{ all: true, part: amount }, words.fromEverybody(text), words.allPaid(text)]
       : [{ participantId }, words.moneyFrom(text, name), words.hasPaid(name, text)];
     return button(
       [way, due !== amount && make("span", { "aria-hidden": "true" }, ` ${text}`), make("span.unseen", null, from)],
       () =>
         act(`/bills/${encodeURIComponent(orderId)}/payments`, `${done} · ${way}`, {
           body: { ...who, method, amount },
-          payers: shares.map(({ participantId }) => participantId),
+          payers: [shares.length > 1 ? wholeTable : participantId],
         }),
     );
   });
@@ -139,7 +142,9 @@ export function billPart(id, bills) {
     write(next, nextOf(bill));
     list(toDo, tasks(bill, act), ({ id }) => id, row, (row, { content }) => refill(row, content));
     refill(all, everybody(bill, act));
-    custom.hidden = payable(bill).length === 0;
+    const isPaid = bill.status === "settled" && bill.payments.some(({ status }) => status === "paid");
+    custom.hidden = payable(bill).length === 0 && !isPaid;
+    write(custom, isPaid ? words.till.addTip : words.till.open);
     list(
       people,
       bill.shares.filter(isListed),

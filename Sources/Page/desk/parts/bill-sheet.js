@@ -1,4 +1,5 @@
 import { writeOff } from "../../client/sitting.js";
+import { owedWithoutTips } from "../../pay/standing.js";
 import { button, make } from "../../shared/dom.js";
 import { attempt, say, sheet } from "../../shared/sheet.js";
 import { money } from "../../shared/text.js";
@@ -27,7 +28,7 @@ export const canWriteOff = (member, bill) =>
 export const writeOffButton = (id, bills) =>
   button(words.writeOff, async () => {
     const bill = /** @type {Bill} */ (bills.get(id));
-    const amount = money(bill.owed, bill.currency);
+    const amount = money(owedWithoutTips(bill.shares, bill.currency), bill.currency);
     const lines = [words.sureToWriteOff(amount), words.cannotBeUndone];
     if (!await confirm(`${groupOf(bill)}: ${words.writeOff}`, lines, words.writeOff)) return;
     await attempt(async () => {

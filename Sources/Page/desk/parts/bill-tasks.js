@@ -1,3 +1,4 @@
+import { sum as exactSum } from "../../client/money.js";
 import { button, make } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
 import { say } from "../../shared/sheet.js";
@@ -63,7 +64,8 @@ export function acting(id, bills) {
 export function undoPayment(bill, { participantId: id, participantName: name, share, paid, refunded }, act) {
   const payment = bill.payments.findLast(({ participantId, status }) => participantId === id && status === "paid");
   if (!payment || !["cash", "card", "upi"].includes(payment.way) || paid > share || refunded > 0) return undefined;
-  const what = `${words.moneyFrom(money(payment.amount, bill.currency), name)} · ${words[`method_${payment.way}`]}`;
+  const given = exactSum([payment.amount, payment.rounding ?? 0], bill.currency);
+  const what = `${words.moneyFrom(money(given, bill.currency), name)} · ${words[`method_${payment.way}`]}`;
   return button([words.undoPayment, make("span.unseen", null, what)], async () => {
     if (!await confirm(words.undoPayment, [what, words.sureToUndoPayment], words.undoPayment)) return;
     act(`${pathOf(payment)}/reject`, words.undone);
@@ -80,12 +82,13 @@ export const tasks = (bill, act) =>
   (bill.tasks ?? []).flatMap((task) => {
     const payment = bill.payments.find(({ id }) => id === task.paymentId);
     if (!payment) return [];
+    const { rounding = 0 } = bill.refunds.find(({ id }) => id === task.id) ?? {};
     const about = {
       bill,
       task,
       payment,
       name: nameIn(bill, task.participantId),
-      sum: money(task.amount, task.currency),
+      sum: money(exactSum([task.amount, rounding], task.currency), task.currency),
     };
     const show = task.kind === "check_payment" ? claim : task.outcomes.length > 0 ? trouble : payBack;
     const [title, ...rest] = show(about, act);

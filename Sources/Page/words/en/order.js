@@ -104,6 +104,8 @@ export default {
   paysFor: (name) => `For ${name}`,
   /** @param {string} name */
   paidBy: (name) => `${name} pays`,
+  /** @param {string} name */
+  paidPartlyBy: (name) => `${name} pays a part`,
 
   // Splitting the bill
   split: "Split the bill",

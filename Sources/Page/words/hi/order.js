@@ -88,6 +88,7 @@ export default {
   amount: "जैसा तय हुआ",
   paysFor: (name) => `${name} के लिए`,
   paidBy: (name) => `${name} देंगे`,
+  paidPartlyBy: (name) => `कुछ हिस्सा ${name} देंगे`,
 
   split: "कौन कितना देगा",
   split_itemized: "सब अपना-अपना",

@@ -1,5 +1,6 @@
-import { make } from "../../../shared/dom.js";
+import { make, write } from "../../../shared/dom.js";
 import { say, sheet } from "../../../shared/sheet.js";
+import { money } from "../../../shared/text.js";
 import { ask } from "../../data/api.js";
 import { words } from "../../data/words.js";
 import { choice } from "../choice.js";
@@ -25,7 +26,16 @@ export function giveDiscount(id, currency) {
     }
   };
   choose(kind);
+  const path = `/orders/${encodeURIComponent(id)}/discount`;
+  /** @returns {Promise<import("../../../client/api.d.ts").Discount>} */
+  const read = () => ask(path);
+  const earlier = make("p", { role: "status" });
+  // The form works without it.
+  read().then(({ amount, reason = "" }) => {
+    if (amount > 0) write(earlier, texts.replacesDiscount(money(amount, currency), reason));
+  }, () => {});
   const content = [
+    earlier,
     choice(words.discount, { percent: texts.percent, amount: texts.amount }, kind, choose),
     fields.percent.element,
     fields.amount.element,
@@ -35,9 +45,11 @@ export function giveDiscount(id, currency) {
   return sheet(words.discount, (close) => [
     sendForm("form.till", content, texts.applyDiscount, async (typed) => {
       const body = { [kind]: fields[kind].read(), reason: typed("reason") };
-      await ask(`/orders/${encodeURIComponent(id)}/discount`, { method: "PUT", body });
+      await ask(path, { method: "PUT", body });
       close();
-      say(texts.discountSaved);
+      // It may be more than was entered, because those who have paid keep theirs.
+      const saved = await read().catch(() => undefined);
+      say(saved?.amount ? `${texts.discountSaved}: ${money(saved.amount, currency)}` : texts.discountSaved);
     }),
   ]);
 }

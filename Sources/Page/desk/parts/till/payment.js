@@ -1,6 +1,7 @@
 import { sum, toMajor, toMinor } from "../../../client/money.js";
 import { button, make, stepper, write } from "../../../shared/dom.js";
 import { Refused } from "../../../shared/http.js";
+import { wholeTable } from "../../../shared/party.js";
 import { sheet } from "../../../shared/sheet.js";
 import { money } from "../../../shared/text.js";
 import { payable } from "../../data/bill-facts.js";
@@ -19,7 +20,7 @@ import { inCash, methodsIn } from "./cash.js";
 
 const texts = words.till;
 
-/** Takes any part of a bill, with a tip, and shows the change. @param {string} id @param {Bills} bills */
+/** Takes any part of a bill and a tip, or only a tip, and shows the change. @param {string} id @param {Bills} bills */
 export async function takePayment(id, bills) {
   const form = new PaymentForm(id, bills);
   await sheet(texts.title, (close) => [form.status, form.element, button(words.sitting.done, () => close())]);
@@ -41,6 +42,7 @@ class PaymentForm {
     this.#parts = Math.min(99, Math.max(1, this.#parts + step));
     this.#propose();
   });
+  #even = make("div.even", { role: "group", "aria-label": texts.evenly }, texts.evenly, this.#counter);
   #result = make("p.change-due", { "aria-live": "polite" });
   #amount;
   #tip;
@@ -50,6 +52,9 @@ class PaymentForm {
   constructor(id, bills) {
     this.#bills = bills;
     const { currency } = this.#bill = /** @type {Bill} */ (bills.get(id));
+    // A later tip is most likely for the last payment.
+    const last = this.#bill.owed > 0 ? undefined : this.#bill.payments.findLast(({ status }) => status === "paid");
+    if (last) this.#method = methodsIn(currency).find((method) => method === last.way) ?? "card";
     const field = (/** @type {string} */ label) => numberInput(label, 0, new Text(symbol(currency)));
     this.#amount = field(texts.amount);
     this.#tip = field(words.tip);
@@ -58,8 +63,8 @@ class PaymentForm {
     const names = Object.fromEntries(methodsIn(currency).map((method) => [method, words[`method_${method}`]]));
     const content = [
       this.#payerField,
-      make("div.even", { role: "group", "aria-label": texts.evenly }, texts.evenly, this.#counter),
-      choice(texts.method, names, "cash", (method) => {
+      this.#even,
+      choice(texts.method, names, this.#method, (method) => {
         this.#method = /** @type {"cash" | "card" | "upi"} */ (method);
         this.#draw();
       }),
@@ -69,7 +74,7 @@ class PaymentForm {
     this.element = sendForm("form.till", content, texts.take, () => this.#send());
     withoutDoubleTaps(/** @type {HTMLElement} */ (this.element.lastElementChild));
     this.element.addEventListener("input", () => this.#draw());
-    this.#reset();
+    this.#reset(last?.participantId);
   }
 
   get #owed() {
@@ -77,10 +82,17 @@ class PaymentForm {
     return sum(shares.map(({ owed }) => owed), this.#bill.currency);
   }
 
-  /** With the tip, and rounded if it is cash for all the rest. */
+  /** What pays shares. Who owes nothing can only add a tip. */
+  get #part() {
+    return this.#owed > 0 && this.#amount.read() || 0;
+  }
+
+  /** With the tip, and rounded if it is cash for all the rest: of the payer's share, or of the bill. */
   get #due() {
-    const due = sum([this.#amount.read() || 0, this.#tip.read() || 0], this.#bill.currency);
-    return this.#method === "cash" && this.#amount.read() === this.#owed ? inCash(due, this.#bill) : due;
+    const { currency } = this.#bill;
+    const due = sum([this.#part, this.#tip.read() || 0], currency);
+    const rests = [this.#owed, sum(payable(this.#bill).map(({ owed }) => owed), currency)];
+    return this.#method === "cash" && this.#part > 0 && rests.includes(this.#part) ? inCash(due, this.#bill) : due;
   }
 
   get #change() {
@@ -91,20 +103,29 @@ class PaymentForm {
   /** @param {number} amount */
   #money = (amount) => money(amount, this.#bill.currency);
 
-  #reset() {
-    const [shares, chosen] = [payable(this.#bill), this.#payer.value];
+  /** @param {string} [chosen] The payer. */
+  #reset(chosen = this.#payer.value) {
+    const owing = payable(this.#bill);
+    const shares = this.#bill.shares.filter((share) =>
+      owing.includes(share) || share.paid > 0 && share.participantId !== wholeTable
+    );
     this.#payer.replaceChildren(
       new Option(words.everybody, ""),
       ...shares.map(({ participantName, participantId: id }) => new Option(participantName, id, false, id === chosen)),
     );
-    this.#payerField.hidden = shares.length < 2;
-    this.element.hidden = shares.length === 0;
+    this.#payerField.hidden = this.#bill.shares.length < 2;
     this.#tip.write(0);
     this.#tendered.write(0);
     this.#propose();
   }
 
   #propose() {
+    const isOnlyTip = this.#owed === 0;
+    this.#even.hidden =
+      this.#amount.element.hidden =
+      this.#amount.input.disabled =
+      this.#tip.input.required =
+        isOnlyTip;
     const part = toMajor(Math.ceil(toMinor(this.#owed, this.#bill.currency) / this.#parts), this.#bill.currency);
     const amount = this.#parts > 1 ? Math.min(this.#owed, inCash(part, this.#bill) || part) : part;
     this.#amount.input.value = typed(amount, this.#bill.currency);
@@ -130,8 +151,9 @@ class PaymentForm {
       ...who,
       method: this.#method,
       amount: this.#owed,
-      part: this.#amount.read(),
+      part: this.#part,
       tip: this.#tip.read() || undefined,
+      limitTip: true,
     };
     const done = [words.allPaid(this.#money(this.#due)), ...this.#changeText];
     try {
@@ -140,13 +162,20 @@ class PaymentForm {
       if (!(error instanceof Refused) || !["amount_changed", "nothing_owed"].includes(error.code)) throw error;
       this.#bill = await this.#bills.read(orderId);
       write(this.status, texts.changed(this.#money(this.#bill.owed)));
-      return this.#reset();
+      return this.#next();
     }
     write(
       this.status,
       [...done, this.#bill.owed > 0 ? words.missing(this.#money(this.#bill.owed)) : words.isPaid].join(" · "),
     );
     this.#parts = Math.max(1, this.#parts - 1);
-    this.#reset();
+    this.#next();
+  }
+
+  /** Goes on with the same payer only while they owe something. */
+  #next() {
+    const owing = payable(this.#bill);
+    this.element.hidden = owing.length === 0;
+    this.#reset(owing.find(({ participantId }) => participantId === this.#payer.value)?.participantId ?? "");
   }
 }

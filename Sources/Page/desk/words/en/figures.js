@@ -45,6 +45,11 @@ export default {
     invoiced: "Invoices",
     credited: "Credit notes",
     notInvoiced: "Not invoiced yet",
+    discounts: "Discounts",
+    discountsHint: "Already taken off net sales",
+    taxesByRate: "Taxes by rate",
+    /** @param {string} amount */
+    taxOn: (amount) => `On ${amount}`,
     paidBack: "Refunds paid",
     paidBackHint: "Not part of the total",
     received: "Money received",

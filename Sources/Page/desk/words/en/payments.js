@@ -244,7 +244,11 @@ export default {
     free: "On the house",
     percent: "Percent",
     reasons: ["Complaint", "Long wait", "Regular guest"],
-    discountHint: "It applies to all items ordered so far, and replaces an earlier discount. Enter 0 to remove it.",
+    discountHint:
+      "It applies to all items ordered so far, and replaces an earlier discount. Enter 0 to remove it. Orders that a guest has paid for keep theirs.",
+    /** @param {string} amount @param {string} reason */
+    replacesDiscount: (amount, reason) => `This replaces the discount of ${amount}${reason && ` (${reason})`}.`,
+    addTip: "Add a tip",
     applyDiscount: "Apply discount",
     discountSaved: "Discount saved",
     buyer: "Business details",
