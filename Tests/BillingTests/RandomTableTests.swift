@@ -33,7 +33,7 @@ struct RandomTableTests: BillTesting {
     mutating func step() throws {
       let (guest, other) = (random.pick(Self.people), random.pick(Self.people + [nil]))
       let (round, amount) = (random.below(table.sale.orders.count), price())
-      switch random.below(18) {
+      switch random.below(21) {
       case 0, 1: try order(for: guest)
       case 2: try order(for: .table)
       case 3, 4: try table.cover(other, by: guest)
@@ -41,7 +41,8 @@ struct RandomTableTests: BillTesting {
       case 14: try pay(other, part: 0, tip: 20)
       case 15: try table.payBack()
       case 7: try table.changeBill { try $0.setTip(TestTable.major(amount / 10), of: guest, at: $1) }
-      case 8: try table.toggle(round: round)
+      case 8: try toggle(round: round)
+      case 18...20: try sequence()
       case 9: try table.setPrice(random.pick([0, amount]), inRound: round)
       case 10:
         let percent: Int64 = random.pick([0, 15, 100])
@@ -60,16 +61,61 @@ struct RandomTableTests: BillTesting {
         try checkPaidUpOweNothing(except: guest) { try $0.merge(neighbours) }
       default:
         if random.once(in: 4) { return try table.changeBill { try $0.writeOff(at: $1) } }
-        guard let payment = try table.bill.payments.last(where: { $0.status == .paid }) else { return }
-        try table.changeBill { try $0.reject(payment.id, at: $1) }
-        handedOver[payment.participant, default: 0] -= payment.amount.minorUnits
+        try undoLastPayment()
       }
+    }
+
+    /// Steps that matter together, and seldom follow each other by chance.
+    mutating func sequence() throws {
+      let (guest, round) = (random.pick(Self.people), random.below(table.sale.orders.count))
+      if random.once(in: 2) {
+        try table.cover(by: guest)
+        try pay(guest, part: nil, tip: nil)
+        try undoLastPayment()
+        let debt = try table.bill.owed.minorUnits
+        try pay(nil, part: random.pick([debt, debt / 2]), tip: nil)
+        return try toggle(round: round)
+      }
+      try pay(nil, part: table.bill.owed.minorUnits / 2, tip: nil)
+      try toggle(round: round)
+      if random.once(in: 2) { try undoLastPayment() } else { try pay(guest, part: nil, tip: nil) }
+      try toggle(round: round)
+    }
+
+    mutating func undoLastPayment() throws {
+      guard let payment = try table.undoLastPayment() else { return }
+      handedOver[payment.participant, default: 0] -= payment.amount.minorUnits
+    }
+
+    /// Who has paid in full, and only for themselves, does not owe again because of a round in which they had no part.
+    mutating func toggle(round: Int) throws {
+      let before = try table.bill
+      try table.toggle(round: round)
+      let bill = try table.bill
+      let payers = bill.entries.indices.compactMap { bill.ledger.cover(at: $0)?.payer }
+      for person in Self.people where before.paid(by: person) > .zero && before.owed(by: person) == .zero {
+        guard bill.due(of: person) == before.due(of: person), !payers.contains(person) else { continue }
+        try #require(bill.owed(by: person) == .zero)
+      }
+    }
+
+    /// Covers form no chain, and the table covers nobody without money, unless a discount has made it.
+    func checkCovers() throws {
+      let bill = try table.bill
+      for person in bill.people {
+        let covered = bill.covers.reduce(Money.zero) { $1.guest == person ? $0 + $1.amount : $0 }
+        try #require(covered <= bill.due(of: person) + bill.tip(of: person))
+      }
+      guard handedOver[.table, default: 0] == 0, !bill.entries.contains(where: { $0.coverTag == .discount }),
+        !bill.entries.contains(where: bill.isWriteOff)
+      else { return }
+      try #require(!bill.covers.contains { $0.payer == .table })
     }
 
     mutating func pay(_ person: ParticipantID?, part: Int64?, tip: Int64?) throws {
       let before = try table.bill
       try table.pay(person, part: part, tip: tip, step: random.pick([0, 5]))
-      guard person != nil || part != nil || tip != nil else {
+      guard person != nil || part != nil || tip != nil || handedOver[.table, default: 0] > 0 else {
         for person in before.people { handedOver[person, default: 0] += before.owed(by: person).minorUnits }
         return
       }
@@ -159,6 +205,7 @@ struct RandomTableTests: BillTesting {
       do { try evening.step() } catch is RecordRejection { continue }
       try evening.checkSums()
       try evening.checkOwners()
+      try evening.checkCovers()
       try evening.checkPayable()
       try evening.checkReversible()
     }

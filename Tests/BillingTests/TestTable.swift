@@ -78,6 +78,13 @@ struct TestTable: BillTesting {
     try changeBill { try $0.take(payment, id: "p\($0.payments.count)", cashStep: Money(minorUnits: step), at: $1) }
   }
 
+  @discardableResult
+  mutating func undoLastPayment() throws -> Payment? {
+    guard let payment = try bill.payments.last(where: { $0.status == .paid }) else { return nil }
+    try changeBill { try $0.reject(payment.id, at: $1) }
+    return payment
+  }
+
   /// Staff hand over all refunds that are due.
   mutating func payBack() throws {
     try changeBill { bill, now in

@@ -1657,7 +1657,7 @@ export type Figures = {
     "tips": Amount;
     /** The menu's and those of staff. They are already taken off `sales`. */
     "discounts": Amount;
-    /** All refunds that are done, also for cancelled orders and changed lines. */
+    /** All refunds that are done, with the rounding of cash, also for cancelled orders and changed lines. */
     "paidBack": Amount;
     /** The invoices for these orders, whenever they were issued. */
     "invoiced": Amount;
@@ -1791,12 +1791,12 @@ export type TakenPaymentRequest = {
   "tip"?: Amount;
   /** Refuses a tip that takes the payer's tips above the bill's total. Always so with a `part` of 0. */
   "limitTip"?: boolean;
-  /** For everybody, except those whose UPI payment waits to be checked. With `part` or `tip` the money is the table's (the participant `counter`); without, each has paid their own share. */
+  /** For everybody, except those whose UPI payment waits to be checked. With `part` or `tip` the money is the table's (the participant `counter`); without, each has paid their own share, unless the table has a payment already. */
   "all"?: boolean;
 };
 
 export type PaidRefundRequest = {
-  /** What staff have paid back. The request is refused if the refund has another amount now. */
+  /** The `amount` of the refund or of its task. The request is refused if it is neither now. */
   "amount"?: number;
 };
 
@@ -1863,6 +1863,7 @@ export type BillTask = {
   "kind": string;
   "participantId": string;
   "paymentId": Id;
+  /** For a refund, what is handed back, with its `rounding`. */
   "amount": Amount;
   "currency": Currency;
   /** What the provider has said. */

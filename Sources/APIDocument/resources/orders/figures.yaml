@@ -70,7 +70,7 @@ schemas:
             discounts: {allOf: [Amount], description: The menu's and those of staff. They are already taken off `sales`.}
             paidBack:
               allOf: [Amount]
-              description: All refunds that are done, also for cancelled orders and changed lines.
+              description: All refunds that are done, with the rounding of cash, also for cancelled orders and changed lines.
             invoiced: {allOf: [Amount], description: 'The invoices for these orders, whenever they were issued.'}
             credited: {allOf: [Amount], description: Their credit notes.}
             refunded:

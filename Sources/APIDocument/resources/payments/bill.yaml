@@ -64,7 +64,7 @@ schemas:
           `other_currency`. More may follow.
       participantId: string
       paymentId: Id
-      amount: Amount
+      amount: {allOf: [Amount], description: 'For a refund, what is handed back, with its `rounding`.'}
       currency: Currency
       reason?: {type: string, description: What the provider has said.}
       dueAt?: {allOf: [Time], description: Until when a dispute can be answered.}

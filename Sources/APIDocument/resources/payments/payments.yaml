@@ -262,7 +262,7 @@ schemas:
         type: boolean | null
         description: >-
           For everybody, except those whose UPI payment waits to be checked. With `part` or `tip` the money is the table's
-          (the participant `counter`); without, each has paid their own share.
+          (the participant `counter`); without, each has paid their own share, unless the table has a payment already.
     examples: [{participantId: p_1, method: cash}]
     description: Either `participantId` or `all`.
 
@@ -270,7 +270,7 @@ schemas:
     properties:
       amount?:
         type: number | null
-        description: What staff have paid back. The request is refused if the refund has another amount now.
+        description: The `amount` of the refund or of its task. The request is refused if it is neither now.
     examples: [{amount: 12.5}]
 
   WriteOffRequest:

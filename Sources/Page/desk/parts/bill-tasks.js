@@ -82,13 +82,12 @@ export const tasks = (bill, act) =>
   (bill.tasks ?? []).flatMap((task) => {
     const payment = bill.payments.find(({ id }) => id === task.paymentId);
     if (!payment) return [];
-    const { rounding = 0 } = bill.refunds.find(({ id }) => id === task.id) ?? {};
     const about = {
       bill,
       task,
       payment,
       name: nameIn(bill, task.participantId),
-      sum: money(exactSum([task.amount, rounding], task.currency), task.currency),
+      sum: money(task.amount, task.currency),
     };
     const show = task.kind === "check_payment" ? claim : task.outcomes.length > 0 ? trouble : payBack;
     const [title, ...rest] = show(about, act);

@@ -30,7 +30,7 @@ extension SalesFacts {
   ///   - entries: at least those of money and the corrections.
   ///   - balances: of people and of the sales.
   mutating func add(_ bill: ReportedBill, entries: [LedgerEntry], balances: [Account: Money]) {
-    add(bill.paidBack, to: .paidBack, at: bill.createdAt)
+    add(bill.paidBack + entries.refundRounding.minorUnits, to: .paidBack, at: bill.createdAt)
     for entry in entries {
       guard case .money(let method) = entry.account else { continue }
       // Cash has no fees, only its rounding.

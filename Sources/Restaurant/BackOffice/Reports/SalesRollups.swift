@@ -99,12 +99,12 @@ struct SalesRollups: Sendable {
   }
 
   private func buildBatch(_ days: Range<Int64>) async throws {
-    let (tenant, currency, claim) = (source.tenant, key, directory.makeID())
+    let (tenant, key, claim) = (source.tenant, key, directory.makeID())
     let claims: [(Int64, String)] = try await directory.write(tenant) { records in
       for day in days {
         try records.run(
           "INSERT INTO sales_rollups (tenant, day, currency, claim) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING",
-          tenant, day, currency, claim)
+          tenant, day, key, claim)
       }
       return try select("day, claim", days, isBuilt: false, records).map { try ($0["day"], $0["claim"]) }
     }
@@ -118,7 +118,7 @@ struct SalesRollups: Sendable {
       for (day, claim, text) in rows {
         try records.run(
           "UPDATE sales_rollups SET facts = $5 WHERE tenant = $1 AND day = $2 AND currency = $3 AND claim = $4", tenant,
-          day, currency, claim, text)
+          day, key, claim, text)
       }
     }
   }

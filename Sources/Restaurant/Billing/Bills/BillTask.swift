@@ -73,7 +73,7 @@ extension OrderBill {
       return nil
     }
     return BillTask(
-      id: refund.id, kind: refund.isByHand ? .payBack : .refundStuck, payment: payment, amount: refund.amount,
+      id: refund.id, kind: refund.isByHand ? .payBack : .refundStuck, payment: payment, amount: payout(of: refund),
       reason: refund.reason)
   }
 

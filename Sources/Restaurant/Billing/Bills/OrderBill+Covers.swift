@@ -9,9 +9,10 @@ struct Cover {
   var amount: Money
 }
 
-/// Two guests can cover each other, so the direction of an entry does not say whose share it is. Its cause does: the prefix `cover`
-/// takes a share over, as does `compacted` in a compacted ledger. Any other gives it back.
 extension OrderBill {
+  /// Each payment in proportion posts a cover for each guest. With so many covers, a ledger gets no more of that.
+  private static let maxProportionalCovers = 300
+
   /// Takes over unpaid shares.
   ///
   /// - Parameters:
@@ -25,74 +26,114 @@ extension OrderBill {
     }
   }
 
-  /// Takes over a part of what the others owe, in proportion, so that none of them is singled out as having paid.
+  /// Takes over a part of what the others owe, in proportion, so that none of them is singled out as having paid. In a long
+  /// ledger it pays the largest debts first, which takes few entries.
   ///
   /// - Parameter tag: by which `returnCovers` finds them.
-  mutating func coverInProportion(_ amount: Money, by payer: ParticipantID, tag: String, at now: Timestamp) {
+  mutating func coverDebts(_ amount: Money, by payer: ParticipantID, tag: CoverTag, at now: Timestamp) {
     guard amount > .zero else { return }
     let others = debtors.filter { $0 != payer }
     let debts = others.map { owed(by: $0) }
     guard !debts.isEmpty else { return }
-    let parts = Apportionment.divide(min(amount, debts.reduce(.zero, +)), by: debts.map(\.minorUnits))
-    for (other, part) in zip(others, parts) { takeOver(part, of: other, by: payer, tag: tag, at: now) }
+    var rest = min(amount, debts.reduce(.zero, +))
+    if ledger.covers.postedCount < Self.maxProportionalCovers {
+      let parts = Apportionment.divide(rest, by: debts.map(\.minorUnits))
+      for (other, part) in zip(others, parts) { takeOver(part, of: other, by: payer, tag: tag, at: now) }
+      return
+    }
+    for (other, debt) in zip(others, debts).sorted(by: { $0.1 > $1.1 }) where rest > .zero {
+      takeOver(min(rest, debt), of: other, by: payer, tag: tag, at: now)
+      rest -= min(rest, debt)
+    }
   }
 
+  /// What the debtor has taken over and not paid moves directly, so that covers never form a chain. A cheaper share would
+  /// not reach who has paid for it along one.
+  ///
   /// - Parameter amount: at most what the debtor owes.
   mutating func takeOver(
-    _ amount: Money, of debtor: ParticipantID, by payer: ParticipantID, tag: String? = nil, at now: Timestamp
+    _ amount: Money, of debtor: ParticipantID, by payer: ParticipantID, tag: CoverTag? = nil, at now: Timestamp
   ) {
-    let end = tag.map(Self.suffix) ?? ""
+    guard amount > .zero else { return }
     var rest = amount
-    // What the debtor has taken over and not paid moves directly, so that covers never form a chain.
-    for cover in covers(in: debtEntries(of: debtor)) where cover.payer == debtor {
-      let part = min(cover.amount, rest)
-      uncover(part, of: cover, newCause(.movedUncover), at: now)
-      post(.cover, newCause(.movedCover) + end, part, from: .person(cover.guest), to: .person(payer), at: now)
-      rest -= part
+    let taken = covers.filter { $0.payer == debtor }
+    if !taken.isEmpty {
+      let unpaid = ledger.covers(at: debtPositions(of: debtor)).filter { $0.payer == debtor }
+      rest -= transfer(unpaid, to: payer, atMost: rest, tag: tag, at: now)
+      // Older ones are unpaid too, as far as the debt is more than the debtor's own share.
+      let own = covers.reduce(due(of: debtor) + tip(of: debtor)) { $1.guest == debtor ? $0 - $1.amount : $0 }
+      rest -= transfer(taken, to: payer, atMost: rest - max(.zero, own), tag: tag, at: now)
     }
-    post(.cover, newCause(.cover) + end, rest, from: .person(debtor), to: .person(payer), at: now)
+    post(.cover, newCause(.cover, tag: tag), rest, from: .person(debtor), to: .person(payer), at: now)
+  }
+
+  /// - Returns: how much has moved to the new payer.
+  private mutating func transfer(
+    _ covers: [Cover], to payer: ParticipantID, atMost limit: Money, tag: CoverTag?, at now: Timestamp
+  ) -> Money {
+    var moved = Money.zero
+    for cover in covers where moved < limit {
+      let part = min(limit - moved, cover.amount, covered(for: cover.guest, by: cover.payer))
+      uncover(part, of: cover, newCause(.movedUncover), at: now)
+      post(.cover, newCause(.movedCover, tag: tag), part, from: .person(cover.guest), to: .person(payer), at: now)
+      moved += part
+    }
+    return moved
   }
 
   /// Gives back covers whose money is gone.
-  mutating func returnCovers(tagged tag: String, atMost limit: Money, at now: Timestamp) {
-    guard limit > .zero else { return }
-    let end = Self.suffix(for: tag)
-    var rest = limit
-    for cover in covers(in: entries.indices.filter { entries[$0].cause.hasSuffix(end) }) {
-      let back = min(rest, cover.amount, covered(for: cover.guest, by: cover.payer))
-      uncover(back, of: cover, newCause(.uncover) + end, at: now)
-      rest -= back
+  ///
+  /// - Returns: how much that was.
+  @discardableResult
+  mutating func returnCovers(_ covers: [Cover], as tag: CoverTag, atMost limit: Money, at now: Timestamp) -> Money {
+    var returned = Money.zero
+    for cover in covers where returned < limit {
+      let back = min(limit - returned, cover.amount, covered(for: cover.guest, by: cover.payer))
+      uncover(back, of: cover, newCause(.uncover, tag: tag), at: now)
+      returned += back
     }
+    return returned
   }
 
-  private static func suffix(for tag: String) -> String { "\(LedgerEntry.tagMarker)\(tag)" }
+  /// A cover cannot go back while its order is cancelled. If its payment was undone in that time, it goes back when the
+  /// order counts again.
+  ///
+  /// - Parameter guest: nil for everybody's.
+  mutating func returnUnfundedCovers(
+    of guest: ParticipantID?, by payer: ParticipantID, atMost limit: Money, at now: Timestamp
+  ) {
+    let undone = payments.filter { $0.participant == payer && $0.status == .ended }.map { CoverTag.payment($0.id) }
+    var rest = min(limit, owed(by: payer))
+    guard rest > .zero, !undone.isEmpty, guest != payer else { return }
+    let positions = Dictionary(grouping: ledger.positions(in: .person(guest ?? payer))) { entries[$0].coverTag }
+    for tag in undone {
+      let unfunded = ledger.covers(at: positions[tag] ?? []).filter { $0.payer == payer }
+      rest -= returnCovers(unfunded, as: tag, atMost: rest, at: now)
+    }
+  }
 
   mutating func uncover(_ amount: Money, of cover: Cover, _ cause: String, at now: Timestamp) {
     post(.cover, cause, amount, from: .person(cover.payer), to: .person(cover.guest), at: now)
   }
 
   /// Those that stand, oldest first, one for each guest and payer.
-  var covers: [Cover] { covers(in: entries.indices) }
+  var covers: [Cover] { ledger.covers.standing }
 
-  private func covers(in range: some Sequence<Int>) -> [Cover] {
-    var sums: [Cover] = []
-    for cover in range.lazy.compactMap({ self.postedCover(at: $0) }) {
-      let same = sums.firstIndex { $0.guest == cover.guest && $0.payer == cover.payer }
-      if let same { sums[same].amount += cover.amount } else { sums.append(cover) }
-    }
-    return sums.filter { $0.amount > .zero }
+  func covers(tagged tag: CoverTag, by payer: ParticipantID) -> [Cover] {
+    let end = tag.suffix
+    return ledger.covers(at: ledger.positions(in: .person(payer)).filter { entries[$0].cause.hasSuffix(end) })
   }
 
-  /// Nil unless this entry is the second of a cover's two.
-  func postedCover(at index: Int) -> Cover? {
-    let entry = entries[index]
-    guard entry.kind == .cover, entry.amount < .zero, index > 0, case .person(let from) = entry.account,
-      case .person(let to) = entries[index - 1].account
-    else { return nil }
-    let isTaken = entry.has(.cover, in: id) || entry.has(.compacted, in: id)
-    return isTaken
-      ? Cover(guest: from, payer: to, amount: .zero - entry.amount)
-      : Cover(guest: to, payer: from, amount: entry.amount)
+  /// Those that came back with a cancelled order or a price, newest first.
+  func restoredCovers(by payer: ParticipantID) -> [Cover] {
+    ledger.positions(in: .person(payer)).reversed().compactMap { position -> Cover? in
+      let entry = entries[position]
+      guard entry.amount > .zero else { return nil }
+      if entry.has(.anyRoundCover, in: id) { return ledger.cover(at: position) }
+      guard entry.kind == .correction, let guest = people.first(where: { entry.cause.hasSuffix(Self.mark(for: $0)) })
+      else { return nil }
+      return Cover(guest: guest, payer: payer, amount: entry.amount)
+    }
   }
 
   /// Who has taken over each guest's share.
@@ -100,13 +141,14 @@ extension OrderBill {
 
   /// How much of the payer's share is this guest's.
   func covered(for guest: ParticipantID, by payer: ParticipantID) -> Money {
-    covers.first { $0.guest == guest && $0.payer == payer }.map(rest) ?? .zero
+    ledger.covers.standing(for: guest, by: payer).map(rest) ?? .zero
   }
 
   /// Without what was cancelled with the guest's order.
   func rest(of cover: Cover) -> Money {
     let mark = Self.mark(for: cover.guest)
-    return max(.zero, cover.amount + sum { $0.account == .person(cover.payer) && $0.cause.hasSuffix(mark) })
+    let corrections = ledger.totals(of: cover.payer).corrections
+    return max(.zero, corrections.reduce(cover.amount) { $1.cause.hasSuffix(mark) ? $0 + $1.amount : $0 })
   }
 
   /// Ends the cause of a change to a payer's share that is about another participant's order.
@@ -127,11 +169,4 @@ extension OrderBill {
       uncover(back, of: cover, "\(cause)/uncover/\(entries.count)", at: now)
     }
   }
-}
-
-extension LedgerEntry {
-  fileprivate static let tagMarker = "/with/"
-
-  /// Whether it belongs to a cover that somebody has asked for, and that does not follow from a payment or a discount.
-  var isChosenCover: Bool { kind == .cover && !cause.contains(Self.tagMarker) }
 }

@@ -78,7 +78,7 @@ extension OrderBill {
   }
 
   private func total(_ cause: String, in account: Account) -> Money {
-    sum { $0.account == account && $0.cause.hasPrefix("\(cause)/") }
+    sum(in: account) { $0.cause.hasPrefix("\(cause)/") }
   }
 
   /// Posts the difference to what was moved for this cause before.

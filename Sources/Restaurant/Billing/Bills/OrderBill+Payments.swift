@@ -76,7 +76,7 @@ extension OrderBill {
     guard !payment.method.hasProvider else {
       throw RecordRejection(.invalidTransition, "the provider confirms this payment")
     }
-    guard !entries.contains(where: { $0.cause == "payment/\(id)/back" }) else {
+    guard !ledger.contains(cause: "payment/\(id)/back") else {
       throw RecordRejection(.invalidTransition, "this payment was taken back; begin another one")
     }
     guard payment.status != .paid else { return }
@@ -101,9 +101,17 @@ extension OrderBill {
         at: now)
       postSigned(.fee, "rounding/\(id)/back", rounding(of: payment), from: .money(.cash), to: .fees, at: now)
       undoTips(.tillTip(payment: id), of: payment.participant, at: now)
-      returnCovers(tagged: id, atMost: owed(by: payment.participant), at: now)
+      let payer = payment.participant
+      returnCovers(covers(tagged: .payment(id), by: payer), as: .payment(id), atMost: owed(by: payer), at: now)
+      if payer == .table {
+        returnCovers(covers(tagged: .surplus, by: payer), as: .surplus, atMost: tableShortfall, at: now)
+      }
     }
     try changePayment(id, at: now) { $0.status = .ended }
+    // Its money may have stood in for a payment that was undone before.
+    if payment.status == .paid {
+      returnUnfundedCovers(of: nil, by: payment.participant, atMost: payment.amount, at: now)
+    }
   }
 
   /// A provider confirms a payment.

@@ -77,7 +77,7 @@ extension OrderBill {
   mutating func learn(_ told: ProviderRefund, of payment: Payment, at now: Timestamp) {
     guard !incidents.contains(where: { $0.kind == .failedRefund && $0.reference == told.id }) else { return }
     let cause = "\(payment.method.rawValue)/\(told.id)"
-    let isBooked = entries.contains { $0.cause == cause }
+    let isBooked = ledger.contains(cause: cause)
     let known =
       refunds.first { ($0.reference == told.id || $0.id == shortDigest(cause)) && !isPaidByHand($0.id) }
       ?? refunds.first { refund in
@@ -159,7 +159,10 @@ extension OrderBill {
     _ id: String, _ amount: DecimalNumber? = nil, at now: Timestamp
   ) throws(RecordRejection) {
     let refund = try refund(id)
-    try require(amount, is: refund.amount, in: currency, of: "refund")
+    // Clients send the amount of the refund or that of its task, which differ if cash was rounded.
+    if amount?.scaled(byDigits: currency.minorDigits) != refund.amount.minorUnits {
+      try require(amount, is: payout(of: refund), in: currency, of: "refund")
+    }
     guard refund.isPending else { return }
     guard refund.isByHand || refund.isStuck else {
       throw RecordRejection(.invalidTransition, "the provider sends this refund")
@@ -171,7 +174,7 @@ extension OrderBill {
     changeRefund(id, at: now) { $0.end(.done, refund.reason) }
   }
 
-  package func isPaidByHand(_ id: String) -> Bool { entries.contains { $0.cause == "refund/\(id)" } }
+  package func isPaidByHand(_ id: String) -> Bool { ledger.contains(cause: "refund/\(id)") }
 
   /// Staff have removed what has kept a provider from sending a refund.
   ///

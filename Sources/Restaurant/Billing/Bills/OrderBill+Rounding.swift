@@ -28,6 +28,9 @@ extension OrderBill {
     return .zero
   }
 
+  /// What changes hands for a refund.
+  func payout(of refund: Refund) -> Money { refund.amount + rounding(of: refund) }
+
   /// - Parameters:
   ///   - amount: what the drawer gains.
   ///   - id: that of a payment or a refund.
@@ -36,7 +39,17 @@ extension OrderBill {
   }
 
   private func postedRounding(of id: String) -> Money {
-    sum { $0.kind == .fee && $0.account == .money(.cash) && $0.cause == "rounding/\(id)" }
+    ledger.amount(of: "rounding/\(id)", in: .money(.cash))
+  }
+}
+
+extension [LedgerEntry] {
+  /// What the till has paid back beyond the amounts of a bill's refunds. It needs the entries of cash, in any order.
+  package var refundRounding: Money {
+    let (cash, prefix) = (filter { $0.account == .money(.cash) }, "rounding/")
+    let refunds = Set(cash.filter { $0.kind == .refund }.map(\.cause))
+    return cash.filter { $0.cause.hasPrefix(prefix) && refunds.contains("refund/\($0.cause.dropFirst(prefix.count))") }
+      .reduce(.zero) { $0 - $1.amount }
   }
 }
 

@@ -19,42 +19,43 @@ extension OrderBill {
         amount = min(amount, covered(for: guest, by: cover.payer), share(of: cover.payer))
         uncover(amount, of: cover, newCause(returned), at: now)
       } else {
-        let moves = entries.indices.filter { entries[$0].has(returned, in: id) || entries[$0].has(retaken, in: id) }
-          .compactMap { self.postedCover(at: $0) }.filter { $0.guest == guest && $0.payer == cover.payer }
+        let moves = ledger.positions(in: .person(guest))
+          .filter { entries[$0].has(returned, in: id) || entries[$0].has(retaken, in: id) }
+          .compactMap { ledger.cover(at: $0) }.filter { $0.guest == guest && $0.payer == cover.payer }
         amount = min(amount, moves.reduce(.zero) { $0 - $1.amount })
         post(.cover, newCause(retaken), amount, from: .person(guest), to: .person(cover.payer), at: now)
+        returnUnfundedCovers(of: guest, by: cover.payer, atMost: amount, at: now)
       }
       left -= amount
     }
   }
 
-  /// Replays the ledger for a guest's due for a round, and the parts of it that others have taken over.
+  /// Replays a guest's entries for their due for a round, and the parts of it that others have taken over.
   private func coveredSpans(of guest: ParticipantID, inRound round: Int) -> (due: Money, spans: [RoundReplay.Span]) {
-    let ofRound = CausePrefix.round(round).text(in: id)
-    guard entries.contains(where: { $0.kind == .cover }),
-      let start = entries.firstIndex(where: { $0.cause.hasPrefix(ofRound) })
+    let (ofRound, positions) = (CausePrefix.round(round).text(in: id), ledger.positions(in: .person(guest)))
+    guard positions.contains(where: { entries[$0].kind == .cover }),
+      let first = ledger.positions(in: .sales).first(where: { entries[$0].cause.hasPrefix(ofRound) })
     else { return (.zero, []) }
-    var replay = RoundReplay()
-    var balances: [ParticipantID: Money] = [:]
-    for (index, entry) in entries.enumerated() {
-      guard case .person(let person) = entry.account else { continue }
-      balances[person, default: .zero] += entry.amount
-      guard index >= start else { continue }
-      if let cover = postedCover(at: index), cover.guest == guest {
+    // The account that gets an amount has the first of its two entries.
+    let start = entries[first].amount < .zero ? first - 1 : first
+    var (replay, balance) = (RoundReplay(), Money.zero)
+    for position in positions {
+      let entry = entries[position]
+      balance += entry.amount
+      guard position >= start else { continue }
+      if let cover = ledger.cover(at: position), cover.guest == guest {
         if entry.has(.movedUncover, in: id) {
-          replay.detachUnpaidSpans(of: cover.payer)
+          let debt = debtPositions(of: cover.payer, before: position)
+          replay.detachSpans(of: cover.payer, unpaidSince: debt.first ?? position)
         } else if entry.has(.movedCover, in: id) {
-          replay.attachSpans(to: cover)
+          replay.attachSpans(to: cover, at: position)
         } else if cover.amount > .zero, !entry.has(.anyRoundCover, in: id) {
           replay.pending.append(cover)
         }
       }
-      let owesNothing = balances[person, default: .zero] <= .zero
-      if owesNothing { replay.markSpansPaid(by: person) }
-      guard person == guest else { continue }
       if entry.kind == .due, entry.cause.hasPrefix(ofRound) { replay.due += entry.amount }
-      if owesNothing { replay.addPendingSpans { balances[$0, default: .zero] <= .zero } }
-      if entry.kind == .payment { replay.applyPayment(isReversal: entry.amount > .zero, clearsDebt: owesNothing) }
+      if balance <= .zero { replay.addPendingSpans(at: position) }
+      if entry.kind == .payment { replay.applyPayment(isReversal: entry.amount > .zero, clearsDebt: balance <= .zero) }
     }
     return (replay.due, replay.spans)
   }
@@ -66,7 +67,8 @@ private struct RoundReplay {
   struct Span {
     let cover: Cover
     let range: Range<Money>
-    var isPaid = false
+    /// Where in the ledger it became the payer's.
+    let position: Int
   }
 
   var due = Money.zero
@@ -79,31 +81,27 @@ private struct RoundReplay {
   private var detached: [Span] = []
 
   /// The covers span from what was paid or covered before up to what is due now.
-  mutating func addPendingSpans(hasPaid: (ParticipantID) -> Bool) {
+  mutating func addPendingSpans(at position: Int) {
     guard !pending.isEmpty else { return }
     var highest = due
     for cover in pending.reversed() {
       let lowest = max(highest - cover.amount, settled ?? highest - cover.amount)
       guard lowest < highest else { continue }
-      spans.append(Span(cover: cover, range: lowest..<highest, isPaid: hasPaid(cover.payer)))
+      spans.append(Span(cover: cover, range: lowest..<highest, position: position))
       highest = lowest
     }
     (pending, settled) = ([], due)
   }
 
-  mutating func detachUnpaidSpans(of payer: ParticipantID) {
-    detached = spans.filter { $0.cover.payer == payer && !$0.isPaid }
-    spans.removeAll { $0.cover.payer == payer && !$0.isPaid }
+  mutating func detachSpans(of payer: ParticipantID, unpaidSince start: Int) {
+    detached = spans.filter { $0.cover.payer == payer && $0.position >= start }
+    spans.removeAll { $0.cover.payer == payer && $0.position >= start }
     settled = detached.first?.range.lowerBound ?? settled
   }
 
-  mutating func attachSpans(to cover: Cover) {
-    spans += detached.map { Span(cover: cover, range: $0.range) }
+  mutating func attachSpans(to cover: Cover, at position: Int) {
+    spans += detached.map { Span(cover: cover, range: $0.range, position: position) }
     settled = detached.last?.range.upperBound ?? settled
-  }
-
-  mutating func markSpansPaid(by payer: ParticipantID) {
-    for index in spans.indices where spans[index].cover.payer == payer { spans[index].isPaid = true }
   }
 
   mutating func applyPayment(isReversal: Bool, clearsDebt: Bool) {

@@ -46,12 +46,29 @@ extension OrderBill {
   /// Money without a named payer is for the whole bill. So what a cheaper share frees of it goes to the other debts first,
   /// and comes back if that is undone.
   private mutating func applyTableSurplus(at now: Timestamp) {
-    guard entries.contains(where: { $0.kind == .cover && $0.account == .person(.table) && !$0.isChosenCover }) else {
-      return
-    }
+    guard ledger.positions(in: .person(.table)).contains(where: { entries[$0].coverTag != nil }) else { return }
+    if tableShortfall > .zero { reclaimTableSurplus(at: now) }
+    coverDebts(freeSurplus(of: .table), by: .table, tag: .surplus, at: now)
+  }
+
+  /// What the table covers for guests beyond its money.
+  var tableShortfall: Money {
     let covered = covers.reduce(Money.zero) { $1.payer == .table ? $0 + rest(of: $1) : $0 }
-    returnCovers(tagged: "surplus", atMost: min(owed(by: .table), covered - paid(by: .table)), at: now)
-    coverInProportion(freeSurplus(of: .table), by: .table, tag: "surplus", at: now)
+    return min(owed(by: .table), covered - paid(by: .table))
+  }
+
+  /// Who has paid their rest in the meantime keeps what the table has paid for them. It is then missing from the share
+  /// that counts again.
+  private mutating func reclaimTableSurplus(at now: Timestamp) {
+    let (paidUp, applied) = (Set(self.paidUp), covers(tagged: .surplus, by: .table))
+    returnCovers(applied.filter { !paidUp.contains($0.guest) }, as: .surplus, atMost: tableShortfall, at: now)
+    let kept = applied.filter { paidUp.contains($0.guest) }
+    let spent = kept.reduce(Money.zero) { $0 + min($1.amount, covered(for: $1.guest, by: .table)) }
+    guard spent > .zero else { return }
+    // Nobody keeps money that the table does not have any more.
+    let unfunded = returnCovers(kept, as: .surplus, atMost: min(tableShortfall, spent - paid(by: .table)), at: now)
+    let restored = restoredCovers(by: .table).filter { !paidUp.contains($0.guest) }
+    returnCovers(restored, as: .spent, atMost: min(tableShortfall, spent - unfunded), at: now)
   }
 
   /// Money that went back twice, or through a lost dispute, is not refunded once more.
@@ -85,15 +102,15 @@ extension OrderBill {
   /// What somebody has got back twice, and still has. It is missing from the sales, and no debt of theirs.
   func paidTwice(to person: ParticipantID) -> Money {
     let prefix = twicePrefix
-    return sum { entry in
-      entry.account == .sales && entry.cause.hasPrefix(prefix)
+    return sum(in: .sales) { entry in
+      entry.cause.hasPrefix(prefix)
         && entry.cause.dropFirst(prefix.count).drop(while: \.isNumber) == "/\(person)"
     }
   }
 
   /// The same, with what they have returned since.
   func everPaidTwice(to person: ParticipantID) -> Money {
-    .zero - sum { $0.account == .person(person) && $0.amount < .zero && $0.cause.hasPrefix(twicePrefix) }
+    .zero - sum(in: .person(person)) { $0.amount < .zero && $0.cause.hasPrefix(twicePrefix) }
   }
 
   func kept(by person: ParticipantID) -> Money {

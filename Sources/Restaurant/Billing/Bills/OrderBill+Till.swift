@@ -50,31 +50,41 @@ extension OrderBill {
     }
     let payer = taken.participant ?? (people.count == 1 ? people[0] : .table)
     let isOnlyTip = taken.part?.scaled(byDigits: 0) == 0
-    let maxTip = taken.limitsTip || isOnlyTip ? max(.zero, maxTip - tip(of: payer)) : currency.maxAmount
-    if isOnlyTip { return try take(tip: taken, from: payer, atMost: maxTip, id: paymentID(payer), at: now) }
-    let owed = try debt(paidBy: taken)
-    let tip = try currency.money(taken.tip ?? 0, "tip", atMost: maxTip)
+    let tipLimit = taken.limitsTip || isOnlyTip ? max(.zero, maxTip - tip(of: payer)) : currency.maxAmount
+    if isOnlyTip { return try take(tip: taken, from: payer, atMost: tipLimit, id: paymentID(payer), at: now) }
+    let debt = try requireDebt(paidBy: taken)
+    let tip = try currency.money(taken.tip ?? 0, "tip", atMost: tipLimit)
     let step = taken.method == .cash ? cashStep : .zero
-    guard taken.participant != nil || taken.part != nil || tip > .zero else {
-      // Released clients take this to mean that everybody has paid their own share.
-      for (index, person) in debtors.enumerated() {
-        try book(self.owed(by: person), from: person, in: taken.method, id: paymentID(person), at: now)
-        if index == 0 { postRounding(owed.rounding(to: step), of: paymentID(person), at: now) }
-      }
-      return
+    if taken.participant == nil, taken.part == nil, tip == .zero, !hasTablePaid {
+      return try bookEachShare(in: taken.method, rounding: debt.rounding(to: step), id: paymentID, at: now)
     }
-    let (own, others) = (self.owed(by: payer), debtors.filter { $0 != payer })
-    let whole = others.reduce(own) { $0 + self.owed(by: $1) }
+    let (own, others) = (owed(by: payer), debtors.filter { $0 != payer })
+    let whole = others.reduce(own) { $0 + owed(by: $1) }
     let amount =
       try taken.part.map { number throws(RecordRejection) in try currency.money(number, "part", atMost: whole) }
-      ?? owed
-    let isRest = amount == owed || amount == whole
+      ?? debt
+    let isRest = amount == debt || amount == whole
     if !isRest { try requireRoomForPart() }
-    coverInProportion(amount - own, by: payer, tag: paymentID(payer), at: now)
-    for other in others where self.owed(by: other) == .zero { try endOpenPayments(of: other, at: now) }
+    coverDebts(amount - own, by: payer, tag: .payment(paymentID(payer)), at: now)
+    for other in others where owed(by: other) == .zero { try endOpenPayments(of: other, at: now) }
     addTip(tip, of: payer, as: .tillTip(payment: paymentID(payer)), at: now)
     try book(amount + tip, from: payer, in: taken.method, id: paymentID(payer), at: now)
     if isRest { postRounding((amount + tip).rounding(to: step), of: paymentID(payer), at: now) }
+  }
+
+  /// A table that has begun to pay as one also pays its rest as one.
+  private var hasTablePaid: Bool { payments.contains { $0.participant == .table && $0.status == .paid } }
+
+  /// Released clients take a payment of everything to mean that everybody has paid their own share.
+  ///
+  /// - Parameter rounding: of the sum. The first payment has it.
+  private mutating func bookEachShare(
+    in method: PaymentMethod, rounding: Money, id: (ParticipantID) -> String, at now: Timestamp
+  ) throws(RecordRejection) {
+    for (index, person) in debtors.enumerated() {
+      try book(owed(by: person), from: person, in: method, id: id(person), at: now)
+      if index == 0 { postRounding(rounding, of: id(person), at: now) }
+    }
   }
 
   /// Whose shares the till takes.
@@ -87,14 +97,14 @@ extension OrderBill {
     payments.reduce(.zero) { $1.participant == person && $1.status == .claimed ? $0 + $1.amount : $0 }
   }
 
-  private func debt(paidBy taken: TillPayment) throws(RecordRejection) -> Money {
+  private func requireDebt(paidBy taken: TillPayment) throws(RecordRejection) -> Money {
     if let person = taken.participant {
-      let owed = owed(by: person)
-      if let seen = taken.seen, seen.scaled(byDigits: currency.minorDigits) != owed.minorUnits {
-        throw RecordRejection(.amountChanged, "this participant now owes \(currency.text(of: owed))")
+      let own = owed(by: person)
+      if let seen = taken.seen, seen.scaled(byDigits: currency.minorDigits) != own.minorUnits {
+        throw RecordRejection(.amountChanged, "this participant now owes \(currency.text(of: own))")
       }
-      guard owed > .zero else { throw .nothingOwedByParticipant }
-      return owed
+      guard own > .zero else { throw .nothingOwedByParticipant }
+      return own
     }
     let total = debtors.reduce(Money.zero) { $0 + owed(by: $1) }
     guard total > .zero else { throw RecordRejection(.nothingOwed, "there is nothing to pay") }

@@ -5,12 +5,12 @@ package import RoomCore
 
 /// Tips that are given with the bill. Unlike a cart's tip they are not divided: each is its giver's.
 extension OrderBill {
-  package func tip(of person: ParticipantID) -> Money { sum { $0.account == .person(person) && $0.isTip(of: id) } }
+  package func tip(of person: ParticipantID) -> Money { sum(in: .person(person)) { $0.isTip(of: id) } }
 
-  package var tips: Money { .zero - sum { $0.account == .sales && $0.isTip(of: id) } }
+  package var tips: Money { .zero - sum(in: .sales) { $0.isTip(of: id) } }
 
   /// A tip above the whole bill is most likely a typing error.
-  var maxTip: Money { .zero - sum { $0.account == .sales && $0.kind == .due } }
+  var maxTip: Money { .zero - sum(in: .sales) { $0.kind == .due } }
 
   /// Replaces a guest's tip. What is paid of it stays.
   ///
@@ -31,9 +31,7 @@ extension OrderBill {
 
   /// What a guest has added since they last owed nothing. A tip at the till is paid at once.
   package func unpaidTip(of person: ParticipantID) -> Money {
-    let added = entries[debtEntries(of: person)].filter {
-      $0.account == .person(person) && $0.has(.guestTip, in: id)
-    }
+    let added = debtPositions(of: person).map { entries[$0] }.filter { $0.has(.guestTip, in: id) }
     return max(.zero, min(added.reduce(.zero) { $0 + $1.amount }, owed(by: person)))
   }
 
@@ -61,7 +59,7 @@ extension OrderBill {
   }
 
   mutating func undoTips(_ prefix: CausePrefix, of person: ParticipantID, at now: Timestamp) {
-    addTip(.zero - sum { $0.account == .person(person) && $0.has(prefix, in: id) }, of: person, as: prefix, at: now)
+    addTip(.zero - sum(in: .person(person)) { $0.has(prefix, in: id) }, of: person, as: prefix, at: now)
   }
 
   /// Tips go with the last order, and come back if that is undone before they are refunded.

@@ -28,7 +28,7 @@ extension OrderBill {
     }
   }
 
-  package var writtenOff: Money { sum { $0.account == .sales && isWriteOff($0) } }
+  package var writtenOff: Money { sum(in: .sales) { isWriteOff($0) } }
 
   func isWriteOff(_ entry: LedgerEntry) -> Bool { entry.cause.hasPrefix(writeOffCause) }
 
@@ -37,7 +37,7 @@ extension OrderBill {
   mutating func beforeWriteOff(at now: Timestamp, _ change: (inout OrderBill) -> Void) {
     guard writtenOff > .zero else { return change(&self) }
     let before = people.map { person in
-      (person: person, amount: .zero - sum { $0.account == .person(person) && isWriteOff($0) })
+      (person: person, amount: .zero - sum(in: .person(person)) { isWriteOff($0) })
     }
     var owing = self
     for (person, amount) in before { owing.writeOff(.zero - amount, of: person, at: now) }

@@ -27,7 +27,7 @@ package struct OrderBill: Versioned, Equatable, Sendable {
   package internal(set) var placedAt: Timestamp?
   /// When something happens to unpaid shares; nil if nothing does.
   package internal(set) var dueAt: Timestamp?
-  package internal(set) var entries: [LedgerEntry] = []
+  private(set) var ledger: Ledger
   package internal(set) var payments: [Payment] = []
   package internal(set) var refunds: [Refund] = []
   package internal(set) var incidents: [Incident] = []
@@ -41,6 +41,7 @@ package struct OrderBill: Versioned, Equatable, Sendable {
     incidents: [Incident] = [], createdAt: Timestamp, updatedAt: Timestamp, version: Int64 = 1
   ) {
     self.id = id
+    ledger = Ledger(of: id)
     self.tenant = tenant
     self.room = room
     self.currency = currency
@@ -79,6 +80,11 @@ extension OrderBill {
 
   // MARK: The ledger
 
+  package internal(set) var entries: [LedgerEntry] {
+    get { ledger.entries }
+    set { ledger = Ledger(of: id, newValue) }
+  }
+
   /// Moves an amount between two accounts.
   ///
   /// - Returns: false if this cause was written before.
@@ -86,11 +92,9 @@ extension OrderBill {
   mutating func post(
     _ kind: LedgerEntry.Kind, _ cause: String, _ amount: Money, from: Account, to: Account, at now: Timestamp
   ) -> Bool {
-    guard amount > .zero, from != to, !entries.contains(where: { $0.cause == cause }) else { return false }
-    entries += [
-      LedgerEntry(cause: cause, kind: kind, account: to, amount: amount, at: now),
-      LedgerEntry(cause: cause, kind: kind, account: from, amount: .zero - amount, at: now),
-    ]
+    guard amount > .zero, from != to, !ledger.contains(cause: cause) else { return false }
+    ledger.append(LedgerEntry(cause: cause, kind: kind, account: to, amount: amount, at: now))
+    ledger.append(LedgerEntry(cause: cause, kind: kind, account: from, amount: .zero - amount, at: now))
     return true
   }
 
@@ -106,48 +110,44 @@ extension OrderBill {
     entries.reduce(.zero) { isCounted($1) ? $0 + $1.amount : $0 }
   }
 
-  /// Everybody who had to pay or has paid.
-  package var people: [ParticipantID] {
-    entries.reduce(into: []) { people, entry in
-      if case .person(let person) = entry.account, !people.contains(person) { people.append(person) }
-    }
+  func sum(in account: Account, _ isCounted: (LedgerEntry) -> Bool) -> Money {
+    ledger.positions(in: account).reduce(.zero) { isCounted(entries[$1]) ? $0 + entries[$1].amount : $0 }
   }
+
+  /// Everybody who had to pay or has paid.
+  package var people: [ParticipantID] { ledger.people }
 
   /// What a participant has to pay in all, with what they cover for others.
-  package func share(of person: ParticipantID) -> Money {
-    sum { $0.account == .person(person) && [.due, .cover, .correction].contains($0.kind) }
-  }
+  package func share(of person: ParticipantID) -> Money { ledger.totals(of: person).share }
 
   /// A participant's share by the order, before covers and corrections.
-  func due(of person: ParticipantID) -> Money { sum { $0.kind == .due && $0.account == .person(person) } }
+  func due(of person: ParticipantID) -> Money { sum(in: .person(person)) { $0.kind == .due } }
 
   /// What a participant has paid and not got back.
-  package func paid(by person: ParticipantID) -> Money {
-    .zero - sum { $0.account == .person(person) && [.payment, .refund].contains($0.kind) }
-  }
+  package func paid(by person: ParticipantID) -> Money { ledger.totals(of: person).paid }
 
   /// What a participant has got back.
   package func refunded(to person: ParticipantID) -> Money {
-    sum { $0.account == .person(person) && $0.kind == .refund }
+    sum(in: .person(person)) { $0.kind == .refund }
   }
 
   package func owed(by person: ParticipantID) -> Money { max(.zero, share(of: person) - paid(by: person)) }
 
-  /// The positions of the entries since somebody last owed nothing.
-  func debtEntries(of person: ParticipantID) -> Range<Int> {
-    var (balance, start) = (Money.zero, 0)
-    for (index, entry) in entries.enumerated() where entry.account == .person(person) {
-      balance += entry.amount
-      // The two entries of a movement stay together.
-      if balance <= .zero { start = index + (entry.amount > .zero ? 2 : 1) }
+  /// The positions of somebody's entries since they last owed nothing. A payment that was undone has ended no debt.
+  func debtPositions(of person: ParticipantID, before end: Int = .max) -> [Int] {
+    var (balance, positions) = (Money.zero, [Int]())
+    for position in ledger.positions(in: .person(person))
+    where position < end && !ledger.isUndonePayment(entries[position]) {
+      balance += entries[position].amount
+      if balance > .zero { positions.append(position) } else { positions = [] }
     }
-    return min(start, entries.count)..<entries.count
+    return positions
   }
 
   package var owed: Money { people.reduce(.zero) { $0 + owed(by: $1) } }
 
   /// What the restaurant keeps if all shares are paid, before fees.
-  var earned: Money { .zero - sum { $0.account == .sales } }
+  var earned: Money { .zero - sum(in: .sales) { _ in true } }
 
   // MARK: What the host may do
 
@@ -200,11 +200,12 @@ extension OrderBill {
   /// - Parameter person: who has to pay this order; nil if it is everybody's.
   mutating func restore(order: PlacedOrder, of person: ParticipantID?, at now: Timestamp) {
     for payer in people {
-      let waived = sum { $0.account == .person(payer) && $0.cause.hasPrefix("\(order.id)/cancelled/") }
+      let waived = sum(in: .person(payer)) { $0.cause.hasPrefix("\(order.id)/cancelled/") }
       let mark = person.flatMap { $0 == payer ? nil : Self.mark(for: $0) } ?? ""
       post(
         .correction, "\(order.id)/cancelled/\(version)/\(payer)/back\(mark)", .zero - waived, from: .sales,
         to: .person(payer), at: now)
+      returnUnfundedCovers(of: person, by: payer, atMost: .zero - waived, at: now)
     }
   }
 

@@ -48,10 +48,10 @@ extension Sale {
     for protected in [[], theirs, Array(carts.indices)] {
       self = before
       divideDiscount(total, protecting: Set(protected), because: reason, at: now)
-      if paidUp.allSatisfy({ bill?.isCleared($0) == true }) { return }
+      if paidUp.allSatisfy({ bill?.owesNothing($0) == true }) { return }
     }
     guard let old = before.bill else { return }
-    changeBill(at: now) { $0.keepCleared(paidUp, since: old, at: now) }
+    changeBill(at: now) { $0.keepPaidUp(paidUp, since: old, at: now) }
   }
 
   /// - Parameter protected: the positions of the carts whose discount does not shrink.
@@ -123,28 +123,5 @@ extension Charges {
 
   fileprivate func staffDiscount(on lines: [some TaxableLine]) -> Money {
     max(.zero, min(discount.amount, lines.subtotal) - discounted(by: .zero, on: lines).discount.amount)
-  }
-}
-
-extension OrderBill {
-  /// Who has paid all of their share, or for whom others have.
-  fileprivate var paidUp: [ParticipantID] {
-    let covers = covers
-    return people.filter { person in
-      let hasPaid = paid(by: person) + claimed(by: person) > .zero
-      return isCleared(person) && (hasPaid || covers.contains { $0.guest == person && isCleared($0.payer) })
-    }
-  }
-
-  fileprivate func isCleared(_ person: ParticipantID) -> Bool { owed(by: person) <= claimed(by: person) }
-
-  /// Dividing a cart anew can raise a share although the cart gets cheaper. Those who have gained by it bear that.
-  fileprivate mutating func keepCleared(_ paidUp: [ParticipantID], since old: OrderBill, at now: Timestamp) {
-    for person in paidUp {
-      for other in people where other != person && !isCleared(person) {
-        let amount = min(owed(by: person) - claimed(by: person), old.share(of: other) - share(of: other))
-        if amount > .zero { takeOver(amount, of: person, by: other, tag: "discount", at: now) }
-      }
-    }
   }
 }
