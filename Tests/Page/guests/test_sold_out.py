@@ -27,6 +27,7 @@ def test_what_is_sold_out_is_marked_and_must_be_changed_or_removed(server, perso
     ravi.page.get_by_role("radio", name="Large").check()
     ravi.page.get_by_placeholder("Less spicy").fill("with cashews")
     ravi.page.get_by_role("button", name="₹240").click()
+    press(ravi.page, "No, only this dish")
     expect(ravi.page.get_by_text("Your note asks for an add-on")).to_be_visible()
     ravi.page.get_by_role("checkbox", name="cashews").check()
     ravi.page.get_by_role("button", name="₹270").click()
