@@ -18,6 +18,8 @@ package enum CircleDeparture: Sendable {
 private struct CircleRemoval: Sendable {
   let before, after: Circle
   let gone: [Circle.Member]
+  /// Theirs in the running order.
+  let seats: [Circle.Seat]
   let departure: CircleDeparture
 }
 
@@ -26,12 +28,14 @@ extension CollaborativeOrders {
   ///
   /// They leave the room first: if it cannot be reached, nothing has changed and the request can be repeated. They leave it
   /// again afterwards, because they may have come back in between.
+  ///
+  /// - Parameter change: also returns the seats that it has ended.
   func write<Result: Sendable>(
     _ tenant: TenantID, dismissing seats: @escaping @Sendable (any RecordTransaction) throws -> [Circle.Seat],
-    _ change: @escaping @Sendable (TenantTurn) throws -> Result
+    _ change: @escaping @Sendable (TenantTurn) throws -> (Result, [Circle.Seat])
   ) async throws -> Result {
     for seat in try await directory.store.readRecords(seats) { try await dismiss(seat.participant, from: seat.room) }
-    let (ended, result) = try await directory.write(tenant) { records in (try seats(records), try change(records)) }
+    let (result, ended) = try await directory.write(tenant) { try change($0) }
     for seat in ended { try await dismiss(seat.participant, from: seat.room) }
     return result
   }
@@ -49,11 +53,11 @@ extension CollaborativeOrders {
       var circle = before
       let departure = try remove(&circle, now)
       let gone = before.members.filter { circle[id: $0.id] == nil }
-      return CircleRemoval(before: before, after: circle, gone: gone, departure: departure)
+      let seats = try gone.compactMap { try records.runningSeat(of: $0, in: before, at: now) }
+      return CircleRemoval(before: before, after: circle, gone: gone, seats: seats, departure: departure)
     }
     return try await write(tenant) { records in
-      let removal = try plan(in: records)
-      return try removal.gone.compactMap { try records.runningSeat(of: $0, in: removal.before, at: now) }
+      try plan(in: records).seats
     } _: { records in
       let removal = try plan(in: records)
       try records.update(removal.after, from: removal.before)
@@ -67,7 +71,7 @@ extension CollaborativeOrders {
         }
       }
       try records.log(StaffAction(.circleChanged, id), by: staff, at: now)
-      return removal.after
+      return (removal.after, removal.seats)
     }
   }
 }

@@ -132,23 +132,22 @@ package struct OwnCircles: Sendable {
   package func join(by code: String, as visitor: Visitor, called name: String?) async throws -> Circle {
     if visitor.customer == nil { try await guests.requireGuests(at: visitor.tenant) }
     let now = directory.now()
-    @Sendable func seat(in records: any RecordTransaction) throws -> [Circle.Seat] {
+    return try await orders.write(visitor.tenant) { records in
       let link = try records.preview(code, of: visitor.tenant, at: now)
       // A request that will be refused for its name puts nobody out.
       if link.circle[visitor] == nil { _ = try visitor.member(called: name) }
       guard let replaced = link.memberReplaced(by: visitor) else { return [] }
       return try records.runningSeat(of: replaced, in: link.circle, at: now).map { [$0] } ?? []
-    }
-    return try await orders.write(visitor.tenant, dismissing: seat) { records in
-      let running = try seat(in: records).first?.room
+    } _: { records in
       let (circle, replaced) = try directory.circles.join(by: code, as: visitor, called: name, in: records, at: now)
-      guard let replaced else { return circle }
+      guard let replaced else { return (circle, []) }
+      let seat = try records.runningSeat(of: replaced, in: circle, at: now)
       try records.run(
         """
         DELETE FROM circle_seats WHERE circle = $1 AND member = $2 AND (room = $3 OR EXISTS (
           SELECT 1 FROM order_contacts WHERE collaborative_order = room AND entered_by = participant))
-        """, circle.id, replaced.id, running?.name ?? "")
-      return circle
+        """, circle.id, replaced.id, seat?.room.name ?? "")
+      return (circle, seat.map { [$0] } ?? [])
     }
   }
 
