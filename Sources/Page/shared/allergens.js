@@ -29,6 +29,7 @@ export const namesIllness = (text) => illness.test(plain(text));
  */
 export function allergensIn(text, listed = []) {
   const spaced = (/** @type {string} */ words) => ` ${plain(words).replace(/[^\p{L}\p{M}]+/gu, " ").trim()}`;
-  const own = listed.map(spaced).filter((name) => name.length > 2 && spaced(text).includes(name));
+  const said = spaced(text);
+  const own = listed.map(spaced).filter((name) => name.length > 2 && said.includes(name));
   return [...plain(text).match(allergen) ?? [], ...own].map((name) => name.trim());
 }
