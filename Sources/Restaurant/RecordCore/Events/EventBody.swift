@@ -1,5 +1,5 @@
-import FoundationEssentials
 import JSONText
+import Outgoing
 import RoomCore
 package import Store
 
@@ -15,18 +15,11 @@ extension RecordEvent {
     var writer = JSONWriter(reservingCapacity: data.utf8.count + 128)
     writer.beginObject()
     writer.field("type", type)
-    writer.field("timestamp", Self.text(of: at))
+    writer.field("timestamp", at.rfc3339)
     writer.key("data")
     writer.verbatim(data.utf8)
     writer.endObject()
     return writer.bytes
-  }
-
-  /// RFC 3339: `2026-11-30T08:30:00.250Z`. Milliseconds are formatted as integers.
-  private static func text(of time: Timestamp) -> String {
-    let (seconds, millis) = time.millis.quotientAndRemainder(dividingBy: 1000)
-    let whole = Date(timeIntervalSince1970: Double(seconds)).formatted(.iso8601)
-    return "\(whole.dropLast()).\(String(1000 + millis).dropFirst())Z"
   }
 
   /// An order without `customerId`, which contains the phone number.
