@@ -16,6 +16,13 @@ public enum ServerMessage {
     }
   }
 
+  public static func acknowledgement(of operation: String, at sequence: SequenceNumber, now: Timestamp) -> [UInt8] {
+    message("ack", reserving: 128, at: now) { writer in
+      writer.field("opId", operation)
+      writer.field("seq", sequence.number)
+    }
+  }
+
   public static func pong(now: Timestamp) -> [UInt8] {
     message("pong", reserving: 64, at: now) { _ in }
   }
@@ -51,10 +58,7 @@ extension RoomEncoder {
   }
 
   public func acknowledgement(of operation: String, at sequence: SequenceNumber, now: Timestamp) -> [UInt8] {
-    ServerMessage.message("ack", reserving: 128, at: now) { writer in
-      writer.field("opId", operation)
-      writer.field("seq", sequence.number)
-    }
+    ServerMessage.acknowledgement(of: operation, at: sequence, now: now)
   }
 
   public func refusal(_ refusal: RefusalNotice, now: Timestamp) -> [UInt8] {

@@ -6,10 +6,14 @@ extension GatewaySettings {
   /// A page is this server's own if its host is the one in the request. With plain HTTP that proves nothing, because
   /// anybody's host name can point to this server (DNS rebinding).
   func allowsPage(of head: HTTPRequestHead) -> Bool {
-    guard !allowedOrigins.isEmpty, let origin = head.headers.first(name: "Origin"), !allowedOrigins.contains(origin)
-    else { return true }
+    allowedOrigins.isEmpty
+      || allowsPage(origin: head.headers.first(name: "Origin"), host: head.headers.first(name: "Host"))
+  }
+
+  func allowsPage(origin: String?, host: String?) -> Bool {
+    guard !allowedOrigins.isEmpty, let origin, !allowedOrigins.contains(origin) else { return true }
     if let publicURL, origin == "http" + publicURL.dropFirst("ws".count) { return true }
-    guard let host = head.headers.first(name: "Host")?.lowercased() else { return false }
+    guard let host = host?.lowercased() else { return false }
     let address = /(localhost|[0-9.]+|\[[0-9a-f:.]+\])(:[0-9]+)?/
     return origin == "https://\(host)" || origin == "http://\(host)" && host.wholeMatch(of: address) != nil
   }

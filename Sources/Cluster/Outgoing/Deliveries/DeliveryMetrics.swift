@@ -1,12 +1,12 @@
 import Metrics
-import RoomCore
+package import RoomCore
 
-struct DeliveryMetrics: Sendable {
+package struct DeliveryMetrics: Sendable {
   private let delivered, retried, failed, gone, lostLeases: Counter
   private let underWay, waiting, oldestDue: Meter
 
   /// - Parameter item: what is delivered, as in `stonepot_webhook_attempts_total`.
-  init(of item: String) {
+  package init(of item: String) {
     func attempts(_ outcome: String) -> Counter {
       Counter(label: "stonepot_\(item)_attempts_total", dimensions: [("outcome", outcome)])
     }
@@ -20,7 +20,7 @@ struct DeliveryMetrics: Sendable {
     oldestDue = Meter(label: "stonepot_\(item)_oldest_due_seconds")
   }
 
-  func count(_ verdict: DeliveryVerdict) {
+  package func count(_ verdict: DeliveryVerdict) {
     switch verdict {
     case .delivered: delivered.increment()
     case .retry: retried.increment()
@@ -32,9 +32,9 @@ struct DeliveryMetrics: Sendable {
   /// An attempt took longer than its lease, so another worker sends the same event.
   func countLostLease() { lostLeases.increment() }
 
-  func underWay(_ count: Int) { underWay.set(count) }
+  package func underWay(_ count: Int) { underWay.set(count) }
 
-  func backlog(_ backlog: (waiting: Int, oldestDue: Timestamp?), at now: Timestamp) {
+  package func backlog(_ backlog: (waiting: Int, oldestDue: Timestamp?), at now: Timestamp) {
     waiting.set(backlog.waiting)
     oldestDue.set(Double(max(0, now.millis - (backlog.oldestDue ?? now).millis)) / 1000)
   }

@@ -3,7 +3,7 @@ import RoomCore
 /// When a failed delivery is repeated: the schedule of Standard Webhooks, from some seconds after the first attempt to
 /// a day before the last. So a receiver may be offline for three days.
 package struct RetrySchedule: Sendable, Equatable {
-  enum Outcome: Sendable, Equatable {
+  package enum Outcome: Sendable, Equatable {
     /// - Parameter retryAfter: the receiver's `Retry-After`, if it sent one.
     case answered(status: Int, retryAfter: Duration?)
     case noAnswer
@@ -28,15 +28,23 @@ package struct RetrySchedule: Sendable, Equatable {
   ///   - now: when the attempt ended.
   ///   - chance: random, 0 to 1.
   func verdict(after number: Int, _ outcome: Outcome, at now: Timestamp, chance: Double) -> DeliveryVerdict {
-    var wish: Duration?
-    if case .answered(let status, let retryAfter) = outcome {
+    if case .answered(let status, _) = outcome {
       if 200..<300 ~= status { return .delivered }
       if endings.contains(status) { return .gone }
-      wish = retryAfter
     }
     guard number < attempts else { return .failed }
-    let delay = delays[max(number, 1) - 1] * (1 + jitter * (2 * chance - 1))
-    // Never earlier than scheduled, or all attempts would be used up quickly.
-    return .retry(at: now.advanced(by: max(delay, min(wish ?? .zero, longestWish))))
+    return .retry(at: now.advanced(by: delay(after: number, outcome, chance: chance)))
   }
+
+  /// - Parameter number: of a failed attempt that is not the last.
+  package func delay(after number: Int, _ outcome: Outcome, chance: Double) -> Duration {
+    let delay = delays[max(number, 1) - 1] * (1 + jitter * (2 * chance - 1))
+    guard case .answered(_, let wish?) = outcome else { return delay }
+    // Never earlier than scheduled, or all attempts would be used up quickly.
+    return max(delay, min(wish, longestWish))
+  }
+}
+
+extension RetrySchedule {
+  package static func with(delays: [Duration]) -> Self { Self(delays: delays) }
 }
