@@ -19,7 +19,11 @@ from blackbox.ports import free_port
 class Server:
     """The server program with its own store, or as a part of a cluster."""
 
-    def __init__(self, folder: Path, *options: str, command: str = "serve", port: int | None = None) -> None:
+    def __init__(
+        self, folder: Path, *options: str, command: str = "serve", port: int | None = None, program: str = "stonepot"
+    ) -> None:
+        """Another program than `stonepot` is looked for beside it."""
+        self.program = os.environ["BUILT"] if program == "stonepot" else str(Path(os.environ["BUILT"]).parent / program)
         self.folder = folder
         self.command = command
         self.options = options
@@ -27,7 +31,7 @@ class Server:
         self.start()
 
     def start(self) -> None:
-        command = [os.environ["BUILT"], self.command, "--listen", f"127.0.0.1:{self.port}", *self.options]
+        command = [self.program, self.command, "--listen", f"127.0.0.1:{self.port}", *self.options]
         if self.command == "serve":
             command += ["--store", f"sqlite:{self.folder}/stonepot.sqlite"]
         log = self.folder / f"{time.monotonic_ns()}.log"
