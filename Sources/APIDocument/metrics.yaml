@@ -51,6 +51,8 @@ Rooms:
     rooms in memory, and their estimated size. Near `stonepot_limit{name="room_memory_bytes"}`: add a node or memory
   rooms_refused_total{because}: >-
     `memory`: as above; `address`, `tenant`: abuse, or a limit that is too low
+  rooms_quarantined{scope}: >-
+    rooms in this node's slots that have crashed nodes. `room`: it is set aside; `command`: one of its commands is refused
   room_loads_total snapshots_total: >-
     many are normal after slots have moved
   room_events_total rooms_deleted_total: >-

@@ -125,7 +125,7 @@ struct PostgresOpeningTests {
       let store = try await open(url.replacing("user=stonepot", with: "user=managed")) { $0.history = history }
       let limitation = try await store.records(.urgentWrite) { connection, history in
         try history.mark(on: connection)
-        return connection.server.limitation
+        return connection.server.limitation(cluster: "stonepot")
       }
       #expect(store.identity.history == "first" && limitation?.contains("cannot be detected") == true)
       await store.close()

@@ -100,7 +100,7 @@ struct RestoredFileTests {
           try FileManager.default.removeItem(atPath: copy + end)
         }
         try killed(file.path, as: copy)
-        #expect(throws: Never.self, "life \(life), step \(step)") { try LogCheck.run(copy) }
+        #expect(throws: Never.self, "life \(life), step \(step)") { try LogCheck.run(copy, cluster: "stonepot") }
       }
     }
   }

@@ -44,6 +44,19 @@ tests:
           - {labels: '{alertname="StonepotRoomsWithoutOwner"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 10m, exp_samples: []}
 
+  - name: a room is set aside, moves to another node, and is released
+    interval: 15s
+    input_series:
+      - {series: 'stonepot_rooms_quarantined{job="stonepot", instance="node-1", scope="room"}', values: 0x3 1x7 0x28}
+      - {series: 'stonepot_rooms_quarantined{job="stonepot", instance="node-2", scope="room"}', values: 0x11 1x11 0x16}
+      - {series: 'stonepot_rooms_quarantined{job="stonepot", instance="node-1", scope="command"}', values: 0x40}
+    promql_expr_test:
+      - expr: count by (alertname, scope) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="StonepotRoomQuarantined", scope="room"}', value: 1}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 7m, exp_samples: []}
+
   - name: a node is gone; the others are still connected with each other
     interval: 15s
     input_series:

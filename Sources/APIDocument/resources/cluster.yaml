@@ -1,4 +1,4 @@
-description: 'For operators: nodes and slots.'
+description: 'For operators: nodes, slots and quarantined rooms.'
 
 operations:
   GET /v1/cluster:
@@ -86,7 +86,57 @@ operations:
                 events: {type: array, items: OperatorEvent}
     errors: [NoAdminToken, RoomNotFound, NoStore, Unavailable]
 
+  GET /v1/cluster/quarantine:
+    id: listQuarantinedRooms
+    summary: List the rooms that have crashed nodes
+    description: At most 1000, sorted by name. See docs/operate/troubleshooting.md#a-room-is-quarantined.
+    responses:
+      200:
+        description: The rooms.
+        body:
+          properties:
+            rooms: {type: array, items: QuarantinedRoom}
+            total: {type: integer, minimum: 0}
+    errors: [NoAdminToken, NoStore, Unavailable]
+
+  GET /v1/cluster/quarantine/{room}:
+    id: getQuarantinedRoom
+    summary: Read a room's crashes and its stored data
+    description: The room's rules do not run for this.
+    responses:
+      200:
+        description: The room.
+        body:
+          allOf:
+            - QuarantinedRoom
+            - properties:
+                crashes: {type: array, items: RoomCrash, description: Oldest first.}
+                seq: {type: integer, minimum: 0, description: The last position in the room's journal; 0 without events.}
+                stored: {type: array, items: StoredRoomPart, description: 'The snapshot, and the commits after it.'}
+    errors: [NoAdminToken, NotQuarantined, NoStore, Unavailable]
+
+  POST /v1/cluster/quarantine/{room}/release:
+    id: releaseQuarantinedRoom
+    summary: Forget a room's crashes
+    description: Its node serves it again within about a second.
+    responses:
+      204: {description: Released.}
+    errors: [NoAdminToken, NotQuarantined, NoStore, Unavailable]
+
+  DELETE /v1/cluster/quarantine/{room}:
+    id: deleteQuarantinedRoom
+    summary: Delete a room that is set aside
+    description: With its events and crashes. Its name can then be used for a new room.
+    responses:
+      204: {description: Deleted.}
+    errors: [NoAdminToken, NotQuarantined, RoomInUse, Unavailable]
+
 errors:
+  NotQuarantined: {status: 404, codes: [not_quarantined, not_found], description: The room has no crashes.}
+  RoomInUse:
+    status: 409
+    codes: [room_in_use, no_store]
+    description: The room is not set aside, or this process was started without `--store`.
   ClusterRefused:
     status: 409
     codes: [owns_nothing, stopping, alone, unknown_node, takes_nothing, unowned, unreachable]
@@ -210,6 +260,43 @@ schemas:
       quantity?: {type: integer, minimum: 0}
       amount?: number
       event?: {type: object, description: 'The change as clients get it, if `personal` is `true`.'}
+
+  QuarantinedRoom:
+    properties:
+      room: string
+      status:
+        type: string
+        enum: [suspected, command, room]
+        description: '`suspected`: one crash, which has no effect. `command`: one command is refused. `room`: it is set aside.'
+      cause: {type: CrashCause, description: Of the last crash.}
+      crashCount: {type: integer, minimum: 1}
+      lastCrashAt: Time
+
+  CrashCause:
+    type: string
+    enum: [command, timer, loading, presence, reading, snapshot]
+    description: What the room was doing.
+
+  RoomCrash:
+    properties:
+      room: string
+      node: {type: string, description: One run of a node.}
+      at: Time
+      kind:
+        type: string
+        enum: [trap, timeout, stall]
+        description: A fatal error; a step that has exceeded `--turn-timeout`; or a slow one that may still end.
+      cause: CrashCause
+      participantId?: string
+      opId?: string
+      fingerprint?: {type: string, description: 'The same for equal commands, whatever their ids and senders are.'}
+      command?: {type: string, description: A summary of the command.}
+
+  StoredRoomPart:
+    properties:
+      kind: {type: string, enum: [snapshot, journal]}
+      seq: {type: integer, minimum: 0, description: The position of its last event.}
+      json?: {type: string, description: The stored text. Missing if the response would have more than 1 MiB of these.}
 
   Slots:
     properties:

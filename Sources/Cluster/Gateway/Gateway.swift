@@ -33,7 +33,7 @@ package struct Gateway: Sendable {
     numbers: SessionNumbers = SessionNumbers(), operationSeed: String, time: any TimeSource,
     metrics: PrometheusRegistry, logger: Logger,
     hindrance: @escaping @Sendable () async -> String?, cluster: (any ClusterControl)? = nil,
-    store: (any RoomStore)? = nil
+    store: (any RoomStore & RecordStore)? = nil
   ) async throws {
     var loops: [LoopHandle] = []
     for loop in group.makeIterator() {

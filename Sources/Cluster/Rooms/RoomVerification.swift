@@ -177,6 +177,8 @@ public struct StoreVerification<Logic: RoomLogic> {
   public private(set) var findings = 0
   private let store: SQLiteStore
   private let report: (String) -> Void
+  /// By key.
+  private var skipped: [Int64: RoomID] = [:]
 
   /// - Parameter report: called with each finding.
   public init(_ store: SQLiteStore, report: @escaping (String) -> Void) {
@@ -186,8 +188,10 @@ public struct StoreVerification<Logic: RoomLogic> {
 
   public var summary: String { "rooms: \(rooms), events in the journal: \(events), findings: \(findings)" }
 
+  /// - Parameter quarantined: these rooms are reported instead of replayed.
   /// - Throws: only if the store cannot be read at all; damage is a finding.
-  public mutating func run(only room: RoomID? = nil) async throws(StoreError) {
+  public mutating func run(only room: RoomID? = nil, skipping quarantined: Set<RoomID> = []) async throws(StoreError) {
+    for room in quarantined { if let key = try await store.roomKey(of: room) { skipped[key] = room } }
     try await finding("the file") { verification throws(StoreError) in
       for problem in try await verification.store.inspectFile() { verification.found("the file: \(problem)") }
     }
@@ -207,6 +211,7 @@ public struct StoreVerification<Logic: RoomLogic> {
   }
 
   private mutating func check(_ key: Int64) async throws(StoreError) {
+    if let room = skipped[key] { return found("room \(room): \(RoomCrash.notLoaded)") }
     try await finding("room number \(key)") { verification throws(StoreError) in
       let inspected = try await verification.store.inspect(key, with: RoomVerification<Logic>.self)
       guard var inspected else { return }

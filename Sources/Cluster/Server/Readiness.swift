@@ -71,7 +71,8 @@ final class Readiness: Service {
     case .starting: "starting"
     case .store: store
     case .commits: "\(store): commits fail"
-    case .oldPrimary: "\(store): only an old primary is left; see stonepot store new-history"
+    case .oldPrimary:
+      "\(store): only an old primary is left; see \(StoreIdentity.newHistoryCommand(for: self.store?.identity.cluster ?? ""))"
     case .unreachable: "other nodes have not reached this one at its peer address"
     case .storeCopy: "the store is a copy of the one that the cluster uses"
     case .noOwner: "no slot has an owner"

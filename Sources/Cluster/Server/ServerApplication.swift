@@ -17,6 +17,8 @@ package protocol ServerApplication: Sendable {
 
   /// For help, logs and traces.
   static var programName: String { get }
+  /// What help and errors call a room.
+  static var roomNoun: String { get }
   /// The schema of `Records`.
   static var migrations: [RecordMigration] { get }
 
@@ -49,12 +51,15 @@ package protocol ServerApplication: Sendable {
 }
 
 extension ServerApplication {
+  package static var roomNoun: String { "room" }
+
   /// Reads all settings: from options, environment, file and defaults, in this order.
   package init(
     _ command: some ServerCommand<Self>, takesClients: Bool = true,
     environment: [String: String] = ProcessInfo.processInfo.environment
   ) async throws {
     var sources = try await SettingsSources(file: command.options.config, environment: environment)
+    sources.roomNoun = Self.roomNoun
     let settings = try await ServeSettings(command.options, takesClients: takesClients, sources: &sources)
     try self.init(server: settings, options: command.applicationOptions, sources: &sources)
     server.warnings += try sources.checkNames().map { "\($0) is not a setting and has no effect" }

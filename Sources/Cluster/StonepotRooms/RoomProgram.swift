@@ -1,9 +1,6 @@
 import ArgumentParser
-import Gateway
-import Link
-import Logging
-import Rooms
 import Server
+import Store
 
 extension Room {
   /// Runs the command in the program's arguments.
@@ -16,42 +13,40 @@ private struct RoomProgram<Rules: Room>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: Rules.name, abstract: "A server for \(Rules.name) rooms.",
-      subcommands: [ServeCommand<Application>.self, NodeCommand<Application>.self, GatewayCommand<Application>.self])
+      subcommands: [
+        ServeCommand<Application>.self, NodeCommand<Application>.self, GatewayCommand<Application>.self,
+        AdminCommand<Application>.self, StoreCommand<Application>.self,
+      ])
   }
 }
 
-private struct CodableServer<Rules: Room>: ServerApplication {
-  struct Options: ParsableArguments {}
-
-  static var programName: String { Rules.name }
-
-  var server: ServeSettings
-
-  init(server: ServeSettings, options: Options, sources: inout SettingsSources) throws {
-    guard Rules.name.wholeMatch(of: /[a-z0-9_-]{1,64}/) != nil else {
-      throw StartFailure(message: "\(Rules.self).name must have 1 to 64 of the characters a-z 0-9 _ -")
-    }
-    guard !(Rules.self is AnyClass) else { throw StartFailure(message: "\(Rules.self) must be a struct, not a class") }
-    do { _ = try RoomJSON.roundTrip(Rules()) } catch {
-      throw StartFailure(message: "\(Rules.self)() cannot be stored as JSON: \(error)")
-    }
-    self.server = server
-    // Missed events are read at once, and each may be large.
-    self.server.rooms.replayLimit = 128
-    // Stores and peers refuse another cluster's name, in every release. So they refuse another kind of room, too.
-    self.server.cluster += " (\(Rules.name) rooms)"
+private struct AdminCommand<Application: CommandApplication>: ParsableCommand {
+  static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "admin",
+      abstract: "Inspect a running cluster, move its slots, and manage quarantined rooms and tokens.",
+      discussion: Application.adminDiscussion,
+      subcommands: [
+        AdminMembers<Application>.self, AdminSlots<Application>.self, AdminDrain<Application>.self,
+        AdminMove<Application>.self, AdminQuarantine<Application>.self, AdminTokenKeys<Application>.self,
+        AdminRoomToken<Application>.self,
+      ])
   }
-
-  func makeRooms(_ dependencies: RoomDependencies, records: Void) -> any HostedRooms {
-    CodableRooms<Rules>(registry: dependencies.makeRegistry(contexts: TenantContexts {}))
-  }
-
-  func makeGateway(
-    _ settings: GatewaySettings, backend: (records: Void, link: any RoomLink)?, logger: Logger
-  ) -> any GatewayApplication { CodableGateway(party: Rules.name) }
 }
 
-private struct CodableRooms<Rules: Room>: HostedRooms {
-  let registry: RoomRegistry<CodableEncoder<Rules>>
+private struct StoreCommand<Application: CommandApplication>: ParsableCommand {
+  static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "store", abstract: "Export, import, check, back up and restore a store.",
+      subcommands: [
+        ExportStore<Application>.self, ImportStore<Application>.self, CheckStore<Application>.self,
+        BackUpStore<Application>.self, RestoreStore<Application>.self, NewHistory<Application>.self,
+      ])
+  }
+}
 
+extension CodableServer: CommandApplication {
+  typealias Logic = CodableLogic<Rules>
+
+  static var clusterSuffix: String { StoreIdentity.clusterSuffix(of: Rules.name) }
 }

@@ -13,6 +13,11 @@ package import Rooms
 /// What a gateway serves for restaurants: orders' sessions, conversations, the HTTP API and the pages.
 package final class OrderGateway: GatewayApplication {
   package let party = "collaborative_order"
+  package let emptyRoom = Problem(
+    status: 404, code: "room_not_found", title: "Nobody has started an order in this room")
+  package let openModeRefusal = Problem(
+    status: 503, code: "open_mode", title: "The server is not ready for guests",
+    detail: "it runs in open mode: run `sudo stonepot setup` on its machine")
   /// A restaurant's guests request hundreds of pictures at once, which would keep their orders out.
   package let uncountedRoutes: Set<String> = [PictureRoutes.route]
 

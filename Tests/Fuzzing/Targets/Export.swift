@@ -11,7 +11,7 @@ public func fuzz(_ start: UnsafePointer<UInt8>?, _ count: Int) -> CInt {
   let written = RoomExport.text(of: room, stored, snapshotAt: snapshotAt)
   let (_, again, _) = must("reading what was written") { try RoomExport.read(written) }
   promise(again == stored, "a room that was written is read as another")
-  for row in stored.journal { _ = try? RoomExport.lines(of: row) }
+  for row in stored.journal { _ = try? RoomExport.lines(of: row, as: OrderEvent.self) }
   guard stored.problem == nil else { return 0 }
   promise(stored.head >= stored.snapshot?.sequence ?? .zero, "a room ends before its snapshot")
   return 0

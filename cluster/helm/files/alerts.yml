@@ -22,6 +22,15 @@ groups:
           action: "Run `stonepot admin members` at a gateway. Start missing nodes, and check that nodes can write to the store."
           runbook: docs/operate/troubleshooting.md#rooms-are-given-up
 
+      # The rest of the cluster works, and the crashes have stopped.
+      - alert: StonepotRoomQuarantined
+        expr: sum by (job, scope) (stonepot_rooms_quarantined) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} rooms have crashed nodes. In each, the {{ $labels.scope }} is quarantined."
+          action: "Run `stonepot admin quarantine list`, and `show` each room. Release it when its rules are corrected, or delete it."
+          runbook: docs/operate/troubleshooting.md#a-room-is-quarantined
+
       # Refusals by the rules are not counted. A failover's few seconds leave the window before the alert fires.
       - alert: StonepotOperationsFail
         expr: >

@@ -30,6 +30,9 @@ extension RecordStore {
         throw StoreError.refused("a migration is partly done: finish it with stonepot store migrate")
       }
       try version(try records.version())
+      for row in try records.run("SELECT key, value FROM meta WHERE key LIKE '\(CopiedSchema.crashPrefix)%'") {
+        try entry(.row(StoredRow(table: CopiedSchema.meta, values: ["key": row.values[0], "value": row.values[1]])))
+      }
       try records.readRooms(entry)
       for table in try records.tables() where CopiedSchema.isCopied(table) { try records.readRows(of: table, entry) }
     }
@@ -93,7 +96,9 @@ extension RecordTransaction {
     while true {
       for row in rows {
         let values = Dictionary(uniqueKeysWithValues: zip(columns.map(\.name), row.values))
-        if table.name == CopiedSchema.meta, case .text(let word) = values["key"], CopiedSchema.isOwn(word: word) {
+        if table.name == CopiedSchema.meta, case .text(let word) = values["key"],
+          CopiedSchema.isOwn(word: word) || word.hasPrefix(CopiedSchema.crashPrefix)
+        {
           continue
         }
         try entry(.row(StoredRow(table: table.name, values: values)))

@@ -41,6 +41,8 @@ enum CopiedSchema {
   static let notePrefix = markPrefix + "-"
   /// Of the tokens that changes of slots leave in PostgreSQL.
   static let slotTokenPrefix = "slots "
+  /// Of `RoomCrash`es. They are copied before the rooms, so that a reader knows which rooms it must not replay.
+  static let crashPrefix = "crash "
 
   static func isOwn(word: String) -> Bool {
     ownWords.contains(word) || word.hasPrefix(markPrefix) || word.hasPrefix(slotTokenPrefix)

@@ -29,7 +29,9 @@ enum PostgresDatabase {
       try setUp(connection, settings)
       if isFirst { try PostgresPooler.check(connection, settings) }
       connection.server = try PostgresServerInfo(connection)
-      if isFirst, let limitation = connection.server.limitation { settings.logger?.warning("\(limitation)") }
+      if isFirst, let limitation = connection.server.limitation(cluster: settings.cluster) {
+        settings.logger?.warning("\(limitation)")
+      }
       if isFirst, settings.migrates { try migrate(connection, settings) }
       let greeting = try greeting(connection, settings)
       connection.timeline = greeting.timeline

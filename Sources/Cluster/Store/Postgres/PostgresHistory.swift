@@ -235,7 +235,8 @@ final class PostgresHistory: Sendable {
       throw StoreError.unavailable(
         """
         the server is an old primary on timeline \(found.number), and lacks what was written on timeline \
-        \(known.timeline.number). Bring that server back, or give its writes up: stonepot store new-history --store THIS_SERVER
+        \(known.timeline.number). Bring that server back, or give its writes up: \
+        \(StoreIdentity.newHistoryCommand(for: settings.cluster)) --store THIS_SERVER
         """)
     }
     return followed

@@ -25,11 +25,11 @@ struct PostgresServerInfo {
   }
 
   /// For the log; nil if nothing is missing.
-  var limitation: String? {
+  func limitation(cluster: String) -> String? {
     if timeline == nil {
       return """
         the database refuses pg_current_wal_lsn() or pg_walfile_name(), so a failover or point-in-time restore that \
-        loses commits cannot be detected: run stonepot store new-history after one
+        loses commits cannot be detected: run \(StoreIdentity.newHistoryCommand(for: cluster)) after one
         """
     }
     return showsReplication

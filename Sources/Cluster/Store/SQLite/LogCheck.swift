@@ -12,13 +12,13 @@ internal import Foundation
 /// file that does not use a log must have none.
 enum LogCheck {
   /// - Throws: `.refused` if the log belongs to another file. Nothing has been written then.
-  static func run(_ path: String) throws(StoreError) {
+  static func run(_ path: String, cluster: String) throws(StoreError) {
     do {
       // A server may be writing, so the data must not have changed while it was read.
       for _ in 0..<20 {
         let before = try beginnings(path)
         guard try isForeign(path) else { return }
-        if try beginnings(path) == before { throw StoreError.refused(explanation(path)) }
+        if try beginnings(path) == before { throw StoreError.refused(explanation(path, cluster)) }
       }
     } catch let error as StoreError {
       throw error
@@ -27,11 +27,11 @@ enum LogCheck {
     }
   }
 
-  private static func explanation(_ path: String) -> String {
+  private static func explanation(_ path: String, _ cluster: String) -> String {
     """
     \(path)-wal is the log of another file than \(path), as after a backup was copied over the file of a server that was \
     killed. To start would damage the backup. If \(path) is what you want, move \(path)-wal and \(path)-shm away, then run \
-    stonepot store new-history
+    \(StoreIdentity.newHistoryCommand(for: cluster))
     """
   }
 

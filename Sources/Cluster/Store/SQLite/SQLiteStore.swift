@@ -43,7 +43,7 @@ public final class SQLiteStore: RoomStore {
     let identity: Result<StoreIdentity, StoreError> = await withUnsafeContinuation { continuation in
       DispatchQueue.global().async {
         let identity = Result { () throws(StoreError) in
-          try LogCheck.run(configuration.path)
+          try LogCheck.run(configuration.path, cluster: configuration.cluster)
           let connection = try SQLiteFile.open(configuration)
           do {
             return try SQLiteFile.identity(connection.pointer, configuration)

@@ -80,7 +80,7 @@ final class SQLiteWriter: Sendable {
   private static func openFile(
     _ settings: SQLiteConfiguration, lock: FileLock
   ) throws(StoreError) -> (Loop, StoreIdentity) {
-    try LogCheck.run(settings.path)
+    try LogCheck.run(settings.path, cluster: settings.cluster)
     let isNew = !FileManager.default.fileExists(atPath: settings.path)
     let connection = try SQLiteFile.open(settings)
     do {

@@ -1,4 +1,5 @@
 import Foundation
+import Server
 
 /// What the server has understood of a menu's file. Older servers do not send the optional parts.
 struct MenuImportAnswer: Decodable {

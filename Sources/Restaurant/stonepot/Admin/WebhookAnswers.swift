@@ -1,3 +1,5 @@
+import Server
+
 /// `GET /v1/tenants/{tenant}/webhooks/{webhook}`
 struct WebhookAnswer: Decodable {
   let id: String

@@ -1,4 +1,5 @@
 import JSONText
+import Server
 
 /// What operators see of the backups of an SQLite store.
 struct BackupFigures: Equatable {

@@ -1,3 +1,5 @@
+import Server
+
 /// When a backup is due, and which ones are kept.
 ///
 /// The clock may be wrong, or have been. So the rule counts the days that have a backup, not days back from now, and

@@ -121,7 +121,7 @@ final class Backups: Sendable {
   private func check() async throws {
     let copy = try await SQLiteStore.open(
       SQLiteConfiguration(path: folder.unfinished, cluster: cluster, history: "", mode: .readOnly))
-    let check = try await ContentCheck.closing(copy) { self.hasStopped }
+    let check = try await ContentCheck<OrderServer>.closing(copy) { self.hasStopped }
     guard let finding = check.firstFinding else { return }
     try await blocking { [folder] in try folder.move(folder.unfinished, to: folder.damaged) }
     throw BackupFailure(.damaged, "the copy \(folder.damaged) has \(check.findings) findings; the first: \(finding)")

@@ -48,8 +48,12 @@ private struct RecordAudit {
 
   var summary: String { "finalized orders: \(finalized), orders placed by them: \(placed), findings: \(findings)" }
 
-  mutating func run(_ store: any RoomStore, _ directory: Directory) async throws {
-    try await store.forEachRoom { try await check($0, store, directory) }
+  mutating func run(_ store: any RoomStore & RecordStore, _ directory: Directory) async throws {
+    let quarantined = try await store.roomsNotToLoad(at: WallClock().now())
+    try await store.forEachRoom { room in
+      if quarantined.contains(room) { return find("room \(room): \(RoomCrash.notLoaded)") }
+      try await check(room, store, directory)
+    }
     // Rooms are deleted some time after their end, but their orders stay.
     let count = try await directory.carts.placedCount()
     if count < placed { find("the records have \(count) orders that were placed by rooms") }

@@ -1,7 +1,6 @@
 import ArgumentParser
 import BackOffice
 import Foundation
-import Logging
 import Ordering
 import RoomCore
 import Rooms
@@ -15,36 +14,6 @@ struct RoomsCommand: AsyncParsableCommand {
     abstract: "Inspect a store, even while a server uses it.",
     discussion: "Example: stonepot rooms ls --store sqlite:data/stonepot.sqlite",
     subcommands: [ListRooms.self, ShowRoom.self, ExportRooms.self, ImportRooms.self, VerifyRooms.self, AuditRooms.self])
-}
-
-struct StoreOption: ParsableArguments {
-  @Option(help: ArgumentHelp("The store: sqlite:path or postgres://….", valueName: "address"))
-  var store = "sqlite:data/stonepot.sqlite"
-
-  @Option(help: ArgumentHelp("The cluster's name.", valueName: "name"))
-  var cluster = "stonepot"
-
-  /// Opens the store, runs the body and closes the store. The parameters are those of `StoreAddress.open`.
-  func withStore(
-    mode: SQLiteConfiguration.Mode = .readOnly, records: [RecordMigration] = DirectorySchema.migrations,
-    takesLong: Bool = false, logger: Logger? = nil, _ body: (any RoomStore & RecordStore) async throws -> Void
-  ) async throws {
-    do {
-      let address = try StoreAddress(store)
-      let store = try await address.open(
-        cluster: cluster, mode: mode, records: records, takesLong: takesLong, logger: logger)
-      if mode != .readOnly, case .sqlite(let path) = address { StoreFiles(path: path).giveToOwnerOfFolder() }
-      do {
-        try await body(store)
-      } catch {
-        await store.close()
-        throw error
-      }
-      await store.close()
-    } catch let error as StoreError {
-      throw StartFailure(message: error.message)
-    }
-  }
 }
 
 extension RecordStore {
@@ -62,20 +31,6 @@ extension RoomStore {
       last = end.room
     }
   }
-}
-
-/// Runs a check, and ends with the exit code for its result.
-///
-/// - Parameter check: returns the number of findings. It throws if it could not check everything.
-func endWithFindings(of check: () async throws -> Int) async throws {
-  let findings: Int
-  do {
-    findings = try await check()
-  } catch {
-    FileHandle.standardError.write(Data("Error: \(error)\n".utf8))
-    throw ExitCode(2)
-  }
-  if findings > 0 { throw ExitCode.failure }
 }
 
 /// The room with this name. Throws if the name is invalid.
@@ -137,7 +92,7 @@ private struct ShowRoom: AsyncParsableCommand {
         throw StartFailure(
           message: "the journal of \(room) no longer reaches back to its first event; see rooms export")
       }
-      for row in rows { print(try RoomExport.lines(of: row).joined(separator: "\n")) }
+      for row in rows { print(try RoomExport.lines(of: row, as: OrderEvent.self).joined(separator: "\n")) }
     } else {
       let machine = try RoomMachine<OrderLogic>(room: id, stored: stored)
       let encoder = OrderEncoder(history: store.identity.history)

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Ordering
+import RoomCore
 import Rooms
 import Server
 import Store
@@ -26,7 +27,7 @@ struct VerifyRooms: AsyncParsableCommand {
           throw StartFailure(message: "only a store in a file can be verified")
         }
         var verification = StoreVerification<OrderLogic>(store) { print($0) }
-        try await verification.run(only: try room.map(roomID))
+        try await verification.run(only: try room.map(roomID), skipping: store.roomsNotToLoad(at: WallClock().now()))
         print(verification.summary)
         findings = verification.findings
       }

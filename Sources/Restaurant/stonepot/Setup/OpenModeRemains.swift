@@ -1,5 +1,6 @@
 import NIOHTTP1
 import RoomCore
+import Server
 import Tenants
 
 /// In open mode any user of the machine, and any page in its browsers, may create credentials. They would work for the

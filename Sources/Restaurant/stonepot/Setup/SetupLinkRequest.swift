@@ -1,5 +1,6 @@
 import JSONText
 import NIOHTTP1
+import Server
 
 /// Asks a server for a link with which somebody becomes a restaurant's manager.
 struct SetupLinkRequest {

@@ -67,7 +67,9 @@ struct SetupPlan {
     wasOpen = old["auth"]?.lowercased() != "token" || present[.pending] == Self.pending.open
     let port = try port ?? old.listen.port
     // As pages' addresses are written; the setting may also begin with ws.
-    let oldURL = try old["public.url"].map { "http" + (try SettingForms.publicURL($0)).dropFirst("ws".count) }
+    let oldURL = try old["public.url"].map {
+      "http" + (try SettingForms.publicURL($0, noun: OrderServer.roomNoun)).dropFirst("ws".count)
+    }
     var proxies = (old["trusted.proxies"] ?? "").split(separator: ",").map { String($0).bare }
     let oldProxies = proxies
     let host: String

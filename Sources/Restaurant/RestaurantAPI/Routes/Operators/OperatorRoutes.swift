@@ -11,7 +11,7 @@ struct OperatorRoutes: Sendable {
   let control: any ClusterControl
   let hub: SessionHub
   /// Nil if this process has no store.
-  let store: (any RoomStore)?
+  let store: (any RoomStore & RecordStore)?
   /// Nil if this process serves no records.
   let directory: Directory?
 
@@ -44,8 +44,10 @@ struct OperatorRoutes: Sendable {
     try authorizeRead(request)
     guard let store else { throw Self.noStore(for: "rooms") }
     do {
-      if let text = try await body(RoomReader(store: store) { control.owner(of: $0) }) { return Response(json: text) }
-      throw Problem.emptyRoom
+      let quarantined = try await store.roomsNotToLoad(at: hub.time.now())
+      let reader = RoomReader(store: store, quarantined: quarantined) { control.owner(of: $0) }
+      if let text = try await body(reader) { return Response(json: text) }
+      throw hub.application.emptyRoom
     } catch let error as StoreError {
       throw Problem(
         status: 503, code: "store_unavailable", title: "The room cannot be read now", detail: error.message)

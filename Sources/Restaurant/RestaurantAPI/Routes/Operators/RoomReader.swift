@@ -10,6 +10,8 @@ struct RoomReader: Sendable {
   private typealias Machine = RoomMachine<OrderLogic>
 
   let store: any RoomStore
+  /// Replaying these could end the process. They count as damaged.
+  let quarantined: Set<RoomID>
   /// The name of a slot's owner.
   let owner: @Sendable (Slot) -> String?
 
@@ -25,13 +27,18 @@ struct RoomReader: Sendable {
       let longer = try await store.rooms(after: exact, limit: Self.mostRooms).map(\.room)
       for room in [exact].compactMap(\.self) + longer where room.name.hasPrefix(prefix) {
         do {
-          if let stored = try await store.load(room) { found.append((room, try Machine(room: room, stored: stored))) }
+          if let stored = try await store.load(room) { found.append((room, try replay(room, stored))) }
         } catch is RoomFault {
           found.append((room, nil))
         }
       }
     }
     return JSONWriter.object { writer in writer.objects("rooms", found) { write($1.room, $1.machine, to: &$0) } }
+  }
+
+  private func replay(_ room: RoomID, _ stored: StoredRoom) throws(RoomFault) -> Machine {
+    guard !quarantined.contains(room) else { throw .unreadable(RoomCrash.notLoaded) }
+    return try Machine(room: room, stored: stored)
   }
 
   /// - Parameter machine: nil if the room is damaged.
@@ -59,7 +66,7 @@ struct RoomReader: Sendable {
   /// - Returns: nil if there is no such room.
   func events(of room: RoomID, after: SequenceNumber?, isPersonal: Bool) async throws -> [UInt8]? {
     guard let stored = try await store.load(room) else { return nil }
-    let machine = try Machine(room: room, stored: stored)
+    let machine = try replay(room, stored)
     let start = max(.zero, after ?? machine.head.advanced(by: -Self.mostEvents))
     let end = min(machine.head, start.advanced(by: Self.mostEvents))
     // Of a journal that no longer reaches back to there, what the snapshot does not cover is left in any case.

@@ -1,6 +1,5 @@
 import Foundation
 import JSONText
-import Server
 import Store
 import Synchronization
 
@@ -15,20 +14,23 @@ final class StoreFile: Sendable {
 
   /// The version of the records' schema.
   let records: Int
+  /// The `roomProgram` of the exported store.
+  let program: String?
   /// The number of entries so far.
   var count: StoreText.Count { state.withLock { $0.count } }
   private let name: String
   private let state: Mutex<State>
 
-  /// - Parameter path: `-` for standard input.
-  init(_ path: String) throws {
+  /// - Parameters:
+  ///   - path: `-` for standard input.
+  ///   - hint: ends the error for a file that is no exported store.
+  init(_ path: String, hint: String) throws {
     name = path == "-" ? "standard input" : path
     var state = State(lines: try LineReader(path))
-    guard case .beginning(let records, _) = try Self.line(of: &state, name) else {
-      throw StartFailure(
-        message: "\(name) is not an exported store; files of stonepot rooms export are for stonepot rooms import")
+    guard case .beginning(let records, _, let program) = try Self.line(of: &state, name) else {
+      throw StartFailure(message: "\(name) is not an exported store\(hint)")
     }
-    self.records = records
+    (self.records, self.program) = (records, program)
     self.state = Mutex(state)
   }
 
@@ -72,7 +74,7 @@ final class StoreFile: Sendable {
 }
 
 /// Needs memory for the longest line.
-struct LineReader {
+package struct LineReader {
   private static let piece = 1 << 16
 
   private let file: FileHandle
@@ -80,7 +82,7 @@ struct LineReader {
   private var start = 0
 
   /// - Parameter path: `-` for standard input.
-  init(_ path: String) throws(StartFailure) {
+  package init(_ path: String) throws(StartFailure) {
     guard let file = path == "-" ? FileHandle.standardInput : FileHandle(forReadingAtPath: path) else {
       throw StartFailure(message: "\(path) cannot be read: \(String(cString: strerror(errno)))")
     }
@@ -88,7 +90,7 @@ struct LineReader {
   }
 
   /// The next non-empty line without its line break; nil at the end.
-  mutating func next() throws -> [UInt8]? {
+  package mutating func next() throws -> [UInt8]? {
     // There is no line break before this position.
     var looked = start
     while true {

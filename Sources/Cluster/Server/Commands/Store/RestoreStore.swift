@@ -1,29 +1,33 @@
-import ArgumentParser
-import BackOffice
+package import ArgumentParser
 import Foundation
 import RoomCore
-import Server
 import Store
 
-struct RestoreStore: AsyncParsableCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "restore", abstract: "Replace an SQLite store with a backup. No server may be using it.",
-    discussion: """
-      The backup is copied and checked first, and stays as it is. The restored store gets a new history, and the owner of \
-      its folder. The store that was there is kept beside it.
+package struct RestoreStore<Application: CommandApplication>: AsyncParsableCommand {
+  package static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "restore", abstract: "Replace an SQLite store with a backup. No server may be using it.",
+      discussion: """
+        The backup is copied and checked first, and stays as it is. The restored store gets a new history, and the owner of \
+        its folder. The store that was there is kept beside it.
 
-      Example: stonepot store restore data/backups/stonepot-2026-12-26T162000Z.sqlite --store sqlite:data/stonepot.sqlite
-      """)
+        Example: \(Application.programName) store restore data/backups/stonepot-2026-12-26T162000Z.sqlite --store sqlite:data/stonepot.sqlite
+        """)
+  }
 
-  @OptionGroup var store: StoreOption
+  @OptionGroup var store: StoreOptions<Application>
 
-  @Argument(help: "A file that --backups or SQLite's VACUUM INTO has written.", completion: .file())
+  @Argument(
+    help: "A file that \(Application.commandTexts.backupMaker) or SQLite's VACUUM INTO has written.",
+    completion: .file())
   var file: String
 
   @Flag(help: "Restore it although the check has findings, such as a room that cannot be replayed.")
   var despiteFindings = false
 
-  func run() async throws {
+  package init() {}
+
+  package func run() async throws {
     guard case .sqlite(let given) = try StoreAddress(store.store) else {
       throw ValidationError(
         "only an SQLite store can be restored from a file. For PostgreSQL use pg_restore, or store import")
@@ -40,7 +44,7 @@ struct RestoreStore: AsyncParsableCommand {
     // Also after a failure, for the lock.
     defer { StoreFiles(path: given).giveToOwnerOfFolder() }
     try folder.removeUnfinished()
-    let check: ContentCheck
+    let check: ContentCheck<Application>
     let replaced: String?
     do {
       check = try await prepare(folder.unfinished)
@@ -54,14 +58,10 @@ struct RestoreStore: AsyncParsableCommand {
     try folder.move(folder.unfinished, to: target)
     try folder.removeUnfinished()
 
-    let (tenants, orders) = (check.rows["tenants", default: 0], check.rows["orders", default: 0])
-    print("Restored \(file). Restaurants: \(tenants), orders: \(orders). Start the server now.")
+    let texts = Application.commandTexts
+    print("Restored \(file). \(texts.restoredContent(check.rooms, check.rows)). Start the server now.")
     if let replaced { print("The store that was there is now \(replaced). Delete it when all is well.") }
-    if !FileManager.default.fileExists(atPath: given + ".key") {
-      print(
-        "There is no \(given).key. If restaurants had entered keys of payment or voice providers, put that file "
-          + "back, or let them enter the keys again.")
-    }
+    if let advice = texts.restoreAdvice(given) { print(advice) }
   }
 
   private static func lock(_ store: String) throws -> FileLock {
@@ -70,14 +70,13 @@ struct RestoreStore: AsyncParsableCommand {
     } catch {
       throw StartFailure(message: error.message)
     }
-    throw StartFailure(message: "a server uses \(store). Stop it first; with the package: sudo systemctl stop stonepot")
+    throw StartFailure(message: "a server uses \(store). Stop it first\(Application.commandTexts.howToStop)")
   }
 
   private func requirePlaces(_ target: String, in folder: BackupFolder) throws {
     guard access(folder.path, F_OK) == 0 || errno != ENOENT else {
       throw StartFailure(
-        message: "there is no folder \(folder.path). Name the store with --store; the package's is "
-          + "sqlite:/var/lib/stonepot/stonepot.sqlite")
+        message: "there is no folder \(folder.path). Name the store with --store\(Application.commandTexts.usualStore)")
     }
     try BackupFailure.check("write in \(folder.path) (use sudo?)") { access(folder.path, W_OK) }
     try BackupFailure.check("read \(file)") { access(file, R_OK) }
@@ -95,18 +94,18 @@ struct RestoreStore: AsyncParsableCommand {
   private static func isFolder(_ path: String) -> Bool { access(path + "/.", F_OK) == 0 }
 
   /// Makes a store at `copy` that is ready for a server.
-  private func prepare(_ copy: String) async throws -> ContentCheck {
+  private func prepare(_ copy: String) async throws -> ContentCheck<Application> {
     if FileManager.default.fileExists(atPath: file + "-wal") {
       // Refuses the log of another file.
-      let source = SQLiteConfiguration(path: file, cluster: store.cluster, history: "", mode: .readOnly)
+      let source = SQLiteConfiguration(path: file, cluster: store.clusterName, history: "", mode: .readOnly)
       try await SQLiteStore.open(source).close()
     }
     try StoreCopy.write(URL(fileURLWithPath: file).path, to: copy, leaving: { _ in 0 })
-    var configuration = SQLiteConfiguration(path: copy, cluster: store.cluster, history: randomName())
-    configuration.records = DirectorySchema.migrations
+    var configuration = SQLiteConfiguration(path: copy, cluster: store.clusterName, history: randomName())
+    configuration.records = Application.migrations
     let restored = try await SQLiteStore.open(configuration)
     try await restored.renewHistory(randomName())
-    let check = try await ContentCheck.closing(restored)
+    let check = try await ContentCheck<Application>.closing(restored)
     if let finding = check.firstFinding, !despiteFindings {
       throw StartFailure(
         message: "\(file) has \(check.findings) findings; the first: \(finding). See --despite-findings")

@@ -1,13 +1,12 @@
-import JSONText
-import Ordering
-import RoomCore
-import Store
+package import JSONText
+package import RoomCore
+package import Store
 
 /// A room as one line of JSON:
 /// `{"room":"…","timer":…,"snapshot":{"seq":…,"state":{…}},"journal":[{"first":…,"count":…,"epoch":…,"at":…,"events":[…]},…]}`.
-enum RoomExport {
+package enum RoomExport {
   /// - Parameter snapshotAt: the time of the snapshot; nil to leave it out.
-  static func text(of room: RoomID, _ stored: StoredRoom, snapshotAt: Timestamp? = nil) -> [UInt8] {
+  package static func text(of room: RoomID, _ stored: StoredRoom, snapshotAt: Timestamp? = nil) -> [UInt8] {
     JSONWriter.object { writer in
       writer.field("room", room.name)
       writer.field("timer", stored.timer)
@@ -30,7 +29,7 @@ enum RoomExport {
     }
   }
 
-  static func read(_ text: [UInt8]) throws(JSONError) -> (RoomID, StoredRoom, snapshotAt: Timestamp?) {
+  package static func read(_ text: [UInt8]) throws(JSONError) -> (RoomID, StoredRoom, snapshotAt: Timestamp?) {
     try JSONReader.read(text) { reader throws(JSONError) in try read(from: &reader) }
   }
 
@@ -78,8 +77,8 @@ enum RoomExport {
   }
 
   /// A row's events, one line each: position, time, sender, and event.
-  static func lines(of row: JournalRow) throws(JSONError) -> [String] {
-    let records: [Recorded<OrderEvent>] = try JournalText.read(row.text, from: row.first)
+  package static func lines<Event: Storable>(of row: JournalRow, as _: Event.Type) throws(JSONError) -> [String] {
+    let records: [Recorded<Event>] = try JournalText.read(row.text, from: row.first)
     return records.map { record in
       let line = JSONWriter.object { writer in
         writer.field("seq", record.sequence.number)

@@ -15,8 +15,8 @@ enum StoreText {
   static let version: Int64 = 1
 
   enum Line {
-    /// The version of the records' schema, and when this was written.
-    case beginning(records: Int, at: Timestamp)
+    /// The version of the records' schema, when this was written, and the store's `roomProgram`.
+    case beginning(records: Int, at: Timestamp, program: String?)
     case entry(StoredEntry)
     case end(Count)
   }
@@ -41,11 +41,12 @@ enum StoreText {
     }
     return JSONWriter.object { writer in
       switch line {
-      case .beginning(let records, let time):
+      case .beginning(let records, let time, let program):
         writer.field("stonepot", "store")
         writer.field("version", version)
         writer.field("records", records)
         writer.field("at", time.millis)
+        writer.field("program", program)
       case .entry(.row(let row)):
         writer.field("table", row.table)
         writer.object("row") { writer in
@@ -102,7 +103,7 @@ enum StoreText {
     guard let records = line["records"]?.integer, let at = line["at"]?.integer else {
       throw reader.failure("the first line says of which version the records are, and when it was written")
     }
-    return .beginning(records: Int(clamping: records), at: Timestamp(millis: at))
+    return .beginning(records: Int(clamping: records), at: Timestamp(millis: at), program: line["program"]?.text)
   }
 
   private static func row(_ reader: inout JSONReader) throws(JSONError) -> StoredRow {

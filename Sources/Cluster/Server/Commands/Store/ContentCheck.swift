@@ -1,21 +1,24 @@
-import BackOffice
-import Ordering
 import RoomCore
 import Rooms
-import Store
+package import Store
 import Synchronization
 
 /// Replays a store's rooms, and counts its records.
-struct ContentCheck {
-  private(set) var findings = 0
-  private(set) var firstFinding: String?
+package struct ContentCheck<Application: CommandApplication>: Sendable {
+  package private(set) var findings = 0
+  package private(set) var firstFinding: String?
   /// By table.
   private(set) var rows: [String: Int] = [:]
-  private var rooms = 0
-  private var pictures: PictureAudit?
+  private(set) var rooms = 0
+  /// False for rooms that follow other rules than this program's.
+  var replaysRooms = true
+  private let isThorough: Bool
+  private let checkRow = Application.makeRowCheck()
+  /// They come before the rooms.
+  private var crashes: [RoomID: [RoomCrash]] = [:]
 
-  /// - Parameter checksPictures: not for backups, which one damaged picture must not stop.
-  init(checksPictures: Bool = false) { pictures = checksPictures ? PictureAudit() : nil }
+  /// - Parameter isThorough: not for backups, which one damaged row or quarantined room must not stop.
+  init(isThorough: Bool = false) { self.isThorough = isThorough }
 
   /// The store's content, one line each.
   var summary: String {
@@ -29,14 +32,19 @@ struct ContentCheck {
     case .room(let room, let content, _):
       rooms += 1
       if let problem = content.problem { return find("room \(room): \(problem)") }
+      if crashes[room]?.forbidLoading(at: WallClock().now()) == true {
+        return isThorough ? find("room \(room): \(RoomCrash.notLoaded)") : nil
+      }
+      guard replaysRooms else { return nil }
       do throws(RoomFault) {
-        _ = try RoomMachine<OrderLogic>(room: room, stored: content)
+        _ = try RoomMachine<Application.Logic>(room: room, stored: content)
       } catch {
         return find("room \(room): \(error.message)")
       }
     case .row(let row):
       rows[row.table, default: 0] += 1
-      if let problem = pictures?.look(at: row) { return find(problem) }
+      if let crash = RoomCrash(row) { crashes[crash.room, default: []].append(crash) }
+      if isThorough, let problem = checkRow(row) { return find(problem) }
     }
     return nil
   }
@@ -48,7 +56,7 @@ struct ContentCheck {
   }
 
   /// Runs SQLite's check of a file and then this one, on threads of the store, and closes it.
-  static func closing(
+  package static func closing(
     _ store: SQLiteStore, isStopped: @escaping @Sendable () -> Bool = { false }
   ) async throws -> ContentCheck {
     let check = Mutex(ContentCheck())

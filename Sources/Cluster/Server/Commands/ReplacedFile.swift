@@ -1,12 +1,11 @@
-import Foundation
-import Server
+package import Foundation
 import SystemPackage
 
 /// Gives a file new content at once: readers, also after a power cut, find the old or the new one. It keeps its mode and
 /// owner, and a symbolic link to it stays one.
 ///
 /// - Parameter mode: for a file that does not exist yet.
-func replaceFile(_ path: String, with bytes: [UInt8], mode: mode_t) throws {
+package func replaceFile(_ path: String, with bytes: [UInt8], mode: mode_t) throws {
   let target = URL(filePath: path).resolvingSymlinksInPath()
   let new = target.deletingLastPathComponent().appending(path: ".\(target.lastPathComponent).\(randomName())").path
   var old = stat()

@@ -1,31 +1,30 @@
 import Foundation
 import RoomCore
-import Server
 
 /// The files of one store in a folder. It only touches names that it gives itself. All methods block.
-struct BackupFolder {
-  let path: String
+package struct BackupFolder {
+  package let path: String
   /// The store's name without `.sqlite`, with which all names begin.
   private let stem: String
 
   private static let suffix = ".sqlite"
 
-  init(_ path: String, of store: String) {
+  package init(_ path: String, of store: String) {
     self.path = URL(fileURLWithPath: path).path
     let name = URL(fileURLWithPath: store).lastPathComponent
     stem = name.hasSuffix(Self.suffix) ? String(name.dropLast(Self.suffix.count)) : name
   }
 
-  func file(at time: BackupTime) -> String { "\(path)/\(stem)-\(time)\(Self.suffix)" }
+  package func file(at time: BackupTime) -> String { "\(path)/\(stem)-\(time)\(Self.suffix)" }
   /// The copy that is being written or checked.
-  var unfinished: String { "\(path)/\(stem).unfinished" }
+  package var unfinished: String { "\(path)/\(stem).unfinished" }
   /// The last copy that failed its check. While the store has a damaged room, it is the only one with new orders.
-  var damaged: String { "\(path)/\(stem)-damaged\(Self.suffix)" }
+  package var damaged: String { "\(path)/\(stem)-damaged\(Self.suffix)" }
   /// A store that a restore has replaced.
   func replaced(at time: BackupTime) -> String { "\(path)/\(stem)-replaced-\(time)\(Self.suffix)" }
 
   /// Oldest first.
-  func backups() throws -> [BackupTime] {
+  package func backups() throws -> [BackupTime] {
     guard FileManager.default.fileExists(atPath: path) else { return [] }
     let names: [String]
     do {
@@ -38,14 +37,14 @@ struct BackupFolder {
   }
 
   /// When the damaged copy was written; nil if there is none.
-  func damagedAt() throws -> BackupTime? {
+  package func damagedAt() throws -> BackupTime? {
     guard StoreFiles.exists(damaged) else { return nil }
     let date = try FileManager.default.attributesOfItem(atPath: damaged)[.modificationDate] as? Date
     return date.map { BackupTime(Timestamp(millis: Int64($0.timeIntervalSince1970) * 1000)) }
   }
 
   /// Creates no folders above it: if one is missing, so may be its disk.
-  func create() throws {
+  package func create() throws {
     guard !FileManager.default.fileExists(atPath: path) else { return }
     try BackupFailure.check("create the folder \(path)") { mkdir(path, 0o700) }
     try Self.sync(URL(fileURLWithPath: path).deletingLastPathComponent().path)
@@ -53,21 +52,21 @@ struct BackupFolder {
 
   /// - Returns: whether there was an unfinished copy.
   @discardableResult
-  func removeUnfinished() throws -> Bool {
+  package func removeUnfinished() throws -> Bool {
     for end in ["-journal", "-wal", "-shm", ".lock"] { try remove(unfinished + end) }
     return try remove(unfinished)
   }
 
   /// - Returns: whether the file was there.
   @discardableResult
-  func remove(_ file: String) throws -> Bool {
+  package func remove(_ file: String) throws -> Bool {
     guard StoreFiles.exists(file) else { return false }
     try BackupFailure.check("delete \(file)") { unlink(file) }
     return true
   }
 
   /// The new name is on the disk when this returns.
-  func move(_ file: String, to name: String) throws {
+  package func move(_ file: String, to name: String) throws {
     try BackupFailure.check("rename \(file) to \(name)") { rename(file, name) }
     try Self.sync(path)
   }

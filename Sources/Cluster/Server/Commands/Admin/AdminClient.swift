@@ -1,14 +1,13 @@
 import ArgumentParser
 import Foundation
 import NIOCore
-import NIOHTTP1
+package import NIOHTTP1
 import NIOPosix
 import NIOSSL
 import Outgoing
-import Server
 
 /// An HTTP/1.1 client for one process of a cluster, with a connection per request.
-struct AdminClient {
+package struct AdminClient {
   private let host: String
   private let port: Int
   private let tls: NIOSSLContext?
@@ -21,7 +20,7 @@ struct AdminClient {
   /// - Parameters:
   ///   - url: as `http://127.0.0.1:1999`; a path is ignored.
   ///   - authority: a PEM file with certificate authorities; nil for the system's.
-  init(url: String, authority: String?, token: String?) throws {
+  package init(url: String, authority: String?, token: String?) throws {
     guard let parts = URLComponents(string: url), let scheme = parts.scheme, ["http", "https"].contains(scheme),
       let host = parts.host, !host.isEmpty
     else { throw ValidationError("--url must be like http://127.0.0.1:1999; \(url) is not") }
@@ -39,7 +38,7 @@ struct AdminClient {
     }
   }
 
-  func send<Answer: Decodable>(
+  package func send<Answer: Decodable>(
     _ method: HTTPMethod, _ path: String, body: [UInt8] = [], as _: Answer.Type
   ) async throws -> Answer {
     try JSONDecoder().decode(Answer.self, from: Data(try await send(method, path, body: body)))
@@ -48,7 +47,7 @@ struct AdminClient {
   /// - Returns: the response's body.
   /// - Throws: `StartFailure`, with the server's message if it has refused.
   @discardableResult
-  func send(
+  package func send(
     _ method: HTTPMethod, _ path: String, body: [UInt8] = [], type: String = "application/json",
     headers others: HTTPHeaders = [:]
   ) async throws -> [UInt8] {
@@ -56,7 +55,7 @@ struct AdminClient {
   }
 
   /// Reads what is at a path; nil if there is nothing.
-  func find<Answer: Decodable>(
+  package func find<Answer: Decodable>(
     _ path: String, by method: HTTPMethod = .GET, body: [UInt8] = [], as _: Answer.Type
   ) async throws -> Answer? {
     let answer = try await ask(method, path, body: body, type: "application/json", headers: [:])

@@ -1,15 +1,15 @@
 import Foundation
-import RoomCore
+package import RoomCore
 
 /// When a backup began, as its name says: `2026-12-26T162000Z`. The times of files change when they are copied.
-struct BackupTime: Hashable, Comparable, CustomStringConvertible {
+package struct BackupTime: Hashable, Comparable, CustomStringConvertible {
   /// Since 1970.
-  let seconds: Int
+  package let seconds: Int
 
-  init(_ time: Timestamp) { seconds = Int(max(0, time.millis) / 1000) }
+  package init(_ time: Timestamp) { seconds = Int(max(0, time.millis) / 1000) }
 
   /// - Returns: nil unless `description` gives this text.
-  init?(_ text: some StringProtocol) {
+  package init?(_ text: some StringProtocol) {
     let parts = text.split { !$0.isNumber }.compactMap { Int($0) }
     guard text.utf8.count == 18, parts.count == 4 else { return nil }
     let fields = DateComponents(
@@ -20,7 +20,7 @@ struct BackupTime: Hashable, Comparable, CustomStringConvertible {
     guard description == String(text) else { return nil }
   }
 
-  var description: String { date.formatted(.iso8601).replacing(":", with: "") }
+  package var description: String { date.formatted(.iso8601).replacing(":", with: "") }
 
   private var date: Date { Date(timeIntervalSince1970: Double(seconds)) }
 
@@ -31,9 +31,11 @@ struct BackupTime: Hashable, Comparable, CustomStringConvertible {
   }()
 
   /// Days, weeks and months are those of UTC. Weeks begin on Monday.
-  var day: Int { seconds / 86400 }
-  var week: Int { (day + 3) / 7 }
-  var month: Int { Self.calendar.component(.year, from: date) * 12 + Self.calendar.component(.month, from: date) }
+  package var day: Int { seconds / 86400 }
+  package var week: Int { (day + 3) / 7 }
+  package var month: Int {
+    Self.calendar.component(.year, from: date) * 12 + Self.calendar.component(.month, from: date)
+  }
 
-  static func < (left: BackupTime, right: BackupTime) -> Bool { left.seconds < right.seconds }
+  package static func < (left: BackupTime, right: BackupTime) -> Bool { left.seconds < right.seconds }
 }

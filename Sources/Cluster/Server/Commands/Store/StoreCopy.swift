@@ -4,7 +4,7 @@ import Foundation
 /// Copies an SQLite file as it is at one moment, on a connection of its own that only reads. Writers do not wait for it.
 ///
 /// The source is only opened through SQLite: closing another descriptor of it would drop this process's locks.
-final class StoreCopy {
+package final class StoreCopy {
   /// The copy is synced whenever it has grown by this much. One large sync at the end would keep commits from the disk.
   private static let stepBytes: Int64 = 4 << 20
 
@@ -25,7 +25,7 @@ final class StoreCopy {
   /// Blocks until `target`, a new file that only its owner can read, is on the disk. After an error a part may be there.
   ///
   /// - Parameter reserve: the bytes that must stay free, for a copy of so many bytes.
-  static func write(
+  package static func write(
     _ source: String, to target: String, leaving reserve: (Int64) -> Int64, isStopped: @escaping () -> Bool = { false }
   ) throws {
     let descriptor = try BackupFailure.check("create \(target)") {

@@ -1,30 +1,36 @@
-import ArgumentParser
+package import ArgumentParser
 import Foundation
 import Gateway
-import Server
 
 /// `admin token-keys` works on a file, without a server.
-struct AdminTokenKeys: ParsableCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "token-keys",
-    abstract: "Create and rotate the keys that sign room tokens, in a file for --token-keys.",
-    discussion: """
-      To rotate: add a new key to the files of all processes (new --file), then sign with it (use), and when the last \
-      token of the old key has expired, remove that one (remove).
+package struct AdminTokenKeys<Application: CommandApplication>: ParsableCommand {
+  package static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "token-keys",
+      abstract: "Create and rotate the keys that sign room tokens, in a file for --token-keys.",
+      discussion: """
+        To rotate: add a new key to the files of all processes (new --file), then sign with it (use), and when the last \
+        token of the old key has expired, remove that one (remove).
 
-      Example: stonepot admin token-keys new --alg EdDSA --kid 2027-01 --file token-keys.json
-      """,
-    subcommands: [NewTokenKey.self, UseTokenKey.self, RemoveTokenKey.self])
+        Example: \(Application.programName) admin token-keys new --alg EdDSA --kid 2027-01 --file token-keys.json
+        """,
+      subcommands: [NewTokenKey<Application>.self, UseTokenKey<Application>.self, RemoveTokenKey<Application>.self])
+  }
+
+  package init() {}
 }
 
 extension TokenKey.Algorithm: ExpressibleByArgument {
-  public init?(argument: String) { self.init(named: argument) }
+  package init?(argument: String) { self.init(named: argument) }
 }
 
-private struct NewTokenKey: ParsableCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "new", abstract: "Create a key. Print it as a new key set, or add it to a file.",
-    discussion: "Example: stonepot admin token-keys new --alg EdDSA --kid 2027-01 > token-keys.json")
+private struct NewTokenKey<Application: CommandApplication>: ParsableCommand {
+  static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "new", abstract: "Create a key. Print it as a new key set, or add it to a file.",
+      discussion: "Example: \(Application.programName) admin token-keys new --alg EdDSA --kid 2027-01 > token-keys.json"
+    )
+  }
 
   @Option(help: "EdDSA: checked with a public key; HS256: signed and checked with one secret.")
   var alg: TokenKey.Algorithm
@@ -49,10 +55,12 @@ private struct NewTokenKey: ParsableCommand {
   }
 }
 
-private struct UseTokenKey: ParsableCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "use", abstract: "Sign new tokens with this key.",
-    discussion: "Example: stonepot admin token-keys use --kid 2027-01 --file token-keys.json")
+private struct UseTokenKey<Application: CommandApplication>: ParsableCommand {
+  static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "use", abstract: "Sign new tokens with this key.",
+      discussion: "Example: \(Application.programName) admin token-keys use --kid 2027-01 --file token-keys.json")
+  }
 
   @Option(help: "The key's name.")
   var kid: String
@@ -69,10 +77,12 @@ private struct UseTokenKey: ParsableCommand {
   }
 }
 
-private struct RemoveTokenKey: ParsableCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "remove", abstract: "Remove a key. Its tokens are no longer accepted.",
-    discussion: "Example: stonepot admin token-keys remove --kid 2026-07 --file token-keys.json")
+private struct RemoveTokenKey<Application: CommandApplication>: ParsableCommand {
+  static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "remove", abstract: "Remove a key. Its tokens are no longer accepted.",
+      discussion: "Example: \(Application.programName) admin token-keys remove --kid 2026-07 --file token-keys.json")
+  }
 
   @Option(help: "The key's name.")
   var kid: String
