@@ -367,6 +367,21 @@ struct TimerTests {
     }
   }
 
+  @Test("A room that was stored without the timer that its rules want gets it when it is loaded")
+  func missingTimer() async throws {
+    try await withHouse { house in
+      let ann = await house.connect(ward)
+      #expect(await ann.ask(.setIdle(1000), "idle") == "ack idle 1")
+      ann.close()
+      try await house.restart()
+      let slot = Slot(of: ward)
+      let epoch = try #require(house.ownership.epoch(of: slot))
+      #expect(try await house.store.faults.setTimer(nil, of: ward, slot: slot, epoch: epoch))
+      await finishTurn(of: house.connect(ward))
+      try await house.expectTimer(of: ward, at: house.time.now().advanced(by: .seconds(1)))
+    }
+  }
+
   @Test("A timer is moved only when it fires too early, and then once")
   func lazilyMoved() async throws {
     try await withHouse { house in

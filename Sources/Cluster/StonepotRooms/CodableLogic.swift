@@ -9,6 +9,9 @@ enum CodableLogic<Rules: Room>: RoomLogic {
     var sizeBytes = 0
     /// The last deadline that has fired. One that its events leave in place must not fire each second.
     var firedDeadline: Timestamp?
+    /// These two are not stored, and only known after a decision of this process.
+    var checkedSize: StateSize?
+    var repeats: (deadline: Timestamp, count: Int)?
 
     /// The state after each command was encoded before its commit, and the initial one at the start.
     var json: [UInt8] {
@@ -17,6 +20,19 @@ enum CodableLogic<Rules: Room>: RoomLogic {
       } catch {
         preconditionFailure("\(Rules.self).evolve has made a state from stored events that cannot be encoded: \(error)")
       }
+    }
+
+    mutating func apply(_ event: Event) {
+      if let change = event.change {
+        room.evolve(change.value)
+        checkedSize = event.checkedSize
+        // The change may have added work for the same time.
+        if Rules.repeatsDeadline { firedDeadline = nil }
+      }
+      sizeBytes = event.stateBytes ?? sizeBytes
+      repeats = event.repeats ?? repeats
+      firedDeadline = event.firedDeadline ?? firedDeadline
+      if firedDeadline != room.deadline.map(Timestamp.init) { firedDeadline = nil }
     }
   }
 
@@ -28,6 +44,9 @@ enum CodableLogic<Rules: Room>: RoomLogic {
     var firedDeadline: Timestamp?
     /// Why the events of a deadline were dropped.
     var error: String?
+    /// For the state. They are not stored.
+    var checkedSize: StateSize?
+    var repeats: (deadline: Timestamp, count: Int)?
   }
 
   static func initialState(of room: RoomID) -> State { State() }
@@ -43,61 +62,43 @@ enum CodableLogic<Rules: Room>: RoomLogic {
     }
     let events: [Rules.Event]
     do {
-      events = try state.room.decide(
-        decoded, context: CommandContext(participant: participant.value, now: moment.now.date))
-    } catch let rejection as StonepotRooms.Rejection {
-      throw RefusalNotice(code: rejection.code, message: rejection.message)
+      let context = CommandContext(participant, at: moment)
+      try state.room.checkAccess(context: context)
+      events = try state.room.decide(decoded, context: context)
     } catch {
-      throw RefusalNotice(code: "rejected", message: "\(error)")
+      throw RefusalNotice(thrownByRules: error)
     }
-    return try encode(events, after: state, maxBytes: RoomJSON.maxBytes)
+    return try encode(events, after: state, maxBytes: RoomJSON.maxBytes, at: moment)
   }
 
   /// - Returns: the events as they will be read from the journal, so that a replay gives the same state.
   /// - Throws: if they, or the state after them, cannot be stored.
-  private static func encode(_ events: [Rules.Event], after state: State, maxBytes: Int) throws(RefusalNotice)
-    -> [Event]
+  static func encode(_ events: [Rules.Event], after state: State, maxBytes: Int, at moment: Moment)
+    throws(RefusalNotice) -> [Event]
   {
     if events.isEmpty { return [Event()] }
     let changes: [(value: Rules.Event, json: [UInt8])]
-    let stateBytes: Int
+    let size: StateSize
     do {
       changes = try events.map(RoomJSON.roundTrip)
-      stateBytes = try RoomJSON.roundTrip(changes.reduce(into: state.room) { $0.evolve($1.value) }).json.count
+      let room = changes.reduce(into: state.room) { $0.evolve($1.value) }
+      size = try StateSize(of: room, after: state.room, ofSize: state.checkedSize)
     } catch {
       throw RefusalNotice(code: RefusalNotice.unstorable.code, message: "the result cannot be stored as JSON: \(error)")
     }
+    let stateBytes = size.totalBytes
     guard stateBytes <= max(maxBytes, state.sizeBytes), changes.reduce(0, { $0 + $1.json.count }) <= maxBytes else {
       throw RefusalNotice(
         code: "limit_exceeded",
         message: "a room's state and a command's events must each have at most \(maxBytes) bytes")
     }
-    return changes.map { Event(change: $0, stateBytes: stateBytes) }
+    #if DEBUG
+      ReplayCheck.sample(changes, on: state.room, sizeBytes: max(stateBytes, state.sizeBytes), in: moment.room)
+    #endif
+    return changes.map { Event(change: $0, stateBytes: stateBytes, checkedSize: size) }
   }
 
-  static func evolve(_ state: inout State, applying record: Recorded<Event>) {
-    if let change = record.event.change { state.room.evolve(change.value) }
-    state.sizeBytes = record.event.stateBytes ?? state.sizeBytes
-    state.firedDeadline = record.event.firedDeadline ?? state.firedDeadline
-    if state.firedDeadline != state.room.deadline.map(Timestamp.init) { state.firedDeadline = nil }
-  }
-
-  static func timerDue(_ state: State) -> Timestamp? {
-    state.firedDeadline == nil ? state.room.deadline.map(Timestamp.init) : nil
-  }
-
-  static func timerEvents(_ state: State, context: Void, at moment: Moment) -> [Event] {
-    guard let due = timerDue(state), due <= moment.now else { return [] }
-    var events: [Event]
-    do {
-      // Clients who have filled a room must not keep it from ending.
-      events = try encode(state.room.deadlinePassed(), after: state, maxBytes: 2 * RoomJSON.maxBytes)
-    } catch {
-      events = [Event(error: error.message)]
-    }
-    events[events.count - 1].firedDeadline = due
-    return events
-  }
+  static func evolve(_ state: inout State, applying record: Recorded<Event>) { state.apply(record.event) }
 
   static func hasEnded(_ state: State) -> Bool { state.room.hasEnded }
   static func changesNothing(_ event: Event) -> Bool { event.change == nil }
@@ -118,7 +119,7 @@ extension CodableLogic.State: StorableObject {
   static func read(from object: inout StoredObject) throws(JSONError) -> Self {
     guard let json = try object.json("room") else { throw object.missing("room") }
     return try Self(
-      room: RoomJSON.decode(Rules.self, from: json), sizeBytes: json.count,
+      room: RoomJSON.decodeSnapshot(Rules.self, from: json), sizeBytes: json.count,
       firedDeadline: object.optional("firedDeadline"))
   }
 }

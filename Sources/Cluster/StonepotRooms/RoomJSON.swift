@@ -16,7 +16,7 @@ enum RoomJSON {
     return encoder
   }()
 
-  private static let decoder = {
+  static let decoder = {
     let decoder = JSONDecoder()
     decoder.dateDecodingStrategy = .millisecondsSince1970
     return decoder
@@ -29,11 +29,26 @@ enum RoomJSON {
   /// - Throws: if it would not be readable.
   static func roundTrip<Value: Codable>(_ value: Value) throws -> (value: Value, json: [UInt8]) {
     let text = try encode(value)
+    try checkDepth(of: text)
+    return (try decode(Value.self, from: text), text)
+  }
+
+  static func checkDepth(of text: [UInt8]) throws(JSONError) {
     let (open, close) = (
       repeatElement(UInt8(ascii: "["), count: journalDepth), repeatElement(UInt8(ascii: "]"), count: journalDepth)
     )
     try JSONReader.read(Array(open) + text + close) { reader throws(JSONError) in try reader.skip() }
-    return (try decode(Value.self, from: text), text)
+  }
+
+  /// The texts of an object's fields. Other values have none.
+  static func fields(of text: [UInt8]) throws(JSONError) -> [String: [UInt8]] {
+    guard text.first == UInt8(ascii: "{") else { return [:] }
+    return try JSONReader.read(text) { reader throws(JSONError) in
+      var fields: [String: [UInt8]] = [:]
+      try reader.beginObject()
+      while let key = try reader.nextKey()?.string() { fields[key] = try reader.verbatim() }
+      return fields
+    }
   }
 
   static func decode<Value: Decodable>(_: Value.Type, from text: [UInt8]) throws(JSONError) -> Value {
@@ -44,7 +59,7 @@ enum RoomJSON {
     }
   }
 
-  private static func describe(_ error: any Error) -> String {
+  static func describe(_ error: any Error) -> String {
     func name(_ path: [any CodingKey]) -> String {
       path.map { $0.intValue?.description ?? $0.stringValue }.joined(separator: ".")
     }

@@ -33,6 +33,14 @@ struct VoteTests {
     try send(.vote(place: "pizza"), by: "b")
   }
 
+  @Test("A restart does not change the state")
+  func replay() throws {
+    try Vote.checkReplay([
+      .opened(places: ["dosa", "pizza"], until: .now), .voted(by: "a", place: "dosa"), .voted(by: "b", place: "pizza"),
+      .closed(winner: "dosa"),
+    ])
+  }
+
   @Test("A vote at the deadline is too late")
   mutating func tooLate() throws {
     try send(.vote(place: "dosa"), at: 59)
