@@ -15,7 +15,7 @@ struct Proposal {
   /// Looking for similar dishes takes longer than all the rest.
   private var suggestionsLeft = 3
 
-  /// Each item is read once for each dish that it may be. This bounds the phrases that are read in all, and so the
+  /// Each item is read for each dish that it may be, twice if it is uncertain. This bounds the phrases that are read in all, and so the
   /// time: it is enough for 20 ambiguous items, and for any number of clear ones that a text can hold.
   private static let mostWork = 1400
   /// Checking and pricing a line, in phrases.
@@ -46,7 +46,7 @@ struct Proposal {
     var work = 0
     for item in items.all {
       let ways = min((item.dish?.owners.count ?? 0) * max(1, item.quantities.count), SpokenOrder.Unclear.maxChoices)
-      work += ways * item.descriptions.reduce(Self.workOfLine) { $0 + $1.phrases.count }
+      work += (item.isUncertain ? 2 * ways : ways) * item.descriptions.reduce(Self.workOfLine) { $0 + $1.phrases.count }
       guard work <= Self.mostWork else {
         ask(sentence.phrases[item.clause.phrases.lowerBound].words.lowerBound..<sentence.words.count, .tooLong)
         break
