@@ -70,7 +70,7 @@ test-billing: setup ## the rules of money alone, without building the server
 	STONEPOT_TEST_TARGET=BillingTests .ci/build debug stonepotPackageTests
 	Tests/run '$(DEBUG)'
 test-page: setup-page page-list ## the pages; ONLY=NAME selects browser tests
-	.ci/build debug stonepot
+	.ci/build debug stonepot sealed-bid
 	$(if $(ONLY),PYTEST_ADDOPTS='-k "$(ONLY)"' .ci/test browsers,.ci/test scripts browsers)
 test-released: setup-test page-list ## stores and clients of releases
 	.ci/build debug stonepot stonepot-load auction
@@ -133,6 +133,9 @@ bench-page: setup-page server ## the order page on a simulated phone
 	BUILT='$(CURDIR)/bin/stonepot' $(PYTHON) benchmarks/page $(PAGE)
 bench-desk: setup-page server ## a new order's way to 500 desks
 	BUILT='$(CURDIR)/bin/stonepot' $(PYTHON) benchmarks/desk
+bench-state: setup-tools ## a command of a library program, by the size of its state
+	.ci/build release auction
+	$(PYTHON) benchmarks/state bin/auction
 bench-micro: setup ## each step of a message
 	.ci/build release stonepot-micro
 	bin/stonepot-micro $(addprefix --compare ,$(wildcard benchmarks/baselines/micro.json)) $(MICRO)

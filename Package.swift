@@ -77,7 +77,7 @@ let cluster: [Target] = [
   .target(
     name: "Outgoing",
     dependencies: [
-      "RoomCore", "Traces", logging, metrics, tracing,
+      "RoomCore", "Traces", crypto, logging, metrics, tracing,
       .product(name: "NIOCore", package: "swift-nio"),
       .product(name: "NIOHTTP1", package: "swift-nio"),
       .product(name: "NIOPosix", package: "swift-nio"),
@@ -122,11 +122,14 @@ let cluster: [Target] = [
       .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
     ] + nio,
     swiftSettings: settings),
+  .target(name: "CCrashHandler"),
   .target(
     name: "Server",
     dependencies: [
-      "StonepotVersion", "JSONText", "RoomCore", "Traces", "Membership", "Outgoing", "Store", "Rooms", "Link",
-      "Gateway", logging, metrics,
+      "CCrashHandler", "StonepotVersion", "JSONText", "RoomCore", "Traces", "Membership", "Outgoing", "Store", "Rooms",
+      "Link",
+      "Gateway", "CSQLite", logging, metrics,
+      .product(name: "NIOSSL", package: "swift-nio-ssl"),
       .product(name: "ArgumentParser", package: "swift-argument-parser"),
       .product(name: "Configuration", package: "swift-configuration"),
       .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
@@ -137,8 +140,12 @@ let cluster: [Target] = [
   .target(
     name: "StonepotRooms",
     dependencies: [
-      "JSONText", "RoomCore", "Rooms", "Link", "Gateway", "Server", logging,
+      "JSONText", "RoomCore", "Rooms", "Link", "Gateway", "Server", "Store", "Outgoing", collections, logging,
       .product(name: "ArgumentParser", package: "swift-argument-parser"),
+      .product(name: "Configuration", package: "swift-configuration"),
+      .product(name: "Hummingbird", package: "hummingbird"),
+      .product(name: "NIOCore", package: "swift-nio"),
+      .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
     ],
     swiftSettings: settings),
 ]
@@ -204,14 +211,13 @@ let restaurant: [Target] = [
     name: "stonepot",
     dependencies: records + [
       "JSONText", "RoomCore", "Membership", "Ordering", "Wire", "Store", "Rooms", "Link", "Assistant",
-      "Outgoing", "Voice", "Gateway", "Server", "RestaurantAPI", "CSQLite", "StonepotVersion", logging, metrics,
+      "Outgoing", "Voice", "Gateway", "Server", "RestaurantAPI", "StonepotVersion", logging, metrics,
       .product(name: "ArgumentParser", package: "swift-argument-parser"),
       .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
       .product(name: "Configuration", package: "swift-configuration"),
       .product(name: "NIOCore", package: "swift-nio"),
       .product(name: "NIOHTTP1", package: "swift-nio"),
       .product(name: "NIOPosix", package: "swift-nio"),
-      .product(name: "NIOSSL", package: "swift-nio-ssl"),
       .product(name: "SystemPackage", package: "swift-system"),
     ],
     swiftSettings: settings, linkerSettings: [withRuntime]),
@@ -296,6 +302,14 @@ let package = Package(
       name: "VoteTests", dependencies: ["vote", "StonepotRooms"], path: "docs/integrate/vote/Tests/VoteTests",
       packageAccess: false),
 
+    // The second example.
+    .executableTarget(
+      name: "sealed-bid", dependencies: ["StonepotRooms"], path: "docs/integrate/sealed-bid/Sources/sealed-bid",
+      packageAccess: false),
+
+    .executableTarget(
+      name: "test-rooms", dependencies: ["StonepotRooms"], path: "Tests/OwnRooms/Rules", packageAccess: false),
+
     // A program of release 0.4.0, which must go on compiling.
     .executableTarget(
       name: "auction", dependencies: ["StonepotRooms"], path: "Tests/Released/ae2da32/library/Sources/auction",
@@ -354,7 +368,8 @@ let package = Package(
       ],
       swiftSettings: settings),
     .testTarget(
-      name: "StonepotRoomsTests", dependencies: ["StonepotRooms", "RoomCore", "JSONText"], swiftSettings: settings),
+      name: "StonepotRoomsTests", dependencies: ["StonepotRooms", "Server", "RoomCore", "JSONText", logging],
+      swiftSettings: settings),
     .testTarget(
       name: "BillingTests",
       dependencies: ["Billing", "RecordTypes", "Ordering", "RoomCore", "JSONText", "TestSupport"],

@@ -1,78 +1,10 @@
-// The example of docs/integrate/vote as real processes. VOTE and STONEPOT name the programs.
+// The example of docs/integrate/vote as real processes.
 
 import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
-import { Session } from "../../Sources/Page/client/session.js";
+import { Deployment, NODES, STONEPOT, until, VOTE } from "./deployment.js";
 
-const [VOTE, STONEPOT] = [Deno.env.get("VOTE"), Deno.env.get("STONEPOT")];
 const places = ["dosa", "pizza"];
-
-async function until(condition) {
-  for (let attempt = 0; !await condition(); attempt++) {
-    assert(attempt < 6000, `timeout: ${condition}`);
-    await sleep(20);
-  }
-}
-
-/** Processes on one store, and their clients. Ports are below the range that the system assigns. */
-class Deployment {
-  #folder = Deno.makeTempDirSync();
-  #store = ["--store", `sqlite:${this.#folder}/rooms.sqlite`, "--log-level", "error"];
-  #processes = new Map();
-  #sessions = [];
-
-  url = (index, path) => `http://127.0.0.1:${13500 + index}/${path}`;
-  get = async (index, path) => (await fetch(this.url(index, path))).json();
-
-  async start(index, args, program = VOTE) {
-    args = [...args, ...this.#store, "--listen", `127.0.0.1:${13500 + index}`];
-    this.#processes.set(index, new Deno.Command(program, { args }).spawn());
-    await until(() =>
-      fetch(this.url(index, "readyz")).then(async (one) => await one.text() === "ready\n", () => false)
-    );
-  }
-
-  join(index, command) {
-    return this.start(index, [command, "--peer-listen", `127.0.0.1:${13510 + index}`, "--join", "127.0.0.1:13511"]);
-  }
-
-  async startFailure(program) {
-    const args = ["serve", ...this.#store, "--listen", "127.0.0.1:0"];
-    const { code, stderr } = await new Deno.Command(program, { args, signal: AbortSignal.timeout(120_000) }).output();
-    assert.equal(code, 1);
-    return new TextDecoder().decode(stderr);
-  }
-
-  async kill(index) {
-    const process = this.#processes.get(index);
-    this.#processes.delete(index);
-    process.kill("SIGKILL");
-    await process.status;
-  }
-
-  connect(participantId, options = {}) {
-    const [messages, statuses] = [[], []];
-    const session = new Session(this.url(0, "parties/vote/friday"), {
-      participantId,
-      onMessage: (message) => messages.push(message),
-      onStatus: (status) => statuses.push(status),
-      ...options,
-    });
-    this.#sessions.push(session);
-    return Object.assign(session, {
-      participantId,
-      statuses,
-      received: (type) => messages.filter((one) => one.type === type),
-    });
-  }
-
-  async [Symbol.asyncDispose]() {
-    for (const session of this.#sessions) session.close();
-    for (const index of [...this.#processes.keys()]) await this.kill(index);
-    await Deno.remove(this.#folder, { recursive: true });
-  }
-}
 
 /** Sends everything twice, like a client that has missed the response. */
 class RepeatingSocket extends WebSocket {
@@ -84,9 +16,7 @@ class RepeatingSocket extends WebSocket {
 
 Deno.test("when the room's node is killed, nobody is disconnected and each vote counts once", async () => {
   await using cluster = new Deployment();
-  const nodes = [1, 2, 3];
-  for (const index of nodes) await cluster.join(index, "node");
-  await cluster.join(0, "gateway");
+  await cluster.startCluster();
   const voters = Array.from(
     { length: 40 },
     (_, n) => cluster.connect(`v${n}`, { WebSocket: n % 2 ? RepeatingSocket : WebSocket }),
@@ -94,8 +24,8 @@ Deno.test("when the room's node is killed, nobody is disconnected and each vote 
   await voters[0].send("open", { places, seconds: 3600 });
   let owner;
   await until(async () => {
-    const reports = await Promise.all(nodes.map((index) => cluster.get(index, "v1/cluster")));
-    owner = nodes[reports.findIndex(({ remoteSessions }) => remoteSessions === voters.length)];
+    const reports = await Promise.all(NODES.map((index) => cluster.get(index, "v1/cluster")));
+    owner = NODES[reports.findIndex(({ remoteSessions }) => remoteSessions === voters.length)];
     return owner && reports[0].members.filter(({ slots }) => slots > 280).length === 3;
   });
 

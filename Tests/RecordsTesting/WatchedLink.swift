@@ -52,7 +52,9 @@ package final class WatchedLink: RoomLink {
     link.send(request, to: room, from: subscriber)
   }
 
-  package func read(_ room: RoomID) async -> RoomReading { await link.read(room) }
+  package func read(_ room: RoomID, for reader: ParticipantID?) async -> RoomReading {
+    await link.read(room, for: reader)
+  }
 
   package func canOpen(_ room: RoomID) -> Bool { link.canOpen(room) }
 }

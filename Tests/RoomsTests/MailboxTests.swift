@@ -72,7 +72,7 @@ struct MailboxTests {
     #expect(mailbox.offer(relay(3), now: now) == .taken)
     #expect(mailbox.offer(operation(4), now: now) == .full)
     #expect(mailbox.offer(relay(4), now: now) == .full)
-    for mail: Mail in [close(5), .timer, .passivate, .stop(isMove: false), .read { _ in }] {
+    for mail: Mail in [close(5), .timer, .passivate, .stop(isMove: false), .read(for: nil) { _ in }] {
       #expect(mailbox.offer(mail, now: now) == .taken)
     }
     #expect(names(mailbox.take(limit: 2)) == ["operation 1", "close 2"])

@@ -42,6 +42,7 @@ final class ModelStore: @unchecked Sendable {
   var mutant: Mutant?
   private(set) var slots = Slot.all.map { SlotRecord(slot: $0, epoch: .zero, owner: nil) }
   private(set) var rooms: [RoomID: Room] = [:]
+  var crashes: [RoomCrash] = []
   private var heartbeats: [NodeID: (address: String, pid: Int32, at: Int64)] = [:]
   private var chance: SplitMix64
   /// The store whose heartbeats a copy uses, with `Mutant.copyPassesAsLive`.
@@ -236,7 +237,7 @@ final class ModelStore: @unchecked Sendable {
 }
 
 /// The store as one process reaches it. Sent requests arrive even if the process ends. Answers wait while it is paused.
-final class StoreClient: RoomStore, @unchecked Sendable {
+final class StoreClient: RoomStore, CrashStore, @unchecked Sendable {
   // Unchecked, because only the scheduler's thread uses it.
   let identity = StoreIdentity(cluster: "simulation", history: "simulated")
   private let store: ModelStore
@@ -244,6 +245,7 @@ final class StoreClient: RoomStore, @unchecked Sendable {
   private let node: NodeID
   /// When the last commit arrives. Commits keep their order.
   private var arrivesAt: Int64 = 0
+  private var firstCrashes: [RoomCrash]?
 
   init(_ store: ModelStore, for node: NodeID, life: Life) {
     self.store = store
@@ -291,6 +293,7 @@ final class StoreClient: RoomStore, @unchecked Sendable {
   }
 
   func commit(_ commit: RoomCommit, completion: @escaping @Sendable (CommitOutcome) -> Void) {
+    if life.hasEnded { return }
     let fails = isCutOff || !hasWriter || store.happens(store.weather.failurePercent)
     arrivesAt = max(arrivesAt, scheduler.now + (fails ? timeout : store.delay(for: life)))
     if store.mutant == .ackBeforeCommit { commit.lane.post { completion(.committed) } }
@@ -316,6 +319,15 @@ final class StoreClient: RoomStore, @unchecked Sendable {
       }
     }
   }
+
+  func crashes() async throws -> [RoomCrash] {
+    let crashes = try await ask { [store] () throws(StoreError) in store.crashes }
+    firstCrashes = firstCrashes ?? crashes
+    return store.mutant == .crashesReadOnce ? firstCrashes ?? [] : crashes
+  }
+
+  func save(_ crash: RoomCrash) async throws { preconditionFailure("the cluster stands in for the crash reporter") }
+  func deleteCrashes(of room: RoomID, on node: NodeID?) async throws { preconditionFailure("no room is released") }
 
   func claim(_ claims: [SlotClaim], for node: NodeID) async throws(StoreError) -> [Slot: Epoch] {
     try requireWriter()

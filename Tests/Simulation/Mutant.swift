@@ -28,6 +28,8 @@ enum Mutant: String, CaseIterable {
   case heartbeatWithoutWriter = "heartbeat-without-writer"
   /// Rooms are not told that a session has ended.
   case leakedSessions = "leaked-sessions"
+  /// A node does not read the crashes of rooms again when it claims slots.
+  case crashesReadOnce = "crashes-read-once"
 
   /// The number of seeds within which the bug must be found.
   var bound: Int { 20 }

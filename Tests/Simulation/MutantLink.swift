@@ -19,7 +19,7 @@ final class MutantLink: RoomLink, @unchecked Sendable {
   func ask(_ question: RoomQuestion<AnyCommand>, of room: RoomID) async -> RoomReply<AnyState> {
     await link.ask(question, of: room)
   }
-  func read(_ room: RoomID) async -> RoomReading { await link.read(room) }
+  func read(_ room: RoomID, for reader: ParticipantID?) async -> RoomReading { await link.read(room, for: reader) }
   func canOpen(_ room: RoomID) -> Bool { link.canOpen(room) }
 
   func open(_ opening: SessionOpening, in room: RoomID, from subscriber: any RoomSubscriber) -> Int? {

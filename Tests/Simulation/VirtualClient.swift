@@ -33,6 +33,8 @@ final class VirtualClient: @unchecked Sendable {
   private(set) var socket: VirtualSocket?
   private var connections = 0
   private var made = 0
+  /// From then on it only adds the dish that traps, each time with a new id.
+  var poisonsFrom: Int64?
 
   /// The last known position.
   private(set) var last: Int?
@@ -153,6 +155,9 @@ final class VirtualClient: @unchecked Sendable {
     let itemID = "\(id)-item-\(item)"
     let name = "\(id)-op-\(made)"
     made += 1
+    if let poisonsFrom, scheduler.now >= poisonsFrom {
+      return begin("add_item", name, Self.dish(TrappingRooms.poison, id: nil))
+    }
     switch step {
     case 0: begin("add_item", name, Self.dish("Dish \(item)", id: itemID))
     case 1: begin("update_quantity", name, #"{"itemId":"\#(itemID)","quantity":\#(2 + item % 90)}"#)
@@ -266,6 +271,7 @@ final class VirtualClient: @unchecked Sendable {
     }
     pending.removeAll { $0.name == name }
     refused.insert(name)
+    if message.code == "command_quarantined", operation.data.contains(TrappingRooms.poison) { return }
     if !["item_not_found", "not_joined", "limit_exceeded"].contains(message.code ?? "") {
       cluster.violate(.safety, "\(name) is refused: \(message.code ?? "")")
     }

@@ -24,6 +24,10 @@ final class VirtualCluster: @unchecked Sendable {
   /// Whether faults repeat, and the store is also silent or full.
   private var hasOutages: Bool { seed.isMultiple(of: 2) }
   private var hasLastingFault: Bool { seed.isMultiple(of: 4) }
+  /// Whether a client sends a dish that traps its node, again and again.
+  var hasPoison: Bool { seed % 5 == 1 }
+  /// The epoch of the poisoned room's slot when its second crash was saved. No later owner may crash.
+  private var quarantinedAt: Epoch?
   private let roomNames: [RoomID]
   private var isHealed = false
   private(set) var isFinishing = false
@@ -90,6 +94,7 @@ final class VirtualCluster: @unchecked Sendable {
         clients.append(VirtualClient("client-\(number)-\(part)", kind, in: room, seed: workload.next(), self))
       }
     }
+    if hasPoison { clients[0].poisonsFrom = Int64(4 + workload.below(13)) * Self.second }
     for client in clients { scheduler.after(scheduler.random(0...2 * Self.second)) { client.start() } }
     read()
     let chaos = 2 * Self.second...16 * Self.second
@@ -156,6 +161,7 @@ final class VirtualCluster: @unchecked Sendable {
         if !isNamed, !isOriginal { violate(.safety, "\(operation) is in \(id), and nobody asked for it") }
       }
     }
+    if hasPoison, store.crashes.count < 2 { violate(.liveness, "the poison has not crashed two nodes") }
     if counts.closings > 0 { violate(.liveness, "a client was sent away") }
   }
 
@@ -207,6 +213,22 @@ final class VirtualCluster: @unchecked Sendable {
     nodes.removeAll { $0 === process }
     gateways.removeAll { $0 === process }
     if !process.isNode { loseClients(of: process) }
+  }
+
+  /// A room's rules trap. The crash is saved if the node reaches the store, and a supervisor starts it again.
+  func trap(in life: Life) {
+    guard let node = nodes.first(where: { $0.life === life }) else { return }
+    guard let report = node.crash, report.cause == .command, report.room == clients[0].room else {
+      return violate(.safety, "\(life.name) does not know what has crashed it")
+    }
+    let slot = store.slots[Slot(of: report.room).number]
+    if let quarantinedAt, slot.owner == node.node, slot.epoch > quarantinedAt {
+      violate(.safety, "\(life.name) crashes in \(report.room), which had crashed two nodes before its claim")
+    }
+    if !store.weather.unreachable.union(store.weather.silenced).contains(life.name) { store.crashes.append(report) }
+    if store.crashes.count == 2 { quarantinedAt = quarantinedAt ?? slot.epoch }
+    crash(node)
+    scheduler.after(Self.second) { self.start(life.name, weight: 100) }
   }
 
   /// The machine of a process that has ended closes its sockets.

@@ -2,14 +2,12 @@ import Logging
 import Membership
 import NIOCore
 import Ordering
-import Orders
 import RestaurantAPI
 import RoomCore
 import Rooms
 import Store
 import Synchronization
 import TestSupport
-import Wire
 
 @testable import Gateway
 @testable import Link
@@ -24,7 +22,7 @@ final class VirtualProcess: @unchecked Sendable {
   private let peers: VirtualPeers
   private let agent: ClusterAgent
   private let router: PeerRouter
-  private let registry: OrderRegistry?
+  private let registry: RoomRegistry<TrappingEncoder>?
   /// Only in gateways.
   let hub: SessionHub?
 
@@ -64,13 +62,16 @@ final class VirtualProcess: @unchecked Sendable {
     if weight != nil, let client = store {
       let storeWitness = StoreWitness(store: client, clock: clock)
       let tenant = TenantContext()
-      let registry = OrderRegistry(
-        store: client, encoder: OrderEncoder(history: client.identity.history), settings: cluster.rooms, time: time,
+      var encoder = TrappingEncoder(history: client.identity.history)
+      encoder.trap = { [weak cluster] in cluster?.trap(in: life) }
+      let registry = RoomRegistry(
+        store: client, encoder: encoder, settings: cluster.rooms, time: time,
         lanes: [lane], ownership: SlotOwnership(),
-        witness: cluster.mutant == .alwaysFresh ? SoleOwner() as any OwnershipWitness : storeWitness, logger: logger,
+        witness: cluster.mutant == .alwaysFresh ? SoleOwner() as any OwnershipWitness : storeWitness,
+        crashes: cluster.hasPoison ? client : nil, logger: logger,
         contexts: TenantContexts { tenant })
       self.registry = registry
-      local = LocalNode(OrderRooms(registry))
+      local = LocalNode(TrappingRooms(registry: registry))
       witness = storeWitness
     } else {
       registry = nil
@@ -78,7 +79,7 @@ final class VirtualProcess: @unchecked Sendable {
     let table = RoutingTable(me: node, local: local, clock: clock)
     let link = ClusterLink(routing: table, scheduler: lane)
     var serving: ClusterAgent.Rooms?
-    if let registry = registry.map(OrderRooms.init), let store {
+    if let registry = registry.map(TrappingRooms.init), let store {
       serving = .init(
         registry: registry, store: store,
         server: RoomServer(registry: registry, numbers: numbers) { table.owner(of: $0) })
@@ -117,6 +118,11 @@ final class VirtualProcess: @unchecked Sendable {
     }
   }
 
+  /// What a crash reporter would save now.
+  var crash: RoomCrash? {
+    registry?.runningStep(onLane: 0)?.crash(.trap, of: node, at: Timestamp(millis: life.wallMillis))
+  }
+
   var reachesOwners: Bool { agent.reachesOwners }
 
   /// What the process holds for clients; nil if nothing.
@@ -152,7 +158,7 @@ final class VirtualProcess: @unchecked Sendable {
   func read(_ room: RoomID, then: @escaping @Sendable (RoomReading) -> Void) {
     guard let hub else { return }
     scheduler.onLoop(of: life) {
-      Task { then(await hub.link.read(room)) }
+      Task { then(await hub.link.read(room, for: nil)) }
     }
   }
 }

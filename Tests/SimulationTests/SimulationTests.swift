@@ -25,7 +25,8 @@ struct SimulationTests {
 
   @Test(
     "a planted bug is found",
-    arguments: Set(try await mutants().prefix(3 * rounds) + ["heartbeat-without-writer", "leaked-sessions"]))
+    arguments: Set(
+      try await mutants().prefix(3 * rounds) + ["heartbeat-without-writer", "leaked-sessions", "crashes-read-once"]))
   func mutant(name: String) async throws {
     let (exit, output) = try await simulate(["--mutant", name])
     #expect(exit == .code(0), "\(output.suffix(4000))")

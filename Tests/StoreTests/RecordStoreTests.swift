@@ -36,6 +36,31 @@ struct RecordStoreTests {
   }
 
   @Test(
+    "there is one crash for each room and node, and a release leaves similar names alone", arguments: Engine.allCases)
+  func crashes(engine: Engine) async throws {
+    let place = try await Place(engine)
+    let store = try await place.open([])
+    func crash(_ room: String, _ node: String, _ kind: RoomCrash.Kind, at millis: Int64) throws -> RoomCrash {
+      let id = OperationID(participant: ParticipantID("आशा"), value: "1")
+      return RoomCrash(
+        room: try #require(RoomID(room)), node: NodeID(node), at: Timestamp(millis: millis), kind: kind,
+        cause: .command,
+        command: RoomCrash.Command(operation: id, fingerprint: .max, summary: "'\"\u{0}"))
+    }
+    let all = try [("a_", "n"), ("a_", "m"), ("ab", "n"), ("a_b", "n"), ("A_", "n")].enumerated()
+      .map { try crash($1.0, $1.1, .trap, at: Int64($0)) }
+    try await store.save(crash("a_", "n", .stall, at: 9))
+    for crash in all.reversed() { try await store.save(crash) }
+    #expect(try await store.crashes() == all)
+    try await store.deleteCrashes(of: all[0].room, on: all[0].node)
+    #expect(try await store.crashes() == Array(all[1...]))
+    try await store.deleteCrashes(of: all[0].room, on: nil)
+    #expect(try await store.crashes() == Array(all[2...]))
+    await store.close()
+    withExtendedLifetime(place) {}
+  }
+
+  @Test(
     "a successful write can be read; a closure that throws writes nothing, and its error is passed on",
     arguments: Engine.allCases)
   func transactions(engine: Engine) async throws {

@@ -10,7 +10,7 @@ operations:
     security: [roomToken, roomTokenInQuery]
     responses:
       200: {description: The order., body: RoomState}
-    errors: [WrongToken, RoomNotFound, RoomUnavailable]
+    errors: [WrongToken, RoomNotFound, RoomQuarantined, RoomUnavailable]
 
   GET /party/{room}:
     id: getRoomByName
@@ -19,7 +19,7 @@ operations:
     security: [roomToken, roomTokenInQuery]
     responses:
       200: {description: The order., body: RoomState}
-    errors: [WrongToken, RoomNotFound, RoomUnavailable]
+    errors: [WrongToken, RoomNotFound, RoomQuarantined, RoomUnavailable]
 
   GET /.well-known/jwks.json:
     id: getTokenKeys
@@ -34,6 +34,7 @@ parameters:
 
 errors:
   RoomNotFound: {status: 404, codes: [room_not_found, not_found], description: Not found.}
+  RoomQuarantined: {status: 423, codes: [room_quarantined], description: The room has crashed nodes. An operator must release it.}
 
 schemas:
   RoomState:

@@ -7,7 +7,15 @@ package protocol GatewayApplication: Sendable {
   /// Rooms are at `/parties/{party}/{room}`.
   var party: String { get }
 
+  /// The response to reading a room that has no events.
+  var emptyRoom: Problem { get }
+  /// The response to a public proxy's request in open mode.
+  var openModeRefusal: Problem { get }
+
   func makeSessionDelegate() -> any SessionDelegate
+
+  /// As in the room's `RoomEncoder`.
+  var hasFullTransients: Bool { get }
 
   /// The participant that a client without a token names in its URL. By default its first operation does.
   func participant(in query: Query) -> ParticipantID?
@@ -39,6 +47,13 @@ package protocol GatewayApplication: Sendable {
 }
 
 extension GatewayApplication {
+  package var emptyRoom: Problem { Problem(status: 404, code: "room_not_found", title: "This room has no events yet") }
+  package var openModeRefusal: Problem {
+    Problem(
+      status: 503, code: "open_mode", title: "The server is not public",
+      detail: "it runs in open mode: use --auth token")
+  }
+  package var hasFullTransients: Bool { false }
   package func participant(in query: Query) -> ParticipantID? { nil }
   package func requireValid(_ identity: TokenIdentity, in room: RoomID, over link: any RoomLink) async throws(Problem) {
   }

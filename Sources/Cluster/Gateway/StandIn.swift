@@ -50,7 +50,7 @@ struct NoRooms: RoomLink {
 
   func ask(_ question: RoomQuestion<AnyCommand>, of room: RoomID) async -> RoomReply<AnyState> { .unavailable }
 
-  func read(_ room: RoomID) async -> RoomReading { .unavailable }
+  func read(_ room: RoomID, for reader: ParticipantID?) async -> RoomReading { .unavailable }
 
   func canOpen(_ room: RoomID) -> Bool { false }
 }

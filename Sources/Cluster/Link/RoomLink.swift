@@ -20,8 +20,8 @@ package protocol RoomLink: Sendable {
   /// asked.
   func ask(_ question: RoomQuestion<AnyCommand>, of room: RoomID) async -> RoomReply<AnyState>
 
-  /// Reads the room's state once.
-  func read(_ room: RoomID) async -> RoomReading
+  /// Reads the room's state once, as a participant or a client without a name sees it.
+  func read(_ room: RoomID, for reader: ParticipantID?) async -> RoomReading
 
   /// Whether a session could open in the room now, as far as is known. Asked before an upgrade: a client that is
   /// refused there waits before it retries, one that is accepted and closed reconnects at once.
@@ -51,7 +51,9 @@ package struct LocalLink: RoomLink {
     await registry.ask(question, of: room)
   }
 
-  package func read(_ room: RoomID) async -> RoomReading { await registry.read(room) }
+  package func read(_ room: RoomID, for reader: ParticipantID?) async -> RoomReading {
+    await registry.read(room, for: reader)
+  }
 
   package func canOpen(_ room: RoomID) -> Bool { registry.canOpen(room) }
 }

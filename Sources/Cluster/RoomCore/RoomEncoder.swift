@@ -1,6 +1,6 @@
 /// Creates a room's messages to clients, so that the room is independent of their format.
 ///
-/// Every message is encoded once, however many clients get it.
+/// Every message is encoded once, however many clients get it, unless the encoder has views.
 public protocol RoomEncoder: Sendable {
   associatedtype Logic: RoomLogic
 
@@ -8,6 +8,15 @@ public protocol RoomEncoder: Sendable {
   var history: String { get }
 
   init(history: String)
+
+  /// Whether events and states differ by participant.
+  static var hasViews: Bool { get }
+
+  /// The encoder for one participant's view, or for that of a client without a name.
+  func view(for participant: ParticipantID?) -> Self
+
+  /// Whether dialect `full` gets presence and relayed messages, too. Its gateway must agree.
+  static var hasFullTransients: Bool { get }
 
   /// The message for an event; nil if the dialect has none.
   ///
@@ -81,6 +90,8 @@ public struct RefusalNotice: RoomRejection {
     code: "identity_mismatch", message: "participantId is not the participant that this connection acts for")
   public static let unstorable = RefusalNotice(
     code: "unstorable", message: "the store cannot take this operation; it was not applied")
+  public static let roomQuarantined = RefusalNotice(
+    code: "room_quarantined", message: "this room has crashed the server, and is closed until an operator releases it")
   public static let outcomeUnknown = RefusalNotice(
     code: "outcome_unknown",
     message: "it is not known whether the operation was saved; send it again with the same opId",
@@ -88,6 +99,9 @@ public struct RefusalNotice: RoomRejection {
 }
 
 extension RoomEncoder {
+  public static var hasViews: Bool { false }
+  public func view(for participant: ParticipantID?) -> Self { self }
+  public static var hasFullTransients: Bool { false }
   public func settingsChange(now: Timestamp) -> [UInt8]? { nil }
   public func presence(ofAll online: Set<ParticipantID>, now: Timestamp) -> [UInt8]? { nil }
 }

@@ -52,6 +52,9 @@ public protocol RoomLogic: Sendable {
   /// - Parameter state: the state right after it.
   static func isReported(_ event: Event, in state: State) -> Bool
 
+  /// Whether each such event gets a report, with its journal record. Otherwise the last of a turn does, with the state.
+  static var reportsEachEvent: Bool { get }
+
   /// Whether the event begins a room that reports nothing, although its tenant has records.
   static func beginsUnreported(_ event: Event) -> Bool
 
@@ -62,6 +65,17 @@ public protocol RoomLogic: Sendable {
 
   /// Whether `refuses` may be true for more tokens after this event.
   static func revokesTokens(_ event: Event) -> Bool
+
+  /// Whether `refusal` and `presenceEvents` are called.
+  static var watchesParticipants: Bool { get }
+
+  /// Why somebody may not be in the room or read it; nil if they may. Asked again after each change.
+  ///
+  /// - Parameter participant: nil for a client without a name.
+  static func refusal(of participant: ParticipantID?, in state: State, at moment: Moment) -> RefusalNotice?
+
+  /// The events when the connected participants may have changed.
+  static func presenceEvents(_ state: State, online: Set<ParticipantID>, at moment: Moment) -> [Event]
 
   /// The participants, in a stable order.
   static func participants(in state: State) -> [ParticipantID]
@@ -86,11 +100,18 @@ extension RoomLogic {
 
   /// By default nothing is reported.
   public static func isReported(_ event: Event, in state: State) -> Bool { false }
+  public static var reportsEachEvent: Bool { false }
   public static func beginsUnreported(_ event: Event) -> Bool { false }
 
   /// By default every valid token opens the room.
   public static func refuses(_ participant: ParticipantID, admittedAt: Timestamp, in state: State) -> Bool { false }
   public static func revokesTokens(_ event: Event) -> Bool { false }
+
+  public static var watchesParticipants: Bool { false }
+  public static func refusal(of participant: ParticipantID?, in state: State, at moment: Moment) -> RefusalNotice? {
+    nil
+  }
+  public static func presenceEvents(_ state: State, online: Set<ParticipantID>, at moment: Moment) -> [Event] { [] }
 
   public static func host(of state: State) -> ParticipantID? { nil }
   public static func isHostAPerson(in state: State, operations: some Sequence<String>) -> Bool { true }
@@ -102,8 +123,11 @@ public struct Moment: Sendable, Equatable {
   public let sequence: SequenceNumber
   /// Nil while the host is connected, or if it is a program.
   public let hostAbsence: HostAbsence?
+  /// Nil if the rules are called without a room.
+  public let room: RoomID?
 
-  public init(now: Timestamp, sequence: SequenceNumber, hostAbsence: HostAbsence? = nil) {
+  public init(now: Timestamp, sequence: SequenceNumber, hostAbsence: HostAbsence? = nil, room: RoomID? = nil) {
+    self.room = room
     self.now = now
     self.sequence = sequence
     self.hostAbsence = hostAbsence
@@ -130,6 +154,14 @@ public protocol RoomCommand: Sendable {
 
   /// Hashes everything that distinguishes this command from others. A retry gives the same result.
   func fingerprint(into hasher: inout StableHasher)
+
+  /// What operators are shown if the command crashes a node.
+  var summary: String { get }
+}
+
+extension RoomCommand {
+  /// The name of an enum's case, without values that may be personal.
+  public var summary: String { String("\(self)".prefix { $0 != "(" }) }
 }
 
 /// Why a room refused a command, which changed nothing.
@@ -150,7 +182,7 @@ public protocol Storable: Sendable {
 public struct Recorded<Event: Sendable>: Sendable {
   public let sequence: SequenceNumber
   public let at: Timestamp
-  /// Nil for an event of the room's timer.
+  /// Nil for an event of the room's timer, or of a change of presence.
   public let cause: Cause?
   public let event: Event
 
@@ -196,7 +228,7 @@ public struct Operation<Command: RoomCommand>: Sendable {
     Operation<Other>(id: id, after: after, command: command, trace: trace)
   }
 
-  var fingerprint: UInt64 {
+  public var fingerprint: UInt64 {
     var hasher = StableHasher()
     command.fingerprint(into: &hasher)
     return hasher.finish()

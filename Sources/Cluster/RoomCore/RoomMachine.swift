@@ -18,6 +18,8 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
   public private(set) var head: SequenceNumber
   /// The time of the last event. Later decisions are never earlier.
   public private(set) var clock: Timestamp
+  /// The fingerprint of a command that is refused without asking the rules, because it has crashed them.
+  public var quarantinedCommand: UInt64?
   private var window: DedupWindow
 
   /// The machine's state before a turn.
@@ -53,9 +55,10 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
     // The sender has seen later positions than this room has, so a deleted room had the same name and may have applied
     // the operation.
     case .new where operation.after.map({ $0 > head }) ?? false: return .rejected(.operationExpired)
+    case .new where cause.fingerprint == quarantinedCommand: return .rejected(.quarantined)
     case .new: break
     }
-    let moment = Moment(now: max(now, clock), sequence: head.next, hostAbsence: hostAbsence)
+    let moment = moment(at: now, hostAbsence: hostAbsence)
     do throws(Logic.Rejection) {
       let events = try Logic.decide(
         operation.command, by: operation.id.participant, state: state, context: context, at: moment)
@@ -67,8 +70,22 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
 
   /// The timer's events; empty if it is too early.
   public func decideTimer(context: Logic.Context, now: Timestamp) -> [Recorded<Logic.Event>] {
-    let moment = Moment(now: max(now, clock), sequence: head.next)
+    let moment = moment(at: now)
     return records(of: Logic.timerEvents(state, context: context, at: moment), because: nil, at: moment)
+  }
+
+  public func decidePresence(online: Set<ParticipantID>, now: Timestamp) -> [Recorded<Logic.Event>] {
+    let moment = moment(at: now)
+    return records(of: Logic.presenceEvents(state, online: online, at: moment), because: nil, at: moment)
+  }
+
+  /// Why the rules keep somebody out; nil if they do not.
+  public func refusal(of participant: ParticipantID?, now: Timestamp) -> RefusalNotice? {
+    Logic.watchesParticipants ? Logic.refusal(of: participant, in: state, at: moment(at: now)) : nil
+  }
+
+  private func moment(at now: Timestamp, hostAbsence: HostAbsence? = nil) -> Moment {
+    Moment(now: max(now, clock), sequence: head.next, hostAbsence: hostAbsence, room: room)
   }
 
   private func records(of events: [Logic.Event], because cause: Cause?, at moment: Moment) -> [Recorded<Logic.Event>] {
@@ -107,12 +124,14 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
 public enum Refusal<Rejection: RoomRejection>: Error, Equatable {
   case operationConflict
   case operationExpired
+  case quarantined
   case logic(Rejection)
 
   public var code: String {
     switch self {
     case .operationConflict: "operation_conflict"
     case .operationExpired: "operation_expired"
+    case .quarantined: "command_quarantined"
     case .logic(let rejection): rejection.code
     }
   }
@@ -123,6 +142,7 @@ public enum Refusal<Rejection: RoomRejection>: Error, Equatable {
     case .operationExpired:
       "after is too old, or beyond this room's last position, so nobody can tell whether the operation was applied; "
         + "read the state and decide again"
+    case .quarantined: "this command has crashed the server, and is refused in this room until an operator releases it"
     case .logic(let rejection): rejection.message
     }
   }

@@ -24,8 +24,9 @@ extension RoomRegistry {
     do throws(StoreError) {
       let page = try await store.rooms(in: slots, after: state.withLock { $0.lastCleaned }, limit: limit)
       state.withLock { $0.lastCleaned = page.count < limit ? nil : page.last?.room }
+      try await quarantine.refresh()
       var ended: [RoomSummary] = []
-      for summary in page where summary.updatedAt < before {
+      for summary in page where summary.updatedAt < before && quarantine.status(of: summary.room) != .room {
         if try await hasEnded(summary.room, before: before) { ended.append(summary) }
       }
       // Concurrently, so that they share a transaction.
@@ -43,12 +44,9 @@ extension RoomRegistry {
     let reason: String
     do throws(StoreError) {
       guard let stored = try await store.load(id) else { return false }
-      do throws(RoomFault) {
-        let machine = try RoomMachine<Logic>(room: id, stored: stored, windowCapacity: settings.dedupCapacity)
-        // The store does not know the time of a snapshot that was imported without its journal, but the machine does.
-        return Logic.hasEnded(machine.state) && machine.clock < time
-      } catch {
-        reason = error.message
+      switch await restore(id, from: stored, before: time) {
+      case .success(let hasEnded): return hasEnded
+      case .failure(let fault): reason = fault.message
       }
     } catch {
       guard error.concernsContent else { throw error }
@@ -59,16 +57,36 @@ extension RoomRegistry {
     return false
   }
 
+  /// Runs on the room's lane, where a crash of the rules is traced to it.
+  ///
+  /// - Returns: whether the room has ended before `time`.
+  private func restore(_ id: RoomID, from stored: StoredRoom, before time: Timestamp) async -> Result<Bool, RoomFault> {
+    let (lane, steps) = lane(of: id)
+    return await withUnsafeContinuation { continuation in
+      lane.post { [settings] in
+        steps.begin(.loading, in: id)
+        let result = Result { () throws(RoomFault) in
+          let machine = try RoomMachine<Logic>(room: id, stored: stored, windowCapacity: settings.dedupCapacity)
+          // The store does not know the time of a snapshot that was imported without its journal, but the machine does.
+          return Logic.hasEnded(machine.state) && machine.clock < time
+        }
+        steps.end()
+        continuation.resume(returning: result)
+      }
+    }
+  }
+
   private func delete(_ summary: RoomSummary) async {
     guard let epoch = ownership.epoch(of: summary.slot) else { return }
     await deleteWhileCold(summary.room) { [self] in
-      do throws(StoreError) {
+      do {
         guard
           try await store.deleteRoom(summary.room, endingAt: summary.head, slot: summary.slot, epoch: epoch)
         else { return }
         metrics.deletions.increment()
+        try await quarantine.forget(summary.room)
       } catch {
-        logger.warning("ended room not deleted", metadata: ["room": "\(summary.room)", "reason": "\(error.message)"])
+        logger.warning("ended room not deleted", metadata: ["room": "\(summary.room)", "reason": "\(error)"])
       }
     }
   }

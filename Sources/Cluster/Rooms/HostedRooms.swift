@@ -13,7 +13,7 @@ public protocol HostedRooms: Sendable {
   func send(_ request: RoomRequest<AnyCommand>, to room: RoomID, from subscriber: any RoomSubscriber) -> Admission
   func ask(
     _ question: RoomQuestion<AnyCommand>, of room: RoomID, answer: @escaping @Sendable (RoomReply<AnyState>) -> Void)
-  func read(_ room: RoomID, answer: @escaping @Sendable (RoomReading) -> Void)
+  func read(_ room: RoomID, for reader: ParticipantID?, answer: @escaping @Sendable (RoomReading) -> Void)
   func runHousekeeping(clock: ContinuousClock) async
 }
 
@@ -57,12 +57,13 @@ extension HostedRooms {
       return answer(
         .refused(RefusalNotice(code: RefusalNotice.storeUnavailable.code, message: message, isRetryable: true)))
     }
-    registry.ask(RoomQuestion(operation, reader: question.reader), of: room) { answer($0.map { .value($0) }) }
+    let decoded = RoomQuestion(operation, reader: question.reader, address: question.address)
+    registry.ask(decoded, of: room) { answer($0.map { .value($0) }) }
   }
 
   @inlinable
-  public func read(_ room: RoomID, answer: @escaping @Sendable (RoomReading) -> Void) {
-    registry.read(room, answer: answer)
+  public func read(_ room: RoomID, for reader: ParticipantID?, answer: @escaping @Sendable (RoomReading) -> Void) {
+    registry.read(room, for: reader, answer: answer)
   }
 
   @inlinable
@@ -72,13 +73,14 @@ extension HostedRooms {
     await withUnsafeContinuation { continuation in ask(question, of: room) { continuation.resume(returning: $0) } }
   }
 
-  public func read(_ room: RoomID) async -> RoomReading {
-    await withUnsafeContinuation { continuation in read(room) { continuation.resume(returning: $0) } }
+  public func read(_ room: RoomID, for reader: ParticipantID?) async -> RoomReading {
+    await withUnsafeContinuation { continuation in read(room, for: reader) { continuation.resume(returning: $0) } }
   }
 
   public var history: String { registry.history }
   public var warmCount: Int { registry.warmCount }
   public var busyCount: Int { registry.busyCount }
+  public func runningStep(onLane lane: Int) -> RunningStep? { registry.runningStep(onLane: lane) }
   public func serves(_ room: RoomID) -> Bool { registry.serves(room) }
   public func canOpen(_ room: RoomID) -> Bool { registry.canOpen(room) }
   public func gain(_ claimed: [Slot: Epoch]) { registry.gain(claimed) }

@@ -12,6 +12,7 @@ extension RoomRegistry {
       group.addTask {
         await clock.repeatEvery(self.settings.housekeepingInterval) {
           self.watchClock()
+          await self.pollQuarantine()
           await self.wakeDueRooms()
           self.letIdleRoomsGo()
           self.tellPresence()
@@ -39,11 +40,13 @@ extension RoomRegistry {
       let timers = try await store.dueTimers(
         at: time.now(), in: ownership.owned, after: state.withLock { $0.lastDue }, limit: limit)
       state.withLock { $0.lastDue = timers.count < limit ? nil : timers.last }
-      for timer in timers { _ = offer(.timer, to: timer.room) }
+      for timer in timers where quarantine.status(of: timer.room) != .room { _ = offer(.timer, to: timer.room) }
     } catch {
       logger.warning("due timers cannot be read", metadata: ["reason": "\(error.message)"])
     }
   }
+
+  public func pollQuarantine() async { await quarantine.poll(owning: serves) }
 
   public func letIdleRoomsGo() {
     let now = time.now()

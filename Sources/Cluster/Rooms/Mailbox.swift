@@ -11,7 +11,7 @@ final class Mailbox<Logic: RoomLogic>: Sendable {
   enum Mail: Sendable {
     case request(RoomRequest<Logic.Command>, from: any RoomSubscriber)
     indirect case ask(RoomQuestion<Logic.Command>, @Sendable (RoomReply<Logic.State>) -> Void)
-    case read(@Sendable (RoomReading) -> Void)
+    case read(for: ParticipantID?, @Sendable (RoomReading) -> Void)
     case timer
     case passivate
     /// Announce who is connected, after sessions from another owner had time to return.

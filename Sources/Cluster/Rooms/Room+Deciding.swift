@@ -1,22 +1,29 @@
 import Logging
 import Metrics
 import RoomCore
+import Store
 
 extension Room {
   /// Decides the requests in order and applies the results.
   ///
   /// - Returns: the requests that did not fit into the turn.
   func decide(_ letters: [Letter], on machine: inout Machine, in turn: inout Turn<Logic>) -> ArraySlice<Letter> {
+    defer { steps.end() }
+    if Logic.watchesParticipants {
+      steps.begin(.presence, in: id)
+      updateParticipants(of: &machine, in: &turn)
+    }
     var next = letters.startIndex
     while next < letters.endIndex, !turn.isLast, turn.saidBytes < environment.settings.turnBytes {
       let mail = letters[next].mail
+      steps.begin(mail.crashCause, in: id, for: mail)
       if mail.isOperation || mail.isTimer, !hasContext(for: mail, on: machine, in: &turn) { break }
       if let parent = mail.trace { beginSpan(under: parent, arrivedAt: letters[next].arrivedAt, in: &turn) }
       switch mail {
       case .request(let request, let subscriber): decide(request, from: subscriber, on: &machine, in: &turn)
       case .ask(let question, let answer):
         turn.reply(reply(to: question, on: &machine, in: &turn), through: answer)
-      case .read(let answer): turn.readings.append((answer, reading(of: machine, in: &turn)))
+      case .read(let reader, let answer): turn.readings.append((answer, reading(of: machine, for: reader, in: &turn)))
       case .timer:
         // Otherwise the timer is left for the next search.
         guard turn.lost == nil, let context = turn.context else { break }
@@ -30,6 +37,7 @@ extension Room {
         turn.isMove = isMove
       case .depose: preconditionFailure("a room that lost its slot decides nothing")
       }
+      updateParticipants(of: &machine, in: &turn)
       turn.trace?.endDeciding()
       watchHost(of: machine, at: turn.now)
       next += 1
@@ -71,7 +79,7 @@ extension Room {
   private func beginning(_ mail: Mail) -> (operation: Operation<Logic.Command>, address: String?)? {
     switch mail {
     case .request(.operation(let operation, let session, _), _): (operation, sessions[session]?.address)
-    case .ask(let question, _): question.operation.map { ($0, nil) }
+    case .ask(let question, _): question.operation.map { ($0, question.address) }
     default: nil
     }
   }
@@ -108,6 +116,9 @@ extension Room {
   private func open(
     _ opening: SessionOpening, for subscriber: any RoomSubscriber, on machine: Machine, in turn: inout Turn<Logic>
   ) {
+    if let notice = machine.refusal(of: opening.participant, now: turn.now) {
+      return close(opening.session, of: subscriber, because: notice, on: machine, in: &turn)
+    }
     let change = sessions.open(opening, for: subscriber)
     if closeIfRevoked(opening.session, on: machine, in: &turn) { return }
     if change != nil { turn.stateChanged() }
@@ -128,7 +139,9 @@ extension Room {
         turn.say(.to(opening.session, .message(text)), to: subscriber)
       }
       turn.catchUps.append(
-        CatchUp(session: opening.session, subscriber: subscriber, since: since, head: head, state: machine.state))
+        CatchUp(
+          session: opening.session, participant: opening.participant, subscriber: subscriber, since: since, head: head,
+          state: machine.state))
     } else {
       turn.say(sync(for: opening.session, in: opening.dialect, of: machine, in: &turn), to: subscriber)
     }
@@ -154,6 +167,7 @@ extension Room {
     in turn: inout Turn<Logic>
   ) {
     let head = machine.head
+    sessions.hasUnannouncedSessions = true
     presenceIsDue()
     if seen == head {
       turn.say(.to(opening.session, .resuming(head: head, nil)), to: subscriber)
@@ -163,7 +177,9 @@ extension Room {
     {
       turn.say(.to(opening.session, .resuming(head: head, nil)), to: subscriber)
       turn.catchUps.append(
-        CatchUp(session: opening.session, subscriber: subscriber, since: seen, head: head, state: machine.state))
+        CatchUp(
+          session: opening.session, participant: opening.participant, subscriber: subscriber, since: seen, head: head,
+          state: machine.state))
     } else {
       turn.say(sync(for: opening.session, in: opening.dialect, of: machine, in: &turn), to: subscriber)
     }
@@ -171,7 +187,8 @@ extension Room {
 
   /// Announces once who is not connected, because sessions from another owner were not announced one by one.
   func tellPresence(on machine: Machine, in turn: inout Turn<Logic>) {
-    guard sessions.hasSessions(in: .delta) else { return }
+    defer { sessions.hasUnannouncedSessions = false }
+    guard sessions.hasUnannouncedSessions, hasListeners else { return }
     if let text = environment.encoder.presence(ofAll: sessions.online, now: turn.now) {
       return turn.sayToEveryone(.transient(text), among: sessions)
     }
@@ -180,6 +197,9 @@ extension Room {
       turn.sayToEveryone(.transient(text), among: sessions)
     }
   }
+
+  /// Whether a session gets messages that are not stored.
+  private var hasListeners: Bool { Encoder.hasFullTransients ? !sessions.isEmpty : sessions.hasSessions(in: .delta) }
 
   private func tellSettings(in turn: inout Turn<Logic>) {
     guard sessions.hasSessions(in: .delta), let text = environment.encoder.settingsChange(now: turn.now) else { return }
@@ -212,14 +232,12 @@ extension Room {
     {
     case .accepted(let records):
       if let lost = turn.lost { return refuse(failure(lost.notice), sender, in: &turn) }
-      if machine.head == .zero, let limit = admitBeginning(with: records, on: machine, by: entry.address, in: &turn) {
-        environment.metrics.refusedRoom(because: limit)
-        logRefusal(because: limit, of: entry.address, at: turn.now)
-        return refuse(.tooMany(Logic.pluralName, because: limit), sender, in: &turn)
+      if let notice = refusalToBegin(with: records, on: machine, by: entry.address, in: &turn) {
+        return refuse(notice, sender, in: &turn)
       }
       let wasIncluded = Logic.includes(participant, in: machine.state)
       // Mostly the session is bound already, and need not be looked up again.
-      var change = entry.participant == nil ? bind(sender, to: participant, in: &turn) : nil
+      var change = entry.participant == nil ? bind(sender, to: participant, on: machine, in: &turn) : nil
       apply(records, to: &machine, in: &turn)
       if !wasIncluded, sessions.online.contains(participant) {
         change = PresenceChange(participant: participant, isOnline: true)
@@ -230,8 +248,8 @@ extension Room {
         tellStateIfAsked(operation, sender, of: machine, in: &turn)
       }
     case .settled(let sequence):
-      if Logic.includes(participant, in: machine.state) {
-        announce(bind(sender, to: participant, in: &turn), of: machine, in: &turn)
+      if Logic.includes(participant, in: machine.state), machine.refusal(of: participant, now: turn.now) == nil {
+        announce(bind(sender, to: participant, on: machine, in: &turn), of: machine, in: &turn)
       }
       acknowledge(sender, at: sequence, in: &turn)
       tellStateIfAsked(operation, sender, of: machine, in: &turn)
@@ -255,6 +273,10 @@ extension Room {
     {
     case .accepted(let records):
       if let lost = turn.lost { return .refused(failure(lost.notice)) }
+      if let address = question.address, let notice = refusalToBegin(with: records, on: machine, by: address, in: &turn)
+      {
+        return .refused(notice)
+      }
       apply(records, to: &machine, in: &turn)
       return .stands(at: records.last?.sequence ?? machine.head, machine.state)
     case .settled(let sequence): return .stands(at: sequence, machine.state)
@@ -267,22 +289,33 @@ extension Room {
   }
 
   private func bind(
-    _ sender: Sender, to participant: ParticipantID, in turn: inout Turn<Logic>
+    _ sender: Sender, to participant: ParticipantID, on machine: Machine, in turn: inout Turn<Logic>
   ) -> PresenceChange? {
-    if sender.subscriber.keepsOperations, sessions[sender.session]?.participant == nil {
-      turn.say(.to(sender.session, .bound(participant)), to: sender.subscriber)
+    guard let entry = sessions[sender.session], entry.participant == nil else { return nil }
+    if sender.subscriber.keepsOperations { turn.say(.to(sender.session, .bound(participant)), to: sender.subscriber) }
+    let change = sessions.bind(sender.session, to: participant)
+    // So far the client had the view without a name.
+    if Encoder.hasViews {
+      turn.say(sync(for: sender.session, in: entry.dialect, of: machine, in: &turn), to: sender.subscriber)
     }
-    return sessions.bind(sender.session, to: participant)
+    return change
   }
 
-  /// - Returns: the limit that the room would exceed by beginning.
-  private func admitBeginning(
+  /// Counts the room if it begins with these events.
+  ///
+  /// - Returns: the refusal if that would exceed a limit.
+  func refusalToBegin(
     with records: [Recorded<Logic.Event>], on machine: Machine, by address: String?, in turn: inout Turn<Logic>
-  ) -> RoomLimit? {
+  ) -> RefusalNotice? {
+    guard machine.head == .zero else { return nil }
     let creator = creator(of: records, on: machine, at: address)
-    if let limit = environment.creations.admit(creator, at: turn.now) { return limit }
-    turn.creator = creator
-    return nil
+    guard let limit = environment.creations.admit(creator, at: turn.now) else {
+      turn.creator = creator
+      return nil
+    }
+    environment.metrics.refusedRoom(because: limit)
+    logRefusal(because: limit, of: address, at: turn.now)
+    return .tooMany(Logic.pluralName, because: limit)
   }
 
   private func logRefusal(because limit: RoomLimit, of address: String?, at now: Timestamp) {
@@ -294,7 +327,7 @@ extension Room {
   }
 
   /// Applies an operation's events and announces them.
-  private func apply(
+  func apply(
     _ records: [Recorded<Logic.Event>], to machine: inout Machine, in turn: inout Turn<Logic>
   ) {
     if records.isEmpty { return }
@@ -304,32 +337,35 @@ extension Room {
       machine.apply(record)
       turn.records.append(record)
       if Logic.isReported(record.event, in: machine.state) { turn.report(record, machine.state) }
-      let full = isSummedUp ? nil : announcement(of: record, state: machine.state, in: .full)
-      let delta = announcement(of: record, state: machine.state, in: .delta)
-      turn.announce(record.sequence, full: full, delta: delta, among: sessions)
+      announce(at: record.sequence, in: &turn) { encoder, dialect in
+        if isSummedUp, dialect == .full { return nil }
+        return encoder.announcement(of: record, state: machine.state, online: sessions.online, in: dialect)
+      }
     }
-    if isSummedUp, sessions.hasSessions(in: .full) {
-      let state = environment.encoder.sync(
-        state: machine.state, head: machine.head, online: sessions.online, in: .full, now: turn.now, hostAbsence: nil)
-      turn.announce(machine.head, full: state, delta: nil, among: sessions)
+    if isSummedUp {
+      announce(at: machine.head, in: &turn) { [now = turn.now] encoder, dialect in
+        guard dialect == .full else { return nil }
+        return encoder.sync(
+          state: machine.state, head: machine.head, online: sessions.online, in: .full, now: now, hostAbsence: nil)
+      }
     }
     guard records.contains(where: { Logic.revokesTokens($0.event) }) else { return }
     for session in sessions.numbers { closeIfRevoked(session, on: machine, in: &turn) }
   }
 
-  private func announcement(
-    of record: Recorded<Logic.Event>, state: Logic.State, in dialect: Dialect
-  ) -> [UInt8]? {
-    guard sessions.hasSessions(in: dialect) else { return nil }
-    return environment.encoder.announcement(of: record, state: state, online: sessions.online, in: dialect)
+  @inline(__always)
+  private func announce(at sequence: SequenceNumber, in turn: inout Turn<Logic>, encode: (Encoder, Dialect) -> [UInt8]?)
+  {
+    if Encoder.hasViews { return announceViews(at: sequence, in: &turn, encode: encode) }
+    let full = sessions.hasSessions(in: .full) ? encode(environment.encoder, .full) : nil
+    let delta = sessions.hasSessions(in: .delta) ? encode(environment.encoder, .delta) : nil
+    turn.announce(sequence, full: full, delta: delta, among: sessions)
   }
 
-  private func announce(_ change: PresenceChange?, of machine: Machine, in turn: inout Turn<Logic>) {
+  func announce(_ change: PresenceChange?, of machine: Machine, in turn: inout Turn<Logic>) {
     guard let change else { return }
     turn.stateChanged()
-    guard sessions.hasSessions(in: .delta), Logic.includes(change.participant, in: machine.state) else {
-      return
-    }
+    guard hasListeners, Logic.includes(change.participant, in: machine.state) else { return }
     let text = presence(of: change.participant, isOnline: change.isOnline, on: machine, at: turn.now)
     turn.sayToEveryone(.transient(text), among: sessions)
   }
@@ -372,19 +408,24 @@ extension Room {
   func sync(
     for session: SessionNumber, in dialect: Dialect, of machine: Machine, in turn: inout Turn<Logic>
   ) -> RoomOutput.Item {
-    .to(session, .sync(head: machine.head, stateText(of: machine, in: dialect, in: &turn)))
+    let viewer = Encoder.hasViews ? sessions[session]?.participant : nil
+    return .to(session, .sync(head: machine.head, stateText(of: machine, for: viewer, in: dialect, in: &turn)))
   }
 
-  private func reading(of machine: Machine, in turn: inout Turn<Logic>) -> RoomReading {
-    stateText(of: machine, in: .full, in: &turn).map { .state($0) } ?? .empty
+  private func reading(of machine: Machine, for reader: ParticipantID?, in turn: inout Turn<Logic>) -> RoomReading {
+    if let notice = machine.refusal(of: reader, now: turn.now) { return .refused(notice) }
+    return stateText(of: machine, for: reader, in: .full, in: &turn).map { .state($0) } ?? .empty
   }
 
-  private func stateText(of machine: Machine, in dialect: Dialect, in turn: inout Turn<Logic>) -> [UInt8]? {
+  private func stateText(
+    of machine: Machine, for viewer: ParticipantID?, in dialect: Dialect, in turn: inout Turn<Logic>
+  ) -> [UInt8]? {
     let now = turn.now
     let absence = watchHost(of: machine, at: now)
-    return turn.sync(in: dialect) {
-      environment.encoder.sync(
+    func encode() -> [UInt8]? {
+      environment.encoder.view(for: viewer).sync(
         state: machine.state, head: machine.head, online: sessions.online, in: dialect, now: now, hostAbsence: absence)
     }
+    return Encoder.hasViews ? encode().map { turn.counting($0) } : turn.sync(in: dialect, make: encode)
   }
 }

@@ -29,6 +29,8 @@ public actor Room<Encoder: RoomEncoder> {
   let environment: RoomEnvironment<Encoder>
   /// Keeps the executor alive.
   private let lane: any RoomLane
+  /// Told before each call of the rules.
+  let steps: StepTracker<Logic>
 
   var sessions = SessionTable()
   /// The current turn. Not a local variable, for the reason given at `takeTurn`.
@@ -39,6 +41,7 @@ public actor Room<Encoder: RoomEncoder> {
   var nextTenant: TenantID?
   /// The room's timer in the store.
   private var armed: Timestamp?
+  private var isTimerChecked = false
   private var snapshotAt: SequenceNumber = .zero
   /// After a failed snapshot, the next attempt waits for as many events as usual.
   private var snapshotTriedAt: SequenceNumber = .zero
@@ -68,11 +71,12 @@ public actor Room<Encoder: RoomEncoder> {
     }
   }
 
-  init(id: RoomID, epoch: Epoch, lane: any RoomLane, environment: RoomEnvironment<Encoder>) {
+  init(id: RoomID, epoch: Epoch, lane: any RoomLane, steps: StepTracker<Logic>, environment: RoomEnvironment<Encoder>) {
     self.id = id
     self.slot = Slot(of: id)
     self.epoch = epoch
     self.lane = lane
+    self.steps = steps
     self.environment = environment
     executor = lane.asUnownedSerialExecutor()
     let now = environment.time.now()
@@ -84,8 +88,13 @@ public actor Room<Encoder: RoomEncoder> {
   }
 
   /// Loads the room and serves it until it is stopped, is idle, or must not continue.
-  func run() async {
+  func run(slotsClaimedAt claimedAt: Timestamp) async {
     guard await loadOrEnd(refusal: .storeUnavailable) else { return }
+    if Logic.watchesParticipants, machine.head > .zero {
+      sessions.isPresenceChanged = true
+      // The previous owner's sessions may be on their way.
+      if environment.time.now() < claimedAt.advanced(by: environment.settings.presenceAfterMove) { presenceIsDue() }
+    }
     repeat { await mailbox.wait() } while await takeTurn()
   }
 
@@ -113,7 +122,7 @@ public actor Room<Encoder: RoomEncoder> {
     }
     if !isProven, await !mayAnswer() { return false }
     tellResults(isProven: isProven)
-    if turn.timerWasDue, await !keepTimer() {
+    if lacksTimer() || turn.timerWasDue, await !keepTimer() {
       depose()
       return false
     }
@@ -162,6 +171,8 @@ public actor Room<Encoder: RoomEncoder> {
       mailbox.putBack(letters)
       return false
     }
+    // An operator may have released it.
+    if machine.quarantinedCommand != nil { machine.quarantinedCommand = environment.quarantine.command(in: id) }
     let (machineBefore, sessionsBefore) = (machine.checkpoint, sessions)
     turn = Turn(now: max(environment.time.now(), machine.clock), tenant: tenantAtHand)
     let undecided = decide(letters, on: &machine, in: &turn)
@@ -225,6 +236,11 @@ public actor Room<Encoder: RoomEncoder> {
   /// - Returns: whether the machine is loaded.
   private func loadOrEnd(refusal: RefusalNotice) async -> Bool {
     do throws(StoreError) {
+      try await environment.quarantine.refresh()
+      guard environment.quarantine.status(of: id) != .room else {
+        endInQuarantine()
+        return false
+      }
       let stored = try await environment.store.load(id)
       if let fault = adopt(stored) { end(because: fault, refusal: refusal) } else { return true }
     } catch {
@@ -238,6 +254,8 @@ public actor Room<Encoder: RoomEncoder> {
   private func adopt(_ stored: StoredRoom?) -> RoomFault? {
     environment.metrics.loads.increment()
     let capacity = environment.settings.dedupCapacity
+    steps.begin(.loading, in: id)
+    defer { steps.end() }
     do throws(RoomFault) {
       machine =
         if let stored {
@@ -248,6 +266,7 @@ public actor Room<Encoder: RoomEncoder> {
     } catch {
       return error
     }
+    machine.quarantinedCommand = environment.quarantine.command(in: id)
     beginWatching(Logic.host(of: machine.state))
     armed = stored?.timer
     snapshotAt = stored?.snapshot?.sequence ?? .zero
@@ -260,6 +279,22 @@ public actor Room<Encoder: RoomEncoder> {
     environment.logger.error("room cannot be loaded", metadata: ["room": "\(id)", "reason": "\(fault.message)"])
     if undo != nil { putBackTurn() }
     end(.unavailable, refusal: refusal)
+  }
+
+  /// Refuses all requests for good. Sessions that were open before are told to open again, and are refused then.
+  @inline(never)
+  private func endInQuarantine() {
+    if undo != nil { putBackTurn() }
+    for mail in mailbox.close() {
+      switch mail {
+      case .request(.open(let opening), let subscriber):
+        subscriber.deliver(RoomOutput(epoch: epoch, items: [.to(opening.session, .refused(.roomQuarantined))]))
+      case .read(_, let answer): answer(.refused(.roomQuarantined))
+      case .ask(_, let answer): answer(.refused(.roomQuarantined))
+      case .request, .timer, .passivate, .presence, .settings, .stop, .depose: break
+      }
+    }
+    end(.unavailable)
   }
 
   // MARK: - Committing
@@ -345,6 +380,8 @@ public actor Room<Encoder: RoomEncoder> {
     if presenceDue.load(ordering: .relaxed) == 0 { presenceDue.store(due, ordering: .relaxed) }
   }
 
+  var isPresenceDue: Bool { presenceDue.load(ordering: .relaxed) != 0 }
+
   private func publish() {
     for subscriber in turn.subscribers {
       let items = turn.items(for: subscriber)
@@ -383,6 +420,9 @@ public actor Room<Encoder: RoomEncoder> {
   private func history(for catchUp: CatchUp<Logic>) async throws -> [[UInt8]]? {
     let rows = try await environment.store.journal(of: id, after: catchUp.since, through: catchUp.head)
     guard let rows else { return nil }
+    steps.begin(.reading, in: id)
+    defer { steps.end() }
+    let encoder = environment.encoder.view(for: catchUp.participant)
     var texts: [[UInt8]] = []
     var expected = catchUp.since.next
     for row in rows {
@@ -390,7 +430,7 @@ public actor Room<Encoder: RoomEncoder> {
       for record in records where expected <= record.sequence && record.sequence <= catchUp.head {
         guard record.sequence == expected else { return nil }
         expected = expected.next
-        let text = environment.encoder.announcement(of: record, state: catchUp.state, online: [], in: .delta)
+        let text = encoder.announcement(of: record, state: catchUp.state, online: [], in: .delta)
         if let text { texts.append(text) }
       }
     }
@@ -399,6 +439,8 @@ public actor Room<Encoder: RoomEncoder> {
 
   /// The journal has changed unexpectedly, so all clients get the full state.
   private func tellEveryoneTheState() {
+    steps.begin(.reading, in: id)
+    closeRefusedSessions(on: machine, in: &turn)
     for (session, entry) in sessions.entries where !closeIfRevoked(session, on: machine, in: &turn) {
       turn.say(sync(for: session, in: entry.dialect, of: machine, in: &turn), to: entry.subscriber)
     }
@@ -412,6 +454,13 @@ public actor Room<Encoder: RoomEncoder> {
     guard let due else { return armed == nil ? .keep : .clear }
     if let armed, armed <= due { return .keep }
     return .set(due)
+  }
+
+  /// Only true in the first turn: a later version of the rules may want a timer that the stored room does not have.
+  private func lacksTimer() -> Bool {
+    if isTimerChecked { return false }
+    isTimerChecked = true
+    return if machine.head > .zero, case .set = timerChange(to: turn.timerDue) { true } else { false }
   }
 
   /// - Returns: whether this node still owns the slot.
@@ -476,7 +525,9 @@ public actor Room<Encoder: RoomEncoder> {
   }
 
   private func snapshot() -> RoomSnapshot {
-    RoomSnapshot(room: id, sequence: machine.head, text: machine.snapshot())
+    steps.begin(.snapshot, in: id)
+    defer { steps.end() }
+    return RoomSnapshot(room: id, sequence: machine.head, text: machine.snapshot())
   }
 
   /// Ends the room because another node owns the slot.
@@ -517,7 +568,7 @@ public actor Room<Encoder: RoomEncoder> {
         subscriber.deliver(RoomOutput(epoch: epoch, items: [.to(session, .message(text))]))
       case .request(.open, let subscriber):
         subscriber.deliver(RoomOutput(epoch: epoch, items: [.ended(ending)]))
-      case .read(let answer): answer(.unavailable)
+      case .read(_, let answer): answer(.unavailable)
       case .ask(_, let answer): answer(.unavailable)
       case .request, .timer, .passivate, .presence, .settings, .stop, .depose: break
       }

@@ -65,6 +65,7 @@ final class RoomEnvironment<Encoder: RoomEncoder>: Sendable {
   let creations: CreationLimits
   let unloadedHosts = UnloadedHosts()
   let witness: any OwnershipWitness
+  let quarantine: Quarantine
   let reported: ReportListener
   /// Called by a room whose write was refused because another node owns its slot.
   let deposed: @Sendable (Slot, Epoch) -> Void
@@ -76,7 +77,8 @@ final class RoomEnvironment<Encoder: RoomEncoder>: Sendable {
   init(
     store: any RoomStore, encoder: Encoder, settings: RoomSettings, time: any TimeSource,
     contexts: TenantContexts<Encoder.Logic.Context>, logger: Logger, metrics: RoomMetrics, memory: MemoryBudget,
-    creations: CreationLimits, witness: any OwnershipWitness, reported: @escaping ReportListener,
+    creations: CreationLimits, witness: any OwnershipWitness, quarantine: Quarantine,
+    reported: @escaping ReportListener,
     deposed: @escaping @Sendable (Slot, Epoch) -> Void, retired: @escaping @Sendable (Room<Encoder>) -> Void
   ) {
     self.store = store
@@ -89,6 +91,7 @@ final class RoomEnvironment<Encoder: RoomEncoder>: Sendable {
     self.memory = memory
     self.creations = creations
     self.witness = witness
+    self.quarantine = quarantine
     self.reported = reported
     self.deposed = deposed
     self.retired = retired

@@ -5,7 +5,7 @@ public struct RoomOutput: Sendable, Equatable {
   public enum Item: Sendable, Equatable {
     /// A change for all live sessions, as text per dialect.
     case broadcast(at: SequenceNumber, full: [UInt8]?, delta: [UInt8]?)
-    /// For all live sessions of dialect `delta`; not stored.
+    /// For all live sessions of dialect `delta`, and of `full` if the encoder `hasFullTransients`; not stored.
     case transient([UInt8])
     case to(SessionNumber, SessionOutput<[UInt8]>)
     /// The room has a new owner. Each session opens again there and sends unsettled operations again. Sent by links,
@@ -41,6 +41,8 @@ public struct RoomOutput: Sendable, Equatable {
 /// `Text` is a message, or a message framed for sockets.
 public enum SessionOutput<Text: Sendable>: Sendable {
   case message(Text)
+  /// The session's own form of a broadcast.
+  case change(at: SequenceNumber, Text)
   /// The full state at `head`. The session is live from here on. Text is nil if there is nothing to send yet.
   case sync(head: SequenceNumber, Text?)
   /// The session continues from its client's position. It is live from here on, but its output waits until `history`
@@ -59,10 +61,13 @@ public enum SessionOutput<Text: Sendable>: Sendable {
   /// The session's token does not open the room any more. The room has closed the session, and its client must get
   /// nothing that follows.
   case revoked
+  /// The room does not admit the session, or has closed it. Its client must get nothing that follows.
+  case refused(RefusalNotice)
 
   public func map<Other>(_ convert: (Text) -> Other) -> SessionOutput<Other> {
     switch self {
     case .message(let text): .message(convert(text))
+    case .change(let sequence, let text): .change(at: sequence, convert(text))
     case .sync(let head, let text): .sync(head: head, text.map(convert))
     case .resuming(let head, let text): .resuming(head: head, text.map(convert))
     case .history(let texts, let isLast): .history(texts.map(convert), isLast: isLast)
@@ -70,6 +75,7 @@ public enum SessionOutput<Text: Sendable>: Sendable {
     case .bound(let participant): .bound(participant)
     case .overflowed(let ordinal): .overflowed(ordinal: ordinal)
     case .revoked: .revoked
+    case .refused(let notice): .refused(notice)
     }
   }
 }

@@ -28,6 +28,8 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
     var lastCleaned: RoomID?
     /// Where the last search for due timers stopped; nil if it reached the end.
     var lastDue: DueTimer?
+    /// When this node has last claimed slots.
+    fileprivate var claimedAt: Timestamp
     var isStopping = false
   }
 
@@ -35,7 +37,8 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   let store: any RoomStore
   let settings: RoomSettings
   let time: any TimeSource
-  private let lanes: [any RoomLane]
+  private let lanes: [(lane: any RoomLane, steps: StepTracker<Logic>)]
+  let quarantine: Quarantine
   let ownership: SlotOwnership
   private let witness: any OwnershipWitness
   private let contexts: TenantContexts<Logic.Context>
@@ -50,19 +53,22 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   let lookedAt = Atomic<Int64>(.min)
   private let warmMeter = Meter(label: "stonepot_rooms_warm")
 
-  /// - Parameter contexts: the tenants' settings, read at each decision.
+  /// - Parameters:
+  ///   - crashes: nil if no room is ever quarantined.
+  ///   - contexts: the tenants' settings, read at each decision.
   public init(
     store: any RoomStore, encoder: Encoder, settings: RoomSettings, time: any TimeSource, lanes: [any RoomLane],
-    ownership: SlotOwnership, witness: any OwnershipWitness = SoleOwner(), logger: Logger,
-    reported: @escaping ReportListener = { _, _, _ in },
+    ownership: SlotOwnership, witness: any OwnershipWitness = SoleOwner(), crashes: (any CrashStore)? = nil,
+    logger: Logger, reported: @escaping ReportListener = { _, _, _ in },
     contexts: TenantContexts<Logic.Context>
   ) {
     precondition(!lanes.isEmpty, "rooms need a lane to run on")
     self.store = store
-    state = Mutex(State(encoder: encoder))
+    state = Mutex(State(encoder: encoder, claimedAt: time.now()))
     self.settings = settings
     self.time = time
-    self.lanes = lanes
+    self.lanes = lanes.map { ($0, StepTracker()) }
+    quarantine = Quarantine(store: crashes, time: time, logger: logger)
     self.ownership = ownership
     self.witness = witness
     self.contexts = contexts
@@ -98,14 +104,21 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   /// Whether this node owns the room's slot.
   public func serves(_ id: RoomID) -> Bool { ownership.epoch(of: Slot(of: id)) != nil }
 
+  /// What the lane with this index is doing; nil if it does not run a room's rules. For any thread.
+  public func runningStep(onLane index: Int) -> RunningStep? { lanes[index].steps.running }
+
+  func lane(of id: RoomID) -> (lane: any RoomLane, steps: StepTracker<Logic>) {
+    lanes[Slot(of: id).number % lanes.count]
+  }
+
   /// Reads the room's state once.
-  public func read(_ id: RoomID) async -> RoomReading {
-    await withUnsafeContinuation { continuation in read(id) { continuation.resume(returning: $0) } }
+  public func read(_ id: RoomID, for reader: ParticipantID? = nil) async -> RoomReading {
+    await withUnsafeContinuation { continuation in read(id, for: reader) { continuation.resume(returning: $0) } }
   }
 
   /// The same with a callback, which is called on the room's executor or immediately.
-  public func read(_ id: RoomID, answer: @escaping @Sendable (RoomReading) -> Void) {
-    switch offer(.read(answer), to: id) {
+  public func read(_ id: RoomID, for reader: ParticipantID?, answer: @escaping @Sendable (RoomReading) -> Void) {
+    switch offer(.read(for: reader, answer), to: id) {
     case .taken: break
     case .ended(.crowded): answer(.crowded)
     case .full, .ended: answer(.unavailable)
@@ -205,12 +218,12 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
       let slot = Slot(of: id)
       guard !state.isStopping, let epoch = ownership.epoch(of: slot) else { throw .moved }
       guard !memory.isExhausted || mail.isTimer else { throw .crowded }
-      let lane = lanes[slot.number % lanes.count]
-      let room = Room(id: id, epoch: epoch, lane: lane, environment: environment(&state))
-      let deletion = state.deletions[id]
+      let (lane, steps) = lane(of: id)
+      let room = Room(id: id, epoch: epoch, lane: lane, steps: steps, environment: environment(&state))
+      let (deletion, claimedAt) = (state.deletions[id], state.claimedAt)
       let task = Task(executorPreference: lane) {
         await deletion?.value
-        await room.run()
+        await room.run(slotsClaimedAt: claimedAt)
       }
       state.warm[id] = Warm(room: room, task: task)
       warmMeter.set(state.warm.count)
@@ -224,7 +237,7 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
       store: store, encoder: state.encoder, settings: settings, time: time, contexts: contexts, logger: logger,
       metrics: metrics,
       memory: memory, creations: creations, witness: witness,
-      reported: reported,
+      quarantine: quarantine, reported: reported,
       deposed: { [weak self] slot, epoch in self?.depose(slot, epoch) },
       retired: { [weak self] room in self?.forget(room) })
     state.environment = environment
@@ -258,6 +271,8 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
 
   /// This node has claimed the slots at new epochs. Rooms of earlier epochs end.
   public func gain(_ claimed: [Slot: Epoch]) {
+    quarantine.invalidate()
+    state.withLock { $0.claimedAt = time.now() }
     ownership.gain(claimed)
     let rooms = state.withLock { $0.warm.values(in: claimed.keys).map(\.room) }
     let outdated = rooms.filter { room in claimed[room.slot].map { $0 > room.epoch } ?? false }

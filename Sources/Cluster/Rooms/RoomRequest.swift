@@ -112,8 +112,11 @@ public struct RoomQuestion<Command: RoomCommand>: Sendable {
   public let operation: Operation<Command>?
   /// The participant for whom the state is read, if any. A host who reads is not away.
   public let reader: ParticipantID?
+  /// The client's key for the limit on new rooms; nil if the limit does not apply.
+  public let address: String?
 
-  public init(_ operation: Operation<Command>? = nil, reader: ParticipantID? = nil) {
+  public init(_ operation: Operation<Command>? = nil, reader: ParticipantID? = nil, address: String? = nil) {
+    self.address = address
     self.operation = operation
     self.reader = reader
   }
@@ -149,4 +152,6 @@ public enum RoomReading: Sendable, Equatable {
   case unavailable
   /// There is no memory for another room.
   case crowded
+  /// The rules keep the reader out, or the room is quarantined.
+  case refused(RefusalNotice)
 }

@@ -20,6 +20,12 @@ struct SessionTable {
   /// The number of sessions in dialect `delta`.
   private var deltaCount = 0
   var hostWatch = HostWatch()
+  /// Whether the rules may not know who is connected.
+  var isPresenceChanged = false
+  /// Whether sessions have come from another owner, and were not announced.
+  var hasUnannouncedSessions = false
+  /// The position at which the rules last checked all sessions.
+  var accessCheckedAt = SequenceNumber.zero
 
   var isEmpty: Bool { entries.isEmpty }
   var subscribers: some Sequence<any RoomSubscriber> { subscriberCounts.lazy.map(\.subscriber) }
@@ -58,6 +64,7 @@ struct SessionTable {
     sessionsOf[participant, default: 0] += 1
     guard sessionsOf[participant] == 1 else { return nil }
     online.insert(participant)
+    isPresenceChanged = true
     return PresenceChange(participant: participant, isOnline: true)
   }
 
@@ -79,6 +86,7 @@ struct SessionTable {
     }
     sessionsOf[participant] = nil
     online.remove(participant)
+    isPresenceChanged = true
     return PresenceChange(participant: participant, isOnline: false)
   }
 }

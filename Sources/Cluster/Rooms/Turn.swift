@@ -16,8 +16,8 @@ struct Turn<Logic: RoomLogic> {
   /// that were applied earlier are acknowledged as usual.
   let lost: Lost?
   var records: [Recorded<Logic.Event>] = []
-  /// Events to report, each with the state right after it. Except for ends, only the last one is kept, because its
-  /// state includes the others.
+  /// Events to report, each with the state right after it. If reports have the state, only ends and the last one are
+  /// kept, because its state includes the others.
   private(set) var reported: [(record: Recorded<Logic.Event>, state: Logic.State, trace: TraceParent?)] = []
   /// When the room's timer should fire after this turn.
   var timerDue: Timestamp?
@@ -68,11 +68,17 @@ struct Turn<Logic: RoomLogic> {
   var saysAnything: Bool { !subscribers.isEmpty || !readings.isEmpty || !replies.isEmpty }
 
   mutating func report(_ record: Recorded<Logic.Event>, _ state: Logic.State) {
-    if let last = reported.last, !Logic.hasEnded(last.state) { reported.removeLast() }
+    if !Logic.reportsEachEvent, let last = reported.last, !Logic.hasEnded(last.state) { reported.removeLast() }
     reported.append((record, state, trace?.cause))
   }
 
-  var reports: [RoomReport] { reported.map { RoomReport($0.record, $0.state, trace: $0.trace) } }
+  var reports: [RoomReport] {
+    reported.map { record, state, trace in
+      Logic.reportsEachEvent
+        ? RoomReport(sequence: record.sequence, text: JournalText.write([record]))
+        : RoomReport(record, state, trace: trace)
+    }
+  }
 
   mutating func reply(
     _ reply: RoomReply<Logic.State>, through answer: @escaping @Sendable (RoomReply<Logic.State>) -> Void
@@ -92,6 +98,18 @@ struct Turn<Logic: RoomLogic> {
     syncs[dialect] = .some(text)
     saidBytes += text?.count ?? 0
     return text
+  }
+
+  /// Adds a text to `saidBytes`.
+  mutating func counting(_ text: [UInt8]) -> [UInt8] {
+    saidBytes += text.count
+    return text
+  }
+
+  /// Sends the acknowledgements so far before whatever follows.
+  mutating func flushAcknowledgements() {
+    outputs += acknowledgements.map { (.one($0.subscriber), $0.item) }
+    acknowledgements.removeAll()
   }
 
   mutating func say(_ item: RoomOutput.Item, to subscriber: any RoomSubscriber) {
@@ -154,6 +172,7 @@ struct Turn<Logic: RoomLogic> {
 /// A client that resumes: the events after `since` up to `head` must be read for it.
 struct CatchUp<Logic: RoomLogic>: Sendable {
   let session: SessionNumber
+  let participant: ParticipantID?
   let subscriber: any RoomSubscriber
   let since: SequenceNumber
   let head: SequenceNumber

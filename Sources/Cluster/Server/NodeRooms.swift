@@ -18,7 +18,8 @@ struct NodeRooms: Sendable {
   let link: any RoomLink
 
   init<Application: ServerApplication>(
-    in store: any RoomStore, _ application: Application, records: Application.Records, credentials: PeerCredentials,
+    in store: any RoomStore & CrashStore, _ application: Application, records: Application.Records,
+    credentials: PeerCredentials,
     group: any EventLoopGroup, time: WallClock, logger: Logger
   ) async throws {
     let settings = application.server
@@ -72,11 +73,11 @@ struct NodeRooms: Sendable {
 
 /// What a node gives to its application's rooms.
 package struct RoomDependencies {
-  let store: any RoomStore
+  let store: any RoomStore & CrashStore
   let settings: RoomSettings
   let time: any TimeSource
   let lanes: [any RoomLane]
-  let ownership: SlotOwnership
+  package let ownership: SlotOwnership
   let witness: any OwnershipWitness
   let logger: Logger
 
@@ -86,7 +87,7 @@ package struct RoomDependencies {
   ) -> RoomRegistry<Encoder> {
     RoomRegistry(
       store: store, encoder: Encoder(history: store.identity.history), settings: settings, time: time, lanes: lanes,
-      ownership: ownership, witness: witness, logger: logger, reported: reported, contexts: contexts)
+      ownership: ownership, witness: witness, crashes: store, logger: logger, reported: reported, contexts: contexts)
   }
 }
 

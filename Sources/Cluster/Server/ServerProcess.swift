@@ -129,9 +129,14 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
     let rooms = try await NodeRooms(
       in: store, application, records: records, credentials: beginning.peers, group: group, time: time, logger: logger)
     rooms.follow(histories, logger)
+    let node = rooms.member?.agent.me ?? rooms.claims.node
+    try await CrashReporter.start(
+      on: group,
+      node: .init(id: node, rooms: rooms.registry, crashes: store, turnTimeoutSeconds: settings.turnTimeoutSeconds),
+      sharedFile: isFileShared ? store : nil, logger: logger)
     let added = try application.makeServices(records: records, link: rooms.link, group: group)
     let stats = ClusterStats(
-      name: settings.peers?.name ?? SoleControl.name, node: rooms.member?.agent.me ?? rooms.claims.node,
+      name: settings.peers?.name ?? SoleControl.name, node: node,
       metrics: beginning.metrics, records: application.clusterRecords(of: records), startedAt: time.now(),
       roomCount: { rooms.registry.warmCount }, writeStats: added.writeStats, agent: rooms.member?.agent)
     let readiness = Readiness(of: store, rooms.member, for: .writes, logger: logger)
@@ -175,6 +180,7 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
       settings.isStoreGiven
       ? try await openStore(commitsRooms: false, telling: StoreHistories(), group, beginning) : nil
     let (store, records) = (opened?.store, opened.flatMap { application.clusterRecords(of: $0.records) })
+    try await CrashReporter.start(on: group, node: nil, sharedFile: isFileShared ? store : nil, logger: logger)
     let member = ClusterMember(
       peers, settings, rooms: nil, store: store, records: records, credentials: beginning.peers,
       lane: EventLoopLane(group.next()), group: group, logger: logger)
@@ -248,6 +254,8 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
       try TraceService(traces, service: service, instance: settings.peers?.name ?? SoleControl.name, logger: logger)
     }
   }
+
+  private var isFileShared: Bool { if case .postgres = settings.store { false } else { settings.peers != nil } }
 
   private var isOnTerminal: Bool { isatty(STDERR_FILENO) == 1 }
 

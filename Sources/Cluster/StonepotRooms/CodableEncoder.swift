@@ -6,26 +6,45 @@ struct CodableEncoder<Rules: Room>: RoomEncoder {
   typealias Logic = CodableLogic<Rules>
 
   let history: String
+  /// Whose view is encoded, if the room has views.
+  private var viewer: ParticipantID?
+
+  init(history: String) { self.history = history }
+
+  static var hasViews: Bool { Rules.self is any RoomWithViews.Type }
+  static var hasFullTransients: Bool { true }
+
+  func view(for participant: ParticipantID?) -> Self {
+    var encoder = self
+    encoder.viewer = participant
+    return encoder
+  }
 
   func announcement(
     of record: Recorded<Logic.Event>, state: Logic.State, online: Set<ParticipantID>, in dialect: Dialect
   ) -> [UInt8]? {
-    let change = record.event.change
-    return ServerMessage.message(change == nil ? "unchanged" : "event", reserving: 512, at: record.at) { writer in
-      if let change { writer.field("event", json: change.json) }
-      var failure = record.event.error
-      if dialect == .full {
-        do {
-          writer.field("state", json: try RoomJSON.encode(state.room))
-        } catch {
-          // Only the state after a command's last event has been checked.
-          failure = "the state after this event cannot be encoded: \(error)"
-        }
-        writer.field("online", online.sorted())
+    var failure = record.event.error
+    var (eventJSON, stateJSON): ([UInt8]?, [UInt8]?)
+    do {
+      eventJSON = try json(of: record.event)
+    } catch {
+      failure = "this event cannot be encoded: \(error)"
+    }
+    do {
+      if dialect == .full { stateJSON = try viewJSON(of: state.room) ?? RoomJSON.encode(state.room) }
+    } catch {
+      // Only the state after a command's last event has been checked.
+      failure = "the state after this event cannot be encoded: \(error)"
+    }
+    return ServerMessage.message(eventJSON == nil ? "unchanged" : "event", reserving: 512, at: record.at) { writer in
+      if let eventJSON { writer.field("event", json: eventJSON) }
+      if let stateJSON { writer.field("state", json: stateJSON) }
+      if dialect == .full { writer.field("online", online.sorted()) }
+      writer.field("error", failure.map { Self.hasViews ? Self.failureWithoutSecrets : $0 })
+      if !Self.hasViews || eventJSON != nil || record.participant == viewer {
+        writer.field("participantId", record.participant)
+        writer.field("opId", record.cause?.operation.value)
       }
-      writer.field("error", failure)
-      writer.field("participantId", record.participant)
-      writer.field("opId", record.cause?.operation.value)
       writer.field("seq", record.sequence.number)
     }
   }
@@ -34,12 +53,33 @@ struct CodableEncoder<Rules: Room>: RoomEncoder {
     state: Logic.State, head: SequenceNumber, online: Set<ParticipantID>, in dialect: Dialect, now: Timestamp,
     hostAbsence: HostAbsence?
   ) -> [UInt8]? {
-    ServerMessage.message("sync", reserving: 512 + state.sizeBytes, at: now) { writer in
-      writer.field("state", json: state.json)
+    ServerMessage.message("sync", reserving: 512 + (Self.hasViews ? 0 : state.sizeBytes), at: now) { writer in
+      do {
+        writer.field("state", json: try viewJSON(of: state.room) ?? state.json)
+      } catch {
+        writer.field("error", Self.failureWithoutSecrets)
+      }
       writer.field("online", online.sorted())
       writer.field("seq", head.number)
       writer.field("history", history)
     }
+  }
+
+  /// An encoder's error may quote the state.
+  private static var failureWithoutSecrets: String {
+    "a state, event or view cannot be encoded as JSON, or is too large"
+  }
+
+  /// Nil if the room has no views.
+  private func viewJSON(of room: Rules) throws -> [UInt8]? {
+    try (room as? any RoomWithViews).map { try RoomJSON.encode($0.view(for: viewer?.value ?? "")) }
+  }
+
+  /// Nil if nothing has changed, or the event is hidden.
+  private func json(of event: Logic.Event) throws -> [UInt8]? {
+    guard let change = event.change else { return nil }
+    guard let rules = Rules.self as? any RoomWithViews.Type else { return change.json }
+    return try rules.json(of: change.value, for: viewer?.value ?? "")
   }
 
   func presence(ofAll online: Set<ParticipantID>, now: Timestamp) -> [UInt8]? {
@@ -47,4 +87,11 @@ struct CodableEncoder<Rules: Room>: RoomEncoder {
   }
 
   func asksForState(_ command: JSONCommand) -> Bool { false }
+}
+
+extension RoomWithViews {
+  /// - Parameter event: always an `Event`, which the caller cannot prove.
+  fileprivate static func json(of event: Any, for participant: String) throws -> [UInt8]? {
+    try (event as? Event).flatMap { view(of: $0, for: participant) }.map(RoomJSON.encode)
+  }
 }

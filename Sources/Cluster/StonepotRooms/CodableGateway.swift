@@ -2,9 +2,14 @@ import Gateway
 import JSONText
 import RoomCore
 
-/// Reads clients' messages to a `Room`: `{type, data, participantId, opId, after, traceparent}`.
+/// Reads clients' messages to a `Room`.
 struct CodableGateway: GatewayApplication, SessionDelegate {
+  static let maxSignalBytes = 4096
+
   let party: String
+  var signalTypes: Set<String> = []
+
+  var hasFullTransients: Bool { true }
 
   func makeSessionDelegate() -> any SessionDelegate { self }
 
@@ -14,6 +19,7 @@ struct CodableGateway: GatewayApplication, SessionDelegate {
 
   func received(_ text: UnsafeRawBufferPointer, in session: RoomSession) throws(RefusalNotice) {
     let message = try CommandMessage(text)
+    if message.isSignal { return try relay(message, in: session) }
     if message.type == "ping" { return session.say(ServerMessage.pong(now: session.now)) }
     guard let sender = message.sender ?? session.participant, sender.isWellFormed else {
       throw RefusalNotice(
@@ -26,45 +32,24 @@ struct CodableGateway: GatewayApplication, SessionDelegate {
       JSONCommand(type: message.type, data: message.data), by: sender, opId: message.opId, after: message.after,
       span: span)
   }
-}
 
-private struct CommandMessage {
-  var type = ""
-  var data: [UInt8]?
-  var sender: ParticipantID?
-  var opId: String?
-  var after: SequenceNumber?
-  var trace: TraceParent?
-
-  init(_ text: UnsafeRawBufferPointer) throws(RefusalNotice) {
-    let fields: JSONTree
-    do throws(JSONError) {
-      var reader = JSONReader(borrowing: text)
-      try reader.inputObject { object throws(JSONError) in
-        // First, so that the sender learns which command is invalid.
-        let id = try object.value("opId", JSONTree.read)?.text
-        if id?.isName(maxBytes: OperationID.maxBytes) == true { opId = id }
-        data = try object.json("data")
-      }
-      fields = try JSONTree(parsing: Array(text))
-    } catch {
+  private func relay(_ message: CommandMessage, in session: RoomSession) throws(RefusalNotice) {
+    guard signalTypes.contains(message.type) else {
       throw RefusalNotice(
-        code: "invalid_json", message: "the message is not a valid JSON object: \(error)", operation: opId)
+        code: "invalid_message", message: "signal must be one of the room's signalTypes: \(signalTypes.sorted())")
     }
-    guard opId != nil || fields["opId"] == nil else {
-      throw invalid("opId must be \(OperationID.rule)")
+    guard message.data?.count ?? 0 <= Self.maxSignalBytes else {
+      throw RefusalNotice(code: "limit_exceeded", message: "a signal's data has at most \(Self.maxSignalBytes) bytes")
     }
-    if let field = fields["after"] {
-      guard let number = field.integer, number >= 0 else { throw invalid("after must be an integer from 0") }
-      after = SequenceNumber(number)
+    guard let sender = session.participant ?? session.firstSender else {
+      throw RefusalNotice(code: "invalid_message", message: "a signal needs a token, or participantId in the URL")
     }
-    guard let type = fields["type"]?.text else { throw invalid("type must be a string") }
-    self.type = type
-    sender = fields["participantId"].map { ParticipantID($0.text ?? "") }
-    trace = fields["traceparent"]?.text.flatMap { TraceParent($0) }
-  }
-
-  private func invalid(_ rule: String) -> RefusalNotice {
-    RefusalNotice(code: "invalid_message", message: rule, operation: opId)
+    guard message.sender ?? sender == sender else { throw .identityMismatch }
+    let text = ServerMessage.message("signal", reserving: 256, at: session.now) { writer in
+      writer.field("signal", message.type)
+      writer.field("participantId", sender.value)
+      if let data = message.data { writer.field("data", json: data) }
+    }
+    session.relay(text, by: sender)
   }
 }

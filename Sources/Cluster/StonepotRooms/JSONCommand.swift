@@ -17,6 +17,8 @@ struct JSONCommand: PeerCommand {
 
   var sizeBytes: Int { 128 + bytes.count }
 
+  var summary: String { String(decoding: bytes.prefix(1024), as: UTF8.self) }
+
   func decode<Command: Decodable>(as _: Command.Type) throws(JSONError) -> Command {
     try JSONReader.read(bytes) { reader throws(JSONError) in try Self.checkNumbers(&reader) }
     return try RoomJSON.decode(Command.self, from: bytes)

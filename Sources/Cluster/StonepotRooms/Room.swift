@@ -1,7 +1,6 @@
 public import Foundation
 
-/// The state and the rules of one kind of room. With `@main` it is a server with the commands `serve`, `node` and
-/// `gateway`.
+/// The state and the rules of one kind of room. With `@main` it is a server, with the commands to operate it.
 ///
 ///     @main
 ///     struct Counter: Room {
@@ -23,7 +22,7 @@ public import Foundation
 ///     }
 ///
 /// The type must be a value, and its methods must not block, read a clock or have side effects: they may run more than
-/// once. Every client of a room sees its whole state and all events.
+/// once. Every client sees the whole state and all events, unless the type is a `RoomWithViews`.
 public protocol Room: Codable, Sendable {
   /// An enum. The message `{"type": "add", "data": {"amount": 2}}` is the case `add(amount: 2)`.
   associatedtype Command: Decodable
@@ -49,26 +48,71 @@ public protocol Room: Codable, Sendable {
 
   func deadlinePassed() -> [Event]
 
+  /// Whether `deadlinePassed` is also called again if its events leave the same `deadline`, as two reminders for one time do.
+  static var repeatsDeadline: Bool { get }
+
   /// Whether the room may be deleted after `--room-retention`.
   var hasEnded: Bool { get }
+
+  /// Checks who may connect, read and send commands. After each change it is asked about everybody who is connected.
+  ///
+  /// - Throws: a `Rejection`, which refuses or removes the participant.
+  func checkAccess(context: CommandContext) throws
+
+  /// The events when somebody has joined or left. It is also called after a restart, so compare `online` with the state.
+  func presenceChanged(online: Set<String>, now: Date) -> [Event]
+
+  /// The types of messages that clients may send to each other without storing them, such as `typing`.
+  static var signalTypes: Set<String> { get }
+
+  /// Whether an event is sent to the URL of `--webhook`.
+  static func isSentToWebhook(_ event: Event) -> Bool
+}
+
+/// A room with secrets. Its clients get only what these methods return, over WebSocket and HTTP.
+///
+///     func view(for participant: String) -> [Card] { hands[participant] ?? [] }
+public protocol RoomWithViews: Room {
+  associatedtype View: Encodable
+
+  /// What a participant gets instead of the state. The name is empty for a client that has none.
+  func view(for participant: String) -> View
+
+  /// What a participant gets instead of an event. Nil, the default, hides the event and its sender.
+  static func view(of event: Event, for participant: String) -> Event?
+}
+
+extension RoomWithViews {
+  public static func view(of event: Event, for participant: String) -> Event? { nil }
 }
 
 extension Room {
   public var deadline: Date? { nil }
   public func deadlinePassed() -> [Event] { [] }
+  public static var repeatsDeadline: Bool { false }
   public var hasEnded: Bool { false }
+  public func checkAccess(context: CommandContext) throws {}
+  public func presenceChanged(online: Set<String>, now: Date) -> [Event] { [] }
+  public static var signalTypes: Set<String> { [] }
+  public static func isSentToWebhook(_ event: Event) -> Bool { false }
 }
 
-/// Who has sent a command, and when. A test of the rules makes its own:
+/// Who has sent a command, when, and to which room. A test of the rules makes its own:
 ///
 ///     try Counter().decide(.add(amount: 2), context: CommandContext(participant: "a", now: .now))
 public struct CommandContext: Sendable {
-  /// The token's `sub`; with `--auth open`, what the client says.
+  /// The token's `sub`; with `--auth open`, what the client says. In `checkAccess` it is empty if the client says nothing.
   public let participant: String
   /// Never before the room's last event.
   public let now: Date
+  /// The room's id, as in its URL.
+  public let room: String
 
-  public init(participant: String, now: Date) { (self.participant, self.now) = (participant, now) }
+  public init(participant: String, now: Date, room: String) {
+    (self.participant, self.now, self.room) = (participant, now, room)
+  }
+
+  public init(participant: String, now: Date) { self.init(participant: participant, now: now, room: "") }
 }
 
 /// Why a command is refused. Only its sender is told.

@@ -351,6 +351,43 @@ export type OperatorEvent = {
   "event"?: Record<string, unknown>;
 };
 
+export type QuarantinedRoom = {
+  "room": string;
+  /** `suspected`: one crash, which has no effect. `command`: one command is refused. `room`: it is set aside. */
+  "status": "suspected" | "command" | "room";
+  /** Of the last crash. */
+  "cause": CrashCause;
+  "crashCount": number;
+  "lastCrashAt": Time;
+};
+
+/** What the room was doing. */
+export type CrashCause = "command" | "timer" | "loading" | "presence" | "reading" | "snapshot";
+
+export type RoomCrash = {
+  "room": string;
+  /** One run of a node. */
+  "node": string;
+  "at": Time;
+  /** A fatal error; a step that has exceeded `--turn-timeout`; or a slow one that may still end. */
+  "kind": "trap" | "timeout" | "stall";
+  "cause": CrashCause;
+  "participantId"?: string;
+  "opId"?: string;
+  /** The same for equal commands, whatever their ids and senders are. */
+  "fingerprint"?: string;
+  /** A summary of the command. */
+  "command"?: string;
+};
+
+export type StoredRoomPart = {
+  "kind": "snapshot" | "journal";
+  /** The position of its last event. */
+  "seq": number;
+  /** The stored text. Missing if the response would have more than 1 MiB of these. */
+  "json"?: string;
+};
+
 export type Slots = {
   "node": string;
   "slots": {
@@ -4592,6 +4629,48 @@ export type ServerRoutes = {
     response: OperatorRoom & {
       "events": OperatorEvent[];
     };
+  };
+  /** List the rooms that have crashed nodes */
+  "GET /v1/cluster/quarantine": {
+    request: {};
+    response: {
+      "rooms": QuarantinedRoom[];
+      "total": number;
+    };
+  };
+  /** Read a room's crashes and its stored data */
+  "GET /v1/cluster/quarantine/{room}": {
+    request: {
+      path: {
+        "room": string;
+      };
+    };
+    response: QuarantinedRoom & {
+      /** Oldest first. */
+      "crashes": RoomCrash[];
+      /** The last position in the room's journal; 0 without events. */
+      "seq": number;
+      /** The snapshot, and the commits after it. */
+      "stored": StoredRoomPart[];
+    };
+  };
+  /** Delete a room that is set aside */
+  "DELETE /v1/cluster/quarantine/{room}": {
+    request: {
+      path: {
+        "room": string;
+      };
+    };
+    response: undefined;
+  };
+  /** Forget a room's crashes */
+  "POST /v1/cluster/quarantine/{room}/release": {
+    request: {
+      path: {
+        "room": string;
+      };
+    };
+    response: undefined;
   };
   /** Join or start an order without an account */
   "POST /v1/guests": {

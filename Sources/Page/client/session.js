@@ -17,7 +17,7 @@ import { Sender } from "./sender.js";
 
 /** @import { Refusal, RoomOptions, ServerMessage, Status } from "./stonepot.d.ts" */
 
-/** @typedef {ServerMessage & { state?: any, event?: any, online?: string[] }} SessionMessage */
+/** @typedef {ServerMessage & { state?: any, event?: any, online?: string[], signal?: string }} SessionMessage */
 
 /**
  * @typedef {object} SessionOptions
@@ -35,6 +35,8 @@ export class Session {
   #position;
   /** Whether the server has sent its position on this connection. */
   #isLive = false;
+  /** @type {Set<string>} */
+  #online = new Set();
   #options;
   #sender;
   #connection;
@@ -86,6 +88,22 @@ export class Session {
     });
   }
 
+  /**
+   * Sends a message to the room's clients, this one included. It is not stored, and is dropped without a connection.
+   *
+   * @param {string} signal One of the room's `signalTypes`.
+   * @param {unknown} [data]
+   * @returns {boolean} Whether it was sent.
+   */
+  signal(signal, data) {
+    return this.#isLive && this.#connection.send({ signal, data }, false);
+  }
+
+  /** Who is connected, as of the last message. */
+  get online() {
+    return [...this.#online].sort();
+  }
+
   /** Commands without an answer are kept in the storage for the next session. */
   close() {
     this.#sender.close();
@@ -102,6 +120,8 @@ export class Session {
       if (seq <= this.#position.seq) return;
       this.#position.seq = seq;
     }
+    if (message.online || type === "resumed") this.#online = new Set(message.online);
+    else if (type === "presence") this.#online[message.data.isOnline ? "add" : "delete"](message.data.participantId);
     if (!this.#isLive && (type === "sync" || type === "resumed")) {
       this.#isLive = true;
       this.#sender.sendAll();

@@ -139,8 +139,9 @@ export class OrderPage {
       document.body.classList.toggle("refused", status === "refused");
       if (session.isOut || refusal?.code === "removed") return this.#putOut();
       this.#state.hidden = status === "online";
-      const why = refusal &&
-        (refusal.code === "unauthorized" ? words.askForLink : `${words.refused}: ${refusal.message}`);
+      /** @type {Record<string, string>} */
+      const known = { unauthorized: words.askForLink, room_quarantined: words.quarantined };
+      const why = refusal && (known[refusal.code] ?? `${words.refused}: ${refusal.message}`);
       write(this.#state, why ?? (navigator.onLine ? words.comingBack : words.offline));
       const { path, letsGuestsBegin } = session.restaurant;
       if (why && letsGuestsBegin) this.#state.append(make("a", { href: path }, words.newOrder));

@@ -33,7 +33,7 @@ struct RandomFrames {
     case 9: .request(room: room(), .relay(text(), by: generator.participantID(), session: session()))
     case 10: .request(room: room(), .resync(session()))
     case 11: .request(room: room(), .close(session()))
-    case 12: .read(number: number(), room: room())
+    case 12: .read(number: number(), room: room(), reader: generator.optional { $0.participantID() })
     case 13: .output(room: room(), output())
     case 14: .full(room: room(), session: session(), ordinal: number())
     case 15: .reading(number: number(), reading())
@@ -43,7 +43,8 @@ struct RandomFrames {
       .ask(
         number: number(), room: room(),
         RoomQuestion(
-          generator.once(in: 2) ? operation() : nil, reader: generator.once(in: 2) ? ParticipantID("p") : nil))
+          generator.once(in: 2) ? operation() : nil, reader: generator.once(in: 2) ? ParticipantID("p") : nil,
+          address: generator.optional { $0.text() }))
     case 19: .reply(number: number(), reply())
     case 20: .drain(generator.once(in: 2))
     case 21:
@@ -102,7 +103,7 @@ struct RandomFrames {
   }
 
   private mutating func item() -> RoomOutput.Item {
-    switch generator.below(10) {
+    switch generator.below(12) {
     case 0: .broadcast(at: position(), full: optionalText(), delta: optionalText())
     case 1: .transient(text())
     case 2: .to(session(), .message(text()))
@@ -113,16 +114,19 @@ struct RandomFrames {
     case 6: .to(session(), .settled(generator.below(1_000_000)))
     case 7: .to(session(), .bound(generator.participantID()))
     case 8: .to(session(), .revoked)
+    case 9: .to(session(), .refused(notice()))
+    case 10: .to(session(), .change(at: position(), text()))
     default: .ended(generator.pick([.moved, .unavailable, .crowded]))
     }
   }
 
   private mutating func reading() -> AtOwner<RoomReading> {
-    switch generator.below(5) {
+    switch generator.below(6) {
     case 0: .answer(.state(text()))
     case 1: .answer(.empty)
     case 2: .answer(.unavailable)
     case 3: .answer(.crowded)
+    case 4: .answer(.refused(notice()))
     default: .notOwner(owner())
     }
   }
@@ -130,13 +134,14 @@ struct RandomFrames {
   private mutating func reply() -> AtOwner<RoomReply<AnyState>> {
     switch generator.below(4) {
     case 0: .answer(.stands(at: position(), .value(OrderRoom(room: room()))))
-    case 1:
-      .answer(
-        .refused(
-          RefusalNotice(code: generator.text(), message: generator.text(), isRetryable: generator.once(in: 2))))
+    case 1: .answer(.refused(notice()))
     case 2: .answer(.unavailable)
     default: .notOwner(owner())
     }
+  }
+
+  private mutating func notice() -> RefusalNotice {
+    RefusalNotice(code: generator.text(), message: generator.text(), isRetryable: generator.once(in: 2))
   }
 
   private mutating func owner() -> PeerOwner {

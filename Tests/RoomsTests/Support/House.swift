@@ -15,6 +15,7 @@ final class House: Sendable {
   let time = TestTime()
   let lanes: [QueueLane]
   let store: GatedStore
+  let crashes: any CrashStore
   let listener: Listener
   let settings: RoomSettings
   /// The log of all runs of the node.
@@ -37,8 +38,8 @@ final class House: Sendable {
     let bell = bell
     lanes = (0..<2).map { QueueLane($0, bell: bell) }
     listener = Listener(bell: bell)
-    store = GatedStore(
-      try await SQLiteStore.open(SQLiteConfiguration(path: file.path, history: "history")), bell: bell)
+    let opened = try await SQLiteStore.open(SQLiteConfiguration(path: file.path, history: "history"))
+    (store, crashes) = (GatedStore(opened, bell: bell), opened)
     try await start()
   }
 
@@ -49,7 +50,7 @@ final class House: Sendable {
     let ownership = SlotOwnership(try await store.claim(claims, for: NodeID(UUID().uuidString)))
     let registry = RoomRegistry(
       store: store, encoder: CounterEncoder(), settings: settings, time: time, lanes: lanes, ownership: ownership,
-      witness: witness,
+      witness: witness, crashes: crashes,
       logger: Logger(label: "test", factory: { [log] _ in log }),
       contexts: TenantContexts { Counter.Context() })
     lives.withLock { $0.append(Life(registry: registry, ownership: ownership)) }

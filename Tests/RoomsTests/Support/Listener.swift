@@ -121,7 +121,8 @@ final class Listener: RoomSubscriber {
       clients[session]?.feed = .live
     case .settled(let count): clients[session]?.settled += count
     case .bound(let participant): clients[session]?.participant = participant
-    case .revoked: preconditionFailure("a counter removes nobody")
+    case .refused(let notice): clients[session]?.sights.append(.direct("closed - \(notice.code)"))
+    case .change, .revoked: preconditionFailure("a counter has no views, and removes nobody")
     case .overflowed: preconditionFailure("no room says so")
     }
   }

@@ -5,6 +5,7 @@ import Link
 import NIOCore
 import NIOHTTP1
 package import RoomCore
+import Rooms
 
 /// The purpose of a WebSocket.
 enum UpgradeTarget: Sendable {
@@ -17,7 +18,7 @@ enum UpgradeDecision: Sendable {
   /// With its place among its address's connections, if it comes through a trusted proxy.
   case admit(UpgradeTarget, AddressConnections.Place?)
   case refuse(UpgradeRefusal)
-  /// It depends on a token, whose check needs a task.
+  /// It depends on a token or on the room, whose check needs a task.
   case check(UpgradeAdmission.TokenCheck)
 }
 
@@ -54,7 +55,7 @@ struct UpgradeAdmission: Sendable {
       return .refuse(UpgradeRefusal(problem, retryAfterSeconds: 1))
     }
     if hub.settings.tokens == nil, head.headers.contains(name: HTTPField.Name.fromPublic.rawName) {
-      return .refuse(UpgradeRefusal(OpenModeRule.refusal))
+      return .refuse(UpgradeRefusal(hub.application.openModeRefusal))
     }
     if !hub.settings.allowsPage(of: head) {
       return .refuse(UpgradeRefusal(Problem(status: 403, code: "wrong_origin", title: "This origin is not allowed")))
@@ -88,9 +89,10 @@ struct UpgradeAdmission: Sendable {
     var stranger = RoomEntry(
       room: room, dialect: dialect, since: since, history: query["history"], identity: nil, address: client)
     if hub.settings.sampler != nil { stranger.trace = TraceParent(head.headers["traceparent"].joined(separator: ",")) }
-    guard let tokens = hub.settings.tokens else {
+    let tokens = hub.settings.tokens
+    if tokens == nil {
       stranger.participant = hub.application.participant(in: query)
-      return admit(stranger, socket, at: place)
+      guard hub.refusals.contains(stranger.participant, in: room) else { return admit(stranger, socket, at: place) }
     }
     return .check(
       TokenCheck(
@@ -98,10 +100,10 @@ struct UpgradeAdmission: Sendable {
         protocols: protocols, stranger: stranger, socket: socket, place: place))
   }
 
-  /// The remaining check if there is a token.
+  /// The remaining check if there is a token, or the room has refused the client before.
   struct TokenCheck: Sendable {
     let admission: UpgradeAdmission
-    let tokens: RoomTokens
+    let tokens: RoomTokens?
     let query: Query
     let authorization: String?
     let protocols: [String]
@@ -113,6 +115,7 @@ struct UpgradeAdmission: Sendable {
 
     func decide() async -> UpgradeDecision {
       let (hub, room) = (admission.hub, stranger.room)
+      guard let tokens else { return await admit(stranger) }
       let identity: TokenIdentity
       do throws(TokenRefusal) {
         identity = try await tokens.identify(
@@ -130,6 +133,16 @@ struct UpgradeAdmission: Sendable {
       }
       var entry = stranger
       (entry.identity, entry.address) = (identity, nil)
+      return await admit(entry)
+    }
+
+    private func admit(_ entry: RoomEntry) async -> UpgradeDecision {
+      let (hub, participant) = (admission.hub, entry.identity?.participant ?? entry.participant)
+      if hub.refusals.contains(participant, in: entry.room),
+        case .refused(let notice) = await hub.link.read(entry.room, for: participant)
+      {
+        return .refuse(UpgradeRefusal(Problem(refusedByRoom: notice)))
+      }
       return admission.admit(entry, socket, at: place)
     }
   }

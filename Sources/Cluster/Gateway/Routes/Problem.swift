@@ -21,6 +21,11 @@ package struct Problem: Error, Sendable, Equatable {
     self.init(status: status, code: notice.code, title: notice.message)
   }
 
+  /// The room's rules keep the client out, or the room is quarantined.
+  package init(refusedByRoom notice: RefusalNotice) {
+    self.init(status: notice.code == RefusalNotice.roomQuarantined.code ? 423 : 403, notice)
+  }
+
   package init(_ refusal: TokenRefusal) {
     self.init(
       status: refusal.status, code: refusal == .otherRoom ? "forbidden" : "unauthorized",
@@ -30,8 +35,6 @@ package struct Problem: Error, Sendable, Equatable {
 
   package static let unreadableRoom = Problem(
     status: 503, code: "store_unavailable", title: "The room cannot be read now")
-  package static let emptyRoom = Problem(
-    status: 404, code: "room_not_found", title: "Nobody has started an order in this room")
 
   package static let misnamedRoom = Problem(
     status: 404, code: "not_found", title: "This is not a room's name",

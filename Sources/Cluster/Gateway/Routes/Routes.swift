@@ -16,7 +16,7 @@ package struct Routes: Sendable {
   /// Nil if operators cannot ask this process.
   package let cluster: (any ClusterControl)?
   /// For operators who look at rooms; nil if this process has no store.
-  package let store: (any RoomStore)?
+  package let store: (any RoomStore & RecordStore)?
 
   func router() -> Router<GatewayContext> {
     let router = Router(context: GatewayContext.self, options: .autoGenerateHeadEndpoints)
@@ -25,7 +25,9 @@ package struct Routes: Sendable {
     router.add(middleware: HostRule())
     router.add(middleware: CrossOriginRule(allowedOrigins: hub.settings.allowedOrigins))
     router.add(middleware: ErrorPageMiddleware(application: hub.application))
-    if hub.settings.tokens == nil, hub.settings.waitsFor == nil { router.add(middleware: OpenModeRule()) }
+    if hub.settings.tokens == nil, hub.settings.waitsFor == nil {
+      router.add(middleware: OpenModeRule(refusal: hub.application.openModeRefusal))
+    }
     if !hub.settings.trustedProxies.isEmpty {
       router.add(
         middleware: ProxyRule(
@@ -43,7 +45,10 @@ package struct Routes: Sendable {
       router.add(middleware: StartingRule())
       return router
     }
-    if let cluster { ClusterRoutes(control: cluster, hub: hub).add(to: router) }
+    if let cluster {
+      ClusterRoutes(control: cluster, hub: hub).add(to: router)
+      QuarantineRoutes(hub: hub, store: store).add(to: router)
+    }
     if hub.settings.takesClients {
       if let tokens = hub.settings.tokens {
         router.get(".well-known/jwks.json") { _, _ in Self.keySet(of: tokens) }
@@ -72,28 +77,11 @@ package struct Routes: Sendable {
 
   /// The state as JSON, as in a `sync`.
   private func readRoom(_ request: Request) async throws -> Response {
-    let route = RoomRoute(path: Substring(request.uri.path), party: hub.application.party, servesEcho: false)
-    if route == .misnamed { throw Problem.misnamedRoom }
-    guard case .room(let room) = route else {
-      throw Problem(
-        status: 404, code: "not_found", title: "There is no such party",
-        detail: "rooms are at /parties/\(hub.application.party)/{room} and /parties/main/{room}")
-    }
-    if request.headers[.secWebSocketKey] != nil { throw Problem.lostUpgrade }
-    if let tokens = hub.settings.tokens {
-      let identity: TokenIdentity
-      do throws(TokenRefusal) {
-        identity = try await tokens.identify(
-          query: Query(Substring(request.uri.query ?? "")), authorization: request.headers[.authorization],
-          protocols: [], room: room)
-      } catch {
-        throw Problem(error)
-      }
-      try await hub.application.requireValid(identity, in: room, over: hub.link)
-    }
-    switch await hub.link.read(room) {
+    let (room, reader) = try await hub.admit(toRoom: request)
+    switch await hub.link.read(room, for: reader) {
+    case .refused(let notice): throw Problem(refusedByRoom: notice)
     case .state(let text): return Response(json: text)
-    case .empty: throw Problem.emptyRoom
+    case .empty: throw hub.application.emptyRoom
     case .crowded: throw Problem(status: 503, .crowded)
     case .unavailable: throw Problem.unreadableRoom
     }

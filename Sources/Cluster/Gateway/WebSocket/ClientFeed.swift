@@ -51,6 +51,7 @@ struct ClientFeed {
   }
 
   private let dialect: Dialect
+  private let getsTransients: Bool
   /// The position that the client had seen when it connected.
   private let since: SequenceNumber?
   /// How many changes may wait while the client resumes.
@@ -66,8 +67,9 @@ struct ClientFeed {
   /// Whether the client knows the room's position, so that it can continue from `seen`.
   private(set) var hasBegun = false
 
-  init(dialect: Dialect, since: SequenceNumber?, maxBacklog: Int) {
+  init(dialect: Dialect, since: SequenceNumber?, maxBacklog: Int, hasFullTransients: Bool = false) {
     self.dialect = dialect
+    getsTransients = dialect == .delta || hasFullTransients
     self.since = since
     self.maxBacklog = maxBacklog
   }
@@ -107,7 +109,7 @@ struct ClientFeed {
   }
 
   mutating func sendTransient(_ frame: ByteBuffer, to socket: any ClientSocket) -> Need {
-    guard dialect == .delta else { return .nothing }
+    guard getsTransients else { return .nothing }
     switch state {
     case .waiting, .lagging: return .nothing
     case .resuming(var backlog):

@@ -54,6 +54,13 @@ struct FramedChanges: Sendable {
     }
   }
 
+  /// One session's own change.
+  init(_ frame: ByteBuffer, at sequence: SequenceNumber) {
+    last = sequence
+    full = Run(bytes: frame, count: 1)
+    delta = full
+  }
+
   /// Removes the broadcasts at the front of `items`; nil if there are none.
   fileprivate init?(takenFrom items: inout ArraySlice<RoomOutput.Item>, allocator: ByteBufferAllocator) {
     var last: SequenceNumber?

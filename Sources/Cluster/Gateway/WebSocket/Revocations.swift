@@ -7,7 +7,7 @@ import Synchronization
 /// accepted and then closed. So for these participants the gateway asks the room before the upgrade.
 package final class Revocations: Sendable {
   private struct Seat: Hashable {
-    let participant: ParticipantID
+    let participant: ParticipantID?
     let room: RoomID
   }
 
@@ -16,14 +16,14 @@ package final class Revocations: Sendable {
 
   private let seats = Mutex<Set<Seat>>([])
 
-  func note(_ participant: ParticipantID, in room: RoomID) {
+  func note(_ participant: ParticipantID?, in room: RoomID) {
     seats.withLock { seats in
       if seats.count >= Self.capacity { seats.removeAll() }
       seats.insert(Seat(participant: participant, room: room))
     }
   }
 
-  package func contains(_ participant: ParticipantID, in room: RoomID) -> Bool {
+  package func contains(_ participant: ParticipantID?, in room: RoomID) -> Bool {
     seats.withLock { $0.contains(Seat(participant: participant, room: room)) }
   }
 }

@@ -43,7 +43,9 @@ package final class RoomSession: WebSocketApplication {
     number = hub.numbers.next()
     delegate = hub.application.makeSessionDelegate()
     let settings = hub.settings
-    feed = ClientFeed(dialect: entry.dialect, since: entry.since, maxBacklog: settings.resumeBacklog)
+    feed = ClientFeed(
+      dialect: entry.dialect, since: entry.since, maxBacklog: settings.resumeBacklog,
+      hasFullTransients: hub.application.hasFullTransients)
     unsettled = UnsettledOperations(maxCount: settings.unsettledOperations, maxBytes: settings.unsettledBytes)
     bucket = TokenBucket(
       burst: settings.messageBurst, perSecond: Double(settings.messagesPerSecond),
@@ -257,6 +259,7 @@ package final class RoomSession: WebSocketApplication {
   private func deliver(_ output: SessionOutput<ByteBuffer>, to connection: any ClientSocket) {
     switch output {
     case .message(let frame): feed.send(answer: frame, to: connection)
+    case .change(let sequence, let frame): meet(feed.send(FramedChanges(frame, at: sequence), to: connection))
     case .sync(let head, let frame): meet(feed.send(state: frame, at: head, to: connection))
     case .resuming(let head, let frame): feed.resume(frame, through: head, to: connection)
     case .history(let frames, let isLast): feed.send(missed: frames, isLast: isLast, to: connection)
@@ -268,6 +271,10 @@ package final class RoomSession: WebSocketApplication {
       if let participant { hub.revocations.note(participant, in: room) }
       refuse(.removed)
       connection.close(.policyViolation, reason: "removed from the order")
+    case .refused(let notice):
+      hub.refusals.note(entry.identity?.participant ?? entry.participant, in: room)
+      refuse(notice)
+      connection.close(notice.isRetryable ? .tryAgainLater : .policyViolation, reason: "refused by the room")
     }
   }
 

@@ -2,7 +2,7 @@ import Link
 import Logging
 import NIOCore
 import RoomCore
-import Rooms
+package import Rooms
 import Synchronization
 
 /// All WebSockets of a gateway: numbers the sessions and keeps a fan-out for each room with sessions.
@@ -10,7 +10,7 @@ package final class SessionHub: Sendable {
   package let loops: [LoopHandle]
   let link: any RoomLink
   package let settings: GatewaySettings
-  let time: any TimeSource
+  package let time: any TimeSource
   package let metrics: GatewayMetrics
   let numbers: SessionNumbers
   /// Nil: no limits for tenants.
@@ -19,7 +19,10 @@ package final class SessionHub: Sendable {
   /// Unique to this gateway and this start.
   package let operationSeed: String
   package let revocations = Revocations()
-  let application: any GatewayApplication
+  /// The same for clients that a room's rules or its quarantine have refused.
+  let refusals = Revocations()
+  package let application: any GatewayApplication
+  let logger: Logger
   private let fanOuts = Mutex<[RoomID: RoomFanOut]>([:])
   private let stopping = Atomic<Bool>(false)
 
@@ -29,6 +32,7 @@ package final class SessionHub: Sendable {
     application: any GatewayApplication
   ) {
     self.application = application
+    self.logger = logger
     self.loops = loops
     self.link = link
     self.settings = settings

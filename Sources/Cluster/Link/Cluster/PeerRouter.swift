@@ -38,7 +38,7 @@ package final class PeerRouter: PeerDelegate {
     case .request(let room, let request, let ordinal):
       server?.received(request, ordinal: ordinal, for: room, on: connection)
     case .ask(let number, let room, let question): server?.ask(question, of: room, number: number, on: connection)
-    case .read(let number, let room): server?.read(room, number: number, on: connection)
+    case .read(let number, let room, let reader): server?.read(room, for: reader, number: number, on: connection)
     case .gossip(let bytes): agent.received(gossip: bytes, on: connection)
     case .move(let slot, let node): if agent.trusts(connection) { agent.received(move: slot, to: node) }
     case .drain(let isDraining): if agent.trusts(connection) { agent.received(drain: isDraining) }

@@ -60,7 +60,9 @@ extension PeerFrame {
       return .request(room: room, .relay(Array(try reader.content()), by: participant, session: session))
     case .resync: return try .request(room: reader.room(), .resync(reader.session()))
     case .close: return try .request(room: reader.room(), .close(reader.session()))
-    case .read: return try .read(number: reader.unsigned(), room: reader.room())
+    case .read:
+      return try .read(
+        number: reader.unsigned(), room: reader.room(), reader: reader.laterName().map { ParticipantID($0) })
     case .ask:
       let number = try reader.unsigned()
       let room = try reader.room()
@@ -69,8 +71,10 @@ extension PeerFrame {
       }
       // Released gateways end the frame here.
       let participant = reader.isAtEnd ? nil : try reader.optionalName()
-      operation?.trace = reader.trace()
-      return .ask(number: number, room: room, RoomQuestion(operation, reader: participant.map { ParticipantID($0) }))
+      let trace = reader.trace()
+      operation?.trace = trace
+      let question = RoomQuestion(operation, reader: participant.map { ParticipantID($0) }, address: reader.laterName())
+      return .ask(number: number, room: room, question)
     case .output: return try .output(room: reader.room(), RoomOutput(from: &reader))
     case .full: return try .full(room: reader.room(), session: reader.session(), ordinal: reader.unsigned())
     case .reading: return try .reading(number: reader.unsigned(), reader.reading())
@@ -87,10 +91,17 @@ extension BinaryReader {
     try optional { (reader) throws(BinaryError) in try reader.name() }
   }
 
-  /// A frame's last field. An operation does not need it, so one that cannot be read is no reason to refuse the frame.
-  fileprivate mutating func trace() -> TraceParent? {
+  /// An optional field at a frame's end. A request does not need it, so one that cannot be read is no reason to refuse
+  /// the frame.
+  fileprivate mutating func laterName() -> String? {
     guard !isAtEnd else { return nil }
-    do { return try optionalName().flatMap { TraceParent($0) } } catch { return nil }
+    do { return try optionalName() } catch { return nil }
+  }
+
+  fileprivate mutating func trace() -> TraceParent? { laterName().flatMap { TraceParent($0) } }
+
+  fileprivate mutating func notice() throws(BinaryError) -> RefusalNotice {
+    try RefusalNotice(code: name(), message: name(), isRetryable: flag())
   }
 
   fileprivate mutating func room() throws(BinaryError) -> RoomID {
@@ -194,7 +205,7 @@ extension RoomOutput.Item {
       return try .broadcast(at: reader.position(), full: reader.optionalText(), delta: reader.optionalText())
     case .transient: return .transient(Array(try reader.content()))
     case .ended: return .ended(try reader.known(RoomEnding.self))
-    case .message, .sync, .resuming, .history, .settled, .bound, .revoked:
+    case .message, .change, .sync, .resuming, .history, .settled, .bound, .revoked:
       return try .to(reader.session(), reader.answer(type))
     }
   }
@@ -204,6 +215,7 @@ extension BinaryReader {
   fileprivate mutating func answer(_ type: PeerItemType) throws(BinaryError) -> SessionOutput<[UInt8]> {
     switch type {
     case .message: return .message(Array(try content()))
+    case .change: return try .change(at: position(), Array(content()))
     case .sync: return try .sync(head: position(), optionalText())
     case .resuming: return try .resuming(head: position(), optionalText())
     case .history:
@@ -213,7 +225,7 @@ extension BinaryReader {
       return .history(texts, isLast: isLast)
     case .settled: return .settled(Int(clamping: try unsigned()))
     case .bound: return .bound(ParticipantID(try name()))
-    case .revoked: return .revoked
+    case .revoked: return isAtEnd ? .revoked : .refused(try notice())
     case .broadcast, .transient, .ended: preconditionFailure("\(type) is for all sessions")
     }
   }
@@ -222,7 +234,7 @@ extension BinaryReader {
     switch try known(PeerReadingType.self) {
     case .state: .answer(.state(Array(try content())))
     case .empty: .answer(.empty)
-    case .unavailable: .answer(.unavailable)
+    case .unavailable: .answer(isAtEnd ? .unavailable : .refused(try notice()))
     case .crowded: .answer(.crowded)
     case .notOwner: .notOwner(try PeerOwner(from: &self))
     }
@@ -231,8 +243,7 @@ extension BinaryReader {
   fileprivate mutating func reply() throws(BinaryError) -> AtOwner<RoomReply<AnyState>> {
     switch try known(PeerReplyType.self) {
     case .stands: return try .answer(.stands(at: position(), .encoded(Array(content()))))
-    case .refused:
-      return try .answer(.refused(RefusalNotice(code: name(), message: name(), isRetryable: flag())))
+    case .refused: return try .answer(.refused(notice()))
     case .unavailable: return .answer(.unavailable)
     case .notOwner: return .notOwner(try PeerOwner(from: &self))
     }

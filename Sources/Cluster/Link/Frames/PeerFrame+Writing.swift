@@ -45,6 +45,7 @@ enum PeerItemType: UInt8, CaseIterable {
   case ended = 8
   case bound = 9
   case revoked = 10
+  case change = 11
 }
 
 /// The first byte of a reading's result.
@@ -138,10 +139,11 @@ extension PeerFrame {
       writer.write(count: settings.count, &bounds)
       for setting in settings { setting.write(to: &writer, &bounds) }
     case .request(let room, let request, let ordinal): request.write(to: &writer, room, ordinal, &bounds)
-    case .read(let number, let room):
+    case .read(let number, let room, let reader):
       writer.write(type: .read)
       writer.write(number)
       writer.write(room.name)
+      if let reader { writer.write(name: reader.value as String?, &bounds) }
     case .ask(let number, let room, let question):
       writer.write(type: .ask)
       writer.write(number)
@@ -149,7 +151,12 @@ extension PeerFrame {
       writer.write(question.operation != nil)
       question.operation?.write(to: &writer, &bounds)
       writer.write(name: question.reader?.value, &bounds)
-      writer.write(last: question.operation?.trace)
+      if let address = question.address {
+        writer.write(name: question.operation?.trace?.text, &bounds)
+        writer.write(name: address as String?, &bounds)
+      } else {
+        writer.write(last: question.operation?.trace)
+      }
     case .output(let room, let output):
       writer.write(type: .output)
       writer.write(room.name)
@@ -210,6 +217,15 @@ extension BinaryWriter {
     guard let trace else { return }
     write(true)
     write(trace.text)
+  }
+
+  /// A room's rules choose its texts, so long ones are cut.
+  fileprivate mutating func write(_ notice: RefusalNotice) {
+    for text in [notice.code, notice.message] {
+      // A character that is cut in two is replaced by one of three bytes.
+      write(String(decoding: text.utf8.prefix(PeerLimits.maxNameBytes - 2), as: UTF8.self))
+    }
+    write(notice.isRetryable)
   }
 
   fileprivate mutating func write(text: [UInt8]?) {
@@ -338,6 +354,10 @@ extension SessionOutput<[UInt8]> {
     case .message(let text):
       begin(.message)
       writer.write(bytes: text)
+    case .change(let sequence, let text):
+      begin(.change)
+      writer.write(signed: sequence.number)
+      writer.write(bytes: text)
     case .sync(let head, let text):
       begin(.sync)
       writer.write(signed: head.number)
@@ -359,6 +379,10 @@ extension SessionOutput<[UInt8]> {
       begin(.bound)
       writer.write(name: participant.value, &bounds)
     case .revoked: begin(.revoked)
+    // Release 0.4.0 skips the reason, and closes the session.
+    case .refused(let notice):
+      begin(.revoked)
+      writer.write(notice)
     case .overflowed: preconditionFailure("an operation that was not taken has a frame of its own")
     }
   }
@@ -373,6 +397,9 @@ extension AtOwner<RoomReading> {
     case .answer(.empty): writer.write(byte: PeerReadingType.empty.rawValue)
     case .answer(.unavailable): writer.write(byte: PeerReadingType.unavailable.rawValue)
     case .answer(.crowded): writer.write(byte: PeerReadingType.crowded.rawValue)
+    case .answer(.refused(let notice)):
+      writer.write(byte: PeerReadingType.unavailable.rawValue)
+      writer.write(notice)
     case .notOwner(let owner):
       writer.write(byte: PeerReadingType.notOwner.rawValue)
       owner.write(to: &writer, &bounds)
@@ -389,9 +416,7 @@ extension AtOwner<RoomReply<AnyState>> {
       writer.write(bytes: state.bytes)
     case .answer(.refused(let notice)):
       writer.write(byte: PeerReplyType.refused.rawValue)
-      writer.write(name: notice.code, &bounds)
-      writer.write(name: notice.message, &bounds)
-      writer.write(notice.isRetryable)
+      writer.write(notice)
     case .answer(.unavailable): writer.write(byte: PeerReplyType.unavailable.rawValue)
     case .notOwner(let owner):
       writer.write(byte: PeerReplyType.notOwner.rawValue)

@@ -41,7 +41,7 @@ package enum PeerFrame: Sendable, Equatable {
   /// A question from outside of a session, answered by a `reply` with the same number.
   case ask(number: UInt64, room: RoomID, RoomQuestion<AnyCommand>)
   /// Asks for a room's state once, answered by a `reading` with the same number.
-  case read(number: UInt64, room: RoomID)
+  case read(number: UInt64, room: RoomID, reader: ParticipantID? = nil)
 
   case output(room: RoomID, RoomOutput)
   /// An operation was refused because too many are waiting.

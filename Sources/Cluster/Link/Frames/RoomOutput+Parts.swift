@@ -56,7 +56,7 @@ extension RoomOutput.Item {
   var textBytes: Int {
     switch self {
     case .broadcast(_, let full, let delta): (full?.count ?? 0) + (delta?.count ?? 0)
-    case .transient(let text), .to(_, .message(let text)): text.count
+    case .transient(let text), .to(_, .message(let text)), .to(_, .change(_, let text)): text.count
     case .to(_, .sync(_, let text)), .to(_, .resuming(_, let text)): text?.count ?? 0
     case .to(_, .history(let texts, _)): texts.reduce(0) { $0 + $1.count }
     case .to, .rehoming, .ended: 0

@@ -261,8 +261,8 @@ package final class ClusterLink: RoomLink {
 
   // MARK: - Asking once
 
-  package func read(_ room: RoomID) async -> RoomReading {
-    await atOwner(of: room, attempts: settings.readAttempts) { await $0.read(room) } ?? .unavailable
+  package func read(_ room: RoomID, for reader: ParticipantID?) async -> RoomReading {
+    await atOwner(of: room, attempts: settings.readAttempts) { await $0.read(room, for: reader) } ?? .unavailable
   }
 
   package func ask(_ question: RoomQuestion<AnyCommand>, of room: RoomID) async -> RoomReply<AnyState> {

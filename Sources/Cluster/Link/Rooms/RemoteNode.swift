@@ -123,8 +123,8 @@ package final class RemoteNode: RoomNode {
     for number in openings { connection.send(.request(room: room, .close(number))) }
   }
 
-  package func read(_ room: RoomID) async -> RoomReading? {
-    await answer(to: \.readings) { .read(number: $0, room: room) }
+  package func read(_ room: RoomID, for reader: ParticipantID?) async -> RoomReading? {
+    await answer(to: \.readings) { .read(number: $0, room: room, reader: reader) }
   }
 
   package func ask(_ question: RoomQuestion<AnyCommand>, of room: RoomID) async -> RoomReply<AnyState>? {

@@ -16,7 +16,7 @@ package protocol RoomNode: AnyObject, Sendable {
   func ask(_ question: RoomQuestion<AnyCommand>, of room: RoomID) async -> RoomReply<AnyState>?
 
   /// Reads the room's state once; nil if the node does not serve it or the connection is lost.
-  func read(_ room: RoomID) async -> RoomReading?
+  func read(_ room: RoomID, for reader: ParticipantID?) async -> RoomReading?
 
   func canOpen(_ room: RoomID) -> Bool
 }
@@ -38,8 +38,8 @@ package final class LocalNode: RoomNode {
     registry.serves(room) ? await registry.ask(question, of: room) : nil
   }
 
-  package func read(_ room: RoomID) async -> RoomReading? {
-    registry.serves(room) ? await registry.read(room) : nil
+  package func read(_ room: RoomID, for reader: ParticipantID?) async -> RoomReading? {
+    registry.serves(room) ? await registry.read(room, for: reader) : nil
   }
 
   package func canOpen(_ room: RoomID) -> Bool { registry.canOpen(room) }

@@ -123,12 +123,12 @@ package final class RoomServer: Sendable {
     registry.ask(question, of: room) { reply in connection.send(.reply(number: number, .answer(reply))) }
   }
 
-  package func read(_ room: RoomID, number: UInt64, on connection: any PeerLine) {
+  package func read(_ room: RoomID, for reader: ParticipantID?, number: UInt64, on connection: any PeerLine) {
     guard registry.serves(room) else {
       connection.send(.reading(number: number, .notOwner(owner(room))))
       return
     }
-    registry.read(room) { reading in connection.send(.reading(number: number, .answer(reading))) }
+    registry.read(room, for: reader) { reading in connection.send(.reading(number: number, .answer(reading))) }
   }
 }
 

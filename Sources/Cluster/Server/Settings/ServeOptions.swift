@@ -199,6 +199,12 @@ package struct ServeOptions: ParsableArguments {
   var roomRetention: String?
 
   @Option(
+    help: ArgumentHelp(
+      "How long a room's rules may run for one request, at least 2. Then the node ends as in a crash (default: 10).",
+      valueName: "seconds|off"))
+  var turnTimeout: String?
+
+  @Option(
     help: ArgumentHelp("trace, debug, info, notice, warning, error or critical (default: info).", valueName: "level"))
   var logLevel: String?
 

@@ -23,6 +23,8 @@ package struct ServeSettings {
   /// Nil for a server alone.
   package var peers: Peers?
   var loops: Int?
+  /// Nil: a room's rules may take any time.
+  var turnTimeoutSeconds: Int?
   var logLevel: Logger.Level
   /// Nil: nothing is traced.
   var traces: TraceSettings?
@@ -98,7 +100,9 @@ package struct ServeSettings {
         secret: secret, keys: try keys.map { try TokenKeyFile(keySet: $0) }, audience: audience,
         now: { Date(timeIntervalSince1970: Double(WallClock().now().millis) / 1000) })
     }
-    gateway.publicURL = try sources.optionalString("public.url", options.publicURL).map(SettingForms.publicURL)
+    gateway.publicURL = try sources.optionalString("public.url", options.publicURL).map {
+      try SettingForms.publicURL($0, noun: sources.roomNoun)
+    }
     (gateway.adminToken, gateway.adminTokenFile) = try Self.adminToken(&sources, options)
     let monitors = sources.string("monitoring", options.monitoring, default: "everybody").lowercased()
     guard let monitoring = Monitoring(rawValue: monitors) else {
@@ -149,7 +153,7 @@ package struct ServeSettings {
     rooms.memoryBytes = mebibytes.map { $0 << 20 }
     gateway.maxMessageBytes = try sources.int(
       "max.message.bytes", options.maxMessageBytes, default: 65536, in: 1024...16_777_216)
-    gateway.allowedOrigins = try SettingForms.origins(sources.list("origins", options.origins))
+    gateway.allowedOrigins = try SettingForms.origins(sources.list("origins", options.origins), noun: sources.roomNoun)
     loops = try sources.optionalInt("loops", options.loops, in: 1...256)
 
     rooms.idleBeforePassivation = .seconds(try sources.int("room.idle", options.roomIdle, default: 60, in: 1...86400))
@@ -160,6 +164,8 @@ package struct ServeSettings {
       throw ValidationError("--room-retention must be at least --journal-retention, \(journal)")
     }
     rooms.endedRetention = retention.map { .seconds($0) }
+    turnTimeoutSeconds = try sources.limit("turn.timeout", options.turnTimeout, default: "10")
+    if turnTimeoutSeconds == 1 { throw ValidationError("--turn-timeout must be at least 2, or off") }
 
     let level = sources.string("log.level", options.logLevel, default: "info").lowercased()
     guard let level = Logger.Level(rawValue: level) else { throw ValidationError("--log-level has no level \(level)") }

@@ -6,7 +6,7 @@ internal import Synchronization
 /// SQL is written once for both engines, so it only uses what both support: the types `int8` and `text`, parameters
 /// `$1`, `$2`, …, `ON CONFLICT`, `RETURNING`, and row comparisons. `$` may only begin a parameter. Text is sorted by
 /// the database's own rules.
-public protocol RecordStore: Sendable {
+public protocol RecordStore: CrashStore {
   /// Runs `body` on a consistent snapshot.
   ///
   /// - Throws: `StoreError`, or an error of `body`.

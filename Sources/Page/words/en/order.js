@@ -252,6 +252,7 @@ export default {
   belowMinimum: (amount, minimum) => `Add ${amount} more to reach the ${minimum} minimum`,
   comingBack: "Reconnecting …",
   refused: "You can't join this order",
+  quarantined: "Something is wrong with this order. Please tell the staff.",
   askForLink: "Ask for the invite link to join this order",
   refusals: {
     host_present: "The host was here a moment ago",

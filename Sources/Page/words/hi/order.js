@@ -203,6 +203,7 @@ export default {
   belowMinimum: (amount, minimum) => `कम से कम ${minimum} का ऑर्डर चाहिए। ${amount} का और जोड़ें`,
   comingBack: "फिर जुड़ रहे हैं …",
   refused: "आप यहाँ नहीं आ सकते",
+  quarantined: "इस ऑर्डर में कुछ गड़बड़ है। कृपया स्टाफ़ को बताएँ।",
   askForLink: "अंदर आने के लिए लिंक माँगें",
   refusals: {
     host_present: "होस्ट अभी-अभी यहीं थे",

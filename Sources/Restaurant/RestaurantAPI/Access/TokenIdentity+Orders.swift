@@ -14,11 +14,11 @@ extension TokenIdentity {
     if wasRemoved(from: order) { throw Problem(status: 403, .removed) }
   }
 
-  /// - Throws: `removed`; `store_unavailable` if the room cannot be asked.
+  /// - Throws: `removed`, `room_quarantined`; `store_unavailable` if the room cannot be asked.
   func requireValid(in room: RoomID, over link: any RoomLink) async throws(Problem) {
     switch await link.askOrder(RoomQuestion(), of: room) {
     case .stands(_, let state): try requireValid(in: state.order)
-    case .refused(let notice): throw Problem(status: 503, notice)
+    case .refused(let notice): throw notice.isRetryable ? Problem(status: 503, notice) : Problem(refusedByRoom: notice)
     case .unavailable: throw .unreadableRoom
     }
   }

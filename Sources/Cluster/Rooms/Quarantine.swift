@@ -1,0 +1,104 @@
+import Logging
+import Metrics
+import RoomCore
+import Store
+import Synchronization
+
+/// This node's copy of the crashes in the store.
+///
+/// A room's crash is saved by its owner, before the slot moves. So the copy is read again after each claim of slots,
+/// before a room is loaded. Otherwise it is only polled while one of this node's rooms waits for an operator.
+final class Quarantine: Sendable {
+  private struct State {
+    var crashes: [RoomID: [RoomCrash]] = [:]
+    /// Counts claims of slots.
+    var claims = 1
+    /// The count at which the last successful read began.
+    var readAt = 0
+    /// Who waits for the read in progress; nil if there is none.
+    var waiting: [UnsafeContinuation<StoreError?, Never>]?
+  }
+
+  private let state = Mutex(State())
+  private let store: (any CrashStore)?
+  private let time: any TimeSource
+  private let logger: Logger
+  private let roomCount = Meter(label: "stonepot_rooms_quarantined", dimensions: [("scope", "room")])
+  private let commandCount = Meter(label: "stonepot_rooms_quarantined", dimensions: [("scope", "command")])
+
+  init(store: (any CrashStore)?, time: any TimeSource, logger: Logger) {
+    (self.store, self.time, self.logger) = (store, time, logger)
+  }
+
+  func status(of room: RoomID) -> QuarantineStatus? {
+    state.withLock { $0.crashes[room] }.flatMap { QuarantineStatus($0, now: time.now()) }
+  }
+
+  /// The fingerprint of the command that the room must refuse.
+  func command(in room: RoomID) -> UInt64? {
+    if case .command(let fingerprint) = status(of: room) { fingerprint } else { nil }
+  }
+
+  /// This node has claimed slots.
+  func invalidate() { state.withLock { $0.claims += 1 } }
+
+  /// Reads the store, unless that was done since the last claim.
+  nonisolated(nonsending) func refresh() async throws(StoreError) {
+    let claims = state.withLock { $0.claims }
+    while state.withLock({ $0.readAt < claims }) {
+      if let error = await read() { throw error }
+    }
+  }
+
+  /// Notices what operators have released, and updates the metric.
+  nonisolated(nonsending) func poll(owning isOwned: (RoomID) -> Bool) async {
+    func statuses() -> [QuarantineStatus] {
+      state.withLock { Array($0.crashes.keys) }.filter(isOwned).compactMap(status).filter { $0 != .suspected }
+    }
+    if state.withLock({ $0.readAt < $0.claims }) || !statuses().isEmpty, let error = await read() {
+      logger.warning("quarantined rooms cannot be read", metadata: ["reason": "\(error.message)"])
+    }
+    let all = statuses()
+    roomCount.set(all.count { $0 == .room })
+    commandCount.set(all.count { $0 != .room })
+  }
+
+  /// The room was deleted, and another may get its name.
+  func forget(_ room: RoomID) async throws {
+    guard state.withLock({ $0.crashes.removeValue(forKey: room) }) != nil else { return }
+    try await store?.deleteCrashes(of: room, on: nil)
+  }
+
+  /// Concurrent callers share one read.
+  nonisolated(nonsending) private func read() async -> StoreError? {
+    let claims = state.withLock { state -> Int? in
+      guard state.waiting == nil else { return nil }
+      state.waiting = []
+      return state.claims
+    }
+    guard let claims else { return await waitForRead() }
+    var crashes: [RoomCrash] = []
+    var failure: StoreError?
+    do {
+      crashes = try await store?.crashes() ?? []
+    } catch let error as StoreError where !error.concernsContent {
+      failure = error
+    } catch {
+      // A damaged row must not keep all rooms from loading.
+      logger.error("no room is quarantined, because a stored crash cannot be read", metadata: ["reason": "\(error)"])
+    }
+    let waiting = state.withLock { state in
+      if failure == nil { (state.crashes, state.readAt) = (Dictionary(grouping: crashes, by: \.room), claims) }
+      return state.waiting.take() ?? []
+    }
+    for continuation in waiting { continuation.resume(returning: failure) }
+    return failure
+  }
+
+  nonisolated(nonsending) private func waitForRead() async -> StoreError? {
+    await withUnsafeContinuation { continuation in
+      let isOver = state.withLock { $0.waiting?.append(continuation) == nil }
+      if isOver { continuation.resume(returning: nil) }
+    }
+  }
+}

@@ -1,0 +1,111 @@
+// Rules that really trap or hang, under a supervisor.
+
+import assert from "node:assert/strict";
+import { Deployment, NODES, TEST_ROOMS, until } from "./deployment.js";
+
+async function serve(options = []) {
+  const server = new Deployment({ program: TEST_ROOMS, options });
+  await server.start(0, ["serve"]);
+  return server;
+}
+
+const blamed = (deployment) => deployment.log.match(/(?<=critical .*: )cause=.*(?= \[.*has crashed this node)/g) ?? [];
+
+Deno.test("a command ends two nodes, and is then refused with any id; other rooms lose nothing", async () => {
+  await using cluster = new Deployment({ program: TEST_ROOMS });
+  await cluster.startCluster();
+  const others = Array.from({ length: 8 }, (_, index) => cluster.connect("ben", { room: `other${index}` }));
+  let [isOver, rounds] = [false, 0];
+  const counting = (async () => {
+    for (; !isOver; rounds++) await Promise.all(others.map((other) => other.send("add", { amount: 1 })));
+  })();
+
+  const asha = cluster.connect("asha");
+  await asha.send("add", { amount: 2 ** 62 + 1024 });
+  for (const sender of [asha, asha, cluster.connect("chen")]) {
+    await assert.rejects(sender.send("add", { amount: 2 ** 62 }), { code: "command_quarantined" });
+  }
+  await until(() => cluster.crashes.length === 2);
+  await asha.send("add", { amount: -1 });
+  isOver = true;
+  await counting;
+
+  assert.deepEqual(blamed(cluster), Array(2).fill("cause=command kind=trap room=friday"));
+  for (const [index, other] of others.entries()) {
+    assert.equal((await cluster.get(0, `parties/test/other${index}`)).state.total, rounds);
+    assert.deepEqual(other.statuses, ["online"]);
+  }
+  await until(async () => {
+    const metrics = await Promise.all(NODES.map((index) => cluster.text(index, "metrics")));
+    return /^stonepot_rooms_quarantined{scope="command"} 1/m.test(metrics.join(""));
+  });
+  assert.equal(cluster.crashes.length, 2);
+});
+
+Deno.test("a command that never ends counts as a crash", async () => {
+  await using server = await serve(["--turn-timeout", "3"]);
+  await assert.rejects(server.connect("asha").send("hang"), { code: "command_quarantined" });
+  assert.deepEqual(blamed(server), Array(2).fill("cause=command kind=timeout room=friday"));
+});
+
+for (const [cause, command] of [["timer", "trapLater"], ["loading", "trapWhenLoaded"]]) {
+  Deno.test(`a room whose ${cause} traps is set aside, and its clients give up`, async () => {
+    await using server = await serve();
+    const asha = server.connect("asha");
+    await asha.send(command);
+    if (cause === "loading") {
+      await server.kill(0);
+      await server.start(0, ["serve"]);
+    }
+    await until(() => asha.refusal);
+    assert.equal(asha.refusal.code, "room_quarantined");
+    await assert.rejects(asha.send("add", { amount: 1 }), { code: "room_quarantined" });
+    await server.connect("ben", { room: "other" }).send("add", { amount: 1 });
+    assert.deepEqual(blamed(server), Array(2).fill(`cause=${cause} kind=trap room=friday`));
+    assert.equal(server.crashes.length, 2);
+  });
+}
+
+Deno.test("a stack overflow names its room, and another command's crash then sets the room aside", async () => {
+  await using server = await serve();
+  const asha = server.connect("asha");
+  await assert.rejects(asha.send("recurse"), { code: "command_quarantined" });
+  await assert.rejects(asha.send("recurse", { other: true }), { code: "room_quarantined" });
+  assert.deepEqual(server.crashes, Array(3).fill("SIGSEGV"));
+});
+
+Deno.test("a slow command that ends, and signals from outside, quarantine nothing", async () => {
+  const token = "a".repeat(16);
+  await using server = await serve(["--admin-token", token]);
+  const request = new Request(server.url(0, "v1/cluster/quarantine"), {
+    headers: { authorization: `Bearer ${token}` },
+  });
+  const suspects = async () => (await (await fetch(request)).json()).total;
+  const asha = server.connect("asha");
+  for (const signal of ["SIGABRT", "SIGSEGV", "SIGKILL"]) {
+    await asha.send("sleep", { seconds: 1 });
+    await until(async () => await suspects() === 0);
+    await server.kill(0, signal);
+    await server.start(0, ["serve"]);
+  }
+  assert.equal(await suspects(), 0);
+  assert.deepEqual(blamed(server), []);
+});
+
+Deno.test("the port is closed before the crash reporter runs", async () => {
+  await using server = new Deployment({ program: TEST_ROOMS });
+  // A reporter that ends when it is told to. The runtime waits for it.
+  const [reporter, started, finish] = ["reporter", "started", "finish"].map((name) => `${server.folder}/${name}`);
+  const script = `#!/bin/sh\n: > ${started}\nwhile [ -e ${started} ] && [ ! -e ${finish} ]; do /bin/sleep 0.1; done\n`;
+  await Deno.writeTextFile(reporter, script, { mode: 0o755 });
+  server.env = { SWIFT_BACKTRACE: `enable=yes,interactive=no,swift-backtrace=${reporter}` };
+  await server.start(0, ["serve"]);
+  const asha = server.connect("asha");
+  await asha.send("trapLater");
+  await until(() => Deno.stat(started).then(Boolean, () => false));
+  await assert.rejects(Deno.connect({ port: Number(new URL(server.url(0, "")).port) }), Deno.errors.ConnectionRefused);
+  await until(() => asha.statuses.includes("offline"));
+  assert.deepEqual(server.crashes, []);
+  await Deno.writeTextFile(finish, "");
+  await until(() => server.crashes.length);
+});
