@@ -13,12 +13,10 @@ package import Store
 package protocol ServerApplication: Sendable {
   associatedtype Options: ParsableArguments
   /// What the application keeps in the store beside its rooms.
-  associatedtype Records: Sendable = Void
+  associatedtype Records: Sendable
 
   /// For help, logs and traces.
   static var programName: String { get }
-  /// What help and errors call a room.
-  static var roomNoun: String { get }
   /// The schema of `Records`.
   static var migrations: [RecordMigration] { get }
 
@@ -51,36 +49,17 @@ package protocol ServerApplication: Sendable {
 }
 
 extension ServerApplication {
-  package static var roomNoun: String { "room" }
-
   /// Reads all settings: from options, environment, file and defaults, in this order.
   package init(
     _ command: some ServerCommand<Self>, takesClients: Bool = true,
     environment: [String: String] = ProcessInfo.processInfo.environment
   ) async throws {
     var sources = try await SettingsSources(file: command.options.config, environment: environment)
-    sources.roomNoun = Self.roomNoun
     let settings = try await ServeSettings(command.options, takesClients: takesClients, sources: &sources)
     try self.init(server: settings, options: command.applicationOptions, sources: &sources)
     server.warnings += try sources.checkNames().map { "\($0) is not a setting and has no effect" }
     server.summary = sources.summary
   }
-}
-
-/// An application that has only rooms.
-extension ServerApplication where Records == Void {
-  package static var migrations: [RecordMigration] { [] }
-  package var limits: [(name: String, value: Int?)] { [] }
-
-  package func openRecords(
-    in store: any RoomStore & RecordStore, histories: StoreHistories, group: any EventLoopGroup, logger: Logger
-  ) {}
-
-  package func makeServices(records: Void, link: any RoomLink, group: any EventLoopGroup) -> NodeServices {
-    NodeServices()
-  }
-  package func clusterRecords(of records: Void) -> (any ClusterRecords)? { nil }
-  package func didListen(port: Int, logger: Logger) {}
 }
 
 /// An application's services, by when they stop.

@@ -2,8 +2,8 @@ import Foundation
 import RoomCore
 
 extension CodableLogic {
-  /// With `repeatsDeadline`: after this many events the next call waits for the timer's next look, a second later.
-  private static var eventsPerLook: Int { 32 }
+  /// With `repeatsDeadline`: after this many events the next call waits for the timer's next tick, a second later.
+  private static var eventsPerTick: Int { 32 }
   /// How often one deadline is repeated. It stops rules that change their state for ever.
   static var maxRepeats: Int { 1000 }
 
@@ -13,7 +13,7 @@ extension CodableLogic {
 
   static func timerEvents(_ state: State, context: Void, at moment: Moment) -> [Event] {
     var (state, events) = (state, [Event]())
-    while let due = timerDue(state), due <= moment.now, events.count < (Rules.repeatsDeadline ? eventsPerLook : 1) {
+    while let due = timerDue(state), due <= moment.now, events.count < (Rules.repeatsDeadline ? eventsPerTick : 1) {
       events += fire(due, in: &state, at: moment)
     }
     return events

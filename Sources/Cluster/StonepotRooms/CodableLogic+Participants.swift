@@ -23,12 +23,6 @@ extension CodableLogic {
       return [Event(error: error.message)]
     }
   }
-
-  static var reportsEachEvent: Bool { true }
-
-  static func isReported(_ event: Event, in state: State) -> Bool {
-    event.change.map { Rules.isSentToWebhook($0.value) } ?? false
-  }
 }
 
 extension CommandContext {

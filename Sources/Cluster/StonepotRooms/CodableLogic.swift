@@ -100,6 +100,12 @@ enum CodableLogic<Rules: Room>: RoomLogic {
 
   static func evolve(_ state: inout State, applying record: Recorded<Event>) { state.apply(record.event) }
 
+  static var reportsEachEvent: Bool { true }
+
+  static func isReported(_ event: Event, in state: State) -> Bool {
+    event.change.map { Rules.isSentToWebhook($0.value) } ?? false
+  }
+
   static func hasEnded(_ state: State) -> Bool { state.room.hasEnded }
   static func changesNothing(_ event: Event) -> Bool { event.change == nil }
   /// Whoever is connected takes part.

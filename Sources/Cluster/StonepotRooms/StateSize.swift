@@ -32,17 +32,17 @@ struct StateSize {
   private func updated<Rules: Room>(from previous: Rules, to room: Rules) throws -> StateSize {
     var (old, unchanged) = ([String: Any](), [String: Any]())
     _ = try RoomJSON.encode(
-      Abridged(room: previous) { key, value in
+      PartialEncoding(room: previous) { key, value in
         if large[key] != nil { old[key] = value }
         return large[key] != nil
       })
     let json = try RoomJSON.encode(
-      Abridged(room: room) { key, value in
+      PartialEncoding(room: room) { key, value in
         unchanged[key] = Self.isIdentical(value, to: old[key]) ? value : nil
         return unchanged[key] != nil
       })
     try RoomJSON.checkDepth(of: json)
-    _ = try RoomJSON.decoder.decode(Completed<Rules>.self, from: Data(json), configuration: unchanged)
+    _ = try RoomJSON.decoder.decode(PartialDecoding<Rules>.self, from: Data(json), configuration: unchanged)
     var size = try StateSize(json: json)
     for (key, bytes) in large where unchanged[key] != nil {
       size.large[key] = bytes

@@ -16,7 +16,6 @@ extension OrderServer: CommandApplication {
       Replays each room, and compares each picture with its hash. `stonepot rooms verify` checks an SQLite file more \
       thoroughly.
       """
-    texts.backupMaker = "--backups"
     texts.otherExport = "; files of stonepot rooms export are for stonepot rooms import"
     texts.howToStop = "; with the package: sudo systemctl stop stonepot"
     texts.usualStore = "; the package's is sqlite:/var/lib/stonepot/stonepot.sqlite"

@@ -6,6 +6,7 @@ import Load
 import RecordsTesting
 import RoomCore
 import Rooms
+import Store
 import StoreTesting
 import TestSupport
 import Testing
@@ -82,6 +83,7 @@ struct DocumentTests {
       try await assistant(&caller)
       try await erasure(&caller)
       try await rooms(&caller)
+      try await quarantine(&caller, file: String(cluster.store.dropFirst("sqlite:".count)))
       try await slots(&caller)
       for operation in caller.document.operations {
         // Without a list of its own, an operation needs a key.
@@ -520,6 +522,25 @@ struct DocumentTests {
     for query in ["", "?after=1", "?personal=true"] { try await caller.call("getRoomEvents", 200, room, query: query) }
     try await caller.call("getRoomEvents", 400, room, query: "?after=x")
     try await caller.call("getRoomEvents", 404)
+  }
+
+  private func quarantine(_ caller: inout DocumentCaller, file: String) async throws {
+    let store = try await SQLiteStore.open(SQLiteConfiguration(path: file, history: "", mode: .shared))
+    let command = RoomCrash.Command(
+      operation: OperationID(participant: ParticipantID("a"), value: "1"), fingerprint: 1, summary: "addItem")
+    for (name, node, command) in [("suspect", "a", command), ("broken", "a", command), ("broken", "b", nil)] {
+      try await store.save(
+        RoomCrash(
+          room: try #require(RoomID(name)), node: NodeID(node), at: Timestamp(millis: 1), kind: .trap,
+          cause: command == nil ? .timer : .command, command: command))
+    }
+    await store.close()
+    try await caller.call("listQuarantinedRooms", 200)
+    try await caller.call("getQuarantinedRoom", 200, ["room": "broken"])
+    try await caller.call("deleteQuarantinedRoom", 409, ["room": "suspect"])
+    try await caller.call("releaseQuarantinedRoom", 204, ["room": "suspect"])
+    try await caller.call("deleteQuarantinedRoom", 204, ["room": "broken"])
+    try await caller.call("getQuarantinedRoom", 404, ["room": "broken"])
   }
 
   private func slots(_ caller: inout DocumentCaller) async throws {

@@ -19,7 +19,7 @@ enum UpgradeDecision: Sendable {
   case admit(UpgradeTarget, AddressConnections.Place?)
   case refuse(UpgradeRefusal)
   /// It depends on a token or on the room, whose check needs a task.
-  case check(UpgradeAdmission.TokenCheck)
+  case check(UpgradeAdmission.DeferredCheck)
 }
 
 struct UpgradeRefusal: Error, Sendable {
@@ -95,13 +95,13 @@ struct UpgradeAdmission: Sendable {
       guard hub.refusals.contains(stranger.participant, in: room) else { return admit(stranger, socket, at: place) }
     }
     return .check(
-      TokenCheck(
+      DeferredCheck(
         admission: self, tokens: tokens, query: query, authorization: head.headers.first(name: "Authorization"),
         protocols: protocols, stranger: stranger, socket: socket, place: place))
   }
 
   /// The remaining check if there is a token, or the room has refused the client before.
-  struct TokenCheck: Sendable {
+  struct DeferredCheck: Sendable {
     let admission: UpgradeAdmission
     let tokens: RoomTokens?
     let query: Query

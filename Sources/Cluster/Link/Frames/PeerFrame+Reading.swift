@@ -62,7 +62,7 @@ extension PeerFrame {
     case .close: return try .request(room: reader.room(), .close(reader.session()))
     case .read:
       return try .read(
-        number: reader.unsigned(), room: reader.room(), reader: reader.laterName().map { ParticipantID($0) })
+        number: reader.unsigned(), room: reader.room(), reader: reader.trailingName().map { ParticipantID($0) })
     case .ask:
       let number = try reader.unsigned()
       let room = try reader.room()
@@ -73,7 +73,8 @@ extension PeerFrame {
       let participant = reader.isAtEnd ? nil : try reader.optionalName()
       let trace = reader.trace()
       operation?.trace = trace
-      let question = RoomQuestion(operation, reader: participant.map { ParticipantID($0) }, address: reader.laterName())
+      let question = RoomQuestion(
+        operation, reader: participant.map { ParticipantID($0) }, address: reader.trailingName())
       return .ask(number: number, room: room, question)
     case .output: return try .output(room: reader.room(), RoomOutput(from: &reader))
     case .full: return try .full(room: reader.room(), session: reader.session(), ordinal: reader.unsigned())
@@ -93,12 +94,12 @@ extension BinaryReader {
 
   /// An optional field at a frame's end. A request does not need it, so one that cannot be read is no reason to refuse
   /// the frame.
-  fileprivate mutating func laterName() -> String? {
+  fileprivate mutating func trailingName() -> String? {
     guard !isAtEnd else { return nil }
     do { return try optionalName() } catch { return nil }
   }
 
-  fileprivate mutating func trace() -> TraceParent? { laterName().flatMap { TraceParent($0) } }
+  fileprivate mutating func trace() -> TraceParent? { trailingName().flatMap { TraceParent($0) } }
 
   fileprivate mutating func notice() throws(BinaryError) -> RefusalNotice {
     try RefusalNotice(code: name(), message: name(), isRetryable: flag())

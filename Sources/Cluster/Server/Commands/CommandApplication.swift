@@ -33,7 +33,6 @@ extension CommandApplication {
 /// The parts of the commands' help and output that depend on the application.
 package struct CommandTexts {
   package var checkScope = "Replays each room with this program's rules."
-  package var backupMaker = "`store backup`"
   // These three end an error.
   package var otherExport = ""
   package var howToStop = ""

@@ -101,7 +101,7 @@ package struct ServeSettings {
         now: { Date(timeIntervalSince1970: Double(WallClock().now().millis) / 1000) })
     }
     gateway.publicURL = try sources.optionalString("public.url", options.publicURL).map {
-      try SettingForms.publicURL($0, noun: sources.roomNoun)
+      try SettingForms.publicURL($0)
     }
     (gateway.adminToken, gateway.adminTokenFile) = try Self.adminToken(&sources, options)
     let monitors = sources.string("monitoring", options.monitoring, default: "everybody").lowercased()
@@ -153,7 +153,7 @@ package struct ServeSettings {
     rooms.memoryBytes = mebibytes.map { $0 << 20 }
     gateway.maxMessageBytes = try sources.int(
       "max.message.bytes", options.maxMessageBytes, default: 65536, in: 1024...16_777_216)
-    gateway.allowedOrigins = try SettingForms.origins(sources.list("origins", options.origins), noun: sources.roomNoun)
+    gateway.allowedOrigins = try SettingForms.origins(sources.list("origins", options.origins))
     loops = try sources.optionalInt("loops", options.loops, in: 1...256)
 
     rooms.idleBeforePassivation = .seconds(try sources.int("room.idle", options.roomIdle, default: 60, in: 1...86400))

@@ -22,8 +22,8 @@ package enum SettingForms {
   /// Origins in the form that browsers send (RFC 6454 section 6.2): lowercase, without path or default port.
   ///
   /// - Returns: an empty set if any origin is allowed.
-  static func origins(_ texts: [String], noun: String) throws -> Set<String> {
-    let origins = Set(try texts.filter { $0 != "*" }.map { try origin($0, noun) })
+  static func origins(_ texts: [String]) throws -> Set<String> {
+    let origins = Set(try texts.filter { $0 != "*" }.map(origin))
     return texts.contains("*") ? [] : origins
   }
 
@@ -39,14 +39,14 @@ package enum SettingForms {
       })
   }
 
-  private static func origin(_ text: String, _ noun: String) throws -> String {
+  private static func origin(_ text: String) throws -> String {
     let lowercased = text.lowercased()
     // Sent by pages without an origin, and by files.
     if ["null", "file://"].contains(lowercased) { return lowercased }
     let form = /([a-z][a-z0-9+.-]*):\/\/([a-z0-9._-]+|\[[0-9a-f:.]+\])(?::([0-9]{1,5}))?\/?/
     guard let parts = lowercased.wholeMatch(of: form)?.output else {
       throw ValidationError(
-        "--origins has \(text), which no browser sends: write each as https://\(noun).example.com, or * alone for any")
+        "--origins has \(text), which no browser sends: write each as https://app.example.com, or * alone for any")
     }
     let scheme = ["ws": "http", "wss": "https"][parts.1] ?? String(parts.1)
     let port = parts.3.flatMap { Int($0) }
@@ -55,9 +55,9 @@ package enum SettingForms {
   }
 
   /// The base URL for clients' WebSockets.
-  package static func publicURL(_ text: String, noun: String) throws -> String {
+  package static func publicURL(_ text: String) throws -> String {
     guard let parts = text.wholeMatch(of: /(?i)(http|ws)(s?):\/\/([A-Za-z0-9.:\[\]_-]+)\/?/)?.output else {
-      throw ValidationError("--public-url must be like wss://\(noun)s.example.com, without a path; \(text) is not")
+      throw ValidationError("--public-url must be like wss://app.example.com, without a path; \(text) is not")
     }
     let url = "ws\(parts.2)://\(parts.3)".lowercased()
     // Without the default port, as browsers write it.

@@ -17,8 +17,6 @@ package struct SettingsSources {
   /// Environment variables with this program's prefix.
   private let variables: Set<String>
   private(set) var summary: [(name: String, value: String, isSet: Bool)] = []
-  /// For the examples in errors.
-  var roomNoun = "room"
 
   private static let prefix = "STONEPOT_"
 

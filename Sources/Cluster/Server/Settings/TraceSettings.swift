@@ -37,7 +37,7 @@ struct TraceSettings {
     // Some collectors have their key in the URL.
     let url = sources.secret("trace.endpoint", options.traceEndpoint)?.bare ?? ""
     headers = try Self.headers(
-      sources.secret("trace.headers", options.traceHeaders)?.bare ?? "", noun: sources.roomNoun)
+      sources.secret("trace.headers", options.traceHeaders)?.bare ?? "")
     guard let ratio = Double(sources.string("trace.ratio", options.traceRatio, default: "1")), (0...1).contains(ratio)
     else { throw ValidationError("--trace-ratio must be a number from 0 to 1, like 0.01") }
     self.ratio = ratio
@@ -52,11 +52,11 @@ struct TraceSettings {
   }
 
   /// In the form of `OTEL_EXPORTER_OTLP_HEADERS`, whose values are percent-encoded.
-  private static func headers(_ text: String, noun: String) throws -> [(name: String, value: String)] {
+  private static func headers(_ text: String) throws -> [(name: String, value: String)] {
     try text.split(separator: ",").map { header in
       guard let parts = header.wholeMatch(of: /\s*([A-Za-z0-9_.-]+)\s*=(.+)/)?.output,
         let value = String(parts.2).bare.removingPercentEncoding, value.utf8.allSatisfy({ 0x20...0x7E ~= $0 })
-      else { throw ValidationError("--trace-headers must be like Authorization=Bearer%20abc,X-Team=\(noun)s") }
+      else { throw ValidationError("--trace-headers must be like Authorization=Bearer%20abc,X-Team=web") }
       return (String(parts.1), value)
     }
   }

@@ -24,7 +24,7 @@ struct WebhookPlan {
   var maxRooms = 20_000
 
   /// All rooms in here, and whether each has written an event since its turn began.
-  private var hasNews: [RoomID: Bool] = [:]
+  private var isDirty: [RoomID: Bool] = [:]
   private var ready: Deque<Turn> = []
   private var retries: Deque<Turn> = []
   private var paused: [(turn: Turn, secondsLeft: Int)] = []
@@ -35,8 +35,8 @@ struct WebhookPlan {
   var isCrowded: Bool { ready.count >= maxRooms / 2 }
 
   mutating func add(_ room: RoomID) {
-    guard hasNews[room] != nil || ready.count < maxRooms else { return }
-    if hasNews.updateValue(true, forKey: room) == nil { ready.append(Turn(room: room)) }
+    guard isDirty[room] != nil || ready.count < maxRooms else { return }
+    if isDirty.updateValue(true, forKey: room) == nil { ready.append(Turn(room: room)) }
   }
 
   mutating func passSecond() {
@@ -51,7 +51,7 @@ struct WebhookPlan {
     else { return nil }
     underWay += 1
     if turn.failures > 0 { retriesUnderWay += 1 }
-    hasNews[turn.room] = false
+    isDirty[turn.room] = false
     return turn
   }
 
@@ -61,8 +61,8 @@ struct WebhookPlan {
     switch result {
     case .failed(let failures, let seconds) where paused.count + retries.count < maxRooms:
       paused.append((Turn(room: turn.room, failures: failures), seconds))
-    case .failed: hasNews[turn.room] = nil
-    case .done where hasNews[turn.room] == false: hasNews[turn.room] = nil
+    case .failed: isDirty[turn.room] = nil
+    case .done where isDirty[turn.room] == false: isDirty[turn.room] = nil
     case .done, .hasMore: ready.append(Turn(room: turn.room))
     }
   }

@@ -165,8 +165,8 @@ final class WebhookSender: Service {
     }
     switch await client.send(request) {
     case .success(let answer):
-      let wish = answer.retryAfter.flatMap { RetryAfter.read($0, at: time.now()) }
-      let outcome = RetrySchedule.Outcome.answered(status: answer.status, retryAfter: wish)
+      let delay = answer.retryAfter.flatMap { RetryAfter.read($0, at: time.now()) }
+      let outcome = RetrySchedule.Outcome.answered(status: answer.status, retryAfter: delay)
       return 200..<300 ~= answer.status ? nil : Failure(reason: "status \(answer.status)", outcome: outcome)
     case .failure(let failure): return Failure(reason: failure.description)
     }

@@ -16,7 +16,6 @@ import Wire
 
 extension OrderServer: ServerApplication {
   static let programName = "stonepot"
-  static let roomNoun = "order"
   static var migrations: [RecordMigration] { DirectorySchema.migrations }
 
   var limits: [(name: String, value: Int?)] {

@@ -68,7 +68,7 @@ struct SetupPlan {
     let port = try port ?? old.listen.port
     // As pages' addresses are written; the setting may also begin with ws.
     let oldURL = try old["public.url"].map {
-      "http" + (try SettingForms.publicURL($0, noun: OrderServer.roomNoun)).dropFirst("ws".count)
+      "http" + (try SettingForms.publicURL($0)).dropFirst("ws".count)
     }
     var proxies = (old["trusted.proxies"] ?? "").split(separator: ",").map { String($0).bare }
     let oldProxies = proxies

@@ -9,7 +9,7 @@ package struct NewHistory<Application: CommandApplication>: AsyncParsableCommand
       abstract: "Start a new history after a restore, so that clients load everything again.",
       discussion: """
         Run this on each restored backup before a server starts on it. Otherwise clients that had seen later changes would \
-        show wrong \(Application.roomNoun)s. It also makes running servers accept an old primary whose successor is gone.
+        show a wrong state. It also makes running servers accept an old primary whose successor is gone.
 
         Example: \(Application.programName) store new-history --store sqlite:data/stonepot.sqlite
         """)

@@ -18,7 +18,7 @@ package struct RestoreStore<Application: CommandApplication>: AsyncParsableComma
   @OptionGroup var store: StoreOptions<Application>
 
   @Argument(
-    help: "A file that \(Application.commandTexts.backupMaker) or SQLite's VACUUM INTO has written.",
+    help: "A backup, or a file that SQLite's VACUUM INTO has written.",
     completion: .file())
   var file: String
 

@@ -2,7 +2,7 @@ import Foundation
 import JSONText
 
 /// Encodes a room with `0` in place of some top-level properties.
-struct Abridged<Rules: Room>: Encodable {
+struct PartialEncoding<Rules: Room>: Encodable {
   let room: Rules
   let omits: (_ key: String, _ value: any Encodable) -> Bool
 
@@ -42,8 +42,8 @@ struct Abridged<Rules: Room>: Encodable {
   }
 }
 
-/// Decodes what `Abridged` has encoded, given the omitted values.
-struct Completed<Rules: Room>: DecodableWithConfiguration {
+/// Decodes what `PartialEncoding` has encoded, given the omitted values.
+struct PartialDecoding<Rules: Room>: DecodableWithConfiguration {
   init(from decoder: any Decoder, configuration omitted: [String: Any]) throws {
     _ = try Rules(from: TopLevel(base: decoder, omitted: omitted))
   }
