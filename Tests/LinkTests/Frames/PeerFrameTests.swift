@@ -69,6 +69,17 @@ struct PeerFrameTests {
       if case .ask(let number, let room, let question) = frame {
         whole = try PeerFrame.ask(number: number, room: room, RoomQuestion(question.operation)).encoded().dropLast()
       }
+      // Released peers write and read no more than this.
+      if case .read(let number, let room, _) = frame {
+        let released = try PeerFrame.read(number: number, room: room).encoded()
+        #expect(whole.dropFirst(4).starts(with: released.dropFirst(4)))
+        whole = released
+      }
+      if case .reading(let number, .answer(.refused)) = frame {
+        let released = try PeerFrame.reading(number: number, .answer(.unavailable)).encoded()
+        #expect(whole.dropFirst(4).starts(with: released.dropFirst(4)))
+        whole = released
+      }
       if case .news(var news) = frame {
         (news.lanes, news.events) = ([], [])
         whole = try PeerFrame.news(news).encoded().dropLast(2)

@@ -61,8 +61,9 @@ extension PeerFrame {
     case .resync: return try .request(room: reader.room(), .resync(reader.session()))
     case .close: return try .request(room: reader.room(), .close(reader.session()))
     case .read:
-      return try .read(
-        number: reader.unsigned(), room: reader.room(), reader: reader.trailingName().map { ParticipantID($0) })
+      let (number, room) = try (reader.unsigned(), reader.room())
+      let participant = reader.isAtEnd ? nil : try reader.optionalName()
+      return .read(number: number, room: room, reader: participant.map { ParticipantID($0) })
     case .ask:
       let number = try reader.unsigned()
       let room = try reader.room()
