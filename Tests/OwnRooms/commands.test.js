@@ -186,6 +186,8 @@ Deno.test("quarantined rooms are listed, shown, released and deleted at a gatewa
   await until(async () => (await site.read("aside")).seq === 1 && (await site.read("broken")).seq === 0);
   assert.equal(await site.openVote("broken"), 1);
   assert.deepEqual(JSON.parse(await quarantine("list --json")).total, 2);
+  await quarantine("release", { code: 64 });
+  assert.equal(await quarantine("release --all"), "once is released\npicky is released\n");
 });
 
 Deno.test("a room that is set aside is reported instead of replayed, and stops no backup", async () => {

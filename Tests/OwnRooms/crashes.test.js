@@ -109,3 +109,14 @@ Deno.test("the port is closed before the crash reporter runs", async () => {
   await Deno.writeTextFile(finish, "");
   await until(() => server.crashes.length);
 });
+
+Deno.test("a node that hangs ends after its crash reporter has run", async () => {
+  await using server = new Deployment({ program: TEST_ROOMS, options: ["--turn-timeout", "3"] });
+  server.env = { SWIFT_BACKTRACE: "enable=yes,interactive=no,symbolicate=off" };
+  await server.start(0, ["serve"]);
+  const asha = server.connect("asha");
+  asha.send("hang");
+  await until(() => server.crashes.length);
+  assert.equal(server.crashes[0], "SIGABRT");
+  assert.match(server.log, /Program crashed/);
+});

@@ -31,6 +31,7 @@ for (const isCluster of [false, true]) {
     assert.equal((await deployment.get(0, "parties/test/friday")).code, "full");
 
     await asha.send("keep", { secrets: ["asha's first"] });
+    await assert.rejects(ben.send("spoil"), { code: "unstorable" });
     if (isCluster) await deployment.kill(await deployment.owner());
     await ben.send("keep", { secrets: Array(9).fill("ben's second") });
     if (isCluster) await until(() => ben.received("online").length);
@@ -41,7 +42,7 @@ for (const isCluster of [false, true]) {
     ben.signal("cursor", { x: 1 });
     ben.signal("other");
     ben.signal("cursor", "x".repeat(4096));
-    await until(() => asha.received("signal").length && ben.received("error").length === 2);
+    await until(() => asha.received("signal").length && ben.received("error").length === 3);
     assert.deepEqual(asha.received("signal").map((one) => [one.participantId, one.data]), [["ben", { x: 1 }]]);
 
     const resumed = listen(deployment, "v=2&since=0&participantId=ben");

@@ -34,6 +34,7 @@ struct QuarantineTests {
       ([crash("a", kind: .stall, atSecond: 40), crash("b", kind: .stall, atSecond: 99)], .suspected),
       ([crash("a", kind: .stall), crash("b", kind: .stall)], nil),
       ([crash("a", kind: .stall), crash("b", kind: .stall), crash("c", kind: .stall)], .room),
+      ([crash("a", kind: .stall, atSecond: -600), crash("b", kind: .stall), crash("c", kind: .stall)], nil),
     ]
     for (crashes, expected) in cases {
       #expect(QuarantineStatus(crashes, now: Timestamp(millis: 100_000)) == expected, "\(crashes)")
@@ -78,6 +79,32 @@ struct QuarantineTests {
       await house.registry.pollQuarantine()
       await house.registry.wakeDueRooms()
       await house.connect(ward).sees(upTo: 2)
+    }
+  }
+
+  @Test("Clients of a room that has only stalled nodes are to retry")
+  func stalls() async throws {
+    try await withHouse { house async throws in
+      let second = house.time.now().millis / 1000
+      for node in ["a", "b"] { try await house.crashes.save(crash(node, kind: .stall, atSecond: second)) }
+      #expect(await house.registry.read(ward) == .unavailable)
+    }
+  }
+
+  @Test("After a crash in loading, the search for ended rooms loads no others until it is released")
+  func pausedCleaning() async throws {
+    try await withHouse { house async throws in
+      #expect(await house.connect(room("other")).ask(.end, "end") == "ack end 1")
+      try await house.crashes.save(
+        RoomCrash(room: ward, node: NodeID("a"), at: house.time.now(), kind: .trap, cause: .loading, command: nil))
+      try await house.restart()
+      house.time.advance(by: .seconds(100 * 86400))
+      await house.registry.deleteEndedRooms()
+      #expect(try await house.store.load(room("other")) != nil)
+      try await house.crashes.deleteCrashes(of: ward, on: nil)
+      await house.registry.pollQuarantine()
+      await house.registry.deleteEndedRooms()
+      #expect(try await house.store.load(room("other")) == nil)
     }
   }
 

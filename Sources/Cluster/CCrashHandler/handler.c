@@ -47,20 +47,24 @@ static bool has_memory(void) {
 }
 
 static void handle(int number, siginfo_t *info, void *context) {
-  (void)context;
   if (atomic_flag_test_and_set(&is_crashing)) {
     for (;;) pause();
   }
-  bool is_sent = info->si_code <= 0;
-  bool is_from_outside = is_sent && info->si_pid != getpid();
+  bool is_from_outside = info->si_code <= 0 && info->si_pid != getpid();
   crashed_lane = is_from_outside || !has_memory() ? STONEPOT_CRASH_WITHOUT_LANE : own_lane;
   sem_post(&crashed);
   wait_for(&reported, timeout_seconds * 1000L);
   // A backtrace takes seconds, in which peers and clients must not wait for this process.
   stonepot_close_sockets();
   for (int index = 0; index < signal_count; index++) sigaction(fatal_signals[index], &previous[index], NULL);
-  // A fault repeats itself when the handler returns. A breakpoint need not.
-  if (is_sent || number == SIGTRAP) raise(number);
+  struct sigaction next;
+  sigaction(number, NULL, &next);
+  if (next.sa_flags & SA_SIGINFO && next.sa_handler != SIG_DFL && next.sa_handler != SIG_IGN) {
+    next.sa_sigaction(number, info, context);
+  }
+  // Swift's handler returns and relies on the fault to repeat itself, which a signal that was sent does not.
+  signal(number, SIG_DFL);
+  raise(number);
 }
 
 void stonepot_install_crash_handler(int report_timeout_seconds) {

@@ -142,7 +142,7 @@ public enum Refusal<Rejection: RoomRejection>: Error, Equatable {
     case .operationExpired:
       "after is too old, or beyond this room's last position, so nobody can tell whether the operation was applied; "
         + "read the state and decide again"
-    case .quarantined: "this command has crashed the server, and is refused in this room until an operator releases it"
+    case .quarantined: "this command has crashed or stalled the server twice, and is refused in this room"
     case .logic(let rejection): rejection.message
     }
   }

@@ -26,7 +26,14 @@ extension RoomRegistry {
       state.withLock { $0.lastCleaned = page.count < limit ? nil : page.last?.room }
       try await quarantine.refresh()
       var ended: [RoomSummary] = []
-      for summary in page where summary.updatedAt < before && quarantine.status(of: summary.room) != .room {
+      let isPaused = quarantine.hasLoadingCrash
+      if isPaused {
+        logger.warning("ended rooms are not deleted while a room has crashed in loading: see admin quarantine")
+      }
+      for summary in page where summary.updatedAt < before {
+        // A suspect is tried again, so that it is quarantined and its alert fires.
+        let status = quarantine.status(of: summary.room)
+        guard isPaused ? status == .suspected : status != .room else { continue }
         if try await hasEnded(summary.room, before: before) { ended.append(summary) }
       }
       // Concurrently, so that they share a transaction.

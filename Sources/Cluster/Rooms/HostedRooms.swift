@@ -15,6 +15,9 @@ public protocol HostedRooms: Sendable {
     _ question: RoomQuestion<AnyCommand>, of room: RoomID, answer: @escaping @Sendable (RoomReply<AnyState>) -> Void)
   func read(_ room: RoomID, for reader: ParticipantID?, answer: @escaping @Sendable (RoomReading) -> Void)
   func runHousekeeping(clock: ContinuousClock) async
+
+  /// What whoever asks a room gets of its state. By default all of it.
+  static func replyState(_ state: Encoder.Logic.State) -> AnyState
 }
 
 extension HostedRooms {
@@ -40,6 +43,9 @@ extension HostedRooms {
     return registry.send(decoded, to: room, from: subscriber)
   }
 
+  @inlinable
+  public static func replyState(_ state: Encoder.Logic.State) -> AnyState { .value(state) }
+
   @usableFromInline
   func logUndecodable(_ error: any Error, in room: RoomID) {
     registry.logger.error("a command cannot be decoded", metadata: ["room": "\(room)", "error": "\(error)"])
@@ -58,7 +64,7 @@ extension HostedRooms {
         .refused(RefusalNotice(code: RefusalNotice.storeUnavailable.code, message: message, isRetryable: true)))
     }
     let decoded = RoomQuestion(operation, reader: question.reader, address: question.address)
-    registry.ask(decoded, of: room) { answer($0.map { .value($0) }) }
+    registry.ask(decoded, of: room) { answer($0.map(Self.replyState)) }
   }
 
   @inlinable

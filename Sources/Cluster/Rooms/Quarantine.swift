@@ -7,7 +7,7 @@ import Synchronization
 /// This node's copy of the crashes in the store.
 ///
 /// A room's crash is saved by its owner, before the slot moves. So the copy is read again after each claim of slots,
-/// before a room is loaded. Otherwise it is only polled while one of this node's rooms waits for an operator.
+/// before a room is loaded. Otherwise it is only polled while this node waits for an operator.
 final class Quarantine: Sendable {
   private struct State {
     var crashes: [RoomID: [RoomCrash]] = [:]
@@ -39,6 +39,15 @@ final class Quarantine: Sendable {
     if case .command(let fingerprint) = status(of: room) { fingerprint } else { nil }
   }
 
+  func hasOnlyStalled(_ room: RoomID) -> Bool {
+    state.withLock { $0.crashes[room] ?? [] }.allSatisfy { $0.kind == .stall }
+  }
+
+  /// Whether a room of any node has crashed while it was loaded. The rules may then crash on every old room.
+  var hasLoadingCrash: Bool {
+    state.withLock { $0.crashes.values.joined().contains { $0.cause == .loading && $0.kind != .stall } }
+  }
+
   /// This node has claimed slots.
   func invalidate() { state.withLock { $0.claims += 1 } }
 
@@ -55,7 +64,7 @@ final class Quarantine: Sendable {
     func statuses() -> [QuarantineStatus] {
       state.withLock { Array($0.crashes.keys) }.filter(isOwned).compactMap(status).filter { $0 != .suspected }
     }
-    if state.withLock({ $0.readAt < $0.claims }) || !statuses().isEmpty, let error = await read() {
+    if state.withLock({ $0.readAt < $0.claims }) || !statuses().isEmpty || hasLoadingCrash, let error = await read() {
       logger.warning("quarantined rooms cannot be read", metadata: ["reason": "\(error.message)"])
     }
     let all = statuses()

@@ -285,6 +285,8 @@ public actor Room<Encoder: RoomEncoder> {
   @inline(never)
   private func endInQuarantine() {
     if undo != nil { putBackTurn() }
+    // The stalls may end, so clients are to retry.
+    if environment.quarantine.hasOnlyStalled(id) { return end(.unavailable) }
     for mail in mailbox.close() {
       switch mail {
       case .request(.open(let opening), let subscriber):
@@ -351,7 +353,8 @@ public actor Room<Encoder: RoomEncoder> {
       case .clear: armed = nil
       }
       if let last = turn.reported.last {
-        let isBeginning = turn.records[0].sequence == SequenceNumber.zero.next && !Logic.hasEnded(last.state)
+        let isBeginning =
+          !Logic.reportsEachEvent && turn.records[0].sequence == SequenceNumber.zero.next && !Logic.hasEnded(last.state)
         environment.reported(id, Logic.tenant(of: last.state), isBeginning)
       }
       if Logic.beginsUnreported(turn.records[0].event) {
@@ -388,7 +391,12 @@ public actor Room<Encoder: RoomEncoder> {
       if !items.isEmpty { subscriber.deliver(RoomOutput(epoch: epoch, items: items)) }
     }
     for (answer, reading) in turn.readings { answer(reading) }
-    for (answer, reply) in turn.replies { answer(reply) }
+    for (answer, reply) in turn.replies {
+      // A reply to another process encodes the state.
+      steps.begin(.reading, in: id)
+      answer(reply)
+      steps.end()
+    }
     for catchUp in turn.catchUps { Task { await self.readHistory(for: catchUp) } }
     environment.metrics.events.increment(by: turn.records.count)
   }

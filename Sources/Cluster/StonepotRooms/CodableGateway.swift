@@ -7,7 +7,7 @@ struct CodableGateway: GatewayApplication, SessionDelegate {
   static let maxSignalBytes = 4096
 
   let party: String
-  var signalTypes: Set<String> = []
+  var signalTypes: [String] = []
 
   var hasFullTransients: Bool { true }
 
@@ -36,7 +36,7 @@ struct CodableGateway: GatewayApplication, SessionDelegate {
   private func relay(_ message: CommandMessage, in session: RoomSession) throws(RefusalNotice) {
     guard signalTypes.contains(message.type) else {
       throw RefusalNotice(
-        code: "invalid_message", message: "signal must be one of the room's signalTypes: \(signalTypes.sorted())")
+        code: "invalid_message", message: "signal must be one of the room's signalTypes: \(signalTypes)")
     }
     guard message.data?.count ?? 0 <= Self.maxSignalBytes else {
       throw RefusalNotice(code: "limit_exceeded", message: "a signal's data has at most \(Self.maxSignalBytes) bytes")

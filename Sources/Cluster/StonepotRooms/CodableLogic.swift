@@ -84,7 +84,13 @@ enum CodableLogic<Rules: Room>: RoomLogic {
       let room = changes.reduce(into: state.room) { $0.evolve($1.value) }
       size = try StateSize(of: room, after: state.room, ofSize: state.checkedSize)
     } catch {
-      throw RefusalNotice(code: RefusalNotice.unstorable.code, message: "the result cannot be stored as JSON: \(error)")
+      var message = "the result cannot be stored as JSON: \(error)"
+      // The error may quote somebody else's secret.
+      if Rules.self is any RoomWithViews.Type {
+        RulesLog.warnSometimes(message, about: Rules.self, at: moment)
+        message = "the result cannot be stored as JSON; the server's log says why"
+      }
+      throw RefusalNotice(code: RefusalNotice.unstorable.code, message: message)
     }
     let stateBytes = size.totalBytes
     guard stateBytes <= max(maxBytes, state.sizeBytes), changes.reduce(0, { $0 + $1.json.count }) <= maxBytes else {

@@ -3,6 +3,7 @@ import Gateway
 import Link
 import Logging
 import NIOCore
+import RoomCore
 import Rooms
 import Server
 import Store
@@ -60,4 +61,7 @@ struct CodableServer<Rules: Room>: ServerApplication {
 
 struct CodableRooms<Rules: Room>: HostedRooms {
   let registry: RoomRegistry<CodableEncoder<Rules>>
+
+  /// A `POST` only needs the position.
+  static func replyState(_ state: CodableLogic<Rules>.State) -> AnyState { .encoded([]) }
 }

@@ -63,7 +63,7 @@ public protocol Room: Codable, Sendable {
   func presenceChanged(online: Set<String>, now: Date) -> [Event]
 
   /// The types of messages that clients may send to each other without storing them, such as `typing`.
-  static var signalTypes: Set<String> { get }
+  static var signalTypes: [String] { get }
 
   /// Whether an event is sent to the URL of `--webhook`.
   static func isSentToWebhook(_ event: Event) -> Bool
@@ -93,7 +93,7 @@ extension Room {
   public var hasEnded: Bool { false }
   public func checkAccess(context: CommandContext) throws {}
   public func presenceChanged(online: Set<String>, now: Date) -> [Event] { [] }
-  public static var signalTypes: Set<String> { [] }
+  public static var signalTypes: [String] { [] }
   public static func isSentToWebhook(_ event: Event) -> Bool { false }
 }
 

@@ -54,20 +54,23 @@ struct Faulty: Room {
 /// Two seats, and a secret for each.
 struct Table: RoomWithViews {
   static let name = "test"
-  static let signalTypes: Set = ["cursor"]
+  static let signalTypes = ["cursor"]
   enum Command: Decodable {
     case keep(secrets: [String])
     case ban(participant: String)
+    case spoil
   }
   enum Event: Codable {
     case seated([String])
     case kept(by: String, secret: String)
     case banned(String, from: String)
+    case spoiled
   }
   struct View: Encodable { let seats: [String], secret: String? }
   var seats: [String] = []
   var secrets: [String: String] = [:]
   var banned: [String] = []
+  var weights: [String: Double] = [:]
 
   func checkAccess(context: CommandContext) throws {
     if banned.contains(context.participant) { throw Rejection("banned", "not in \(context.room)") }
@@ -84,6 +87,7 @@ struct Table: RoomWithViews {
     switch command {
     case .keep(let secrets): secrets.map { .kept(by: context.participant, secret: $0) }
     case .ban(let participant): [.banned(participant, from: context.room)]
+    case .spoil: [.spoiled]
     }
   }
 
@@ -92,6 +96,7 @@ struct Table: RoomWithViews {
     case .seated(let all): seats = all
     case .kept(let by, let secret): secrets[by] = secret
     case .banned(let participant, _): banned.append(participant)
+    case .spoiled: for secret in secrets.values { weights[secret] = .infinity }
     }
   }
 

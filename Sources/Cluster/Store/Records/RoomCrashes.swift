@@ -50,13 +50,17 @@ public enum QuarantineStatus: Sendable, Equatable {
   /// The room is not loaded. Its data stays.
   case room
 
-  /// Until a room's third crash, a stall only counts for so long: a node may stall and be killed because it lacks memory.
-  public static let stallRetention = Duration.seconds(60)
+  /// A stall only counts for so long: its node may have been killed for another reason.
+  private static let stallRetention = Duration.seconds(60)
+  /// Three stalls in this time count for good: the room itself may exhaust the memory before its timeout.
+  private static let recurrenceWindow = Duration.seconds(600)
 
   /// - Returns: nil if none of the room's crashes counts.
   public init?(_ crashes: [RoomCrash], now: Timestamp) {
+    let stalls = crashes.filter { $0.kind == .stall }.sorted { $0.at < $1.at }
+    let isRecurring = zip(stalls, stalls.dropFirst(2)).contains { $1.at < $0.at.advanced(by: Self.recurrenceWindow) }
     let counted = crashes.filter { crash in
-      crash.kind != .stall || crashes.count > 2 || now < crash.at.advanced(by: Self.stallRetention)
+      crash.kind != .stall || isRecurring || now < crash.at.advanced(by: Self.stallRetention)
     }
     guard let first = counted.first else { return nil }
     if counted.count == 1 {

@@ -70,11 +70,26 @@ private struct ReleaseQuarantined: AsyncParsableCommand {
     discussion: "Roll out corrected rules first. Otherwise the room crashes two nodes again.")
 
   @OptionGroup var options: AdminOptions
-  @OptionGroup var room: QuarantinedRoom
+
+  @Argument(help: ArgumentHelp("The room's name.", valueName: "room"))
+  var name: String?
+
+  @Flag(help: "Release all rooms, as after a version that has crashed on many.")
+  var all = false
 
   func run() async throws {
-    try await options.client().send(.POST, room.path + "/release")
-    print("\(room.name) is released")
+    guard all ? name == nil : name.flatMap({ RoomID($0) }) != nil else {
+      throw ValidationError("give a room's name, or --all")
+    }
+    let client = try options.client()
+    func release(_ room: String) async throws {
+      try await client.send(.POST, "\(quarantinePath)/\(room)/release")
+      print("\(room) is released")
+    }
+    if let name { return try await release(name) }
+    let list = try await client.send(.GET, quarantinePath, as: QuarantineList.self)
+    for room in list.rooms { try await release(room.room) }
+    if list.total > list.rooms.count { print("There are more: run this again.") }
   }
 }
 

@@ -5,7 +5,7 @@ import StonepotRooms
 @main
 struct SealedBid: RoomWithViews {
   static let name = "sealed-bid"
-  static let signalTypes: Set<String> = ["typing"]
+  static let signalTypes = ["typing"]
   static let seatCount = 4
 
   enum Command: Decodable {
