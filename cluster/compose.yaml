@@ -29,6 +29,11 @@ x-settings: &settings
   STONEPOT_STORE: postgres://stonepot:${POSTGRES_PASSWORD:?}@database/stonepot?sslmode=disable
   # A proxy on this machine comes from the gateway of Docker's network, which is in this range unless you have changed it.
   STONEPOT_TRUSTED_PROXIES: 172.16.0.0/12
+  # Taken from your shell, if they are set there. Drills and load tests need them `off`.
+  STONEPOT_ADDRESS_LIMITS:
+  STONEPOT_ADDRESS_ROOMS:
+  STONEPOT_MESSAGE_RATE:
+  STONEPOT_KEY_RATE:
   STONEPOT_LISTEN: 0.0.0.0:1999
   STONEPOT_PEER_LISTEN: 0.0.0.0:2991
   STONEPOT_JOIN: node-1:2991,node-2:2991,node-3:2991

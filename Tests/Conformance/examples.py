@@ -122,8 +122,9 @@ def compose(machine, database):
     def start():
         for name, service in services.items():
             if name != "database":
+                settings = {key: value for key, value in service["environment"].items() if value is not None}
                 processes[name] = machine.start(
-                    name, service["command"], service["environment"], files=service["ulimits"]["nofile"],
+                    name, service["command"], settings, files=service["ulimits"]["nofile"],
                     **as_user(int(user)))
         for name, service in services.items():
             if name != "database":

@@ -72,6 +72,8 @@ def test_a_drill_starts_its_own_cluster_and_fails_for_a_tight_limit(monkeypatch)
         assert row in done.stdout
         assert row in Path("report.html").read_text()
     assert verdict["orders"]["served"] > 0
+    assert verdict["failedAudits"] == {}
+    assert len(list(Path().glob("stonepot-drill-*/*.audit"))) == 2
     assert [mark["text"] for mark in verdict["marks"]] == ["kill of node-1", "node-1 is started"]
     (log,) = Path().glob("stonepot-drill-*/gateway-1.log")
     assert "node-1 is dead" in log.read_text()
@@ -100,6 +102,16 @@ def test_a_dry_run_does_nothing_and_an_interrupted_drill_undoes_its_fault():
         Path("interrupted").touch()
     assert process.returncode == 130
     assert pid("node-3") not in ("", before)
+
+
+@pytest.mark.usefixtures("cluster")
+def test_a_kill_that_is_a_graceful_stop_fails():
+    Path("local").write_text(f'#!/bin/sh\n[ "$1" = start ] || set -- stop "$2"\nexec "{LOCAL}" "$@"')
+    Path("local").chmod(0o755)
+    done = drill("kill", "--adapter=./local", "--member=node-3", *URLS, *SMALL)
+    assert done.returncode == 1, done.stderr
+    assert "node-3 was not killed" in done.stdout
+    assert "no access to it" in done.stdout
 
 
 @pytest.mark.usefixtures("cluster")

@@ -11,13 +11,17 @@ struct BuiltInDrillTests {
     .init(name: "g", kind: .gateway, address: "[fd00::1]:1"), .init(name: "-h", kind: .gateway, address: "h:1"),
   ]
 
+  private static let killInPod =
+    "kubectl debug a --image=busybox --profile=restricted -- killall -KILL stonepot"
+
   private static let plans: [(BuiltInDrill, String, [String], [String])] = [
     (.kill, "compose -p x", [], ["docker compose -p x kill b", "docker compose -p x start b"]),
-    (.kill, "kubectl", ["a"], ["kubectl delete pod a --now", "Kubernetes replaces the pod"]),
+    (.kill, "kubectl", ["a"], [killInPod, "Kubernetes starts it again"]),
+    (.drain, "kubectl -n x", ["a"], ["kubectl -n x delete pod a", "Kubernetes starts it again"]),
     (.drain, "systemd", ["a"], ["systemctl stop stonepot-node", "systemctl start stonepot-node"]),
     (
       .gatewayKill, "systemd", ["g"],
-      ["kill --signal=KILL", "start"].map { "systemctl --host=[fd00::1] \($0) stonepot-gateway" }
+      ["kill --kill-who=main --signal=KILL", "start"].map { "systemctl --host=[fd00::1] \($0) stonepot-gateway" }
     ),
     (.rolling, "/bin/true", [], ["stop b", "start b", "stop a", "start a"].map { "/bin/true \($0)" }),
   ]
@@ -38,6 +42,20 @@ struct BuiltInDrillTests {
     #expect(throws: DrillError.self) { try adapter.validate(members, behind: [LoadTarget(host: "far", port: 1)]) }
     let neighbour = ClusterStatus.Member(name: "c", kind: .node, address: "10.0.0.2:2")
     #expect(throws: DrillError.self) { try adapter.validate(members + [neighbour], behind: local) }
+  }
+
+  @Test(
+    "a node that leaves or gives up slots was not killed; one whose slots others claim was",
+    arguments: [
+      ("left", 100, 200, true), ("alive", 0, 150, true), ("dead", 0, 0, true), ("alive", 0, 200, false),
+      ("suspect", 100, 0, false), ("dead", 100, 0, false),
+    ])
+  func leaving(status: String, weight: Int, slots: Int, isLeaving: Bool) {
+    var later = members[0]
+    (later.status, later.weight, later.slots) = (status, weight, slots)
+    #expect(later.isLeaving(after: members[0]) == isLeaving)
+    later.node = "an earlier run"
+    #expect(!later.isLeaving(after: members[0]))
   }
 
   @Test("a new gateway replaces a gateway, but no node")

@@ -54,6 +54,8 @@ nodes:
   podLabels: {}
   podAnnotations: {}
   priorityClassName: ""
+  # For `stonepot drill kill --adapter kubectl`: another container cannot kill process 1.
+  shareProcessNamespace: false
   affinity: {}
   nodeSelector: {}
   tolerations: []
@@ -69,6 +71,8 @@ gateways:
   podLabels: {}
   podAnnotations: {}
   priorityClassName: ""
+  # For `stonepot drill kill --adapter kubectl`: another container cannot kill process 1.
+  shareProcessNamespace: false
   affinity: {}
   nodeSelector: {}
   tolerations: []

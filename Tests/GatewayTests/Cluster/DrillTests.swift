@@ -59,6 +59,25 @@ struct DrillTests {
     }
   }
 
+  @Test("a drill that cannot begin its rooms names the limit")
+  func rateLimit() async throws {
+    try await withServer {
+      $0.rooms.addressRoomsPerHour = 1
+    } _: { server async throws in
+      var scenario = DrillScenario(roomPrefix: "drill")
+      (scenario.rooms, scenario.participantsPerRoom) = (2, 1)
+      let target = LoadTarget(host: "127.0.0.1", port: server.port)
+      // The setup cannot succeed, so the timeout only has to be long enough for a refusal.
+      var failure = ""
+      for timeout in [1.0, 10, 100] where !failure.contains("--address-rooms off") {
+        scenario.setupTimeoutSeconds = timeout
+        let runner = DrillRunner(scenario: scenario, gateways: [target])
+        failure = "\(try await #require(throws: LoadFailure.self) { try await runner.run { FaultReport() } })"
+      }
+      #expect(failure.contains("--address-rooms off"))
+    }
+  }
+
   @Test("clients wait while the store fails, and retry refused operations")
   func storeFails() async throws {
     try await withServer {

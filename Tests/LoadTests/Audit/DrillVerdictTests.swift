@@ -130,6 +130,54 @@ struct DrillVerdictTests {
     }
   }
 
+  /// An operation every 100 ms for 10 s, with a fault at 3 s. One with a latency of nil gets no response.
+  private func verdict(maxRecovery: Double? = nil, latencyMillis: (_ dueMillis: UInt64) -> UInt64?) -> DrillVerdict {
+    let entries = (0..<100).flatMap { number -> [(millis: UInt64, what: Observation)] in
+      let due = UInt64(number) * 100
+      return [(due, .due(number))]
+        + (latencyMillis(due).map { [(due + $0, .acknowledged(number, at: number + 1))] } ?? [])
+    }
+    var (report, limits) = (FaultReport(), DrillLimits())
+    report.read("fault one", at: 3 * second)
+    limits.maxRecoverySeconds = maxRecovery
+    let history = RoomHistory(name: "room", clients: [client(entries)], outcome: RoomOutcome())
+    return DrillVerdict(on: [history], faults: report, from: 0, to: 15 * second, loadEnd: 10 * second, limits: limits)
+  }
+
+  @Test(
+    "a recovery needs 2 s of normal service before the load ends; otherwise any limit fails",
+    arguments: [(7400, 600, true), (7500, 600, false), (10_000, 600, false), (4000, nil, false)]
+      as [(UInt64, UInt64?, Bool)])
+  func observedRecovery(lastSlowDue: UInt64, slowMillis: UInt64?, isRecovered: Bool) {
+    func latency(due: UInt64) -> UInt64? { (3000...lastSlowDue).contains(due) ? slowMillis : 10 }
+    let (limited, unlimited) = (verdict(maxRecovery: 30, latencyMillis: latency), verdict(latencyMillis: latency))
+    #expect(limited.marks.map(\.isRecovered) == [isRecovered])
+    #expect(
+      limited.objections.filter { !unlimited.objections.contains($0) }
+        == (isRecovered ? [] : ["longest recovery not recovered, limit 30.0 s"]))
+    #expect(unlimited.headline.contains("has not recovered") == !isRecovered)
+    #expect(unlimited.marks[0].summary.contains("not recovered") == !isRecovered)
+  }
+
+  @Test("a cluster that is slow before the fault is called saturated, and one that the fault has slowed is not")
+  func steadyState() {
+    let interrupted = verdict { (2500...4000).contains($0) ? 2000 : 10 }
+    #expect(interrupted.steadyState?.latencyMillis.max == 10 && interrupted.warnings.isEmpty)
+    let saturated = verdict { $0 < 500 ? 700 : 10 }
+    #expect(saturated.steadyState?.slowPercent == 20)
+    #expect(saturated.headline.contains("saturated before the first fault: 20.0 %"))
+  }
+
+  @Test("an audit's finding fails a drill, and audits that were not run are named")
+  func audits() {
+    var verdict = DrillVerdict(on: [AuditScene().history], faults: report, from: 0, to: second)
+    #expect(verdict.auditCheck.outcome == .skipped)
+    verdict.add(failedAudits: [:])
+    #expect(verdict.auditCheck.outcome == .passed && verdict.isPassed)
+    verdict.add(failedAudits: ["stonepot rooms audit": "1 finding"])
+    #expect(verdict.auditCheck.outcome == .failed && verdict.objections == ["stonepot rooms audit: 1 finding"])
+  }
+
   @Test(
     "an operation that a fault interrupts counts for the fault before only if it was already slow",
     arguments: [("fault", 9900, [0, 2]), ("fault", 9400, [11, 2]), ("healed", 9900, [11, 2])]

@@ -16,8 +16,31 @@ extension DrillVerdict: RunReport {
       + (self.orders?.shedClause ?? "")
   }
 
+  package var warnings: [String] {
+    var warnings: [String] = []
+    if let steadyState, steadyState.isSaturated {
+      warnings.append(
+        "The cluster was saturated before the first fault: \(steadyState.slowPercent) % of operations were slow. "
+          + "So the times do not measure the failover: lower --rate.")
+    }
+    if hasNotRecovered { warnings.append("The cluster has not recovered: it was still slow when the load ended.") }
+    if !rateLimits.isEmpty { warnings.append("The load has met a rate limit: \(RateLimit.remedy(for: rateLimits)).") }
+    return warnings
+  }
+
+  private var hasNotRecovered: Bool { marks.last?.isRecovered == false }
+
   package var checks: [RunCheck] {
-    limitChecks + roomChecks + (orders?.checks ?? [RunCheck("whole orders", violations: nil)])
+    limitChecks + roomChecks + (orders?.checks ?? [RunCheck("whole orders", violations: nil)]) + [auditCheck]
+  }
+
+  package var auditCheck: RunCheck {
+    guard let failedAudits else {
+      return RunCheck(
+        name: "audits of the store", outcome: .skipped,
+        value: "not run, because the drill has no access to it: run `stonepot rooms audit` and `records audit`")
+    }
+    return RunCheck("audits of the store", violations: failedAudits.count)
   }
 
   package var roomChecks: [RunCheck] {
@@ -30,9 +53,16 @@ extension DrillVerdict: RunReport {
       return RunCheck(
         name: name, outcome: value <= limit ? .passed : .failed, value: "\(value)\(unit), limit \(limit)\(unit)")
     }
+    var recovery = check(
+      "longest recovery", marks.map(\.recoverySeconds).max() ?? 0, limits.maxRecoverySeconds, unit: " s")
+    if hasNotRecovered {
+      let limit = limits.maxRecoverySeconds.map { "limit \($0) s" }
+      recovery = RunCheck(
+        name: recovery.name, outcome: limit == nil ? .skipped : .failed, value: "not recovered, \(limit ?? "no limit")")
+    }
     return [
       check("longest stall", stallMillis.max.rounded() / 1000, limits.maxStallSeconds, unit: " s"),
-      check("longest recovery", marks.map(\.recoverySeconds).max() ?? 0, limits.maxRecoverySeconds, unit: " s"),
+      recovery,
       check("disconnects", closed, limits.maxDisconnects ?? (closingIsExpected ? nil : 0)),
     ]
   }

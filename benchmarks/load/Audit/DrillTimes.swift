@@ -5,6 +5,8 @@ package struct DrillTimes: Sendable, Equatable {
     package var due: UInt64
     /// Nil if it was never acknowledged.
     package var acknowledged: UInt64?
+    /// Whether it got an error that allows no retry.
+    package var isRefused = false
   }
 
   package private(set) var operations: [Operation] = []
@@ -27,6 +29,8 @@ package struct DrillTimes: Sendable, Equatable {
           if let due = waiting.removeValue(forKey: number) {
             operations.append(Operation(due: due, acknowledged: entry.time))
           }
+        case .refused(let number?, _, isFinal: true):
+          if let due = waiting.removeValue(forKey: number) { operations.append(Operation(due: due, isRefused: true)) }
         default: break
         }
       }
@@ -38,6 +42,15 @@ package struct DrillTimes: Sendable, Equatable {
     for operation in operations {
       next = next.drop { $0 < operation.due }
       longestStall = max(longestStall, (next.first ?? max(end, operation.due)) - operation.due)
+    }
+  }
+
+  /// The slow operations. One without any response counts as acknowledged at `end`.
+  func waiting(longerThan limit: UInt64, until end: UInt64) -> [Operation] {
+    operations.compactMap { operation in
+      let acknowledged = operation.acknowledged ?? end
+      return operation.isRefused || acknowledged <= operation.due + limit
+        ? nil : Operation(due: operation.due, acknowledged: acknowledged)
     }
   }
 }

@@ -11,6 +11,8 @@ package struct DrillVerdict: Sendable, Codable {
     package var recoverySeconds: Double
     /// The part of that time in which a slow operation was waiting.
     package var slowSeconds: Double
+    /// Whether normal service was observed afterwards. Otherwise `recoverySeconds` only ends with the observation.
+    package var isRecovered: Bool
   }
 
   /// Half a second of the load.
@@ -52,6 +54,8 @@ package struct DrillVerdict: Sendable, Codable {
   package var latencyMillis = Ranked()
   /// The longest stall of each room in which an operation was due, over all rooms.
   package var stallMillis = Ranked()
+  /// Nil if no operation was due before a fault.
+  package var steadyState: SteadyState?
   package var marks: [Mark] = []
   package var timeline: [Moment] = []
   /// Samples of who owned the slots, as gateways saw it.
@@ -62,6 +66,10 @@ package struct DrillVerdict: Sendable, Codable {
   package var notes: [String] = []
   /// Nil if the drill placed no whole orders.
   package var orders: OrderVerdict?
+  /// The last line of each audit of the store that has failed, by its command; nil if the drill has no access to the store.
+  package private(set) var failedAudits: [String: String]?
+  /// The server's options whose limits the load has met.
+  package var rateLimits: [String] = []
   package var deployment: Deployment?
   package let limits: DrillLimits
   /// Why the drill failed; empty if it passed.
@@ -74,15 +82,17 @@ package struct DrillVerdict: Sendable, Codable {
   /// - Parameters:
   ///   - start: when the load began.
   ///   - end: when no client waited any more.
+  ///   - loadEnd: when the load ended; by default `end`.
   package init(
     on histories: [RoomHistory], faults report: FaultReport, from start: UInt64, to end: UInt64,
-    limits: DrillLimits = DrillLimits()
+    loadEnd: UInt64? = nil, limits: DrillLimits = DrillLimits()
   ) {
     self.limits = limits
     seconds = rounded(Double(end - start) / 1e9)
     rooms = histories.count
     var (latencies, stalls): ([UInt64], [UInt64]) = ([], [])
-    var slowest: [DrillTimes.Operation] = []
+    var (slowest, early) = ([DrillTimes.Operation](), [DrillTimes.Operation]())
+    let firstFault = report.marks.first { !$0.isHealing }?.time
     var moments = MomentTally(from: start, to: end)
     for history in histories {
       clients += history.clients.count
@@ -94,6 +104,8 @@ package struct DrillVerdict: Sendable, Codable {
       let times = DrillTimes(of: history.clients, from: start, to: end)
       if !times.operations.isEmpty { stalls.append(times.longestStall) }
       operations += times.operations.count
+      early += times.operations.prefix { $0.due < firstFault ?? 0 }
+      slowest += times.waiting(longerThan: Self.slow, until: end)
       for operation in times.operations {
         guard let acknowledged = operation.acknowledged else {
           unanswered += 1
@@ -102,7 +114,6 @@ package struct DrillVerdict: Sendable, Codable {
         self.acknowledged += 1
         moments.add(due: operation.due, acknowledged: acknowledged)
         latencies.append(acknowledged - operation.due)
-        if acknowledged - operation.due > Self.slow { slowest.append(operation) }
       }
     }
     unanswered -= refusals.final.values.reduce(0, +)
@@ -111,24 +122,19 @@ package struct DrillVerdict: Sendable, Codable {
     timeline = moments.timeline
     slowest.sort { $0.due < $1.due }
     marks = report.marks.enumerated().map { index, mark in
-      let later = report.marks[(index + 1)...]
-      let nextMark = later.first?.time ?? .max
-      let nextFault = later.first { !$0.isHealing }?.time ?? .max
-      var (slowUntil, slowTime) = (mark.time, UInt64(0))
-      for operation in slowest.prefix(while: { $0.due < nextMark && $0.due + Self.slow < nextFault }) {
-        guard let acknowledged = operation.acknowledged, acknowledged > slowUntil else { continue }
-        slowTime += acknowledged - max(slowUntil, operation.due)
-        slowUntil = acknowledged
-      }
-      return Mark(
-        text: mark.text, isHealing: mark.isHealing, second: rounded(Double(mark.time - start) / 1e9),
-        recoverySeconds: rounded(Double(slowUntil - mark.time) / 1e9), slowSeconds: rounded(Double(slowTime) / 1e9))
+      Mark(mark, before: report.marks[(index + 1)...], slow: slowest, start: start, loadEnd: loadEnd ?? end)
     }
+    steadyState = firstFault.flatMap { SteadyState(early, from: start, toFault: $0) }
     proofs = report.proofs
     detectionMillis = report.detections
     notes = report.notes
     closingIsExpected = report.expectsClosing
     judge(report)
+  }
+
+  package mutating func add(failedAudits: [String: String]) {
+    self.failedAudits = failedAudits
+    objections += failedAudits.sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)" }
   }
 
   private mutating func count(_ entries: [ClientHistory.Entry]) {

@@ -87,7 +87,7 @@ extension DrillCommand {
   }
 
   private func runSteps(_ steps: [DrillStep], _ runner: DrillRunner, _ adapter: any ClusterAdapter) async throws {
-    try await runAndReport(runner) {
+    try await runAndReport(runner, auditing: adapter as? LocalCluster) {
       let injector = FaultInjector(adapter: adapter, cluster: try await ClusterStatusClient(runner.gateways)) {
         Self.say("  \($0)")
       }

@@ -20,11 +20,12 @@ struct DrillCommand: AsyncParsableCommand {
       All clients have the same address, so your cluster's limits per address must be off: STONEPOT_ADDRESS_LIMITS=off \
       STONEPOT_ADDRESS_ROOMS=off STONEPOT_MESSAGE_RATE=off, and for whole orders STONEPOT_KEY_RATE=off.
 
-      The script can be any program. The load begins before it starts and ends when it exits. It reports on standard \
-      output, one line each: `fault TEXT` when a fault begins, `healed TEXT` when it ends, `proof TEXT` for evidence \
-      that it happened, `detected MILLIS` for the time until other processes detected it, `note TEXT` for remarks, and \
-      `expect closed` if clients may lose their connections. Exit code 0 means that all faults were made, 77 that they \
-      are not possible on this machine. Without a script, the load runs for --seconds, and the drill makes no faults.
+      The script can be any program. The load begins before it starts, and ends when it has exited and the cluster has \
+      recovered. It reports on standard output, one line each: `fault TEXT` when a fault begins, `healed TEXT` when it \
+      ends, `proof TEXT` for evidence that it happened, `detected MILLIS` for the time until other processes detected \
+      it, `note TEXT` for remarks, and `expect closed` if clients may lose their connections. Exit code 0 means that \
+      all faults were made, 77 that they are not possible on this machine. Without a script, the load runs for \
+      --seconds, and the drill makes no faults.
 
       Exit codes: 0 passed; 1 failed, the verdict says why; 2 the load could not begin; 64 wrong usage; 77 skipped; \
       128 plus the signal if it was interrupted.
@@ -134,14 +135,18 @@ struct DrillCommand: AsyncParsableCommand {
   }
 
   /// Runs the load, and writes the reports.
-  func runAndReport(_ runner: DrillRunner, during faults: @Sendable () async throws -> FaultReport) async throws {
+  func runAndReport(
+    _ runner: DrillRunner, auditing cluster: LocalCluster? = nil,
+    during faults: @Sendable () async throws -> FaultReport
+  ) async throws {
     let began = Date()
     Self.say("\(rooms) rooms × \(participants), \(rate) operations/s; connecting clients")
-    let result = try await RunLoadCommand.orExit("drill") { try await runner.run(during: faults) }
+    var result = try await RunLoadCommand.orExit("drill") { try await runner.run(during: faults) }
     if result.isSkipped {
       Self.say("skipped")
       throw ExitCode(FaultScript.skipped)
     }
+    if let cluster { result.verdict.add(failedAudits: try await cluster.audit()) }
     let name = script.map { URL(fileURLWithPath: $0).lastPathComponent } ?? "watch"
     let comparison = try reports.comparison(with: result.verdict)
     if let html { Self.say("writing the report to \(html)") }

@@ -7,6 +7,7 @@ import NIOCore
 final class DrillClient: DialedClient {
   private struct Pending {
     let number: Int
+    let due: UInt64
     /// The last position that the client had seen when it first sent the operation. Retries repeat it.
     var after: Int?
   }
@@ -49,6 +50,7 @@ final class DrillClient: DialedClient {
   var id: String { room.names.id(number) }
   var participant: String { id }
   var unanswered: Int { pending.count }
+  var oldestDue: UInt64? { pending.first?.due }
 
   // MARK: Connections
 
@@ -107,7 +109,7 @@ final class DrillClient: DialedClient {
   /// Sends the operation. Without a connection, it is sent after the next one opens.
   func operationDue(at time: UInt64) {
     history.note(.due(made), at: time)
-    pending.append(Pending(number: made, after: nil))
+    pending.append(Pending(number: made, due: time, after: nil))
     made += 1
     if phase == .live { send(pending.count - 1) }
   }
@@ -150,7 +152,7 @@ final class DrillClient: DialedClient {
     case .acknowledged(let number, let position):
       note(.acknowledged(number, at: position))
       guard let index = pending.firstIndex(where: { $0.number == number }) else { return }
-      pending.remove(at: index)
+      worker.responded(toOperationDueAt: pending.remove(at: index).due)
       if number < DrillOperation.preparations { room.prepared(self, number) }
     case .refused(let number, let code, let isRetryable):
       refused(number, code, isRetryable)
@@ -160,6 +162,7 @@ final class DrillClient: DialedClient {
 
   private func refused(_ number: Int?, _ code: String, _ isRetryable: Bool) {
     note(.refused(number, code: code, isFinal: !isRetryable))
+    worker.met(RateLimit(errorCode: code, hasOperation: number != nil))
     guard let number else { return }
     if isRetryable { return sendAgain(number) }
     pending.removeAll { $0.number == number }

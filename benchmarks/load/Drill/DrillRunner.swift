@@ -30,7 +30,8 @@ package struct DrillRunner: Sendable {
   /// Nanoseconds of the clock that histories use.
   package static var now: UInt64 { NIODeadline.now().uptimeNanoseconds }
 
-  /// - Parameter faults: makes the faults. The load begins before it is called and ends when it returns.
+  /// - Parameter faults: makes the faults. The load begins before it is called, and ends when the cluster has recovered
+  ///   from them or that has taken too long.
   /// - Throws: `LoadFailure` if the load could not begin.
   package func run(during faults: @Sendable () async throws -> FaultReport) async throws -> Result {
     if let complaint = scenario.complaint ?? orders?.complaint { throw LoadFailure.scenario(complaint) }
@@ -104,16 +105,21 @@ package struct DrillRunner: Sendable {
       }
       group.addTask { await watch.run() }
       let report = try await faults()
+      if let timeout = recoveryTimeoutSeconds(after: report) {
+        try await eventLoop.flatSubmit { worker.value.waitForNormalService(timeoutSeconds: timeout) }.get()
+      }
       group.cancelAll()
       return (report, try await group.reduce([], +))
     }
     if let orders { try await orders.eventLoop.submit { orders.value.stop() }.get() }
     try await eventLoop.submit { worker.value.stop() }.get()
+    let loadEnd = Self.now
     try await eventLoop.flatSubmit { worker.value.drain() }.get()
     let end = Self.now
     try await eventLoop.flatSubmit { worker.value.readAll() }.get()
     let (histories, errors) = try await eventLoop.submit { (worker.value.histories, worker.value.errors) }.get()
-    var verdict = DrillVerdict(on: histories, faults: report, from: start, to: end, limits: limits)
+    var verdict = DrillVerdict(on: histories, faults: report, from: start, to: end, loadEnd: loadEnd, limits: limits)
+    verdict.rateLimits = try await eventLoop.submit { worker.value.rateLimits.sorted() }.get()
     verdict.ownership = ownership
     verdict.deployment = await Deployment(fetchingFrom: gateways)
     if !errors.isEmpty { verdict.objections += errors.samples }
@@ -121,8 +127,18 @@ package struct DrillRunner: Sendable {
       try await orders.eventLoop.flatSubmit { orders.value.drain() }.get()
       verdict.orders = try await orders.eventLoop.submit { orders.value.verdict }.get()
       verdict.objections += verdict.orders?.objections ?? []
+      if verdict.orders?.retries["request 429 rate_limited"] != nil {
+        verdict.rateLimits.append(RateLimit.requests.rawValue)
+      }
     }
     return Result(verdict: verdict, histories: histories, start: start, isSkipped: report.ending == .skipped)
+  }
+
+  /// How long the load goes on after the faults, unless normal service is observed; nil if there is nothing to observe.
+  private func recoveryTimeoutSeconds(after report: FaultReport) -> Double? {
+    guard report.ending == .done, let last = report.marks.last else { return nil }
+    let left = limits.maxRecoverySeconds.map { $0 - Double(Self.now - last.time) / 1e9 } ?? 10
+    return max(0, left) + Double(DrillVerdict.Mark.normalService + 2 * DrillVerdict.slow) / 1e9
   }
 
   /// Runs until it is cancelled.

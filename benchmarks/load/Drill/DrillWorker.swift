@@ -13,6 +13,8 @@ final class DrillWorker {
   private(set) var isClosing = false
   /// Errors other than those that the audit finds.
   private(set) var errors = LoadErrors()
+  /// The options of the limits that clients have met.
+  private(set) var rateLimits: Set<String> = []
 
   private let eventLoop: any EventLoop
   private var rooms: [DrillRoom] = []
@@ -27,6 +29,7 @@ final class DrillWorker {
   private var unconnected: ArraySlice<DrillClient> = []
   private var isIssuing = false
   private var issued = 0
+  private var lastSlowResponse: UInt64 = 0
   private var unread: ArraySlice<DrillRoom> = []
   private var reading = 0
   /// Whether the load has ended and no client changes anything any more.
@@ -68,12 +71,12 @@ final class DrillWorker {
   func setUp() -> EventLoopFuture<Void> {
     unconnected = ArraySlice(rooms.flatMap(\.clients))
     later(.milliseconds(Int64(scenario.setupTimeoutSeconds * 1000))) {
-      self.becomeReady(.failure(LoadFailure.setup("\(self.unprepared) clients were not ready in time")))
+      self.giveUp("\(self.unprepared) clients were not ready in time")
     }
     // Gateways may still be starting. But if none answers, fail early.
     later(.milliseconds(Int64(scenario.patienceSeconds * 1000))) {
       guard !self.hasMetServer else { return }
-      self.becomeReady(.failure(LoadFailure.setup("no client could connect: \(self.lastFailure)")))
+      self.giveUp("no client could connect: \(self.lastFailure)")
     }
     for _ in 0..<Self.maxConnecting { connectNext() }
     return ready.futureResult
@@ -83,7 +86,17 @@ final class DrillWorker {
 
   func metServer() { hasMetServer = true }
 
-  func missedServer(_ error: any Error) { lastFailure = "\(error)" }
+  func missedServer(_ error: any Error) {
+    lastFailure = "\(error)"
+    met(RateLimit(upgradeError: error))
+  }
+
+  func met(_ limit: RateLimit?) { if let limit { rateLimits.insert(limit.rawValue) } }
+
+  private func giveUp(_ reason: String) {
+    let cause = rateLimits.isEmpty ? "" : ". They have met a rate limit: \(RateLimit.remedy(for: rateLimits.sorted()))"
+    becomeReady(.failure(LoadFailure.setup(reason + cause)))
+  }
 
   func prepared() {
     unprepared -= 1
@@ -122,6 +135,23 @@ final class DrillWorker {
   var progress: (issued: Int, unanswered: Int) { (issued, unanswered) }
 
   private var unanswered: Int { rooms.reduce(0) { $0 + $1.clients.reduce(0) { $0 + $1.unanswered } } }
+
+  /// Waits until no operation was slow for as long as a recovery needs, or until the timeout.
+  func waitForNormalService(timeoutSeconds: Double) -> EventLoopFuture<Void> {
+    var lastSlow = DrillRunner.now
+    return eventLoop.wait(lookingEvery: .milliseconds(20), for: .ofSeconds(timeoutSeconds)) {
+      let now = DrillRunner.now
+      let oldest = self.rooms.lazy.flatMap(\.clients).compactMap(\.oldestDue).min() ?? now
+      lastSlow = max(lastSlow, self.lastSlowResponse, oldest + DrillVerdict.slow < now ? now : 0)
+      // Operations that were due at the end of that time must have had their chance to be slow.
+      return now > lastSlow + DrillVerdict.Mark.normalService + DrillVerdict.slow
+    }
+  }
+
+  func responded(toOperationDueAt due: UInt64) {
+    let now = DrillRunner.now
+    if due + DrillVerdict.slow < now { lastSlowResponse = now }
+  }
 
   /// Waits until all operations are answered, or until the time limit.
   func drain() -> EventLoopFuture<Void> {

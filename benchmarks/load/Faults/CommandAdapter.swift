@@ -34,7 +34,7 @@ package struct CommandAdapter: ClusterAdapter {
   }
 
   package func describe(_ action: ProcessAction, _ member: ClusterStatus.Member) -> String {
-    command(action, member)?.joined(separator: " ") ?? "Kubernetes replaces the pod"
+    command(action, member)?.joined(separator: " ") ?? "Kubernetes starts it again"
   }
 
   package func perform(_ action: ProcessAction, _ member: ClusterStatus.Member) async throws {
@@ -53,12 +53,16 @@ package struct CommandAdapter: ClusterAdapter {
     switch supervisor {
     case .systemd:
       let remote = member.host.isLoopback ? [] : ["--host=\(member.host)"]
-      let verb = action == .kill ? ["kill", "--signal=KILL"] : [action.rawValue]
+      // Killing all of a unit's threads can fail. Every version of systemd accepts this prefix of `--kill-whom`.
+      let verb = action == .kill ? ["kill", "--kill-who=main", "--signal=KILL"] : [action.rawValue]
       return ["systemctl"] + remote + options + verb + ["stonepot-\(member.kind)"]
     case .compose: return ["docker", "compose"] + options + [action.rawValue, member.name]
+    case .kubectl where action == .start: return nil
+    case .kubectl where action == .stop: return ["kubectl"] + options + ["delete", "pod", member.name]
+    // Deleting a pod always sends SIGTERM first.
     case .kubectl:
-      return action == .start
-        ? nil : ["kubectl"] + options + ["delete", "pod", member.name] + (action == .kill ? ["--now"] : [])
+      return ["kubectl"] + options + ["debug", member.name, "--image=busybox", "--profile=restricted"]
+        + ["--", "killall", "-KILL", "stonepot"]
     case nil: return [name] + options + [action.rawValue, member.name]
     }
   }

@@ -47,11 +47,15 @@ package actor FaultInjector {
     stopped.append(member)
     let start = DrillRunner.now
     // The command may return long after its signal.
-    async let detectedAt = cluster.wait(
-      for: "the end of \(member.name)", every: .milliseconds(action == .kill ? 10 : 500)
-    ) { !$0.liveMembers.map(\.node).contains(current.node) }
+    async let ending = cluster.waitForEnd(of: current, every: .milliseconds(action == .kill ? 10 : 500))
     try await adapter.perform(action, member)
-    let millis = (try await detectedAt - start) / 1_000_000
+    let (detectedAt, wasGraceful) = try await ending
+    if action == .kill, wasGraceful {
+      throw DrillError(
+        "\(member.name) was not killed: it has handed its work over, as after SIGTERM (\(adapter.describe(action, member)))"
+      )
+    }
+    let millis = (detectedAt - start) / 1_000_000
     if action == .kill { record("detected \(millis)", unit: " ms") }
     let rooms = current.figures.map { $0.rooms > 0 ? ", which had \($0.rooms) rooms," : "" } ?? ""
     record("proof \(member.name)\(rooms) is no longer a member (\(adapter.describe(action, member)))")

@@ -72,6 +72,23 @@ package final class LocalCluster: ClusterAdapter {
     try await process?.wait(killingAfter: Self.stopTimeout)
   }
 
+  /// Checks the store's rooms, orders and money.
+  ///
+  /// - Returns: the last line of each audit that has failed, by its command.
+  package func audit() async throws -> [String: String] {
+    var failures: [String: String] = [:]
+    for part in ["rooms", "records"] {
+      let log = folder.appending(path: "\(part).audit")
+      let exit = try await Subprocess([program, part, "audit", "--store", store], log: log.path).wait()
+      guard exit != .code(0) else { continue }
+      let lines = String(decoding: try Data(contentsOf: log), as: UTF8.self).split(separator: "\n")
+      failures["stonepot \(part) audit"] = lines.last.map(String.init) ?? "\(exit)"
+    }
+    return failures
+  }
+
+  private var store: String { "sqlite:\(folder.path)/stonepot.sqlite" }
+
   private func failOnFirstExit() async throws {
     while true {
       if let (name, exit) = processes.withLock({ $0.compactMapValues(\.exit).first }) {
@@ -89,7 +106,7 @@ package final class LocalCluster: ClusterAdapter {
     let settings = [
       "NAME": member.name, "LISTEN": "\(host):\(httpPort(of: member))", "PEER_LISTEN": member.address,
       "JOIN": members.filter { $0.kind == .node }.map(\.address).joined(separator: ","),
-      "STORE": "sqlite:\(folder.path)/stonepot.sqlite", "WEBHOOK_PRIVATE_ADDRESSES": "true",
+      "STORE": store, "WEBHOOK_PRIVATE_ADDRESSES": "true",
       "AUTH": "token", "ADMIN_TOKEN": secrets.admin, "TOKEN_SECRET": secrets.token, "PEER_SECRET": secrets.peer,
       "ADDRESS_LIMITS": "off", "ADDRESS_ROOMS": "off", "MESSAGE_RATE": "off", "KEY_RATE": "off",
     ]

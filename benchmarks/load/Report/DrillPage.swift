@@ -12,7 +12,7 @@ extension DrillVerdict {
 
       page.heading("Operations in rooms")
       page.table([], rows)
-      page.table(limitChecks + roomChecks)
+      page.table(limitChecks + roomChecks + [auditCheck])
       if !samples.isEmpty { page.list(samples) }
       orders?.add(to: &page, marks: faults)
 
@@ -45,8 +45,10 @@ extension DrillVerdict {
       ("operations took", latencyMillis.inMillis),
       ("rooms stood still", stallMillis.inMillis),
     ]
+    let steady =
+      steadyState.map { [("before the first fault", "\($0.latencyMillis.inMillis), in \($0.seconds) s")] } ?? []
     let detections = detectionMillis.map { "\($0) ms" }.joined(separator: ", ")
-    return detections.isEmpty ? rows : rows + [("known after", detections)]
+    return rows + steady + (detections.isEmpty ? [] : [("known after", detections)])
   }
 
   private var faults: [LinePlot.Mark] { marks.map { LinePlot.Mark(x: $0.second, text: $0.text, isEnd: $0.isHealing) } }
@@ -80,9 +82,9 @@ extension DrillVerdict {
 
 extension DrillVerdict.Mark {
   package var summary: String {
-    slowSeconds == 0
-      ? "\(text); no operation took over \(Double(DrillVerdict.slow) / 1e9) s"
-      : "\(text); recovered after \(recoverySeconds) s, of which \(slowSeconds) s were slow"
+    if slowSeconds == 0 { return "\(text); no operation took over \(Double(DrillVerdict.slow) / 1e9) s" }
+    return
+      "\(text); \(isRecovered ? "recovered" : "not recovered") after \(recoverySeconds) s, of which \(slowSeconds) s were slow"
   }
 }
 

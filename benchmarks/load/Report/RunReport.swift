@@ -4,6 +4,8 @@ package protocol RunReport: Encodable {
   var objections: [String] { get }
   /// What a run that has passed shows, as a clause.
   var successSummary: String { get }
+  /// Sentences that qualify the verdict.
+  var warnings: [String] { get }
   var deployment: Deployment? { get }
   var checks: [RunCheck] { get }
   var seconds: Double { get }
@@ -30,9 +32,12 @@ extension RunCheck {
 extension RunReport {
   package var isPassed: Bool { objections.isEmpty }
 
-  /// The verdict in one sentence, and a second one if its timings would mislead.
+  package var warnings: [String] { [] }
+
+  /// The verdict in one sentence, and more if it would mislead.
   package var headline: String {
-    let verdict = isPassed ? "Passed: \(successSummary)." : "Failed: \(objections.joined(separator: "; "))."
+    let outcome = isPassed ? "Passed: \(successSummary)." : "Failed: \(objections.joined(separator: "; "))."
+    let verdict = ([outcome] + warnings).joined(separator: " ")
     guard deployment?.hasDebugBuild == true else { return verdict }
     return verdict + " The server is a debug build, several times slower than the optimized one of `make server`."
   }

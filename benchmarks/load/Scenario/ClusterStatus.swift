@@ -19,6 +19,11 @@ package struct ClusterStatus: Decodable, Sendable {
     var slots = 0
     var figures: Figures?
 
+    /// Whether this is the same process, which has begun to stop in order. A node that was killed keeps its weight.
+    func isLeaving(after earlier: Member) -> Bool {
+      node == earlier.node && (status == "left" || weight == 0 && earlier.weight > 0 && slots < earlier.slots)
+    }
+
     var host: String { address.replacing(/:\d+$/, with: "") }
   }
 

@@ -34,6 +34,18 @@ package struct ClusterStatusClient: Sendable {
     }
   }
 
+  /// - Returns: when the process was no longer a member, and whether it was seen to leave or to give up slots before.
+  func waitForEnd(
+    of member: ClusterStatus.Member, every interval: Duration
+  ) async throws -> (time: UInt64, wasGraceful: Bool) {
+    var wasGraceful = false
+    let time = try await wait(for: "the end of \(member.name)", every: interval) { status in
+      wasGraceful = wasGraceful || status.members.contains { $0.isLeaving(after: member) }
+      return !status.liveMembers.map(\.node).contains(member.node)
+    }
+    return (time, wasGraceful)
+  }
+
   /// Waits until these members live, all slots have an owner, and none has moved for a while.
   func waitUntilSettled(with members: [ClusterStatus.Member]) async throws {
     var (last, changedAt) = ([Int](), ContinuousClock.now)

@@ -30,6 +30,9 @@ imagePullSecrets: {{ toJson . }}
 {{- with .values.priorityClassName }}
 priorityClassName: {{ quote . }}
 {{- end }}
+{{- if .values.shareProcessNamespace }}
+shareProcessNamespace: true
+{{- end }}
 {{- with .values.nodeSelector }}
 nodeSelector: {{ toJson . }}
 {{- end }}
