@@ -35,6 +35,8 @@ final class VirtualClient: @unchecked Sendable {
   private var made = 0
   /// From then on it only adds the dish that traps, each time with a new id.
   var poisonsFrom: Int64?
+  private var hasMetQuarantine = false
+  private var awaitsQuarantine: Bool { poisonsFrom != nil && !hasMetQuarantine }
 
   /// The last known position.
   private(set) var last: Int?
@@ -137,7 +139,7 @@ final class VirtualClient: @unchecked Sendable {
 
   private func live() {
     scheduler.after(Int64(60_000_000 + chance.below(400_000_000))) { [self] in
-      guard !cluster.isFinishing else { return }
+      guard !cluster.isFinishing || awaitsQuarantine else { return }
       if socket != nil, pending.count < Self.window { operate() }
       live()
     }
@@ -271,7 +273,10 @@ final class VirtualClient: @unchecked Sendable {
     }
     pending.removeAll { $0.name == name }
     refused.insert(name)
-    if message.code == "command_quarantined", operation.data.contains(TrappingRooms.poison) { return }
+    if message.code == "command_quarantined", operation.data.contains(TrappingRooms.poison) {
+      hasMetQuarantine = true
+      return
+    }
     if !["item_not_found", "not_joined", "limit_exceeded"].contains(message.code ?? "") {
       cluster.violate(.safety, "\(name) is refused: \(message.code ?? "")")
     }
@@ -288,6 +293,7 @@ final class VirtualClient: @unchecked Sendable {
   func waitsFor(head: Int) -> String? {
     if socket == nil { return "\(id) has no connection" }
     if !pending.isEmpty { return "\(id) waits for \(pending[0].name)" }
+    if awaitsQuarantine { return "\(id)'s poison is not refused" }
     if errors == 0, let dish = dishes.last(where: { !brokenConnections.contains($0.connection) }),
       cluster.count(of: dish.name, in: room) == 0
     {

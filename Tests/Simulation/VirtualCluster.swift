@@ -161,7 +161,6 @@ final class VirtualCluster: @unchecked Sendable {
         if !isNamed, !isOriginal { violate(.safety, "\(operation) is in \(id), and nobody asked for it") }
       }
     }
-    if hasPoison, store.crashes.count < 2 { violate(.liveness, "the poison has not crashed two nodes") }
     if counts.closings > 0 { violate(.liveness, "a client was sent away") }
   }
 
