@@ -68,9 +68,9 @@ def test_a_drill_starts_its_own_cluster_and_fails_for_a_tight_limit(monkeypatch)
     (objection,) = verdict["objections"]
     assert objection.startswith("longest stall")
     assert objection in done.stdout
-    for row in ("known after", "never answered"):
+    for row, on_the_page in (("known after", "detection times"), ("never answered", "never answered")):
         assert row in done.stdout
-        assert row in Path("report.html").read_text()
+        assert on_the_page in Path("report.html").read_text()
     assert verdict["orders"]["served"] > 0
     assert verdict["failedAudits"] == {}
     assert len(list(Path().glob("stonepot-drill-*/*.audit"))) == 2

@@ -168,6 +168,34 @@ struct DrillVerdictTests {
     #expect(saturated.headline.contains("saturated before the first fault: 20.0 %"))
   }
 
+  @Test("operations without a response are drawn with their wait, and a short summary begins with what has failed")
+  func outage() {
+    let verdict = verdict(maxRecovery: 30) { $0 < 3000 ? 10 : nil }
+    #expect([5, 6, 19].map { verdict.timeline[$0].maxMillis } == [10, 12_000, 5500])
+    let lines = verdict.shortSummary(pagePath: "report.html").split(separator: "\n")
+    #expect(
+      lines[1].contains("longest recovery") && lines[1].hasSuffix("FAILED") && lines.last == "Report: report.html")
+  }
+
+  @Test("errors have a plot if there are any, and a time without a latency is a gap")
+  func plots() {
+    var scene = AuditScene()
+    scene.views[0] += [.refused(3, code: "overloaded", isFinal: false), .closed(code: 1013)]
+    let verdict = DrillVerdict(on: [scene.history], faults: report, from: 0, to: second)
+    #expect(verdict.timeline.map(\.errorsPerSecond) == [4, 0, 0])
+    #expect(verdict.page(name: "kill", date: "today").contains("<title>Errors"))
+    let line = LinePlot.Line(name: "p50", points: [(0, 5), (1, 5), (2, 0), (3, 5), (4, 5)])
+    let plot = LinePlot(title: "", xTitle: "", yTitle: "", yScale: .logarithmic, lines: [line])
+    #expect(plot.svg().components(separatedBy: "<polyline").count == 3)
+  }
+
+  @Test("a problem is named in words")
+  func problem() {
+    let body = #"{"title":"Too many requests","status":429,"code":"rate_limited","detail":"try again later"}"#
+    #expect(WebResponse(status: 429, body: Array(body.utf8)).inShort == "429 rate_limited: try again later")
+    #expect(WebResponse(status: 502, body: Array("Bad Gateway".utf8)).inShort == "502 Bad Gateway")
+  }
+
   @Test("an audit's finding fails a drill, and audits that were not run are named")
   func audits() {
     var verdict = DrillVerdict(on: [AuditScene().history], faults: report, from: 0, to: second)

@@ -16,6 +16,20 @@ extension DrillVerdict: RunReport {
       + (self.orders?.shedClause ?? "")
   }
 
+  package var mainFigures: [(title: String, value: String)] {
+    func total(_ room: RoomAudit.Kind, _ order: OrderAudit.Kind) -> String {
+      "\(violations[room.rawValue, default: 0] + (orders?.violations[order.rawValue] ?? 0))"
+    }
+    let recovery = marks.map(\.recoverySeconds).max().map { hasNotRecovered ? "not recovered" : "\($0) s" }
+    return [
+      ("detection time", detectionMillis.max().map { "\($0) ms" } ?? "not measured"),
+      ("longest stall", "\(stallMillis.max.rounded() / 1000) s"), ("recovery", recovery ?? "not measured"),
+      ("lost", total(.lost, .lost)), ("duplicates", total(.doubled, .doubled)), ("disconnects", "\(closed)"),
+    ]
+  }
+
+  package var remarks: [String] { samples + (orders?.samples ?? []) }
+
   package var warnings: [String] {
     var warnings: [String] = []
     if let steadyState, steadyState.isSaturated {
@@ -44,7 +58,7 @@ extension DrillVerdict: RunReport {
   }
 
   package var roomChecks: [RunCheck] {
-    RoomAudit.Kind.allCases.map { RunCheck($0.title, violations: violations[$0.rawValue] ?? 0) }
+    RoomAudit.Kind.allCases.map { RunCheck($0.title, label: $0.label, violations: violations[$0.rawValue] ?? 0) }
   }
 
   var limitChecks: [RunCheck] {

@@ -20,7 +20,9 @@ package struct DrillVerdict: Sendable, Codable {
     /// When it began, since the start of the load.
     package var second: Double
     package var acknowledgedPerSecond: Double
-    /// Latency of the operations that were due in this half second.
+    /// Refused operations, and connections that were closed or have failed.
+    package var errorsPerSecond: Double
+    /// Latency of the operations that were due in this half second. One without a response counts until the drill's end.
     package var p50Millis: Double
     package var p99Millis: Double
     package var maxMillis: Double
@@ -100,7 +102,7 @@ package struct DrillVerdict: Sendable, Codable {
         violations[violation.kind.rawValue, default: 0] += 1
         if samples.count < Self.maxSamples { samples.append("\(violation.kind.rawValue): \(violation.text)") }
       }
-      for client in history.clients { count(client.entries) }
+      for client in history.clients { count(client.entries, in: &moments) }
       let times = DrillTimes(of: history.clients, from: start, to: end)
       if !times.operations.isEmpty { stalls.append(times.longestStall) }
       operations += times.operations.count
@@ -109,6 +111,7 @@ package struct DrillVerdict: Sendable, Codable {
       for operation in times.operations {
         guard let acknowledged = operation.acknowledged else {
           unanswered += 1
+          if !operation.isRefused { moments.add(due: operation.due, unansweredAt: end) }
           continue
         }
         self.acknowledged += 1
@@ -137,8 +140,9 @@ package struct DrillVerdict: Sendable, Codable {
     objections += failedAudits.sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)" }
   }
 
-  private mutating func count(_ entries: [ClientHistory.Entry]) {
+  private mutating func count(_ entries: [ClientHistory.Entry], in moments: inout MomentTally) {
     for entry in entries {
+      moments.add(entry)
       switch entry.what {
       case .saw: deliveries += 1
       case .closed(let code):
@@ -178,12 +182,14 @@ private struct MomentTally {
 
   private let start: UInt64
   private var acknowledged: [Int]
+  private var errors: [Int]
   private var latencies: [[UInt64]]
 
   init(from start: UInt64, to end: UInt64) {
     self.start = start
     let count = Int((max(end, start) - start) / Self.length) + 1
     acknowledged = Array(repeating: 0, count: count)
+    errors = acknowledged
     latencies = Array(repeating: [], count: count)
   }
 
@@ -194,12 +200,22 @@ private struct MomentTally {
     latencies[place(of: due)].append(time - due)
   }
 
+  mutating func add(due: UInt64, unansweredAt end: UInt64) { latencies[place(of: due)].append(max(end, due) - due) }
+
+  mutating func add(_ entry: ClientHistory.Entry) {
+    switch entry.what {
+    case .refused, .closed, .failed: if entry.time >= start { errors[place(of: entry.time)] += 1 }
+    default: break
+    }
+  }
+
   var timeline: [DrillVerdict.Moment] {
     latencies.indices.map { place in
       let ranked = Ranked(millisOf: latencies[place])
       return DrillVerdict.Moment(
         second: Double(place) * Double(Self.length) / 1e9,
-        acknowledgedPerSecond: Double(acknowledged[place]) * 1e9 / Double(Self.length), p50Millis: ranked.p50,
+        acknowledgedPerSecond: Double(acknowledged[place]) * 1e9 / Double(Self.length),
+        errorsPerSecond: Double(errors[place]) * 1e9 / Double(Self.length), p50Millis: ranked.p50,
         p99Millis: ranked.p99, maxMillis: ranked.max)
     }
   }

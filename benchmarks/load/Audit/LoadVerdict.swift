@@ -11,6 +11,23 @@ extension LoadReport: RunReport {
       }
   }
 
+  package var mainFigures: [(title: String, value: String)] {
+    let latency = scenario.parameters.mainLatency
+    let rate =
+      orders.map { ("orders per second", "\($0.shownPerSecond)") } ?? (
+        "operations per second", "\(operationsPerSecond)"
+      )
+    return [
+      rate, ("\(latency.name) p50", "\(millis(self[latency].p50Micros)) ms"),
+      ("\(latency.name) p99", "\(millis(self[latency].p99Micros)) ms"), ("errors", "\(errors.count)"),
+    ]
+  }
+
+  package var remarks: [String] {
+    [search?.conclusion, driver.isBottleneck ? "the load generator was busy, and may have limited the result" : nil]
+      .compactMap(\.self) + errors.samples + (orders?.samples ?? [])
+  }
+
   package var successSummary: String {
     if let orders {
       return

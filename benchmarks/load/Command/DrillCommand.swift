@@ -150,7 +150,8 @@ struct DrillCommand: AsyncParsableCommand {
     let name = script.map { URL(fileURLWithPath: $0).lastPathComponent } ?? "watch"
     let comparison = try reports.comparison(with: result.verdict)
     if let html { Self.say("writing the report to \(html)") }
-    print(result.verdict.summary(of: name, comparison: comparison))
+    let whole = result.verdict.summary(of: name, comparison: comparison)
+    reports.printSummary(of: result.verdict, whole: whole, comparison: comparison, pagePath: html)
     try reports.writeJUnit(result.verdict, suite: "drill \(name)")
     if let history { try write(result, to: history) }
     if let html {

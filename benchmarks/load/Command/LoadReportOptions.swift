@@ -15,7 +15,10 @@ struct LoadReportOptions: ParsableArguments {
   /// - Throws: the exit code of a run that has failed.
   func publish(_ report: LoadReport, name: String, about: String) throws {
     let comparison = try reports.comparison(with: report)
-    if json != "-" { print(report.summary + (comparison.map { "\n\n" + $0.summary } ?? "")) }
+    if json != "-" {
+      let whole = report.summary + (comparison.map { "\n\n" + $0.summary } ?? "")
+      reports.printSummary(of: report, whole: whole, comparison: comparison, pagePath: html)
+    }
     try reports.writeJUnit(report, suite: "load \(name)")
     if let json { try RunLoadCommand.write(RunLoadCommand.encode(report), to: json) }
     if let html {

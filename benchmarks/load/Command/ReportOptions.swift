@@ -18,6 +18,12 @@ struct ReportOptions: ParsableArguments {
     try baseline.map { try LoadComparison($0, LoadFigures(of: report)) }
   }
 
+  /// A terminal gets a short summary. Programs read the whole one.
+  func printSummary(of report: some RunReport, whole: String, comparison: LoadComparison?, pagePath: String?) {
+    guard isatty(STDOUT_FILENO) == 1 else { return print(whole) }
+    print(report.shortSummary(pagePath: pagePath) + (comparison.map { "\n\n" + $0.summary } ?? ""))
+  }
+
   func writeJUnit(_ report: some RunReport, suite: String) throws {
     if let junit { try RunLoadCommand.write(Data(report.junit(suite: suite).utf8), to: junit) }
   }

@@ -12,6 +12,8 @@ extension DrillVerdict {
 
       page.heading("Operations in rooms")
       page.table([], rows)
+      let steady = steadyState.map { [("latency before the first fault", $0.latencyMillis)] } ?? []
+      page.table(percentiles: [("latency", latencyMillis)] + steady + [("each room's longest stall", stallMillis)])
       page.table(limitChecks + roomChecks + [auditCheck])
       if !samples.isEmpty { page.list(samples) }
       orders?.add(to: &page, marks: faults)
@@ -27,28 +29,30 @@ extension DrillVerdict {
     [
       ["operations", "\(operations), of which \(acknowledged) were acknowledged"],
       ["events received by clients", "\(deliveries)"],
-    ] + clientRows.map { [$0.title, $0.value] }
+    ] + errorRows.map { [$0.title, $0.value] } + (detections.isEmpty ? [] : [["detection times", detections]])
   }
 
-  /// What the clients have noticed.
+  private var detections: String { detectionMillis.map { "\($0) ms" }.joined(separator: ", ") }
+
+  /// What the clients have noticed, under the titles that programs read.
   package var clientRows: [(title: String, value: String)] {
+    let steady = steadyState.map { [("before the first fault", "\($0.latencyMillis.inMillis), in \($0.seconds) s")] }
+    return errorRows + [("operations took", latencyMillis.inMillis), ("rooms stood still", stallMillis.inMillis)]
+      + (steady ?? []) + (detections.isEmpty ? [] : [("known after", detections)])
+  }
+
+  private var errorRows: [(title: String, value: String)] {
     func counts<Key: Comparable>(_ counts: [Key: Int]) -> String {
       let total = counts.values.reduce(0, +)
       let parts = counts.sorted { $0.key < $1.key }.map { "\($0.value) × \($0.key)" }
       return total == 0 ? "0" : "\(total): \(parts.joined(separator: ", "))"
     }
-    let rows = [
+    return [
       ("connections closed", counts(closeCodes) + (closingIsExpected ? ", as expected" : "")),
       ("refused for good", counts(refusals.final)),
       ("refused and sent again", counts(refusals.retried)),
       ("never answered", "\(unanswered)"),
-      ("operations took", latencyMillis.inMillis),
-      ("rooms stood still", stallMillis.inMillis),
     ]
-    let steady =
-      steadyState.map { [("before the first fault", "\($0.latencyMillis.inMillis), in \($0.seconds) s")] } ?? []
-    let detections = detectionMillis.map { "\($0) ms" }.joined(separator: ", ")
-    return rows + steady + (detections.isEmpty ? [] : [("known after", detections)])
   }
 
   private var faults: [LinePlot.Mark] { marks.map { LinePlot.Mark(x: $0.second, text: $0.text, isEnd: $0.isHealing) } }
@@ -67,6 +71,12 @@ extension DrillVerdict {
         lines: [line("p50") { $0.p50Millis }, line("p99") { $0.p99Millis }, line("max") { $0.maxMillis }],
         marks: faults),
     ]
+    if timeline.contains(where: { $0.errorsPerSecond > 0 }) {
+      plots.append(
+        LinePlot(
+          title: "Errors: refused operations, and closed or failed connections", xTitle: "second", yTitle: "per second",
+          lines: [line("errors") { $0.errorsPerSecond }], marks: faults))
+    }
     if !ownership.isEmpty {
       let names = Set(ownership.flatMap(\.slots.keys)).sorted { $0 > $1 }
       let lines = names.map { name in
@@ -89,6 +99,18 @@ extension DrillVerdict.Mark {
 }
 
 extension RoomAudit.Kind {
+  /// The usual term, where `title` is not.
+  var label: String? {
+    switch self {
+    case .doubled: "duplicates"
+    case .reordered: "out of order"
+    case .gap: "gaps"
+    case .repeated: "duplicate deliveries"
+    case .phantom: "phantom events"
+    case .lost, .stale, .refusedYetDone, .wrongState, .unreadable: nil
+    }
+  }
+
   /// The name for tables.
   package var title: String {
     switch self {

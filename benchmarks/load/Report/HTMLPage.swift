@@ -15,7 +15,19 @@ struct HTMLPage {
   }
 
   mutating func table(_ checks: [RunCheck]) {
-    table([], checks.map { [$0.name, $0.value] }, bad: Set(checks.indices.filter { checks[$0].outcome == .failed }))
+    table(
+      [], checks.map { [$0.label ?? $0.name, $0.value] },
+      bad: Set(checks.indices.filter { checks[$0].outcome == .failed }))
+  }
+
+  mutating func table(percentiles rows: [(title: String, value: Ranked)]) {
+    table(
+      ["in ms", "p50", "p99", "max"], rows.map { [$0.title, "\($0.value.p50)", "\($0.value.p99)", "\($0.value.max)"] })
+  }
+
+  mutating func mainFigures(_ figures: [(title: String, value: String)]) {
+    let items = figures.map { "<div><dt>\($0.title.asHTML)</dt><dd>\($0.value.asHTML)</dd></div>" }
+    body.append("<dl>\(items.joined())</dl>")
   }
 
   mutating func plot(_ plot: LinePlot) {
@@ -69,6 +81,8 @@ struct HTMLPage {
     .bad, .bad td { color: var(--bad); font-weight: 600 }
     .verdict { font-size: 1.15rem; font-weight: 600; padding: .5rem 1rem; border-left: 5px solid #009e73; background: #8881 }
     .verdict.bad { border-color: var(--bad) }
+    dl { display: flex; flex-wrap: wrap; gap: .5rem 2.5rem } dt { font-size: .85rem }
+    dd { margin: 0; font-size: 1.4rem; font-weight: 600; font-variant-numeric: tabular-nums }
     figure { margin: 1rem 0; overflow-x: auto } figcaption { font-size: .85rem; text-align: center }
     svg { width: 100%; min-width: 40rem; height: auto }
     svg text { font: 11px system-ui, sans-serif; fill: var(--ink) }

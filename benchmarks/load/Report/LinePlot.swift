@@ -18,7 +18,7 @@ struct LinePlot {
 
   enum Scale {
     case linear
-    /// For values above 0. Others are drawn on the axis.
+    /// For values above 0. Others make a gap: a second without any response has no latency.
     case logarithmic
   }
 
@@ -39,6 +39,9 @@ struct LinePlot {
 
   /// - Returns: an element for an HTML page.
   func svg() -> String {
+    let lines = lines.map { line in
+      Line(name: line.name, points: line.points.map { ($0.x, yScale == .logarithmic && $0.y <= 0 ? .nan : $0.y) })
+    }
     let points = lines.flatMap(\.points).filter { $0.x.isFinite && $0.y.isFinite }
     let x = Axis(points.map(\.x) + marks.map(\.x), xScale, Self.frame.left, Self.size.width - Self.frame.right)
     let y = Axis(points.map(\.y) + [0], yScale, Self.size.height - Self.frame.bottom, Self.frame.top)

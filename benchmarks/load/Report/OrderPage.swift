@@ -8,33 +8,43 @@ extension OrderVerdict {
   var shedClause: String { shed > 0 ? "; \(shed) parties were refused by load shedding" : "" }
 
   private var figures: [(title: String, value: String)] {
-    var figures = [
+    let (first, others) = (latencies.prefix(1), latencies.dropFirst())
+    return counts + first.map { ($0.title, $0.value.inMillis) } + shedding
+      + others.map { ($0.title, $0.value.inMillis) }
+      + traffic
+  }
+
+  private var counts: [(title: String, value: String)] {
+    [
       ("whole orders", "\(started) started, \(final) final, \(placed) placed, \(shown) shown, \(served) served"),
       ("restaurants", "\(restaurants); \(bills) bills were checked"),
       ("reached the desks", "\(shownPerSecond) orders/s, \(eventsPerSecond) events/s"),
-      ("final to desk", finalToDeskMillis.inMillis),
     ]
-    if shed > 0 { figures.append(("load shedding", "\(shed) parties refused")) }
-    if webhooks > 0 { figures.append(("final to webhook", finalToWebhookMillis.inMillis)) }
-    figures += OrderHistory.Step.allCases.compactMap { step in
-      stepMillis[step.rawValue].map { ("step: \(step)", $0.inMillis) }
-    }
-    figures += [
+  }
+
+  private var shedding: [(title: String, value: String)] {
+    shed > 0 ? [("load shedding", "\(shed) parties refused")] : []
+  }
+
+  private var latencies: [(title: String, value: Ranked)] {
+    [("final to desk", finalToDeskMillis)] + (webhooks > 0 ? [("final to webhook", finalToWebhookMillis)] : [])
+      + OrderHistory.Step.allCases.compactMap { step in stepMillis[step.rawValue].map { ("step: \(step)", $0) } }
+  }
+
+  private var traffic: [(title: String, value: String)] {
+    let reasons = retries.sorted { $0.key < $1.key }.map { "\($0.value) × \($0.key)" }
+    return [
       (
         "received", "\(events) events, \(webhooks) webhooks, \(pushes) pushes, \(progressMessages) messages of progress"
       ),
       ("streams", "\(gaps) began with a gap, \(repeatedEvents) events came again"),
-    ]
-    if !retries.isEmpty {
-      let reasons = retries.sorted { $0.key < $1.key }.map { "\($0.value) × \($0.key)" }
-      figures.append(("tried again", reasons.joined(separator: ", ")))
-    }
-    return figures
+    ] + (retries.isEmpty ? [] : [("tried again", reasons.joined(separator: ", "))])
   }
 
   func add(to page: inout HTMLPage, marks: [LinePlot.Mark] = []) {
     page.heading("Whole orders")
-    page.table([], figures.map { [$0.title, $0.value] })
+    page.table([], (counts + shedding + traffic).map { [$0.title, $0.value] })
+    page.table(percentiles: latencies)
     page.table(checks)
     if !samples.isEmpty { page.list(samples) }
     guard timeline.count > 1 else { return }
@@ -49,10 +59,7 @@ extension OrderVerdict {
     page.plot(
       LinePlot(
         title: "From final to desk", xTitle: "second in which orders became final", yTitle: "ms", yScale: .logarithmic,
-        lines: [
-          line("p50") { $0.maxMillis > 0 ? $0.p50Millis : .nan },
-          line("max") { $0.maxMillis > 0 ? $0.maxMillis : .nan },
-        ], marks: marks))
+        lines: [line("p50") { $0.p50Millis }, line("max") { $0.maxMillis }], marks: marks))
   }
 }
 

@@ -4,6 +4,10 @@ package protocol RunReport: Encodable {
   var objections: [String] { get }
   /// What a run that has passed shows, as a clause.
   var successSummary: String { get }
+  /// The few figures that a report begins with.
+  var mainFigures: [(title: String, value: String)] { get }
+  /// What a short summary must not leave out, such as examples of errors; the most important first.
+  var remarks: [String] { get }
   /// Sentences that qualify the verdict.
   var warnings: [String] { get }
   var deployment: Deployment? { get }
@@ -19,13 +23,15 @@ package struct RunCheck: Sendable, Equatable {
   let outcome: Outcome
   /// What was found.
   package let value: String
+  /// Replaces the name for people. Programs read the name, which must stay.
+  var label: String?
 }
 
 extension RunCheck {
   /// - Parameter violations: nil if it was not tested.
-  init(_ name: String, violations: Int?) {
+  init(_ name: String, label: String? = nil, violations: Int?) {
     let outcome: Outcome = violations.map { $0 == 0 ? .passed : .failed } ?? .skipped
-    self.init(name: name, outcome: outcome, value: violations.map { "\($0)" } ?? "not tested")
+    self.init(name: name, outcome: outcome, value: violations.map { "\($0)" } ?? "not tested", label: label)
   }
 }
 
@@ -45,10 +51,29 @@ extension RunReport {
   /// The first lines of a summary.
   package var headerLines: [String] { [headline] + (deployment.map { ["Target: \($0)"] } ?? []) }
 
+  /// For a terminal: the verdict, the checks that have failed, and the main figures.
+  ///
+  /// - Parameter pagePath: where the report is written.
+  package func shortSummary(pagePath: String?) -> String {
+    func row(_ title: String, _ value: String) -> String {
+      "  " + title + String(repeating: " ", count: max(1, 24 - title.count)) + value
+    }
+    let count = { outcome in checks.count { $0.outcome == outcome } }
+    let failures = checks.filter { $0.outcome == .failed }.map { row($0.label ?? $0.name, "\($0.value)  FAILED") }
+    let totals = row("checks", "\(count(.passed)) passed, \(count(.failed)) failed, \(count(.skipped)) skipped")
+    let more = pagePath.map { "Report: \($0)" } ?? "All figures: use --html FILE, or redirect the output."
+    return
+      ([headline] + failures + remarks.prefix(4).map { "  \($0)" } + mainFigures.map { row($0.title, $0.value) } + [
+        totals, more,
+      ]).joined(
+        separator: "\n")
+  }
+
   /// - Parameter comparison: with an earlier run.
   func makePage(title: String, comparison: LoadComparison?, body: (inout HTMLPage) -> Void) -> String {
     var page = HTMLPage(title)
     page.verdict(headline, isPassed: isPassed)
+    page.mainFigures(mainFigures)
     if let deployment { page.paragraph("Target: \(deployment)") }
     body(&page)
     if let comparison {
