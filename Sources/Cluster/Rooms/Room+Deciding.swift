@@ -16,7 +16,7 @@ extension Room {
     var next = letters.startIndex
     while next < letters.endIndex, !turn.isLast, turn.saidBytes < environment.settings.turnBytes {
       let mail = letters[next].mail
-      steps.begin(mail.crashCause, in: id, for: mail)
+      steps.begin(handling: mail, in: id)
       if mail.isOperation || mail.isTimer, !hasContext(for: mail, on: machine, in: &turn) { break }
       if let parent = mail.trace { beginSpan(under: parent, arrivedAt: letters[next].arrivedAt, in: &turn) }
       switch mail {

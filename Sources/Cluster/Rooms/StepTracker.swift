@@ -4,27 +4,32 @@ import Synchronization
 
 /// Knows for which room, and why, a lane runs the rules. Another thread asks when the lane has crashed or hangs.
 final class StepTracker<Logic: RoomLogic>: Sendable {
-  private struct Step {
-    let room: RoomID
-    let cause: RoomCrash.Cause
-    let mail: Mailbox<Logic>.Mail?
+  private enum Step {
+    case mail(Mailbox<Logic>.Mail, RoomID)
+    case other(RoomCrash.Cause, RoomID)
   }
 
   private let state = Mutex<(count: UInt64, step: Step?)>((0, nil))
 
   /// Also ends the previous step. There must be no suspension until `end`.
-  func begin(_ cause: RoomCrash.Cause, in room: RoomID, for mail: Mailbox<Logic>.Mail? = nil) {
-    state.withLock { $0 = ($0.count &+ 1, Step(room: room, cause: cause, mail: mail)) }
+  func begin(_ cause: RoomCrash.Cause, in room: RoomID) { state.withLock { $0 = ($0.count &+ 1, .other(cause, room)) } }
+
+  func begin(handling mail: Mailbox<Logic>.Mail, in room: RoomID) {
+    state.withLock { $0 = ($0.count &+ 1, .mail(mail, room)) }
   }
 
   func end() { state.withLock { $0.step = nil } }
 
   var running: RunningStep? {
     let (number, step) = state.withLock { $0 }
-    guard let step else { return nil }
-    return RunningStep(number: number, room: step.room, cause: step.cause) {
-      step.mail?.operation.map {
-        RoomCrash.Command(operation: $0.id, fingerprint: $0.fingerprint, summary: $0.command.summary)
+    switch step {
+    case nil: return nil
+    case .other(let cause, let room): return RunningStep(number: number, room: room, cause: cause) { nil }
+    case .mail(let mail, let room):
+      return RunningStep(number: number, room: room, cause: mail.crashCause) {
+        mail.operation.map {
+          RoomCrash.Command(operation: $0.id, fingerprint: $0.fingerprint, summary: $0.command.summary)
+        }
       }
     }
   }
@@ -45,7 +50,7 @@ public struct RunningStep: Sendable {
 }
 
 extension Mailbox.Mail {
-  var crashCause: RoomCrash.Cause {
+  fileprivate var crashCause: RoomCrash.Cause {
     switch self {
     case .request(.operation, _): .command
     case .ask(let question, _): question.operation == nil ? .reading : .command

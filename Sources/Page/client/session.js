@@ -31,12 +31,12 @@ import { Sender } from "./sender.js";
  */
 
 export class Session {
+  /** Who is connected, as of the last message. @type {string[]} */
+  online = [];
   /** @type {{ seq: number, history: string } | undefined} */
   #position;
   /** Whether the server has sent its position on this connection. */
   #isLive = false;
-  /** @type {Set<string>} */
-  #online = new Set();
   #options;
   #sender;
   #connection;
@@ -99,11 +99,6 @@ export class Session {
     return this.#isLive && this.#connection.send({ signal, data }, false);
   }
 
-  /** Who is connected, as of the last message. */
-  get online() {
-    return [...this.#online].sort();
-  }
-
   /** Commands without an answer are kept in the storage for the next session. */
   close() {
     this.#sender.close();
@@ -120,8 +115,11 @@ export class Session {
       if (seq <= this.#position.seq) return;
       this.#position.seq = seq;
     }
-    if (message.online || type === "resumed") this.#online = new Set(message.online);
-    else if (type === "presence") this.#online[message.data.isOnline ? "add" : "delete"](message.data.participantId);
+    if (message.online || type === "resumed") this.online = message.online ?? [];
+    if (type === "presence") {
+      const { participantId, isOnline } = message.data;
+      this.online = this.online.filter((one) => one !== participantId).concat(isOnline ? [participantId] : []).sort();
+    }
     if (!this.#isLive && (type === "sync" || type === "resumed")) {
       this.#isLive = true;
       this.#sender.sendAll();

@@ -19,6 +19,8 @@ export class Session {
      * @param {SessionOptions} options
      */
     constructor(address: string | URL, options: SessionOptions);
+    /** Who is connected, as of the last message. @type {string[]} */
+    online: string[];
     /**
      * Sends a command, now or when there is a connection.
      *
@@ -35,8 +37,6 @@ export class Session {
      * @returns {boolean} Whether it was sent.
      */
     signal(signal: string, data?: unknown): boolean;
-    /** Who is connected, as of the last message. */
-    get online(): string[];
     /** Commands without an answer are kept in the storage for the next session. */
     close(): void;
     #private;
