@@ -70,15 +70,17 @@ struct PeerFrameTests {
         whole = try PeerFrame.ask(number: number, room: room, RoomQuestion(question.operation)).encoded().dropLast()
       }
       // Released peers write and read no more than this.
-      if case .read(let number, let room, _) = frame {
-        let released = try PeerFrame.read(number: number, room: room).encoded()
+      func cutToReleased(_ plain: PeerFrame) throws {
+        let released = Array(try plain.encoded().dropLast())
         #expect(whole.dropFirst(4).starts(with: released.dropFirst(4)))
+        #expect(try frames(in: [(length(released.count - 4) + released.dropFirst(4))[...]]) == [plain])
         whole = released
       }
-      if case .reading(let number, .answer(.refused)) = frame {
-        let released = try PeerFrame.reading(number: number, .answer(.unavailable)).encoded()
-        #expect(whole.dropFirst(4).starts(with: released.dropFirst(4)))
-        whole = released
+      switch frame {
+      case .read(let number, let room, _): try cutToReleased(.read(number: number, room: room))
+      case .reading(let number, .answer(.refused)), .reading(let number, .answer(.unavailable)):
+        try cutToReleased(.reading(number: number, .answer(.unavailable)))
+      default: break
       }
       if case .news(var news) = frame {
         (news.lanes, news.events) = ([], [])

@@ -106,6 +106,11 @@ extension BinaryReader {
     try RefusalNotice(code: name(), message: name(), isRetryable: flag())
   }
 
+  /// Release 0.4.0 ends its frame or item before this.
+  fileprivate mutating func trailingNotice() throws(BinaryError) -> RefusalNotice? {
+    isAtEnd ? nil : try optional { (reader) throws(BinaryError) in try reader.notice() }
+  }
+
   fileprivate mutating func room() throws(BinaryError) -> RoomID {
     guard let room = RoomID(try text(maxBytes: 128)) else { throw BinaryError("a room's name is not well-formed") }
     return room
@@ -227,7 +232,7 @@ extension BinaryReader {
       return .history(texts, isLast: isLast)
     case .settled: return .settled(Int(clamping: try unsigned()))
     case .bound: return .bound(ParticipantID(try name()))
-    case .revoked: return isAtEnd ? .revoked : .refused(try notice())
+    case .revoked: return try trailingNotice().map { .refused($0) } ?? .revoked
     case .broadcast, .transient, .ended: preconditionFailure("\(type) is for all sessions")
     }
   }
@@ -236,7 +241,7 @@ extension BinaryReader {
     switch try known(PeerReadingType.self) {
     case .state: .answer(.state(Array(try content())))
     case .empty: .answer(.empty)
-    case .unavailable: .answer(isAtEnd ? .unavailable : .refused(try notice()))
+    case .unavailable: .answer(try trailingNotice().map { .refused($0) } ?? .unavailable)
     case .crowded: .answer(.crowded)
     case .notOwner: .notOwner(try PeerOwner(from: &self))
     }

@@ -143,7 +143,7 @@ extension PeerFrame {
       writer.write(type: .read)
       writer.write(number)
       writer.write(room.name)
-      if let reader { writer.write(name: reader.value as String?, &bounds) }
+      writer.write(name: reader?.value, &bounds)
     case .ask(let number, let room, let question):
       writer.write(type: .ask)
       writer.write(number)
@@ -378,10 +378,13 @@ extension SessionOutput<[UInt8]> {
     case .bound(let participant):
       begin(.bound)
       writer.write(name: participant.value, &bounds)
-    case .revoked: begin(.revoked)
+    case .revoked:
+      begin(.revoked)
+      writer.write(false)
     // Release 0.4.0 skips the reason, and closes the session.
     case .refused(let notice):
       begin(.revoked)
+      writer.write(true)
       writer.write(notice)
     case .overflowed: preconditionFailure("an operation that was not taken has a frame of its own")
     }
@@ -395,10 +398,13 @@ extension AtOwner<RoomReading> {
       writer.write(byte: PeerReadingType.state.rawValue)
       writer.write(bytes: text)
     case .answer(.empty): writer.write(byte: PeerReadingType.empty.rawValue)
-    case .answer(.unavailable): writer.write(byte: PeerReadingType.unavailable.rawValue)
+    case .answer(.unavailable):
+      writer.write(byte: PeerReadingType.unavailable.rawValue)
+      writer.write(false)
     case .answer(.crowded): writer.write(byte: PeerReadingType.crowded.rawValue)
     case .answer(.refused(let notice)):
       writer.write(byte: PeerReadingType.unavailable.rawValue)
+      writer.write(true)
       writer.write(notice)
     case .notOwner(let owner):
       writer.write(byte: PeerReadingType.notOwner.rawValue)
