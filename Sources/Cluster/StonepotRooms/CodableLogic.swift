@@ -86,7 +86,7 @@ enum CodableLogic<Rules: Room>: RoomLogic {
     } catch {
       var message = "the result cannot be stored as JSON: \(error)"
       // The error may quote somebody else's secret.
-      if Rules.self is any RoomWithViews.Type {
+      if CodableEncoder<Rules>.hasViews {
         RulesLog.warnSometimes(message, about: Rules.self, at: moment)
         message = "the result cannot be stored as JSON; the server's log says why"
       }

@@ -21,9 +21,11 @@ package struct WebResponse: Sendable {
 }
 
 extension WebResponse {
+  /// A text at the top level of a JSON body.
+  func field(_ name: StaticString) -> String? { body.withUnsafeBytes { JSONMembers.value(at: name, in: $0)?.text } }
+
   /// The status, and a problem's code and explanation or else the start of the body, for error messages.
   var inShort: String {
-    func field(_ name: StaticString) -> String? { body.withUnsafeBytes { JSONMembers.value(at: name, in: $0)?.text } }
     guard !code.isEmpty else { return "\(status) \(String(decoding: body.prefix(200), as: UTF8.self))" }
     return "\(status) \(code): \((field("detail") ?? field("title") ?? "").prefix(200))"
   }

@@ -80,12 +80,11 @@ extension WebResponse {
 
   /// Limits of connections and memory have the same code.
   var isShed: Bool {
-    code == "overloaded"
-      && body.withUnsafeBytes { JSONMembers.value(at: "detail", in: $0)?.text }?.hasPrefix("load shedding") == true
+    code == "overloaded" && field("detail")?.hasPrefix("load shedding") == true
   }
 
   /// The code of a problem; empty if the body has none.
-  var code: String { body.withUnsafeBytes { JSONMembers.value(at: "code", in: $0)?.text } ?? "" }
+  var code: String { field("code") ?? "" }
 }
 
 extension WebRequest {

@@ -62,11 +62,10 @@ extension RunReport {
     let failures = checks.filter { $0.outcome == .failed }.map { row($0.label ?? $0.name, "\($0.value)  FAILED") }
     let totals = row("checks", "\(count(.passed)) passed, \(count(.failed)) failed, \(count(.skipped)) skipped")
     let more = pagePath.map { "Report: \($0)" } ?? "All figures: use --html FILE, or redirect the output."
-    return
-      ([headline] + failures + remarks.prefix(4).map { "  \($0)" } + mainFigures.map { row($0.title, $0.value) } + [
-        totals, more,
-      ]).joined(
-        separator: "\n")
+    var lines = [headline] + failures
+    lines += remarks.prefix(4).map { "  \($0)" }
+    lines += mainFigures.map { row($0.title, $0.value) }
+    return (lines + [totals, more]).joined(separator: "\n")
   }
 
   /// - Parameter comparison: with an earlier run.

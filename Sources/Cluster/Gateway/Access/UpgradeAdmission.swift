@@ -58,7 +58,7 @@ struct UpgradeAdmission: Sendable {
       return .refuse(UpgradeRefusal(hub.application.openModeRefusal))
     }
     if !hub.settings.allowsPage(of: head) {
-      return .refuse(UpgradeRefusal(Problem(status: 403, code: "wrong_origin", title: "This origin is not allowed")))
+      return .refuse(UpgradeRefusal(.wrongOrigin))
     }
     let peer = ClientAddress(of: address)
     let proxied = hub.settings.trustedProxies.client(behind: peer, forwardedFor: head.headers["X-Forwarded-For"])

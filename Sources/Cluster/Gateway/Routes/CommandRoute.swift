@@ -33,7 +33,7 @@ package struct CommandRoute: Sendable {
 
   private func respond(to request: Request, _ context: GatewayContext) async throws -> Response {
     guard hub.settings.allowsPage(origin: request.headers[.origin], host: request.head.authority) else {
-      throw Problem(status: 403, code: "wrong_origin", title: "This origin is not allowed")
+      throw Problem.wrongOrigin
     }
     let (room, caller) = try await hub.admit(toRoom: request)
     let isOpen = hub.settings.tokens == nil

@@ -36,6 +36,8 @@ package struct Problem: Error, Sendable, Equatable {
   package static let unreadableRoom = Problem(
     status: 503, code: "store_unavailable", title: "The room cannot be read now")
 
+  package static let wrongOrigin = Problem(status: 403, code: "wrong_origin", title: "This origin is not allowed")
+
   package static let misnamedRoom = Problem(
     status: 404, code: "not_found", title: "This is not a room's name",
     detail: "a room's name has 1 to 128 of the characters A-Z a-z 0-9 _ - . : ~ and is neither . nor ..")

@@ -86,7 +86,7 @@ public protocol CrashStore: Sendable {
 extension RecordStore {
   public func crashes() async throws -> [RoomCrash] {
     let texts = try await readWithOneStatement {
-      try $0.values(String.self, "SELECT value FROM meta WHERE key LIKE 'crash %'")
+      try $0.values(String.self, "SELECT value FROM meta WHERE key LIKE '\(CopiedSchema.crashPrefix)%'")
     }
     return try texts.map { text in try JSONReader.read(Array(text.utf8), RoomCrash.read) }.sorted { $0.at < $1.at }
   }
@@ -96,12 +96,12 @@ extension RecordStore {
     _ = try await writeWithOneStatement {
       try $0.run(
         "INSERT INTO meta (key, value) VALUES ($1, $2) ON CONFLICT (key) DO UPDATE SET value = excluded.value",
-        "crash \(crash.room) \(crash.node.name)", text)
+        keyPrefix(of: crash.room) + crash.node.name, text)
     }
   }
 
   public func deleteCrashes(of room: RoomID, on node: NodeID?) async throws {
-    let prefix = "crash \(room) "
+    let prefix = keyPrefix(of: room)
     _ = try await writeWithOneStatement {
       if let node { return try $0.run("DELETE FROM meta WHERE key = $1", prefix + node.name) }
       // `LIKE` would take a room's `_` for a wildcard.
@@ -109,6 +109,9 @@ extension RecordStore {
     }
   }
 }
+
+/// A crash's key ends with its node.
+private func keyPrefix(of room: RoomID) -> String { "\(CopiedSchema.crashPrefix)\(room) " }
 
 extension RoomCrash {
   package func writeFields(to writer: inout JSONWriter) {

@@ -15,8 +15,8 @@ struct Proposal {
   /// Looking for similar dishes takes longer than all the rest.
   private var suggestionsLeft = 3
 
-  /// Each item is read for each dish that it may be, twice if it is uncertain. This bounds the phrases that are read in all, and so the
-  /// time: it is enough for 20 ambiguous items, and for any number of clear ones that a text can hold.
+  /// Each item is read for each dish that it may be, twice if it is uncertain. This bounds the phrases that are read in
+  /// all, and so the time: it is enough for 20 ambiguous items, and for any number of clear ones that a text can hold.
   private static let mostWork = 1400
   /// Checking and pricing a line, in phrases.
   private static let workOfLine = 5

@@ -45,7 +45,7 @@ struct MCPRoutes: Sendable {
     guard let origin = request.headers[.origin], !urls.settings.gateway.allowedOrigins.contains(origin) else { return }
     let local = /https?:\/\/(localhost|127\.0\.0\.1|\[::1\])(:[0-9]+)?/
     if urls.settings.gateway.allowedOrigins.isEmpty, origin.wholeMatch(of: local) != nil { return }
-    throw Problem(status: 403, code: "wrong_origin", title: "This origin is not allowed")
+    throw Problem.wrongOrigin
   }
 }
 
