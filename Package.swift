@@ -264,7 +264,7 @@ let package = Package(
   targets: cluster + restaurant + [
     // Load tests and drills. They share only the version with the server.
     .systemLibrary(
-      name: "CNghttp2", path: "benchmarks/load/CNghttp2", pkgConfig: "libnghttp2",
+      name: "CNghttp2", path: "Sources/LoadTool/CNghttp2", pkgConfig: "libnghttp2",
       providers: [.apt(["libnghttp2-dev"])]),
     .target(
       name: "Load",
@@ -276,14 +276,14 @@ let package = Package(
         .product(name: "NIOHTTP1", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
       ],
-      path: "benchmarks/load", exclude: ["CNghttp2", "Command"], swiftSettings: settings),
+      path: "Sources/LoadTool", exclude: ["CNghttp2", "Command"], swiftSettings: settings),
     .executableTarget(
       name: "stonepot-load",
       dependencies: [
         "Load", "StonepotVersion", .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "UnixSignals", package: "swift-service-lifecycle"),
       ],
-      path: "benchmarks/load/Command", swiftSettings: settings, linkerSettings: [withRuntime]),
+      path: "Sources/LoadTool/Command", swiftSettings: settings, linkerSettings: [withRuntime]),
     // For `make bench-micro`.
     .executableTarget(
       name: "stonepot-micro",

@@ -38,7 +38,7 @@ def test_links_and_pictures_resolve():
 
 
 def test_pages_that_sources_and_messages_name_exist():
-    files = [*MANUAL, "Package.swift", "Sources/**/*", "cluster/**/*", "benchmarks/*", "benchmarks/load/**/*"]
+    files = [*MANUAL, "Package.swift", "Sources/**/*", "cluster/**/*", "benchmarks/*"]
     names = find(r"(?<![\w/])docs/[\w/-]+\.md(?:#[\w-]+)?", files)
     assert [(file, name) for file, name in names if not resolves(ROOT / "README.md", name)] == []
 
