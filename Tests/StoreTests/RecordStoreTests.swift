@@ -56,6 +56,10 @@ struct RecordStoreTests {
     #expect(try await store.crashes() == Array(all[1...]))
     try await store.deleteCrashes(of: all[0].room, on: nil)
     #expect(try await store.crashes() == Array(all[2...]))
+    _ = try await store.writeRecords { try $0.run("UPDATE meta SET value = '{' WHERE key LIKE '%ab n'") }
+    let withDamage = try await store.crashes()
+    #expect(withDamage.first?.room == all[2].room)
+    #expect(withDamage.dropFirst() == all[3...])
     await store.close()
     withExtendedLifetime(place) {}
   }

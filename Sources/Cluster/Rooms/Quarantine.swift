@@ -93,8 +93,8 @@ final class Quarantine: Sendable {
     } catch let error as StoreError where !error.concernsContent {
       failure = error
     } catch {
-      // A damaged row must not keep all rooms from loading.
-      logger.error("no room is quarantined, because a stored crash cannot be read", metadata: ["reason": "\(error)"])
+      // A damaged table must not keep all rooms from loading.
+      logger.error("no room is quarantined, because the crashes cannot be read", metadata: ["reason": "\(error)"])
     }
     let waiting = state.withLock { state in
       if failure == nil { (state.crashes, state.readAt) = (Dictionary(grouping: crashes, by: \.room), claims) }

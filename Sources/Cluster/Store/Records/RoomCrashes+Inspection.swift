@@ -20,12 +20,19 @@ extension CrashStore {
 extension RoomCrash {
   package static let notLoaded = "it was not replayed, because it has crashed nodes: see admin quarantine"
 
-  /// Nil for any other row, and for a damaged one, which no node can act on.
-  package init?(_ row: StoredRow) {
+  package struct DamagedRow: Error {
+    package let message: String
+  }
+
+  /// Nil for any other row.
+  package init?(_ row: StoredRow) throws(DamagedRow) {
     guard row.table == CopiedSchema.meta, case .text(let key) = row.values["key"],
-      key.hasPrefix(CopiedSchema.crashPrefix),
-      case .text(let text) = row.values["value"], let crash = try? JSONReader.read(Array(text.utf8), RoomCrash.read)
+      key.hasPrefix(CopiedSchema.crashPrefix), case .text(let text) = row.values["value"]
     else { return nil }
-    self = crash
+    do {
+      self = try JSONReader.read(Array(text.utf8), RoomCrash.read)
+    } catch {
+      throw DamagedRow(message: "meta '\(key)': the crash cannot be read; admin quarantine release deletes it")
+    }
   }
 }

@@ -85,10 +85,13 @@ public protocol CrashStore: Sendable {
 /// Crashes are rows of `meta`. A table would need a schema version that earlier releases refuse.
 extension RecordStore {
   public func crashes() async throws -> [RoomCrash] {
-    let texts = try await readWithOneStatement {
-      try $0.values(String.self, "SELECT value FROM meta WHERE key LIKE '\(CopiedSchema.crashPrefix)%'")
+    let rows = try await readWithOneStatement {
+      try $0.run("SELECT key, value FROM meta WHERE key LIKE '\(CopiedSchema.crashPrefix)%'")
+        .map { try (key: $0.value(at: 0) as String, text: $0.value(at: 1) as String) }
     }
-    return try texts.map { text in try JSONReader.read(Array(text.utf8), RoomCrash.read) }.sorted { $0.at < $1.at }
+    return rows.compactMap { key, text in
+      do { return try JSONReader.read(Array(text.utf8), RoomCrash.read) } catch { return RoomCrash(damagedRow: key) }
+    }.sorted { $0.at < $1.at }
   }
 
   public func save(_ crash: RoomCrash) async throws {
@@ -114,6 +117,13 @@ extension RecordStore {
 private func keyPrefix(of room: RoomID) -> String { "\(CopiedSchema.crashPrefix)\(room) " }
 
 extension RoomCrash {
+  /// It counts as one crash of the room in its key, so that operators see it and can release it. `store check` names the row.
+  fileprivate init?(damagedRow key: String) {
+    let names = key.dropFirst(CopiedSchema.crashPrefix.count).split(separator: " ", maxSplits: 1).map(String.init)
+    guard names.count == 2, let room = RoomID(names[0]) else { return nil }
+    self.init(room: room, node: NodeID(names[1]), at: Timestamp(millis: 0), kind: .trap, cause: .command, command: nil)
+  }
+
   package func writeFields(to writer: inout JSONWriter) {
     writer.field("room", room.name)
     writer.field("node", node.name)

@@ -43,7 +43,11 @@ package struct ContentCheck<Application: CommandApplication>: Sendable {
       }
     case .row(let row):
       rows[row.table, default: 0] += 1
-      if let crash = RoomCrash(row) { crashes[crash.room, default: []].append(crash) }
+      do {
+        if let crash = try RoomCrash(row) { crashes[crash.room, default: []].append(crash) }
+      } catch {
+        return isThorough ? find(error.message) : nil
+      }
       if isThorough, let problem = checkRow(row) { return find(problem) }
     }
     return nil
