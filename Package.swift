@@ -262,14 +262,14 @@ let package = Package(
     .package(url: "https://github.com/HdrHistogram/hdrhistogram-swift.git", from: "0.2.0"),
   ],
   targets: cluster + restaurant + [
-    // Load tests and drills. They share only the version with the server.
+    // Load tests and drills. They share only the version and libpq with the server.
     .systemLibrary(
       name: "CNghttp2", path: "Sources/LoadTool/CNghttp2", pkgConfig: "libnghttp2",
       providers: [.apt(["libnghttp2-dev"])]),
     .target(
       name: "Load",
       dependencies: [
-        "CNghttp2", .product(name: "NIOSSL", package: "swift-nio-ssl"),
+        "CNghttp2", "CPostgres", .product(name: "NIOSSL", package: "swift-nio-ssl"),
         .product(name: "Histogram", package: "hdrhistogram-swift"),
         crypto,
         .product(name: "NIOCore", package: "swift-nio"),

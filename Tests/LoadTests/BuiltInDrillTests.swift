@@ -11,6 +11,8 @@ struct BuiltInDrillTests {
     .init(name: "g", kind: .gateway, address: "[fd00::1]:1"), .init(name: "-h", kind: .gateway, address: "h:1"),
   ]
 
+  private let setup = DrillSetup(program: "stonepot")
+
   private static let killInPod =
     "kubectl debug a --image=busybox --profile=restricted -- killall -KILL stonepot"
 
@@ -29,7 +31,7 @@ struct BuiltInDrillTests {
   @Test("adapters turn steps into commands", arguments: plans)
   func commands(drill: BuiltInDrill, adapter: String, names: [String], expected: [String]) throws {
     let adapter = try CommandAdapter(adapter)
-    let commands = try drill.steps(for: members, only: names).compactMap { step -> String? in
+    let commands = try drill.steps(for: members, only: names, setup: setup).compactMap { step -> String? in
       if case .run(let action, let member) = step { adapter.describe(action, member) } else { nil }
     }
     #expect(commands == expected)
@@ -74,6 +76,38 @@ struct BuiltInDrillTests {
       (.gatewayKill, [], "the name or address of -h would be read as an option of a command"),
     ])
   func refusals(drill: BuiltInDrill, names: [String], message: String) {
-    #expect(throws: DrillError(message)) { try drill.steps(for: members, only: names) }
+    #expect(throws: DrillError(message)) { try drill.steps(for: members, only: names, setup: setup) }
+  }
+
+  @Test("each drill ends all of its faults, and has limits", arguments: BuiltInDrill.allCases)
+  func endsFaults(drill: BuiltInDrill) throws {
+    func actions(_ step: DrillStep) -> [DrillStep.TimedAction] {
+      switch step {
+      case .run(let action, let member): [.init(action: action, member: member)]
+      case .inject(let all): all
+      case .watch(_, let steps): steps.flatMap(actions)
+      default: []
+      }
+    }
+    var setup = setup
+    (setup.postgresURL, setup.oldProgram, setup.seeds) = ("postgres://", "old", 1...100)
+    #expect(drill.skipReason(with: setup) == nil)
+    let all = try drill.steps(for: LocalCluster.members, only: [], setup: setup).flatMap(actions)
+    var undos: [String: ProcessAction] = [:]
+    for step in all {
+      if step.action.undo == nil { #expect(undos[step.member.name] == step.action) }
+      undos[step.member.name] = step.action.undo
+    }
+    #expect(!all.isEmpty && undos.isEmpty)
+    let limits = drill.limits(for: DrillScenario(roomPrefix: "r"))
+    #expect(limits.maxStallSeconds != nil && limits.maxRecoverySeconds != nil)
+  }
+
+  @Test("a supervisor is never asked for more than kill, stop and start", arguments: ["systemd", "compose", "kubectl"])
+  func supervisors(name: String) throws {
+    var setup = setup
+    (setup.adapter, setup.oldProgram) = (try CommandAdapter(name), "old")
+    let possible = BuiltInDrill.allCases.filter { $0.skipReason(with: setup) == nil }
+    #expect(possible == [.kill, .killTwo, .killEach, .drain, .rolling, .gatewayKill])
   }
 }

@@ -24,6 +24,8 @@ package enum Observation: Sendable, Equatable {
   case acknowledged(Int, at: Int)
   /// The operation was refused. The number is nil if the refusal does not name one. `isFinal`: it will not be retried.
   case refused(Int?, code: String, isFinal: Bool)
+  /// The rules have rejected the operation, as the scenario expects.
+  case rejected(Int)
   case saw(RoomEvent)
   /// The full state was received, as of this position.
   case state(at: Int)
@@ -49,6 +51,8 @@ package struct RoomEvent: Sendable, Equatable {
     case operation(OperationName)
     /// The first join also creates the order, in a separate event before the join.
     case creation(OperationName)
+    /// Without a sender: the rules of a library program have caused it, or hide it.
+    case anonymous
     /// An event that no client of a drill can have caused.
     case unknown
   }
@@ -62,7 +66,7 @@ package struct RoomEvent: Sendable, Equatable {
   var operation: OperationName? {
     switch cause {
     case .operation(let name), .creation(let name): name
-    case .unknown: nil
+    case .anonymous, .unknown: nil
     }
   }
 }
@@ -104,8 +108,11 @@ package struct RoomHistory: Sendable {
   package var name: String
   package var clients: [ClientHistory]
   package var outcome: RoomOutcome
+  /// Nil for an order.
+  package var commands: CommandScenario?
 
-  package init(name: String, clients: [ClientHistory], outcome: RoomOutcome) {
+  package init(name: String, clients: [ClientHistory], outcome: RoomOutcome, commands: CommandScenario? = nil) {
+    self.commands = commands
     self.name = name
     self.clients = clients
     self.outcome = outcome

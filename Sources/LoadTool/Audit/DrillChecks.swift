@@ -9,6 +9,8 @@ package struct DrillLimits: Codable, Sendable, Equatable {
 }
 
 extension DrillVerdict: RunReport {
+  static let notMeasured = "not measured"
+
   package var successSummary: String {
     let orders = orders.map { " and \($0.shown) orders" } ?? ""
     return
@@ -22,8 +24,8 @@ extension DrillVerdict: RunReport {
     }
     let recovery = marks.map(\.recoverySeconds).max().map { hasNotRecovered ? "not recovered" : "\($0) s" }
     return [
-      ("detection time", detectionMillis.max().map { "\($0) ms" } ?? "not measured"),
-      ("longest stall", "\(stallMillis.max.rounded() / 1000) s"), ("recovery", recovery ?? "not measured"),
+      ("detection time", detectionMillis.max().map { "\($0) ms" } ?? Self.notMeasured),
+      ("longest stall", "\(stallMillis.max.rounded() / 1000) s"), ("recovery", recovery ?? Self.notMeasured),
       ("lost", total(.lost, .lost)), ("duplicates", total(.doubled, .doubled)), ("disconnects", "\(closed)"),
     ]
   }
@@ -38,6 +40,9 @@ extension DrillVerdict: RunReport {
           + "So the times do not measure the failover: lower --rate.")
     }
     if hasNotRecovered { warnings.append("The cluster has not recovered: it was still slow when the load ended.") }
+    if rejected > 0 {
+      warnings.append("The rules have rejected \(rejected) of \(operations) commands, which stored nothing.")
+    }
     if !rateLimits.isEmpty { warnings.append("The load has met a rate limit: \(RateLimit.remedy(for: rateLimits)).") }
     return warnings
   }
@@ -45,7 +50,16 @@ extension DrillVerdict: RunReport {
   private var hasNotRecovered: Bool { marks.last?.isRecovered == false }
 
   package var checks: [RunCheck] {
-    limitChecks + roomChecks + (orders?.checks ?? [RunCheck("whole orders", violations: nil)]) + [auditCheck]
+    limitChecks + roomChecks + runChecks + (orders?.checks ?? [RunCheck("whole orders", violations: nil)]) + [
+      auditCheck
+    ]
+  }
+
+  var runChecks: [RunCheck] {
+    [
+      RunCheck("refused for good", violations: refusals.final.values.reduce(0, +)),
+      RunCheck("never answered", violations: unanswered), RunCheck("failed proofs", violations: faultObjections?.count),
+    ]
   }
 
   package var auditCheck: RunCheck {

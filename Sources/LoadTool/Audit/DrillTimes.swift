@@ -7,6 +7,8 @@ package struct DrillTimes: Sendable, Equatable {
     package var acknowledged: UInt64?
     /// Whether it got an error that allows no retry.
     package var isRefused = false
+    /// Whether the response at `acknowledged` was an expected rejection.
+    package var isRejected = false
   }
 
   package private(set) var operations: [Operation] = []
@@ -23,11 +25,12 @@ package struct DrillTimes: Sendable, Equatable {
       for entry in client.entries {
         switch entry.what {
         case .due(let number) where entry.time >= start: waiting[number] = entry.time
-        case .acknowledged(let number, _):
+        case .acknowledged(let number, _), .rejected(let number):
           acknowledgements.append(entry.time)
           // A second answer belongs to a retry.
           if let due = waiting.removeValue(forKey: number) {
-            operations.append(Operation(due: due, acknowledged: entry.time))
+            operations.append(
+              Operation(due: due, acknowledged: entry.time, isRejected: entry.what == .rejected(number)))
           }
         case .refused(let number?, _, isFinal: true):
           if let due = waiting.removeValue(forKey: number) { operations.append(Operation(due: due, isRefused: true)) }

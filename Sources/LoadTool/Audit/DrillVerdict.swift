@@ -37,9 +37,14 @@ package struct DrillVerdict: Sendable, Codable {
   package var rooms = 0
   package var clients = 0
   package var seconds = 0.0
+  /// The load's rate, and the highest that the cluster has served before it, if that was measured.
+  package var operationsPerSecond = 0.0
+  package var capacityPerSecond: Double?
   /// Operations that were due while the load ran.
   package var operations = 0
   package var acknowledged = 0
+  /// By a library program's rules, as the scenario expects. They count as responses, and store nothing.
+  package var rejected = 0
   /// Those of `operations` that were neither acknowledged nor finally refused.
   package var unanswered = 0
   /// Events that clients received.
@@ -74,6 +79,8 @@ package struct DrillVerdict: Sendable, Codable {
   package var rateLimits: [String] = []
   package var deployment: Deployment?
   package let limits: DrillLimits
+  /// What is wrong with the faults or their proofs; nil if the drill has caused none.
+  private(set) var faultObjections: [String]?
   /// Why the drill failed; empty if it passed.
   package var objections: [String] = []
 
@@ -114,7 +121,7 @@ package struct DrillVerdict: Sendable, Codable {
           if !operation.isRefused { moments.add(due: operation.due, unansweredAt: end) }
           continue
         }
-        self.acknowledged += 1
+        if operation.isRejected { rejected += 1 } else { self.acknowledged += 1 }
         moments.add(due: operation.due, acknowledged: acknowledged)
         latencies.append(acknowledged - operation.due)
       }
@@ -133,6 +140,12 @@ package struct DrillVerdict: Sendable, Codable {
     notes = report.notes
     closingIsExpected = report.expectsClosing
     judge(report)
+  }
+
+  mutating func add(orders: OrderVerdict?) {
+    self.orders = orders
+    objections += orders?.objections ?? []
+    if orders?.retries["request 429 rate_limited"] != nil { rateLimits.append(RateLimit.requests.rawValue) }
   }
 
   package mutating func add(failedAudits: [String: String]) {
@@ -164,15 +177,23 @@ package struct DrillVerdict: Sendable, Codable {
       if let count = violations[kind.rawValue] { objections.append("\(count) \(kind.rawValue)") }
     }
     let refused = refusals.final.values.reduce(0, +)
-    if refused > 0 { objections.append("\(refused) operations were refused for good") }
+    if refused > 0 {
+      objections.append(
+        "\(refused) operations were refused for good (\(refusals.final.keys.sorted().joined(separator: ", ")))")
+    }
     if unanswered > 0 { objections.append("\(unanswered) operations were never answered") }
     objections += limitChecks.filter { $0.outcome == .failed }.map { "\($0.name) \($0.value)" }
     if operations == 0 { objections.append("there was no load") }
-    if case .failed(let reason) = report.ending { objections.append("the script failed: \(reason)") }
-    if let line = report.unread.first { objections.append("the script printed an invalid line: \(line)") }
+    if rejected > 0, acknowledged == 0 { objections.append("the rules have rejected all commands") }
     if report.isOthers { return }
-    if marks.allSatisfy(\.isHealing) { objections.append("there was no fault") }
-    if proofs.isEmpty { objections.append("there was no proof of the fault") }
+    var found: [String] = []
+    if case .failed(let reason) = report.ending { found.append("the script failed: \(reason)") }
+    if case .unproven(let reason) = report.ending { found.append(reason) }
+    if let line = report.unread.first { found.append("the script printed an invalid line: \(line)") }
+    if marks.allSatisfy(\.isHealing) { found.append("there was no fault") }
+    if proofs.isEmpty { found.append("there was no proof of the fault") }
+    faultObjections = found
+    objections += found
   }
 }
 

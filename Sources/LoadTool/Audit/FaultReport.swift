@@ -7,12 +7,25 @@ package struct FaultReport: Sendable, Equatable {
     package var isHealing = false
   }
 
+  package enum Event: Sendable, Equatable {
+    case fault(String)
+    case healed(String)
+    case proof(String)
+    case note(String)
+    case detected(millis: Int)
+    /// Clients may lose their connections.
+    case expectClosed
+  }
+
   package enum Ending: Sendable, Equatable {
     /// All faults were made.
     case done
     /// The faults cannot be made on this machine.
     case skipped
+    /// A script has failed.
     case failed(String)
+    /// A step of a built-in drill has failed.
+    case unproven(String)
   }
 
   /// When faults began and ended.
@@ -25,7 +38,7 @@ package struct FaultReport: Sendable, Equatable {
   package private(set) var notes: [String] = []
   /// Lines that could not be parsed. They are kept because a misspelled keyword would otherwise hide a fault or a
   /// proof.
-  package private(set) var unread: [String] = []
+  package internal(set) var unread: [String] = []
   /// Whether clients may lose their connections.
   package private(set) var expectsClosing = false
   package var ending = Ending.done
@@ -37,21 +50,14 @@ package struct FaultReport: Sendable, Equatable {
     expectsClosing = isOthers
   }
 
-  /// Parses a line of the script: `fault`, `healed`, `proof` or `note` and a text, `detected` and milliseconds, or
-  /// `expect closed`.
-  package mutating func read(_ line: String, at time: UInt64) {
-    let words = line.split(separator: " ", maxSplits: 1)
-    let text = words.count == 2 ? String(words[1]) : ""
-    switch words.first {
-    case _ where text.isEmpty: unread.append(line)
-    case "fault": marks.append(Mark(time: time, text: text))
-    case "healed": marks.append(Mark(time: time, text: text, isHealing: true))
-    case "proof": proofs.append(text)
-    case "note": notes.append(text)
-    case "detected":
-      if let millis = Int(text) { detections.append(millis) } else { unread.append(line) }
-    case "expect" where text == "closed": expectsClosing = true
-    default: unread.append(line)
+  package mutating func add(_ event: Event, at time: UInt64) {
+    switch event {
+    case .fault(let text): marks.append(Mark(time: time, text: text))
+    case .healed(let text): marks.append(Mark(time: time, text: text, isHealing: true))
+    case .proof(let text): proofs.append(text)
+    case .note(let text): notes.append(text)
+    case .detected(let millis): detections.append(millis)
+    case .expectClosed: expectsClosing = true
     }
   }
 }

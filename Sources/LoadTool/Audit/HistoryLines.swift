@@ -26,6 +26,7 @@ extension Observation {
     case .acknowledged(let number, let position): #""what":"acknowledged","operation":\#(number),"seq":\#(position)"#
     case .refused(let number, let code, let isFinal):
       #""what":"refused","operation":\#(number.map(String.init) ?? "null"),"code":"\#(code)","final":\#(isFinal)"#
+    case .rejected(let number): #""what":"rejected","operation":\#(number)"#
     case .saw(let event): #""what":"saw",\#(event.fields)"#
     case .state(let position): #""what":"state","seq":\#(position)"#
     case .resumed(let since, let head): #""what":"resumed","since":\#(since),"seq":\#(head)"#

@@ -13,6 +13,9 @@ package struct OrderAudit: Sendable {
     /// Placed without being finalized, or with other dishes or another status than the server has confirmed.
     case wrong
     case unbalanced
+    case wrongInvoice
+    case openSitting
+    case wrongSales
     case missingEvent
     case missingWebhook
     case missingPush
@@ -39,6 +42,8 @@ package struct OrderAudit: Sendable {
     if let records = history.records {
       for order in records.orders { check(order) }
       checkBills(records)
+      checkSales(records)
+      if !history.unsent.contains(.invoice) { checkInvoicesAndSittings(records) }
     }
   }
 
@@ -47,6 +52,9 @@ package struct OrderAudit: Sendable {
       switch kind {
       case .wrong: history.records == nil && !violations.contains { $0.kind == .wrong }
       case .unbalanced: history.records == nil || !history.carts.values.contains(where: \.isBilled)
+      case .wrongInvoice: history.records?.invoices.isEmpty ?? true || history.unsent.contains(.invoice)
+      case .openSitting: history.records?.sittings.isEmpty ?? true || history.unsent.contains(.invoice)
+      case .wrongSales: history.records?.sales.isEmpty ?? true
       case .missingWebhook: history.webhooks == nil
       case .missingPush: !history.carts.values.contains { $0.isServed && !$0.subscribers.isEmpty }
       case .lost, .doubled, .neverShown, .missingEvent: false
@@ -68,8 +76,10 @@ package struct OrderAudit: Sendable {
     guard let records = history.records else { return }
     for order in records.orders { expect(.init(.order, order.id, version: order.version), in: order.sessionId ?? "") }
     for bill in records.bills { expect(.init(.bill, bill.orderId, version: bill.version), in: bill.sessionId) }
-    for (id, version) in records.sittings { expect(.init(.sitting, id, version: version), in: id) }
-    for (id, room) in records.invoices { expect(.init(.invoice, id), in: room) }
+    for (id, sitting) in records.sittings { expect(.init(.sitting, id, version: sitting.version), in: id) }
+    for (room, invoices) in records.invoices {
+      for invoice in invoices { expect(.init(.invoice, invoice.id), in: room) }
+    }
   }
 
   private mutating func expect(_ event: OrderHistory.Event, in room: String) {
@@ -139,6 +149,43 @@ package struct OrderAudit: Sendable {
       }
       let isPaid = orders.allSatisfy { history.carts[$0.sessionId ?? ""]?.isPaid == true }
       if let flaw = Self.flaw(of: bill, ordered: total, isPaid: isPaid) { note(.unbalanced, "bill \(id) \(flaw)") }
+    }
+  }
+
+  private func cart(of order: OrderHistory.Order) -> OrderHistory.Cart? { history.carts[order.sessionId ?? ""] }
+
+  /// A table that is served and has paid is free. It gets its invoice then, and any other order when it is served or paid.
+  private mutating func checkInvoicesAndSittings(_ records: OrderHistory.Records) {
+    var numbers: [Int?: Set<String>] = [:]
+    for (id, orders) in Dictionary(grouping: records.orders, by: { $0.bill ?? $0.id }) {
+      if let sitting = orders[0].sittingId, records.sittings[sitting]?.status != "ended" {
+        if orders.map(cart).allSatisfy({ $0?.isPaid == true && $0?.isServed == true }) {
+          note(
+            .openSitting, "sitting \(id) was served and paid, and is \(records.sittings[sitting]?.status ?? "missing")")
+        }
+        continue
+      }
+      guard let invoices = orders.compactMap({ records.invoices[$0.sessionId ?? ""] }).first else { continue }
+      let ordered = orders.reduce(0) { $0 + $1.total }
+      let invoiced = invoices.reduce(Decimal(0)) { $0 + ($1.kind == "credit_note" ? -$1.total : $1.total) }
+      if invoiced != ordered { note(.wrongInvoice, "sale \(id) has invoices of \(invoiced) for orders of \(ordered)") }
+      for invoice in invoices
+      where !numbers[cart(of: orders[0])?.restaurant, default: []].insert(invoice.number).inserted {
+        note(.wrongInvoice, "two invoices have the number \(invoice.number)")
+      }
+    }
+  }
+
+  private mutating func checkSales(_ records: OrderHistory.Records) {
+    let sold = Dictionary(grouping: records.orders.filter { $0.status != "cancelled" }) { cart(of: $0)?.restaurant }
+    for (restaurant, report) in records.sales {
+      let orders = sold[restaurant] ?? []
+      let total = orders.reduce(0) { $0 + $1.total }
+      guard report != OrderHistory.Sales(orders: orders.count, total: total) else { continue }
+      note(
+        .wrongSales,
+        "restaurant \(restaurant + 1) reports \(report.orders) orders of \(report.total), and has \(orders.count) of \(total)"
+      )
     }
   }
 

@@ -106,13 +106,33 @@ package struct OrderHistory: Sendable {
     package var version: Int
   }
 
+  package struct Sitting: Decodable, Sendable {
+    package var status: String
+    package var version: Int
+  }
+
+  package struct Invoice: Decodable, Sendable {
+    package var id: String
+    package var kind: String
+    package var number: String
+    package var total: Decimal
+  }
+
+  /// A restaurant's report of sales, for the time of the run's orders.
+  package struct Sales: Decodable, Sendable, Equatable {
+    package var orders: Int
+    package var total: Decimal
+  }
+
   package struct Records: Sendable {
     package var orders: [Order] = []
     package var bills: [Bill] = []
-    /// The version of each sitting, by its id, which is its first room.
-    package var sittings: [String: Int] = [:]
-    /// A room of each invoice, by the invoice's id.
-    package var invoices: [String: String] = [:]
+    /// By id, which is the first room.
+    package var sittings: [String: Sitting] = [:]
+    /// By a room of their sale. Missing if it is neither served nor paid, or if the server's release has no invoices.
+    package var invoices: [String: [Invoice]] = [:]
+    /// By restaurant; only of those that the run has created, where nobody else orders.
+    package var sales: [Int: Sales] = [:]
 
     package init() {}
   }

@@ -66,9 +66,12 @@ package struct RoomAudit: Sendable {
 
   private mutating func checkJournal() {
     let sent = room.clients.map(\.sent)
+    let revealed = room.commands?.hasViews == true ? revealedOperations : [:]
     for (index, event) in journal.enumerated() {
       if event.position != index + 1 { note(.gap, "the journal has \(event.position) as number \(index + 1)") }
-      guard let name = event.operation, sent.indices.contains(name.client), sent[name.client].contains(name.number)
+      let operation = event.cause == .anonymous ? revealed[event.position] : event.operation
+      if room.commands != nil, event.cause == .anonymous, operation == nil { continue }
+      guard let name = operation, sent.indices.contains(name.client), sent[name.client].contains(name.number)
       else {
         note(.phantom, "no client sent the event at \(event.position)")
         continue
@@ -76,7 +79,26 @@ package struct RoomAudit: Sendable {
       if case .creation = event.cause, event.position == 1 { continue }
       positions[name, default: []].append(event.position)
     }
-    for (name, found) in positions where found.count > 1 { note(.doubled, "\(name) is at \(found)") }
+    // The events of one command follow each other.
+    let maxEvents = room.commands?.maxEventsPerCommand ?? 1
+    for (name, found) in positions where found.count > maxEvents || found.last != found[0] + found.count - 1 {
+      note(.doubled, "\(name) is at \(found)")
+    }
+  }
+
+  /// By position. A view may hide an event's operation from the journal's reader, but not from its sender.
+  private var revealedOperations: [Int: OperationName] {
+    var operations: [Int: OperationName] = [:]
+    for (client, history) in room.clients.enumerated() {
+      for entry in history.entries {
+        if case .saw(let event) = entry.what, let name = event.operation { operations[event.position] = name }
+        // A client that got the state instead of missed events only has the ack.
+        if case .acknowledged(let number, let position) = entry.what, operations[position] == nil {
+          operations[position] = OperationName(client: client, number: number)
+        }
+      }
+    }
+    return operations
   }
 
   /// Each client changes the quantity of one item repeatedly. The final state must show the last change in the journal.
@@ -124,7 +146,7 @@ package struct RoomAudit: Sendable {
             .gap, "client \(client) got the ack of operation \(number) at \(position), but had only seen \(last ?? 0)"
           )
         }
-      case .due, .sent, .refused, .dialed, .opened, .closed, .failed: break
+      case .due, .sent, .refused, .rejected, .dialed, .opened, .closed, .failed: break
       }
     }
   }
@@ -156,6 +178,9 @@ package struct RoomAudit: Sendable {
         } else if !found.contains(position) {
           note(.reordered, "\(name) was acknowledged at \(position), but is at \(found)")
         }
+      case .rejected(let number):
+        let name = OperationName(client: client, number: number)
+        if let found = positions[name] { note(.refusedYetDone, "\(name) was rejected, but is at \(found)") }
       // An expired operation may have been applied. That is what the code means.
       case .refused(let number?, let code, isFinal: true) where code != "operation_expired":
         let name = OperationName(client: client, number: number)

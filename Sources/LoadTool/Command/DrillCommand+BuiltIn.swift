@@ -2,102 +2,116 @@ import ArgumentParser
 import Foundation
 import Load
 
-struct BuiltInDrillOptions: ParsableArguments {
-  @Flag(help: "List the built-in drills.")
-  var list = false
-
-  @Option(
-    help: """
-      How to stop and start the processes of your cluster: systemd, compose, kubectl, or the path of a program that takes \
-      kill, stop or start and a name. Further words are passed to the command.
-      """, transform: CommandAdapter.init)
-  var adapter: CommandAdapter?
-
-  @Option(help: ArgumentHelp("Only stop this process. May be repeated.", valueName: "name"))
-  var member: [String] = []
-
-  @Flag(help: "Print the steps of a built-in drill instead of running them.")
-  var dryRun = false
-
-  var isGiven: Bool { adapter != nil || !member.isEmpty || dryRun }
-}
-
 extension DrillCommand {
   /// A script in the current folder hides a built-in drill of its name.
-  var builtInDrill: BuiltInDrill? {
-    guard let script, seconds == nil else { return nil }
-    let isScript =
-      FileManager.default.isExecutableFile(atPath: script) && !URL(fileURLWithPath: script).hasDirectoryPath
-    return isScript ? nil : BuiltInDrill(rawValue: script)
-  }
+  var builtInName: String? { script.flatMap { seconds != nil || BuiltInDrillOptions.isProgram($0) ? nil : $0 } }
 
   static func listDrills() {
-    for drill in BuiltInDrill.allCases { print(drill.rawValue.padding(to: 14) + drill.summary) }
+    for drill in BuiltInDrill.allCases { print(drill.rawValue.padding(to: 17) + drill.summary) }
+  }
+
+  func makeSetup() throws -> DrillSetup {
+    guard url.isEmpty || builtIn.adapter != nil else {
+      throw ValidationError("--url needs --adapter; without both, \(script ?? "") starts its own cluster")
+    }
+    return try builtIn.setup(isLibraryProgram: load.commands != nil)
   }
 
   func runBuiltIn(_ drill: BuiltInDrill) async throws {
-    guard let adapter = builtIn.adapter else { return try await runOnLocalCluster(drill) }
-    let runner = try makeRunner(gateways())
+    let setup = try makeSetup()
+    let runner = try makeRunner(for: drill)
+    if let reason = drill.skipReason(with: setup) {
+      Self.say("skipped: \(drill.rawValue): \(reason)")
+      throw ExitCode(FaultScript.skipped)
+    }
     let steps = try await RunLoadCommand.orExit("drill") {
-      let cluster = try await ClusterStatusClient(runner.gateways)
-      var status = try await cluster.fetch()
-      // A slot that moves has no owner for a moment.
-      for _ in 0..<25 where status.unownedSlots > 0 {
-        try await Task.sleep(for: .milliseconds(200))
-        status = try await cluster.fetch()
-      }
-      guard status.unownedSlots == 0 else {
-        throw DrillError("the cluster is not healthy: \(status.unownedSlots) slots have no owner")
-      }
-      try adapter.validate(status.liveMembers, behind: runner.gateways)
-      return try drill.steps(for: status.liveMembers, only: builtIn.member)
+      try await drill.steps(for: members(behind: runner), only: builtIn.member, setup: setup)
     }
-    if builtIn.dryRun { return printPlan(steps, runner, adapter) }
-    try await cancellingOnSignal { try await runSteps(steps, runner, adapter) }
-  }
-
-  private func runOnLocalCluster(_ drill: BuiltInDrill) async throws {
-    guard url.isEmpty else {
-      throw ValidationError("--url needs --adapter; without both, \(drill.rawValue) starts its own cluster")
-    }
-    let cluster = try await RunLoadCommand.orExit("drill") { try LocalCluster() }
-    var command = self
-    command.orders = orders ?? 3
-    command.changes = ["restaurants=3", "receiver=127.0.0.1:0"] + changes
-    let runner = try command.makeRunner(cluster.gateways)
-
-    let steps = try await RunLoadCommand.orExit("drill") { try drill.steps(for: cluster.members, only: builtIn.member) }
-    if builtIn.dryRun {
-      print("start three nodes and two gateways on this machine, with SQLite in a temporary folder")
-      return printPlan(steps, runner, cluster)
-    }
+    if builtIn.dryRun { return printPlan(steps, runner) }
     try await cancellingOnSignal {
-      Self.say("starting three nodes and two gateways")
-      do {
-        try await RunLoadCommand.orExit("drill") { try await cluster.start() }
-        try await runSteps(steps, runner, cluster)
-      } catch {
-        try await cluster.stop()
-        Self.say("the cluster's logs and store are in \(cluster.folder.path)")
-        throw error
+      if builtIn.faultsOnly, let adapter = builtIn.adapter { return try await printFaults(steps, runner, adapter) }
+      let began = Date()
+      let result = try await RunLoadCommand.orExit("drill") {
+        try await run(drill, steps, runner, setup, log: Self.say)
       }
-      try await cluster.stop()
+      try publish(result, began: began)
+    }
+  }
+
+  /// The live members of a healthy cluster.
+  func members(behind runner: DrillRunner) async throws -> [ClusterStatus.Member] {
+    guard let adapter = builtIn.adapter else { return LocalCluster.members }
+    let cluster = try await ClusterStatusClient(runner.gateways)
+    var status = try await cluster.fetch()
+    // A slot that moves has no owner for a moment.
+    for _ in 0..<25 where status.unownedSlots > 0 {
+      try await Task.sleep(for: .milliseconds(200))
+      status = try await cluster.fetch()
+    }
+    guard status.unownedSlots == 0 else {
+      throw DrillError("the cluster is not healthy: \(status.unownedSlots) slots have no owner")
+    }
+    try adapter.validate(status.liveMembers, behind: runner.gateways)
+    return status.liveMembers
+  }
+
+  /// On the adapter's cluster, or else on one that it starts and removes.
+  func run(
+    _ drill: BuiltInDrill, _ steps: [DrillStep], _ runner: DrillRunner, _ setup: DrillSetup,
+    log: @escaping @Sendable (String) -> Void
+  ) async throws -> DrillRunner.Result {
+    func run(_ runner: DrillRunner, _ adapter: any ClusterAdapter) async throws -> DrillRunner.Result {
+      try await runLoad(runner, log: log) {
+        try await FaultInjector(adapter: adapter, load: runner) { log("  \($0.line)") }.run(steps)
+      }
+    }
+    if let adapter = setup.adapter { return try await run(runner, adapter) }
+    log("starting three nodes and two gateways")
+    let cluster = try await LocalCluster(for: drill, setup: setup)
+    var runner = runner
+    runner.gateways = cluster.gateways.map(load.rooms(at:))
+    var outcome: Result<DrillRunner.Result, any Error>
+    do {
+      try await cluster.start()
+      var result = try await run(runner, cluster)
+      try await cluster.audit(into: &result.verdict)
+      outcome = .success(result)
+    } catch {
+      outcome = .failure(error)
+    }
+    // That must not hide the verdict.
+    do { try await cluster.stop() } catch { Self.say("\(error)") }
+    if case .success(let result) = outcome, result.verdict.isPassed {
       try FileManager.default.removeItem(at: cluster.folder)
+    } else {
+      Self.say("the cluster's logs\(setup.postgresURL == nil ? " and store" : "") are in \(cluster.folder.path)")
     }
+    return try outcome.get()
   }
 
-  private func runSteps(_ steps: [DrillStep], _ runner: DrillRunner, _ adapter: any ClusterAdapter) async throws {
-    try await runAndReport(runner, auditing: adapter as? LocalCluster) {
-      let injector = FaultInjector(adapter: adapter, cluster: try await ClusterStatusClient(runner.gateways)) {
-        Self.say("  \($0)")
-      }
-      return try await injector.run(steps)
-    }
+  var ownClusterSummary: String {
+    "three nodes and two gateways on this machine, with "
+      + (builtIn.store == nil ? "SQLite in a temporary folder" : "PostgreSQL in a temporary database")
   }
 
-  private func printPlan(_ steps: [DrillStep], _ runner: DrillRunner, _ adapter: any ClusterAdapter) {
+  func printPlan(_ steps: [DrillStep], _ runner: DrillRunner) {
+    if builtIn.adapter == nil { print("start \(ownClusterSummary)") }
     let orders = runner.orders.map { " and \($0.ordersPerSecond) whole orders" } ?? ""
+    let rate = "\(load.loadShare == nil ? "" : "up to ")\(runner.scenario.operationsPerSecond)"
     print("load the cluster with \(rate) operations\(orders) a second")
-    for step in steps { print(step.describe(with: adapter)) }
+    for step in steps {
+      for line in step.describe(with: { builtIn.adapter?.describe($0, $1) ?? LocalCluster.describe($0, $1) }) {
+        print(line)
+      }
+    }
+  }
+
+  private func printFaults(_ steps: [DrillStep], _ runner: DrillRunner, _ adapter: CommandAdapter) async throws {
+    let injector = try await FaultInjector(adapter: adapter, load: runner) { event in
+      do { try printNow(event.line) } catch { Self.say(event.line) }
+    }
+    guard case .unproven(let reason) = try await injector.run(steps).ending else { return }
+    Self.say(reason)
+    throw ExitCode(1)
   }
 }

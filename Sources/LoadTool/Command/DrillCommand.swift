@@ -9,13 +9,14 @@ struct DrillCommand: AsyncParsableCommand {
     abstract: "Load a cluster while faults are made in it, and check what its clients were told.",
     discussion: """
       Example: stonepot drill kill --html report.html
+      Example: stonepot drill all --store postgres://drill@localhost/postgres --html report.html
       Example: stonepot drill rolling --adapter 'kubectl --namespace staging' --url wss://a.example --dry-run
       Example: stonepot drill ./restart-a-node --url ws://127.0.0.1:1999 --url ws://127.0.0.1:2000
       Example: stonepot drill --seconds 60 --url wss://order.example.com
       Example: stonepot drill ./restart-a-node --orders 3 --api-key-file admin.token --set receiver=127.0.0.1:0
 
       A built-in drill starts its own cluster on this machine, or acts on yours through an adapter. If it is \
-      interrupted, it starts the processes that it has stopped.
+      interrupted, it ends its faults. `all` runs each one that applies, with its own limits.
 
       All clients have the same address, so your cluster's limits per address must be off: STONEPOT_ADDRESS_LIMITS=off \
       STONEPOT_ADDRESS_ROOMS=off STONEPOT_MESSAGE_RATE=off, and for whole orders STONEPOT_KEY_RATE=off.
@@ -33,7 +34,7 @@ struct DrillCommand: AsyncParsableCommand {
 
   private static let defaultURL = "ws://127.0.0.1:1999"
 
-  @Argument(help: "A script that makes the faults, or else the name of a built-in drill.", completion: .file())
+  @Argument(help: "A script that makes the faults, or else the name of a built-in drill, or all.", completion: .file())
   var script: String?
 
   @OptionGroup var builtIn: BuiltInDrillOptions
@@ -48,34 +49,7 @@ struct DrillCommand: AsyncParsableCommand {
       valueName: "url"))
   var url: [String] = []
 
-  @Option(help: "The number of rooms.")
-  var rooms = 200
-
-  @Option(help: "Participants in each room.")
-  var participants = 5
-
-  @Option(
-    name: .customLong("quiet-rooms"), help: "Additional rooms with one participant each, who changes nothing.")
-  var quietRooms = 0
-
-  @Option(help: "Operations per second, over all rooms except quiet ones.")
-  var rate = 2000.0
-
-  @Option(
-    help: ArgumentHelp(
-      "Also place this many whole orders a second, and check them as `stonepot load orders` does.", valueName: "rate"))
-  var orders: Double?
-
-  @Option(
-    name: .customLong("set"),
-    help: ArgumentHelp("Set a parameter of the whole orders. May be repeated.", valueName: "name=value"))
-  var changes: [String] = []
-
-  @Option(
-    help:
-      "Seconds to wait for missing answers after the load, and at the start for a server to answer."
-  )
-  var patience = 60.0
+  @OptionGroup var load: DrillLoadOptions
 
   @Option(
     help: ArgumentHelp("A PEM file with the authority that signed the gateways' certificates.", valueName: "path"),
@@ -113,40 +87,52 @@ struct DrillCommand: AsyncParsableCommand {
 
   func run() async throws {
     if builtIn.list { return Self.listDrills() }
-    if let drill = builtInDrill { return try await runBuiltIn(drill) }
+    if builtInName == "all" { return try await runAll() }
+    if let drill = builtInName.flatMap(BuiltInDrill.init) { return try await runBuiltIn(drill) }
     let faults = try faults()
-    guard !builtIn.isGiven else { throw ValidationError("--adapter, --member and --dry-run need a built-in drill") }
-    try await runAndReport(makeRunner(gateways()), during: faults)
+    guard builtIn.given.isEmpty else {
+      throw ValidationError("these options need a built-in drill: \(builtIn.given.joined(separator: ", "))")
+    }
+    let (runner, began) = (try makeRunner(for: nil), Date())
+    let result = try await RunLoadCommand.orExit("drill") { try await runLoad(runner, log: Self.say, during: faults) }
+    try publish(result, began: began)
   }
 
-  func makeRunner(_ gateways: [LoadTarget]) throws -> DrillRunner {
-    var scenario = DrillScenario(roomPrefix: names.prefix(of: "drill"))
-    scenario.rooms = rooms
-    scenario.participantsPerRoom = participants
-    scenario.quietRooms = quietRooms
-    scenario.operationsPerSecond = rate
-    scenario.patienceSeconds = patience
-    if let complaint = scenario.complaint { throw ValidationError(complaint) }
-    var runner = DrillRunner(scenario: scenario, gateways: gateways)
-    runner.orders = try wholeOrders(prefix: scenario.roomPrefix)
-    runner.limits = try limits()
+  /// For a drill's own cluster it has no gateways yet.
+  func makeRunner(for drill: BuiltInDrill?, isOneOfAll: Bool = false) throws -> DrillRunner {
+    let isOwnCluster = drill != nil && builtIn.adapter == nil
+    let prefix = names.prefix(of: "drill") + (isOneOfAll ? "-\(drill?.rawValue ?? "")" : "")
+    let scenario = try load.scenario(for: drill, prefix: prefix)
+    var runner = DrillRunner(scenario: scenario, gateways: isOwnCluster ? [] : try gateways())
+    runner.orders = try load.wholeOrders(prefix: prefix, isOwnCluster: isOwnCluster)
+    if isOneOfAll, isOwnCluster, runner.orders?.receiver.isEmpty == false { runner.orders?.pushes = true }
+    runner.limits = try limits(over: builtIn.strict ? drill?.limits(for: scenario) : nil)
     runner.progress = { Self.tell(second: $0, issued: $1, unanswered: $2) }
     return runner
   }
 
-  /// Runs the load, and writes the reports.
-  func runAndReport(
-    _ runner: DrillRunner, auditing cluster: LocalCluster? = nil,
-    during faults: @Sendable () async throws -> FaultReport
-  ) async throws {
-    let began = Date()
-    Self.say("\(rooms) rooms × \(participants), \(rate) operations/s; connecting clients")
-    var result = try await RunLoadCommand.orExit("drill") { try await runner.run(during: faults) }
+  func runLoad(
+    _ runner: DrillRunner, log: (String) -> Void, during faults: @Sendable () async throws -> FaultReport
+  ) async throws -> DrillRunner.Result {
+    defer { Self.clearProgress() }
+    var runner = runner
+    if let percent = load.loadShare {
+      log("measuring the cluster's capacity")
+      try await runner.limitRate(toPercentOfCapacity: percent)
+    }
+    let scenario = runner.scenario
+    log(
+      "\(scenario.rooms) rooms × \(scenario.participantsPerRoom), \(scenario.operationsPerSecond) operations/s; connecting clients"
+    )
+    return try await runner.run(during: faults)
+  }
+
+  /// Writes the reports, and ends with the verdict's exit code.
+  func publish(_ result: DrillRunner.Result, began: Date) throws {
     if result.isSkipped {
       Self.say("skipped")
       throw ExitCode(FaultScript.skipped)
     }
-    if let cluster { result.verdict.add(failedAudits: try await cluster.audit()) }
     let name = script.map { URL(fileURLWithPath: $0).lastPathComponent } ?? "watch"
     let comparison = try reports.comparison(with: result.verdict)
     if let html { Self.say("writing the report to \(html)") }
@@ -179,7 +165,7 @@ struct DrillCommand: AsyncParsableCommand {
     }
   }
 
-  private func limits() throws -> DrillLimits {
+  private func limits(over defaults: DrillLimits?) throws -> DrillLimits {
     guard [maxStall, maxRecovery].allSatisfy({ (0...86400).contains($0 ?? 0) }), maxDisconnects ?? 0 >= 0 else {
       throw ValidationError("--max-stall and --max-recovery must be 0 to 86400, and --max-disconnects at least 0")
     }
@@ -187,32 +173,22 @@ struct DrillCommand: AsyncParsableCommand {
       throw ValidationError("--max-recovery needs a built-in drill, or a script that reports faults")
     }
     var limits = DrillLimits()
-    (limits.maxStallSeconds, limits.maxRecoverySeconds, limits.maxDisconnects) = (maxStall, maxRecovery, maxDisconnects)
+    limits.maxStallSeconds = maxStall ?? defaults?.maxStallSeconds
+    limits.maxRecoverySeconds = maxRecovery ?? defaults?.maxRecoverySeconds
+    limits.maxDisconnects = maxDisconnects ?? defaults?.maxDisconnects
     return limits
   }
 
-  private func wholeOrders(prefix: String) throws -> OrderScenario? {
-    guard let orders else {
-      guard changes.isEmpty else { throw ValidationError("--set needs --orders") }
-      return nil
-    }
-    // Faults should meet parties in all their steps. The webhooks of a killed node are sent again after a minute.
-    let usual = ["ordersPerSecond=\(orders)", "pauseSeconds=0.2", "patienceSeconds=\(patience + 30)"]
-    let plan = try RunLoadCommand.plan("orders", changes: usual + changes, roomPrefix: prefix)
-    guard case .orders(let scenario) = plan.workload, !scenario.fillsFirst, scenario.shape == .constant else {
-      throw ValidationError("a drill cannot change kind, shape or fillsFirst")
-    }
-    return scenario
-  }
+  var urls: [String] { url.isEmpty ? [Self.defaultURL] : url }
 
-  func gateways() throws -> [LoadTarget] {
+  private func gateways() throws -> [LoadTarget] {
     let (tokens, key) = (try tokens.maker, try key.text)
-    return try (url.isEmpty ? [Self.defaultURL] : url).map {
+    return try urls.map {
       guard var target = LoadTarget(url: $0) else { throw ValidationError("'\($0)' is not of the form ws://HOST:PORT") }
       target.authorityPath = authority
       target.tokens = tokens
       target.recordsKey = key
-      return target
+      return load.rooms(at: target)
     }
   }
 
@@ -223,14 +199,23 @@ struct DrillCommand: AsyncParsableCommand {
     for room in result.histories { try file.write(contentsOf: Data(room.lines(since: result.start).utf8)) }
     try file.close()
   }
+}
 
-  static func say(_ text: String) {
-    // After a hang-up nobody reads it, and the fault must still be undone.
-    try? FileHandle.standardError.write(contentsOf: Data("drill: \(text)\n".utf8))
+/// On a terminal, progress is one line that is overwritten.
+extension DrillCommand {
+  private static let isTerminal = isatty(STDERR_FILENO) == 1
+
+  static func say(_ text: String) { write("drill: \(text)\n") }
+  static func show(_ progress: String) { isTerminal ? write(String(progress.prefix(79))) : say(progress) }
+  static func clearProgress() { write("") }
+
+  static func tell(second: Double, issued: Int, unanswered: Int, prefix: String = "") {
+    guard second >= 1, isTerminal || Int(second) % 5 == 0 else { return }
+    show("\(prefix)\(Int(second)) s, \(issued) operations, \(unanswered) unanswered")
   }
 
-  private static func tell(second: Double, issued: Int, unanswered: Int) {
-    guard second >= 1, Int(second) % 5 == 0 else { return }
-    say("\(Int(second)) s, \(issued) operations, \(unanswered) unanswered")
+  private static func write(_ text: String) {
+    // After a hang-up nobody reads it, and the fault must still be undone.
+    try? FileHandle.standardError.write(contentsOf: Data(((isTerminal ? "\r\u{1B}[K" : "") + text).utf8))
   }
 }

@@ -12,6 +12,7 @@ extension DrillVerdict {
       "\(name): \(rooms) rooms, \(clients) clients, \(seconds) s",
       row("operations", "\(operations), \(acknowledged) acknowledged; \(deliveries) events delivered"),
     ]
+    lines.append(row("load", loadSummary))
     lines += (roomChecks + [auditCheck]).map { row($0.name, $0.value) }
     lines += samples.map { "    \($0)" }
     lines += clientRows.map { row($0.title, $0.value) }

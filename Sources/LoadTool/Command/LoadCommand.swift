@@ -34,6 +34,7 @@ struct RunLoadCommand: AsyncParsableCommand {
         visits       clients open existing rooms and disconnect
         requests     HTTP/2 requests for the state of rooms
         directory    HTTP/2 requests that read and change a tenant's customers, circles and orders
+        commands     a file's commands for a program on StonepotRooms; it checks that no event is lost or doubled
       To list the parameters of a kind, set an unknown one: --set x=1.
 
       Exit codes: 0 no errors, and all thresholds were met; 1 the run had errors; 2 it could not begin; 3 a threshold \
@@ -46,7 +47,7 @@ struct RunLoadCommand: AsyncParsableCommand {
   @Option(
     help: ArgumentHelp(
       "The server: ws://HOST:PORT or wss://HOST:PORT, optionally with the path before the room's name. May be repeated "
-        + "for the kind orders, whose clients go to the next one if theirs fails.", valueName: "url"))
+        + "for the kinds orders and commands, whose clients go to the next one if theirs fails.", valueName: "url"))
   var url = ["ws://127.0.0.1:1999"]
 
   @Option(
@@ -98,8 +99,7 @@ struct RunLoadCommand: AsyncParsableCommand {
       report = try await run(plan.workload, targets)
     }
     try report.judge(by: plan.thresholds)
-    // Only whole orders use more than the last target.
-    report.deployment = await Deployment(fetchingFrom: report.orders == nil ? targets.suffix(1) : targets)
+    report.deployment = await Deployment(fetchingFrom: plan.workload.usesAllGateways ? targets : targets.suffix(1))
     let name = URL(fileURLWithPath: scenario).deletingPathExtension().lastPathComponent
     try output.publish(report, name: name, about: plan.about)
   }

@@ -47,7 +47,7 @@ final class DrillClient: DialedClient {
     gateway = (room.number + number) % worker.gateways.count
   }
 
-  var id: String { room.names.id(number) }
+  var id: String { DrillRoom.names.id(number) }
   var participant: String { id }
   var unanswered: Int { pending.count }
   var oldestDue: UInt64? { pending.first?.due }
@@ -59,7 +59,7 @@ final class DrillClient: DialedClient {
     note(.dialed(gateway: gateway))
     var query = ""
     if let position { query = "&since=\(position)" + (worker.storeHistory.map { "&history=\($0)" } ?? "") }
-    worker.gateways[gateway].connect(self, to: room.name, query: query) { [worker] channel in worker.opened(channel) }
+    worker.connect(self, to: room.name, via: gateway, query: query)
   }
 
   func webSocketOpened(_ response: UpgradeResponse) {
@@ -115,12 +115,19 @@ final class DrillClient: DialedClient {
   }
 
   private func send(_ index: Int) {
+    guard pending[index].after != nil || room.reserveReplay() else { return }
     let after = pending[index].after ?? position ?? 0
     pending[index].after = after
     let number = pending[index].number
     note(.sent(number))
-    let text = DrillOperation.text(number, of: self.number, as: id, after: after)
+    let text = DrillOperation.text(number, of: self.number, as: id, after: after, commands: worker.scenario.commands)
     handler?.send(ClientFrameEncoder().encode(.text, payload: text.utf8))
+  }
+
+  /// Sends what the room has held back.
+  func sendHeld() {
+    guard phase == .live else { return }
+    for index in pending.indices where pending[index].after == nil { send(index) }
   }
 
   private func sendAgain(_ number: Int) {
@@ -134,39 +141,59 @@ final class DrillClient: DialedClient {
 
   func webSocketReceived(_ event: WebSocketDecoder.Event) {
     guard phase == .opened || phase == .live, case .text(let payload) = event else { return }
-    let reply = payload.withUnsafeReadableBytes { DrillReply(scanning: $0, names: room.names) }
-    guard let reply else { return worker.failed("a message cannot be parsed: \(String(buffer: payload).prefix(300))") }
+    guard let reply = worker.parse(payload) else {
+      return worker.failed("a message cannot be parsed: \(String(buffer: payload).prefix(300))")
+    }
     if let name = reply.history { worker.storeHistory = name }
     switch reply.kind {
     case .event(let event):
       note(.saw(event))
       position = event.position
+      worker.onEvent?(payload.readableBytes)
       room.reached(event.position)
     case .state(let head):
       note(.state(at: head))
       position = head
+      room.reached(head)
       becomeLive()
     case .resumed(let since, let head):
       note(.resumed(since: since, head: head))
       becomeLive()
     case .acknowledged(let number, let position):
       note(.acknowledged(number, at: position))
-      guard let index = pending.firstIndex(where: { $0.number == number }) else { return }
-      worker.responded(toOperationDueAt: pending.remove(at: index).due)
-      if number < DrillOperation.preparations { room.prepared(self, number) }
+      responded(to: number)
+    case .refused(let number?, let code, _) where worker.scenario.commands?.expectedRejections.contains(code) == true:
+      note(.rejected(number))
+      responded(to: number)
     case .refused(let number, let code, let isRetryable):
       refused(number, code, isRetryable)
     case .other: break
     }
   }
 
+  private func responded(to number: Int) {
+    guard let due = settle(number) else { return }
+    worker.responded(to: self, due: due)
+    if number < worker.scenario.preparations(of: self.number) { room.prepare(self, done: number + 1) }
+  }
+
+  /// - Returns: when the operation was due; nil for a second response.
+  @discardableResult
+  private func settle(_ number: Int) -> UInt64? {
+    guard let index = pending.firstIndex(where: { $0.number == number }) else { return nil }
+    defer { room.settled() }
+    return pending.remove(at: index).due
+  }
+
   private func refused(_ number: Int?, _ code: String, _ isRetryable: Bool) {
     note(.refused(number, code: code, isFinal: !isRetryable))
     worker.met(RateLimit(errorCode: code, hasOperation: number != nil))
-    guard let number else { return }
+    guard let number else { return isRetryable ? () : worker.failSetup("a client was refused: \(code)") }
     if isRetryable { return sendAgain(number) }
-    pending.removeAll { $0.number == number }
-    if number < DrillOperation.preparations { worker.failed("an operation of the setup was refused: \(code)") }
+    settle(number)
+    if number < worker.scenario.preparations(of: self.number) {
+      worker.failed("an operation of the setup was refused: \(code)")
+    }
   }
 
   private func note(_ what: Observation) {
@@ -177,60 +204,5 @@ final class DrillClient: DialedClient {
     phase = .ended
     handler?.disconnect()
     handler = nil
-  }
-}
-
-/// One room of a drill.
-final class DrillRoom {
-  let number: Int
-  let name: String
-  let names = ParticipantNames(prefix: "drill-")
-  private(set) var clients: [DrillClient] = []
-  /// The highest position that any of its clients has seen.
-  private(set) var head = 0
-  let reader: JournalReader
-  var isToBeRead = false
-  private let worker: DrillWorker
-  private var waiting: [DrillClient] = []
-  private var hasBegun = false
-
-  init(number: Int, participants: Int, worker: DrillWorker) {
-    self.number = number
-    self.worker = worker
-    name = "\(worker.scenario.roomPrefix)-\(number)"
-    reader = JournalReader(room: name, names: names, participants: participants, worker: worker)
-    clients = (0..<participants).map { DrillClient(number: $0, room: self, worker: worker) }
-  }
-
-  /// The first client creates the order. The others join when it exists.
-  func connected(_ client: DrillClient) {
-    if client.number == 0 || hasBegun {
-      client.operationDue(at: NIODeadline.now().uptimeNanoseconds)
-    } else {
-      waiting.append(client)
-    }
-  }
-
-  func prepared(_ client: DrillClient, _ operation: Int) {
-    if operation + 1 < DrillOperation.preparations {
-      client.operationDue(at: NIODeadline.now().uptimeNanoseconds)
-    } else {
-      worker.prepared()
-    }
-    guard operation == 0, client.number == 0 else { return }
-    hasBegun = true
-    for other in waiting { other.operationDue(at: NIODeadline.now().uptimeNanoseconds) }
-    waiting = []
-  }
-
-  func reached(_ position: Int) {
-    head = max(head, position)
-    worker.consider(self)
-  }
-
-  func takeApart() {
-    for client in clients { client.end() }
-    reader.end()
-    clients = []
   }
 }

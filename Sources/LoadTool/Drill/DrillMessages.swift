@@ -16,7 +16,12 @@ enum DrillOperation {
   static func client(ofItem id: String) -> Int? { id.hasPrefix("item-") ? Int(id.dropFirst(5)) : nil }
 
   /// - Parameter after: the last position that the client had seen when it first sent the operation.
-  static func text(_ number: Int, of client: Int, as participant: String, after: Int) -> String {
+  static func text(_ number: Int, of client: Int, as participant: String, after: Int, commands: CommandScenario? = nil)
+    -> String
+  {
+    if let fields = commands?.fields(of: number, client: client, participant: participant) {
+      return #"{\#(fields),"participantId":"\#(participant)","opId":"\#(number)","after":\#(after)}"#
+    }
     let (type, data) =
       switch number {
       case 0: ("join", #"{"circleId":"drill","tenantId":"\#(tenant)","phone":"9876543210"}"#)
@@ -45,16 +50,19 @@ struct DrillReply {
   /// The store's history id, if the message has one.
   var history: String?
 
+  /// - Parameter hasViews: whether only the time of an event is the same for all participants.
   /// - Returns: nil if the message cannot be parsed.
-  init?(scanning message: UnsafeRawBufferPointer, names: ParticipantNames) {
+  init?(scanning message: UnsafeRawBufferPointer, names: ParticipantNames, hasViews: Bool = false) {
     guard var members = JSONMembers(of: message) else { return nil }
     var type: UnsafeRawBufferPointer?
     var data: UnsafeRawBufferPointer?
     var (author, operation, position): (Int?, Int?, Int?) = (nil, nil, nil)
+    var hasSender = false
     while let member = members.next() {
       if member.key.equals("type") {
         type = member.value.withoutQuotes
       } else if member.key.equals("participantId") {
+        hasSender = true
         author = names.index(of: member.value.withoutQuotes)
       } else if member.key.equals("data") {
         data = member.value
@@ -83,12 +91,13 @@ struct DrillReply {
       history = JSONMembers.value(at: "history", in: data)?.text
       kind = .resumed(since: since, head: position)
     } else if let position {
-      var cause = RoomEvent.Cause.unknown
+      var cause = hasSender ? RoomEvent.Cause.unknown : .anonymous
       if let author, let operation {
         let name = OperationName(client: author, number: operation)
         cause = type.equals("order_created") ? .creation(name) : .operation(name)
       }
-      kind = .event(RoomEvent(position: position, cause: cause, digest: message.digest))
+      let shared = hasViews ? JSONMembers.value(at: "timestamp", in: message) ?? message : message
+      kind = .event(RoomEvent(position: position, cause: cause, digest: shared.digest))
     } else {
       kind = .other
     }

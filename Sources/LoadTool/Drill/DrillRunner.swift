@@ -13,12 +13,14 @@ package struct DrillRunner: Sendable {
     package var isSkipped: Bool
   }
 
-  package let scenario: DrillScenario
+  package private(set) var scenario: DrillScenario
   /// Clients that lose their gateway connect to the next one.
-  package let gateways: [LoadTarget]
+  package var gateways: [LoadTarget]
   /// Whole orders that are placed beside the load on rooms; nil for none.
   package var orders: OrderScenario?
   package var limits = DrillLimits()
+  /// In operations a second, if it was measured.
+  private var capacity: Double?
   /// Called about once a second.
   package var progress: (@Sendable (_ second: Double, _ issued: Int, _ unanswered: Int) -> Void)?
 
@@ -34,16 +36,37 @@ package struct DrillRunner: Sendable {
   ///   from them or that has taken too long.
   /// - Throws: `LoadFailure` if the load could not begin.
   package func run(during faults: @Sendable () async throws -> FaultReport) async throws -> Result {
+    try await withWorkers { try await run($0, $1, $2, during: faults) }
+  }
+
+  /// Measures the capacity with as many other rooms, and lowers the rate to a share of it.
+  package mutating func limitRate(toPercentOfCapacity percent: Double) async throws {
+    var probe = DrillRunner(scenario: scenario, gateways: gateways)
+    probe.scenario.roomPrefix += "-capacity"
+    probe.scenario.quietRooms = 0
+    probe.scenario.patienceSeconds = max(scenario.patienceSeconds, 10)
+    let measured = try await probe.withWorkers { worker, _, _ in
+      try await worker.eventLoop.flatSubmit { worker.value.setUp() }.get()
+      return try await worker.eventLoop.flatSubmit { worker.value.measureCapacity() }.get()
+    }
+    guard measured > 0 else { throw LoadFailure.setup("no operation was accepted while the capacity was measured") }
+    capacity = measured.rounded()
+    scenario.operationsPerSecond = min(scenario.operationsPerSecond, (measured * percent / 100).rounded(.up))
+  }
+
+  private func withWorkers<Value>(
+    _ body: (NIOLoopBound<DrillWorker>, NIOLoopBound<OrderWorker>?, [LoadDialing]) async throws -> Value
+  ) async throws -> Value {
     if let complaint = scenario.complaint ?? orders?.complaint { throw LoadFailure.scenario(complaint) }
     guard !gateways.isEmpty else { throw LoadFailure.scenario("there is no gateway") }
-    raiseDescriptorLimit()
+    Self.raiseDescriptorLimit()
     return try await withEventLoops(orders == nil ? 1 : 2) { group in
       var dialings: [LoadDialing] = []
       for gateway in gateways { dialings.append(try await LoadDialing(gateway)) }
       let worker = try await makeWorker(on: group.next(), dialings)
       let orders = try await makeOrderWorker(on: group.next(), dialings)
       do {
-        let result = try await run(worker, orders, dialings, during: faults)
+        let result = try await body(worker, orders, dialings)
         try await close(worker, orders)
         return result
       } catch {
@@ -55,7 +78,7 @@ package struct DrillRunner: Sendable {
   }
 
   /// The usual soft limit of 1024 is below the default number of clients and their journal readers.
-  private func raiseDescriptorLimit() {
+  static func raiseDescriptorLimit() {
     let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
     var limit = rlimit()
     guard getrlimit(resource, &limit) == 0 else { return }
@@ -121,15 +144,12 @@ package struct DrillRunner: Sendable {
     var verdict = DrillVerdict(on: histories, faults: report, from: start, to: end, loadEnd: loadEnd, limits: limits)
     verdict.rateLimits = try await eventLoop.submit { worker.value.rateLimits.sorted() }.get()
     verdict.ownership = ownership
+    (verdict.operationsPerSecond, verdict.capacityPerSecond) = (scenario.operationsPerSecond, capacity)
     verdict.deployment = await Deployment(fetchingFrom: gateways)
     if !errors.isEmpty { verdict.objections += errors.samples }
     if let orders {
       try await orders.eventLoop.flatSubmit { orders.value.drain() }.get()
-      verdict.orders = try await orders.eventLoop.submit { orders.value.verdict }.get()
-      verdict.objections += verdict.orders?.objections ?? []
-      if verdict.orders?.retries["request 429 rate_limited"] != nil {
-        verdict.rateLimits.append(RateLimit.requests.rawValue)
-      }
+      verdict.add(orders: try await orders.eventLoop.submit { orders.value.verdict }.get())
     }
     return Result(verdict: verdict, histories: histories, start: start, isSkipped: report.ending == .skipped)
   }

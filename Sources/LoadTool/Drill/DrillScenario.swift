@@ -15,12 +15,23 @@ package struct DrillScenario: Codable, Sendable, Equatable {
   /// How long to wait for missing answers after the load has ended, and at the start for the first answer of any
   /// server.
   package var patienceSeconds = 60.0
+  /// Replaces the operations on orders.
+  package var commands: CommandScenario?
+
+  package init(_ commands: CommandScenario) {
+    (self.commands, roomPrefix, rooms) = (commands, commands.roomPrefix, commands.rooms)
+    (participantsPerRoom, operationsPerSecond) = (commands.participantsPerRoom, commands.operationsPerSecond)
+    journalPiece = CommandScenario.maxReplayedEvents / 3
+  }
 
   package init(roomPrefix: String) {
     self.roomPrefix = roomPrefix
   }
 
   var clients: Int { rooms * participantsPerRoom + quietRooms }
+
+  /// How many of a client's operations come before the load.
+  func preparations(of client: Int) -> Int { commands?.preparations(of: client).count ?? DrillOperation.preparations }
 
   /// Why the scenario is invalid; nil if it is valid.
   package var complaint: String? {

@@ -15,6 +15,10 @@ final class DrillWorker {
   private(set) var errors = LoadErrors()
   /// The options of the limits that clients have met.
   private(set) var rateLimits: Set<String> = []
+  /// Called with each operation's first response, and with the size of each event that a client gets.
+  var onResponse: ((DrillClient, _ due: UInt64) -> Void)?
+  var onEvent: ((_ bytes: Int) -> Void)?
+  private(set) var readsJournals = true
 
   private let eventLoop: any EventLoop
   private var rooms: [DrillRoom] = []
@@ -25,7 +29,7 @@ final class DrillWorker {
   private var hasMetServer = false
   /// Why the last client could not connect.
   private var lastFailure = "no server has answered"
-  private var unprepared: Int
+  private(set) var unprepared: Int
   private var unconnected: ArraySlice<DrillClient> = []
   private var isIssuing = false
   private var issued = 0
@@ -52,7 +56,18 @@ final class DrillWorker {
     eventLoop.assumeIsolated().scheduleTask(in: pause, body)
   }
 
-  func opened(_ channel: any Channel) {
+  func connect(_ client: some DialedClient, to room: String, via gateway: Int, query: String) {
+    // Without a token, a library's rules know a client only by this.
+    let name = scenario.commands == nil ? "" : "&participantId=\(client.participant)"
+    gateways[gateway % gateways.count].connect(client, to: room, query: query + name) { self.opened($0) }
+  }
+
+  func parse(_ message: ByteBuffer) -> DrillReply? {
+    let hasViews = scenario.commands?.hasViews == true
+    return message.withUnsafeReadableBytes { DrillReply(scanning: $0, names: DrillRoom.names, hasViews: hasViews) }
+  }
+
+  private func opened(_ channel: any Channel) {
     if isClosing { return channel.close(promise: nil) }
     // Forget closed connections.
     if channels.count > 2 * scenario.clients + 1000 { channels.removeAll { !$0.isActive } }
@@ -71,12 +86,12 @@ final class DrillWorker {
   func setUp() -> EventLoopFuture<Void> {
     unconnected = ArraySlice(rooms.flatMap(\.clients))
     later(.milliseconds(Int64(scenario.setupTimeoutSeconds * 1000))) {
-      self.giveUp("\(self.unprepared) clients were not ready in time")
+      self.failSetup("\(self.unprepared) clients were not ready in time")
     }
     // Gateways may still be starting. But if none answers, fail early.
     later(.milliseconds(Int64(scenario.patienceSeconds * 1000))) {
       guard !self.hasMetServer else { return }
-      self.giveUp("no client could connect: \(self.lastFailure)")
+      self.failSetup("no client could connect: \(self.lastFailure)")
     }
     for _ in 0..<Self.maxConnecting { connectNext() }
     return ready.futureResult
@@ -93,7 +108,8 @@ final class DrillWorker {
 
   func met(_ limit: RateLimit?) { if let limit { rateLimits.insert(limit.rawValue) } }
 
-  private func giveUp(_ reason: String) {
+  /// Does nothing once the load has begun.
+  func failSetup(_ reason: String) {
     let cause = rateLimits.isEmpty ? "" : ". They have met a rate limit: \(RateLimit.remedy(for: rateLimits.sorted()))"
     becomeReady(.failure(LoadFailure.setup(reason + cause)))
   }
@@ -129,6 +145,20 @@ final class DrillWorker {
     issue()
   }
 
+  /// Operations a second while each client sends its next one as soon as it has a response, after a warm-up.
+  func measureCapacity() -> EventLoopFuture<Double> {
+    let window = LoadWindow(start: DrillRunner.now + 500_000_000, end: DrillRunner.now + 2_500_000_000)
+    var count = 0
+    readsJournals = false
+    onResponse = { client, _ in
+      let now = DrillRunner.now
+      if window.contains(now) { count += 1 }
+      if now < window.end { client.operationDue(at: now) }
+    }
+    for client in rooms.flatMap(\.clients) { client.operationDue(at: DrillRunner.now) }
+    return drain().assumeIsolated().map { Double(count) * 1e9 / Double(window.end - window.start) }.nonisolated()
+  }
+
   func stop() { isIssuing = false }
 
   /// How many operations were due so far, and how many of them have no answer yet.
@@ -148,7 +178,8 @@ final class DrillWorker {
     }
   }
 
-  func responded(toOperationDueAt due: UInt64) {
+  func responded(to client: DrillClient, due: UInt64) {
+    onResponse?(client, due)
     let now = DrillRunner.now
     if due + DrillVerdict.slow < now { lastSlowResponse = now }
   }
@@ -165,7 +196,7 @@ final class DrillWorker {
     // All rooms grow at the same rate. Different first pieces keep them from being read at the same time, which would
     // be an additional load.
     let piece = read == 0 ? scenario.journalPiece * (1 + room.number % 64) / 64 : scenario.journalPiece
-    guard room.head - read >= piece, !room.isToBeRead, !isClosing else { return }
+    guard readsJournals, room.head - read >= max(1, piece), !room.isToBeRead, !isClosing else { return }
     room.isToBeRead = true
     unread.append(room)
     readMore()
@@ -192,6 +223,7 @@ final class DrillWorker {
       room.reader.read(withState: isFinal) {
         self.reading -= 1
         room.isToBeRead = false
+        room.sendHeld()
         if !self.isClosing { self.readMore() }
       }
     }
@@ -200,7 +232,10 @@ final class DrillWorker {
   // MARK: Ending
 
   var histories: [RoomHistory] {
-    rooms.map { RoomHistory(name: $0.name, clients: $0.clients.map(\.history), outcome: $0.reader.outcome) }
+    rooms.map {
+      RoomHistory(
+        name: $0.name, clients: $0.clients.map(\.history), outcome: $0.reader.outcome, commands: scenario.commands)
+    }
   }
 
   func closeAll() -> EventLoopFuture<Void> {

@@ -24,11 +24,12 @@ final class JournalReader: DialedClient {
   private static let maxFailures = 6
 
   private let room: String
-  private let names: ParticipantNames
   private let participants: Int
   private let worker: DrillWorker
   var handler: WebSocketChannelHandler<JournalReader>?
   private(set) var outcome = RoomOutcome()
+  /// Whether the room no longer replays the next events.
+  private(set) var hasMissedEvents = false
   private var phase = Phase.idle
   private var wantsState = false
   private var failures = 0
@@ -36,12 +37,14 @@ final class JournalReader: DialedClient {
   private var complaint: String?
   private var done: (() -> Void)?
 
-  init(room: String, names: ParticipantNames, participants: Int, worker: DrillWorker) {
+  init(room: String, participants: Int, worker: DrillWorker) {
     self.room = room
-    self.names = names
     self.participants = participants
     self.worker = worker
   }
+
+  /// A library program's rules may keep a stranger out.
+  var participant: String { worker.scenario.commands == nil ? "onlooker" : DrillRoom.names.id(0) }
 
   var isIdle: Bool { if case .idle = phase { true } else { false } }
 
@@ -64,8 +67,7 @@ final class JournalReader: DialedClient {
     complaint = nil
     dialed += 1
     let own = dialed
-    let gateway = worker.gateways[dialed % worker.gateways.count]
-    gateway.connect(self, to: room, query: query) { [worker] channel in worker.opened(channel) }
+    worker.connect(self, to: room, via: dialed, query: query)
     worker.later(Self.patience) {
       if own == self.dialed { self.giveUp("it took longer than \(Self.patience.nanoseconds / 1_000_000_000) s") }
     }
@@ -113,7 +115,7 @@ final class JournalReader: DialedClient {
 
   func webSocketReceived(_ event: WebSocketDecoder.Event) {
     guard case .text(let payload) = event else { return }
-    let reply = payload.withUnsafeReadableBytes { DrillReply(scanning: $0, names: names) }
+    let reply = worker.parse(payload)
     switch (phase, reply?.kind) {
     case (.waiting, .resumed(_, let head)): follow(to: head)
     case (.reading(let head), .event(let event)):
@@ -125,9 +127,10 @@ final class JournalReader: DialedClient {
       satisfied(next: .journal)
     case (.asking, .state(let head)):
       outcome.head = head
-      outcome.quantities = quantities(in: payload)
+      if worker.scenario.commands == nil { outcome.quantities = quantities(in: payload) }
       satisfied(next: .end)
     case (.waiting, .state(let head)), (.reading, .state(let head)):
+      hasMissedEvents = true
       giveUp("asked for the events after \(outcome.journal.count), it sent the state at \(head)")
     case (.waiting, nil), (.reading, nil), (.asking, nil):
       giveUp("a message cannot be parsed: \(String(buffer: payload).prefix(200))")

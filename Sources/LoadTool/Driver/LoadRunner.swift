@@ -59,7 +59,7 @@ struct LoadWindow: Sendable {
 package struct LoadRunner: Sendable {
   package let workload: Workload
   package let target: LoadTarget
-  /// More gateways of the same deployment. Only whole orders use them.
+  /// More gateways of the same deployment. See `Workload.usesAllGateways`.
   package var others: [LoadTarget] = []
   /// Called with the progress of the run.
   package var progress: (@Sendable (LoadProgress) -> Void)?
@@ -102,6 +102,11 @@ package struct LoadRunner: Sendable {
       return try await run(warmup: scenario.warmupSeconds) {
         DirectoryWorker(scenario: scenario, dialing: http2, eventLoop: $1)
       }
+    case .commands(let scenario):
+      var dialings: [LoadDialing] = []
+      for gateway in [target] + others { dialings.append(try await LoadDialing(scenario.rooms(at: gateway))) }
+      DrillRunner.raiseDescriptorLimit()
+      return try await run { [dialings] in CommandWorker(scenario: scenario, gateways: dialings, eventLoop: $1) }
     case .orders(let scenario):
       var dialings = [dialing]
       for other in others { dialings.append(try await LoadDialing(other)) }

@@ -1,19 +1,4 @@
-package enum DrillStep: Sendable, Equatable {
-  case wait(seconds: Double)
-  case run(ProcessAction, ClusterStatus.Member)
-  /// Waits until these members live and no slot moves.
-  case awaitRecovery([ClusterStatus.Member])
-
-  package func describe(with adapter: any ClusterAdapter) -> String {
-    switch self {
-    case .wait(let seconds): "wait \(seconds) s"
-    case .run(let action, let member): "\(action) \(member.name): \(adapter.describe(action, member))"
-    case .awaitRecovery(let members): "wait until \(members.map(\.name).joined(separator: ", ")) run and no slot moves"
-    }
-  }
-}
-
-/// The drills that only stop and start processes, and so need no script.
+/// The drills that need no script and no root.
 package enum BuiltInDrill: String, Sendable, CaseIterable {
   case kill
   case killTwo = "kill-two"
@@ -21,6 +6,15 @@ package enum BuiltInDrill: String, Sendable, CaseIterable {
   case drain
   case rolling
   case gatewayKill = "gateway-kill"
+  case freeze
+  case partitionNode = "partition-node"
+  case partitionStore = "partition-store"
+  case partitionBoth = "partition-both"
+  case slowNode = "slow-node"
+  case storeCuts = "store-cuts"
+  case seeded
+  case upgrade
+  case rollback
 
   package var summary: String {
     switch self {
@@ -30,35 +24,75 @@ package enum BuiltInDrill: String, Sendable, CaseIterable {
     case .drain: "stop a node gracefully, and restart it"
     case .rolling: "stop and restart all nodes gracefully, one after the other"
     case .gatewayKill: "kill a gateway, and restart it after 10 s"
+    case .freeze: "suspend a node for 20 s"
+    case .partitionNode: "cut a node off from its peers for 15 s"
+    case .partitionStore: "cut a node off from the store for 15 s"
+    case .partitionBoth: "cut a node off from its peers and the store for 15 s"
+    case .slowNode: "delay the store's responses to one node by 1.5 s"
+    case .storeCuts: "cut all processes off from the store for 15 s, three times"
+    case .seeded: "overlap and repeat random faults"
+    case .upgrade: "replace an older release, one process after the other"
+    case .rollback: "upgrade, roll back, upgrade again and finalize"
     }
   }
 
-  /// - Parameters:
-  ///   - members: the live ones.
-  ///   - names: those that the drill may stop; empty for all.
-  /// - Throws: if the fault would leave no node or no gateway.
-  package func steps(for members: [ClusterStatus.Member], only names: [String]) throws(DrillError) -> [DrillStep] {
-    let targets = try targets(among: members, only: names)
-    func outage(_ action: ProcessAction, _ down: [ClusterStatus.Member], seconds: Double) -> [DrillStep] {
-      down.map { [DrillStep.run(action, $0)] }.joined(separator: [.wait(seconds: 0.3)]) + [.wait(seconds: seconds)]
-        + down.map { .run(.start, $0) } + [.awaitRecovery(members.filter { $0.kind == targets[0].kind })]
+  /// The default load; nil for the usual one.
+  package var load: (rooms: Int, rate: Double)? {
+    switch self {
+    case .slowNode, .rollback: (50, 200)
+    case .storeCuts, .seeded: (100, 500)
+    default: nil
     }
-    let faults: [DrillStep] =
+  }
+
+  /// What the cluster keeps on a quiet machine.
+  package func limits(for scenario: DrillScenario) -> DrillLimits {
+    let (stall, recovery, disconnectsPerClient): (Double, Double, Double?) =
       switch self {
-      case .kill, .killTwo, .gatewayKill: outage(.kill, Array(targets.prefix(maxDown)), seconds: 10)
-      case .drain: outage(.stop, [targets[0]], seconds: 5)
-      case .killEach: targets.flatMap { outage(.kill, [$0], seconds: 4) }
-      case .rolling: targets.flatMap { outage(.stop, [$0], seconds: 1) }
+      case .kill, .killTwo, .killEach, .drain, .rolling: (1.5, 3, 0)
+      case .gatewayKill: (1.5, 3, 0.5)
+      case .freeze, .partitionNode, .partitionBoth: (4, 5, 0)
+      case .partitionStore: (6, 8, 0)
+      case .slowNode: (6, 10, 0)
+      case .storeCuts: (30, 30, nil)
+      case .seeded: (12, 15, nil)
+      case .upgrade: (3, 8, 1.5)
+      case .rollback: (2, 8, 6)
       }
-    return [.wait(seconds: 5)] + faults
+    var limits = DrillLimits()
+    (limits.maxStallSeconds, limits.maxRecoverySeconds) = (stall, recovery)
+    limits.maxDisconnects = disconnectsPerClient.map { Int(($0 * Double(scenario.clients)).rounded(.up)) }
+    return limits
   }
 
-  private var maxDown: Int { self == .killTwo ? 2 : 1 }
+  /// Why it does not apply; nil if it does.
+  package func skipReason(with setup: DrillSetup) -> String? {
+    if let adapter = setup.adapter, !onlyStopsProcesses, !adapter.isProgram || [.storeCuts, .seeded].contains(self) {
+      return Self.needsOwnCluster
+    }
+    if needsPostgres, setup.adapter == nil, setup.postgresURL == nil { return "needs PostgreSQL (--store)" }
+    if self == .rollback, setup.isLibraryProgram { return "a library program has no feature level" }
+    return isUpgrade && setup.oldProgram == nil ? "needs the previous release (--old-program)" : nil
+  }
+
+  package static let needsOwnCluster = "needs a cluster of the drill's own (no --adapter)"
+
+  /// Every adapter can run these.
+  package var onlyStopsProcesses: Bool { [.kill, .killTwo, .killEach, .drain, .rolling, .gatewayKill].contains(self) }
+
+  /// A file has no link to cut, and a frozen process may hold its only lock.
+  private var needsPostgres: Bool { [.freeze, .partitionStore, .partitionBoth, .slowNode, .storeCuts].contains(self) }
+
+  var isUpgrade: Bool { self == .upgrade || self == .rollback }
+  var needsProxies: Bool { !onlyStopsProcesses && !isUpgrade && self != .freeze }
+  var maxDown: Int { self == .killTwo ? 2 : 1 }
 
   /// Those with the most slots first.
-  private func targets(among members: [ClusterStatus.Member], only names: [String]) throws(DrillError) -> [ClusterStatus
-    .Member]
+  func targets(among members: [ClusterStatus.Member], only names: [String]) throws(DrillError) -> [ClusterStatus.Member]
   {
+    if isUpgrade || self == .storeCuts, !names.isEmpty {
+      throw DrillError("\(rawValue) affects all processes, and takes no --member")
+    }
     let kind: ClusterStatus.Member.Kind = self == .gatewayKill ? .gateway : .node
     // A drained node takes no slots, and a restart would end its drain.
     let serving = members.filter { $0.kind == kind && (kind == .gateway || $0.weight > 0) }

@@ -53,3 +53,37 @@ package struct FaultScript: Sendable {
     return report
   }
 }
+
+extension FaultReport {
+  /// Adds a line of a script.
+  package mutating func read(_ line: String, at time: UInt64) {
+    let words = line.split(separator: " ", maxSplits: 1)
+    let text = words.count == 2 ? String(words[1]) : ""
+    let event: Event? =
+      switch words.first {
+      case _ where text.isEmpty: nil
+      case "fault": .fault(text)
+      case "healed": .healed(text)
+      case "proof": .proof(text)
+      case "note": .note(text)
+      case "detected": Int(text).map(Event.detected)
+      case "expect" where text == "closed": .expectClosed
+      default: nil
+      }
+    if let event { add(event, at: time) } else { unread.append(line) }
+  }
+}
+
+extension FaultReport.Event {
+  /// As a script prints it.
+  package var line: String {
+    switch self {
+    case .fault(let text): "fault \(text)"
+    case .healed(let text): "healed \(text)"
+    case .proof(let text): "proof \(text)"
+    case .note(let text): "note \(text)"
+    case .detected(let millis): "detected \(millis)"
+    case .expectClosed: "expect closed"
+    }
+  }
+}

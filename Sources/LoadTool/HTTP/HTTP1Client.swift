@@ -156,3 +156,15 @@ private final class HTTP1Connection: ChannelInboundHandler {
     answer?.fail(error)
   }
 }
+
+extension LoadDialing {
+  /// One request on a connection of its own.
+  func send(_ request: WebRequest, timeout: TimeAmount = .seconds(10)) async throws -> WebResponse {
+    var request = request
+    request.headers.append(("connection", "close"))
+    let eventLoop = MultiThreadedEventLoopGroup.singleton.next()
+    return try await eventLoop.flatSubmit { [request] in
+      HTTP1Client(self, silence: timeout, eventLoop: eventLoop).send(request)
+    }.get()
+  }
+}

@@ -11,6 +11,9 @@ extension OrderLoad {
     let orders = await reading.records.orders
     let subjects = Dictionary(grouping: orders) { $0.bill ?? $0.id }.values.compactMap(\.first)
     try await each(subjects.count) { try await self.readBill(of: subjects[$0], into: reading) }
+    if scenario.createsRestaurants {
+      try await each(restaurants.count) { try await self.readSales(of: $0, among: orders, into: reading) }
+    }
     return await reading.records
   }
 
@@ -38,23 +41,28 @@ extension OrderLoad {
 
   /// The bill, the sitting and the invoices of an order.
   private func readBill(of order: OrderHistory.Order, into reading: Reading) async throws {
-    struct Sitting: Decodable { let version: Int }
-    struct Invoices: Decodable {
-      struct Invoice: Decodable { let id: String }
-      let invoices: [Invoice]
-    }
+    struct Invoices: Decodable { let invoices: [OrderHistory.Invoice] }
     guard let room = order.sessionId, let cart = board.history.carts[room],
       let path = restaurants[cart.restaurant]?.path
     else { return }
     if cart.isBilled, let id = order.bill, let bill: OrderHistory.Bill = try await find("\(path)/bills/\(id)") {
       await reading.change { $0.bills.append(bill) }
     }
-    if let id = order.sittingId, let sitting: Sitting = try await find("\(path)/sittings/\(id)") {
-      await reading.change { $0.sittings[id] = sitting.version }
+    if let id = order.sittingId, let sitting: OrderHistory.Sitting = try await find("\(path)/sittings/\(id)") {
+      await reading.change { $0.sittings[id] = sitting }
     }
     guard cart.isServed || cart.isPaid, let found: Invoices = try await find("\(path)/orders/\(order.id)/invoices")
     else { return }
-    await reading.change { for invoice in found.invoices { $0.invoices[invoice.id] = room } }
+    await reading.change { $0.invoices[room] = found.invoices }
+  }
+
+  private func readSales(of place: Int, among orders: [OrderHistory.Order], into reading: Reading) async throws {
+    struct Report: Decodable { let steps: [OrderHistory.Sales] }
+    let times = orders.filter { board.history.carts[$0.sessionId ?? ""]?.restaurant == place }.map { Int($0.createdAt) }
+    guard let path = restaurants[place]?.path, let first = times.min(), let last = times.max(),
+      let report: Report = try await find("\(path)/figures?from=\(first)&to=\(last + 1)&step=\(last - first + 60_000)")
+    else { return }
+    await reading.change { $0.sales[place] = report.steps.first ?? OrderHistory.Sales(orders: 0, total: 0) }
   }
 
   /// - Returns: nil if there is no such record, or if the server is of a release without such records.

@@ -6,22 +6,34 @@ extension DrillVerdict {
   ///   - date: when it began, as text for people to read.
   package func page(name: String, date: String, comparison: LoadComparison? = nil) -> String {
     makePage(title: "Drill: \(name)", comparison: comparison) { page in
-      page.paragraph("\(date); \(rooms) rooms, \(clients) clients, \(seconds) s")
-      page.list(marks.map { "At \($0.second) s: \($0.summary)" })
-      for plot in plots { page.plot(plot) }
+      page.paragraph(date)
+      addDetails(to: &page)
+    }
+  }
 
-      page.heading("Operations in rooms")
-      page.table([], rows)
-      let steady = steadyState.map { [("latency before the first fault", $0.latencyMillis)] } ?? []
-      page.table(percentiles: [("latency", latencyMillis)] + steady + [("each room's longest stall", stallMillis)])
-      page.table(limitChecks + roomChecks + [auditCheck])
-      if !samples.isEmpty { page.list(samples) }
-      orders?.add(to: &page, marks: faults)
+  package var loadSummary: String {
+    let share = capacityPerSecond.map {
+      ", \(rounded(100 * operationsPerSecond / $0)) % of the measured capacity of \(Int($0))"
+    }
+    return "\(Int(operationsPerSecond)) operations a second\(share ?? "")"
+  }
 
-      if !(proofs + notes).isEmpty {
-        page.heading("Proofs and notes")
-        page.list(proofs + notes)
-      }
+  func addDetails(to page: inout HTMLPage) {
+    page.paragraph("\(rooms) rooms, \(clients) clients, \(seconds) s; \(loadSummary)")
+    page.list(marks.map { "At \($0.second) s: \($0.summary)" })
+    for plot in plots { page.plot(plot) }
+
+    page.heading("Operations in rooms")
+    page.table([], rows)
+    let steady = steadyState.map { [("latency before the first fault", $0.latencyMillis)] } ?? []
+    page.table(percentiles: [("latency", latencyMillis)] + steady + [("each room's longest stall", stallMillis)])
+    page.table(limitChecks + roomChecks + runChecks + [auditCheck])
+    if !samples.isEmpty { page.list(samples) }
+    orders?.add(to: &page, marks: faults)
+
+    if !(proofs + notes).isEmpty {
+      page.heading("Proofs and notes")
+      page.list(proofs + notes)
     }
   }
 

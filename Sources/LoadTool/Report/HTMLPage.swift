@@ -40,12 +40,23 @@ struct HTMLPage {
     body.append("<ol>" + items.map { "<li>\($0.asHTML)</li>" }.joined() + "</ol>")
   }
 
-  /// - Parameter bad: the numbers of rows to highlight as errors.
-  mutating func table(_ head: [String] = [], _ rows: [[String]], bad: Set<Int> = []) {
+  /// A section that is folded. A link to its id opens it.
+  mutating func details(_ summary: String, id: String, isOpen: Bool, content: (inout Self) -> Void) {
+    body.append(#"<details\#(isOpen ? " open" : "")><summary>\#(summary.asHTML)</summary><div id="\#(id.asHTML)">"#)
+    content(&self)
+    body.append("</div></details>")
+  }
+
+  /// - Parameters:
+  ///   - bad: the numbers of rows to highlight as errors.
+  ///   - links: for each row, the id that its first cell leads to.
+  mutating func table(_ head: [String] = [], _ rows: [[String]], bad: Set<Int> = [], links: [String?]? = nil) {
     var lines = ["<table>"]
     if !head.isEmpty { lines.append("<tr>" + head.map { "<th>\($0.asHTML)</th>" }.joined() + "</tr>") }
     for (number, row) in rows.enumerated() {
-      let cells = row.map { "<td>\($0.asHTML)</td>" }.joined()
+      var texts = row.map(\.asHTML)
+      if let id = links?[number] { texts[0] = "<a href=\"#\(id.asHTML)\">\(texts[0])</a>" }
+      let cells = texts.map { "<td>\($0)</td>" }.joined()
       lines.append("<tr\(bad.contains(number) ? #" class="bad""# : "")>\(cells)</tr>")
     }
     body.append(lines.joined(separator: "\n") + "\n</table>")
@@ -83,6 +94,8 @@ struct HTMLPage {
     .verdict.bad { border-color: var(--bad) }
     dl { display: flex; flex-wrap: wrap; gap: .5rem 2.5rem } dt { font-size: .85rem }
     dd { margin: 0; font-size: 1.4rem; font-weight: 600; font-variant-numeric: tabular-nums }
+    a { color: inherit; text-decoration-color: var(--faint) } details > div { scroll-margin-top: 3rem }
+    summary { font-weight: 600; padding: .3rem 0; cursor: pointer }
     figure { margin: 1rem 0; overflow-x: auto } figcaption { font-size: .85rem; text-align: center }
     svg { width: 100%; min-width: 40rem; height: auto }
     svg text { font: 11px system-ui, sans-serif; fill: var(--ink) }

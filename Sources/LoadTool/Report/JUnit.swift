@@ -1,7 +1,19 @@
 extension RunReport {
   /// JUnit XML, with a test case for the verdict and for each check.
-  package func junit(suite name: String) -> String {
-    let all = [RunCheck(name: "verdict", outcome: isPassed ? .passed : .failed, value: headline)] + checks
+  package func junit(suite name: String) -> String { JUnit.document([junitSuite(named: name)]) }
+
+  func junitSuite(named name: String) -> String {
+    let verdict = RunCheck(name: "verdict", outcome: isPassed ? .passed : .failed, value: headline)
+    return JUnit.suite(name, checks: [verdict] + checks, seconds: seconds, output: headerLines.joined(separator: "\n"))
+  }
+}
+
+enum JUnit {
+  static func document(_ suites: [String]) -> String {
+    #"<?xml version="1.0" encoding="UTF-8"?>"# + "\n<testsuites>\n\(suites.joined())</testsuites>\n"
+  }
+
+  static func suite(_ name: String, checks all: [RunCheck], seconds: Double, output: String) -> String {
     let cases = all.map { check in
       let detail =
         switch check.outcome {
@@ -13,13 +25,10 @@ extension RunReport {
     }
     let (failures, skipped) = (all.count { $0.outcome == .failed }, all.count { $0.outcome == .skipped })
     return """
-      <?xml version="1.0" encoding="UTF-8"?>
-      <testsuites>
         <testsuite name="\(name.asHTML)" tests="\(all.count)" failures="\(failures)" errors="0" skipped="\(skipped)" time="\(seconds)">
       \(cases.joined(separator: "\n"))
-          <system-out>\(headerLines.joined(separator: "\n").asHTML)</system-out>
+          <system-out>\(output.asHTML)</system-out>
         </testsuite>
-      </testsuites>
 
       """
   }

@@ -45,7 +45,7 @@ extension RunReport {
     let outcome = isPassed ? "Passed: \(successSummary)." : "Failed: \(objections.joined(separator: "; "))."
     let verdict = ([outcome] + warnings).joined(separator: " ")
     guard deployment?.hasDebugBuild == true else { return verdict }
-    return verdict + " The server is a debug build, several times slower than the optimized one of `make server`."
+    return verdict + " " + Deployment.debugWarning
   }
 
   /// The first lines of a summary.
@@ -68,12 +68,16 @@ extension RunReport {
     return (lines + [totals, more]).joined(separator: "\n")
   }
 
-  /// - Parameter comparison: with an earlier run.
-  func makePage(title: String, comparison: LoadComparison?, body: (inout HTMLPage) -> Void) -> String {
-    var page = HTMLPage(title)
+  func addSummary(to page: inout HTMLPage) {
     page.verdict(headline, isPassed: isPassed)
     page.mainFigures(mainFigures)
     if let deployment { page.paragraph("Target: \(deployment)") }
+  }
+
+  /// - Parameter comparison: with an earlier run.
+  func makePage(title: String, comparison: LoadComparison?, body: (inout HTMLPage) -> Void) -> String {
+    var page = HTMLPage(title)
+    addSummary(to: &page)
     body(&page)
     if let comparison {
       page.heading("Compared with the baseline")

@@ -1,5 +1,4 @@
 import NIOCore
-import NIOPosix
 
 /// Reads a cluster's status from the first of its gateways that responds.
 package struct ClusterStatusClient: Sendable {
@@ -46,6 +45,17 @@ package struct ClusterStatusClient: Sendable {
     return (time, wasGraceful)
   }
 
+  /// Waits until other nodes own all slots of this one.
+  ///
+  /// - Returns: when it was first seen dead, or with fewer slots.
+  func waitForTakeover(from name: String) async throws -> UInt64 {
+    let slots = { (status: ClusterStatus) in status.liveMembers.first { $0.name == name }?.slots ?? 0 }
+    let (before, event) = (slots(try await fetch()), "the takeover from \(name)")
+    let detectedAt = try await wait(for: event, every: .milliseconds(25)) { slots($0) < before }
+    try await wait(for: event) { $0.unownedSlots == 0 && !$0.members.contains { $0.name == name && $0.slots > 0 } }
+    return detectedAt
+  }
+
   /// Waits until these members live, all slots have an owner, and none has moved for a while.
   func waitUntilSettled(with members: [ClusterStatus.Member]) async throws {
     var (last, changedAt) = ([Int](), ContinuousClock.now)
@@ -59,12 +69,8 @@ package struct ClusterStatusClient: Sendable {
   }
 
   private func fetch(from gateway: LoadDialing) async throws -> ClusterStatus {
-    var request = try WebRequest("GET", "/v1/cluster", bearer: gateway.target.recordsKey)
-    request.headers.append(("connection", "close"))
-    let eventLoop = MultiThreadedEventLoopGroup.singleton.next()
-    let response = try await eventLoop.flatSubmit { [request] in
-      HTTP1Client(gateway, silence: .seconds(2), eventLoop: eventLoop).send(request)
-    }.get()
+    let request = try WebRequest("GET", "/v1/cluster", bearer: gateway.target.recordsKey)
+    let response = try await gateway.send(request, timeout: .seconds(2))
     guard response.status != 404 else { throw DrillError("404; a proxy may hide this route") }
     guard response.status == 200 else { throw DrillError(response.inShort) }
     return try response.decoded()

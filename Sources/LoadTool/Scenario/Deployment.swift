@@ -1,5 +1,7 @@
 /// What a run was aimed at.
 package struct Deployment: Codable, Sendable, Equatable, CustomStringConvertible {
+  static let debugWarning = "The server is a debug build, several times slower than the optimized one of `make server`."
+
   let urls: [String]
   /// Of its processes; empty if no gateway tells.
   let versions: [String]

@@ -35,6 +35,8 @@ package struct LoadPlan: Sendable, Equatable {
     } catch let DecodingError.typeMismatch(_, context), let DecodingError.dataCorrupted(context) {
       let name = context.codingPath.map(\.stringValue).joined(separator: ".")
       throw .scenario("\(name.isEmpty ? "the file" : name) has a value of the wrong kind")
+    } catch let DecodingError.keyNotFound(key, context) {
+      throw .scenario("\(context.codingPath.first?.stringValue ?? "the file") has an entry without \(key.stringValue)")
     } catch {
       throw .scenario("it cannot be read: \(error.localizedDescription)")
     }

@@ -137,7 +137,7 @@ package enum LoadLatency: Int, Sendable, CaseIterable {
   case order
   /// From the host sending `finalize` until all desks of the restaurant have the placed order.
   case finalToDesk
-  /// From sending an HTTP request until the end of its response.
+  /// From sending an HTTP request until the end of its response, or from a command being due until its ack.
   case response
   /// The same for each operation on records, see `DirectoryOperation`.
   case getCustomer, orderHistory, getCircle, customerCircles, upsertCustomer, createOrder, changeStatus, ordersByStatus,

@@ -98,6 +98,6 @@ package struct RateSearch: Codable, Sendable, Equatable {
   @inline(never)
   private static func isBroken(_ orders: OrderVerdict?) -> Bool {
     let found = Set((orders?.violations ?? [:]).keys)
-    return !found.isDisjoint(with: [OrderAudit.Kind.doubled, .wrong, .unbalanced].map(\.rawValue))
+    return !found.isDisjoint(with: [OrderAudit.Kind.doubled, .wrong, .unbalanced, .wrongInvoice].map(\.rawValue))
   }
 }

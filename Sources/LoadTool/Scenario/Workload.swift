@@ -7,10 +7,11 @@ package enum Workload: Sendable, Equatable {
   case requests(RequestScenario)
   case directory(DirectoryScenario)
   case orders(OrderScenario)
+  case commands(CommandScenario)
 
   private static let kinds: [any LoadParameters.Type] = [
     LoadScenario.self, VisitScenario.self, RushScenario.self, StormScenario.self, RequestScenario.self,
-    DirectoryScenario.self, OrderScenario.self,
+    DirectoryScenario.self, OrderScenario.self, CommandScenario.self,
   ]
 
   /// All kinds of load.
@@ -37,6 +38,7 @@ package enum Workload: Sendable, Equatable {
       case let requests as RequestScenario: .requests(requests)
       case let directory as DirectoryScenario: .directory(directory)
       case let orders as OrderScenario: .orders(orders)
+      case let commands as CommandScenario: .commands(commands)
       default: preconditionFailure("unknown parameter type: \(type(of: parameters))")
       }
   }
@@ -50,8 +52,12 @@ package enum Workload: Sendable, Equatable {
     case .requests(let requests): requests
     case .directory(let directory): directory
     case .orders(let orders): orders
+    case .commands(let commands): commands
     }
   }
+
+  /// The others use only the last one.
+  package var usesAllGateways: Bool { parameters is OrderScenario || parameters is CommandScenario }
 }
 
 /// The JSON form is one object with `kind` and the parameters.

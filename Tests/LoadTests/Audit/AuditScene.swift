@@ -6,6 +6,7 @@ import Load
 struct AuditScene {
   var views: [[Observation]] = [[], []]
   var outcome = RoomOutcome()
+  var commands: CommandScenario?
   /// Additional milliseconds before an observation, by client and index.
   var pauses: [Int: [Int: UInt64]] = [:]
 
@@ -48,7 +49,7 @@ struct AuditScene {
       }
       return history
     }
-    return RoomHistory(name: "room", clients: clients, outcome: outcome)
+    return RoomHistory(name: "room", clients: clients, outcome: outcome, commands: commands)
   }
 
   /// The kinds of violations that the audit finds.

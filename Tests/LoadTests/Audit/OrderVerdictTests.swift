@@ -1,6 +1,7 @@
 import Foundation
-import Load
 import Testing
+
+@testable import Load
 
 @Suite("The verdict on whole orders")
 struct OrderVerdictTests {
@@ -12,7 +13,7 @@ struct OrderVerdictTests {
     + (1...2).flatMap { [Event(.bill, "room", version: $0), Event(.sitting, "room", version: $0)] }
 
   /// A round at a table that was paid and served. Its two desks got everything 30 and 40 ms after it was final.
-  private static func history() throws -> OrderHistory {
+  static func history() throws -> OrderHistory {
     func arrivals(_ events: [Event], atMillis millis: UInt64) -> OrderHistory.Arrivals {
       Dictionary(uniqueKeysWithValues: events.map { ($0, .init(room: "room", time: millis * 1_000_000)) })
     }
@@ -31,7 +32,8 @@ struct OrderVerdictTests {
     var records = OrderHistory.Records()
     records.orders = [try JSONDecoder().decode(OrderHistory.Order.self, from: Data(order.utf8))]
     records.bills = [try JSONDecoder().decode(OrderHistory.Bill.self, from: Data(bill.utf8))]
-    (records.sittings, records.invoices) = (["room": 2], ["invoice": "room"])
+    records.sittings = ["room": .init(status: "ended", version: 2)]
+    records.invoices = ["room": [.init(id: "invoice", kind: "invoice", number: "1", total: records.orders[0].total)]]
     var history = OrderHistory(restaurants: 1, desksEach: 2)
     (history.carts, history.records, history.pushes) = (["room": cart], records, ["guest": 1])
     history.desks = [[arrivals(events, atMillis: 1030), arrivals(events, atMillis: 1040)]]
@@ -92,6 +94,10 @@ struct OrderVerdictTests {
       ("unbalanced", { $0.records?.bills[0].total = 30 }), ("unbalanced", { $0.records?.bills[0].status = "open" }),
       ("unbalanced", { $0.records?.bills[0].payments[0].status = "ended" }),
       ("unbalanced", { $0.records?.bills[0].payments[1].status = "paid" }), ("missingPush", { $0.pushes = [:] }),
+      ("wrongInvoice", { $0.records?.invoices["room"]?[0].total = 30 }),
+      ("wrongInvoice", { $0.records?.invoices["room"]?[0].kind = "credit_note" }),
+      ("wrongInvoice", { $0.records?.invoices["room"]?.append(.init(id: "invoice", kind: "", number: "1", total: 0)) }),
+      ("openSitting", { $0.records?.sittings = [:] }),
       ("unfinished", { $0.unfinished.note("refused") }),
     ]
     for (number, flaw) in flaws.enumerated() {

@@ -156,7 +156,7 @@ struct RoomAuditTests {
   @Test(
     "an operation that no client sent is a phantom",
     arguments: [
-      RoomEvent.Cause.unknown, .operation(OperationName(client: 0, number: 17)),
+      RoomEvent.Cause.unknown, .anonymous, .operation(OperationName(client: 0, number: 17)),
       .operation(OperationName(client: 5, number: 0)),
     ])
   func phantom(cause: RoomEvent.Cause) {

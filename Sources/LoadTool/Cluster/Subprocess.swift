@@ -19,7 +19,7 @@ final class Subprocess: Sendable {
   /// `POSIX_SPAWN_SETSID`, which Swift's Glibc module lacks.
   private static let newSession: Int32 = 0x80
 
-  private let pid: pid_t
+  let pid: pid_t
   private let isDetached: Bool
   private let reaped = Mutex<Exit?>(nil)
 

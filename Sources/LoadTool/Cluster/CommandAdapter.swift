@@ -4,13 +4,12 @@ import Foundation
 package struct CommandAdapter: ClusterAdapter {
   private enum Supervisor: String { case systemd, compose, kubectl }
 
-  /// Above the 90 s after which supervisors kill a process that does not stop.
-  private static let timeout = Duration.seconds(120)
-
   private let name: String
   private let options: [String]
   /// Nil if `name` is a program.
   private var supervisor: Supervisor? { Supervisor(rawValue: name) }
+
+  var isProgram: Bool { supervisor == nil }
 
   /// - Parameter text: `systemd`, `compose`, `kubectl` or a program's path, and then options for it, separated by spaces.
   package init(_ text: String) throws(DrillError) {
@@ -38,15 +37,24 @@ package struct CommandAdapter: ClusterAdapter {
   }
 
   package func perform(_ action: ProcessAction, _ member: ClusterStatus.Member) async throws {
-    guard let command = command(action, member) else { return }
-    // Our own output may be gone after an interruption, and the command would fail to write there.
-    let log = FileManager.default.temporaryDirectory.appending(path: "stonepot-adapter-\(UUID()).log")
-    let exit = try await Subprocess(command, log: log.path).wait(killingAfter: Self.timeout)
-    let output = String(decoding: try Data(contentsOf: log).suffix(500), as: UTF8.self)
-    try FileManager.default.removeItem(at: log)
-    guard exit == .code(0) else {
-      throw DrillError("`\(describe(action, member))` \(exit): \(output.split(separator: "\n").joined(separator: " "))")
-    }
+    if let command = command(action, member) { try await output(of: command) }
+  }
+
+  package func query(_ query: ProcessQuery, _ member: ClusterStatus.Member) async throws -> String {
+    try await output(of: [name] + options + [query.rawValue, member.name])
+  }
+
+  package func use(program: String) async throws { try await output(of: [name] + options + ["use", program]) }
+
+  package func run(_ command: [String]) async throws -> CommandResult {
+    try await CommandResult(of: [name] + options + ["run"] + command)
+  }
+
+  @discardableResult
+  private func output(of command: [String]) async throws -> String {
+    let result = try await CommandResult(of: command)
+    guard result.exit == .code(0) else { throw DrillError("`\(command.joined(separator: " "))` \(result.summary)") }
+    return result.output
   }
 
   private func command(_ action: ProcessAction, _ member: ClusterStatus.Member) -> [String]? {
@@ -54,16 +62,16 @@ package struct CommandAdapter: ClusterAdapter {
     case .systemd:
       let remote = member.host.isLoopback ? [] : ["--host=\(member.host)"]
       // Killing all of a unit's threads can fail. Every version of systemd accepts this prefix of `--kill-whom`.
-      let verb = action == .kill ? ["kill", "--kill-who=main", "--signal=KILL"] : [action.rawValue]
+      let verb = action == .kill ? ["kill", "--kill-who=main", "--signal=KILL"] : ["\(action)"]
       return ["systemctl"] + remote + options + verb + ["stonepot-\(member.kind)"]
-    case .compose: return ["docker", "compose"] + options + [action.rawValue, member.name]
+    case .compose: return ["docker", "compose"] + options + action.words(for: member.name)
     case .kubectl where action == .start: return nil
     case .kubectl where action == .stop: return ["kubectl"] + options + ["delete", "pod", member.name]
     // Deleting a pod always sends SIGTERM first.
     case .kubectl:
       return ["kubectl"] + options + ["debug", member.name, "--image=busybox", "--profile=restricted"]
         + ["--", "killall", "-KILL", "stonepot"]
-    case nil: return [name] + options + [action.rawValue, member.name]
+    case nil: return [name] + options + action.words(for: member.name)
     }
   }
 }

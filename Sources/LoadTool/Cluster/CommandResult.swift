@@ -1,0 +1,25 @@
+import Foundation
+
+/// A command that has run to its end, also in a cancelled task.
+package struct CommandResult: Sendable {
+  /// Above the 90 s after which supervisors kill a process that does not stop.
+  static let defaultTimeout = Duration.seconds(120)
+
+  let exit: Subprocess.Exit
+  /// With its standard error.
+  let output: String
+
+  init(
+    of command: [String], environment: [String: String] = ProcessInfo.processInfo.environment,
+    timeout: Duration? = defaultTimeout
+  ) async throws {
+    // Our own output may be gone after an interruption, and the command would fail to write there.
+    let log = FileManager.default.temporaryDirectory.appending(path: "stonepot-command-\(UUID()).log")
+    defer { unlink(log.path) }
+    exit = try await Subprocess(command, environment: environment, log: log.path).wait(killingAfter: timeout)
+    output = String(decoding: try Data(contentsOf: log), as: UTF8.self).trimmingCharacters(in: .newlines)
+  }
+
+  /// For an error's message.
+  var summary: String { "\(exit): \(output.suffix(500).replacing("\n", with: " "))" }
+}

@@ -1,0 +1,46 @@
+import NIOCore
+
+/// A drill's clients and their audit as a load, without faults. All calls must be on one event loop.
+final class CommandWorker: LoadWorking {
+  var tally = LoadTally()
+  private let worker: DrillWorker
+  private var start: UInt64 = 0
+
+  init(scenario: CommandScenario, gateways: [LoadDialing], eventLoop: any EventLoop) {
+    worker = DrillWorker(scenario: DrillScenario(scenario), gateways: gateways, eventLoop: eventLoop)
+  }
+
+  var readiness: (ready: Int, all: Int) { (worker.scenario.clients - worker.unprepared, worker.scenario.clients) }
+
+  func setUp() -> EventLoopFuture<Void> { worker.setUp() }
+
+  func run(_ window: LoadWindow) {
+    start = window.start
+    worker.onResponse = { [unowned self] _, due in
+      tally.record(.response, nanoseconds: DrillRunner.now - due, isMain: true)
+      if window.contains(DrillRunner.now) { tally.operations += 1 }
+    }
+    worker.onEvent = { [unowned self] bytes in
+      guard window.contains(DrillRunner.now) else { return }
+      tally.deliveries += 1
+      tally.deliveredBytes += bytes
+    }
+    worker.start()
+  }
+
+  func drain() -> EventLoopFuture<Void> {
+    worker.stop()
+    return worker.drain().assumeIsolated().flatMap { self.worker.readAll() }.map { [self] in
+      var limits = DrillLimits()
+      limits.maxDisconnects = 0
+      let verdict = DrillVerdict(
+        on: worker.histories, faults: FaultReport(isOthers: true), from: start, to: DrillRunner.now, limits: limits)
+      tally.errors.add(worker.errors)
+      for text in verdict.objections + verdict.samples { tally.errors.note(text) }
+      guard !worker.rateLimits.isEmpty else { return }
+      tally.errors.note("the load has met a rate limit: \(RateLimit.remedy(for: worker.rateLimits.sorted()))")
+    }.nonisolated()
+  }
+
+  func closeAll() -> EventLoopFuture<Void> { worker.closeAll() }
+}

@@ -1,0 +1,76 @@
+import Foundation
+
+/// Guests of one more restaurant, who order one after the other. Unlike the load, they never retry after a response.
+actor GuestProbe {
+  private var gateways: [LoadDialing]
+  private let tenant: String
+  private var isOpen = false
+  private var nanoseconds: [UInt64] = []
+
+  init(gateways: [LoadDialing], tenant: String) { (self.gateways, self.tenant) = (gateways, tenant) }
+
+  /// The latency of their requests.
+  ///
+  /// - Parameter seconds: nil to go on until the task is cancelled.
+  func measure(seconds: Double?) async throws -> Ranked {
+    try await openRestaurant()
+    nanoseconds = []
+    let start = DrillRunner.now
+    repeat {
+      gateways.append(gateways.removeFirst())
+      try await order(at: gateways)
+      do { try await Task.sleep(for: .milliseconds(40)) } catch { break }
+    } while Double(DrillRunner.now - start) / 1e9 < seconds ?? .infinity
+    return Ranked(millisOf: nanoseconds)
+  }
+
+  func orderAtEachGateway() async throws {
+    try await openRestaurant()
+    for gateway in gateways { try await order(at: [gateway]) }
+  }
+
+  private func openRestaurant() async throws {
+    guard !isOpen else { return }
+    try await send("PUT", "/v1/tenants/\(tenant)", #"{"name":"\#(tenant)","guests":"anybody"}"#, to: gateways)
+    let menu = #"{"dishes":[{"name":"Dal","type":"veg","price":70}]}"#
+    try await send("PUT", "/v1/tenants/\(tenant)/menu", menu, to: gateways)
+    try await send("PATCH", "/v1/tenants/\(tenant)/payment-settings", #"{"ways":["till"]}"#, to: gateways)
+    isOpen = true
+  }
+
+  private func order(at gateways: [LoadDialing]) async throws {
+    let guest = ["guest": UUID().uuidString.replacing("-", with: ""), "tenantId": tenant]
+    let seat: GuestSeat = try await send(WebRequest("POST", "/v1/guests", bearer: nil, json: guest), to: gateways)
+      .decoded()
+    // This asks the room's node.
+    try await send(WebRequest("GET", "/v1/rooms/\(seat.sessionId)/orders", bearer: seat.token), to: gateways)
+    let order = #"{"orderType":"dine-in","items":[{"dishName":"Dal"}]}"#
+    try await send("POST", "/v1/tenants/\(tenant)/counter-orders", order, to: gateways)
+  }
+
+  /// As staff.
+  private func send(_ method: String, _ path: String, _ json: String, to gateways: [LoadDialing]) async throws {
+    var request = try WebRequest(method, path, bearer: gateways[0].target.recordsKey, json: [String: String]())
+    request.body = Array(json.utf8)
+    try await send(request, to: gateways)
+  }
+
+  /// Goes to the next gateway if one has stopped, as a load balancer does.
+  @discardableResult
+  private func send(_ request: WebRequest, to gateways: [LoadDialing]) async throws -> WebResponse {
+    let start = DrillRunner.now
+    var failure = ""
+    for gateway in gateways {
+      do {
+        let response = try await gateway.send(request)
+        nanoseconds.append(DrillRunner.now - start)
+        if response.status < 300 { return response }
+        failure = response.inShort
+        break
+      } catch {
+        failure = "\(error)"
+      }
+    }
+    throw DrillError("a guest's request has failed: \(request.method) \(request.path): \(failure)")
+  }
+}
