@@ -92,6 +92,14 @@ Deno.test("a slow command that ends, and signals from outside, quarantine nothin
   assert.deepEqual(blamed(server), []);
 });
 
+Deno.test("a signal from outside does not blame the room that is running", async () => {
+  await using server = await serve(["--turn-timeout", "off"]);
+  const sent = server.connect("asha").send("hang");
+  await Promise.race([sent, until(() => server.log.includes("hanging"))]);
+  await server.kill(0, "SIGABRT");
+  assert.deepEqual(blamed(server), []);
+});
+
 Deno.test("the port is closed before the crash reporter runs", async () => {
   await using server = new Deployment({ program: TEST_ROOMS });
   // A reporter that ends when it is told to. The runtime waits for it.

@@ -31,7 +31,9 @@ struct Faulty: Room {
     case .trapLater: return [.armed(at: context.now)]
     case .trapWhenLoaded: return [.decided(byProcess: getpid())]
     case .recurse: return [.added(amount: depth(of: .max))]
-    case .hang: while true { pause() }
+    case .hang:
+      FileHandle.standardError.write(Data("hanging\n".utf8))
+      while true { pause() }
     case .sleep(let seconds):
       Thread.sleep(forTimeInterval: seconds)
       return []
