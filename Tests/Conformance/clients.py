@@ -7,7 +7,9 @@ import shutil
 import ssl
 import tempfile
 
-from server import HOST, NotReady, Wrong, call, expect, make_certificate, serving
+from server import HOST, NotReady, Wrong, call, expect, serving
+
+from blackbox.credentials import make_certificate
 
 try:
     import websockets

@@ -2,14 +2,15 @@
 
 import concurrent.futures
 import contextlib
-import http.client
-import json
 import secrets
 import ssl
 import time
 
 from machine import wait_until
-from server import HOST, call, expect, free_port, listening, make_certificate, output_of
+from server import HOST, call, expect, free_port, listening, output_of
+
+from blackbox import Client
+from blackbox.credentials import make_certificate
 
 CONTROLLERS = "deployment,replicaset,statefulset,job,endpointslice,serviceaccount,garbagecollector"
 PODS = "/api/v1/namespaces/default/pods"
@@ -64,7 +65,7 @@ def control_plane(folder):
 
 class Kubelet:
     def __init__(self, port, certificate, token) -> None:
-        self.port, self.token, self.tls = port, token, ssl.create_default_context(cafile=certificate)
+        self.client = Client(f"https://{HOST}:{port}", token, 60, ssl.create_default_context(cafile=certificate))
         # Whether the pod of a Job succeeds.
         self.has_usable_store = lambda: True
         # The command and image of each pod, in the order of their starts.
@@ -74,14 +75,10 @@ class Kubelet:
 
     def request(self, method, path, body=None):
         kind = "merge-patch+json" if method == "PATCH" else "json"
-        headers = {"Authorization": f"Bearer {self.token}", "Content-Type": f"application/{kind}"}
-        with contextlib.closing(http.client.HTTPSConnection(HOST, self.port, timeout=60, context=self.tls)) as server:
-            server.request(method, path, body and json.dumps(body), headers)
-            response = server.getresponse()
-            result = json.load(response)
+        response = self.client.send(method, path, body, content_type=f"application/{kind}")
         # A controller may have deleted the pod meanwhile.
-        expect(response.status < 300 or response.status in (404, 409), result)
-        return result
+        expect(response.status < 300 or response.status in (404, 409), response.text)
+        return response.json()
 
     def run_beside(self, command):
         """Runs pods until the command ends. Returns its result, and the fewest ready nodes and gateways meanwhile."""

@@ -5,11 +5,7 @@ Each example must serve many clients from one place, store a record, and keep a 
 provide for it, certificates, a restore and a database with TLS are tested too.
 """
 
-import base64
 import contextlib
-import hashlib
-import hmac
-import http.client
 import json
 import pathlib
 import re
@@ -23,9 +19,13 @@ import time
 
 import yaml
 
-from machine import PATIENCE_SECONDS, Database, Machine, Unit, as_user, wait_until
+from machine import PATIENCE_SECONDS, Database, Machine, Unit, as_user, stop, wait_until
 from pods import Pods
-from server import HOST, ROOT, Wrong, call, expect, make_certificate, output_of
+from server import HOST, ROOT, Wrong, call, expect, output_of
+
+from blackbox import Client, ProcessError
+from blackbox.credentials import make_certificate, sign_token
+from blackbox.websocket import WebSocket
 
 ROOM = "/parties/collaborative_order/lunch"
 
@@ -53,7 +53,7 @@ def run(options, scratch):
                     with Machine(place, program, options.clients) as machine:
                         example(machine, database)
                     verdict = "ok"
-                except (Wrong, OSError, subprocess.SubprocessError) as error:
+                except (Wrong, OSError, ProcessError, subprocess.SubprocessError) as error:
                     passed, verdict = False, f"FAILED: {error}"
                     for log in sorted(place.glob("*.log")):
                         verdict += f"\n--- {log.name}\n{log.read_text()[-2000:]}"
@@ -72,7 +72,7 @@ def one_server(machine, database):
     keys = unit.environment()
     gateway = Place(machine.port("stonepot", 1999), keys)
     gateway.try_out(machine.clients)
-    process.stop()
+    stop(process)
 
     store = machine.folder / "var/lib/stonepot/stonepot.sqlite"
     rooms = call([machine.program, "rooms", "export", "--store", f"sqlite:{store}"]).stdout
@@ -102,7 +102,7 @@ def units_of_a_cluster(machine, database):
         ssl.create_default_context(cafile=machine.folder / "fullchain.pem"))
     gateway.try_out(machine.clients)
     for process in reversed(processes):
-        process.stop()
+        stop(process)
     for unit in units:
         unit.start()
     gateway.wait_until_ready()
@@ -135,7 +135,7 @@ def compose(machine, database):
     gateway = Place(machine.port("gateway-1", 1999), keys)
     gateway.try_out(machine.clients)
     for name in reversed(processes):
-        processes[name].stop()
+        stop(processes[name])
     start()
     gateway.expect_room()
 
@@ -195,11 +195,11 @@ def helm(machine, database):
         wait_until(lambda: "the admin token was replaced" in process.log.read_text(), f"{process.name} to reload")
     database.query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = user AND pid <> pg_backend_pid()")
     # A gateway that only knows the new secrets joins processes that began with the old ones.
-    pods.processes.pop().stop()
+    stop(pods.processes.pop())
     pods.processes.append(pods.start_pod("lunch-gateway-1", pods.specs["lunch-gateway-1"]))
     pods.wait_for_probes()
     pods.run_hook("lunch-test")
-    expect(Place(port, {"STONEPOT_ADMIN_TOKEN": secret["admin-token"]}).status("/v1/tenants") == 401, "the old token works")
+    expect(Place(port, {"STONEPOT_ADMIN_TOKEN": secret["admin-token"]}).ask("GET", "/v1/tenants")[0] == 401, "the old token works")
     pods.stop()
 
 
@@ -211,6 +211,7 @@ class Place:
 
     def __init__(self, port, keys, tls=None):
         self.port, self.keys, self.tls = port, keys, tls
+        self.client = Client(f"//{'localhost' if tls else HOST}:{port}", keys.get("STONEPOT_ADMIN_TOKEN", ""), 10, tls)
 
     def try_out(self, clients):
         self.wait_until_ready()
@@ -219,27 +220,15 @@ class Place:
         with contextlib.ExitStack() as stack:
             for number in range(clients):
                 stack.enter_context(self.visit(f"guest-{number}", f"table-{number // 5}", household=number // 5))
-            expect(self.status("/healthz") == 200, f"nothing answers beside {clients} clients")
+            expect(self.client.is_ready("/healthz"), f"nothing answers beside {clients} clients")
         self.expect_room()
 
     def wait_until_ready(self):
-        wait_until(lambda: self.status("/readyz") == 200, "clients to be taken")
+        wait_until(self.client.is_ready, "clients to be taken")
 
     def ask(self, method, path, body=None):
-        kind = http.client.HTTPSConnection if self.tls else http.client.HTTPConnection
-        options = {"context": self.tls} if self.tls else {}
-        connection = kind("localhost" if self.tls else HOST, self.port, timeout=10, **options)
-        headers = {"Authorization": f"Bearer {self.keys.get('STONEPOT_ADMIN_TOKEN', '')}", "Content-Type": "application/json"}
-        with contextlib.closing(connection):
-            connection.request(method, path, json.dumps(body) if body else None, headers)
-            answer = connection.getresponse()
-            return answer.status, answer.read().decode()
-
-    def status(self, path):
-        try:
-            return self.ask("GET", path)[0]
-        except OSError:
-            return None
+        response = self.client.send(method, path, body)
+        return response.status, response.text
 
     def expect_record(self):
         tenant = "/v1/tenants/spice-garden"
@@ -254,13 +243,7 @@ class Place:
         expect(status == 422 and "must begin with" in text, f"keys of providers cannot be stored: {status} {text}")
 
     def token(self, guest, room):
-        def encode(part):
-            return base64.urlsafe_b64encode(part).rstrip(b"=").decode()
-
-        claims = {"sub": guest, "room": room, "exp": int(time.time()) + 600}
-        text = ".".join(encode(json.dumps(part).encode()) for part in ({"alg": "HS256", "typ": "JWT"}, claims))
-        secret = self.keys["STONEPOT_TOKEN_SECRET"].encode()
-        return f"{text}.{encode(hmac.digest(secret, text.encode(), hashlib.sha256))}"
+        return sign_token(self.keys["STONEPOT_TOKEN_SECRET"], room, guest)
 
     def visit(self, guest, room, household=0):
         """Opens a WebSocket to a room. There is no proxy, so each household needs its own address."""
@@ -269,23 +252,12 @@ class Place:
         if self.tls:
             connection = self.tls.wrap_socket(connection, server_hostname="localhost")
         path = f"{ROOM.rsplit('/', 1)[0]}/{room}?v=2&token={self.token(guest, room)}"
-        connection.sendall((f"GET {path} HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
-                            "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n").encode())
-        answer = connection.recv(4096).decode(errors="replace")
-        expect(answer.startswith("HTTP/1.1 101"), f"{guest} is not let in: {answer}")
-        return connection
+        return contextlib.closing(WebSocket(connection, path))
 
     def begin_order(self):
-        message = json.dumps({"type": "join", "participantId": "asha", "participantName": "Asha",
-                              "data": {"tenantId": "spice-garden", "circleId": "family"}}).encode()
-        with self.visit("asha", "lunch") as connection:
-            # A text frame with a mask of zeros (RFC 6455 section 5.2).
-            connection.sendall(bytes([0x81, 0x80 | 126]) + len(message).to_bytes(2, "big") + bytes(4) + message)
-            told = b""
-            while b"participant_joined" not in told:
-                part = connection.recv(4096)
-                expect(part and b'"error"' not in told, f"nobody can join: {told}")
-                told += part
+        with self.visit("asha", "lunch") as room:
+            room.request({"type": "join", "participantId": "asha", "participantName": "Asha",
+                          "data": {"tenantId": "spice-garden", "circleId": "family"}}, "participant_joined")
 
     def expect_room(self):
         status, text = self.ask("GET", f"{ROOM}?token={self.token('asha', 'lunch')}")

@@ -7,11 +7,12 @@ import os
 import pathlib
 import re
 import resource
-import signal
-import subprocess
-import time
 
-from server import HOST, ROOT, NotReady, Wrong, call, expect, free_port, make_certificate
+from server import HOST, ROOT, call, expect, free_port
+
+from blackbox import Process, until
+from blackbox.credentials import make_certificate
+from blackbox.postgres import Postgres
 
 PATIENCE_SECONDS = 60
 # The ids that systemd would assign for DynamicUser=yes and groupadd would create.
@@ -53,18 +54,21 @@ class Machine:
         return re.sub(r"(?<![\w@.])([a-z0-9][\w.-]*):(\d{3,4})(?!\w)", place, text)
 
     def start(self, name, arguments, environment, files, is_soft=False, **options):
-        environment = {key: self.map(value, name) for key, value in environment.items()}
-        process = Process(name, [self.program, *(self.map(word, name) for word in arguments)], environment,
-                          self.folder / f"{name}.log", files, is_soft, options)
+        """Starts a process of an example, with the file's limit of open files if this machine allows it."""
+        hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+        files = min(files, hard)
+        inherited = {key: os.environ[key] for key in ("PATH", "LD_LIBRARY_PATH") if key in os.environ}
+        process = Process(
+            [self.program, *(self.map(word, name) for word in arguments)], self.folder / f"{name}.log", name,
+            env=inherited | {key: self.map(value, name) for key, value in environment.items()},
+            preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_NOFILE, (files, hard if is_soft else files)),
+            **{"cwd": self.folder, **options})
         self.processes.append(process)
         return process
 
 
 def wait_until(is_so, what):
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while not is_so():
-        expect(time.monotonic() < deadline, f"gave up waiting for {what}")
-        time.sleep(0.05)
+    until(is_so, what, PATIENCE_SECONDS, interval=0.05)
 
 
 def as_user(number, groups=()):
@@ -72,32 +76,9 @@ def as_user(number, groups=()):
     return {"user": number, "group": number, "extra_groups": list(groups)} if os.getuid() == 0 else {}
 
 
-class Process:
-    """A process of an example, with the file's limit of open files if this machine allows it."""
-
-    def __init__(self, name, command, environment, log, files, is_soft, options):
-        hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
-        files = min(files, hard)
-        inherited = {key: os.environ[key] for key in ("PATH", "LD_LIBRARY_PATH") if key in os.environ}
-        self.name, self.log = name, log
-        with open(log, "a") as output:
-            self.process = subprocess.Popen(
-                command, env=inherited | environment, stdout=output, stderr=subprocess.STDOUT,
-                preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_NOFILE, (files, hard if is_soft else files)),
-                **{"cwd": log.parent, **options})
-
-    def stop(self):
-        self.process.send_signal(signal.SIGTERM)
-        try:
-            code = self.process.wait(PATIENCE_SECONDS)
-        except subprocess.TimeoutExpired as error:
-            raise Wrong(f"{self.name} does not stop") from error
-        expect(code == 0, f"{self.name} ended with {code}: {self.log.read_text()[-2000:]}")
-
-    def kill(self):
-        if self.process.poll() is None:
-            self.process.kill()
-            self.process.wait()
+def stop(process):
+    code = process.stop(PATIENCE_SECONDS)
+    expect(code == 0, f"{process.name} ended with {code} when it was stopped: {process.log.read_text()[-2000:]}")
 
 
 class Unit:
@@ -158,38 +139,17 @@ class Unit:
             self.name, arguments, self.environment(), files=int(self.settings["LimitNOFILE"]), **options)
 
 
-class Database:
+class Database(Postgres):
     """A PostgreSQL server with TLS and a password for the user stonepot."""
 
-    def __init__(self, folder):
-        self.folder, self.port = folder / "database", free_port()
-        self.environment = {**os.environ, "CLUSTER_FOLDER": str(self.folder), "POSTGRES_PORT": str(self.port)}
-
     def __enter__(self):
-        self.command("up")
-        self.password = (self.folder / "postgres/password").read_text().strip()
-        data = self.folder / "postgres/data"
-        make_certificate(data, "server.crt", "server.key")
-        owner = data.stat()
-        for name in ("server.crt", "server.key"):
-            os.chown(data / name, owner.st_uid, owner.st_gid)
-        self.authority = data / "server.crt"
+        owner = self.data.stat()
+        for file in make_certificate(self.data, "server.crt", "server.key"):
+            os.chown(file, owner.st_uid, owner.st_gid)
+        self.authority = self.data / "server.crt"
         self.query("ALTER SYSTEM SET ssl = on")
         self.query("SELECT pg_reload_conf()")
         return self
-
-    def __exit__(self, *_):
-        self.command("down")
-
-    def command(self, word):
-        done = call([ROOT / "cluster/postgres", word], env=self.environment)
-        if done.returncode != 0:
-            raise NotReady(done.stderr)
-
-    def query(self, sql):
-        done = call(["psql", "-h", HOST, "-p", str(self.port), "-U", "stonepot", "-d", "stonepot", "-qAt", "-c", sql],
-                    env={**self.environment, "PGPASSWORD": self.password})
-        expect(done.returncode == 0, done.stderr)
 
     def set_password(self, password):
         self.query(f"ALTER ROLE stonepot PASSWORD '{password}'")

@@ -6,7 +6,9 @@ import re
 import shutil
 import tempfile
 
-from server import HOST, ROOT, NotReady, call, expect, free_port, make_certificate, output_of, run_checks, serving
+from server import HOST, ROOT, NotReady, call, expect, free_port, output_of, run_checks, serving
+
+from blackbox.credentials import make_certificate
 
 PROMETHEUS = ROOT / "cluster" / "prometheus"
 DASHBOARD = ROOT / "cluster" / "grafana" / "stonepot.json"

@@ -4,7 +4,7 @@ import os
 import re
 
 import yaml
-from machine import PATIENCE_SECONDS, as_user, wait_until
+from machine import PATIENCE_SECONDS, as_user, stop, wait_until
 from server import HOST, call, expect
 
 
@@ -52,20 +52,20 @@ class Pods:
 
     def stop(self):
         for process in reversed(self.processes):
-            process.stop()
+            stop(process)
 
     def run_hook(self, hook):
         """Runs the Pod or Job of this name, and returns its log."""
         (found,) = (one for one in self.documents if one["metadata"]["name"] == hook)
         pod = self.start_pod(hook, found["spec"].get("template", found)["spec"])
-        expect(pod.process.wait(2 * PATIENCE_SECONDS) == 0, f"the hook {hook} has failed")
+        expect(pod.wait(2 * PATIENCE_SECONDS) == 0, f"the hook {hook} has failed")
         return pod.log.read_text()
 
     def run_job(self, name):
         """Runs the pods of a Job at once, and returns the paths of their logs."""
         (job,) = (one["spec"] for one in self.of_kind("Job") if one["metadata"]["name"] == name)
         pods = [self.start_pod(f"{name}-{index}", job["template"]["spec"]) for index in range(job["parallelism"])]
-        expect(all(pod.process.wait(2 * PATIENCE_SECONDS) == 0 for pod in pods), f"the Job {name} has failed")
+        expect(all(pod.wait(2 * PATIENCE_SECONDS) == 0 for pod in pods), f"the Job {name} has failed")
         return [pod.log for pod in pods]
 
     def start_pod(self, name, spec):

@@ -7,12 +7,12 @@ import pathlib
 import re
 import shutil
 import ssl
-import subprocess
 import tempfile
 
 from clients import LIMIT_SECONDS, connect, report, rooms
-from server import (
-    HOST, ROOT, NotReady, call, expect, free_port, make_certificate, serving, stop, wait_until_listening)
+from server import HOST, ROOT, NotReady, call, expect, free_port, listening, serving
+
+from blackbox.credentials import make_certificate
 
 ROUNDS = 20
 STARTS = 20
@@ -123,17 +123,9 @@ def example(folder, name, changes):
     (folder / name).write_text(head + rest)
 
 
-@contextlib.contextmanager
 def proxy(folder, port, program, *arguments):
     # Debian installs both in folders that are only in root's PATH.
     path = shutil.which(program, path="/usr/sbin:/usr/local/sbin:/usr/bin:/usr/local/bin")
     if path is None:
         raise NotReady(f"{program} is missing: Debian has it as {program}")
-    log_path = folder / f"{program}.log"
-    with open(log_path, "w") as log:
-        process = subprocess.Popen([path, *map(str, arguments)], stdout=log, stderr=subprocess.STDOUT)
-    try:
-        wait_until_listening(process, port, log_path)
-        yield
-    finally:
-        stop(process)
+    return listening([path, *arguments], port, folder / f"{program}.log")

@@ -7,17 +7,15 @@ import socket
 import subprocess
 import sys
 import tempfile
-import time
 import venv
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 sys.path.append(str(ROOT / "Tests/Support"))
 
-from blackbox import free_port
+from blackbox import Process, free_port
 
 HOST = "127.0.0.1"
 START_TIMEOUT_SECONDS = 30
-STOP_TIMEOUT_SECONDS = 15
 INSTALL_TIMEOUT_SECONDS = 1800
 
 
@@ -78,19 +76,6 @@ def install(requirements, folder, without_dependencies=()):
     return folder / "bin"
 
 
-def make_certificate(folder, certificate="server.pem", key="server.key"):
-    """Creates a certificate for this machine's local names and its key, and returns their paths."""
-    certificate, key = folder / certificate, folder / key
-    answer = call([
-        "openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "2",
-        "-subj", "/CN=localhost", "-addext", f"subjectAltName=DNS:localhost,IP:{HOST}", "-keyout", key, "-out", certificate,
-    ])
-    if answer.returncode != 0:
-        raise NotReady(f"openssl: {answer.stderr}")
-    key.chmod(0o600)
-    return str(certificate), str(key)
-
-
 @contextlib.contextmanager
 def serving(program, *arguments):
     """Runs a server with development rooms during the block, which gets its port."""
@@ -102,46 +87,23 @@ def serving(program, *arguments):
 
 
 def running(program, port, log_path, *arguments):
+    if not shutil.which(program) and not (ROOT / program).exists():
+        raise NotReady(f"{program} is missing; `make build` makes it")
     return listening([program, *arguments, "--listen", f"{HOST}:{port}", "--log-level", "warning"], port, log_path)
 
 
 @contextlib.contextmanager
 def listening(command, port, log_path, start_seconds=START_TIMEOUT_SECONDS):
     """Runs a server during the block, which starts when the server listens on the port."""
-    with open(log_path, "w") as log:
-        try:
-            server = subprocess.Popen(command, cwd=ROOT, stdout=log, stderr=subprocess.STDOUT)
-        except OSError as error:
-            raise NotReady(f"{command[0]}: {error}; `make build` makes it") from error
-    try:
-        wait_until_listening(server, port, log_path, start_seconds)
-        yield
-        if server.poll() is not None:
-            raise NotReady(f"the server ended with code {server.returncode}\n{log_path.read_text(errors='replace')}")
-    finally:
-        stop(server)
-
-
-def wait_until_listening(server, port, log_path, seconds=START_TIMEOUT_SECONDS):
-    deadline = time.monotonic() + seconds
-    while time.monotonic() < deadline:
-        if server.poll() is not None:
-            log = log_path.read_text(errors="replace")
-            raise NotReady(f"the server ended with code {server.returncode}\n{log}")
+    def is_listening():
         with contextlib.suppress(OSError), socket.create_connection((HOST, port), timeout=1):
-            return
-        time.sleep(0.1)
-    raise NotReady(f"the server did not listen within {seconds} s")
+            return True
 
-
-def stop(server):
-    if server.poll() is None:
-        server.terminate()
-        try:
-            server.wait(STOP_TIMEOUT_SECONDS)
-        except subprocess.TimeoutExpired:
-            server.kill()
-            server.wait()
+    log_path.unlink(missing_ok=True)
+    with Process(command, log_path, cwd=ROOT) as server:
+        server.wait_until(is_listening, start_seconds)
+        yield
+        server.check_running()
 
 
 def table(rows):

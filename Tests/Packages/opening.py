@@ -4,7 +4,6 @@ usage: opening.py DOMAIN
 """
 
 import base64
-import http.client
 import io
 import os
 import random
@@ -13,13 +12,12 @@ import ssl
 import subprocess
 import sys
 import tempfile
-import urllib.parse
 import zipfile
 
 import pytest
 from playwright.sync_api import Browser, Error, Page, expect, sync_playwright
 
-from conftest import CHROMIUM, TABLET, Person, press, until
+from conftest import CHROMIUM, TABLET, Client, Person, press, until
 from inn import CALM, place, receipt
 
 DOMAIN = sys.argv[1]
@@ -57,16 +55,8 @@ def link_from(command: str) -> str:
 
 def status_of(url: str, token: str | None = None) -> int:
     """Follows no redirection, and verifies the certificate."""
-    parts = urllib.parse.urlsplit(url)
-    if parts.scheme == "https":
-        trust = ssl.create_default_context(cafile=f"{os.environ['WORK']}/root.crt")
-        connection = http.client.HTTPSConnection(parts.netloc, timeout=60, context=trust)
-    else:
-        connection = http.client.HTTPConnection(parts.netloc, timeout=60)
-    connection.request("GET", parts.path, headers={"authorization": f"Bearer {token}"} if token else {})
-    status = connection.getresponse().status
-    connection.close()
-    return status
+    trust = ssl.create_default_context(cafile=f"{os.environ['WORK']}/root.crt") if url.startswith("https:") else None
+    return Client(url, timeout=60, tls=trust).send("GET", "", token=token).status
 
 
 def workbook() -> bytes:

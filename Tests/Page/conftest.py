@@ -7,7 +7,6 @@ import re
 import sys
 import tempfile
 import time
-import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -27,7 +26,7 @@ from playwright.sync_api import (
 # Benchmarks and other programs import this file without pytest.
 sys.path += [str(Path(__file__).parents[1] / name) for name in ("Payments", "Support")]
 
-from blackbox import Server, free_port, until
+from blackbox import Client, Server, free_port, until
 from tab_pool import TabPool
 
 # Fixtures of other files.
@@ -122,10 +121,10 @@ def serve(evidence, first_port) -> Iterator[object]:
     servers: list[Server] = evidence.servers
     with tempfile.TemporaryDirectory() as folder:
 
-        def start(*options: str, command: str = "serve") -> Server:
+        def start(*options: str, **settings: str) -> Server:
             place = Path(folder) / str(len(servers))
             place.mkdir()
-            servers.append(Server(place, *options, command=command, port=None if servers else first_port))
+            servers.append(Server(place, *options, port=None if servers else first_port, **settings))
             return servers[-1]
 
         yield start
@@ -219,8 +218,7 @@ class Person:
         self._enter(server, dish, code=link.split("#")[1])
 
     def _enter(self, server: Server, dish: str | None, code: str | None = None) -> dict:
-        with urllib.request.urlopen(server.url) as response:  # noqa: S310
-            html = response.read().decode()
+        html = Client(server.url).send("GET", "/").text
         restaurant = json.loads(re.search('id="restaurant">(.*?)</script>', html)[1])
         if self.page.url != (blank := f"{server.url}/healthz"):
             self.page.goto(blank)

@@ -6,7 +6,7 @@ import subprocess
 import pytest
 from playwright.sync_api import expect
 
-from blackbox import free_port
+from blackbox import free_port, start_cluster
 from conftest import BUILT, check
 
 OPERATOR = "the operators' token of these tests"
@@ -16,13 +16,8 @@ WALL = {"viewport": {"width": 1920, "height": 1080}}
 @pytest.fixture
 def cluster(serve, tmp_path):
     """Two nodes and a gateway."""
-    peers = [f"127.0.0.1:{free_port()}" for _ in range(3)]
-    shared = ["--store", f"sqlite:{tmp_path}/rooms.sqlite", "--join", ",".join(peers), "--admin-token", OPERATOR]
-    nodes = [
-        serve(*shared, "--name", f"node-{number}", "--peer-listen", peers[number - 1], command="node")
-        for number in (1, 2)
-    ]
-    gateway = serve(*shared, "--name", "gateway", "--peer-listen", peers[2], command="gateway")
+    options = ["--store", f"sqlite:{tmp_path}/rooms.sqlite", "--admin-token", OPERATOR]
+    *nodes, gateway = start_cluster(serve, *options, nodes=2)
     gateway.wait_until_ready()
     return nodes, gateway
 

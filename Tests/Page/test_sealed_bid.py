@@ -6,8 +6,6 @@ import hashlib
 import hmac
 import json
 import threading
-import urllib.error
-import urllib.request
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
@@ -16,7 +14,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from blackbox import Server, free_port, until
+from blackbox import Client, Server, free_port, start_cluster, until
+from blackbox.credentials import sign_token
 from conftest import check
 
 ROOT = Path(__file__).parents[2]
@@ -64,33 +63,19 @@ def website() -> Iterator[Website]:
 
 
 @pytest.fixture
-def cluster(website, evidence, tmp_path) -> Iterator[list[Server]]:
+def cluster(website, serve, tmp_path) -> list[Server]:
     """Three nodes and a gateway."""
-    peers = [f"127.0.0.1:{free_port()}" for _ in range(4)]
-    options = ["--store", f"sqlite:{tmp_path}/rooms.sqlite", "--join", peers[0], "--origins", website.url]
+    options = ["--store", f"sqlite:{tmp_path}/rooms.sqlite", "--origins", website.url]
     options += ["--auth", "token", "--token-secret", TOKEN_SECRET, "--peer-secret", "p" * 32]
     options += ["--webhook", website.url, "--webhook-secret", f"whsec_{base64.b64encode(WEBHOOK_KEY).decode()}"]
     options += ["--admin-token", ADMIN_TOKEN]
-    try:
-        for number, command in enumerate(["node", "node", "node", "gateway"]):
-            (folder := tmp_path / str(number)).mkdir()
-            evidence.servers.append(
-                Server(folder, *options, "--peer-listen", peers[number], command=command, program="sealed-bid")
-            )
-        evidence.servers[-1].wait_until_ready()
-        yield evidence.servers
-    finally:
-        for server in evidence.servers:
-            server.kill()
+    members = start_cluster(functools.partial(serve, program="sealed-bid"), *options, nodes=3)
+    members[-1].wait_until_ready()
+    return members
 
 
 def token(name: str) -> str:
-    def encode(data: bytes) -> str:
-        return base64.urlsafe_b64encode(data).decode().rstrip("=")
-
-    parts = [{"alg": "HS256"}, {"sub": name, "room": ROOM, "exp": 2**33}]
-    text = ".".join(encode(json.dumps(part).encode()) for part in parts)
-    return f"{text}.{encode(hmac.digest(TOKEN_SECRET.encode(), text.encode(), hashlib.sha256))}"
+    return sign_token(TOKEN_SECRET, ROOM, name)
 
 
 class Bidder:
@@ -118,16 +103,9 @@ class Bidder:
         return any(text in one for one in self.received[after:])
 
     def request(self, message: dict | None = None) -> tuple[int, dict]:
-        body = message and json.dumps(message).encode()
-        request = urllib.request.Request(self.url, body, {"authorization": f"Bearer {token(self.name)}"})  # noqa: S310
-        try:
-            response = urllib.request.urlopen(request)  # noqa: S310
-        except urllib.error.HTTPError as error:
-            response = error
-        with response:
-            text = response.read().decode()
-        self.received.append(f"{response.headers}{text}")
-        return response.status, json.loads(text)
+        response = Client(self.url, token(self.name)).send("POST" if message else "GET", "", message)
+        self.received.append(f"{response.headers}{response.text}")
+        return response.status, response.json()
 
     def bid(self) -> None:
         self.page.get_by_label("Your bid").fill(str(BIDS[self.name]))

@@ -14,7 +14,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from blackbox import free_port
+from blackbox import start_cluster
 from conftest import BUILT, Person, Server
 from inn import OPERATOR
 
@@ -53,11 +53,8 @@ class Stage:
             self.store = f"sqlite:{self.server.folder}/stonepot.sqlite"
             return
         self.store = cluster_store
-        peers = [f"127.0.0.1:{free_port()}" for _ in range(4)]
-        shared = ["--store", self.store, "--join", ",".join(peers), "--admin-token", OPERATOR]
-        for number, peer in enumerate(peers[1:], 1):
-            self.nodes.append(serve(*shared, "--name", f"node-{number}", "--peer-listen", peer, command="node"))
-        self.server = serve(*shared, *access[:4], "--name", "gateway", "--peer-listen", peers[0], command="gateway")
+        shared = ["--store", self.store, "--admin-token", OPERATOR]
+        *self.nodes, self.server = start_cluster(serve, *shared, nodes=3, gateway_options=access[:4])
         self.server.wait_until_ready()
 
     def faults(self, *arguments: str) -> str:

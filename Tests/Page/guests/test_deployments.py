@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from blackbox import free_port
+from blackbox import start_cluster
 
 OPERATOR = "the operators' token of these tests"
 
@@ -33,14 +33,7 @@ def test_where_tokens_are_asked_for_a_link_is_enough(serve, person):
 
 
 def test_nodes_die_behind_a_gateway_without_records_and_the_cart_goes_on(serve, person, tmp_path):
-    peers = [f"127.0.0.1:{free_port()}" for _ in range(3)]
-    store = ["--store", f"sqlite:{tmp_path}/rooms.sqlite"]
-    shared = ["--join", ",".join(peers)]
-    nodes = [
-        serve(*store, *shared, "--name", f"node-{number}", "--peer-listen", peers[number], command="node")
-        for number in range(2)
-    ]
-    gateway = serve(*shared, "--name", "gateway", "--peer-listen", peers[2], command="gateway")
+    *nodes, gateway = start_cluster(serve, nodes=2, node_options=["--store", f"sqlite:{tmp_path}/rooms.sqlite"])
     asha, ravi = person("Asha"), person("Ravi")
     # The page asks for invitations, and there are none.
     asha.expects(404)

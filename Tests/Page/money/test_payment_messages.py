@@ -13,7 +13,7 @@ from dataclasses import replace
 import pytest
 
 from bills import bill_of
-from blackbox import free_port
+from blackbox import Client, start_cluster
 from conftest import Server, until
 from payers import Razorpay, Stripe, pay, place, take_payments
 from stand_in import PATIENCE, StandIn
@@ -183,14 +183,9 @@ def test_a_message_that_cannot_be_read_now_comes_again(server, provider):
 
 
 def test_two_processes_get_the_same_message_at_the_same_moment(serve, provider, tmp_path):
-    peers = [f"127.0.0.1:{free_port()}" for _ in range(3)]
-    shared = ["--store", f"sqlite:{tmp_path}/rooms.sqlite", "--join", ",".join(peers)]
+    store = ["--store", f"sqlite:{tmp_path}/rooms.sqlite"]
     servers = ["--payment-servers", f"{provider.way}={provider.url}"]
-    serve(*shared, "--name", "node", "--peer-listen", peers[0], command="node")
-    gateways = [
-        serve(*shared, *servers, "--name", f"gateway-{number}", "--peer-listen", peers[number], command="gateway")
-        for number in (1, 2)
-    ]
+    _, *gateways = start_cluster(serve, *store, nodes=1, gateways=2, gateway_options=servers)
     for gateway in gateways:
         gateway.wait_until_ready()
     before = paid_bill(gateways[0], provider)
@@ -200,12 +195,9 @@ def test_two_processes_get_the_same_message_at_the_same_moment(serve, provider, 
 
     def send(number: int) -> int:
         path = provider.messages_url.removeprefix(gateways[0].url)
-        request = urllib.request.Request(  # noqa: S310
-            gateways[number % 2].url + path, message.body.encode(), message.headers
-        )
+        client = Client(gateways[number % 2].url, timeout=PATIENCE)
         moment.wait()
-        with urllib.request.urlopen(request, timeout=PATIENCE) as answer:  # noqa: S310
-            return answer.status
+        return client.send("POST", path, message.body.encode(), **message.headers).status
 
     with ThreadPoolExecutor(count) as senders:
         assert list(senders.map(send, range(count))) == [204] * count

@@ -10,10 +10,13 @@ Result = TypeVar("Result")
 TIMEOUT_SECONDS = 300
 
 
-def until(poll: Callable[[], Result | None]) -> Result:
+def until(
+    poll: Callable[[], Result | None], what: str = "a result", timeout: float = TIMEOUT_SECONDS, interval: float = 0.02
+) -> Result:
     """Polls until the result is true, and returns it."""
-    deadline = time.monotonic() + TIMEOUT_SECONDS
+    deadline = time.monotonic() + timeout
     while not (result := poll()):
-        assert time.monotonic() < deadline, f"timeout after {TIMEOUT_SECONDS} s"
-        time.sleep(0.02)
+        if time.monotonic() > deadline:
+            raise TimeoutError(f"timeout after {timeout} s of waiting for {what}")
+        time.sleep(interval)
     return result

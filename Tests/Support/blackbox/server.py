@@ -1,19 +1,17 @@
-"""The program that the variable BUILT names, as a server."""
+"""The program that the variable BUILT names, as a server or a cluster."""
 
-import contextlib
-import json
 import os
 import re
-import signal
-import subprocess
 import time
-import urllib.error
-import urllib.request
+from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import Any
+from typing import TypeVar
 
-from blackbox.polling import until
+from blackbox.client import Client, Json
 from blackbox.ports import free_port
+from blackbox.process import Process
+
+Member = TypeVar("Member")
 
 
 class Server:
@@ -35,14 +33,8 @@ class Server:
         if self.command == "serve":
             command += ["--store", f"sqlite:{self.folder}/stonepot.sqlite"]
         log = self.folder / f"{time.monotonic_ns()}.log"
-        with log.open("w") as output:
-            self.process = subprocess.Popen(command, stderr=output, stdout=output)
-
-        def is_listening() -> bool:
-            assert self.process.poll() is None, log.read_text()
-            return re.search(r"listening.*: \w+://127\.0\.0\.1:\d+", log.read_text()) is not None
-
-        until(is_listening)
+        self.process = Process(command, log)
+        self.process.wait_until(lambda: bool(re.search(r"listening.*: \w+://127\.0\.0\.1:\d+", log.read_text())))
 
     @property
     def log(self) -> str:
@@ -51,30 +43,34 @@ class Server:
 
     def wait_until_ready(self) -> None:
         """A gateway listens before it knows a node."""
-
-        def is_ready() -> bool:
-            with contextlib.suppress(urllib.error.HTTPError), urllib.request.urlopen(f"{self.url}/readyz"):  # noqa: S310
-                return True
-            return False
-
-        until(is_ready)
+        self.process.wait_until(Client(self.url).is_ready)
 
     def kill(self) -> None:
-        self.process.send_signal(signal.SIGKILL)
-        self.process.wait()
+        self.process.kill()
 
     @property
     def url(self) -> str:
         return f"http://127.0.0.1:{self.port}"
 
-    def ask(self, method: str, path: str, body: object = None, token: str = "") -> dict[str, Any]:
+    def ask(self, method: str, path: str, body: object = None, token: str = "") -> Json:
         """Sends a request as a restaurant's own programs do."""
-        data = None if body is None else json.dumps(body).encode()
-        headers = {"authorization": f"Bearer {token}"}
-        request = urllib.request.Request(self.url + path, data, headers, method=method)  # noqa: S310
-        try:
-            with urllib.request.urlopen(request) as response:  # noqa: S310
-                text = response.read()
-                return json.loads(text) if text else {}
-        except urllib.error.HTTPError as error:
-            raise AssertionError(error.read().decode()) from error
+        return Client(self.url).request(method, path, body, authorization=f"Bearer {token}")
+
+
+def start_cluster(
+    start: Callable[..., Member],
+    *options: str,
+    nodes: int,
+    gateways: int = 1,
+    node_options: Sequence[str] = (),
+    gateway_options: Sequence[str] = (),
+    peer_port: Callable[[], int] = free_port,
+) -> list[Member]:
+    """Calls `start(*options, command=…)` for node-1, node-2, … and then gateway-1, …, and returns the results."""
+    peers = [f"127.0.0.1:{peer_port()}" for _ in range(nodes + gateways)]
+    members: list[Member] = []
+    for command, count, own in ("node", nodes, node_options), ("gateway", gateways, gateway_options):
+        for number in range(1, count + 1):
+            identity = ["--name", f"{command}-{number}", "--peer-listen", peers[len(members)]]
+            members.append(start(*options, *own, "--join", ",".join(peers[:3]), *identity, command=command))
+    return members
