@@ -3,8 +3,10 @@
 import os
 import pathlib
 import shlex
-import subprocess
 import time
+
+from blackbox import proc
+from blackbox.process import run
 
 from . import servers
 
@@ -24,15 +26,13 @@ def make_file(scratch, rooms, load, command):
         servers.drive(server, port, scratch, load, [
             "idle", *(text for change in TEMPLATE for text in ("--set", change))], 1)
     source, target = pathlib.Path(scratch, "rooms.sqlite"), pathlib.Path(scratch, "cold.sqlite")
-    exported = subprocess.run([stonepot, "rooms", "export", "template-0", "--store", f"sqlite:{source}"],
-                              cwd=servers.ROOT, capture_output=True, text=True, check=True).stdout.strip()
+    exported = run(stonepot, "rooms", "export", "template-0", "--store", f"sqlite:{source}", cwd=servers.ROOT)
     lines = pathlib.Path(scratch, "rooms.jsonl")
     with open(lines, "w") as file:
         for number in range(rooms):
             file.write(exported.replace("template-0", f"{PREFIX}-{number}") + "\n")
     start = time.monotonic()
-    subprocess.run([stonepot, "rooms", "import", str(lines), "--store", f"sqlite:{target}"],
-                   cwd=servers.ROOT, capture_output=True, text=True, check=True)
+    run(stonepot, "rooms", "import", str(lines), "--store", f"sqlite:{target}", cwd=servers.ROOT)
     lines.unlink()
     return time.monotonic() - start
 
@@ -42,10 +42,10 @@ def measure(name, command, scratch, load, seconds, arguments):
     command = command.replace("{tmp}/rooms.sqlite", "{tmp}/cold.sqlite")
     with servers.running(name, command, scratch, path="/readyz", interval=0.005) as (server, port, ready_seconds):
         time.sleep(SETTLE_SECONDS)
-        resident = servers.resident_kb(server.pid)
-        before = servers.cpu_seconds(server.pid)
+        resident = proc.resident_kb(server.pid)
+        before = proc.cpu_seconds(server.pid)
         time.sleep(IDLE_SECONDS)
-        idle_cpu = (servers.cpu_seconds(server.pid) - before) / IDLE_SECONDS
+        idle_cpu = (proc.cpu_seconds(server.pid) - before) / IDLE_SECONDS
         report = servers.drive(server, port, scratch, load, arguments, seconds)
     report["cold"] = {
         "readySeconds": ready_seconds,

@@ -9,6 +9,8 @@ import statistics
 import tempfile
 import typing
 
+from blackbox.proc import postgres_seconds
+
 from . import clusters, cold, servers
 
 STEADY_OPERATIONS = 2000
@@ -193,8 +195,8 @@ class Connections(Curve):
             rooms=count // point["perRoom"], participantsPerRoom=point["perRoom"], setupTimeoutSeconds=SETUP_SECONDS)]
         arguments += ["--sources", str(-(-count // CONNECTIONS_OF_ADDRESS))]
         if point["gateway"] == "yes":
-            with bench.run_folder() as folder, clusters.behind_gateway(folder) as (processes, port):
-                report = clusters.drive(processes, port, folder, bench.load, arguments, bench.seconds)
+            with bench.run_folder() as folder, clusters.running(folder, nodes=1) as cluster:
+                report = cluster.drive(bench.load, arguments, bench.seconds, postgres_seconds)
         else:
             report = bench.drive_alone(arguments)
         return report, {
@@ -232,11 +234,10 @@ class Nodes(Curve):
         return [{"nodes": count} for count in ((0, 1, 2) if is_quick else (0, 1, 2, 3, 4))]
 
     def measure(self, bench, point):
-        store, used = (bench.postgres.new_database(), bench.postgres.seconds) if bench.postgres else (None, lambda: 0)
-        started = clusters.behind_gateway if point["nodes"] else clusters.alone
-        with bench.run_folder() as folder, started(folder, point["nodes"], store) as (processes, port):
+        store, used = (bench.postgres.new_database(), bench.postgres.cpu_seconds) if bench.postgres else (None, lambda: 0)
+        with bench.run_folder() as folder, clusters.running(folder, point["nodes"], store) as cluster:
             arguments = ["closed-loop", *bench.settings(rooms=FEW_ROOMS, participantsPerRoom=PEOPLE)]
-            report = clusters.drive(processes, port, folder, bench.load, arguments, bench.seconds, used)
+            report = cluster.drive(bench.load, arguments, bench.seconds, used)
         return report, {
             **rates(report), "operationsPerCPUSecond": report["server"]["operationsPerCPUSecond"],
             "postgresMicrosPerOperation": report["postgresMicrosPerOperation"],

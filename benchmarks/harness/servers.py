@@ -1,22 +1,22 @@
-"""Starts and stops servers, runs the driver against them, and measures them from outside."""
+"""The servers that are measured, the driver, and the description of a run."""
 
 import contextlib
-import http.client
+import datetime
 import json
 import os
 import pathlib
 import re
 import shlex
-import signal
-import socket
 import ssl
 import subprocess
+import sys
 import time
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
+from blackbox import Client, Process, ProcessError, free_port
+from blackbox.process import ROOT as ROOT
+
 HOST = "127.0.0.1"
 START_TIMEOUT_SECONDS = 30
-STOP_TIMEOUT_SECONDS = 15
 REFERENCE = "node"
 
 # All clients have the same address and send as fast as they can, so the limits for clients must be off.
@@ -36,104 +36,47 @@ SERVERS = {
 PEERS = ("node", "node-sqlite", "node-sqlite-group")
 
 
-class NotStarted(Exception):
-    pass
-
-
-def free_port():
-    with socket.socket() as probe:
-        probe.bind((HOST, 0))
-        return probe.getsockname()[1]
-
-
-def answers(port, path, authority=None):
-    """Whether the server answers with 200. Uses TLS if `authority`, a file with trusted certificates, is given."""
-    if authority:
-        context = ssl.create_default_context(cafile=authority)
-        connection = http.client.HTTPSConnection(HOST, port, timeout=1, context=context)
-    else:
-        connection = http.client.HTTPConnection(HOST, port, timeout=1)
+def exit_with(main, *start_errors):
+    """Exits with the result of `main`, or with 2 if a server or the driver did not start."""
     try:
-        connection.request("GET", path)
-        return connection.getresponse().status == 200
-    except (OSError, http.client.HTTPException):
-        return False
-    finally:
-        connection.close()
-
-
-def wait_until(server, port, path, interval, authority=None):
-    """Polls until the server answers with 200. Returns the time of the answer."""
-    deadline = time.monotonic() + START_TIMEOUT_SECONDS
-    while time.monotonic() < deadline:
-        if server.poll() is not None:
-            raise NotStarted(f"it exited with code {server.returncode}")
-        if answers(port, path, authority):
-            return time.monotonic()
-        time.sleep(interval)
-    raise NotStarted(f"{path} did not return 200 within {START_TIMEOUT_SECONDS} s")
+        sys.exit(main())
+    except (ProcessError, *start_errors) as error:
+        print(error, file=sys.stderr)
+        sys.exit(2)
 
 
 @contextlib.contextmanager
 def running(name, command, scratch, path="/healthz", interval=0.1, authority=None, port=None, environment=None, **words):
     """A new server, by default on a free port. Yields the process, the port, and the seconds until `path` returned 200."""
     port = port or free_port()
-    log_path = pathlib.Path(scratch, "server.log")
     arguments = [part.format(port=port, tmp=scratch, **words) for part in shlex.split(command)]
     if (ROOT / arguments[0]).is_symlink() and (ROOT / arguments[0]).resolve() == ROOT / "bin/debug/stonepot":
-        raise NotStarted(f"{name}: {arguments[0]} is the debug build of `make run`; run `make build`")
-    with open(log_path, "w") as log:
-        start = time.monotonic()
-        try:
-            server = subprocess.Popen(arguments, cwd=ROOT, env=environment, stdout=log, stderr=subprocess.STDOUT)
-        except OSError as error:
-            raise NotStarted(f"{name}: {error}") from error
-    try:
-        yield server, port, wait_until(server, port, path, interval, authority) - start
-    except NotStarted as error:
-        tail = "\n".join(log_path.read_text(errors="replace").splitlines()[-10:])
-        raise NotStarted(f"{name}: {error}\n{tail}") from error
-    finally:
-        stop(server)
-
-
-def stop(server):
-    if server.poll() is None:
-        server.send_signal(signal.SIGTERM)
-        try:
-            server.wait(STOP_TIMEOUT_SECONDS)
-        except subprocess.TimeoutExpired:
-            server.kill()
-            server.wait()
+        raise ProcessError(f"{name}: {arguments[0]} is the debug build of `make run`; run `make build`")
+    client = Client(f"//{HOST}:{port}", timeout=1, tls=authority and ssl.create_default_context(cafile=authority))
+    start = time.monotonic()
+    with Process(arguments, pathlib.Path(scratch, f"{port}.log"), name, cwd=ROOT, env=environment) as server:
+        server.wait_until(lambda: client.is_ready(path), START_TIMEOUT_SECONDS, interval)
+        yield server, port, time.monotonic() - start
 
 
 def drive(server, port, scratch, load, arguments, seconds, authority=None):
     """Runs the driver once. Returns its report."""
+    way = ["--url", f"wss://{HOST}:{port}", "--authority", authority] if authority else ["--url", f"ws://{HOST}:{port}"]
+    command = [*shlex.split(load), *arguments, *way, "--pid", str(server.pid)]
+    return run_driver(command, scratch, cwd=ROOT, timeout=seconds + 180)[0]
+
+
+def run_driver(command, scratch, **options):
+    """Returns the report and the ended process."""
     report = pathlib.Path(scratch, "report.json")
     report.unlink(missing_ok=True)
-    way = ["--url", f"wss://{HOST}:{port}", "--authority", authority] if authority else ["--url", f"ws://{HOST}:{port}"]
-    command = shlex.split(load) + arguments + way + [
-        "--pid", str(server.pid), "--json", str(report), "--quiet"]
     try:
-        driver = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=seconds + 180, check=False)
+        driver = subprocess.run([*command, "--json", report, "--quiet"], capture_output=True, text=True, **options)
     except (OSError, subprocess.TimeoutExpired) as error:
-        raise NotStarted(f"the driver: {error}") from error
+        raise ProcessError(f"the driver: {error}") from error
     if not report.exists():
-        raise NotStarted(f"the driver exited with code {driver.returncode}: {driver.stderr.strip()}")
-    return json.loads(report.read_text())
-
-
-def cpu_seconds(process_id):
-    # The second field, the command's name, may contain blanks and brackets: proc_pid_stat(5).
-    fields = pathlib.Path(f"/proc/{process_id}/stat").read_text().rpartition(")")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
-
-
-def resident_kb(process_id):
-    for line in pathlib.Path(f"/proc/{process_id}/status").read_text().splitlines():
-        if line.startswith("VmRSS:"):
-            return int(line.split()[1])
-    return 0
+        raise ProcessError(f"the driver exited with code {driver.returncode}: {driver.stderr.strip()}")
+    return json.loads(report.read_text()), driver
 
 
 def first_line(command):
@@ -151,6 +94,15 @@ def describe_machine(report):
         "node": first_line(["node", "--version"]),
         "commit": commit(),
     }
+
+
+def save_parts(baseline, found, report):
+    """Replaces the figures of some parts in a baseline. The driver's report describes the machine."""
+    about = {"date": datetime.date.today().isoformat(), "machine": describe_machine(report)}
+    kept = json.loads(baseline.read_text()) if baseline.exists() else {}
+    kept |= {name: about | {"figures": figures} for name, figures in found.items()}
+    baseline.write_text(json.dumps(kept, indent=1, ensure_ascii=False) + "\n")
+    print(f"written to {baseline.relative_to(ROOT)}")
 
 
 def commit() -> str | None:
