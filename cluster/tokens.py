@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
 """Credentials for drills. `cluster/tokens.py ROOM…` prints a token for each room, one per line."""
 
-import base64
-import hmac
-import json
 import os
 import sys
-import time
 from pathlib import Path
+
+import import_paths  # noqa: F401
+
+from blackbox.credentials import sign_token
 
 
 def secret(name: str) -> str:
@@ -16,14 +16,7 @@ def secret(name: str) -> str:
 
 
 def room_token(room: str, participant: str) -> str:
-    """A token that lasts an hour."""
-    claims = {"sub": participant, "room": room, "exp": int(time.time()) + 3600}
-    signed = ".".join(encoded(json.dumps(part).encode()) for part in ({"alg": "HS256"}, claims))
-    return f"{signed}.{encoded(hmac.digest(secret('token').encode(), signed.encode(), 'sha256'))}"
-
-
-def encoded(data: bytes) -> str:
-    return base64.urlsafe_b64encode(data).rstrip(b"=").decode()
+    return sign_token(secret("token"), room, participant)
 
 
 if __name__ == "__main__":

@@ -11,6 +11,8 @@ import threading
 import time
 from pathlib import Path
 
+from blackbox.proc import command_line
+
 HERE = Path(__file__).resolve().parent
 LOCAL, PROXIES = HERE.parent / "local", HERE.parent / "proxies"
 NODES = ["node-1", "node-2", "node-3"]
@@ -106,9 +108,7 @@ class Cluster:
 
     def lives(self, name: str) -> bool:
         """A process that has ended has no command line, and its number may be another one's by now."""
-        with contextlib.suppress(OSError):
-            return f"\0--name\0{name}\0".encode() in Path(f"/proc/{self.pids[name]}/cmdline").read_bytes()
-        return False
+        return f"\0--name\0{name}\0".encode() in command_line(self.pids[name])
 
     def kill(self, name: str) -> float:
         """Returns the time of death."""

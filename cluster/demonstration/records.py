@@ -1,10 +1,11 @@
 """The restaurant's records over HTTP, with retries that are applied once."""
 
 import http.client
-import json
 import secrets
 import threading
 import time
+
+from blackbox import Client
 
 TENANT = "monsoon-table"
 PATIENCE = 5  # Seconds that a request without an answer is repeated after the end of the demo.
@@ -30,21 +31,14 @@ class Records:
     def ask(self, method: str, path: str, body: dict | None = None, timeout: float = 10, **headers: str) -> dict:
         """Sends a request once. Paths without a leading slash are the restaurant's."""
         path = path if path.startswith("/") else f"/v1/tenants/{TENANT}/{path}"
-        data = None if body is None else json.dumps(body)
-        names = {name.replace("_", "-"): value for name, value in headers.items()}
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=timeout)
         try:
-            connection.request(method, path, data, {"Content-Type": "application/json", **names})
-            answer = connection.getresponse()
-            text = answer.read()
-            told = json.loads(text) if text else {}
+            answer = Client(f"http://127.0.0.1:{self.port}", timeout=timeout).send(method, path, body, **headers)
+            told = answer.json()
         except (OSError, http.client.HTTPException, ValueError) as error:
             raise NoAnswer(str(error)) from error
-        finally:
-            connection.close()
         if answer.status >= 500 or answer.status == 429:
             raise NoAnswer(told.get("code", str(answer.status)))
-        if answer.status >= 400:
+        if answer.status >= 300:
             raise Refused(answer.status, told)
         return told
 

@@ -1,33 +1,24 @@
 """Guests who order together and pay in all ways, and staff who take cash, cancel orders and pay back."""
 
 import contextlib
-import http.client
-import json
 import random
-import secrets
 import threading
 import time
 from collections import Counter
 from dataclasses import dataclass, field
 
+from demonstration.records import NoAnswer, Records, new_key
 from payments.processes import NODES, Processes
 from payments.providers import Razorpay, Stripe
 from tokens import room_token, secret
 
+from blackbox import until
 from stand_in import Refusal
 
 BASE = "/v1/tenants/drill"
 PRICES = {"Dal": 249.5, "Samosa": 45}
 # Seconds. Only ends what hangs.
 PATIENCE = 300
-
-
-class Refused(Exception):
-    """The server has understood a request, and refuses it."""
-
-    def __init__(self, status: int, problem: dict) -> None:
-        super().__init__(problem.get("detail") or problem.get("title") or str(status))
-        self.code = problem.get("code", "")
 
 
 class Client:
@@ -39,37 +30,21 @@ class Client:
     def ask(self, method: str, path: str, body: dict | None = None, token: str = "") -> dict:
         """Asks as the operator, unless there is another token."""
         path = path if path.startswith("/") else f"{BASE}/{path}"
-        headers = {"Content-Type": "application/json", "Authorization": f"Bearer {token or secret('admin')}"}
+        headers = {"authorization": f"Bearer {token or secret('admin')}"}
         if method == "POST":
-            headers["Idempotency-Key"] = secrets.token_hex(12)
+            headers["idempotency_key"] = new_key()
         end = time.monotonic() + PATIENCE
         while True:
             self.ports = self.ports[1:] + self.ports[:1]
             try:
-                status, told = self.send(self.ports[0], method, path, body, headers)
-            except (OSError, http.client.HTTPException, ValueError) as error:
-                status, told = 0, {"detail": str(error)}
-            if 200 <= status < 300:
-                return told
-            if 400 <= status < 500 and status != 429:
-                raise Refused(status, told)
-            if time.monotonic() > end:
-                raise TimeoutError(f"{method} {path}: {status} {told}")
+                return Records(self.ports[0]).ask(method, path, body, timeout=20, **headers)
+            except NoAnswer as error:
+                if time.monotonic() > end:
+                    raise TimeoutError(f"{method} {path}: {error}") from error
             time.sleep(0.1)
 
     def ask_as(self, guest: str, room: str, method: str, path: str, body: dict | None = None) -> dict:
         return self.ask(method, f"/v1/rooms/{room}/{path}", body, room_token(room, guest))
-
-    @staticmethod
-    def send(port: int, method: str, path: str, body: dict | None, headers: dict[str, str]) -> tuple[int, dict]:
-        connection = http.client.HTTPConnection("127.0.0.1", port, timeout=20)
-        try:
-            connection.request(method, path, None if body is None else json.dumps(body), headers)
-            answer = connection.getresponse()
-            text = answer.read()
-            return answer.status, json.loads(text) if text else {}
-        finally:
-            connection.close()
 
 
 @dataclass
@@ -216,11 +191,7 @@ class LateParty(Party):
         way = self.chance.choice(["stripe", "razorpay"])
         payment = self.begin(self.room, guest.guest, way)
         # A deadline waits five minutes for a provider that does not answer.
-        end = time.monotonic() + 2 * PATIENCE
-        while not is_covered(self.look(self.room, guest.guest)):
-            if time.monotonic() > end:
-                raise TimeoutError("the share has not gone to the host")
-            time.sleep(1)
+        until(lambda: is_covered(self.look(self.room, guest.guest)), "the share to go to the host", 2 * PATIENCE, 1)
         self.finish(way, payment)
         self.check(self.room, guest, payment)
         bill = self.look(self.room, guest.guest)

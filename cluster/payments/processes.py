@@ -4,14 +4,15 @@ import contextlib
 import os
 import random
 import signal
-import subprocess
 import sys
 import threading
 import time
 from collections import Counter
 from pathlib import Path
 
-LOCAL = Path(__file__).resolve().parent.parent / "local"
+from blackbox.proc import command_line
+from blackbox.process import ROOT, run
+
 NODES = ["node-1", "node-2", "node-3"]
 GATEWAYS = ["gateway-1", "gateway-2"]
 # Where a process can die between a provider, the store and a room.
@@ -54,7 +55,7 @@ class Processes:
             self.lock.release()
             return False
         os.kill(self.pids[name], signal.SIGKILL)
-        while is_alive(self.pids[name]):
+        while command_line(self.pids[name]):
             time.sleep(0.001)
         self.kills[step] += 1
         print(f"pay: killed {name}: {step}", file=sys.stderr, flush=True)
@@ -90,20 +91,5 @@ class Processes:
         return None
 
 
-def run(*command: str | Path, may_fail: bool = False) -> str:
-    """Returns the command's output."""
-    done = subprocess.run(command, capture_output=True, text=True)
-    if done.returncode != 0 and not may_fail:
-        raise RuntimeError(f"{' '.join(map(str, command))}: {done.stderr}{done.stdout}")
-    return done.stdout
-
-
 def local(*command: str) -> str:
-    return run(LOCAL, *command)
-
-
-def is_alive(pid: int) -> bool:
-    """A process that has ended, but whose parent has not noticed it, has no command line."""
-    with contextlib.suppress(OSError):
-        return bool(Path(f"/proc/{pid}/cmdline").read_bytes())
-    return False
+    return run(ROOT / "cluster/local", *command)
