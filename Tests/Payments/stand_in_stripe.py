@@ -91,14 +91,6 @@ class StripeStandIn(StandIn):
             self.tell(f"charge.dispute.{'created' if status == 'needs_response' else 'closed'}", dispute)
         self.flush()
 
-    def fail_refund(self, refund_id: str) -> None:
-        """The guest's bank returns the money."""
-        with self.lock:
-            refund = self.refunds[refund_id]
-            refund |= {"status": "failed", "failure_reason": "expired_or_canceled_card"}
-            self.tell("refund.failed", refund)
-        self.flush()
-
     # What Stripe does
 
     def close(self, session: dict) -> dict:
