@@ -4,66 +4,32 @@ import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
 import { createHmac } from "node:crypto";
 import { DatabaseSync } from "node:sqlite";
-import { setTimeout as sleep } from "node:timers/promises";
+import { Deployment, until, VOTE } from "./deployment.js";
 
-const VOTE = Deno.env.get("VOTE");
 // Below the range that the system assigns.
-const PORT = 14300;
+const RECEIVER_PORT = 14301;
 const KEYS = ["k", "l"].map((letter) => letter.repeat(32));
 const SECRETS = KEYS.map((key) => `whsec_${btoa(key)}`);
 const DAY = 86_400_000;
 const open = { type: "open", data: { places: ["dosa", "pizza"], seconds: 3600 }, participantId: "a", opId: "open" };
 const vote = (participantId, more) => ({ type: "vote", data: { place: "dosa" }, participantId, opId: "v", ...more });
 
-async function until(condition) {
-  for (let attempt = 0; !await condition(); attempt++) {
-    assert(attempt < 6000, `timeout: ${condition}`);
-    await sleep(20);
-  }
-}
-
-class Server {
-  #folder;
-  #port;
-  #process;
-  #output;
-
-  /** With another server, it shares its store. */
-  constructor(other) {
-    this.#folder = other?.#folder ?? Deno.makeTempDirSync();
-    this.#port = other ? PORT + 2 : PORT;
-  }
-
-  url = (path) => `http://127.0.0.1:${this.#port}/${path}`;
-  text = async (path) => (await fetch(this.url(path))).text();
-
-  async start(...options) {
-    const command = options.includes("--join") ? ["node", "--peer-listen", `127.0.0.1:${this.#port + 3}`] : ["serve"];
-    const args = [
-      ...command,
-      "--store",
-      `sqlite:${this.#folder}/db`,
-      "--listen",
-      `127.0.0.1:${this.#port}`,
-      ...options,
-    ];
-    this.#process = new Deno.Command(VOTE, { args, stderr: "piped" }).spawn();
-    this.#output = new Response(this.#process.stderr).text();
-    await until(() => this.text("readyz").then((text) => text === "ready\n", () => false));
+class Server extends Deployment {
+  async serve(...options) {
+    this.log = "";
+    await this.start(0, ["serve", ...options]);
     return this;
   }
 
-  /** Returns its log. */
-  async stop(signal = "SIGKILL") {
-    this.#process?.kill(signal);
-    await this.#process?.status;
-    this.#process = undefined;
-    return this.#output;
+  /** Returns the log of this run. */
+  async stop(signal) {
+    await this.kill(0, signal);
+    return this.log;
   }
 
   async post(message, { path = "parties/vote/friday", headers } = {}) {
     const body = typeof message === "string" ? message : JSON.stringify(message);
-    const response = await fetch(this.url(path), { method: "POST", body, headers });
+    const response = await fetch(this.url(0, path), { method: "POST", body, headers });
     return { ...await response.json(), status: response.status, headers: response.headers };
   }
 
@@ -75,9 +41,9 @@ class Server {
 
   /** Writes events into the outbox as rooms do, as `[room, seq, at]`. The program is stopped afterwards. */
   async fillOutbox(rows) {
-    await this.start();
+    await this.serve();
     await this.stop("SIGTERM");
-    const store = new DatabaseSync(`${this.#folder}/db`);
+    const store = new DatabaseSync(`${this.folder}/rooms.sqlite`);
     const insert = store.prepare("INSERT INTO outbox (room, sequence, at, text) VALUES (?, ?, ?, ?)");
     store.exec("BEGIN");
     for (const [room, seq, at = Date.now()] of rows) {
@@ -89,26 +55,26 @@ class Server {
   }
 
   async attempts(outcome) {
-    return Number((await this.text("metrics")).match(`webhook_attempts_total{outcome="${outcome}"} (\\d+)`)?.[1]);
+    return Number((await this.text(0, "metrics")).match(`webhook_attempts_total{outcome="${outcome}"} (\\d+)`)?.[1]);
   }
 
   async [Symbol.asyncDispose]() {
-    await this.stop();
-    if (this.#port === PORT) await Deno.remove(this.#folder, { recursive: true });
+    await super[Symbol.asyncDispose]();
+    assert.deepEqual(this.crashes, []);
   }
 }
 
 /** `respond` gets an event's data, and returns a status. */
 function receive(respond) {
   const requests = [];
-  const server = Deno.serve({ hostname: "127.0.0.1", port: PORT + 1, onListen() {} }, async (request) => {
+  const server = Deno.serve({ hostname: "127.0.0.1", port: RECEIVER_PORT, onListen() {} }, async (request) => {
     const body = await request.text();
     const { data } = JSON.parse(body);
     requests.push({ ...data, body, headers: Object.fromEntries(request.headers) });
     return new Response(null, { status: await respond(data) });
   });
   return {
-    options: ["--webhook", `http://127.0.0.1:${PORT + 1}/private-path`, "--webhook-secret", SECRETS.join()],
+    options: ["--webhook", `http://127.0.0.1:${RECEIVER_PORT}/private-path`, "--webhook-secret", SECRETS.join()],
     of: (room) => requests.filter((one) => one.room === room),
     [Symbol.asyncDispose]: () => server.shutdown(),
   };
@@ -117,7 +83,7 @@ function receive(respond) {
 const seqs = (requests) => requests.map(({ seq }) => seq);
 
 Deno.test("a POST is applied once, also after a crash, and its response is only the ack", async () => {
-  await using server = await new Server().start();
+  await using server = await new Server().serve();
   const { status, headers, timestamp: _, ...ack } = await server.post(open);
   assert.deepEqual([status, ack], [200, { type: "ack", opId: "open", seq: 1 }]);
   assert.equal(headers.get("access-control-allow-origin"), "*");
@@ -125,13 +91,13 @@ Deno.test("a POST is applied once, also after a crash, and its response is only 
   const acks = await Promise.all(paths.map((path) => server.post(vote("b"), { path })));
   assert.deepEqual(seqs(acks), [2, 2, 2]);
   await server.stop();
-  await server.start();
+  await server.serve();
   assert.equal((await server.post(vote(undefined), { path: paths[2] })).seq, 2);
-  assert.deepEqual(JSON.parse(await server.text(paths[0])).state.votes, { b: ["dosa"] });
+  assert.deepEqual((await server.get(0, paths[0])).state.votes, { b: ["dosa"] });
 });
 
 Deno.test("a retry that the room has forgotten is refused, also without `after`", async () => {
-  await using server = await new Server().start("--message-rate", "off");
+  await using server = await new Server().serve("--message-rate", "off");
   await server.post(open);
   await server.post(vote("first"));
   for (let round = 0; round < 16; round++) {
@@ -142,7 +108,7 @@ Deno.test("a retry that the room has forgotten is refused, also without `after`"
 });
 
 Deno.test("a refused POST has the code of the WebSocket's error, and a status", async () => {
-  await using server = await new Server().start("--origins", "https://a.example", "--address-rooms", "1");
+  await using server = await new Server().serve("--origins", "https://a.example", "--address-rooms", "1");
   await server.post(open, { headers: { origin: "https://a.example" } });
   for (
     const [expected, ...request] of [
@@ -164,7 +130,7 @@ Deno.test("a refused POST has the code of the WebSocket's error, and a status", 
 
 Deno.test("with tokens a POST acts as its token says, and each participant has a rate limit", async () => {
   const secret = "s".repeat(32);
-  await using server = await new Server().start("--auth", "token", "--token-secret", secret, "--message-rate", "1");
+  await using server = await new Server().serve("--auth", "token", "--token-secret", secret, "--message-rate", "1");
   const as = (sub, room = "friday") => {
     const parts = [{ alg: "HS256" }, { sub, room, exp: 2 ** 33 }];
     const text = parts.map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
@@ -190,7 +156,7 @@ Deno.test("a room's events arrive in order and signed, while other rooms fail or
   const all = Array.from({ length: 200 }, (_, n) => n + 1);
   try {
     await server.fillOutbox(all.flatMap((seq) => ["fails", "hangs", "works.well"].map((room) => [room, seq])));
-    await server.start(...receiver.options);
+    await server.serve(...receiver.options);
     await until(() => receiver.of("works.well").length === 200 && receiver.of("fails").length > 2);
     assert.deepEqual(seqs(receiver.of("works.well")), all);
     assert.deepEqual(seqs(receiver.of("fails")).slice(0, 3), [1, 2, 2]);
@@ -202,7 +168,7 @@ Deno.test("a room's events arrive in order and signed, while other rooms fail or
     isFailing = false;
     hanging.resolve(204);
   }
-  await server.start(...receiver.options);
+  await server.serve(...receiver.options);
   for (const room of ["fails", "hangs"]) {
     await until(() => receiver.of(room).at(-1).seq === 200);
     assert.deepEqual([...new Set(seqs(receiver.of(room)))], all);
@@ -218,13 +184,13 @@ Deno.test("a room's events arrive in order and signed, while other rooms fail or
 Deno.test("when a node is killed, the next owner sends its rooms' events with the same ids", async () => {
   let status = 500;
   await using receiver = receive(() => status);
-  await using first = new Server();
-  await using second = new Server(first);
+  await using cluster = new Server();
   const rooms = Array.from({ length: 20 }, (_, n) => `r${n}`);
-  await first.fillOutbox(rooms.flatMap((room) => [[room, 1], [room, 2]]));
-  for (const node of [first, second]) await node.start("--join", `127.0.0.1:${PORT + 3}`, ...receiver.options);
+  await cluster.fillOutbox(rooms.flatMap((room) => [[room, 1], [room, 2]]));
+  cluster.options = receiver.options;
+  for (const node of [1, 2]) await cluster.join(node);
   await until(() => rooms.every((room) => receiver.of(room).length > 0));
-  await first.stop();
+  await cluster.kill(1);
   status = 204;
   await until(() => rooms.every((room) => receiver.of(room).at(-1).seq === 2));
   for (const room of rooms) {
@@ -236,7 +202,7 @@ Deno.test("an event that still fails after three days is given up, and the next 
   await using receiver = receive(({ seq }) => seq === 1 ? 400 : 204);
   await using server = new Server();
   await server.fillOutbox([1, 2].map((seq) => ["old", seq, Date.now() - 4 * DAY]));
-  await server.start(...receiver.options);
+  await server.serve(...receiver.options);
   await until(async () => await server.attempts("delivered") === 1);
   assert.deepEqual([seqs(receiver.of("old")), await server.attempts("failed")], [[1, 2], 1]);
   assert.match(await server.stop(), /room=old.*webhooks were given up/);
@@ -245,12 +211,12 @@ Deno.test("an event that still fails after three days is given up, and the next 
 Deno.test("without --webhook events wait for three days, with a warning", async () => {
   await using server = new Server();
   await server.fillOutbox([["a", 1, Date.now() - 4 * DAY], ["a", 2, Date.now() - 2 * DAY]]);
-  await server.start();
+  await server.serve();
   await until(async () => await server.attempts("retry") > 1);
   assert.equal(await server.attempts("failed"), 1);
   assert.match(await server.stop(), /--webhook is not set.*a webhook was not delivered/);
   await using receiver = receive(() => 204);
-  await server.start(...receiver.options);
+  await server.serve(...receiver.options);
   await until(() => receiver.of("a").length > 0);
   assert.deepEqual(seqs(receiver.of("a")), [2]);
   await server.stop();
@@ -259,7 +225,7 @@ Deno.test("without --webhook events wait for three days, with a warning", async 
 Deno.test("a webhook needs a URL and a secret that can be used", async () => {
   for (
     const [message, url, secret] of [
-      [/needs --webhook-secret/, `http://127.0.0.1:${PORT + 1}`, "password"],
+      [/needs --webhook-secret/, `http://127.0.0.1:${RECEIVER_PORT}`, "password"],
       [/--webhook must begin with/, "127.0.0.1", SECRETS[0]],
     ]
   ) {
