@@ -33,7 +33,7 @@ cluster: setup-cluster server ## start three nodes and two gateways
 	cluster/local up
 cluster-down: ## stop them
 	cluster/local down
-demo: setup-demo server ## show what guests notice when nodes fail; DEMO_PORT=2700
+demo: setup-demo build ## show what guests notice when nodes fail; DEMO_PORT=2700
 	DEMO_PORT='$(or $(DEMO_PORT),2700)' cluster/demo
 
 ## Build
@@ -66,8 +66,11 @@ test: setup-test $(if $(value ONLY),,setup-chromium) page-list ## all tests with
 test-remaining: setup-page page-list ## the browser tests that `make test` leaves out; APPEND=1 adds them to its counts
 	.ci/build debug stonepot
 	.ci/test $(if $(APPEND),--append) remaining
+test-cluster: setup-test ## the cluster's Swift tests, without building the restaurant
+	STONEPOT_TEST_FOLDER=Tests/Cluster .ci/build debug stonepotPackageTests
+	Tests/run '$(DEBUG)'
 test-billing: setup ## the rules of money alone, without building the server
-	STONEPOT_TEST_TARGET=BillingTests .ci/build debug stonepotPackageTests
+	STONEPOT_TEST_FOLDER=Tests/Restaurant/BillingTests .ci/build debug stonepotPackageTests
 	Tests/run '$(DEBUG)'
 test-page: setup-page page-list ## the pages; ONLY=NAME selects browser tests
 	.ci/build debug stonepot sealed-bid

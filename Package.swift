@@ -223,15 +223,224 @@ let restaurant: [Target] = [
     swiftSettings: settings, linkerSettings: [withRuntime]),
 ]
 
-// A target may only depend on those before it, so the cluster cannot use the restaurant.
-var earlier: Set<String> = []
-for (folder, targets) in [("Cluster", cluster), ("Restaurant", restaurant)] {
-  for target in targets {
-    target.path = "Sources/\(folder)/\(target.name)"
+/// Load tests and drills. They share only the version and libpq with the server.
+let loadTool: [Target] = [
+  .target(name: "Processes", swiftSettings: settings),
+  .systemLibrary(
+    name: "CNghttp2", path: "Sources/LoadTool/CNghttp2", pkgConfig: "libnghttp2",
+    providers: [.apt(["libnghttp2-dev"])]),
+  .target(
+    name: "Load",
+    dependencies: [
+      "CNghttp2", "CPostgres", "Processes", .product(name: "NIOSSL", package: "swift-nio-ssl"),
+      .product(name: "Histogram", package: "hdrhistogram-swift"),
+      crypto,
+      .product(name: "NIOCore", package: "swift-nio"),
+      .product(name: "NIOHTTP1", package: "swift-nio"),
+      .product(name: "NIOPosix", package: "swift-nio"),
+    ],
+    path: "Sources/LoadTool", exclude: ["CNghttp2", "Command", "Processes"], swiftSettings: settings),
+  .executableTarget(
+    name: "stonepot-load",
+    dependencies: [
+      "Load", "StonepotVersion", .product(name: "ArgumentParser", package: "swift-argument-parser"),
+      .product(name: "NIOCore", package: "swift-nio"),
+      .product(name: "UnixSignals", package: "swift-service-lifecycle"),
+    ],
+    path: "Sources/LoadTool/Command", swiftSettings: settings, linkerSettings: [withRuntime]),
+]
+
+/// What the tests of both halves share.
+let testSupport: [Target] = [
+  .target(name: "TestSupport", dependencies: ["Processes"], swiftSettings: settings),
+  // Limits how many tests run concurrently. All tests are one program, so one target must depend on it.
+  .target(name: "TestProcess"),
+  // The contract tests for stores, and a store that fails on demand.
+  .target(
+    name: "StoreTesting",
+    dependencies: ["Store", "RoomCore", "TestSupport", "CPostgres", "CSQLite"], swiftSettings: settings),
+  // A test target, because it uses the load tool's internals.
+  .testTarget(name: "WebSocketTesting", dependencies: ["Load", "TestSupport"] + nio, swiftSettings: settings),
+]
+
+/// For `make test-cluster`.
+let clusterTests: [Target] = [
+  .testTarget(
+    name: "JSONTextTests", dependencies: ["JSONText", "TestSupport", "TestProcess"], swiftSettings: settings),
+  .testTarget(name: "RoomCoreTests", dependencies: ["RoomCore", "JSONText", "TestSupport"], swiftSettings: settings),
+  .testTarget(
+    name: "MembershipTests", dependencies: ["Membership", "RoomCore", "TestSupport"], swiftSettings: settings),
+  .testTarget(name: "TracesTests", dependencies: ["Traces", "RoomCore", logging, tracing], swiftSettings: settings),
+  .testTarget(
+    name: "OutgoingTests",
+    dependencies: [
+      "Outgoing", "RoomCore", .product(name: "NIOCore", package: "swift-nio"),
+      .product(name: "NIOPosix", package: "swift-nio"),
+    ],
+    swiftSettings: settings),
+  .executableTarget(
+    name: "store-crash-child", dependencies: ["Store", "RoomCore", "TestSupport"],
+    path: "Tests/Cluster/StoreCrashChild",
+    swiftSettings: settings),
+  .testTarget(
+    name: "StoreTests",
+    dependencies: ["Store", "StoreTesting", "TestSupport", "RoomCore", "store-crash-child", "CSQLite"],
+    swiftSettings: settings),
+  .testTarget(
+    name: "RoomsTests",
+    dependencies: [
+      "Rooms", "Store", "StoreTesting", "TestSupport", "RoomCore", "JSONText", logging,
+      .product(name: "InMemoryLogging", package: "swift-log"),
+    ],
+    swiftSettings: settings),
+  .testTarget(
+    name: "LinkTests",
+    dependencies: [
+      "Link", "Membership", "Rooms", "RoomCore", "TestSupport", logging, crypto,
+      .product(name: "NIOCore", package: "swift-nio"),
+      .product(name: "NIOPosix", package: "swift-nio"),
+      .product(name: "NIOSSL", package: "swift-nio-ssl"),
+    ],
+    swiftSettings: settings),
+  .testTarget(
+    name: "StonepotRoomsTests", dependencies: ["StonepotRooms", "Server", "RoomCore", "JSONText", logging],
+    swiftSettings: settings),
+  .testTarget(
+    name: "GatewayTests",
+    dependencies: [
+      "Gateway", "Load", "TestSupport", coreMetrics,
+      .product(name: "NIOEmbedded", package: "swift-nio"),
+    ] + nio,
+    swiftSettings: settings),
+  .testTarget(name: "ServerTests", dependencies: ["Server", logging], swiftSettings: settings),
+]
+
+/// The restaurant's rules, records and API.
+let restaurantTests: [Target] = [
+  .testTarget(
+    name: "OrderingTests", dependencies: ["Ordering", "RoomCore", "JSONText", "TestSupport"],
+    swiftSettings: settings),
+  .testTarget(
+    name: "UnderstandingTests", dependencies: ["Understanding", "Ordering", "RoomCore", "TestSupport"],
+    swiftSettings: settings),
+  .testTarget(
+    name: "VoiceTests",
+    dependencies: [
+      "Voice", "Outgoing", "JSONText", "RoomCore", "TestSupport", logging,
+      .product(name: "NIOSSL", package: "swift-nio-ssl"),
+    ] + nio,
+    swiftSettings: settings),
+  .testTarget(name: "SpreadsheetsTests", dependencies: ["Spreadsheets"], swiftSettings: settings),
+  .testTarget(
+    name: "WireTests", dependencies: ["Wire", "Ordering", "RoomCore", "JSONText", "TestSupport"],
+    exclude: ["Golden"], swiftSettings: settings),
+  .testTarget(
+    name: "BillingTests",
+    dependencies: ["Billing", "RecordTypes", "Ordering", "RoomCore", "JSONText", "TestSupport"],
+    swiftSettings: settings),
+  // A node with rooms and records for tests, and a receiver of webhooks.
+  .target(
+    name: "RecordsTesting",
+    dependencies: records + [
+      "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting", "RoomCore", logging,
+      .product(name: "NIOCore", package: "swift-nio"),
+      .product(name: "NIOHTTP1", package: "swift-nio"), .product(name: "NIOPosix", package: "swift-nio"),
+      .product(name: "NIOSSL", package: "swift-nio-ssl"),
+    ],
+    swiftSettings: settings),
+  .testTarget(
+    name: "RecordsTests",
+    dependencies: records + [
+      "RecordsTesting", "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting", "RoomCore",
+      "JSONText", "Spreadsheets", "Outgoing", "TestSupport", "BillingTests", logging, crypto,
+      .product(name: "NIOCore", package: "swift-nio"),
+      .product(name: "NIOHTTP1", package: "swift-nio"),
+      .product(name: "NIOPosix", package: "swift-nio"),
+      .product(name: "NIOSSL", package: "swift-nio-ssl"),
+    ],
+    exclude: ["Golden", "Workbooks"], swiftSettings: settings),
+  .testTarget(
+    name: "AssistantTests",
+    dependencies: records + [
+      "Assistant", "RecordsTesting", "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting",
+      "RoomCore", "JSONText", "TestSupport", logging,
+    ],
+    exclude: ["Golden"], swiftSettings: settings),
+  // Orders in the cluster's frames and journals.
+  .testTarget(
+    name: "OrderRoomTests",
+    dependencies: [
+      "JSONText", "Link", "LinkTests", "Membership", "Ordering", "RoomCore", "Rooms", "Store", "StoreTesting",
+      "TestSupport", "Wire",
+    ],
+    swiftSettings: settings),
+  .testTarget(
+    name: "RestaurantAPITests",
+    dependencies: records + [
+      "Assistant", "Gateway", "Link", "Load", "Membership", "Ordering", "Outgoing", "RecordsTesting", "RestaurantAPI",
+      "RoomCore", "Rooms", "Store", "StoreTesting", "TestSupport", "Voice", "WebSocketTesting", "Wire", "stonepot",
+      logging, crypto, coreMetrics,
+      .product(name: "NIOSSL", package: "swift-nio-ssl"),
+      .product(name: "Hummingbird", package: "hummingbird"),
+      .product(name: "HTTPTypes", package: "swift-http-types"),
+      .product(name: "JWTKit", package: "jwt-kit"),
+      .product(name: "NIOEmbedded", package: "swift-nio"),
+    ] + nio,
+    swiftSettings: settings),
+]
+
+/// Whole programs.
+let systemTests: [Target] = [
+  .testTarget(
+    name: "ProgramTests",
+    dependencies: records + [
+      "Gateway", "Load", "Membership", "Ordering", "Outgoing", "RecordsTesting", "RestaurantAPI", "RestaurantAPITests",
+      "RoomCore", "Rooms", "Server", "StonepotVersion", "Store", "StoreTesting", "TestSupport", "WebSocketTesting",
+      "Wire", "stonepot", logging, crypto,
+      .product(name: "ArgumentParser", package: "swift-argument-parser"),
+      .product(name: "JWTKit", package: "jwt-kit"),
+    ] + nio,
+    swiftSettings: settings),
+  // A cluster in virtual time, for `make simulate`.
+  .executableTarget(
+    name: "simulate",
+    dependencies: [
+      "RestaurantAPI", "Orders", "Gateway", "Link", "Rooms", "Wire", "Store", "Ordering", "Membership", "RoomCore",
+      "TestSupport", logging,
+      .product(name: "HeapModule", package: "swift-collections"),
+      .product(name: "NIOCore", package: "swift-nio"),
+      .product(name: "NIOWebSocket", package: "swift-nio"),
+    ],
+    path: "Tests/System/Simulation", swiftSettings: settings),
+  .testTarget(
+    name: "SimulationTests", dependencies: ["simulate", "TestSupport"], swiftSettings: settings),
+  .testTarget(
+    name: "LoadTests",
+    dependencies: ["Load", "TestSupport", "WebSocketTesting", .product(name: "NIOHTTP2", package: "swift-nio-http2")]
+      + nio,
+    swiftSettings: settings),
+]
+
+// A target may only depend on those before it in its folder and on those that the folder `uses`. So neither the cluster
+// nor its tests can use the restaurant.
+let testBase = cluster + loadTool + testSupport
+let folders: [(path: String, targets: [Target], uses: [Target])] = [
+  ("Sources/Cluster", cluster, []),
+  ("Sources/Restaurant", restaurant, cluster),
+  ("Sources/LoadTool", loadTool, cluster),
+  ("Tests/Support", testSupport, cluster + loadTool),
+  ("Tests/Cluster", clusterTests, testBase),
+  ("Tests/Restaurant", restaurantTests, testBase + restaurant + clusterTests),
+  ("Tests/System", systemTests, testBase + restaurant + restaurantTests),
+]
+for folder in folders {
+  var allowed = Set(folder.uses.map(\.name))
+  for target in folder.targets {
+    target.path = target.path ?? "\(folder.path)/\(target.name)"
     for case .byNameItem(let name, _) in target.dependencies {
-      precondition(earlier.contains(name), "\(target.name) must not depend on \(name)")
+      precondition(allowed.contains(name), "\(target.name) must not depend on \(name)")
     }
-    earlier.insert(target.name)
+    allowed.insert(target.name)
   }
 }
 
@@ -261,29 +470,7 @@ let package = Package(
     .package(url: "https://github.com/vapor/jwt-kit.git", from: "5.7.1"),
     .package(url: "https://github.com/HdrHistogram/hdrhistogram-swift.git", from: "0.2.0"),
   ],
-  targets: cluster + restaurant + [
-    // Load tests and drills. They share only the version and libpq with the server.
-    .systemLibrary(
-      name: "CNghttp2", path: "Sources/LoadTool/CNghttp2", pkgConfig: "libnghttp2",
-      providers: [.apt(["libnghttp2-dev"])]),
-    .target(
-      name: "Load",
-      dependencies: [
-        "CNghttp2", "CPostgres", .product(name: "NIOSSL", package: "swift-nio-ssl"),
-        .product(name: "Histogram", package: "hdrhistogram-swift"),
-        crypto,
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"),
-      ],
-      path: "Sources/LoadTool", exclude: ["CNghttp2", "Command"], swiftSettings: settings),
-    .executableTarget(
-      name: "stonepot-load",
-      dependencies: [
-        "Load", "StonepotVersion", .product(name: "ArgumentParser", package: "swift-argument-parser"),
-        .product(name: "UnixSignals", package: "swift-service-lifecycle"),
-      ],
-      path: "Sources/LoadTool/Command", swiftSettings: settings, linkerSettings: [withRuntime]),
+  targets: folders.flatMap(\.targets) + [
     // For `make bench-micro`.
     .executableTarget(
       name: "stonepot-micro",
@@ -314,143 +501,13 @@ let package = Package(
     .executableTarget(
       name: "auction", dependencies: ["StonepotRooms"], path: "Tests/Released/ae2da32/library/Sources/auction",
       packageAccess: false),
-
-    .target(name: "TestSupport", path: "Tests/TestSupport", swiftSettings: settings),
-    // Limits how many tests run concurrently. All tests are one program, so one target must depend on it.
-    .target(name: "TestProcess", path: "Tests/TestProcess"),
-    .testTarget(
-      name: "JSONTextTests", dependencies: ["JSONText", "TestSupport", "TestProcess"], swiftSettings: settings),
-    .testTarget(name: "RoomCoreTests", dependencies: ["RoomCore", "JSONText", "TestSupport"], swiftSettings: settings),
-    .testTarget(
-      name: "MembershipTests", dependencies: ["Membership", "RoomCore", "TestSupport"], swiftSettings: settings),
-    .testTarget(
-      name: "OrderingTests", dependencies: ["Ordering", "RoomCore", "JSONText", "TestSupport"],
-      swiftSettings: settings),
-    .testTarget(name: "TracesTests", dependencies: ["Traces", "RoomCore", logging, tracing], swiftSettings: settings),
-    .testTarget(
-      name: "UnderstandingTests", dependencies: ["Understanding", "Ordering", "RoomCore", "TestSupport"],
-      swiftSettings: settings),
-    .testTarget(
-      name: "VoiceTests",
-      dependencies: [
-        "Voice", "Outgoing", "JSONText", "RoomCore", "TestSupport", logging,
-        .product(name: "NIOSSL", package: "swift-nio-ssl"),
-      ] + nio,
-      swiftSettings: settings),
-    .testTarget(name: "SpreadsheetsTests", dependencies: ["Spreadsheets"], swiftSettings: settings),
-    .testTarget(
-      name: "OutgoingTests",
-      dependencies: [
-        "Outgoing", "RoomCore", .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"),
-      ],
-      swiftSettings: settings),
-    .testTarget(
-      name: "WireTests", dependencies: ["Wire", "Ordering", "RoomCore", "JSONText", "TestSupport"],
-      exclude: ["Golden"], swiftSettings: settings),
-    // The contract tests for stores, and a store that fails on demand.
-    .target(
-      name: "StoreTesting",
-      dependencies: ["Store", "RoomCore", "TestSupport", "CPostgres", "CSQLite"],
-      path: "Tests/StoreTesting", swiftSettings: settings),
-    .executableTarget(
-      name: "store-crash-child", dependencies: ["Store", "RoomCore", "TestSupport"], path: "Tests/StoreCrashChild",
-      swiftSettings: settings),
-    .testTarget(
-      name: "StoreTests",
-      dependencies: ["Store", "StoreTesting", "TestSupport", "RoomCore", "store-crash-child", "CSQLite"],
-      swiftSettings: settings),
-    .testTarget(
-      name: "RoomsTests",
-      dependencies: [
-        "Rooms", "Wire", "Store", "StoreTesting", "TestSupport", "RoomCore", "JSONText", "Ordering", logging,
-        .product(name: "InMemoryLogging", package: "swift-log"),
-      ],
-      swiftSettings: settings),
-    .testTarget(
-      name: "StonepotRoomsTests", dependencies: ["StonepotRooms", "Server", "RoomCore", "JSONText", logging],
-      swiftSettings: settings),
-    .testTarget(
-      name: "BillingTests",
-      dependencies: ["Billing", "RecordTypes", "Ordering", "RoomCore", "JSONText", "TestSupport"],
-      swiftSettings: settings),
-    // A node with rooms and records for tests, and a receiver of webhooks.
-    .target(
-      name: "RecordsTesting",
-      dependencies: records + [
-        "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting", "RoomCore", logging,
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOHTTP1", package: "swift-nio"), .product(name: "NIOPosix", package: "swift-nio"),
-        .product(name: "NIOSSL", package: "swift-nio-ssl"),
-      ],
-      path: "Tests/RecordsTesting", swiftSettings: settings),
-    .testTarget(
-      name: "RecordsTests",
-      dependencies: records + [
-        "RecordsTesting", "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting", "RoomCore",
-        "JSONText", "Spreadsheets", "Outgoing", "TestSupport", "BillingTests", logging, crypto,
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"),
-        .product(name: "NIOSSL", package: "swift-nio-ssl"),
-      ],
-      exclude: ["Golden", "Workbooks"], swiftSettings: settings),
-    .testTarget(
-      name: "AssistantTests",
-      dependencies: records + [
-        "Assistant", "RecordsTesting", "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting",
-        "RoomCore", "JSONText", "TestSupport", logging,
-      ],
-      exclude: ["Golden"], swiftSettings: settings),
-    .testTarget(
-      name: "LinkTests",
-      dependencies: [
-        "Link", "Membership", "Rooms", "Ordering", "Wire", "RoomCore", "JSONText", "TestSupport", logging, crypto,
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"),
-        .product(name: "NIOSSL", package: "swift-nio-ssl"),
-      ],
-      swiftSettings: settings),
-    .testTarget(
-      name: "GatewayTests",
-      dependencies: records + [
-        "Gateway", "Server", "RestaurantAPI", "Assistant", "RecordsTesting", "Load", "Link", "Rooms", "Wire", "Store",
-        "StoreTesting",
-        "Ordering", "Membership", "RoomCore", "JSONText", "TestSupport", logging, coreMetrics, "Outgoing", "stonepot",
-        "Voice", "StonepotVersion",
-        .product(name: "ArgumentParser", package: "swift-argument-parser"),
-        crypto,
-        .product(name: "Hummingbird", package: "hummingbird"),
-        .product(name: "HTTPTypes", package: "swift-http-types"),
-        .product(name: "JWTKit", package: "jwt-kit"),
-        .product(name: "NIOEmbedded", package: "swift-nio"),
-        .product(name: "NIOSSL", package: "swift-nio-ssl"),
-      ] + nio,
-      swiftSettings: settings),
-    // A cluster in virtual time, for `make simulate`.
-    .executableTarget(
-      name: "simulate",
-      dependencies: [
-        "RestaurantAPI", "Orders", "Gateway", "Link", "Rooms", "Wire", "Store", "Ordering", "Membership", "RoomCore",
-        "TestSupport", logging,
-        .product(name: "HeapModule", package: "swift-collections"),
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOWebSocket", package: "swift-nio"),
-      ],
-      path: "Tests/Simulation", swiftSettings: settings),
-    .testTarget(
-      name: "SimulationTests", dependencies: ["simulate", "TestSupport"], swiftSettings: settings),
-    .testTarget(
-      name: "LoadTests",
-      dependencies: ["Load", .product(name: "NIOHTTP2", package: "swift-nio-http2")] + nio,
-      swiftSettings: settings),
   ],
   swiftLanguageModes: [.v6]
 )
 
-// All tests are one program. `make test-billing` leaves out the others, so that nothing above Billing is built.
-if let name = Context.environment["STONEPOT_TEST_TARGET"] {
-  package.targets.removeAll { $0.isTest && $0.name != name }
+// All tests are one program. `make test-cluster` and `make test-billing` keep one folder's, so that less is built.
+if let folder = Context.environment["STONEPOT_TEST_FOLDER"] {
+  package.targets.removeAll { $0.isTest && $0.path?.hasPrefix(folder) != true }
 }
 
 // `.ci/build` turns the index off, but SwiftPM cannot link the tests without theirs.

@@ -1,4 +1,5 @@
 package import Foundation
+import Processes
 import Synchronization
 
 /// Starts and ends the nodes and gateways of a cluster on this machine. Each appends to a log of its name.
@@ -12,20 +13,27 @@ package final class ClusterProcesses: Sendable {
   let environment: [String: String]
   private let running = Mutex<[String: Subprocess]>([:])
 
-  /// - Parameter variables: added to our environment, without its settings: those may belong to a real cluster.
-  package init(_ members: [ClusterStatus.Member], folder: URL, variables: [String: String] = [:]) {
+  /// The processes get `variables`, and `inherited` without its settings: those may belong to a real cluster.
+  package init(
+    _ members: [ClusterStatus.Member], folder: URL, variables: [String: String] = [:],
+    inherited: [String: String] = ProcessInfo.processInfo.environment
+  ) {
     (self.members, self.folder) = (members, folder)
-    environment = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("STONEPOT_") }.merging(variables) {
-      $1
-    }
+    environment = inherited.filter { !$0.key.hasPrefix("STONEPOT_") }.merging(variables) { $1 }
   }
 
-  /// - Parameter settings: by their variables' names without `STONEPOT_`.
-  package func launch(_ member: ClusterStatus.Member, command: [String], settings: [String: String]) throws {
+  /// - Parameters:
+  ///   - settings: by their variables' names without `STONEPOT_`.
+  ///   - output: a descriptor that takes the place of the log.
+  package func launch(
+    _ member: ClusterStatus.Member, command: [String], settings: [String: String], output: Int32? = nil
+  ) throws {
     let join = members.filter { $0.kind == .node }.map(\.address).joined(separator: ",")
     let all = ["NAME": member.name, "PEER_LISTEN": member.address, "JOIN": join].merging(settings) { $1 }
     let variables = environment.merging(all.map { ("STONEPOT_\($0)", $1) }) { $1 }
-    let process = try Subprocess(command, environment: variables, log: logPath(of: member))
+    let process =
+      try output.map { try Subprocess(command, environment: variables, output: $0, errors: $0, isDetached: true) }
+      ?? Subprocess(command, environment: variables, log: logPath(of: member))
     running.withLock { $0[member.name] = process }
   }
 

@@ -1,4 +1,5 @@
 import Foundation
+import Processes
 
 /// Acts on an operator's cluster with the commands of its supervisor, or with a program of the operator's.
 package struct CommandAdapter: ClusterAdapter {

@@ -1,4 +1,5 @@
 import Foundation
+import Processes
 
 /// A command that has run to its end, also in a cancelled task.
 package struct CommandResult: Sendable {

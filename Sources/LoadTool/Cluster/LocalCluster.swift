@@ -1,5 +1,6 @@
 package import Foundation
 import NIOCore
+import Processes
 import Synchronization
 
 /// A drill's own cluster: three nodes and two gateways as child processes, in token mode, with a temporary store.

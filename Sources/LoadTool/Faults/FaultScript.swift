@@ -1,4 +1,5 @@
 import Foundation
+import Processes
 
 /// The program that makes the faults of a drill and reports them on its standard output.
 package struct FaultScript: Sendable {

@@ -1,4 +1,5 @@
 import Foundation
+import Processes
 
 /// Checks a built-in drill's claims against the running cluster. Each check throws if its claim is not true.
 actor ProofChecker {

@@ -1,0 +1,4 @@
+package import Foundation
+
+/// The root of the checkout.
+package let repository = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../..").standardized
