@@ -5,12 +5,14 @@ package struct DrillLimits: Codable, Sendable, Equatable {
   /// Without it, no connection may be closed unless the script expects that.
   package var maxDisconnects: Int?
 
-  package init() {}
+  package init(maxStallSeconds: Double? = nil, maxRecoverySeconds: Double? = nil, maxDisconnects: Int? = nil) {
+    (self.maxStallSeconds, self.maxRecoverySeconds, self.maxDisconnects) = (
+      maxStallSeconds, maxRecoverySeconds, maxDisconnects
+    )
+  }
 }
 
 extension DrillVerdict: RunReport {
-  static let notMeasured = "not measured"
-
   package var successSummary: String {
     let orders = orders.map { " and \($0.shown) orders" } ?? ""
     return
@@ -19,15 +21,19 @@ extension DrillVerdict: RunReport {
   }
 
   package var mainFigures: [(title: String, value: String)] {
-    func total(_ room: RoomAudit.Kind, _ order: OrderAudit.Kind) -> String {
-      "\(violations[room.rawValue, default: 0] + (orders?.violations[order.rawValue] ?? 0))"
-    }
-    let recovery = marks.map(\.recoverySeconds).max().map { hasNotRecovered ? "not recovered" : "\($0) s" }
-    return [
-      ("detection time", detectionMillis.max().map { "\($0) ms" } ?? Self.notMeasured),
-      ("longest stall", "\(stallMillis.max.rounded() / 1000) s"), ("recovery", recovery ?? Self.notMeasured),
-      ("lost", total(.lost, .lost)), ("duplicates", total(.doubled, .doubled)), ("disconnects", "\(closed)"),
+    [
+      ("detection time", detectionText ?? "not measured"), ("longest stall", "\(stallSeconds) s"),
+      ("recovery", recoveryText ?? "not measured"), ("lost", "\(total(.lost, .lost))"),
+      ("duplicates", "\(total(.doubled, .doubled))"), ("disconnects", "\(closed)"),
     ]
+  }
+
+  var stallSeconds: Double { stallMillis.max.rounded() / 1000 }
+  var detectionText: String? { detectionMillis.max().map { "\($0) ms" } }
+  var recoveryText: String? { marks.map(\.recoverySeconds).max().map { hasNotRecovered ? "not recovered" : "\($0) s" } }
+
+  func total(_ room: RoomAudit.Kind, _ order: OrderAudit.Kind) -> Int {
+    violations[room.rawValue, default: 0] + (orders?.violations[order.rawValue] ?? 0)
   }
 
   package var remarks: [String] { samples + (orders?.samples ?? []) }
@@ -57,7 +63,7 @@ extension DrillVerdict: RunReport {
 
   var runChecks: [RunCheck] {
     [
-      RunCheck("refused for good", violations: refusals.final.values.reduce(0, +)),
+      RunCheck("refused for good", violations: refusals.finalCount),
       RunCheck("never answered", violations: unanswered), RunCheck("failed proofs", violations: faultObjections?.count),
     ]
   }
@@ -89,7 +95,7 @@ extension DrillVerdict: RunReport {
         name: recovery.name, outcome: limit == nil ? .skipped : .failed, value: "not recovered, \(limit ?? "no limit")")
     }
     return [
-      check("longest stall", stallMillis.max.rounded() / 1000, limits.maxStallSeconds, unit: " s"),
+      check("longest stall", stallSeconds, limits.maxStallSeconds, unit: " s"),
       recovery,
       check("disconnects", closed, limits.maxDisconnects ?? (closingIsExpected ? nil : 0)),
     ]

@@ -32,6 +32,8 @@ package struct DrillVerdict: Sendable, Codable {
     /// By code. These operations were retried.
     package var retried: [String: Int] = [:]
     package var final: [String: Int] = [:]
+
+    var finalCount: Int { final.values.reduce(0, +) }
   }
 
   package var rooms = 0
@@ -102,6 +104,7 @@ package struct DrillVerdict: Sendable, Codable {
     var (latencies, stalls): ([UInt64], [UInt64]) = ([], [])
     var (slowest, early) = ([DrillTimes.Operation](), [DrillTimes.Operation]())
     let firstFault = report.marks.first { !$0.isHealing }?.time
+    var lastStored: UInt64 = 0
     var moments = MomentTally(from: start, to: end)
     for history in histories {
       clients += history.clients.count
@@ -122,11 +125,12 @@ package struct DrillVerdict: Sendable, Codable {
           continue
         }
         if operation.isRejected { rejected += 1 } else { self.acknowledged += 1 }
+        if !operation.isRejected { lastStored = max(lastStored, operation.due) }
         moments.add(due: operation.due, acknowledged: acknowledged)
         latencies.append(acknowledged - operation.due)
       }
     }
-    unanswered -= refusals.final.values.reduce(0, +)
+    unanswered -= refusals.finalCount
     latencyMillis = Ranked(millisOf: latencies)
     stallMillis = Ranked(millisOf: stalls)
     timeline = moments.timeline
@@ -140,6 +144,9 @@ package struct DrillVerdict: Sendable, Codable {
     notes = report.notes
     closingIsExpected = report.expectsClosing
     judge(report)
+    if rejected > 0, lastStored < report.marks.last?.time ?? start {
+      objections.append("in the end the rules rejected all commands, so nothing shows that events are stored")
+    }
   }
 
   mutating func add(orders: OrderVerdict?) {
@@ -176,15 +183,12 @@ package struct DrillVerdict: Sendable, Codable {
     for kind in RoomAudit.Kind.allCases {
       if let count = violations[kind.rawValue] { objections.append("\(count) \(kind.rawValue)") }
     }
-    let refused = refusals.final.values.reduce(0, +)
-    if refused > 0 {
-      objections.append(
-        "\(refused) operations were refused for good (\(refusals.final.keys.sorted().joined(separator: ", ")))")
-    }
+    let refused = refusals.finalCount
+    if refused > 0 { objections.append("\(refused) operations were refused for good") }
+    samples += refusals.final.keys.sorted().prefix(Self.maxSamples).map { "refused: \($0)" }
     if unanswered > 0 { objections.append("\(unanswered) operations were never answered") }
     objections += limitChecks.filter { $0.outcome == .failed }.map { "\($0.name) \($0.value)" }
     if operations == 0 { objections.append("there was no load") }
-    if rejected > 0, acknowledged == 0 { objections.append("the rules have rejected all commands") }
     if report.isOthers { return }
     var found: [String] = []
     if case .failed(let reason) = report.ending { found.append("the script failed: \(reason)") }

@@ -65,5 +65,5 @@ package protocol ClusterAdapter: Sendable {
   func use(program: String) async throws
 
   /// Runs a command with `--store` and the cluster's store after its arguments.
-  func run(_ command: [String]) async throws -> CommandResult
+  func runOnStore(_ command: [String]) async throws -> CommandResult
 }

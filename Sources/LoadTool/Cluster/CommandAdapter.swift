@@ -47,7 +47,7 @@ package struct CommandAdapter: ClusterAdapter {
 
   package func use(program: String) async throws { try await output(of: [name] + options + ["use", program]) }
 
-  package func run(_ command: [String]) async throws -> CommandResult {
+  package func runOnStore(_ command: [String]) async throws -> CommandResult {
     try await CommandResult(of: [name] + options + ["run"] + command)
   }
 

@@ -63,7 +63,7 @@ package final class LocalCluster: ClusterAdapter {
 
   /// Drops the database, and keeps the folder.
   package func stop() async throws {
-    for member in Self.members.reversed() { try await perform(.kill, member) }
+    for member in Self.members.reversed() { try await processes.end(member, by: SIGKILL) }
     try await proxies.close()
     try await database?.drop()
   }
@@ -85,8 +85,18 @@ package final class LocalCluster: ClusterAdapter {
 
   package func perform(_ action: ProcessAction, _ member: ClusterStatus.Member) async throws {
     switch action {
-    case .kill, .stop: try await processes.end(member, by: action == .kill ? SIGKILL : SIGTERM)
-    case .start: try launch(member)
+    case .kill, .stop:
+      // A restart must not hide a crash.
+      try processes.checkRunning()
+      let process = try processes.process(of: member)
+      try await processes.end(member, by: action == .kill ? SIGKILL : SIGTERM)
+      if action == .stop, let exit = process.exit, exit != .code(0) {
+        throw DrillError("after SIGTERM \(member.name) \(exit)")
+      }
+    case .start:
+      // It still runs if its kill has failed.
+      try await processes.end(member, by: SIGKILL)
+      try launch(member)
     case .freeze, .thaw: try processes.process(of: member).send(action == .freeze ? SIGSTOP : SIGCONT)
     case .cut(let link): try await proxies.cut(link, of: member.name)
     case .mend: try await proxies.mend(member.name)
@@ -112,7 +122,7 @@ package final class LocalCluster: ClusterAdapter {
 
   package func use(program: String) { self.program.withLock { $0 = program } }
 
-  package func run(_ command: [String]) async throws -> CommandResult {
+  package func runOnStore(_ command: [String]) async throws -> CommandResult {
     try await CommandResult(of: command + ["--store", store], environment: processes.environment)
   }
 

@@ -19,7 +19,7 @@ struct BuiltInDrillOptions: ParsableArguments {
   @Flag(help: "Print the steps of a built-in drill instead of running them.")
   var dryRun = false
 
-  @Flag(help: "Apply the built-in drill's own limits where no --max-… is given, as `all` does.")
+  @Flag(help: "Apply the built-in drill's own limits where no --max-… is given, and check pushes, as `all` does.")
   var strict = false
 
   @Option(

@@ -8,6 +8,10 @@ extension DrillCommand {
     guard history == nil, reports.baseline == nil, builtIn.member.isEmpty, !builtIn.faultsOnly else {
       throw ValidationError("--history, --baseline, --member and --faults-only need a single drill")
     }
+    for path in [html, json, reports.junit].compactMap(\.self)
+    where !FileManager.default.isWritableFile(atPath: URL(filePath: path).deletingLastPathComponent().path) {
+      throw ValidationError("\(path) cannot be written")
+    }
     var command = self
     command.builtIn.strict = true
     command.load.loadShare = load.loadShare ?? (load.rate == nil ? DrillLoadOptions.defaultShare : nil)
@@ -18,28 +22,32 @@ extension DrillCommand {
     let (setup, began) = (try makeSetup(), Date())
     let target = setup.adapter == nil ? ownClusterSummary : urls.joined(separator: ", ")
     var report = DrillSuiteReport(target: target, date: began.formatted(.iso8601))
-    for drill in BuiltInDrill.allCases {
-      var runner = try makeRunner(for: drill, isOneOfAll: true)
+    let runners = try BuiltInDrill.allCases.map { try makeRunner(for: $0, suffix: "-\($0.rawValue)") }
+    for (drill, var runner) in zip(BuiltInDrill.allCases, runners) {
       let name = "\(report.drills.count + 1)/\(BuiltInDrill.allCases.count) \(drill.rawValue)"
       runner.progress = { Self.tell(second: $0, issued: $1, unanswered: $2, prefix: "\(name): ") }
       var entry = DrillSuiteReport.Entry(drill)
       entry.skipReason = skipReason(of: drill, setup, after: report)
       do {
-        if entry.skipReason == nil { try await run(drill, runner, setup, into: &entry) { Self.show("\(name): \($0)") } }
-      } catch {
         try Task.checkCancellation()
+        if entry.skipReason == nil {
+          try await run(drill, runner, setup, into: &entry) { StatusLine.drill.show("\(name): \($0)") }
+        }
+      } catch _ where Task.isCancelled {
+        (entry.skipReason, report.isInterrupted) = ("interrupted", true)
+      } catch {
         guard report.drills.contains(where: { $0.verdict != nil }) else {
-          Self.say("\(error)")
+          StatusLine.drill.say("\(error)")
           throw ExitCode(2)
         }
         entry.error = "\(error)"
       }
       report.drills.append(entry)
-      if !builtIn.dryRun { Self.show("\(name): \(entry.outcome)") }
+      if !builtIn.dryRun, !Task.isCancelled { StatusLine.drill.show("\(name): \(entry.outcome)") }
     }
     if builtIn.dryRun { return }
     report.seconds = rounded(Date().timeIntervalSince(began))
-    Self.clearProgress()
+    StatusLine.drill.clear()
     print(report.summary(pagePath: html))
     if let html { try RunLoadCommand.write(Data(report.page.utf8), to: html) }
     if let path = reports.junit { try RunLoadCommand.write(Data(report.junit.utf8), to: path) }
@@ -69,6 +77,7 @@ extension DrillCommand {
       print("\n\(drill.rawValue):")
       return printPlan(steps, runner)
     }
-    entry.verdict = try await run(drill, steps, runner, setup, log: log).verdict
+    let result = try await run(drill, steps, runner, setup, log: log)
+    if result.isSkipped { entry.skipReason = result.verdict.notes.joined() } else { entry.verdict = result.verdict }
   }
 }

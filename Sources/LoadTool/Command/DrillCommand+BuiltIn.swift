@@ -21,7 +21,7 @@ extension DrillCommand {
     let setup = try makeSetup()
     let runner = try makeRunner(for: drill)
     if let reason = drill.skipReason(with: setup) {
-      Self.say("skipped: \(drill.rawValue): \(reason)")
+      StatusLine.drill.say("skipped: \(drill.rawValue): \(reason)")
       throw ExitCode(FaultScript.skipped)
     }
     let steps = try await RunLoadCommand.orExit("drill") {
@@ -32,7 +32,7 @@ extension DrillCommand {
       if builtIn.faultsOnly, let adapter = builtIn.adapter { return try await printFaults(steps, runner, adapter) }
       let began = Date()
       let result = try await RunLoadCommand.orExit("drill") {
-        try await run(drill, steps, runner, setup, log: Self.say)
+        try await run(drill, steps, runner, setup, log: StatusLine.drill.say)
       }
       try publish(result, began: began)
     }
@@ -69,22 +69,30 @@ extension DrillCommand {
     log("starting three nodes and two gateways")
     let cluster = try await LocalCluster(for: drill, setup: setup)
     var runner = runner
-    runner.gateways = cluster.gateways.map(load.rooms(at:))
+    runner.gateways = cluster.gateways.map(load.target(at:))
     var outcome: Result<DrillRunner.Result, any Error>
     do {
       try await cluster.start()
       var result = try await run(runner, cluster)
+      try Task.checkCancellation()
       try await cluster.audit(into: &result.verdict)
       outcome = .success(result)
     } catch {
       outcome = .failure(error)
     }
-    // That must not hide the verdict.
-    do { try await cluster.stop() } catch { Self.say("\(error)") }
-    if case .success(let result) = outcome, result.verdict.isPassed {
+    do { try await cluster.stop() } catch {
+      StatusLine.drill.say("\(error)")
+      outcome = outcome.map { result in
+        var result = result
+        result.verdict.objections.append("\(error)")
+        return result
+      }
+    }
+    if case .success(let result) = outcome, result.verdict.isPassed || result.isSkipped {
       try FileManager.default.removeItem(at: cluster.folder)
     } else {
-      Self.say("the cluster's logs\(setup.postgresURL == nil ? " and store" : "") are in \(cluster.folder.path)")
+      StatusLine.drill.say(
+        "the cluster's logs\(setup.postgresURL == nil ? " and store" : "") are in \(cluster.folder.path)")
     }
     return try outcome.get()
   }
@@ -108,10 +116,14 @@ extension DrillCommand {
 
   private func printFaults(_ steps: [DrillStep], _ runner: DrillRunner, _ adapter: CommandAdapter) async throws {
     let injector = try await FaultInjector(adapter: adapter, load: runner) { event in
-      do { try printNow(event.line) } catch { Self.say(event.line) }
+      do { try printNow(event.line) } catch { StatusLine.drill.say(event.line) }
     }
-    guard case .unproven(let reason) = try await injector.run(steps).ending else { return }
-    Self.say(reason)
-    throw ExitCode(1)
+    switch try await injector.run(steps).ending {
+    case .done: break
+    case .skipped: throw ExitCode(FaultScript.skipped)
+    case .failed(let reason), .unproven(let reason):
+      StatusLine.drill.say(reason)
+      throw ExitCode(1)
+    }
   }
 }

@@ -94,19 +94,21 @@ struct DrillCommand: AsyncParsableCommand {
       throw ValidationError("these options need a built-in drill: \(builtIn.given.joined(separator: ", "))")
     }
     let (runner, began) = (try makeRunner(for: nil), Date())
-    let result = try await RunLoadCommand.orExit("drill") { try await runLoad(runner, log: Self.say, during: faults) }
+    let result = try await RunLoadCommand.orExit("drill") {
+      try await runLoad(runner, log: StatusLine.drill.say, during: faults)
+    }
     try publish(result, began: began)
   }
 
   /// For a drill's own cluster it has no gateways yet.
-  func makeRunner(for drill: BuiltInDrill?, isOneOfAll: Bool = false) throws -> DrillRunner {
+  func makeRunner(for drill: BuiltInDrill?, suffix: String = "") throws -> DrillRunner {
     let isOwnCluster = drill != nil && builtIn.adapter == nil
-    let prefix = names.prefix(of: "drill") + (isOneOfAll ? "-\(drill?.rawValue ?? "")" : "")
+    let prefix = names.prefix(of: "drill") + suffix
     let scenario = try load.scenario(for: drill, prefix: prefix)
     var runner = DrillRunner(scenario: scenario, gateways: isOwnCluster ? [] : try gateways())
-    runner.orders = try load.wholeOrders(prefix: prefix, isOwnCluster: isOwnCluster)
-    if isOneOfAll, isOwnCluster, runner.orders?.receiver.isEmpty == false { runner.orders?.pushes = true }
-    runner.limits = try limits(over: builtIn.strict ? drill?.limits(for: scenario) : nil)
+    runner.orders = try load.wholeOrders(prefix: prefix, isOwnCluster: isOwnCluster, isStrict: builtIn.strict)
+    runner.limits = try limits(
+      over: builtIn.strict ? drill?.limits(for: scenario, hasOneURL: runner.gateways.count == 1) : nil)
     runner.progress = { Self.tell(second: $0, issued: $1, unanswered: $2) }
     return runner
   }
@@ -114,7 +116,7 @@ struct DrillCommand: AsyncParsableCommand {
   func runLoad(
     _ runner: DrillRunner, log: (String) -> Void, during faults: @Sendable () async throws -> FaultReport
   ) async throws -> DrillRunner.Result {
-    defer { Self.clearProgress() }
+    defer { StatusLine.drill.clear() }
     var runner = runner
     if let percent = load.loadShare {
       log("measuring the cluster's capacity")
@@ -130,12 +132,12 @@ struct DrillCommand: AsyncParsableCommand {
   /// Writes the reports, and ends with the verdict's exit code.
   func publish(_ result: DrillRunner.Result, began: Date) throws {
     if result.isSkipped {
-      Self.say("skipped")
+      StatusLine.drill.say("skipped")
       throw ExitCode(FaultScript.skipped)
     }
     let name = script.map { URL(fileURLWithPath: $0).lastPathComponent } ?? "watch"
     let comparison = try reports.comparison(with: result.verdict)
-    if let html { Self.say("writing the report to \(html)") }
+    if let html { StatusLine.drill.say("writing the report to \(html)") }
     let whole = result.verdict.summary(of: name, comparison: comparison)
     reports.printSummary(of: result.verdict, whole: whole, comparison: comparison, pagePath: html)
     try reports.writeJUnit(result.verdict, suite: "drill \(name)")
@@ -154,7 +156,7 @@ struct DrillCommand: AsyncParsableCommand {
       guard FileManager.default.isExecutableFile(atPath: script) else {
         throw ValidationError("\(script) is neither an executable program nor a drill that --list names")
       }
-      return { try await FaultScript(path: script) { Self.say("  \($0)") }.run() }
+      return { try await FaultScript(path: script) { StatusLine.drill.say("  \($0)") }.run() }
     case (nil, let seconds?):
       guard (1...86400).contains(seconds) else { throw ValidationError("--seconds must be 1 to 86400") }
       return {
@@ -172,11 +174,10 @@ struct DrillCommand: AsyncParsableCommand {
     guard maxRecovery == nil || script != nil else {
       throw ValidationError("--max-recovery needs a built-in drill, or a script that reports faults")
     }
-    var limits = DrillLimits()
-    limits.maxStallSeconds = maxStall ?? defaults?.maxStallSeconds
-    limits.maxRecoverySeconds = maxRecovery ?? defaults?.maxRecoverySeconds
-    limits.maxDisconnects = maxDisconnects ?? defaults?.maxDisconnects
-    return limits
+    return DrillLimits(
+      maxStallSeconds: maxStall ?? defaults?.maxStallSeconds,
+      maxRecoverySeconds: maxRecovery ?? defaults?.maxRecoverySeconds,
+      maxDisconnects: maxDisconnects ?? defaults?.maxDisconnects)
   }
 
   var urls: [String] { url.isEmpty ? [Self.defaultURL] : url }
@@ -188,7 +189,7 @@ struct DrillCommand: AsyncParsableCommand {
       target.authorityPath = authority
       target.tokens = tokens
       target.recordsKey = key
-      return load.rooms(at: target)
+      return load.target(at: target)
     }
   }
 
@@ -199,23 +200,9 @@ struct DrillCommand: AsyncParsableCommand {
     for room in result.histories { try file.write(contentsOf: Data(room.lines(since: result.start).utf8)) }
     try file.close()
   }
-}
-
-/// On a terminal, progress is one line that is overwritten.
-extension DrillCommand {
-  private static let isTerminal = isatty(STDERR_FILENO) == 1
-
-  static func say(_ text: String) { write("drill: \(text)\n") }
-  static func show(_ progress: String) { isTerminal ? write(String(progress.prefix(79))) : say(progress) }
-  static func clearProgress() { write("") }
 
   static func tell(second: Double, issued: Int, unanswered: Int, prefix: String = "") {
-    guard second >= 1, isTerminal || Int(second) % 5 == 0 else { return }
-    show("\(prefix)\(Int(second)) s, \(issued) operations, \(unanswered) unanswered")
-  }
-
-  private static func write(_ text: String) {
-    // After a hang-up nobody reads it, and the fault must still be undone.
-    try? FileHandle.standardError.write(contentsOf: Data(((isTerminal ? "\r\u{1B}[K" : "") + text).utf8))
+    guard second >= 1, StatusLine.isTerminal || Int(second) % 5 == 0 else { return }
+    StatusLine.drill.show("\(prefix)\(Int(second)) s, \(issued) operations, \(unanswered) unanswered")
   }
 }

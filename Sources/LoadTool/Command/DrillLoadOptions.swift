@@ -60,8 +60,8 @@ struct DrillLoadOptions: ParsableArguments {
     return scenario
   }
 
-  /// - Parameter isOwnCluster: such a cluster gets whole orders and a receiver by default.
-  func wholeOrders(prefix: String, isOwnCluster: Bool) throws -> OrderScenario? {
+  /// - Parameter isOwnCluster: such a cluster gets whole orders and a receiver by default, and pushes if the drill is strict.
+  func wholeOrders(prefix: String, isOwnCluster: Bool, isStrict: Bool) throws -> OrderScenario? {
     if commands != nil, orders != nil { throw ValidationError("a program with --commands takes no --orders") }
     guard let orders = orders ?? (isOwnCluster && commands == nil ? 3 : nil) else {
       guard changes.isEmpty else { throw ValidationError("--set needs --orders") }
@@ -70,6 +70,7 @@ struct DrillLoadOptions: ParsableArguments {
     // Faults should meet parties in all their steps. The webhooks of a killed node are sent again after a minute.
     var usual = ["ordersPerSecond=\(orders)", "pauseSeconds=0.2", "patienceSeconds=\(patience + 30)"]
     if isOwnCluster { usual += ["restaurants=3", "receiver=127.0.0.1:0"] }
+    if isOwnCluster, isStrict, !changes.contains("receiver=") { usual.append("pushes=true") }
     let plan = try RunLoadCommand.plan("orders", changes: usual + changes, roomPrefix: prefix)
     guard case .orders(let scenario) = plan.workload, !scenario.fillsFirst, scenario.shape == .constant else {
       throw ValidationError("a drill cannot change kind, shape or fillsFirst")
@@ -77,7 +78,7 @@ struct DrillLoadOptions: ParsableArguments {
     return scenario
   }
 
-  func rooms(at gateway: LoadTarget) -> LoadTarget { commands?.rooms(at: gateway) ?? gateway }
+  func target(at gateway: LoadTarget) -> LoadTarget { commands?.target(at: gateway) ?? gateway }
 
   private static func readCommands(_ path: String) throws -> CommandScenario {
     guard case .commands(let scenario) = try RunLoadCommand.plan(path, changes: [], roomPrefix: "drill").workload else {

@@ -111,7 +111,7 @@ struct RunLoadCommand: AsyncParsableCommand {
     runner.others = targets.dropLast()
     let teller = ProgressTeller(seconds: workload.parameters.measuredSeconds)
     if !quiet { runner.progress = { teller.tell($0) } }
-    defer { if !quiet { teller.end() } }
+    defer { if !quiet { StatusLine.load.clear() } }
     return try await Self.orExit("load") { [runner] in try await runner.run() }
   }
 
@@ -159,7 +159,7 @@ struct RunLoadCommand: AsyncParsableCommand {
       return try await body()
     } catch {
       try Task.checkCancellation()
-      FileHandle.standardError.write(Data("\(command): \(error)\n".utf8))
+      StatusLine(command: command).say("\(error)")
       throw ExitCode(2)
     }
   }

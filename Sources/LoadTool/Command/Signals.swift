@@ -12,7 +12,7 @@ func cancellingOnSignal(_ body: @escaping @Sendable () async throws -> Void) asy
     group.addTask { try await body() }
     group.addTask {
       for await signal in signals {
-        DrillCommand.say("interrupted; cleaning up")
+        StatusLine.drill.say("interrupted; cleaning up")
         throw ExitCode(128 + signal.rawValue)
       }
     }

@@ -14,7 +14,7 @@ final class DrillRoom {
   private var hasBegun = false
   private var inFlight = 0
   /// Whether operations wait for the journal's reader.
-  private(set) var isHolding = false
+  private var isHolding = false
 
   init(number: Int, participants: Int, worker: DrillWorker) {
     self.number = number

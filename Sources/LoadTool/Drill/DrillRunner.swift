@@ -47,7 +47,12 @@ package struct DrillRunner: Sendable {
     probe.scenario.patienceSeconds = max(scenario.patienceSeconds, 10)
     let measured = try await probe.withWorkers { worker, _, _ in
       try await worker.eventLoop.flatSubmit { worker.value.setUp() }.get()
-      return try await worker.eventLoop.flatSubmit { worker.value.measureCapacity() }.get()
+      let rate = try await worker.eventLoop.flatSubmit { worker.value.measureCapacity() }.get()
+      let limits = try await worker.eventLoop.submit { worker.value.rateLimits.sorted() }.get()
+      guard limits.isEmpty else {
+        throw LoadFailure.setup("a rate limit hides the capacity: \(RateLimit.remedy(for: limits))")
+      }
+      return rate
     }
     guard measured > 0 else { throw LoadFailure.setup("no operation was accepted while the capacity was measured") }
     capacity = measured.rounded()

@@ -31,10 +31,9 @@ final class CommandWorker: LoadWorking {
   func drain() -> EventLoopFuture<Void> {
     worker.stop()
     return worker.drain().assumeIsolated().flatMap { self.worker.readAll() }.map { [self] in
-      var limits = DrillLimits()
-      limits.maxDisconnects = 0
       let verdict = DrillVerdict(
-        on: worker.histories, faults: FaultReport(isOthers: true), from: start, to: DrillRunner.now, limits: limits)
+        on: worker.histories, faults: FaultReport(isOthers: true), from: start, to: DrillRunner.now,
+        limits: DrillLimits(maxDisconnects: 0))
       tally.errors.add(worker.errors)
       for text in verdict.objections + verdict.samples { tally.errors.note(text) }
       guard !worker.rateLimits.isEmpty else { return }

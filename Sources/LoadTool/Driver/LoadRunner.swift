@@ -104,7 +104,7 @@ package struct LoadRunner: Sendable {
       }
     case .commands(let scenario):
       var dialings: [LoadDialing] = []
-      for gateway in [target] + others { dialings.append(try await LoadDialing(scenario.rooms(at: gateway))) }
+      for gateway in [target] + others { dialings.append(try await LoadDialing(scenario.target(at: gateway))) }
       DrillRunner.raiseDescriptorLimit()
       return try await run { [dialings] in CommandWorker(scenario: scenario, gateways: dialings, eventLoop: $1) }
     case .orders(let scenario):

@@ -7,29 +7,29 @@ extension BuiltInDrill {
     for members: [ClusterStatus.Member], only names: [String], setup: DrillSetup
   ) throws(DrillError) -> [DrillStep] {
     let targets = try targets(among: members, only: names)
-    let plans = Plans(members: members, setup: setup)
+    let builder = StepBuilder(members: members, setup: setup)
     let faults: [DrillStep] =
       switch self {
-      case .kill, .killTwo, .gatewayKill: plans.outage(.kill, Array(targets.prefix(maxDown)), seconds: 10)
-      case .drain: plans.outage(.stop, [targets[0]], seconds: 5)
-      case .killEach: targets.flatMap { plans.outage(.kill, [$0], seconds: 4) }
-      case .rolling: targets.flatMap { plans.outage(.stop, [$0], seconds: 1) }
-      case .freeze: plans.freeze(targets[0])
-      case .partitionNode: plans.partition(targets[0], [.peers])
-      case .partitionStore: plans.partition(targets[0], [.store])
-      case .partitionBoth: plans.partition(targets[0], [.peers, .store])
-      case .slowNode: plans.slow(targets[0])
-      case .storeCuts: plans.storeCuts
-      case .seeded: setup.seeds.flatMap { plans.seeded($0, names: names.isEmpty ? members.map(\.name) : names) }
-      case .upgrade: plans.upgrade
-      case .rollback: plans.rollback
+      case .kill, .killTwo, .gatewayKill: builder.outage(.kill, Array(targets.prefix(maxDown)), seconds: 10)
+      case .drain: builder.outage(.stop, [targets[0]], seconds: 5)
+      case .killEach: targets.flatMap { builder.outage(.kill, [$0], seconds: 4) }
+      case .rolling: targets.flatMap { builder.outage(.stop, [$0], seconds: 1) }
+      case .freeze: builder.freeze(targets[0])
+      case .partitionNode: builder.partition(targets[0], [.peers])
+      case .partitionStore: builder.partition(targets[0], [.store])
+      case .partitionBoth: builder.partition(targets[0], [.peers, .store])
+      case .slowNode: builder.slow(targets[0])
+      case .storeCuts: builder.storeCuts
+      case .seeded: setup.seeds.flatMap { builder.seeded($0, names: names) }
+      case .upgrade: builder.upgrade
+      case .rollback: builder.rollback
       }
     // The steady state is measured first.
     return [.wait(seconds: 5)] + faults
   }
 }
 
-private struct Plans {
+private struct StepBuilder {
   typealias Member = ClusterStatus.Member
 
   private static let slotCount = 1024
@@ -41,15 +41,23 @@ private struct Plans {
   private var old: String { setup.oldProgram ?? setup.program }
 
   func outage(_ action: ProcessAction, _ down: [Member], seconds: Double) -> [DrillStep] {
-    down.map { [DrillStep.run(action, $0)] }.joined(separator: [.wait(seconds: 0.3)]) + [.wait(seconds: seconds)]
-      + down.map { .run(.start, $0) } + [.awaitRecovery(members.filter { $0.kind == down[0].kind })]
+    // Slots of an operator's cluster may have been moved by hand.
+    let hasShares = down[0].kind == .node && (setup.adapter == nil || setup.oldProgram != nil)
+    return down.map { [DrillStep.run(action, $0)] }.joined(separator: [.wait(seconds: 0.3)]) + [.wait(seconds: seconds)]
+      + down.map { .run(.start, $0) } + (hasShares ? down.map(awaitShare) : [])
+      + [.awaitRecovery(members.filter { $0.kind == down[0].kind })]
+  }
+
+  /// Hashing gives a node about the share of its weight.
+  private func awaitShare(of node: Member) -> DrillStep {
+    .awaitSlots(node, atLeast: Self.slotCount * node.weight / nodes.reduce(0) { $0 + $1.weight } * 3 / 4)
   }
 
   // MARK: A node that lives and cannot work
 
   func freeze(_ node: Member) -> [DrillStep] {
     failover(from: node, by: [.freeze], "is frozen", during: [.wait(seconds: 20)]) + [
-      .prove(.noStaleReads(node)), .awaitRecovery(nodes), fencedWrites(of: node),
+      .prove(.noStaleReads(node)), awaitShare(of: node), .awaitRecovery(nodes), fencedWrites(of: node),
       .prove(.rise(.metric("slots_lost_total", of: [node]), within: nil, "slots that \(node.name) lost")),
     ]
   }
@@ -61,7 +69,10 @@ private struct Plans {
       : .rise(.metric("step_downs_total", of: [node]), within: 1...Int.max, "\(node.name) has stepped down")
     let text = "is cut off from " + links.map { $0 == .peers ? "its peers" : "the store" }.joined(separator: " and ")
     return failover(from: node, by: links.map(ProcessAction.cut), text, during: [.wait(seconds: 15), .prove(proof)])
-      + [.awaitRecovery(nodes), .wait(seconds: 2), claims(atMost: 2 * Self.slotCount), fencedWrites(of: node)]
+      + [
+        awaitShare(of: node), .awaitRecovery(nodes), .wait(seconds: 2), claims(atMost: 2 * Self.slotCount),
+        fencedWrites(of: node),
+      ]
   }
 
   func slow(_ node: Member) -> [DrillStep] {
@@ -70,7 +81,7 @@ private struct Plans {
     let checks = [.wait(seconds: 10)] + withRestaurants(.guestLatency) + [.prove(isSlow)]
     return withRestaurants(.usualGuestLatency)
       + failover(from: node, by: [.delay(seconds: 1.5)], "is 1.5 s from the store", during: checks)
-      + [.awaitRecovery(nodes), claims(atMost: Self.slotCount)]
+      + [awaitShare(of: node), .awaitRecovery(nodes), claims(atMost: Self.slotCount)]
   }
 
   /// - Parameter actions: one action ends them all.
@@ -103,7 +114,7 @@ private struct Plans {
   }
 
   func seeded(_ seed: Int, names: [String]) -> [DrillStep] {
-    let rounds = FaultPlan(seed: seed, hasPostgres: setup.postgresURL != nil, names: names).rounds
+    let rounds = setup.plan(seed, only: names).rounds
     let text = { (entries: [FaultPlan.Entry]) in entries.map(\.description).joined(separator: ", ") }
     let skipped = rounds.joined().filter { $0.action == nil }
     let note = FaultReport.Event.note(
@@ -115,6 +126,7 @@ private struct Plans {
 
   private func play(_ rounds: [[FaultPlan.Entry]], healed: String, fault: ([FaultPlan.Entry]) -> String) -> [DrillStep]
   {
+    if rounds.isEmpty { return [] }
     let steps = rounds.map { round -> [DrillStep] in
       let actions = round.compactMap { entry -> DrillStep.TimedAction? in
         guard let action = entry.action, let member = members.first(where: { $0.name == entry.name }) else {
@@ -126,7 +138,7 @@ private struct Plans {
     }
     let sessions: [DrillStep] = setup.postgresURL == nil ? [] : [.prove(.noDeadSessions)]
     return Array(steps.joined(separator: [.wait(seconds: 5)])) + sessions + withRestaurants(.takesOrders)
-      + [.awaitRecovery(nodes)]
+      + nodes.map(awaitShare) + [.awaitRecovery(nodes)]
   }
 
   // MARK: Releases
@@ -161,7 +173,10 @@ private struct Plans {
       .wait(seconds: 5),
       .prove(.rise(.logLines(isComplete, of: nodes), within: 1...Int.max, "a node has logged that \(isComplete)")),
     ]
-    return [.watch(.guestRequests(maxSeconds: 2), during: steps)]
+    let isPatch = DrillStep.skipIf(
+      [setup.program, "store", "hold"], prints: "is held for the next upgrade",
+      reason: "both programs have one feature level")
+    return [isPatch, .watch(.guestRequests(maxSeconds: 2), during: steps)]
   }
 
   /// Whole orders pass through each mix of the two programs.

@@ -46,11 +46,13 @@ package enum BuiltInDrill: String, Sendable, CaseIterable {
   }
 
   /// What the cluster keeps on a quiet machine.
-  package func limits(for scenario: DrillScenario) -> DrillLimits {
+  ///
+  /// - Parameter hasOneURL: any share of the clients may then be at one gateway.
+  package func limits(for scenario: DrillScenario, hasOneURL: Bool = false) -> DrillLimits {
     let (stall, recovery, disconnectsPerClient): (Double, Double, Double?) =
       switch self {
       case .kill, .killTwo, .killEach, .drain, .rolling: (1.5, 3, 0)
-      case .gatewayKill: (1.5, 3, 0.5)
+      case .gatewayKill: (1.5, 3, hasOneURL ? 1 : 0.5)
       case .freeze, .partitionNode, .partitionBoth: (4, 5, 0)
       case .partitionStore: (6, 8, 0)
       case .slowNode: (6, 10, 0)
@@ -59,16 +61,16 @@ package enum BuiltInDrill: String, Sendable, CaseIterable {
       case .upgrade: (3, 8, 1.5)
       case .rollback: (2, 8, 6)
       }
-    var limits = DrillLimits()
-    (limits.maxStallSeconds, limits.maxRecoverySeconds) = (stall, recovery)
-    limits.maxDisconnects = disconnectsPerClient.map { Int(($0 * Double(scenario.clients)).rounded(.up)) }
-    return limits
+    return DrillLimits(
+      maxStallSeconds: stall, maxRecoverySeconds: recovery,
+      maxDisconnects: disconnectsPerClient.map { Int(($0 * Double(scenario.clients)).rounded(.up)) })
   }
 
   /// Why it does not apply; nil if it does.
   package func skipReason(with setup: DrillSetup) -> String? {
-    if let adapter = setup.adapter, !onlyStopsProcesses, !adapter.isProgram || [.storeCuts, .seeded].contains(self) {
-      return Self.needsOwnCluster
+    if let adapter = setup.adapter, !accepts(adapter) { return Self.needsOwnCluster }
+    if self == .seeded, setup.seeds.allSatisfy({ setup.plan($0).rounds.joined().allSatisfy { $0.action == nil } }) {
+      return "these seeds have only faults of disks, clocks and PostgreSQL"
     }
     if needsPostgres, setup.adapter == nil, setup.postgresURL == nil { return "needs PostgreSQL (--store)" }
     if self == .rollback, setup.isLibraryProgram { return "a library program has no feature level" }
@@ -79,6 +81,11 @@ package enum BuiltInDrill: String, Sendable, CaseIterable {
 
   /// Every adapter can run these.
   package var onlyStopsProcesses: Bool { [.kill, .killTwo, .killEach, .drain, .rolling, .gatewayKill].contains(self) }
+
+  /// Only the drill's own proxies count dead sessions.
+  private func accepts(_ adapter: CommandAdapter) -> Bool {
+    adapter.isProgram ? self != .storeCuts && self != .seeded : onlyStopsProcesses
+  }
 
   /// A file has no link to cut, and a frozen process may hold its only lock.
   private var needsPostgres: Bool { [.freeze, .partitionStore, .partitionBoth, .slowNode, .storeCuts].contains(self) }

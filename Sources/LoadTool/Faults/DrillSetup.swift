@@ -12,4 +12,9 @@ package struct DrillSetup: Sendable {
   package var seeds = 1...5
 
   package init(program: String) { self.program = program }
+
+  /// - Parameter names: the processes that may have faults; empty for all.
+  func plan(_ seed: Int, only names: [String] = []) -> FaultPlan {
+    FaultPlan(seed: seed, hasPostgres: postgresURL != nil, names: names.isEmpty ? LocalCluster.names : names)
+  }
 }

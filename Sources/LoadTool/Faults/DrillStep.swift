@@ -20,6 +20,9 @@ package enum DrillStep: Sendable, Equatable {
   case inject([TimedAction])
   /// Waits until these members live and no slot moves.
   case awaitRecovery([ClusterStatus.Member])
+  case awaitSlots(ClusterStatus.Member, atLeast: Int)
+  /// Ends the drill as skipped if a command on the store prints this text.
+  case skipIf([String], prints: String, reason: String)
   case use(program: String)
   case report(FaultReport.Event)
   case prove(DrillProof)
@@ -36,44 +39,12 @@ package enum DrillStep: Sendable, Equatable {
     case .inject(let actions): actions.map { ($0.millis > 0 ? "at \($0.millis) ms " : "") + line($0.action, $0.member) }
     case .awaitRecovery(let members):
       ["wait until \(members.map(\.name).joined(separator: ", ")) run and no slot moves"]
+    case .awaitSlots(let node, let count): ["wait until \(node.name) has \(count) slots"]
+    case .skipIf(_, _, let reason): ["skip the drill if \(reason)"]
     case .use(let program): ["start processes with \(program)"]
     case .report: []
     case .prove(let proof): ["check: \(proof)"]
     case .watch(_, let steps): steps.flatMap { $0.describe(with: command) }
-    }
-  }
-}
-
-/// A claim about the cluster. The drill fails if it is not true.
-package enum DrillProof: Sendable, Equatable, CustomStringConvertible {
-  /// A sum over some processes.
-  package enum Counter: Sendable, Equatable {
-    case metric(String, of: [ClusterStatus.Member])
-    case logLines(String, of: [ClusterStatus.Member])
-  }
-
-  /// Since the drill began. Without a range the figure is only noted.
-  case rise(Counter, within: ClosedRange<Int>?, String)
-  case servesNothing(ClusterStatus.Member)
-  case noStaleReads(ClusterStatus.Member)
-  case runs(ClusterStatus.Member, program: String)
-  /// A command on the store prints a text, at the latest when it has been retried for so long.
-  case prints([String], String, exitCode: Int32 = 0, retrySeconds: Double = 0, claim: String)
-  case usualGuestLatency, guestLatency
-  case takesOrders, noDeadSessions
-
-  static let maxLatencyFactor = 3.0
-
-  package var description: String {
-    switch self {
-    case .rise(_, _, let claim), .prints(_, _, _, _, let claim): claim
-    case .servesNothing(let node): "\(node.name) serves nothing, as it has not read the store lately"
-    case .noStaleReads(let node): "\(node.name) shows no stale state from a second after it has resumed"
-    case .runs(let member, let program): "\(member.name) runs \(program)"
-    case .usualGuestLatency: "guests' requests succeed before the fault"
-    case .guestLatency: "the p99 of guests' requests is at most \(Int(Self.maxLatencyFactor)) times the usual"
-    case .takesOrders: "each gateway takes an order"
-    case .noDeadSessions: "PostgreSQL has ended the sessions that were given up during cuts"
     }
   }
 }

@@ -1,5 +1,3 @@
-import Foundation
-
 /// Runs the steps of a built-in drill.
 package actor FaultInjector {
   private let adapter: any ClusterAdapter
@@ -52,9 +50,18 @@ package actor FaultInjector {
       case .awaitRecovery(let members):
         try await cluster.waitUntilSettled(with: members)
         record(.proof("all \(members.count) \(members[0].kind)s are members again, and each slot has an owner"))
+      case .awaitSlots(let node, let count):
+        try await cluster.wait(for: "\(node.name) to get \(count) slots") {
+          $0.liveMembers.contains { $0.name == node.name && $0.slots >= count }
+        }
+      case .skipIf(let command, let text, let reason):
+        guard try await adapter.runOnStore(command).output.contains(text) else { continue }
+        report.ending = .skipped
+        return record(.note(reason))
       case .use(let program): try await adapter.use(program: program)
       case .report(let event): record(event)
-      case .prove(let proof): record(try await proofs.check(proof))
+      case .prove(let proof):
+        record(try await proofs.check(proof, lastMark: report.marks.last?.time ?? DrillRunner.now))
       case .watch(let watch, let steps):
         try await withThrowingTaskGroup { group in
           group.addTask { try await self.observe(watch) }
@@ -117,8 +124,7 @@ package actor FaultInjector {
     case .kill, .stop:
       let pid = try await adapter.query(.pid, member)
       try await perform(action, member)
-      let isGone = !FileManager.default.fileExists(atPath: "/proc/\(pid)/cwd")
-      return record(try .proof("process \(pid), \(member.name), is gone", if: isGone))
+      return record(try await proofs.checkGone(member, pid: pid))
     case .start, .freeze, .cut, .delay: break
     }
     try await perform(action, member)

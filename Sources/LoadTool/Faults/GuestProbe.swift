@@ -5,6 +5,7 @@ actor GuestProbe {
   private var gateways: [LoadDialing]
   private let tenant: String
   private var isOpen = false
+  private var phone = 9_000_000_000
   private var nanoseconds: [UInt64] = []
 
   init(gateways: [LoadDialing], tenant: String) { (self.gateways, self.tenant) = (gateways, tenant) }
@@ -24,9 +25,24 @@ actor GuestProbe {
     return Ranked(millisOf: nanoseconds)
   }
 
+  /// Each order goes through a new room.
   func orderAtEachGateway() async throws {
     try await openRestaurant()
-    for gateway in gateways { try await order(at: [gateway]) }
+    for gateway in gateways {
+      @discardableResult func post(_ path: String, _ json: String) async throws -> String {
+        try await send("POST", "/v1/tenants/\(tenant)/\(path)", json, to: [gateway]).field("id") ?? ""
+      }
+      phone += 1
+      let guest = #""phone":"\#(phone)""#
+      try await post("customers", #"{\#(guest),"name":"Guest"}"#)
+      let circle = try await post("circles", #"{"name":"Drill","type":"family","owner":"\#(phone)"}"#)
+      let cart = try await "collaborative-orders/" + post("circles/\(circle)/collaborative-orders", "{\(guest)}")
+      try await post("\(cart)/items", #"{\#(guest),"dishName":"Dal"}"#)
+      try await post("\(cart)/finalize", "{\(guest)}")
+      struct Placed: Decodable { let orders: [OrderHistory.Order] }
+      let placed: Placed = try await send("GET", "/v1/tenants/\(tenant)/\(cart)/orders", "", to: [gateway]).decoded()
+      if placed.orders.isEmpty { throw DrillError("\(cart) is final, but has no placed order") }
+    }
   }
 
   private func openRestaurant() async throws {
@@ -49,10 +65,14 @@ actor GuestProbe {
   }
 
   /// As staff.
-  private func send(_ method: String, _ path: String, _ json: String, to gateways: [LoadDialing]) async throws {
-    var request = try WebRequest(method, path, bearer: gateways[0].target.recordsKey, json: [String: String]())
+  @discardableResult
+  private func send(_ method: String, _ path: String, _ json: String, to gateways: [LoadDialing]) async throws
+    -> WebResponse
+  {
+    var request = try WebRequest(method, path, bearer: gateways[0].target.recordsKey)
+    request.headers.append(("content-type", "application/json"))
     request.body = Array(json.utf8)
-    try await send(request, to: gateways)
+    return try await send(request, to: gateways)
   }
 
   /// Goes to the next gateway if one has stopped, as a load balancer does.

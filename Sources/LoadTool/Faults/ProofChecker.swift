@@ -26,7 +26,8 @@ actor ProofChecker {
     }
   }
 
-  func check(_ proof: DrillProof) async throws -> FaultReport.Event {
+  func check(_ proof: DrillProof, lastMark: UInt64) async throws -> FaultReport.Event {
+    var secondsLeft: Double { Self.recoverySeconds - Double(DrillRunner.now - lastMark) / 1e9 }
     switch proof {
     case .rise(let counter, let range, _):
       let rise = try await read(counter) - (baselines.first { $0.counter == counter }?.value ?? 0)
@@ -42,7 +43,7 @@ actor ProofChecker {
       return try .proof("\(proof)", if: Set(paths.map { URL(filePath: $0).resolvingSymlinksInPath().path }).count == 1)
     case .prints(let command, let text, let exitCode, let retrySeconds, _):
       return try await retrying(forSeconds: retrySeconds, every: .seconds(3)) {
-        let result = try await adapter.run(command)
+        let result = try await adapter.runOnStore(command)
         if result.exit == .code(exitCode), result.output.contains(text) { return .proof("\(proof)") }
         throw DrillError(untrue: "\(proof) (`\(command.joined(separator: " "))` \(result.summary))")
       }
@@ -54,17 +55,22 @@ actor ProofChecker {
       return try .proof(
         "\(proof) (\(p99) ms, usually \(usualP99Millis) ms)", if: p99 <= DrillProof.maxLatencyFactor * usualP99Millis)
     case .takesOrders:
-      return try await retrying(forSeconds: Self.recoverySeconds) {
+      return try await retrying(forSeconds: secondsLeft) {
         try await guests.orderAtEachGateway()
-        return .proof("\(proof)")
+        return try .proof("\(proof) within \(Int(Self.recoverySeconds)) s", if: secondsLeft > 0)
       }
     case .noDeadSessions:
       guard let cluster = adapter as? LocalCluster else { throw DrillError("an adapter cannot count dead sessions") }
-      return try await retrying(forSeconds: Self.recoverySeconds) {
+      return try await retrying(forSeconds: secondsLeft) {
         let (total, open) = try await cluster.proxies.deadSessions()
         return try .proof("\(proof) (\(open) of \(total) are still open)", if: open == 0)
       }
     }
+  }
+
+  func checkGone(_ member: ClusterStatus.Member, pid: String) throws -> FaultReport.Event {
+    try .proof(
+      "process \(pid), \(member.name), is gone", if: !FileManager.default.fileExists(atPath: "/proc/\(pid)/cwd"))
   }
 
   func checkFrozen(_ member: ClusterStatus.Member) async throws -> FaultReport.Event {

@@ -33,6 +33,7 @@ extension OrderLoad {
         let page: Page = try await ask(request("GET", path)).decoded()
         let own = page.orders.filter { board.history.carts[$0.sessionId ?? ""] != nil }
         await reading.change { $0.orders += own }
+        if own.count < page.orders.count { await reading.markShared(place) }
         let token = page.nextPageToken?.addingPercentEncoding(withAllowedCharacters: .alphanumerics)
         next = page.orders.contains { $0.createdAt >= oldest } ? token.map { "&page_token=\($0)" } : nil
       }
@@ -59,7 +60,8 @@ extension OrderLoad {
   private func readSales(of place: Int, among orders: [OrderHistory.Order], into reading: Reading) async throws {
     struct Report: Decodable { let steps: [OrderHistory.Sales] }
     let times = orders.filter { board.history.carts[$0.sessionId ?? ""]?.restaurant == place }.map { Int($0.createdAt) }
-    guard let path = restaurants[place]?.path, let first = times.min(), let last = times.max(),
+    guard await !reading.shared.contains(place), let path = restaurants[place]?.path, let first = times.min(),
+      let last = times.max(),
       let report: Report = try await find("\(path)/figures?from=\(first)&to=\(last + 1)&step=\(last - first + 60_000)")
     else { return }
     await reading.change { $0.sales[place] = report.steps.first ?? OrderHistory.Sales(orders: 0, total: 0) }
@@ -77,6 +79,9 @@ extension OrderLoad {
 
 private actor Reading {
   private(set) var records = OrderHistory.Records()
+  /// Restaurants that also have the orders of others.
+  private(set) var shared: Set<Int> = []
 
+  func markShared(_ place: Int) { shared.insert(place) }
   func change(_ body: @Sendable (inout OrderHistory.Records) -> Void) { body(&records) }
 }

@@ -20,6 +20,7 @@ extension DrillVerdict {
 
   func addDetails(to page: inout HTMLPage) {
     page.paragraph("\(rooms) rooms, \(clients) clients, \(seconds) s; \(loadSummary)")
+    page.table(limitChecks + checks.filter { $0.outcome == .failed && !limitChecks.contains($0) })
     page.list(marks.map { "At \($0.second) s: \($0.summary)" })
     for plot in plots { page.plot(plot) }
 
@@ -27,7 +28,7 @@ extension DrillVerdict {
     page.table([], rows)
     let steady = steadyState.map { [("latency before the first fault", $0.latencyMillis)] } ?? []
     page.table(percentiles: [("latency", latencyMillis)] + steady + [("each room's longest stall", stallMillis)])
-    page.table(limitChecks + roomChecks + runChecks + [auditCheck])
+    page.table(roomChecks + runChecks + [auditCheck])
     if !samples.isEmpty { page.list(samples) }
     orders?.add(to: &page, marks: faults)
 
@@ -39,7 +40,10 @@ extension DrillVerdict {
 
   private var rows: [[String]] {
     [
-      ["operations", "\(operations), of which \(acknowledged) were acknowledged"],
+      [
+        "operations",
+        "\(operations), of which \(acknowledged) were acknowledged (\((ratio(10_000 * acknowledged, Double(operations))).rounded(.down) / 100) %)",
+      ],
       ["events received by clients", "\(deliveries)"],
     ] + errorRows.map { [$0.title, $0.value] } + (detections.isEmpty ? [] : [["detection times", detections]])
   }
@@ -77,7 +81,8 @@ extension DrillVerdict {
     var plots = [
       LinePlot(
         title: "Operations acknowledged", xTitle: "second", yTitle: "per second",
-        lines: [line("acknowledged") { $0.acknowledgedPerSecond }], marks: faults),
+        lines: [line("acknowledged") { $0.acknowledgedPerSecond }, line("offered") { _ in operationsPerSecond }],
+        marks: faults),
       LinePlot(
         title: "Latency", xTitle: "second in which operations were due", yTitle: "ms", yScale: .logarithmic,
         lines: [line("p50") { $0.p50Millis }, line("p99") { $0.p99Millis }, line("max") { $0.maxMillis }],

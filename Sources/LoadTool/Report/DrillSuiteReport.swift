@@ -14,8 +14,14 @@ package struct DrillSuiteReport: Encodable, Sendable {
     package var outcome: String { skipReason != nil ? "skipped" : objections.isEmpty ? "passed" : "FAILED" }
 
     fileprivate var figures: [String] {
-      let values = verdict?.mainFigures.prefix(4).map { $0.value == DrillVerdict.notMeasured ? "–" : $0.value }
-      return (values ?? Array(repeating: "–", count: 4)) + [outcome]
+      guard let verdict else { return ["–", "–", "–", "–", outcome] }
+      let limit = { (seconds: Double?) in seconds.map { " (max \($0))" } ?? "" }
+      return [
+        verdict.detectionText ?? "–",
+        "\((verdict.stallSeconds * 100).rounded(.up) / 100) s" + limit(verdict.limits.maxStallSeconds),
+        (verdict.recoveryText ?? "–") + limit(verdict.limits.maxRecoverySeconds), "\(verdict.total(.lost, .lost))",
+        outcome,
+      ]
     }
   }
 
@@ -27,21 +33,23 @@ package struct DrillSuiteReport: Encodable, Sendable {
   private let date: String
   package var drills: [Entry] = []
   package var seconds = 0.0
+  package var isInterrupted = false
 
   package init(target: String, date: String) { (self.target, self.date) = (target, date) }
 
-  private var run: [Entry] { drills.filter { $0.skipReason == nil } }
+  private var attempted: [Entry] { drills.filter { $0.skipReason == nil } }
   private var failed: [Entry] { drills.filter { !$0.objections.isEmpty } }
   private var verdicts: [DrillVerdict] { drills.compactMap(\.verdict) }
-  package var isPassed: Bool { failed.isEmpty && !run.isEmpty }
+  package var isPassed: Bool { failed.isEmpty && !attempted.isEmpty && !isInterrupted }
 
   private var headline: String {
-    let skipped = run.count < drills.count ? " \(drills.count - run.count) more were skipped." : ""
-    guard !run.isEmpty else { return "Failed: no drill applies." }
-    guard isPassed else { return "Failed: \(failed.count) of \(run.count) drills." + skipped }
+    let skipped = attempted.count < drills.count ? " \(drills.count - attempted.count) more were skipped." : ""
+    if isInterrupted { return "Interrupted after \(attempted.count) drills, of which \(failed.count) failed." }
+    guard !attempted.isEmpty else { return "Failed: no drill applies." }
+    guard isPassed else { return "Failed: \(failed.count) of \(attempted.count) drills." + skipped }
     let operations = verdicts.reduce(0) { $0 + $1.acknowledged }
     let orders = verdicts.reduce(0) { $0 + ($1.orders?.shown ?? 0) }
-    return "Passed: \(run.count) drills, in which none of \(operations) operations"
+    return "Passed: \(attempted.count) drills, in which none of \(operations) operations"
       + "\(orders > 0 ? " and \(orders) orders" : "") was lost or doubled." + skipped
   }
 
@@ -59,7 +67,7 @@ package struct DrillSuiteReport: Encodable, Sendable {
   }
 
   package func summary(pagePath: String?) -> String {
-    let rows = [Self.columns] + run.map { [$0.name] + $0.figures }
+    let rows = [Self.columns] + attempted.map { [$0.name] + $0.figures }
     let widths = Self.columns.indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
     let table = rows.map { row in
       zip(row, widths).dropLast().map { "  " + $0 + String(repeating: " ", count: $1 - $0.count) }.joined()
@@ -72,8 +80,9 @@ package struct DrillSuiteReport: Encodable, Sendable {
     var page = HTMLPage("Failover drills")
     page.verdict(headline, isPassed: isPassed)
     page.table(
-      Self.columns, run.map { [$0.fault] + $0.figures }, bad: Set(run.indices.filter { !run[$0].objections.isEmpty }),
-      links: run.map { $0.verdict == nil ? nil : $0.name })
+      Self.columns, attempted.map { [$0.fault] + $0.figures },
+      bad: Set(attempted.indices.filter { !attempted[$0].objections.isEmpty }),
+      links: attempted.map { $0.verdict == nil ? nil : $0.name })
     for finding in findings { page.paragraph(finding, isWarning: true) }
     for skip in skips { page.paragraph(skip) }
     page.paragraph(

@@ -16,7 +16,7 @@ struct HTMLPage {
 
   mutating func table(_ checks: [RunCheck]) {
     table(
-      [], checks.map { [$0.label ?? $0.name, $0.value] },
+      ["check", "found", "result"], checks.map { [$0.label ?? $0.name, $0.value, "\($0.outcome)"] },
       bad: Set(checks.indices.filter { checks[$0].outcome == .failed }))
   }
 

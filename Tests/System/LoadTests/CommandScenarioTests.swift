@@ -42,6 +42,16 @@ struct CommandScenarioTests {
     #expect(try findings(maxEvents: 1, [.unknown]) == [.phantom])
   }
 
+  @Test("rejections alone do not show that a cluster has recovered", arguments: [false, true])
+  func rejections(isAfterLastAck: Bool) {
+    var scene = AuditScene()
+    scene.views[0] += [.due(4), .sent(4), .rejected(4)]
+    var faults = FaultReport()
+    for event in [FaultReport.Event.fault("x"), .proof("x")] { faults.add(event, at: isAfterLastAck ? 24_000_000 : 0) }
+    let verdict = DrillVerdict(on: [scene.history], faults: faults, from: 0, to: 1_000_000_000)
+    #expect(verdict.rejected == 1 && verdict.acknowledged == 8 && verdict.isPassed != isAfterLastAck)
+  }
+
   @Test("a hidden event is known from its sender")
   func views() throws {
     var scene = AuditScene()

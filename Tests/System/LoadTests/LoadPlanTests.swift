@@ -32,6 +32,13 @@ struct LoadPlanTests {
 
   @Test("each kind has default parameters, and survives encoding as JSON", arguments: Workload.names)
   func kinds(kind: String) throws {
+    if kind == "commands" {
+      // Only the program's author knows its name and commands.
+      #expect(throws: LoadFailure.self) { try self.plan(#"{"kind": "commands"}"#) }
+      let own = try self.plan(#"{"kind": "commands", "name": "a", "commands": [{"type": "b", "data": [1]}]}"#).workload
+      #expect(try JSONDecoder().decode(Workload.self, from: JSONEncoder().encode(own)) == own)
+      return
+    }
     let plan = try plan(#"{"kind": "\#(kind)"}"#)
     #expect(plan.workload == Workload(kind, roomPrefix: "test"))
     #expect(plan.workload.parameters.complaint == nil)
