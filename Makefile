@@ -64,7 +64,7 @@ profile: setup-bench setup-scale build ## record the profile for release builds
 test: setup-test $(if $(value ONLY),,setup-chromium) page-list ## all tests without a browser, and a smoke test of each page; ONLY=REGEX selects Swift tests, ROUNDS=5 runs random ones longer
 	$(if $(value ONLY),.ci/build tests && Tests/run '$(DEBUG)' --filter '$(value ONLY)',.ci/test)
 test-remaining: setup-page page-list ## the browser tests that `make test` leaves out; APPEND=1 adds them to its counts
-	.ci/build debug stonepot
+	.ci/build debug stonepot stonepot-load
 	.ci/test $(if $(APPEND),--append) remaining
 test-cluster: setup-test ## the cluster's Swift tests, without building the restaurant
 	STONEPOT_TEST_FOLDER=Tests/Cluster .ci/build debug stonepotPackageTests
@@ -73,7 +73,7 @@ test-billing: setup ## the rules of money alone, without building the server
 	STONEPOT_TEST_FOLDER=Tests/Restaurant/BillingTests .ci/build debug stonepotPackageTests
 	Tests/run '$(DEBUG)'
 test-page: setup-page page-list ## the pages; ONLY=NAME selects browser tests
-	.ci/build debug stonepot sealed-bid
+	.ci/build debug stonepot stonepot-load sealed-bid
 	$(if $(ONLY),PYTEST_ADDOPTS='-k "$(ONLY)"' .ci/test browsers,.ci/test scripts browsers)
 test-released: setup-test page-list ## stores and clients of releases
 	.ci/build debug stonepot stonepot-load auction

@@ -13,18 +13,11 @@ from urllib.request import urlopen
 import pytest
 
 from blackbox import until
+from conftest import BUILT, SMALL, drill
 
-BUILT = os.environ["BUILT"]
 LOCAL = Path(__file__).resolve().parents[2] / "cluster/local"
 SCRIPTS = LOCAL.with_name("drills")
-SMALL = ["--rooms", "4", "--rate", "20"]
 URLS = ["--url", "ws://127.0.0.1:13398", "--url", "ws://127.0.0.1:13399"]
-
-
-def drill(*arguments: str):
-    return subprocess.run(
-        ["/usr/bin/timeout", "600", BUILT, "drill", *arguments], capture_output=True, text=True, check=False
-    )
 
 
 def pid(name):
@@ -37,16 +30,10 @@ def is_balanced(port):
     return len(slots) == 3 and sum(slots) == 1024
 
 
-@pytest.fixture(autouse=True)
-def own_folder(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setenv("TMPDIR", str(tmp_path))
-
-
 @pytest.fixture
-def cluster(tmp_path, monkeypatch):
+def cluster(monkeypatch):
     ports = {"GATEWAY_PORT": 13398, "NODE_PORT": 13401, "PEER_PORT": 13491}
-    for name, value in (ports | {"CLUSTER_FOLDER": tmp_path, "STONEPOT": BUILT, "PATIENCE": 300}).items():
+    for name, value in (ports | {"PATIENCE": 300}).items():
         monkeypatch.setenv(name, str(value))
     subprocess.run([LOCAL, "up"], check=True)
     try:
@@ -72,6 +59,7 @@ def test_a_drill_starts_its_own_cluster_and_fails_for_a_tight_limit(monkeypatch)
         assert row in done.stdout
         assert on_the_page in Path("report.html").read_text()
     assert verdict["orders"]["served"] > 0
+    assert verdict["orders"]["notTested"] == ["missingWebhook", "missingPush"]
     assert verdict["failedAudits"] == {}
     assert len(list(Path().glob("stonepot-drill-*/*.audit"))) == 2
     assert [mark["text"] for mark in verdict["marks"]] == ["kill of node-1", "node-1 is started"]
@@ -105,13 +93,26 @@ def test_a_dry_run_does_nothing_and_an_interrupted_drill_undoes_its_fault():
 
 
 @pytest.mark.usefixtures("cluster")
-def test_a_kill_that_is_a_graceful_stop_fails():
+def test_a_kill_that_is_a_graceful_stop_fails_and_ends_a_suite():
     Path("local").write_text(f'#!/bin/sh\n[ "$1" = start ] || set -- stop "$2"\nexec "{LOCAL}" "$@"')
     Path("local").chmod(0o755)
-    done = drill("kill", "--adapter=./local", "--member=node-3", *URLS, *SMALL)
+    done = drill("all", "--adapter=./local", *URLS, *SMALL, "--html=all.html", "--junit=all.xml", "--json=all.json")
     assert done.returncode == 1, done.stderr
-    assert "node-3 was not killed" in done.stdout
-    assert "no access to it" in done.stdout
+    assert done.stdout.startswith("Failed: 1 of 1 drills. 14 more were skipped.")
+    assert "was not killed" in done.stdout
+    assert "no access to it" in Path("all.html").read_text()
+    assert Path("all.xml").read_text().count("<testsuite ") == 15
+    limits = json.loads(Path("all.json").read_text())["drills"][0]["verdict"]["limits"]
+    assert limits == {"maxStallSeconds": 1.5, "maxRecoverySeconds": 3, "maxDisconnects": 0}
+
+
+@pytest.mark.usefixtures("cluster")
+def test_a_cut_that_has_no_effect_fails():
+    Path("local").write_text(f'#!/bin/sh\ncase $1 in cut | mend) echo "$*" >> calls ;; *) exec "{LOCAL}" "$@" ;; esac')
+    Path("local").chmod(0o755)
+    done = drill("partition-node", "--adapter=./local", "--member=node-3", "--faults-only", *URLS)
+    assert (done.returncode, "it is not true that" in done.stderr) == (1, True), done.stderr
+    assert Path("calls").read_text().splitlines() == ["cut node-3 talk", "mend node-3"]
 
 
 @pytest.mark.usefixtures("cluster")
