@@ -1,4 +1,5 @@
 import Foundation
+import NIOCore
 
 /// Guests of one more restaurant, who order one after the other. Unlike the load, they never retry after a response.
 actor GuestProbe {
@@ -48,7 +49,7 @@ actor GuestProbe {
   private func openRestaurant() async throws {
     guard !isOpen else { return }
     try await send("PUT", "/v1/tenants/\(tenant)", #"{"name":"\#(tenant)","guests":"anybody"}"#, to: gateways)
-    let menu = #"{"dishes":[{"name":"Dal","type":"veg","price":70}]}"#
+    let menu = #"{"dishes":[{"id":"dal","name":"Dal","type":"veg","price":70}]}"#
     try await send("PUT", "/v1/tenants/\(tenant)/menu", menu, to: gateways)
     try await send("PATCH", "/v1/tenants/\(tenant)/payment-settings", #"{"ways":["till"]}"#, to: gateways)
     isOpen = true
@@ -82,7 +83,7 @@ actor GuestProbe {
     var failure = ""
     for gateway in gateways {
       do {
-        let response = try await gateway.send(request)
+        let response = try await gateway.send(request, timeout: .seconds(60))
         nanoseconds.append(DrillRunner.now - start)
         if response.status < 300 { return response }
         failure = response.inShort

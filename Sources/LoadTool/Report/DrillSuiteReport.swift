@@ -15,7 +15,7 @@ package struct DrillSuiteReport: Encodable, Sendable {
 
     fileprivate var figures: [String] {
       guard let verdict else { return ["–", "–", "–", "–", outcome] }
-      let limit = { (seconds: Double?) in seconds.map { " (max \($0))" } ?? "" }
+      let limit = { (seconds: Double?) in seconds.map { " (limit \($0))" } ?? "" }
       return [
         verdict.detectionText ?? "–",
         "\((verdict.stallSeconds * 100).rounded(.up) / 100) s" + limit(verdict.limits.maxStallSeconds),
@@ -89,6 +89,9 @@ package struct DrillSuiteReport: Encodable, Sendable {
       "Detection: until the cluster had noticed the fault. Longest stall: the longest time in which a room responded to nobody. "
         + "Recovery: until no operation took over half a second. Lost: confirmed operations and orders that are missing."
     )
+    if let first = verdicts.first {
+      page.paragraph("Load of the first drill: \(first.clients) clients, \(first.loadSummary).")
+    }
     let versions = Set(verdicts.flatMap { $0.deployment?.versions ?? [] }).sorted().map { "; Stonepot \($0)" }
     page.paragraph("\(date), \(Int(seconds)) s; \(target)\(versions.joined()).")
     for drill in drills {

@@ -95,7 +95,7 @@ struct HTMLPage {
     dl { display: flex; flex-wrap: wrap; gap: .5rem 2.5rem } dt { font-size: .85rem }
     dd { margin: 0; font-size: 1.4rem; font-weight: 600; font-variant-numeric: tabular-nums }
     a { color: inherit; text-decoration-color: var(--faint) } details > div { scroll-margin-top: 3rem }
-    summary { font-weight: 600; padding: .3rem 0; cursor: pointer }
+    td:has(a) ~ td { white-space: nowrap } summary { font-weight: 600; padding: .3rem 0; cursor: pointer }
     figure { margin: 1rem 0; overflow-x: auto } figcaption { font-size: .85rem; text-align: center }
     svg { width: 100%; min-width: 40rem; height: auto }
     svg text { font: 11px system-ui, sans-serif; fill: var(--ink) }
