@@ -124,6 +124,7 @@ struct TLSTests {
   @Test("a full gateway still answers health checks, also from clients that prefer HTTP/2")
   func fullGateway() async throws {
     try await withTLSServer {
+      $0.gateway.closeWithin = patience
       $0.gateway.maxConnections = 1
     } _: { server, certificate, _ async throws in
       let url = "https://localhost:\(server.port)/healthz"
