@@ -42,6 +42,7 @@ package struct DrillVerdict: Sendable, Codable {
   /// The load's rate, and the highest that the cluster has served before it, if that was measured.
   package var operationsPerSecond = 0.0
   package var capacityPerSecond: Double?
+  package var ordersPerSecond: Double?
   /// Operations that were due while the load ran.
   package var operations = 0
   package var acknowledged = 0

@@ -14,7 +14,8 @@ extension DrillCommand {
     }
     var command = self
     command.builtIn.strict = true
-    command.load.loadShare = load.loadShare ?? (load.rate == nil ? DrillLoadOptions.defaultShare : nil)
+    command.load.loadShare =
+      load.loadShare ?? (load.rate == nil && load.orders == nil ? DrillLoadOptions.defaultShare : nil)
     try await cancellingOnSignal { [command] in try await command.runSuite() }
   }
 

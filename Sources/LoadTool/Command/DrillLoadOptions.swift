@@ -3,7 +3,7 @@ import Load
 
 /// The load that runs during a drill.
 struct DrillLoadOptions: ParsableArguments {
-  /// Capacity is measured with large batches and without whole orders, and a failover needs processor time of its own.
+  /// Capacity is measured with large batches, and a failover needs processor time of its own.
   static let defaultShare = 10.0
 
   @Option(help: "The number of rooms; fewer in some built-in drills. (default: 200)")
@@ -22,8 +22,8 @@ struct DrillLoadOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "First measure the cluster's capacity, and lower the rate to this share of it. `all` takes \(Int(defaultShare)) unless "
-        + "--rate is given.", valueName: "percent"))
+      "First measure the cluster's capacity, and lower --rate and --orders each to this share of it. `all` takes \(Int(defaultShare)) unless "
+        + "one of them is given.", valueName: "percent"))
   var loadShare: Double?
 
   @Option(

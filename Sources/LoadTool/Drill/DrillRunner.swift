@@ -13,6 +13,9 @@ package struct DrillRunner: Sendable {
     package var isSkipped: Bool
   }
 
+  /// What a whole order costs: two processors serve about 13 a second, or else 10 000 operations.
+  private static let operationsPerOrder = 800.0
+
   package private(set) var scenario: DrillScenario
   /// Clients that lose their gateway connect to the next one.
   package var gateways: [LoadTarget]
@@ -39,7 +42,7 @@ package struct DrillRunner: Sendable {
     try await withWorkers { try await run($0, $1, $2, during: faults) }
   }
 
-  /// Measures the capacity with as many other rooms, and lowers the rate to a share of it.
+  /// Measures the capacity with as many other rooms, and lowers each of the two loads to a share of it.
   package mutating func limitRate(toPercentOfCapacity percent: Double) async throws {
     var probe = DrillRunner(scenario: scenario, gateways: gateways)
     probe.scenario.roomPrefix += "-capacity"
@@ -56,7 +59,11 @@ package struct DrillRunner: Sendable {
     }
     guard measured > 0 else { throw LoadFailure.setup("no operation was accepted while the capacity was measured") }
     capacity = measured.rounded()
-    scenario.operationsPerSecond = min(scenario.operationsPerSecond, (measured * percent / 100).rounded(.up))
+    let share = (measured * percent / 100).rounded(.up)
+    scenario.operationsPerSecond = min(scenario.operationsPerSecond, share)
+    if let rate = orders?.ordersPerSecond {
+      orders?.ordersPerSecond = min(rate, max(OrderScenario.rates.lowerBound, rounded(share / Self.operationsPerOrder)))
+    }
   }
 
   private func withWorkers<Value>(
@@ -150,6 +157,7 @@ package struct DrillRunner: Sendable {
     verdict.rateLimits = try await eventLoop.submit { worker.value.rateLimits.sorted() }.get()
     verdict.ownership = ownership
     (verdict.operationsPerSecond, verdict.capacityPerSecond) = (scenario.operationsPerSecond, capacity)
+    verdict.ordersPerSecond = self.orders?.ordersPerSecond
     verdict.deployment = await Deployment(fetchingFrom: gateways)
     if !errors.isEmpty { verdict.objections += errors.samples }
     if let orders {

@@ -16,6 +16,7 @@ extension DrillVerdict {
       ", \(rounded(100 * operationsPerSecond / $0)) % of the measured capacity of \(Int($0))"
     }
     return "\(Int(operationsPerSecond)) operations a second\(share ?? "")"
+      + (ordersPerSecond.map { ", and \($0) whole orders a second" } ?? "")
   }
 
   func addDetails(to page: inout HTMLPage) {
