@@ -23,8 +23,8 @@ extension DrillVerdict: RunReport {
   package var mainFigures: [(title: String, value: String)] {
     [
       ("detection time", detectionText ?? "not measured"), ("longest stall", "\(stallSeconds) s"),
-      ("recovery", recoveryText ?? "not measured"), ("lost", "\(total(.lost, .lost))"),
-      ("duplicates", "\(total(.doubled, .doubled))"), ("disconnects", "\(closed)"),
+      ("recovery", recoveryText ?? "not measured"), ("lost", total(.lost, .lost)),
+      ("duplicates", total(.doubled, .doubled)), ("disconnects", "\(closed)"),
     ]
   }
 
@@ -32,8 +32,10 @@ extension DrillVerdict: RunReport {
   var detectionText: String? { detectionMillis.max().map { "\($0) ms" } }
   var recoveryText: String? { marks.map(\.recoverySeconds).max().map { hasNotRecovered ? "not recovered" : "\($0) s" } }
 
-  func total(_ room: RoomAudit.Kind, _ order: OrderAudit.Kind) -> Int {
-    violations[room.rawValue, default: 0] + (orders?.violations[order.rawValue] ?? 0)
+  /// A journal that cannot be read may hide any number.
+  func total(_ room: RoomAudit.Kind, _ order: OrderAudit.Kind) -> String {
+    let count = violations[room.rawValue, default: 0] + (orders?.violations[order.rawValue] ?? 0)
+    return count == 0 && violations[RoomAudit.Kind.unreadable.rawValue] != nil ? "unknown" : "\(count)"
   }
 
   package var remarks: [String] { samples + (orders?.samples ?? []) }

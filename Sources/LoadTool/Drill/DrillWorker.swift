@@ -5,6 +5,8 @@ final class DrillWorker {
   /// Enough to keep a server busy, and few enough for any listen queue.
   private static let maxConnecting = 32
   private static let maxReading = 32
+  /// After so long without a journal the others are not tried. Each would take as long to fail.
+  private static let readTimeout: UInt64 = 120_000_000_000
 
   let scenario: DrillScenario
   let gateways: [LoadDialer]
@@ -36,6 +38,7 @@ final class DrillWorker {
   private var lastSlowResponse: UInt64 = 0
   private var unread: ArraySlice<DrillRoom> = []
   private var reading = 0
+  private var lastRead: UInt64 = 0
   /// Whether the load has ended and no client changes anything any more.
   private var isFinal = false
 
@@ -206,7 +209,11 @@ final class DrillWorker {
   func readAll() -> EventLoopFuture<Void> {
     unread = rooms[...]
     isFinal = true
+    lastRead = DrillRunner.now
     return eventLoop.wait(lookingEvery: .milliseconds(10)) {
+      if DrillRunner.now - self.lastRead > Self.readTimeout {
+        while let room = self.unread.popFirst() { room.reader.skip(because: "no other journal could be read") }
+      }
       self.readMore()
       return self.reading == 0 && self.unread.isEmpty
     }
@@ -222,6 +229,7 @@ final class DrillWorker {
       reading += 1
       room.reader.read(withState: isFinal) {
         self.reading -= 1
+        if room.reader.outcome.complaint == nil { self.lastRead = DrillRunner.now }
         room.isToBeRead = false
         room.sendHeld()
         if !self.isClosing { self.readMore() }

@@ -102,6 +102,8 @@ final class JournalReader: DialedClient {
     done?()
   }
 
+  func skip(because reason: String) { outcome.complaint = reason }
+
   func end() {
     phase = .idle
     done = nil

@@ -52,7 +52,12 @@ final class OrderGateways {
           return answer.fail(OrderFailure.shed)
         }
         guard !isClosed, .now() < deadline else {
-          return answer.fail(OrderFailure.gaveUp("\(name): \(result.map(\.inShort))"))
+          let reason =
+            switch result {
+            case .success(let response): response.inShort
+            case .failure(let error): "\(error)"
+            }
+          return answer.fail(OrderFailure.gaveUp("\(name): \(reason)"))
         }
         board.retried("request " + Self.reason(of: result))
         again(after: attempts) { attempt(attempts + 1) }

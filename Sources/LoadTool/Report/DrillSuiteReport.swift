@@ -19,7 +19,7 @@ package struct DrillSuiteReport: Encodable, Sendable {
       return [
         verdict.detectionText ?? "–",
         "\((verdict.stallSeconds * 100).rounded(.up) / 100) s" + limit(verdict.limits.maxStallSeconds),
-        (verdict.recoveryText ?? "–") + limit(verdict.limits.maxRecoverySeconds), "\(verdict.total(.lost, .lost))",
+        (verdict.recoveryText ?? "–") + limit(verdict.limits.maxRecoverySeconds), verdict.total(.lost, .lost),
         outcome,
       ]
     }
@@ -55,7 +55,7 @@ package struct DrillSuiteReport: Encodable, Sendable {
 
   /// Why drills have failed, and what qualifies a verdict.
   private var findings: [String] {
-    failed.map { "\($0.name): \($0.objections.joined(separator: "; "))." }
+    failed.map { "\($0.name): \($0.objections.abridged.joined(separator: "; "))." }
       + drills.flatMap { drill in (drill.verdict?.warnings ?? []).map { "\(drill.name): \($0)" } }
       + (verdicts.contains { $0.deployment?.hasDebugBuild == true } ? [Deployment.debugWarning] : [])
   }

@@ -41,7 +41,9 @@ extension RunReport {
   package var warnings: [String] { [] }
 
   /// The verdict in one sentence, and more if it would mislead.
-  package var headline: String {
+  package var headline: String { headline(naming: objections) }
+
+  private func headline(naming objections: [String]) -> String {
     let outcome = isPassed ? "Passed: \(successSummary)." : "Failed: \(objections.joined(separator: "; "))."
     let verdict = ([outcome] + warnings).joined(separator: " ")
     guard deployment?.hasDebugBuild == true else { return verdict }
@@ -62,15 +64,16 @@ extension RunReport {
     let failures = checks.filter { $0.outcome == .failed }.map { row($0.label ?? $0.name, "\($0.value)  FAILED") }
     let totals = row("checks", "\(count(.passed)) passed, \(count(.failed)) failed, \(count(.skipped)) skipped")
     let more = pagePath.map { "Report: \($0)" } ?? "All figures: use --html FILE, or redirect the output."
-    var lines = [headline] + failures
+    var lines = [headline(naming: objections.abridged)] + failures
     lines += remarks.prefix(4).map { "  \($0)" }
     lines += mainFigures.map { row($0.title, $0.value) }
     return (lines + [totals, more]).joined(separator: "\n")
   }
 
   func addSummary(to page: inout HTMLPage) {
-    page.verdict(headline, isPassed: isPassed)
+    page.verdict(headline(naming: objections.abridged), isPassed: isPassed)
     page.mainFigures(mainFigures)
+    if objections.abridged != objections { page.list(objections) }
     if let deployment { page.paragraph("Target: \(deployment)") }
   }
 
@@ -87,4 +90,9 @@ extension RunReport {
     }
     return page.text
   }
+}
+
+extension [String] {
+  /// The first few objections, for people. A cluster that is down causes a dozen.
+  var abridged: [String] { count > 4 ? Array(prefix(3)) + ["and \(count - 3) more"] : self }
 }

@@ -98,6 +98,17 @@ struct NegativeControlTests {
     }
   }
 
+  @Test("a cluster that is down has a short headline, and its losses are unknown")
+  func outage() throws {
+    var run = try Run()
+    for line in ["unreadable journals", "disconnects", "failed proofs", "unfinished parties", "audits of the store"] {
+      try Self.plant(line, in: &run)
+    }
+    let page = run.verdict.page(name: "", date: "")
+    #expect(page.contains("; and 2 more.</p>") && page.contains("<dt>lost</dt><dd>unknown</dd>"))
+    #expect(page.contains("findings: 1") && run.verdict.headline.contains("findings: 1"))
+  }
+
   @Test("a suite names what it has skipped, and fails if a drill could not run or none did")
   func suites() throws {
     var suite = Self.suite([try Run().verdict, nil])
