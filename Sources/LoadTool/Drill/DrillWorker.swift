@@ -5,8 +5,6 @@ final class DrillWorker {
   /// Enough to keep a server busy, and few enough for any listen queue.
   private static let maxConnecting = 32
   private static let maxReading = 32
-  /// After so long without a journal the others are not tried. Each would take as long to fail.
-  private static let readTimeout: UInt64 = 120_000_000_000
 
   let scenario: DrillScenario
   let gateways: [LoadDialer]
@@ -206,12 +204,14 @@ final class DrillWorker {
   }
 
   /// Reads the rest of all journals, and the final states.
-  func readAll() -> EventLoopFuture<Void> {
+  ///
+  /// - Parameter timeout: after so long without a journal the others are not tried. Each would take as long to fail.
+  func readAll(timeout: TimeAmount = .minutes(2)) -> EventLoopFuture<Void> {
     unread = rooms[...]
     isFinal = true
     lastRead = DrillRunner.now
     return eventLoop.wait(lookingEvery: .milliseconds(10)) {
-      if DrillRunner.now - self.lastRead > Self.readTimeout {
+      if DrillRunner.now - self.lastRead > timeout.nanoseconds {
         while let room = self.unread.popFirst() { room.reader.skip(because: "no other journal could be read") }
       }
       self.readMore()
@@ -253,7 +253,8 @@ final class DrillWorker {
     let allClosed = EventLoopFuture<Void>.andAllComplete(channels.closeAll(), on: eventLoop)
     allClosed.assumeIsolated().whenComplete { _ in
       for room in self.rooms { room.takeApart() }
-      self.rooms = []
+      // An empty slice still holds its array.
+      (self.rooms, self.unread, self.unconnected) = ([], [], [])
     }
     return allClosed
   }
