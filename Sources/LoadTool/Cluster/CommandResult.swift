@@ -1,7 +1,7 @@
 import Foundation
 import Processes
 
-/// A command that has run to its end, also in a cancelled task.
+/// A command that has run to its end, also in a cancelled task. Only one without a timeout is killed by cancellation.
 package struct CommandResult: Sendable {
   /// Above the 90 s after which supervisors kill a process that does not stop.
   static let defaultTimeout = Duration.seconds(120)
@@ -17,7 +17,13 @@ package struct CommandResult: Sendable {
     // Our own output may be gone after an interruption, and the command would fail to write there.
     let log = FileManager.default.temporaryDirectory.appending(path: "stonepot-command-\(UUID()).log")
     defer { unlink(log.path) }
-    exit = try await Subprocess(command, environment: environment, log: log.path).wait(killingAfter: timeout)
+    let process = try Subprocess(command, environment: environment, log: log.path)
+    exit = try await withTaskCancellationHandler {
+      try await process.wait(killingAfter: timeout)
+    } onCancel: {
+      if timeout == nil { process.send(SIGKILL) }
+    }
+    if timeout == nil { try Task.checkCancellation() }
     output = String(decoding: try Data(contentsOf: log), as: UTF8.self).trimmingCharacters(in: .newlines)
   }
 

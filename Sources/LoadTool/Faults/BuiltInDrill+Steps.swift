@@ -33,30 +33,33 @@ private struct StepBuilder {
   typealias Member = ClusterStatus.Member
 
   private static let slotCount = 1024
+  /// By how many slots hashing may miss a node's share: more than five standard deviations.
+  private static let shareTolerance = 86
 
   let members: [Member]
   let setup: DrillSetup
 
   private var nodes: [Member] { members.filter { $0.kind == .node } }
+  private var claimedSlots: DrillProof.Counter { .metric("slots_claimed_total", of: nodes) }
   private var old: String { setup.oldProgram ?? setup.program }
 
   func outage(_ action: ProcessAction, _ down: [Member], seconds: Double) -> [DrillStep] {
-    // Slots of an operator's cluster may have been moved by hand.
-    let hasShares = down[0].kind == .node && (setup.adapter == nil || setup.oldProgram != nil)
-    return down.map { [DrillStep.run(action, $0)] }.joined(separator: [.wait(seconds: 0.3)]) + [.wait(seconds: seconds)]
-      + down.map { .run(.start, $0) } + (hasShares ? down.map(awaitShare) : [])
+    down.map { [DrillStep.run(action, $0)] }.joined(separator: [.wait(seconds: 0.3)]) + [.wait(seconds: seconds)]
+      + down.map { .run(.start, $0) } + down.filter { $0.kind == .node }.map(awaitShare)
       + [.awaitRecovery(members.filter { $0.kind == down[0].kind })]
   }
 
-  /// Hashing gives a node about the share of its weight.
   private func awaitShare(of node: Member) -> DrillStep {
-    .awaitSlots(node, atLeast: Self.slotCount * node.weight / nodes.reduce(0) { $0 + $1.weight } * 3 / 4)
+    let share = Self.slotCount * node.weight / nodes.reduce(0) { $0 + $1.weight } - Self.shareTolerance
+    // Slots of an operator's cluster may have been moved by hand.
+    return .awaitSlots(node, atLeast: max(1, setup.adapter == nil ? share : min(share, node.slots)))
   }
 
   // MARK: A node that lives and cannot work
 
   func freeze(_ node: Member) -> [DrillStep] {
-    failover(from: node, by: [.freeze], "is frozen", during: [.wait(seconds: 20)]) + [
+    let frozen: [DrillStep] = [.wait(seconds: 1), .prove(.isFrozen(node)), .wait(seconds: 19)]
+    return failover(from: node, by: [.freeze], "is frozen", during: frozen) + [
       .prove(.noStaleReads(node)), awaitShare(of: node), .awaitRecovery(nodes), fencedWrites(of: node),
       .prove(.rise(.metric("slots_lost_total", of: [node]), within: nil, "slots that \(node.name) lost")),
     ]
@@ -68,7 +71,9 @@ private struct StepBuilder {
       ? .servesNothing(node)
       : .rise(.metric("step_downs_total", of: [node]), within: 1...Int.max, "\(node.name) has stepped down")
     let text = "is cut off from " + links.map { $0 == .peers ? "its peers" : "the store" }.joined(separator: " and ")
-    return failover(from: node, by: links.map(ProcessAction.cut), text, during: [.wait(seconds: 15), .prove(proof)])
+    let claimed = DrillProof.rise(claimedSlots, within: nil, "slots claimed while it was cut off")
+    let cut: [DrillStep] = [.wait(seconds: 15), .prove(proof), .prove(claimed)]
+    return failover(from: node, by: links.map(ProcessAction.cut), text, during: cut)
       + [
         awaitShare(of: node), .awaitRecovery(nodes), .wait(seconds: 2), claims(atMost: 2 * Self.slotCount),
         fencedWrites(of: node),
@@ -97,7 +102,7 @@ private struct StepBuilder {
 
   /// Slots must not go back and forth.
   private func claims(atMost limit: Int) -> DrillStep {
-    .prove(.rise(.metric("slots_claimed_total", of: nodes), within: 0...limit, "at most \(limit) slots were claimed"))
+    .prove(.rise(claimedSlots, within: 0...limit, "at most \(limit) slots were claimed"))
   }
 
   private func fencedWrites(of node: Member) -> DrillStep {

@@ -8,6 +8,7 @@ package enum DrillProof: Sendable, Equatable, CustomStringConvertible {
 
   /// Since the drill began. Without a range the figure is only noted.
   case rise(Counter, within: ClosedRange<Int>?, String)
+  case isFrozen(ClusterStatus.Member)
   case servesNothing(ClusterStatus.Member)
   case noStaleReads(ClusterStatus.Member)
   case runs(ClusterStatus.Member, program: String)
@@ -22,6 +23,7 @@ package enum DrillProof: Sendable, Equatable, CustomStringConvertible {
   package var description: String {
     switch self {
     case .rise(_, _, let claim), .prints(_, _, _, _, let claim): claim
+    case .isFrozen(let member): "\(member.name) is stopped"
     case .servesNothing(let node): "\(node.name) serves nothing, as it has not read the store lately"
     case .noStaleReads(let node): "\(node.name) shows no stale state from a second after it has resumed"
     case .runs(let member, let program): "\(member.name) runs \(program)"

@@ -6,6 +6,8 @@ actor ProofChecker {
   /// After repeated faults, the cluster must be as before within this time.
   private static let recoverySeconds = 30.0
   private static let probeSeconds = 15.0
+  /// A node that has resumed is read for at least so long, and so often.
+  private static let minReading = (nanoseconds: UInt64(6_000_000_000), count: 100)
 
   private let adapter: any ClusterAdapter
   private let gateways: [LoadDialing]
@@ -33,11 +35,14 @@ actor ProofChecker {
       let rise = try await read(counter) - (baselines.first { $0.counter == counter }?.value ?? 0)
       guard let range else { return .note("\(proof): \(rise)") }
       return try .proof("\(proof) (count: \(rise))", if: range.contains(rise))
+    case .isFrozen(let member): return try await checkFrozen(member)
     case .servesNothing(let node):
       return try await .proof("\(proof)", if: adapter.query(.view, node).contains(#""fresh":false"#))
     case .noStaleReads(let node):
-      let (reads, stale) = try await countStaleReads(at: node)
-      return try .proof("\(proof) (\(stale) of \(reads) reads were stale)", if: reads > 0 && stale == 0)
+      let (reads, stale, early) = try await countStaleReads(at: node)
+      return try .proof(
+        "\(proof) (\(stale) of \(reads) reads were stale, and \(early) in the first second)",
+        if: reads > 0 && stale == 0)
     case .runs(let member, let program):
       let paths = ["/proc/\(try await adapter.query(.pid, member))/exe", program]
       return try .proof("\(proof)", if: Set(paths.map { URL(filePath: $0).resolvingSymlinksInPath().path }).count == 1)
@@ -125,25 +130,28 @@ actor ProofChecker {
     return sum
   }
 
-  /// Reads rooms at a gateway and then at the node, which must not be behind. Reads in the first second do not count.
-  private func countStaleReads(at node: ClusterStatus.Member) async throws -> (reads: Int, stale: Int) {
+  /// Reads rooms at a gateway and then at the node, which must not be behind. Stale reads in the first second are `early`.
+  private func countStaleReads(at node: ClusterStatus.Member) async throws -> (reads: Int, stale: Int, early: Int) {
     let start = DrillRunner.now
     let url = try await adapter.query(.url, node)
     guard let target = LoadTarget(url: url) else { throw DrillError("'\(url)' is no URL of \(node.name)") }
     let (direct, gateway) = (try await LoadDialing(target), gateways[0])
-    var (reads, stale) = (0, 0)
-    for number in (0...).lazy.prefix(while: { _ in DrillRunner.now - start < 6_000_000_000 }) {
+    var (attempts, reads, stale, early) = (0, 0, 0, 0)
+    for number in 0... {
+      if attempts >= Self.minReading.count, DrillRunner.now - start > Self.minReading.nanoseconds { break }
       try await Task.sleep(for: .milliseconds(5))
       let room = "\(scenario.roomPrefix)-\(number % scenario.rooms)"
       let token = gateway.target.tokens?.token(for: DrillRoom.names.id(0), in: room, of: DrillOperation.tenant)
       let request = WebRequest("GET", gateway.target.path + room + (token.map { "?token=\($0)" } ?? ""))
       let position = { (server: LoadDialing) in try await server.send(request).field("seq").flatMap { Int($0) } }
       let counts = DrillRunner.now - start > RoomAudit.staleLimit
-      guard let before = try await position(gateway), let after = try await position(direct), counts else { continue }
-      reads += 1
-      if after < before { stale += 1 }
+      if counts { attempts += 1 }
+      guard let before = try await position(gateway), let after = try await position(direct) else { continue }
+      if counts { reads += 1 }
+      guard after < before else { continue }
+      if counts { stale += 1 } else { early += 1 }
     }
-    return (reads, stale)
+    return (reads, stale, early)
   }
 }
 

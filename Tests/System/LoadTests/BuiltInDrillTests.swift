@@ -37,6 +37,24 @@ struct BuiltInDrillTests {
     #expect(commands == expected)
   }
 
+  @Test("a node must get its share back, or what it had if slots were moved away", arguments: [("a", 200), ("b", 426)])
+  func shares(name: String, slots: Int) throws {
+    var setup = setup
+    setup.adapter = try CommandAdapter("/bin/true")
+    let node = try #require(members.first { $0.name == name })
+    let steps = try BuiltInDrill.kill.steps(for: members, only: [name], setup: setup)
+    #expect(steps.contains(.awaitSlots(node, atLeast: slots)))
+  }
+
+  @Test("an interruption ends a command without a timeout, and lets others finish")
+  func interruption() async throws {
+    let audit = Task { try await CommandResult(of: ["sleep", "100"], timeout: nil) }
+    let undo = Task { try await CommandResult(of: ["sh", "-c", "sleep 0.2; echo done"]) }
+    for task in [audit, undo] { task.cancel() }
+    await #expect(throws: CancellationError.self) { try await audit.value }
+    #expect(try await undo.value.output == "done")
+  }
+
   @Test("systemd's units must be those of the members")
   func units() throws {
     let (adapter, local) = (try CommandAdapter("systemd"), [LoadTarget(host: "localhost", port: 1)])
