@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import signal
 import socket
 import subprocess
@@ -120,6 +121,14 @@ def test_a_script_of_the_checkout_runs_and_times_its_kill():
     done = drill(str(SCRIPTS / "kill"), *URLS, *SMALL)
     assert done.returncode == 0, done.stdout + done.stderr
     assert "known after" in done.stdout
+
+
+@pytest.mark.usefixtures("cluster")
+def test_a_copy_of_a_released_script_finds_its_functions():
+    lines = [f"source {SCRIPTS}/words", "cluster/tenants probe 0", "kill_and_time node-2", "check_claims 0 5"]
+    Path("copy").write_text("\n".join(lines))
+    output = subprocess.check_output(["/bin/bash", "copy"], text=True)
+    assert re.fullmatch(r"\d+ \d+\ndetected \d+\nproof \d+ slots .*\n", output)
 
 
 def test_all_drills_of_the_checkout_are_programs():

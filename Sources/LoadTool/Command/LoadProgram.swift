@@ -7,5 +7,6 @@ struct LoadProgram: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "stonepot",
     abstract: "Load tests and failover drills.",
-    version: stonepotVersion, subcommands: [LoadCommand.self, DrillCommand.self, PlanCommand.self, ProxiesCommand.self])
+    version: stonepotVersion,
+    subcommands: [LoadCommand.self, DrillCommand.self, PlanCommand.self, ProbeCommand.self, ProxiesCommand.self])
 }

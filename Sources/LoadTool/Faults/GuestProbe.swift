@@ -2,7 +2,7 @@ import Foundation
 import NIOCore
 
 /// Guests of one more restaurant, who order one after the other. Unlike the load, they never retry after a response.
-actor GuestProbe {
+package actor GuestProbe {
   private var gateways: [LoadDialing]
   private let tenant: String
   private var isOpen = false
@@ -11,10 +11,14 @@ actor GuestProbe {
 
   init(gateways: [LoadDialing], tenant: String) { (self.gateways, self.tenant) = (gateways, tenant) }
 
+  package init(of cluster: ClusterStatusClient, tenant: String) {
+    self.init(gateways: cluster.gateways, tenant: tenant)
+  }
+
   /// The latency of their requests.
   ///
   /// - Parameter seconds: nil to go on until the task is cancelled.
-  func measure(seconds: Double?) async throws -> Ranked {
+  package func measure(seconds: Double?) async throws -> Ranked {
     try await openRestaurant()
     nanoseconds = []
     let start = DrillRunner.now
