@@ -5,7 +5,7 @@ extension DrillVerdict {
   /// A table for people to read.
   func summary(of name: String, comparison: LoadComparison?) -> String {
     func row(_ title: String, _ value: String) -> String {
-      "  " + title.padding(toLength: 24, withPad: " ", startingAt: 0) + value
+      "  " + title.padding(to: 24) + value
     }
     var lines = headerLines
     lines += [

@@ -55,10 +55,6 @@ extension LoadReport.Latency {
   }
 }
 
-extension String {
-  func padding(to width: Int) -> String { self + String(repeating: " ", count: max(0, width - count)) }
-}
-
 extension LoadComparison {
   var summary: String {
     let lines = mainRows.map(\.cells).map { "  \($0[0].padding(to: 23)) \($0[1]) → \($0[2])  \($0[3])" }

@@ -70,8 +70,7 @@ package struct DrillSuiteReport: Encodable, Sendable {
     let rows = [Self.columns] + attempted.map { [$0.name] + $0.figures }
     let widths = Self.columns.indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
     let table = rows.map { row in
-      zip(row, widths).dropLast().map { "  " + $0 + String(repeating: " ", count: $1 - $0.count) }.joined()
-        + "  " + (row.last ?? "")
+      zip(row, widths).dropLast().map { "  " + $0.padding(to: $1) }.joined() + "  " + (row.last ?? "")
     }
     return ([headline] + findings + table + skips + (pagePath.map { ["Report: \($0)"] } ?? [])).joined(separator: "\n")
   }

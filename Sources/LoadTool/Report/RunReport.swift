@@ -57,9 +57,7 @@ extension RunReport {
   ///
   /// - Parameter pagePath: where the report is written.
   package func shortSummary(pagePath: String?) -> String {
-    func row(_ title: String, _ value: String) -> String {
-      "  " + title + String(repeating: " ", count: max(1, 24 - title.count)) + value
-    }
+    func row(_ title: String, _ value: String) -> String { "  \(title.padding(to: 23)) \(value)" }
     let count = { outcome in checks.count { $0.outcome == outcome } }
     let failures = checks.filter { $0.outcome == .failed }.map { row($0.label ?? $0.name, "\($0.value)  FAILED") }
     let totals = row("checks", "\(count(.passed)) passed, \(count(.failed)) failed, \(count(.skipped)) skipped")
@@ -95,4 +93,8 @@ extension RunReport {
 extension [String] {
   /// The first few objections, for people. A cluster that is down causes a dozen.
   var abridged: [String] { count > 4 ? Array(prefix(3)) + ["and \(count - 3) more"] : self }
+}
+
+extension String {
+  package func padding(to width: Int) -> String { self + String(repeating: " ", count: max(0, width - count)) }
 }
