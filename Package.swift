@@ -42,6 +42,7 @@ let withRuntime = LinkerSetting.unsafeFlags(
   ] + (isRecording ? ["-Xclang-linker", "-fprofile-generate"] : []), .when(platforms: [.linux], configuration: .release)
 )
 
+let heap = Target.Dependency.product(name: "HeapModule", package: "swift-collections")
 let collections = Target.Dependency.product(name: "DequeModule", package: "swift-collections")
 let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
@@ -269,7 +270,7 @@ let clusterTests: [Target] = [
     name: "JSONTextTests", dependencies: ["JSONText", "TestSupport", "TestProcess"], swiftSettings: settings),
   .testTarget(name: "RoomCoreTests", dependencies: ["RoomCore", "JSONText", "TestSupport"], swiftSettings: settings),
   .testTarget(
-    name: "MembershipTests", dependencies: ["Membership", "RoomCore", "TestSupport"], swiftSettings: settings),
+    name: "MembershipTests", dependencies: ["Membership", "RoomCore", "TestSupport", heap], swiftSettings: settings),
   .testTarget(name: "TracesTests", dependencies: ["Traces", "RoomCore", logging, tracing], swiftSettings: settings),
   .testTarget(
     name: "OutgoingTests",
@@ -406,8 +407,7 @@ let systemTests: [Target] = [
     name: "simulate",
     dependencies: [
       "RestaurantAPI", "Orders", "Gateway", "Link", "Rooms", "Wire", "Store", "Ordering", "Membership", "RoomCore",
-      "TestSupport", logging,
-      .product(name: "HeapModule", package: "swift-collections"),
+      "TestSupport", logging, heap,
       .product(name: "NIOCore", package: "swift-nio"),
       .product(name: "NIOWebSocket", package: "swift-nio"),
     ],

@@ -115,12 +115,12 @@ struct EndedRoomTests {
     try await withHouse(settings) { house async throws in
       await leave(ward, in: house)
       house.time.advance(by: .seconds(5000))
-      house.store.faults.writeError = .unavailable("broken for the test")
+      house.store.writeError = .unavailable("broken for the test")
       await house.registry.deleteEndedRooms()
       #expect(try await names(house) == ["ward"])
       #expect(await house.registry.read(ward) != .empty)
       await house.passivate()
-      house.store.faults.writeError = nil
+      house.store.writeError = nil
       await house.registry.deleteEndedRooms()
       #expect(try await names(house) == [])
       #expect(await house.registry.read(ward) == .empty)
@@ -140,7 +140,7 @@ struct EndedRoomTests {
       let slot = Slot(of: room("room-0"))
       let text = RoomSnapshot(room: room("room-0"), sequence: SequenceNumber(2), text: Array("{}".utf8))
       #expect(
-        try await house.store.faults.saveSnapshot(
+        try await house.store.saveSnapshot(
           text, slot: slot, epoch: try #require(house.ownership.epoch(of: slot))))
       for left in [6, 4, 2, 1] {
         await house.registry.deleteEndedRooms()

@@ -48,11 +48,11 @@ struct ExactlyOnceTests {
   func together() async throws {
     try await withHouse { house in
       let clients = [await house.connect(ward), await house.connect(ward), await house.connect(ward)]
-      house.store.faults.behaviour = .hold
+      house.store.behaviour = .hold
       for client in clients { client.send(.add(1), "one") }
       await house.untilHeld()
       for client in clients { client.send(.add(1), "one") }
-      house.store.faults.behaviour = .pass
+      house.store.behaviour = .pass
       for client in clients {
         await house.until { client.directs.count == 2 }
         #expect(client.directs == ["ack one 1", "ack one 1"])

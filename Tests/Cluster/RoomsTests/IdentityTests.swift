@@ -163,19 +163,19 @@ struct PresenceTests {
       let eve = await watcher(in: house)
       let ann = await house.connect(ward, as: "ann")
       #expect(await ann.ask(.join, by: "ann", "join") == "ack join 2")
-      house.store.faults.behaviour = .hold
+      house.store.behaviour = .hold
       eve.send(.add(1), by: "eve", "one")
       await house.untilHeld()
       ann.close()
       eve.send(.add(2), by: "eve", "two")
-      house.store.faults.releaseOne()
+      house.store.releaseOne()
       await house.untilHeld()
       #expect(!eve.transients.contains("ann offline"))
-      house.store.faults.behaviour = .answer(.failed(.unavailable("broken for the test")))
+      house.store.behaviour = .answer(.failed(.unavailable("broken for the test")))
       await eve.sees { $0.transient == "ann offline" }
       #expect(eve.answers(to: "two") == ["retry two store_unavailable"])
       #expect(await house.registry.read(ward) == .state(Array("3 total=1 trace=1 members=eve,ann online=eve".utf8)))
-      house.store.faults.behaviour = .pass
+      house.store.behaviour = .pass
     }
   }
 }

@@ -47,12 +47,12 @@ struct MovingTests {
         client.open()
         await client.sees { $0.isSync }
       }
-      house.store.faults.behaviour = .hold
+      house.store.behaviour = .hold
       ann.send(.add(1), "one")
       await house.untilHeld()
       for client in [ann, bob] { client.send(.add(1), "two") }
       house.registry.depose(Slot(of: ward), try #require(house.ownership.epoch(of: Slot(of: ward))))
-      house.store.faults.behaviour = .pass
+      house.store.behaviour = .pass
       for client in [ann, bob] { await client.sees { $0.ending == .moved } }
       // The current operation was committed and is settled. Those after it are not.
       #expect(ann.directs == ["ack one 1"])

@@ -85,7 +85,7 @@ struct OneOrderTests {
     try await withHouse { house in
       let ann = await house.connect(ward)
       for number in 1...4 { _ = await ann.ask(.add(Int64(number)), "\(number)") }
-      house.store.faults.readError = .unavailable("broken for the test")
+      house.store.readError = .unavailable("broken for the test")
       let client = house.client(ward)
       client.open(since: 1)
       await client.sees { $0.isSync }
@@ -131,7 +131,7 @@ struct OneOrderTests {
       await house.passivate()
       house.time.advance(by: .seconds(120))
       await house.registry.runHousekeeping(clock: OnePassClock())
-      let rest = try await house.store.faults.journal(of: ward, after: .zero, through: SequenceNumber(5))
+      let rest = try await house.store.journal(of: ward, after: .zero, through: SequenceNumber(5))
       #expect(rest == nil)
 
       let client = house.client(ward)

@@ -146,14 +146,14 @@ private struct RandomDriver {
   }
 
   private mutating func holdOrRelease() {
-    house.store.faults.behaviour = random.chance(1, in: 2) ? .hold : .pass
+    house.store.behaviour = random.chance(1, in: 2) ? .hold : .pass
   }
 
   private mutating func breakReads() {
-    house.store.faults.readError = random.chance(1, in: 3) ? .unavailable("broken by the seed") : nil
+    house.store.readError = random.chance(1, in: 3) ? .unavailable("broken by the seed") : nil
   }
 
-  private mutating func toggle(_ gate: GatedStore.Gate) {
+  private mutating func toggle(_ gate: FaultyStore.Gate) {
     if random.chance(1, in: 2) { house.store.close(gate) } else { house.store.open(gate) }
   }
 
@@ -176,9 +176,9 @@ private struct RandomDriver {
 
   private func heal() {
     house.store.forgetPlan()
-    house.store.faults.readError = nil
-    house.store.faults.behaviour = .pass
-    for gate in GatedStore.Gate.allCases { house.store.open(gate) }
+    house.store.readError = nil
+    house.store.behaviour = .pass
+    for gate in FaultyStore.Gate.allCases { house.store.open(gate) }
   }
 
   // MARK: Checks

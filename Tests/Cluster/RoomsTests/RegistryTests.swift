@@ -33,7 +33,7 @@ struct RegistryTests {
       #expect(house.registry.warmCount == 1 && house.store.calls(at: .snapshot) == 0)
 
       await house.passivate()
-      let stored = try await house.store.faults.load(ward)
+      let stored = try await house.store.load(ward)
       #expect(stored?.snapshot?.sequence == SequenceNumber(1))
       let loads = house.store.calls(at: .load)
       #expect(await house.registry.read(ward) == .state(Array("1 total=1 trace=1 members= online=".utf8)))
@@ -237,12 +237,12 @@ struct RegistryTests {
     try await withHouse(adjusted { $0.turnLimit = 2 }) { house in
       let registry = house.registry
       let ann = await house.connect(ward)
-      house.store.faults.behaviour = .hold
+      house.store.behaviour = .hold
       for number in 1...7 { ann.send(.add(1), "\(number)") }
       async let reading = registry.read(ward)
       await house.untilHeld()
       let stop = Task { await registry.stop() }
-      house.store.faults.behaviour = .pass
+      house.store.behaviour = .pass
       await stop.value
       #expect(ann.directs == (1...7).map { "ack \($0) \($0)" })
       _ = await reading
@@ -263,7 +263,7 @@ struct RegistryTests {
     try await withHouse(adjusted { $0.turnLimit = 1 }) { house in
       let registry = house.registry
       let ann = await house.connect(ward)
-      house.store.faults.behaviour = .hold
+      house.store.behaviour = .hold
       ann.send(.add(1), "one")
       await house.untilHeld()
       let stop = Task { await registry.stop() }
@@ -272,7 +272,7 @@ struct RegistryTests {
       late.open()
       ann.send(.add(2), "two")
       async let reading = registry.read(ward)
-      house.store.faults.behaviour = .pass
+      house.store.behaviour = .pass
       await stop.value
       _ = await reading
       await late.sees { $0.isSync || $0.ending == .moved }
@@ -297,7 +297,7 @@ struct RegistryTests {
   func overload() async throws {
     try await withHouse(adjusted { $0.mailboxCapacity = 3 }) { house in
       let ann = await house.connect(ward)
-      house.store.faults.behaviour = .hold
+      house.store.behaviour = .hold
       ann.send(.add(1), "1")
       await house.untilHeld()
       #expect((2...4).map { ann.send(.add(1), "\($0)") } == [.taken, .taken, .taken])
@@ -306,7 +306,7 @@ struct RegistryTests {
       let late = house.client(ward)
       late.open()
       #expect(ann.send(.add(1), "6") == .full)
-      house.store.faults.behaviour = .pass
+      house.store.behaviour = .pass
       await late.sees { $0.isSync }
       #expect(late.position == 4)
       #expect(await ann.ask(.add(1), "5") == "ack 5 5")
@@ -318,17 +318,17 @@ struct RegistryTests {
     try await withHouse { house in
       let broken = await house.connect(room("broken"))
       let sound = await house.connect(room("sound"))
-      house.store.faults.behaviour = .hold
+      house.store.behaviour = .hold
       broken.send(.add(1), "one")
       await house.untilHeld()
       house.store.plan(.pass)
       sound.send(.add(1), "one")
       await house.untilHeld(2)
-      house.store.faults.releaseOne(as: .answer(.failed(.unavailable("broken for the test"))))
-      house.store.faults.releaseOne()
+      house.store.releaseOne(as: .answer(.failed(.unavailable("broken for the test"))))
+      house.store.releaseOne()
       await sound.sees { $0.direct == "ack one 1" }
       await broken.sees { $0.direct == "retry one store_unavailable" }
-      house.store.faults.behaviour = .pass
+      house.store.behaviour = .pass
     }
   }
 }
@@ -360,7 +360,7 @@ struct TimerTests {
       let journal = try await house.journal(ward)
       #expect(journal.last?.event == .ended && journal.last?.cause == nil)
       try await house.expectTimer(of: ward, at: nil)
-      let due = try await house.store.faults.dueTimers(
+      let due = try await house.store.dueTimers(
         at: Timestamp(millis: .max), in: house.ownership.owned, after: nil, limit: 9)
       #expect(due.isEmpty)
     }
@@ -375,7 +375,7 @@ struct TimerTests {
       try await house.restart()
       let slot = Slot(of: ward)
       let epoch = try #require(house.ownership.epoch(of: slot))
-      #expect(try await house.store.faults.setTimer(nil, of: ward, slot: slot, epoch: epoch))
+      #expect(try await house.store.setTimer(nil, of: ward, slot: slot, epoch: epoch))
       await finishTurn(of: house.connect(ward))
       try await house.expectTimer(of: ward, at: house.time.now().advanced(by: .seconds(1)))
     }
@@ -386,7 +386,7 @@ struct TimerTests {
     try await withHouse { house in
       let ann = await house.connect(ward)
       #expect(await ann.ask(.setIdle(1000), "idle") == "ack idle 1")
-      let armed = try await house.store.faults.load(ward)?.timer
+      let armed = try await house.store.load(ward)?.timer
       house.time.advance(by: .milliseconds(900))
       #expect(await ann.ask(.add(1), "one") == "ack one 2")
       try await house.expectTimer(of: ward, at: armed)
@@ -450,10 +450,10 @@ struct TimerTests {
       house.time.advance(by: .milliseconds(900))
       #expect(await ann.ask(.add(1), "one") == "ack one 2")
       house.time.advance(by: .milliseconds(200))
-      house.store.faults.writeError = .unavailable("broken for the test")
+      house.store.writeError = .unavailable("broken for the test")
       await house.registry.wakeDueRooms()
       await finishTurn(of: ann)
-      house.store.faults.writeError = nil
+      house.store.writeError = nil
       await house.registry.wakeDueRooms()
       await finishTurn(of: ann)
       try await house.expectTimer(of: ward, at: house.time.now().advanced(by: .milliseconds(800)))
@@ -474,12 +474,12 @@ struct SnapshotTests {
       store.open(.snapshot)
       await house.drain()
       await house.until { store.calls(at: .snapshot) == 1 }
-      var saved = try await store.faults.load(ward)?.snapshot?.sequence
-      while saved == nil { saved = try await store.faults.load(ward)?.snapshot?.sequence }
+      var saved = try await store.load(ward)?.snapshot?.sequence
+      while saved == nil { saved = try await store.load(ward)?.snapshot?.sequence }
       #expect(saved == SequenceNumber(5))
 
       // As after a crash: a snapshot at 5, and later events in the journal.
-      let stored = try await store.faults.load(ward)
+      let stored = try await store.load(ward)
       #expect(stored?.journal.map(\.last) == [SequenceNumber(6), SequenceNumber(7)])
       try await house.start()
       let trace = (1...7).reduce(Int64(0)) { $0 * 31 + Int64($1) & 0xFFFF_FFFF }
@@ -496,11 +496,11 @@ struct SnapshotTests {
     try await withHouse(adjusted { $0.snapshotInterval = 2 }) { house in
       let store = house.store
       let ann = await house.connect(ward)
-      store.faults.writeError = .unavailable("broken for the test")
+      store.writeError = .unavailable("broken for the test")
       for number in 1...3 { #expect(await ann.ask(.add(1), "\(number)") == "ack \(number) \(number)") }
       await house.until { store.calls(at: .snapshot) >= 1 }
       await house.drain()
-      store.faults.writeError = nil
+      store.writeError = nil
       let calls = store.calls(at: .snapshot)
       for number in 4...6 { #expect(await ann.ask(.add(1), "\(number)") == "ack \(number) \(number)") }
       await house.until { store.calls(at: .snapshot) > calls }

@@ -15,7 +15,7 @@ struct SavedBeforeSentTests {
     try await withHouse { house in
       let full = await house.connect(ward, .full)
       let delta = await house.connect(ward, .delta)
-      house.store.faults.behaviour = .hold
+      house.store.behaviour = .hold
       delta.send(.add(1), "one")
       await house.untilHeld()
       let outputs = house.listener.outputs
@@ -40,7 +40,7 @@ struct SavedBeforeSentTests {
       #expect(house.listener.outputs == outputs)
       #expect(delta.directs.isEmpty && full.changes.isEmpty)
 
-      house.store.faults.releaseOne()
+      house.store.releaseOne()
       await delta.sees { $0.direct == "ack one 1" }
       await house.untilHeld()
       await house.drain()
@@ -49,7 +49,7 @@ struct SavedBeforeSentTests {
       #expect(full.directs.isEmpty && late.sights.isEmpty && resuming.sights.isEmpty)
       #expect(reading.withLock { $0 } == nil)
 
-      house.store.faults.behaviour = .pass
+      house.store.behaviour = .pass
       await delta.sees { $0.isSync && $0.position == 2 }
       await late.sees(upTo: 2)
       await resuming.sees(upTo: 2)
@@ -82,7 +82,7 @@ struct SavedBeforeSentTests {
     try await withHouse { house in
       let ann = await house.connect(ward)
       #expect(await ann.ask(.join, "join") == "ack join 1")
-      house.store.faults.behaviour = .hold
+      house.store.behaviour = .hold
       ann.send(.add(1), "one")
       await house.untilHeld()
 
@@ -96,12 +96,12 @@ struct SavedBeforeSentTests {
       let registry = house.registry
       async let reading = registry.read(ward)
       await house.drain()
-      house.store.faults.releaseOne()
+      house.store.releaseOne()
       await house.untilHeld()
       let seen = ann.sights.count
       let loads = house.store.calls(at: .load)
-      house.store.faults.releaseOne(as: failure.behaviour)
-      house.store.faults.behaviour = .pass
+      house.store.releaseOne(as: failure.behaviour)
+      house.store.behaviour = .pass
       await late.sees { $0.isSync }
       await house.drain()
       // The room reads the journal only if it does not know whether the commit was written.
@@ -131,16 +131,16 @@ struct SavedBeforeSentTests {
   func dependents(_ failure: Failure) async throws {
     try await withHouse { house in
       let ann = await house.connect(ward)
-      house.store.faults.behaviour = .hold
+      house.store.behaviour = .hold
       ann.send(.add(1), "one")
       await house.untilHeld()
       ann.send(.setIdle(1_000_000), "idle")
       ann.send(.leaveIdle, "leave")
       await house.drain()
-      house.store.faults.releaseOne()
+      house.store.releaseOne()
       await house.untilHeld()
-      house.store.faults.releaseOne(as: failure.behaviour)
-      house.store.faults.behaviour = .pass
+      house.store.releaseOne(as: failure.behaviour)
+      house.store.behaviour = .pass
       await ann.sees { $0.direct?.contains(" leave ") == true }
       #expect(await ann.ask(.setIdle(1_000_000), "idle") == "ack idle 2")
       #expect(await ann.ask(.leaveIdle, "leave") == "ack leave 3")
@@ -171,16 +171,16 @@ struct SavedBeforeSentTests {
     settings.turnBytes = 1
     try await withHouse(settings) { house in
       let ann = await house.connect(ward)
-      house.store.faults.behaviour = .hold
+      house.store.behaviour = .hold
       for number in 1...3 { ann.send(.add(Int64(number)), "\(number)") }
       for number in 1...3 {
         await house.untilHeld()
         await house.drain()
         #expect(ann.directs.count == number - 1)
-        house.store.faults.releaseOne()
+        house.store.releaseOne()
         await ann.sees { $0.direct == "ack \(number) \(number)" }
       }
-      house.store.faults.behaviour = .pass
+      house.store.behaviour = .pass
       try await house.expectJournal(of: ward, count: 3)
     }
   }
@@ -214,7 +214,7 @@ struct SavedBeforeSentTests {
     try await withHouse { house in
       let ann = await house.connect(ward)
       #expect(await ann.ask(.add(1), "one") == "ack one 1")
-      house.store.faults.behaviour = .hold
+      house.store.behaviour = .hold
       ann.send(.add(2), "two")
       await house.untilHeld()
       let late = house.client(ward)
@@ -227,9 +227,9 @@ struct SavedBeforeSentTests {
         readings.withLock { $0 += 1 }
       }
       await house.drain()
-      house.store.faults.releaseOne()
+      house.store.releaseOne()
       await house.untilHeld()
-      house.store.faults.behaviour = .answer(.stale)
+      house.store.behaviour = .answer(.stale)
       await late.sees { $0.ending == .moved }
       await ann.sees { $0.ending == .moved }
       await reader.value
@@ -266,7 +266,7 @@ struct SavedBeforeSentTests {
     try await withHouse { house in
       let ann = await house.connect(ward)
       #expect(await ann.ask(.add(1), "one") == "ack one 1")
-      house.store.faults.behaviour = .hold
+      house.store.behaviour = .hold
       ann.send(.add(2), "two")
       await house.untilHeld()
       let registry = house.registry
@@ -275,18 +275,18 @@ struct SavedBeforeSentTests {
       let late = house.client(ward)
       late.open()
       await house.drain()
-      house.store.faults.releaseOne()
+      house.store.releaseOne()
       await house.untilHeld()
-      house.store.faults.readError = broken
-      house.store.faults.behaviour = .answer(.unknown(broken))
+      house.store.readError = broken
+      house.store.behaviour = .answer(.unknown(broken))
       await ann.sees { $0.ending == .unavailable }
       await late.sees { $0.ending == .unavailable }
       #expect(ann.directs.last == "retry three outcome_unknown")
       #expect(await reading == .unavailable)
 
       // When the store is back, the room can be loaded.
-      house.store.faults.behaviour = .pass
-      house.store.faults.readError = nil
+      house.store.behaviour = .pass
+      house.store.readError = nil
       let back = await house.connect(ward)
       #expect(back.position == 2)
     }
@@ -297,14 +297,14 @@ struct SavedBeforeSentTests {
     try await withHouse { house in
       let ann = await house.connect(ward, .full)
       #expect(await ann.ask(.add(1), "one") == "ack one 1")
-      house.store.faults.readError = broken
-      house.store.faults.behaviour = .answer(.failed(broken))
+      house.store.readError = broken
+      house.store.behaviour = .answer(.failed(broken))
       #expect(await ann.ask(.add(2), "two") == "retry two store_unavailable")
       #expect(await ann.ask(.add(1), "one") == "ack one 1")
       let late = await house.connect(ward, .full)
       #expect(late.position == 1)
-      house.store.faults.behaviour = .pass
-      house.store.faults.readError = nil
+      house.store.behaviour = .pass
+      house.store.readError = nil
       #expect(await ann.ask(.add(2), "two") == "ack two 2")
       await late.sees(upTo: 2)
       try await house.expectJournal(of: ward, count: 2)
@@ -318,12 +318,12 @@ struct SavedBeforeSentTests {
       #expect(await ann.ask(.setIdle(1000), "idle") == "ack idle 1")
       house.time.advance(by: .seconds(2))
       let store = house.store
-      let submitted = store.faults.submittedCommits
+      let submitted = store.submittedCommits
       store.plan(.answer(.failed(broken)), .answer(.failed(broken)), .answer(.failed(broken)))
       await house.registry.wakeDueRooms()
       #expect(await ann.ask(.look, "look") == "ack look 1")
       #expect(store.plannedCount == 2)
-      #expect(store.faults.submittedCommits == submitted)
+      #expect(store.submittedCommits == submitted)
     }
   }
 }

@@ -64,7 +64,7 @@ struct StrangerTests {
       #expect(await second.ask(.add(1), "one") == "retry one rate_limited")
       #expect(await first.ask(.add(1), "two") == "ack two 2")
       try await house.expectJournal(of: room("first"), count: 2)
-      #expect(try await house.store.faults.load(room("second")) == nil)
+      #expect(try await house.store.load(room("second")) == nil)
 
       // A client with another address or with a token can create the room. Then everybody can use it.
       let other = await house.connect(room("second"))
@@ -81,9 +81,9 @@ struct StrangerTests {
   func unsaved() async throws {
     try await withHouse(adjusted { $0.addressRoomsPerHour = 1 }) { house in
       let ann = await house.connect(room("ward"), from: "192.0.2.1")
-      house.store.faults.behaviour = .answer(.failed(.unavailable("broken for the test")))
+      house.store.behaviour = .answer(.failed(.unavailable("broken for the test")))
       #expect(await ann.ask(.add(1), "one") == "retry one store_unavailable")
-      house.store.faults.behaviour = .pass
+      house.store.behaviour = .pass
       #expect(await ann.ask(.add(1), "one") == "ack one 1")
     }
   }
@@ -157,7 +157,7 @@ struct StrangerTests {
       #expect(registry.memory.usedBytes > 5 * Self.roomBytes)
       await house.passivate()
       #expect(registry.memory.usedBytes == 0)
-      house.store.faults.behaviour = .answer(.failed(.unavailable("broken for the test")))
+      house.store.behaviour = .answer(.failed(.unavailable("broken for the test")))
       let client = await house.connect(room("room-0"))
       #expect(await client.ask(.add(1), "unsaved") == "retry unsaved store_unavailable")
       await registry.stop()

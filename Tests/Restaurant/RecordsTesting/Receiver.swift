@@ -38,7 +38,7 @@ package final class Receiver: Sendable {
   }
 
   private let state = Mutex(State())
-  private let channel: Mutex<(any Channel)?> = Mutex(nil)
+  private let channel: any Channel
   package let port: Int
 
   /// - Parameter tls: the paths of a certificate and its key.
@@ -61,7 +61,8 @@ package final class Receiver: Sendable {
           guard let receiver = handler.withLock({ $0 }) else { return }
           receiver.state.withLock { $0.connections += 1 }
           channel.closeFuture.whenComplete { _ in receiver.state.withLock { $0.closedConnections += 1 } }
-          try pipeline.addHandler(ReceiverHandler(receiver))
+          try pipeline.addHandlers(
+            NIOHTTPServerRequestAggregator(maxContentLength: 64 << 20), ReceiverHandler(receiver))
         }
       }
       .bind(host: "127.0.0.1", port: 0).get()
@@ -72,10 +73,10 @@ package final class Receiver: Sendable {
 
   private init(_ channel: any Channel) {
     port = channel.localAddress?.port ?? 0
-    self.channel.withLock { $0 = channel }
+    self.channel = channel
   }
 
-  package func stop() async throws { try await channel.withLock { $0 }?.close() }
+  package func stop() async throws { try await channel.close() }
 
   package func url(_ path: String, host: String = "127.0.0.1", scheme: String = "http") -> String {
     "\(scheme)://\(host):\(port)\(path)"
@@ -112,28 +113,20 @@ package final class Receiver: Sendable {
 }
 
 private final class ReceiverHandler: ChannelInboundHandler {
-  typealias InboundIn = HTTPServerRequestPart
+  typealias InboundIn = NIOHTTPServerRequestFull
   typealias OutboundOut = HTTPServerResponsePart
 
   private let receiver: Receiver
-  private var head: HTTPRequestHead?
-  private var body: [UInt8] = []
-  private var isEndless = false
   private var isReused = false
 
   init(_ receiver: Receiver) { self.receiver = receiver }
 
   func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-    switch unwrapInboundIn(data) {
-    case .head(let head): (self.head, body) = (head, [])
-    case .body(let bytes): body += Array(buffer: bytes)
-    case .end:
-      guard let head else { return }
-      let headers = Dictionary(head.headers.map { ($0.name.lowercased(), $0.value) }) { $0 + "," + $1 }
-      let request = Receiver.Request(path: head.uri, method: head.method.rawValue, headers: headers, body: body)
-      behave(receiver.take(request, on: context.channel), context)
-      isReused = true
-    }
+    let (head, body) = (unwrapInboundIn(data).head, Array(buffer: unwrapInboundIn(data).body ?? ByteBuffer()))
+    let headers = Dictionary(head.headers.map { ($0.name.lowercased(), $0.value) }) { $0 + "," + $1 }
+    let request = Receiver.Request(path: head.uri, method: head.method.rawValue, headers: headers, body: body)
+    behave(receiver.take(request, on: context.channel), context)
+    isReused = true
   }
 
   private func behave(_ behaviour: Receiver.Behaviour, _ context: ChannelHandlerContext) {
@@ -152,7 +145,6 @@ private final class ReceiverHandler: ChannelInboundHandler {
     case .endless:
       let head = HTTPResponseHead(version: .http1_1, status: .ok, headers: ["Transfer-Encoding": "chunked"])
       context.write(wrapOutboundOut(.head(head)), promise: nil)
-      isEndless = true
       goOn(context)
     }
   }
@@ -161,11 +153,9 @@ private final class ReceiverHandler: ChannelInboundHandler {
     let chunk = ByteBuffer(string: String(repeating: "endless ", count: 1024))
     context.writeAndFlush(wrapOutboundOut(.body(.byteBuffer(chunk)))).assumeIsolated().whenSuccess { [self] in
       // Not by recursion: writes succeed at once for as long as the client reads.
-      if isEndless, context.channel.isActive { context.eventLoop.assumeIsolated().execute { self.goOn(context) } }
+      if context.channel.isActive { context.eventLoop.assumeIsolated().execute { self.goOn(context) } }
     }
   }
-
-  func channelInactive(context: ChannelHandlerContext) { isEndless = false }
 
   func errorCaught(context: ChannelHandlerContext, error: any Error) { context.close(promise: nil) }
 

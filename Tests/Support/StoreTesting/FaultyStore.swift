@@ -1,6 +1,7 @@
 package import RoomCore
 package import Store
 internal import Synchronization
+package import TestSupport
 
 /// Passes calls on to another store. A test can make it hold commits back, refuse them, or give a wrong outcome.
 package final class FaultyStore: RoomStore {
@@ -14,13 +15,19 @@ package final class FaultyStore: RoomStore {
     case writeAndAnswer(CommitOutcome)
   }
 
+  /// Where other calls than commits are counted, and can be held back.
+  package enum Gate: CaseIterable, Sendable { case load, journal, snapshot, timer, deletion }
+
   private struct State {
     var behaviour = CommitBehaviour.pass
     var held: [Held] = []
     var submitted = 0
     var readError: StoreError?
-    var journalGate: (@Sendable () async -> Void)?
     var writeError: StoreError?
+    var plan: [CommitBehaviour] = []
+    var closed: Set<Gate> = []
+    var waiting: [Gate: [CheckedContinuation<Void, Never>]] = [:]
+    var calls: [Gate: Int] = [:]
   }
 
   private struct Held: Sendable {
@@ -29,9 +36,11 @@ package final class FaultyStore: RoomStore {
   }
 
   private let inner: any RoomStore
+  private let bell: Bell
   private let state = Mutex(State())
 
-  package init(_ inner: any RoomStore) { self.inner = inner }
+  /// - Parameter bell: rings at each commit, and when a call reaches a gate.
+  package init(_ inner: any RoomStore, bell: Bell = Bell()) { (self.inner, self.bell) = (inner, bell) }
 
   // MARK: Control
 
@@ -64,12 +73,6 @@ package final class FaultyStore: RoomStore {
   /// The number of all commits that were handed in, written or not.
   package var submittedCommits: Int { state.withLock { $0.submitted } }
 
-  /// Each read of a journal waits for it.
-  package var journalGate: (@Sendable () async -> Void)? {
-    get { state.withLock { $0.journalGate } }
-    set { state.withLock { $0.journalGate = newValue } }
-  }
-
   /// Thrown by `load`, `journal`, `rooms`, `slots`, `nodes` and `dueTimers` until it is nil again.
   package var readError: StoreError? {
     get { state.withLock { $0.readError } }
@@ -82,12 +85,60 @@ package final class FaultyStore: RoomStore {
     set { state.withLock { $0.writeError = newValue } }
   }
 
+  package func close(_ gate: Gate) { state.withLock { _ = $0.closed.insert(gate) } }
+
+  package func open(_ gate: Gate) {
+    let waiting = state.withLock { state in
+      state.closed.remove(gate)
+      return state.waiting.removeValue(forKey: gate) ?? []
+    }
+    for continuation in waiting { continuation.resume() }
+  }
+
+  /// Lets the newest waiting call at a closed gate pass, before the older ones.
+  package func passLast(at gate: Gate) {
+    let last = state.withLock { $0.waiting[gate]?.popLast() }
+    last?.resume()
+  }
+
+  package func waiting(at gate: Gate) -> Int { state.withLock { $0.waiting[gate]?.count ?? 0 } }
+  package func calls(at gate: Gate) -> Int { state.withLock { $0.calls[gate, default: 0] } }
+
+  /// Sets the behaviour for each of the next commits. Those after them pass.
+  package func plan(_ behaviours: CommitBehaviour...) { state.withLock { $0.plan += behaviours } }
+
+  package var plannedCount: Int { state.withLock { $0.plan.count } }
+
+  package func forgetPlan() { state.withLock { $0.plan = [] } }
+
+  private func pass(_ gate: Gate) async {
+    await withCheckedContinuation { continuation in
+      let isOpen = state.withLock { state in
+        state.calls[gate, default: 0] += 1
+        guard state.closed.contains(gate) else { return true }
+        state.waiting[gate, default: []].append(continuation)
+        return false
+      }
+      bell.ring()
+      if isOpen { continuation.resume() }
+    }
+  }
+
   // MARK: RoomStore
 
   package var identity: StoreIdentity { inner.identity }
   package var statistics: StoreStatistics { inner.statistics }
 
   package func commit(_ commit: RoomCommit, completion: @escaping @Sendable (CommitOutcome) -> Void) {
+    switch state.withLock({ $0.plan.isEmpty ? nil : $0.plan.removeFirst() }) {
+    case .answer(let outcome): treat(commit, as: .answer(outcome), completion)
+    case .writeAndAnswer(let outcome): submit(commit) { _ in completion(outcome) }
+    case .pass, .hold, nil: submit(commit, completion)
+    }
+    bell.ring()
+  }
+
+  private func submit(_ commit: RoomCommit, _ completion: @escaping @Sendable (CommitOutcome) -> Void) {
     let behaviour: CommitBehaviour? = state.withLock { state in
       state.submitted += 1
       guard case .hold = state.behaviour else { return state.behaviour }
@@ -146,6 +197,7 @@ package final class FaultyStore: RoomStore {
   }
 
   package func load(_ room: RoomID) async throws(StoreError) -> StoredRoom? {
+    await pass(.load)
     try read()
     return try await inner.load(room)
   }
@@ -153,14 +205,15 @@ package final class FaultyStore: RoomStore {
   package func journal(
     of room: RoomID, after: SequenceNumber, through: SequenceNumber
   ) async throws(StoreError) -> [JournalRow]? {
+    await pass(.journal)
     try read()
-    await state.withLock { $0.journalGate }?()
     return try await inner.journal(of: room, after: after, through: through)
   }
 
   package func saveSnapshot(
     _ snapshot: RoomSnapshot, slot: Slot, epoch: Epoch
   ) async throws(StoreError) -> Bool {
+    await pass(.snapshot)
     try write()
     return try await inner.saveSnapshot(snapshot, slot: slot, epoch: epoch)
   }
@@ -175,6 +228,7 @@ package final class FaultyStore: RoomStore {
   package func deleteRoom(
     _ room: RoomID, endingAt head: SequenceNumber, slot: Slot, epoch: Epoch
   ) async throws(StoreError) -> Bool {
+    await pass(.deletion)
     try write()
     return try await inner.deleteRoom(room, endingAt: head, slot: slot, epoch: epoch)
   }
@@ -189,6 +243,7 @@ package final class FaultyStore: RoomStore {
   package func setTimer(
     _ due: Timestamp?, of room: RoomID, slot: Slot, epoch: Epoch
   ) async throws(StoreError) -> Bool {
+    await pass(.timer)
     try write()
     return try await inner.setTimer(due, of: room, slot: slot, epoch: epoch)
   }

@@ -1,12 +1,12 @@
 import Load
 import NIOCore
 import NIOWebSocket
+import TestSupport
 import Testing
 import WebSocketTesting
 
 @Suite("WebSocketClient", .timeLimit(.minutes(10)))
 struct WebSocketClientTests {
-  private let patience = Duration.seconds(120)
   private static let echo: LoopbackServer.Behavior = { frame, peer in
     peer.send(.text, String(buffer: frame.unmaskedData))
   }
@@ -16,8 +16,7 @@ struct WebSocketClientTests {
     of behavior: @escaping LoopbackServer.Behavior, _ body: (WebSocketClient) async throws -> Void
   ) async throws {
     let server = try await LoopbackServer.start(behavior: behavior)
-    let client = WebSocketClient(port: server.port, path: "/echo")
-    try await client.connect()
+    let client = try await WebSocketClient(port: server.port, path: "/echo")
     try await body(client)
     await client.disconnect()
     await server.stop()
@@ -108,7 +107,7 @@ struct WebSocketClientTests {
   @Test("a timeout is an error, and the connection stays usable")
   func timeout() async throws {
     try await withClient(of: Self.echo) { client async throws in
-      await #expect(throws: WebSocketClientError.timedOut) { try await client.next(within: .milliseconds(20)) }
+      await #expect(throws: GaveUp.self) { try await client.next(within: .milliseconds(20)) }
       client.send("still here")
       #expect(try await client.next(within: patience) == "still here")
     }
@@ -140,8 +139,9 @@ struct WebSocketClientTests {
   func refused() async throws {
     let server = try await LoopbackServer.start(
       answering: "HTTP/1.1 403 Forbidden\r\nContent-Type: text/plain\r\nContent-Length: 5\r\n\r\nno no")
-    let client = WebSocketClient(port: server.port, path: "/")
-    let error = await #expect(throws: WebSocketClientError.self) { try await client.connect() }
+    let error = await #expect(throws: WebSocketClientError.self) {
+      try await WebSocketClient(port: server.port, path: "/")
+    }
     guard case .refused(let response) = error else {
       Issue.record("not a refusal: \(String(describing: error))")
       return
@@ -157,6 +157,6 @@ struct WebSocketClientTests {
     let server = try await LoopbackServer.start(answering: "")
     let port = server.port
     await server.stop()
-    await #expect(throws: (any Error).self) { try await WebSocketClient(port: port, path: "/").connect() }
+    await #expect(throws: (any Error).self) { try await WebSocketClient(port: port, path: "/") }
   }
 }

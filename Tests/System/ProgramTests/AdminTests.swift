@@ -1,6 +1,7 @@
 import Foundation
 import Load
 import RoomCore
+import StoreTesting
 import TestSupport
 import Testing
 import WebSocketTesting

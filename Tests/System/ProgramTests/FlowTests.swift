@@ -19,8 +19,8 @@ struct FlowTests {
     var testDescription: String { rawValue }
   }
 
-  @Test("over HTTP and WebSockets", arguments: paired(ProcessCluster.StoreKind.allCases, Deployment.allCases))
-  func overHTTP(kind: ProcessCluster.StoreKind, deployment: Deployment) async throws {
+  @Test("over HTTP and WebSockets", arguments: paired(Engine.allCases, Deployment.allCases))
+  func overHTTP(kind: Engine, deployment: Deployment) async throws {
     try await withDeployment(deployment, on: kind) { port, receiver async throws in
       let flow = try await Flow(port, receiver)
       try await flow.run(by: flow)
@@ -39,7 +39,7 @@ struct FlowTests {
 
   /// With authentication, room URLs contain a token, and the records need an admin token.
   private func withDeployment(
-    _ deployment: Deployment, on kind: ProcessCluster.StoreKind, _ body: (Int, Receiver) async throws -> Void
+    _ deployment: Deployment, on kind: Engine, _ body: (Int, Receiver) async throws -> Void
   ) async throws {
     let receiver = try await Receiver.start()
     try await withPrograms { directory async throws in

@@ -133,8 +133,8 @@ struct OperatorTests {
 
   @Test(
     "any process tells the figures of all, finds rooms, reads their journals, and drains nodes",
-    arguments: ProcessCluster.StoreKind.allCases)
-  func cluster(on kind: ProcessCluster.StoreKind) async throws {
+    arguments: Engine.allCases)
+  func cluster(on kind: Engine) async throws {
     try await withPrograms { directory async throws in
       let cluster = try await ProcessCluster(
         in: directory, on: kind, count: 2, arguments: ["--admin-token", Self.token], hasRecords: true)

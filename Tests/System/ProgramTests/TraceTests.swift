@@ -1,6 +1,7 @@
 import Foundation
 import Load
 import RecordsTesting
+import StoreTesting
 import TestSupport
 import Testing
 

@@ -8,35 +8,26 @@ import TestSupport
 
 /// A TCP connection over which a test can send anything. Collects the frames that come back.
 final class RawPeer: Sendable {
-  fileprivate struct State {
+  private struct State {
     var decoder = PeerFrameDecoder()
     var frames: [PeerFrame] = []
     var isEnded = false
   }
 
   private let channel: any Channel
-  private let state: Arrivals
+  private let state = Mutex(State())
 
-  final class Arrivals: Sendable {
-    fileprivate let state = Mutex(State())
-  }
-
-  private init(_ channel: any Channel, _ state: Arrivals) {
+  /// Call it on the channel's event loop.
+  private init(_ channel: any Channel, answersPings: Bool = false) throws {
     self.channel = channel
-    self.state = state
+    try channel.pipeline.syncOperations.addHandler(Collector(self, answersPings: answersPings))
   }
 
   static func open(_ address: PeerAddress, answersPings: Bool = false) async throws -> RawPeer {
-    let arrivals = Arrivals()
-    let channel = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
-      .connectTimeout(.seconds(60))
-      .channelInitializer { channel in
-        channel.eventLoop.makeCompletedFuture {
-          try channel.pipeline.syncOperations.addHandler(Collector(arrivals, answersPings: answersPings))
-        }
+    try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton).connectTimeout(.seconds(60))
+      .connect(host: address.host, port: address.port) { channel in
+        channel.eventLoop.makeCompletedFuture { try RawPeer(channel, answersPings: answersPings) }
       }
-      .connect(host: address.host, port: address.port).get()
-    return RawPeer(channel, arrivals)
   }
 
   /// Accepts one connection and sends nothing by itself.
@@ -47,9 +38,8 @@ final class RawPeer: Sendable {
     let listener = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
       .childChannelInitializer { channel in
         channel.eventLoop.makeCompletedFuture {
-          let arrivals = Arrivals()
-          try channel.pipeline.syncOperations.addHandler(Collector(arrivals))
-          peers.list.withLock { $0.append(RawPeer(channel, arrivals)) }
+          let peer = try RawPeer(channel)
+          peers.list.withLock { $0.append(peer) }
         }
       }
       .bind(host: "127.0.0.1", port: 0).get()
@@ -65,8 +55,8 @@ final class RawPeer: Sendable {
   func send(_ bytes: [UInt8]) { channel.writeAndFlush(ByteBuffer(bytes: bytes), promise: nil) }
   func close() async { try? await channel.close().get() }
 
-  var frames: [PeerFrame] { state.state.withLock { $0.frames } }
-  var isEnded: Bool { state.state.withLock { $0.isEnded } }
+  var frames: [PeerFrame] { state.withLock { $0.frames } }
+  var isEnded: Bool { state.withLock { $0.isEnded } }
 
   func frame(_ index: Int) async throws -> PeerFrame {
     try await eventually("frame \(index); there are \(frames)") { self.frames.count > index }
@@ -78,18 +68,17 @@ final class RawPeer: Sendable {
   private final class Collector: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
-    private let arrivals: Arrivals
-
+    private let peer: RawPeer
     private let answersPings: Bool
 
-    init(_ arrivals: Arrivals, answersPings: Bool = false) {
-      self.arrivals = arrivals
+    init(_ peer: RawPeer, answersPings: Bool) {
+      self.peer = peer
       self.answersPings = answersPings
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
       let buffer = unwrapInboundIn(data)
-      let pings = arrivals.state.withLock { state in
+      let pings = peer.state.withLock { state in
         let known = state.frames.count
         state.decoder.feed(buffer.readableBytesView)
         do {
@@ -103,7 +92,7 @@ final class RawPeer: Sendable {
       for _ in 0..<pings { context.writeAndFlush(NIOAny(ByteBuffer(bytes: pong)), promise: nil) }
     }
 
-    func channelInactive(context: ChannelHandlerContext) { arrivals.state.withLock { $0.isEnded = true } }
+    func channelInactive(context: ChannelHandlerContext) { peer.state.withLock { $0.isEnded = true } }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) { context.close(promise: nil) }
   }

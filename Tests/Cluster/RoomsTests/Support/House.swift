@@ -14,7 +14,7 @@ final class House: Sendable {
   let bell = Bell()
   let time = TestTime()
   let lanes: [QueueLane]
-  let store: GatedStore
+  let store: FaultyStore
   let crashes: any CrashStore
   let listener: Listener
   let settings: RoomSettings
@@ -39,7 +39,7 @@ final class House: Sendable {
     lanes = (0..<2).map { QueueLane($0, bell: bell) }
     listener = Listener(bell: bell)
     let opened = try await SQLiteStore.open(SQLiteConfiguration(path: file.path, history: "history"))
-    (store, crashes) = (GatedStore(opened, bell: bell), opened)
+    (store, crashes) = (FaultyStore(opened, bell: bell), opened)
     try await start()
   }
 
@@ -71,8 +71,8 @@ final class House: Sendable {
 
   /// Stops all runs. It hangs if a room does not finish.
   func close() async {
-    store.faults.behaviour = .pass
-    for gate in GatedStore.Gate.allCases { store.open(gate) }
+    store.behaviour = .pass
+    for gate in FaultyStore.Gate.allCases { store.open(gate) }
     for life in lives.withLock({ $0 }) { await life.registry.stop() }
     await store.close()
   }
@@ -120,13 +120,13 @@ final class House: Sendable {
 
   func untilHeld(_ count: Int = 1) async {
     let store = store
-    await until { store.faults.heldCommits.count >= count }
+    await until { store.heldCommits.count >= count }
   }
 
   // MARK: The journal
 
   func journal(_ room: RoomID) async throws -> [Recorded<Counter.Event>] {
-    let rows = try await store.faults.journal(of: room, after: .zero, through: SequenceNumber(.max)) ?? []
+    let rows = try await store.journal(of: room, after: .zero, through: SequenceNumber(.max)) ?? []
     return try rows.flatMap { row -> [Recorded<Counter.Event>] in try JournalText.read(row.text, from: row.first) }
   }
 
@@ -140,14 +140,14 @@ extension House {
   func expectTimer(
     of room: RoomID, at due: Timestamp?, sourceLocation: SourceLocation = #_sourceLocation
   ) async throws {
-    let timer = try await store.faults.load(room)?.timer
+    let timer = try await store.load(room)?.timer
     #expect(timer == due, sourceLocation: sourceLocation)
   }
 
   func expectSnapshot(
     of room: RoomID, at sequence: Int64, sourceLocation: SourceLocation = #_sourceLocation
   ) async throws {
-    let snapshot = try await store.faults.load(room)?.snapshot
+    let snapshot = try await store.load(room)?.snapshot
     #expect(snapshot?.sequence.number == sequence, sourceLocation: sourceLocation)
   }
 }

@@ -25,16 +25,11 @@ final class NoticeScene: Sendable {
   let notices: Notices
   let webhooks: Webhooks
 
-  private struct Time: TimeSource {
-    let clock: VirtualClock
-    func now() -> Timestamp { clock.now }
-  }
-
   init(_ engine: Engine) async throws {
     let clock = clock
     // Reports are processed when the test says so.
     node = try await TestNode(
-      try await RecordPlace(engine, records: DirectorySchema.migrations), projects: false, time: Time(clock: clock))
+      try await RecordPlace(engine, records: DirectorySchema.migrations), projects: false, time: clock.source)
     service = try await Receiver.start()
     notices = Notices(
       node.directory, key: try #require(VapidKey(VapidKey.draw())),

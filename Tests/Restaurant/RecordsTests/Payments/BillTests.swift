@@ -18,11 +18,6 @@ import Testing
 
 @Suite("Bills, in each store", .timeLimit(.minutes(10)))
 struct BillTests {
-  private struct Time: TimeSource {
-    let clock: VirtualClock
-    func now() -> Timestamp { clock.now }
-  }
-
   private static let paid = """
     {"id":"cs_1","status":"complete","payment_status":"paid","currency":"inr","amount_total":12000,
     "payment_intent":{"id":"pi_1","latest_charge":{"balance_transaction":{"fee":360,"currency":"inr"}}}}
@@ -46,7 +41,7 @@ struct BillTests {
   func life(engine: Engine) async throws {
     let clock = VirtualClock()
     let node = try await TestNode(
-      try await RecordPlace(engine, records: DirectorySchema.migrations), time: Time(clock: clock))
+      try await RecordPlace(engine, records: DirectorySchema.migrations), time: clock.source)
     let (directory, orders) = (node.directory, node.orders)
     let (payments, worker) = worker(
       directory,

@@ -24,11 +24,6 @@ import Testing
 
 @Suite("Bills, their worker and a provider that fails", .timeLimit(.minutes(10)))
 struct PaymentWorkerTests {
-  private struct Time: TimeSource {
-    let clock: VirtualClock
-    func now() -> Timestamp { clock.now }
-  }
-
   /// Ends each wait at once.
   private struct Impatient: Clock {
     var now: ContinuousClock.Instant { .now }
@@ -43,7 +38,7 @@ struct PaymentWorkerTests {
 
     init(_ engine: Engine = .sqlite) async throws {
       node = try await TestNode(
-        try await RecordPlace(engine, records: DirectorySchema.migrations), time: Time(clock: clock))
+        try await RecordPlace(engine, records: DirectorySchema.migrations), time: clock.source)
       let rules = #"{"ways":["till","stripe"],"stripe":{"secretKey":"sk_test_1","webhookSecret":"whsec_1"}}"#
       let shown = try await payments(ProviderMock(.answer("{}"), .answer("{}")).send)
         .change("t", try PaymentSettingsRequest(Array(rules.utf8)))

@@ -27,11 +27,6 @@ struct TableScene: Sendable {
 
   var directory: Directory { node.directory }
 
-  private struct Time: TimeSource {
-    let clock: VirtualClock
-    func now() -> Timestamp { clock.now }
-  }
-
   /// Reports of rooms are processed when the test says so.
   static func with(
     _ engine: Engine = .sqlite, payments: String? = #"{"ways": ["till"]}"#, service: String = "{}",
@@ -40,7 +35,7 @@ struct TableScene: Sendable {
     let clock = VirtualClock()
     let ids = Mutex(1000)
     let node = try await TestNode(
-      try await RecordPlace(engine, records: DirectorySchema.migrations), projects: false, time: Time(clock: clock),
+      try await RecordPlace(engine, records: DirectorySchema.migrations), projects: false, time: clock.source,
       makeID: { "id\(ids.withLock { exchange(&$0, with: $0 + 1) })" })
     do {
       let scene = TableScene(
@@ -173,16 +168,5 @@ struct TableScene: Sendable {
     return ofBills + (try await directory.audits.invoices(of: nil).faults)
   }
 
-  func refusal(_ body: () async throws -> Void) async throws -> String? {
-    do {
-      try await body()
-      return nil
-    } catch let rejection as RecordRejection {
-      return rejection.code.rawValue
-    } catch let rejection as OrderRejection {
-      return rejection.code
-    } catch let notice as RefusalNotice {
-      return notice.code
-    }
-  }
+  func refusal(_ body: () async throws -> Void) async throws -> String? { try await FulfilmentScene.refusal(body) }
 }

@@ -7,6 +7,7 @@ import Ordering
 import Outgoing
 import RecordCore
 import RoomCore
+import Rooms
 import Store
 import StoreTesting
 import Synchronization
@@ -15,9 +16,15 @@ import Testing
 
 /// A clock that only tests advance.
 final class VirtualClock: Sendable {
+  private struct Time: TimeSource {
+    let clock: VirtualClock
+    func now() -> Timestamp { clock.now }
+  }
+
   private let time = Mutex(Timestamp(millis: 1_700_000_000_123))
 
   var now: Timestamp { time.withLock { $0 } }
+  var source: any TimeSource { Time(clock: self) }
 
   func advance(by duration: Duration) { time.withLock { $0 = $0.advanced(by: duration) } }
 }

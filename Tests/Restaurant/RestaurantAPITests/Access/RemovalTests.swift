@@ -1,6 +1,7 @@
 import Foundation
 import Gateway
 import Load
+import StoreTesting
 import TestSupport
 import Testing
 

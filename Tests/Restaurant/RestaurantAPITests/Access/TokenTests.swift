@@ -128,7 +128,7 @@ struct TokenTests {
       ]
       for (path, headers, chosen) in places {
         let client = try await RoomClient.open(server.port, path, headers: headers)
-        #expect(client.socket.upgradeResponse?.header("sec-websocket-protocol") == chosen)
+        #expect(client.socket.upgradeResponse.header("sec-websocket-protocol") == chosen)
         client.join(as: "asha")
         let answer = try await client.next()
         #expect(answer["type"] == "sync" || answer["type"] == "participant_joined")

@@ -70,7 +70,7 @@ struct RouteTests {
         let headers = offered.map { [("Sec-WebSocket-Protocol", $0)] } ?? []
         let client = try await RoomClient.open(server.port, "/parties/main/room-\(index)\(query)", headers: headers)
         let place = "\(query) \(offered ?? "-")"
-        #expect(client.socket.upgradeResponse?.header("sec-websocket-protocol") == chosen, "\(place)")
+        #expect(client.socket.upgradeResponse.header("sec-websocket-protocol") == chosen, "\(place)")
         client.join(as: "asha", opId: "j")
         // Only dialect 2 sends a sync for an order that does not exist yet. Dialect 1 answers the join with one message
         // that contains the state, dialect 2 with two that do not.
@@ -92,7 +92,7 @@ struct RouteTests {
     try await withServer { server async throws in
       let client = try await RoomClient.open(
         server.port, headers: [("Sec-WebSocket-Extensions", "permessage-deflate; client_max_window_bits")])
-      #expect(client.socket.upgradeResponse?.header("sec-websocket-extensions") == nil)
+      #expect(client.socket.upgradeResponse.header("sec-websocket-extensions") == nil)
     }
   }
 }

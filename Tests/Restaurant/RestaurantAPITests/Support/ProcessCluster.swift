@@ -23,12 +23,6 @@ final class ProcessCluster: Sendable {
     var testDescription: String { rawValue }
   }
 
-  enum StoreKind: String, CaseIterable, CustomTestStringConvertible {
-    case sqlite, postgres
-
-    var testDescription: String { rawValue }
-  }
-
   let begin = Promised<Bool>()
   /// Fulfilled when the node's fate is complete.
   let end = Promised<Bool>()
@@ -36,7 +30,7 @@ final class ProcessCluster: Sendable {
   /// The nodes, and then the gateway.
   private let state = Mutex<[ServingProcess]>([])
   private let peerPorts: [Int]
-  private let kind: StoreKind
+  private let kind: Engine
   /// The value of `--store`.
   let store: String
   private let directory: TemporaryDirectory
@@ -50,7 +44,7 @@ final class ProcessCluster: Sendable {
   ///   - arguments: additional arguments of all processes.
   ///   - hasRecords: whether the gateway also serves records.
   init(
-    in directory: TemporaryDirectory, on kind: StoreKind, count: Int = 3, command: String = "serve",
+    in directory: TemporaryDirectory, on kind: Engine, count: Int = 3, command: String = "serve",
     arguments: [String] = [], hasRecords: Bool = false
   ) async throws {
     self.directory = directory

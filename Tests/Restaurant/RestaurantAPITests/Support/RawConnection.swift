@@ -12,7 +12,7 @@ final class RawConnection: Sendable {
     var description: String { "the connection ended before \(what)" }
   }
 
-  fileprivate let channel: any Channel
+  private let channel: any Channel
   private let inbox: ByteInbox
 
   private init(_ channel: any Channel, _ inbox: ByteInbox) {
@@ -35,7 +35,7 @@ final class RawConnection: Sendable {
             try channel.pipeline.syncOperations.addHandler(
               NIOSSLClientHandler(context: tlsContext, serverHostname: "localhost"))
           }
-          try channel.pipeline.syncOperations.addHandler(ByteCollector(inbox))
+          try channel.pipeline.syncOperations.addHandler(inbox)
         }
       }
     if let receiveBuffer {
@@ -51,6 +51,9 @@ final class RawConnection: Sendable {
   func endSending() { channel.close(mode: .output, promise: nil) }
 
   func setReading(_ isReading: Bool) async throws { try await channel.setOption(.autoRead, value: isReading).get() }
+
+  /// How many bytes this side has not been able to send yet.
+  func unsentBytes() async throws -> Int { try await channel.getOption(.bufferedWritableBytes).get() }
 
   func close() async { try? await channel.close().get() }
 
@@ -161,7 +164,9 @@ enum HTTPText {
   }
 }
 
-private final class ByteInbox: Sendable {
+private final class ByteInbox: ChannelInboundHandler, Sendable {
+  typealias InboundIn = ByteBuffer
+
   private struct State {
     var bytes = ByteBuffer()
     var isEnded = false
@@ -172,11 +177,21 @@ private final class ByteInbox: Sendable {
   private let state = Mutex(State())
   private let bell = Bell()
 
-  func put(_ bytes: ByteBuffer) {
+  func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+    let bytes = unwrapInboundIn(data)
     change { $0.bytes.writeImmutableBuffer(bytes) }
   }
 
-  func end() { change { $0.isEnded = true } }
+  func channelInactive(context: ChannelHandlerContext) { change { $0.isEnded = true } }
+
+  func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+    if case ChannelEvent.inputClosed = event { change { $0.isEnded = true } }
+  }
+
+  func errorCaught(context: ChannelHandlerContext, error: any Error) {
+    change { $0.isEnded = true }
+    context.close(promise: nil)
+  }
 
   private func change(_ body: (inout sending State) -> Void) {
     state.withLock { state in
@@ -207,29 +222,4 @@ private final class ByteInbox: Sendable {
   func wait(until deadline: ContinuousClock.Instant) async throws -> Bool {
     try await Task { try await bell.wait(within: deadline - .now) { self.state.withLock { $0.isNew } } }.value
   }
-}
-
-private final class ByteCollector: ChannelInboundHandler {
-  typealias InboundIn = ByteBuffer
-
-  private let inbox: ByteInbox
-
-  init(_ inbox: ByteInbox) { self.inbox = inbox }
-
-  func channelRead(context: ChannelHandlerContext, data: NIOAny) { inbox.put(unwrapInboundIn(data)) }
-  func channelInactive(context: ChannelHandlerContext) { inbox.end() }
-
-  func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
-    if case ChannelEvent.inputClosed = event { inbox.end() }
-  }
-
-  func errorCaught(context: ChannelHandlerContext, error: any Error) {
-    inbox.end()
-    context.close(promise: nil)
-  }
-}
-
-extension RawConnection {
-  /// How many bytes this side has not been able to send yet.
-  func unsentBytes() async throws -> Int { try await channel.getOption(.bufferedWritableBytes).get() }
 }

@@ -18,12 +18,7 @@ final class RoomClient: Sendable {
   static func open(
     _ port: Int, _ path: String = path + "room", headers: [(String, String)] = []
   ) async throws -> RoomClient {
-    var options = WebSocketClient.Options()
-    options.headers = headers
-    options.connectTimeout = patience
-    let socket = WebSocketClient(port: port, path: path, options: options)
-    try await socket.connect()
-    return RoomClient(socket)
+    RoomClient(try await WebSocketClient(port: port, path: path, headers: headers))
   }
 
   /// Opens a WebSocket, joins, and waits until the room has accepted the join.

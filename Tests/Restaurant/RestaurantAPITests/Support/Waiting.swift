@@ -1,34 +1,24 @@
 import Synchronization
+import TestSupport
 
 /// A value that one task sets and other tasks wait for.
 final class Promised<Value: Sendable>: Sendable {
-  private struct State {
-    var value: Value?
-    var waiting: [UnsafeContinuation<Value, Never>] = []
-  }
-
-  private let state = Mutex(State())
+  private let state = Mutex<Value?>(nil)
+  private let bell = Bell()
 
   func fulfil(_ value: Value) {
-    let waiting = state.withLock { state in
-      guard state.value == nil else { return [UnsafeContinuation<Value, Never>]() }
-      state.value = value
-      defer { state.waiting = [] }
-      return state.waiting
-    }
-    for continuation in waiting { continuation.resume(returning: value) }
+    state.withLock { $0 = $0 ?? value }
+    bell.ring()
   }
 
-  var isFulfilled: Bool { state.withLock { $0.value != nil } }
+  var isFulfilled: Bool { state.withLock { $0 != nil } }
 
+  /// Waits also in a cancelled task.
   var value: Value {
     get async {
-      await withUnsafeContinuation { continuation in
-        let value = state.withLock { state in
-          if state.value == nil { state.waiting.append(continuation) }
-          return state.value
-        }
-        if let value { continuation.resume(returning: value) }
+      while true {
+        if let value = state.withLock({ $0 }) { return value }
+        await Task { await bell.until { self.isFulfilled } }.value
       }
     }
   }

@@ -229,9 +229,8 @@ struct MovingTests {
   @Test("an answer comes after its change, even if the room moves while the sender still catches up")
   func answersBehind() async throws {
     try await Self.withTwoNodes(dialect: 2) { server, asha async throws in
-      let isOpen = Promised<Bool>()
-      defer { isOpen.fulfil(true) }
-      server.store.journalGate = { _ = await isOpen.value }
+      server.store.close(.journal)
+      defer { server.store.open(.journal) }
       // The commit is written, but the owner ends without an answer.
       server.store.behaviour = .writeAndAnswer(.stale)
       asha.add("Dal", as: "asha", opId: "one")
@@ -245,7 +244,7 @@ struct MovingTests {
       try await eventually("the next commit") { server.store.submittedCommits > before }
       try await server.owners.handOff(from: 1, to: 0)
       server.owners.tell(0)
-      isOpen.fulfil(true)
+      server.store.open(.journal)
       var told: [String] = []
       while told.count < 4 {
         let message = try await asha.next()

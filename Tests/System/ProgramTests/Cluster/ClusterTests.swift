@@ -20,8 +20,8 @@ import WebSocketTesting
 struct ClusterTests {
   @Test(
     "the gateway's clients stay connected, and each operation is applied exactly once, when a node is",
-    arguments: paired(ProcessCluster.Fate.allCases, ProcessCluster.StoreKind.allCases))
-  func fate(_ fate: ProcessCluster.Fate, on kind: ProcessCluster.StoreKind) async throws {
+    arguments: paired(ProcessCluster.Fate.allCases, Engine.allCases))
+  func fate(_ fate: ProcessCluster.Fate, on kind: Engine) async throws {
     let seed = Seed.next()
     try await withPrograms { directory async throws in
       let cluster = try await ProcessCluster(in: directory, on: kind)

@@ -1,5 +1,6 @@
 import Foundation
 import Load
+import StoreTesting
 import TestSupport
 import Testing
 import WebSocketTesting

@@ -187,8 +187,6 @@ private struct OriginalPage: Sendable {
       while true { apply(try await client.next()) }
     } catch let error as GaveUp {
       throw error
-    } catch WebSocketClientError.timedOut {
-      throw GaveUp(what: "the page's server to be killed")
     } catch {
       // The server was killed, which closed the connection.
     }
