@@ -9,6 +9,17 @@ def summarize(scenario, reports):
     return {figure.name: statistics.median(figure.find(report) for report in reports) for figure in scenario.figures}
 
 
+def alternate(rounds, candidates, measure, describe):
+    """Returns each candidate's reports. The order alternates, so that none always runs after the same one."""
+    runs = {candidate: [] for candidate in candidates}
+    for number in range(1, rounds + 1):
+        for candidate in runs if number % 2 else reversed(runs):
+            runs[candidate].append(report := measure(candidate))
+            print(f"round {number}  {describe(candidate, report)}  errors {report['errors']['count']}",
+                  *report["errors"]["samples"], sep="\n    ", flush=True)
+    return runs
+
+
 def table(rows):
     widths = [max(len(row[column]) for row in rows) for column in range(len(rows[0]))]
     for row in rows:

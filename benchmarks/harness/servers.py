@@ -15,6 +15,7 @@ import time
 from blackbox import Client, Process, ProcessError, free_port
 from blackbox.process import ROOT as ROOT
 
+RESULTS = ROOT / "benchmarks" / "results"
 HOST = "127.0.0.1"
 START_TIMEOUT_SECONDS = 30
 REFERENCE = "node"
@@ -96,13 +97,31 @@ def describe_machine(report):
     }
 
 
+def describe_runs(reports):
+    return {"at": datetime.datetime.now(datetime.timezone.utc).isoformat(timespec="seconds"),
+            "machine": describe_machine(reports[0]), "errors": sum(report["errors"]["count"] for report in reports)}
+
+
+def save_result(name, result):
+    """Returns whether it is valid."""
+    RESULTS.mkdir(exist_ok=True)
+    write_json(RESULTS / f"{result['at'].replace(':', '').replace('+0000', 'Z')}-{name}.json", result)
+    if result["errors"]:
+        print(f"{result['errors']} errors: these figures are not valid", file=sys.stderr)
+    return not result["errors"]
+
+
+def write_json(path, value, indent=2):
+    path.write_text(json.dumps(value, indent=indent, ensure_ascii=False) + "\n")
+    print(f"written to {path.relative_to(ROOT)}")
+
+
 def save_parts(baseline, found, report):
     """Replaces the figures of some parts in a baseline. The driver's report describes the machine."""
     about = {"date": datetime.date.today().isoformat(), "machine": describe_machine(report)}
     kept = json.loads(baseline.read_text()) if baseline.exists() else {}
     kept |= {name: about | {"figures": figures} for name, figures in found.items()}
-    baseline.write_text(json.dumps(kept, indent=1, ensure_ascii=False) + "\n")
-    print(f"written to {baseline.relative_to(ROOT)}")
+    write_json(baseline, kept, indent=1)
 
 
 def commit() -> str | None:
