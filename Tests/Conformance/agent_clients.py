@@ -1,14 +1,11 @@
 """The program of the part `agents`. Runs in the Python in which the clients are installed: agent_clients.py URL"""
 
 import asyncio
-import http.server
 import importlib.metadata
 import json
 import queue
 import sys
-import threading
 import traceback
-import urllib.request
 
 import mcp
 from google import genai
@@ -17,7 +14,10 @@ from mcp.client.streamable_http import streamable_http_client
 from openai.types import realtime
 from standardwebhooks import Webhook
 
-from server import HOST, expect
+from server import expect
+
+from blackbox import Client
+from blackbox.http_server import HTTPServer, Response
 
 TENANT = "spice-garden"
 ASHA = {"name": "Asha", "phone": "9876543210"}
@@ -25,29 +25,15 @@ MENU = {"dishes": [{"id": "dal", "name": "Dal", "type": "veg", "price": 249.5}]}
 LIMIT_SECONDS = 30
 
 
-class Receiver(http.server.BaseHTTPRequestHandler):
-    """Keeps the bodies of all POST requests, and gives each the same answer."""
-
-    def do_POST(self):
-        body = self.rfile.read(int(self.headers["Content-Length"]))
-        self.server.received.put((body, dict(self.headers.items())))
-        answer = json.dumps(self.server.answer).encode()
-        self.send_response(200)
-        self.send_header("Content-Type", "application/json")
-        self.send_header("Content-Length", str(len(answer)))
-        self.end_headers()
-        self.wfile.write(answer)
-
-    def log_message(self, *_):
-        pass
-
-
 def receive(answer):
     """Starts a server for the rest of the program. Returns its address and the queue of received requests."""
-    server = http.server.ThreadingHTTPServer((HOST, 0), Receiver)
-    server.answer, server.received = answer, queue.Queue()
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    return f"http://{HOST}:{server.server_port}", server.received
+    received = queue.Queue()
+
+    def respond(request):
+        received.put((request.body, request.headers))
+        return Response(200, json.dumps(answer))
+
+    return HTTPServer(respond).url, received
 
 
 class Records:
@@ -55,10 +41,8 @@ class Records:
         self.base = f"{url}/v1/tenants/{TENANT}"
 
     def ask(self, method, path, body=None):
-        request = urllib.request.Request(
-            self.base + path, None if body is None else json.dumps(body, default=str).encode(), method=method)
-        with urllib.request.urlopen(request, timeout=LIMIT_SECONDS) as answer:
-            return json.load(answer)
+        content = None if body is None else json.dumps(body, default=str).encode()
+        return Client(self.base, timeout=LIMIT_SECONDS).request(method, path, content)
 
     def order_count(self):
         return len(self.ask("GET", f"/customers/{ASHA['phone']}/orders")["orders"])

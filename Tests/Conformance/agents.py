@@ -3,7 +3,7 @@
 import pathlib
 import subprocess
 
-from server import HOST, NotReady, install, serving
+from server import HOST, install, serving
 
 FOLDER = pathlib.Path(__file__).parent
 LIMIT_SECONDS = 120
@@ -13,7 +13,4 @@ def run(options, scratch):
     python = install(FOLDER / "agents-requirements.txt", scratch / "agents") / "python"
     with serving(options.server, "--webhook-private-addresses") as port:
         command = [python, FOLDER / "agent_clients.py", f"http://{HOST}:{port}"]
-        try:
-            return subprocess.run(command, timeout=LIMIT_SECONDS, check=False).returncode == 0
-        except subprocess.TimeoutExpired as error:
-            raise NotReady(str(error)) from error
+        return subprocess.run(command, timeout=LIMIT_SECONDS, check=False).returncode == 0

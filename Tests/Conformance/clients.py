@@ -7,7 +7,7 @@ import shutil
 import ssl
 import tempfile
 
-from server import HOST, NotReady, Wrong, call, expect, serving
+from server import HOST, NotReady, call, expect, run_checks, serving
 
 from blackbox.credentials import make_certificate
 
@@ -46,13 +46,7 @@ def run(options, _):
 
 
 def report(name, body):
-    try:
-        body()
-    except (Wrong, OSError, asyncio.TimeoutError, WebSocketException) as error:
-        print(f"FAILED  {name}: {error or type(error).__name__}")
-        return False
-    print(f"ok      {name}")
-    return True
+    return run_checks((name, body), errors=[WebSocketException])
 
 
 def connect(origin, path, context, **options):

@@ -1,6 +1,7 @@
 """Starts and stops servers for conformance tests."""
 
 import contextlib
+import os
 import pathlib
 import shutil
 import socket
@@ -12,7 +13,7 @@ import venv
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 sys.path.append(str(ROOT / "Tests/Support"))
 
-from blackbox import Process, free_port
+from blackbox import Process, ProcessError, free_port
 
 HOST = "127.0.0.1"
 START_TIMEOUT_SECONDS = 30
@@ -47,17 +48,32 @@ def output_of(command, **options):
     return result.stdout
 
 
-def run_checks(*checks):
+def run_checks(*checks, errors=()):
     """Takes pairs of a name and a function. Prints the results, and returns whether all passed."""
     passed = True
     for name, check in checks:
         try:
             check()
             print(f"ok      {name}")
-        except (Wrong, OSError) as error:
+        except (Wrong, OSError, *errors) as error:
             passed = False
-            print(f"FAILED  {name}: {error}")
+            print(f"FAILED  {name}: {str(error) or type(error).__name__}")
     return passed
+
+
+def run_parts(name, parts, run):
+    """Calls `run` with each part and a folder for packages and reports. Returns the exit code."""
+    cache = os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache"
+    scratch = pathlib.Path(os.environ.get("SCRATCH") or pathlib.Path(cache, "stonepot", "build"), name)
+    scratch.mkdir(parents=True, exist_ok=True)
+    try:
+        failed = [part for part in parts if not run(part, scratch)]
+    except (NotReady, ProcessError, subprocess.TimeoutExpired) as error:
+        print(error, file=sys.stderr)
+        return 2
+    if failed:
+        print(f"failed: {', '.join(failed)}", file=sys.stderr)
+    return 1 if failed else 0
 
 
 def install(requirements, folder, without_dependencies=()):

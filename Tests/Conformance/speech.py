@@ -36,13 +36,10 @@ def run(options, scratch):
             "--transcription-model", "whisper"))
         # The guests in browsers are those of the pages' tests.
         environment = os.environ | {"BUILT": options.server, "PYTHONPATH": str(ROOT / "Tests" / "Page")}
-        try:
-            failed = [
-                guests for program, guests in ((python, "caller.py"), (with_browser, "browsers.py"))
-                if subprocess.run([program, FOLDER / guests, f"http://{HOST}:{port}", models], env=environment,
-                                  timeout=LIMIT_SECONDS, check=False).returncode]
-        except subprocess.TimeoutExpired as error:
-            raise NotReady(str(error)) from error
+        failed = [
+            guests for program, guests in ((python, "caller.py"), (with_browser, "browsers.py"))
+            if subprocess.run([program, FOLDER / guests, f"http://{HOST}:{port}", models], env=environment,
+                              timeout=LIMIT_SECONDS, check=False).returncode]
     if failed:
         print(f"what the models heard and said is in {scratch / 'speech-models.log'}")
     return not failed

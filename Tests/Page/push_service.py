@@ -4,7 +4,6 @@ import base64
 import json
 import os
 import threading
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import http_ece
 import pytest
@@ -12,6 +11,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from py_vapid import Vapid02
 
+from blackbox.http_server import HTTPServer, Request, Response
 from conftest import Person
 
 # Chromium only has its own push service, and without a window no notifications.
@@ -26,7 +26,7 @@ def encode(data: bytes) -> str:
     return base64.urlsafe_b64encode(data).rstrip(b"=").decode()
 
 
-class PushService:
+class PushService(HTTPServer):
     """Takes pushes for browsers, and gives them their subscriptions, because under test they have no real ones."""
 
     def __init__(self) -> None:
@@ -34,31 +34,14 @@ class PushService:
         self.secret = os.urandom(16)
         self.pushes: list[tuple[str, dict[str, str], bytes]] = []
         self.news = threading.Condition()
-        self.answer = (201, b"")
-        service = self
+        self.answer = (201, "")
+        super().__init__(self.receive)
 
-        class Handler(BaseHTTPRequestHandler):
-            def do_POST(self) -> None:
-                body = self.rfile.read(int(self.headers["content-length"]))
-                with service.news:
-                    headers = {name.lower(): value for name, value in self.headers.items()}
-                    service.pushes.append((self.path, headers, body))
-                    service.news.notify_all()
-                status, text = service.answer
-                self.send_response(status)
-                self.send_header("content-length", str(len(text)))
-                self.end_headers()
-                self.wfile.write(text)
-
-            def log_message(self, *_: object) -> None:
-                pass
-
-        self.server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-        threading.Thread(target=self.server.serve_forever, daemon=True).start()
-
-    @property
-    def url(self) -> str:
-        return f"http://127.0.0.1:{self.server.server_port}"
+    def receive(self, request: Request) -> Response:
+        with self.news:
+            self.pushes.append((request.path, request.headers, request.body))
+            self.news.notify_all()
+        return Response(*self.answer)
 
     def subscription(self, name: str) -> dict:
         point = self.key.public_key().public_bytes(Encoding.X962, PublicFormat.UncompressedPoint)
@@ -79,10 +62,8 @@ class PushService:
 
 @pytest.fixture
 def pushes():
-    service = PushService()
-    yield service
-    service.server.shutdown()
-    service.server.server_close()
+    with PushService() as service:
+        yield service
 
 
 def allow(one: Person, pushes: PushService) -> None:

@@ -1,15 +1,19 @@
 """What the stand-ins for payment providers share: an API on a loopback port, a page to pay on, and messages."""
 
-import contextlib
 import html
 import json
 import secrets
+import sys
 import threading
 import urllib.request
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass, field
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from urllib.parse import parse_qsl, urlsplit
+from dataclasses import dataclass
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "Support"))
+
+from blackbox.http_server import HTTPServer, Request
+from blackbox.http_server import Response as Answer
 
 # Seconds. Only ends what hangs.
 PATIENCE = 120
@@ -21,24 +25,6 @@ class Refusal(Exception):
     def __init__(self, status: int, text: str, code: str = "") -> None:
         super().__init__(text)
         self.status, self.text, self.code = status, text, code
-
-
-@dataclass
-class Request:
-    method: str
-    path: str
-    query: dict[str, str]
-    headers: dict[str, str]
-    body: bytes
-    port: int
-    """The other end of the connection."""
-
-
-@dataclass
-class Answer:
-    status: int = 200
-    body: str = ""
-    headers: dict[str, str] = field(default_factory=dict)
 
 
 @dataclass
@@ -55,7 +41,7 @@ class Failure:
     """Whether the request takes effect before."""
 
 
-class StandIn:
+class StandIn(HTTPServer):
     """A provider on this machine. Its state is the objects' JSON, by id."""
 
     name = ""
@@ -75,17 +61,7 @@ class StandIn:
         """The answers to the next requests for a refund."""
         self.outbox: list[Message] = []
         self.lock = threading.RLock()
-        self.server = ThreadingHTTPServer(("127.0.0.1", port), handler(self))
-        self.server.daemon_threads = True
-        threading.Thread(target=self.server.serve_forever, daemon=True).start()
-
-    @property
-    def url(self) -> str:
-        return f"http://127.0.0.1:{self.server.server_port}"
-
-    def stop(self) -> None:
-        self.server.shutdown()
-        self.server.server_close()
+        super().__init__(self.answer, port)
 
     # What a test can do
 
@@ -163,35 +139,6 @@ class StandIn:
             <form method="post"><button name="do" value="pay">Pay</button>
             <button name="do" value="cancel">Cancel</button></form></html>"""
         return Answer(200, text, {"Content-Type": "text/html"})
-
-
-def handler(stand_in: StandIn) -> type[BaseHTTPRequestHandler]:
-    class Handler(BaseHTTPRequestHandler):
-        def do_GET(self) -> None:
-            url = urlsplit(self.path)
-            length = int(self.headers.get("Content-Length") or 0)
-            headers = {name.lower(): value for name, value in self.headers.items()}
-            query = dict(parse_qsl(url.query, keep_blank_values=True))
-            body = self.rfile.read(length)
-            port = self.client_address[1]
-            answer = stand_in.answer(Request(self.command, url.path, query, headers, body, port))
-            if answer.status:
-                body = answer.body.encode()
-                self.send_response(answer.status)
-                for name, value in ({"Content-Type": "application/json"} | answer.headers).items():
-                    self.send_header(name, value)
-                self.send_header("Content-Length", str(len(body)))
-                # Whoever has asked may have ended.
-                with contextlib.suppress(ConnectionError):
-                    self.end_headers()
-                    self.wfile.write(body)
-
-        do_POST = do_GET
-
-        def log_message(self, *_: object) -> None:
-            """Tests read `requests` instead."""
-
-    return Handler
 
 
 def run(make: Callable[[int], StandIn], port: int, messages_url: str) -> None:

@@ -1,10 +1,8 @@
 """The stand-ins accept what the providers' own packages send."""
 
-import threading
 import time
 import urllib.request
 from collections.abc import Iterator
-from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
 import razorpay
@@ -12,41 +10,26 @@ import stripe
 
 import stand_in_razorpay
 import stand_in_stripe
-from stand_in import StandIn
+from stand_in import Answer, HTTPServer, Request, StandIn
 
 
-class Receiver:
+class Receiver(HTTPServer):
     """Our server, which accepts messages or not."""
 
     def __init__(self) -> None:
         self.status = 200
         self.bodies: list[tuple[dict[str, str], str]] = []
-        receiver = self
+        super().__init__(self.receive)
 
-        class Handler(BaseHTTPRequestHandler):
-            def do_POST(self) -> None:
-                body = self.rfile.read(int(self.headers["Content-Length"])).decode()
-                receiver.bodies.append((dict(self.headers), body))
-                self.send_response(receiver.status)
-                self.end_headers()
-
-            def log_message(self, *_: object) -> None:
-                pass
-
-        self.server = HTTPServer(("127.0.0.1", 0), Handler)
-        threading.Thread(target=self.server.serve_forever, daemon=True).start()
-
-    @property
-    def url(self) -> str:
-        return f"http://127.0.0.1:{self.server.server_port}/messages"
+    def receive(self, request: Request) -> Answer:
+        self.bodies.append((request.headers, request.body.decode()))
+        return Answer(self.status)
 
 
 @pytest.fixture
 def receiver() -> Iterator[Receiver]:
-    receiver = Receiver()
-    yield receiver
-    receiver.server.shutdown()
-    receiver.server.server_close()
+    with Receiver() as receiver:
+        yield receiver
 
 
 def started(stand_in: StandIn, receiver: Receiver) -> Iterator[StandIn]:
@@ -120,7 +103,7 @@ def test_stripe(for_stripe, receiver):
     receiver.status = 200
     assert for_stripe.deliver(for_stripe.waiting * 2) == [200, 200]
     events = [
-        stripe.Webhook.construct_event(body, headers["Stripe-Signature"], stand_in_stripe.SIGNING_KEY)
+        stripe.Webhook.construct_event(body, headers["stripe-signature"], stand_in_stripe.SIGNING_KEY)
         for headers, body in receiver.bodies
     ]
     assert [event.type for event in events] == ["checkout.session.completed", *["refund.created"] * 3]
@@ -159,7 +142,7 @@ def test_razorpay(for_razorpay, receiver):
     assert for_razorpay.deliver() == [200, 200]
     for headers, body in receiver.bodies:
         assert client.utility.verify_webhook_signature(
-            body, headers["X-Razorpay-Signature"], stand_in_razorpay.SIGNING_KEY
+            body, headers["x-razorpay-signature"], stand_in_razorpay.SIGNING_KEY
         )
     assert len(receiver.bodies) == 5
 

@@ -5,17 +5,16 @@ import json
 import math
 import re
 import struct
-import threading
 import wave
 from collections.abc import Iterator
 from email.parser import BytesParser
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from bills import BASE
+from blackbox.http_server import HTTPServer, Request, Response
 from conftest import CHROMIUM, Person, check, press
 from desks import open_view
 from inn import CALM, Inn
@@ -181,42 +180,27 @@ def test_staff_type_a_phone_order(server, staff):
     )
 
 
-class Transcription(ThreadingHTTPServer):
+class Transcription(HTTPServer):
     """A stand-in for OpenAI's `/v1/audio/transcriptions`. It fails while it has no `text`."""
 
     def __init__(self) -> None:
         self.text = ""
         self.forms: list[dict[str, bytes]] = []
-        super().__init__(("127.0.0.1", 0), Transcribe)
+        super().__init__(self.transcribe)
 
-
-class Transcribe(BaseHTTPRequestHandler):
-    server: Transcription
-
-    def do_POST(self) -> None:
-        body = self.rfile.read(int(self.headers["content-length"]))
-        form = BytesParser().parsebytes(f"content-type: {self.headers['content-type']}\r\n\r\n".encode() + body)
-        parts = form.get_payload()
-        self.server.forms.append(
+    def transcribe(self, request: Request) -> Response:
+        head = f"content-type: {request.headers['content-type']}\r\n\r\n".encode()
+        parts = BytesParser().parsebytes(head + request.body).get_payload()
+        self.forms.append(
             {part.get_param("name", header="content-disposition"): part.get_payload(decode=True) for part in parts}
         )
-        answer = json.dumps({"text": self.server.text}).encode()
-        self.send_response(200 if self.server.text else 500)
-        self.send_header("content-type", "application/json")
-        self.send_header("content-length", str(len(answer)))
-        self.end_headers()
-        self.wfile.write(answer)
-
-    def log_message(self, *_: object) -> None:
-        pass
+        return Response(200 if self.text else 500, json.dumps({"text": self.text}))
 
 
 @pytest.fixture
 def transcription() -> Iterator[Transcription]:
     with Transcription() as server:
-        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         yield server
-        server.shutdown()
 
 
 def write_voice(path: Path) -> None:

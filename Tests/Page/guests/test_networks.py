@@ -20,7 +20,7 @@ async ([code, count]) => {
 
 @pytest.mark.long
 def test_a_tunnel_of_twenty_seconds(server, person):
-    tunnel = Tunnel(server)
+    tunnel = Tunnel(server.port)
     asha, ravi = person("Asha"), person("Ravi")
     link = asha.begin(server, "Samosa")
     ravi.follow(link.replace(server.url, tunnel.url), "Dal Makhani")
@@ -40,7 +40,7 @@ def test_a_tunnel_of_twenty_seconds(server, person):
 
 @pytest.mark.long
 def test_a_slow_network(server, person):
-    tunnel = Tunnel(server, delay=0.2)
+    tunnel = Tunnel(server.port, delay=0.2)
     asha, ravi = person("Asha"), person("Ravi")
     link = asha.invite(tunnel.url)
     asha.add("Samosa")

@@ -113,7 +113,7 @@ def test_a_later_order_is_subscribed_without_a_question_and_a_refusal_is_logged(
     asha = person("Asha")
     allow(asha, pushes)
     asha.context.add_init_script(SAFARI)
-    pushes.answer = (403, b'{"reason":\n"BadJwtToken"}')
+    pushes.answer = (403, '{"reason":\n"BadJwtToken"}')
     with asha.page.expect_response(lambda answer: "/notices" in answer.url and answer.request.method == "PUT"):
         asha.begin(server, "Samosa")
     place(asha)

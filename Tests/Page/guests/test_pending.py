@@ -9,7 +9,7 @@ from inn import Inn, sitting
 
 
 def test_the_page_is_pending_until_an_operation_is_acknowledged(server, person):
-    asha, tunnel = person("Asha"), Tunnel(server)
+    asha, tunnel = person("Asha"), Tunnel(server.port)
     asha.follow(tunnel.url, "Samosa")
     tunnel.is_open.clear()
     asha.add("Dal Makhani")
