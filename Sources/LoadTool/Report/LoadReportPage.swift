@@ -83,7 +83,11 @@ extension LoadReport {
       page.plot(
         LinePlot(
           title: "Operations each second", xTitle: "second", yTitle: "operations",
-          lines: [line("operations") { Double($0.operations) }, line("errors") { Double($0.errors) }]))
+          lines: [line("operations") { Double($0.operations) }]))
+      if timeline.contains(where: { $0.errors > 0 }) {
+        let errors = line("errors") { Double($0.errors) }
+        page.plot(LinePlot(title: "Errors each second", xTitle: "second", yTitle: "errors", lines: [errors]))
+      }
       page.plot(
         LinePlot(
           title: "Latency over time", xTitle: "second", yTitle: "\(about), ms", yScale: .logarithmic,

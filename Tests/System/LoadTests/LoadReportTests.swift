@@ -106,13 +106,14 @@ struct LoadReportTests {
   func page() throws {
     var report = report()
     report.errors.note("a <b> came & went")
+    report.timeline[3].errors = 1
     try report.judge(by: [LoadThreshold(figure: "operations", atLeast: 2000)])
     let page = report.page(title: "Load: \"x\" <y>", about: "why & how", date: "today")
     #expect(!page.contains("<script") && !page.contains("http://") && !page.contains("src="))
     #expect(page.contains("Load: &quot;x&quot; &lt;y&gt;") && page.contains("a &lt;b&gt; came &amp; went"))
     #expect(page.contains("it may have been what was slow") && page.contains("at least 2000"))
-    // Two charts over time and one over percentiles, with two, three and one lines.
-    #expect(page.components(separatedBy: "<svg").count - 1 == 3)
+    // Operations, errors and three latencies over time, and one over percentiles.
+    #expect(page.components(separatedBy: "<svg").count - 1 == 4)
     #expect(page.components(separatedBy: "<polyline").count - 1 == 6)
     #expect(!page.contains("nan") && !page.contains("inf\""))
   }
