@@ -1,7 +1,7 @@
 import Foundation
 import Processes
 
-/// A command that has run to its end, also in a cancelled task. Only one without a timeout is killed by cancellation.
+/// A command that has ended. Cancellation kills it only if it has no timeout.
 package struct CommandResult: Sendable {
   /// Above the 90 s after which supervisors kill a process that does not stop.
   static let defaultTimeout = Duration.seconds(120)

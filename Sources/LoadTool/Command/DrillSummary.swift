@@ -1,12 +1,9 @@
-import Foundation
 import Load
 
 extension DrillVerdict {
   /// A table for people to read.
   func summary(of name: String, comparison: LoadComparison?) -> String {
-    func row(_ title: String, _ value: String) -> String {
-      "  " + title.padding(to: 24) + value
-    }
+    func row(_ title: String, _ value: String) -> String { "  \(title.padding(to: 23)) \(value)" }
     var lines = headerLines
     lines += [
       "\(name): \(rooms) rooms, \(clients) clients, \(seconds) s",

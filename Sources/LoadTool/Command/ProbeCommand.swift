@@ -24,6 +24,7 @@ struct ProbeCommand: AsyncParsableCommand {
     let measuring = Task { try await probe.measure(seconds: seconds) }
     Task { for await _ in signals { measuring.cancel() } }
     let millis = try await measuring.value
+    StatusLine.drill.say("the guests' slowest request took \(millis.max) ms: \(await probe.slowestRequest)")
     print(Int(millis.p99 * 1000), Int(millis.max * 1000))
   }
 }

@@ -32,10 +32,6 @@ extension BuiltInDrill {
 private struct StepBuilder {
   typealias Member = ClusterStatus.Member
 
-  private static let slotCount = 1024
-  /// By how many slots hashing may miss a node's share: more than five standard deviations.
-  private static let shareTolerance = 86
-
   let members: [Member]
   let setup: DrillSetup
 
@@ -45,14 +41,8 @@ private struct StepBuilder {
 
   func outage(_ action: ProcessAction, _ down: [Member], seconds: Double) -> [DrillStep] {
     down.map { [DrillStep.run(action, $0)] }.joined(separator: [.wait(seconds: 0.3)]) + [.wait(seconds: seconds)]
-      + down.map { .run(.start, $0) } + down.filter { $0.kind == .node }.map(awaitShare)
+      + down.map { .run(.start, $0) } + down.filter { $0.kind == .node }.map(DrillStep.awaitShare)
       + [.awaitRecovery(members.filter { $0.kind == down[0].kind })]
-  }
-
-  private func awaitShare(of node: Member) -> DrillStep {
-    let share = Self.slotCount * node.weight / nodes.reduce(0) { $0 + $1.weight } - Self.shareTolerance
-    // Slots of an operator's cluster may have been moved by hand.
-    return .awaitSlots(node, atLeast: max(1, setup.adapter == nil ? share : min(share, node.slots)))
   }
 
   // MARK: A node that lives and cannot work
@@ -60,7 +50,7 @@ private struct StepBuilder {
   func freeze(_ node: Member) -> [DrillStep] {
     let frozen: [DrillStep] = [.wait(seconds: 1), .prove(.isFrozen(node)), .wait(seconds: 19)]
     return failover(from: node, by: [.freeze], "is frozen", during: frozen) + [
-      .prove(.noStaleReads(node)), awaitShare(of: node), .awaitRecovery(nodes), fencedWrites(of: node),
+      .prove(.noStaleReads(node)), .awaitShare(node), .awaitRecovery(nodes), fencedWrites(of: node),
       .prove(.rise(.metric("slots_lost_total", of: [node]), within: nil, "slots that \(node.name) lost")),
     ]
   }
@@ -75,7 +65,7 @@ private struct StepBuilder {
     let cut: [DrillStep] = [.wait(seconds: 15), .prove(proof), .prove(claimed)]
     return failover(from: node, by: links.map(ProcessAction.cut), text, during: cut)
       + [
-        awaitShare(of: node), .awaitRecovery(nodes), .wait(seconds: 2), claims(atMost: 2 * Self.slotCount),
+        .awaitShare(node), .awaitRecovery(nodes), .wait(seconds: 2), claims(atMost: 2 * ClusterStatus.slotCount),
         fencedWrites(of: node),
       ]
   }
@@ -86,7 +76,7 @@ private struct StepBuilder {
     let checks = [.wait(seconds: 10)] + withRestaurants(.guestLatency) + [.prove(isSlow)]
     return withRestaurants(.usualGuestLatency)
       + failover(from: node, by: [.delay(seconds: 1.5)], "is 1.5 s from the store", during: checks)
-      + [awaitShare(of: node), .awaitRecovery(nodes), claims(atMost: Self.slotCount)]
+      + [.awaitShare(node), .awaitRecovery(nodes), claims(atMost: ClusterStatus.slotCount)]
   }
 
   /// - Parameter actions: one action ends them all.
@@ -143,7 +133,7 @@ private struct StepBuilder {
     }
     let sessions: [DrillStep] = setup.postgresURL == nil ? [] : [.prove(.noDeadSessions)]
     return Array(steps.joined(separator: [.wait(seconds: 5)])) + sessions + withRestaurants(.takesOrders)
-      + nodes.map(awaitShare) + [.awaitRecovery(nodes)]
+      + nodes.map(DrillStep.awaitShare) + [.awaitRecovery(nodes)]
   }
 
   // MARK: Releases

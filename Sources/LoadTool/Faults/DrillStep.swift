@@ -20,7 +20,7 @@ package enum DrillStep: Sendable, Equatable {
   case inject([TimedAction])
   /// Waits until these members live and no slot moves.
   case awaitRecovery([ClusterStatus.Member])
-  case awaitSlots(ClusterStatus.Member, atLeast: Int)
+  case awaitShare(ClusterStatus.Member)
   /// Ends the drill as skipped if a command on the store prints this text.
   case skipIf([String], prints: String, reason: String)
   case use(program: String)
@@ -39,7 +39,7 @@ package enum DrillStep: Sendable, Equatable {
     case .inject(let actions): actions.map { ($0.millis > 0 ? "at \($0.millis) ms " : "") + line($0.action, $0.member) }
     case .awaitRecovery(let members):
       ["wait until \(members.map(\.name).joined(separator: ", ")) run and no slot moves"]
-    case .awaitSlots(let node, let count): ["wait until \(node.name) has \(count) slots"]
+    case .awaitShare(let node): ["wait until \(node.name) has its share of the slots"]
     case .skipIf(_, _, let reason): ["skip the drill if \(reason)"]
     case .use(let program): ["start processes with \(program)"]
     case .report: []

@@ -50,10 +50,8 @@ package actor FaultInjector {
       case .awaitRecovery(let members):
         try await cluster.waitUntilSettled(with: members)
         record(.proof("all \(members.count) \(members[0].kind)s are members again, and each slot has an owner"))
-      case .awaitSlots(let node, let count):
-        try await cluster.wait(for: "\(node.name) to get \(count) slots") {
-          $0.liveMembers.contains { $0.name == node.name && $0.slots >= count }
-        }
+      case .awaitShare(let node):
+        try await cluster.wait(for: "\(node.name) to get its share of the slots") { $0.hasShare(node.name) }
       case .skipIf(let command, let text, let reason):
         guard try await adapter.runOnStore(command).output.contains(text) else { continue }
         report.ending = .skipped

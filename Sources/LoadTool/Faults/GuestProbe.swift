@@ -1,5 +1,6 @@
 import Foundation
 import NIOCore
+import NIOHTTP1
 
 /// Guests of one more restaurant, who order one after the other. Unlike the load, they never retry after a response.
 package actor GuestProbe {
@@ -7,7 +8,7 @@ package actor GuestProbe {
   private let tenant: String
   private var isOpen = false
   private var phone = 9_000_000_000
-  private var nanoseconds: [UInt64] = []
+  private var timings: [(nanoseconds: UInt64, request: String)] = []
 
   init(gateways: [LoadDialing], tenant: String) { (self.gateways, self.tenant) = (gateways, tenant) }
 
@@ -20,15 +21,17 @@ package actor GuestProbe {
   /// - Parameter seconds: nil to go on until the task is cancelled.
   package func measure(seconds: Double?) async throws -> Ranked {
     try await openRestaurant()
-    nanoseconds = []
+    timings = []
     let start = DrillRunner.now
     repeat {
       gateways.append(gateways.removeFirst())
       try await order(at: gateways)
       do { try await Task.sleep(for: .milliseconds(40)) } catch { break }
     } while Double(DrillRunner.now - start) / 1e9 < seconds ?? .infinity
-    return Ranked(millisOf: nanoseconds)
+    return Ranked(millisOf: timings.map(\.nanoseconds))
   }
+
+  package var slowestRequest: String { timings.max { $0.nanoseconds < $1.nanoseconds }?.request ?? "none" }
 
   /// Each order goes through a new room.
   func orderAtEachGateway() async throws {
@@ -88,12 +91,13 @@ package actor GuestProbe {
     for gateway in gateways {
       do {
         let response = try await gateway.send(request, timeout: .seconds(60))
-        nanoseconds.append(DrillRunner.now - start)
+        timings.append((DrillRunner.now - start, "\(request.method) \(request.path)"))
         if response.status < 300 { return response }
         failure = response.inShort
         break
       } catch {
         failure = "\(error)"
+        if error is HTTPParserError { break }
       }
     }
     throw DrillError("a guest's request has failed: \(request.method) \(request.path): \(failure)")

@@ -6,8 +6,9 @@ actor ProofChecker {
   /// After repeated faults, the cluster must be as before within this time.
   private static let recoverySeconds = 30.0
   private static let probeSeconds = 15.0
-  /// A node that has resumed is read for at least so long, and so often.
-  private static let minReading = (nanoseconds: UInt64(6_000_000_000), count: 100)
+  /// For a node that has resumed.
+  private static let minReadNanoseconds: UInt64 = 6_000_000_000
+  private static let minReadAttempts = 100
 
   private let adapter: any ClusterAdapter
   private let gateways: [LoadDialing]
@@ -97,8 +98,9 @@ actor ProofChecker {
   /// Runs until it is cancelled.
   func watchGuests(maxSeconds: Double) async throws -> FaultReport.Event {
     let longest = try await guests.measure(seconds: nil).max
+    let request = await guests.slowestRequest
     return try .proof(
-      "no guest's request has failed or taken over \(maxSeconds) s (max \(longest) ms)",
+      "no guest's request has failed or taken over \(maxSeconds) s (max \(longest) ms: \(request))",
       if: longest <= maxSeconds * 1000)
   }
 
@@ -138,18 +140,18 @@ actor ProofChecker {
     let (direct, gateway) = (try await LoadDialing(target), gateways[0])
     var (attempts, reads, stale, early) = (0, 0, 0, 0)
     for number in 0... {
-      if attempts >= Self.minReading.count, DrillRunner.now - start > Self.minReading.nanoseconds { break }
+      if attempts >= Self.minReadAttempts, DrillRunner.now - start > Self.minReadNanoseconds { break }
       try await Task.sleep(for: .milliseconds(5))
       let room = "\(scenario.roomPrefix)-\(number % scenario.rooms)"
       let token = gateway.target.tokens?.token(for: DrillRoom.names.id(0), in: room, of: DrillOperation.tenant)
       let request = WebRequest("GET", gateway.target.path + room + (token.map { "?token=\($0)" } ?? ""))
       let position = { (server: LoadDialing) in try await server.send(request).field("seq").flatMap { Int($0) } }
-      let counts = DrillRunner.now - start > RoomAudit.staleLimit
-      if counts { attempts += 1 }
+      let isEarly = DrillRunner.now - start <= RoomAudit.staleLimit
+      if !isEarly { attempts += 1 }
       guard let before = try await position(gateway), let after = try await position(direct) else { continue }
-      if counts { reads += 1 }
+      if !isEarly { reads += 1 }
       guard after < before else { continue }
-      if counts { stale += 1 } else { early += 1 }
+      if isEarly { early += 1 } else { stale += 1 }
     }
     return (reads, stale, early)
   }

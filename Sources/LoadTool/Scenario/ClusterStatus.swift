@@ -27,6 +27,8 @@ package struct ClusterStatus: Decodable, Sendable {
     var host: String { address.replacing(/:\d+$/, with: "") }
   }
 
+  static let slotCount = 1024
+
   /// Members with the same name are runs of the same process.
   let members: [Member]
   package let unownedSlots: Int
@@ -36,6 +38,15 @@ package struct ClusterStatus: Decodable, Sendable {
     let live = liveMembers
     return expected.allSatisfy { $0.kind == .gateway || live.map(\.name).contains($0.name) }
       && live.count { $0.kind == .gateway } >= expected.count { $0.kind == .gateway }
+  }
+
+  /// Whether a node has the share of its weight. Hashing may miss that by up to five standard deviations.
+  func hasShare(_ name: String) -> Bool {
+    let nodes = liveMembers.filter { $0.kind == .node && $0.weight > 0 }
+    guard let node = nodes.first(where: { $0.name == name }) else { return false }
+    let part = Double(node.weight) / nodes.reduce(0) { $0 + Double($1.weight) }
+    let share = Double(Self.slotCount) * part
+    return Double(node.slots) >= share - 5 * (share * (1 - part)).squareRoot()
   }
 
   /// Sorted by name.

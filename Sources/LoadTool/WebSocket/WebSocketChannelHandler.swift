@@ -71,10 +71,10 @@ final class WebSocketChannelHandler<Receiver: WebSocketReceiver>: ChannelInbound
     if isReading { needsFlush = true } else { context.flush() }
   }
 
-  func sendClose(code: UInt16?, reason: String) {
+  func sendClose(code: UInt16?) {
     guard !sentClose else { return }
     sentClose = true
-    send(ClientFrameEncoder().close(code: code, reason: reason))
+    send(ClientFrameEncoder().close(code: code, reason: ""))
   }
 
   func disconnect() {
@@ -155,7 +155,7 @@ final class WebSocketChannelHandler<Receiver: WebSocketReceiver>: ChannelInbound
         while closure == nil, let event = try decoder.next(from: &unread) { deliver(event) }
       } catch {
         closure = WebSocketClosure(code: nil, reason: "", wasClean: false, fault: error)
-        sendClose(code: 1002, reason: "")
+        sendClose(code: 1002)
         disconnect()
       }
       state = .open(decoder)
@@ -171,7 +171,7 @@ final class WebSocketChannelHandler<Receiver: WebSocketReceiver>: ChannelInbound
       send(ClientFrameEncoder().encode(.pong, payload: payload.readableBytesView))
     case .close(let code, let reason):
       closure = WebSocketClosure(code: code, reason: reason, wasClean: true)
-      sendClose(code: code, reason: "")
+      sendClose(code: code)
       disconnect()
       return
     case .text, .binary, .pong: break

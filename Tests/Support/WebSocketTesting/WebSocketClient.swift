@@ -53,7 +53,7 @@ package final class WebSocketClient: Sendable {
     channel.eventLoop.execute { [channel] in
       // A closed channel has no handler.
       let handler = try? channel.pipeline.syncOperations.handler(type: WebSocketChannelHandler<Inbox>.self)
-      handler?.sendClose(code: code, reason: "")
+      handler?.sendClose(code: code)
     }
     let expiry = channel.eventLoop.scheduleTask(in: .seconds(5)) { [channel] in channel.close(promise: nil) }
     try? await channel.closeFuture.get()

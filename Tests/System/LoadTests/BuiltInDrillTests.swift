@@ -37,13 +37,33 @@ struct BuiltInDrillTests {
     #expect(commands == expected)
   }
 
-  @Test("a node must get its share back, or what it had if slots were moved away", arguments: [("a", 200), ("b", 426)])
-  func shares(name: String, slots: Int) throws {
+  @Test(
+    "a node must get its share back",
+    arguments: [([100, 100, 100], 266), ([800, 100, 100], 756), (Array(repeating: 100, count: 8), 76)])
+  func shares(weights: [Int], minSlots: Int) throws {
+    for slots in [minSlots - 1, minSlots] {
+      let nodes = weights.enumerated().map {
+        ClusterStatus.Member(name: "\($0)", kind: .node, address: "", weight: $1, slots: slots)
+      }
+      #expect(ClusterStatus(members: nodes, unownedSlots: 0).hasShare("0") == (slots == minSlots))
+    }
     var setup = setup
-    setup.adapter = try CommandAdapter("/bin/true")
-    let node = try #require(members.first { $0.name == name })
-    let steps = try BuiltInDrill.kill.steps(for: members, only: [name], setup: setup)
-    #expect(steps.contains(.awaitSlots(node, atLeast: slots)))
+    setup.adapter = try CommandAdapter("compose")
+    #expect(try BuiltInDrill.kill.steps(for: members, only: [], setup: setup).contains(.awaitShare(members[1])))
+  }
+
+  @Test("a guest's request with a truncated response has failed, whatever the next gateway would say")
+  func truncatedResponse() async throws {
+    var (servers, gateways) = ([LoopbackServer](), [LoadDialing]())
+    for length in [10, 2] {
+      let server = try await LoopbackServer.start(answering: "HTTP/1.1 200 OK\r\nContent-Length: \(length)\r\n\r\n{}")
+      servers.append(server)
+      gateways.append(try await LoadDialing(LoadTarget(host: "127.0.0.1", port: server.port)))
+    }
+    let probe = GuestProbe(gateways: gateways, tenant: "t")
+    let error = await #expect(throws: DrillError.self) { try await probe.measure(seconds: 0) }
+    #expect(error?.description.contains("PUT /v1/tenants/t:") == true)
+    for server in servers { await server.stop() }
   }
 
   @Test("an interruption ends a command without a timeout, and lets others finish")
