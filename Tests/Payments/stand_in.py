@@ -12,8 +12,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "Support"))
 
-from blackbox.http_server import HTTPServer, Request
-from blackbox.http_server import Response as Answer
+from blackbox.http_server import HTTPServer, Request, Response
 
 # Seconds. Only ends what hangs.
 PATIENCE = 120
@@ -104,23 +103,23 @@ class StandIn(HTTPServer):
     def new_id(self, prefix: str) -> str:
         return f"{prefix}_{secrets.token_hex(8)}"
 
-    def answer(self, request: Request) -> Answer:
+    def answer(self, request: Request) -> Response:
         """Answers a request to the API, or one for the page."""
         if not request.path.startswith("/v1/"):
             return self.show(request)
         self.requests.append(request)
         failure = self.failures.pop(0) if self.failures else None
         if failure and not failure.is_done:
-            return Answer(failure.status, "{}")
+            return Response(failure.status, "{}")
         try:
             with self.lock:
-                answer = Answer(200, json.dumps(self.api(request)))
+                answer = Response(200, json.dumps(self.api(request)))
         except Refusal as refusal:
-            answer = Answer(refusal.status, json.dumps({"error": self.error(refusal)}))
+            answer = Response(refusal.status, json.dumps({"error": self.error(refusal)}))
         if self.outbox:
             # As with a real provider, the answer does not wait for our server to read messages.
             threading.Thread(target=self.flush, daemon=True).start()
-        return Answer(failure.status, "{}") if failure else answer
+        return Response(failure.status, "{}") if failure else answer
 
     def api(self, request: Request) -> dict:
         raise NotImplementedError
@@ -128,17 +127,17 @@ class StandIn(HTTPServer):
     def error(self, refusal: Refusal) -> dict:
         raise NotImplementedError
 
-    def show(self, request: Request) -> Answer:
+    def show(self, request: Request) -> Response:
         """Shows the page on which a guest pays, and does what they click."""
         raise NotImplementedError
 
-    def page(self, title: str, amount: int, currency: str) -> Answer:
+    def page(self, title: str, amount: int, currency: str) -> Response:
         text = f"""<!doctype html><html lang="en"><meta charset="utf-8"><title>{self.name}</title>
             <meta name="viewport" content="width=device-width"><h1>{html.escape(title)}</h1>
             <p>{amount / 100:.2f} {html.escape(currency.upper())}</p>
             <form method="post"><button name="do" value="pay">Pay</button>
             <button name="do" value="cancel">Cancel</button></form></html>"""
-        return Answer(200, text, {"Content-Type": "text/html"})
+        return Response(200, text, {"Content-Type": "text/html"})
 
 
 def run(make: Callable[[int], StandIn], port: int, messages_url: str) -> None:

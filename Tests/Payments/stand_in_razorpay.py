@@ -14,7 +14,7 @@ from urllib.parse import urlencode
 
 import razorpay
 
-from stand_in import Answer, Message, Refusal, Request, StandIn, run
+from stand_in import Message, Refusal, Request, Response, StandIn, run
 
 KEY_ID = "rzp_test_stand_in"
 KEY = "stand_in"
@@ -209,14 +209,14 @@ class RazorpayStandIn(StandIn):
     def error(self, refusal: Refusal) -> dict:
         return {"code": "BAD_REQUEST_ERROR", "description": refusal.text}
 
-    def show(self, request: Request) -> Answer:
+    def show(self, request: Request) -> Response:
         link = self.links.get(request.path.removeprefix("/i/"))
         if not link:
-            return Answer(404)
+            return Response(404)
         if request.method == "POST" and link["status"] == "created":
             payment = self.pay(link["id"], is_paid=request.body == b"do=pay")
             if payment["status"] != "failed":
-                return Answer(303, headers={"Location": callback(link, payment)})
+                return Response(303, headers={"Location": callback(link, payment)})
         # Razorpay's page has no way back. After a failed attempt the guest can try again.
         return self.page(link["description"], link["amount"], link["currency"])
 

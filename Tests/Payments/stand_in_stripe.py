@@ -13,7 +13,7 @@ import stripe
 from stripe.params import RefundCreateParams
 from stripe.params.checkout import SessionCreateParams
 
-from stand_in import Answer, Message, Refusal, Request, StandIn, run
+from stand_in import Message, Refusal, Request, Response, StandIn, run
 from stripe_parameters import faults, nested
 
 KEY = "sk_test_stand_in"
@@ -231,16 +231,16 @@ class StripeStandIn(StandIn):
     def error(self, refusal: Refusal) -> dict:
         return {"message": refusal.text, "code": refusal.code, "type": "invalid_request_error"}
 
-    def show(self, request: Request) -> Answer:
+    def show(self, request: Request) -> Response:
         session = self.sessions.get(request.path.removeprefix("/pay/"))
         if not session:
-            return Answer(404)
+            return Response(404)
         if request.method == "GET":
             return self.page(session["title"], session["amount_total"], session["currency"])
         is_paid = request.body == b"do=pay"
         if is_paid and session["status"] == "open":
             self.pay(session["id"])
-        return Answer(303, headers={"Location": session["success_url" if is_paid else "cancel_url"]})
+        return Response(303, headers={"Location": session["success_url" if is_paid else "cancel_url"]})
 
 
 def require(fields: dict[str, Any], kind: type) -> None:

@@ -10,7 +10,7 @@ import stripe
 
 import stand_in_razorpay
 import stand_in_stripe
-from stand_in import Answer, HTTPServer, Request, StandIn
+from stand_in import HTTPServer, Request, Response, StandIn
 
 
 class Receiver(HTTPServer):
@@ -21,9 +21,9 @@ class Receiver(HTTPServer):
         self.bodies: list[tuple[dict[str, str], str]] = []
         super().__init__(self.receive)
 
-    def receive(self, request: Request) -> Answer:
+    def receive(self, request: Request) -> Response:
         self.bodies.append((request.headers, request.body.decode()))
-        return Answer(self.status)
+        return Response(self.status)
 
 
 @pytest.fixture

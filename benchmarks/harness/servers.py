@@ -103,12 +103,10 @@ def describe_runs(reports):
 
 
 def save_result(name, result):
-    """Returns whether it is valid."""
     RESULTS.mkdir(exist_ok=True)
     write_json(RESULTS / f"{result['at'].replace(':', '').replace('+0000', 'Z')}-{name}.json", result)
     if result["errors"]:
         print(f"{result['errors']} errors: these figures are not valid", file=sys.stderr)
-    return not result["errors"]
 
 
 def write_json(path, value, indent=2):

@@ -12,7 +12,7 @@ from payments.processes import Processes
 
 import stand_in_razorpay
 import stand_in_stripe
-from stand_in import Answer, Message, Refusal, Request, StandIn
+from stand_in import Message, Refusal, Request, Response, StandIn
 
 
 @dataclass(frozen=True)
@@ -54,15 +54,15 @@ class Unreliable(StandIn):
             return "the state of a page" if request.path.startswith(f"{self.pages}/") else ""
         return "a page" if request.path == self.pages else "a refund" if request.path.endswith(self.refund_path) else ""
 
-    def answer(self, request: Request) -> Answer:
+    def answer(self, request: Request) -> Response:
         step = self.step(request)
         if not step or not self.processes:
             return super().answer(request)
         asker = self.processes.asker(request.port)
         if self.processes.strike(f"{self.way} is asked for {step}", asker):
-            return Answer(0)
+            return Response(0)
         answer = super().answer(request)
-        return Answer(0) if self.processes.strike(f"{self.way} has {step}, and does not answer", asker) else answer
+        return Response(0) if self.processes.strike(f"{self.way} has {step}, and does not answer", asker) else answer
 
     def flush(self) -> None:
         with self.lock:

@@ -122,7 +122,8 @@ private final class ReceiverHandler: ChannelInboundHandler {
   init(_ receiver: Receiver) { self.receiver = receiver }
 
   func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-    let (head, body) = (unwrapInboundIn(data).head, Array(buffer: unwrapInboundIn(data).body ?? ByteBuffer()))
+    let full = unwrapInboundIn(data)
+    let (head, body) = (full.head, Array(buffer: full.body ?? ByteBuffer()))
     let headers = Dictionary(head.headers.map { ($0.name.lowercased(), $0.value) }) { $0 + "," + $1 }
     let request = Receiver.Request(path: head.uri, method: head.method.rawValue, headers: headers, body: body)
     behave(receiver.take(request, on: context.channel), context)

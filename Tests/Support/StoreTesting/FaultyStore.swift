@@ -70,7 +70,7 @@ package final class FaultyStore: RoomStore {
   }
 
   package var heldCommits: [RoomCommit] { state.withLock { $0.held.map(\.commit) } }
-  /// The number of all commits that were handed in, written or not.
+  /// The number of all commits that were handed in, written or not, except those that a plan answers.
   package var submittedCommits: Int { state.withLock { $0.submitted } }
 
   /// Thrown by `load`, `journal`, `rooms`, `slots`, `nodes` and `dueTimers` until it is nil again.
@@ -104,7 +104,7 @@ package final class FaultyStore: RoomStore {
   package func waiting(at gate: Gate) -> Int { state.withLock { $0.waiting[gate]?.count ?? 0 } }
   package func calls(at gate: Gate) -> Int { state.withLock { $0.calls[gate, default: 0] } }
 
-  /// Sets the behaviour for each of the next commits. Those after them pass.
+  /// Sets the outcome of each of the next commits. With `.pass` or `.hold`, a commit follows `behaviour`.
   package func plan(_ behaviours: CommitBehaviour...) { state.withLock { $0.plan += behaviours } }
 
   package var plannedCount: Int { state.withLock { $0.plan.count } }

@@ -21,8 +21,9 @@ class Tunnel:
 
     def listen(self) -> None:
         while True:
+            near, _ = self.listener.accept()
             self.targets = self.targets[1:] + self.targets[:1]
-            threading.Thread(target=self.forward, args=(self.listener.accept()[0], self.targets), daemon=True).start()
+            threading.Thread(target=self.forward, args=(near, self.targets), daemon=True).start()
 
     def forward(self, near: socket.socket, targets: tuple[int, ...]) -> None:
         with near:
