@@ -1,7 +1,7 @@
 import NIOCore
 
 /// How a connection ended.
-package struct WebSocketClosure: Equatable, Sendable {
+package struct WebSocketClosure: Equatable, Sendable, CustomStringConvertible {
   /// The code of the server's close frame; nil if there was no frame or if it had no code.
   package var code: UInt16?
   package var reason: String
@@ -15,6 +15,12 @@ package struct WebSocketClosure: Equatable, Sendable {
     self.reason = reason
     self.wasClean = wasClean
     self.fault = fault
+  }
+
+  package var description: String {
+    if let fault { return "protocol error: \(fault)" }
+    guard let code else { return wasClean ? "no close code" : "no close frame" }
+    return reason.isEmpty ? "close code \(code)" : "close code \(code) (\(reason))"
   }
 }
 
