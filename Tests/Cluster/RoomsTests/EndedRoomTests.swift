@@ -140,7 +140,7 @@ struct EndedRoomTests {
       let slot = Slot(of: room("room-0"))
       let text = RoomSnapshot(room: room("room-0"), sequence: SequenceNumber(2), text: Array("{}".utf8))
       #expect(
-        try await house.store.saveSnapshot(
+        try await house.sqlite.saveSnapshot(
           text, slot: slot, epoch: try #require(house.ownership.epoch(of: slot))))
       for left in [6, 4, 2, 1] {
         await house.registry.deleteEndedRooms()

@@ -131,7 +131,7 @@ struct OneOrderTests {
       await house.passivate()
       house.time.advance(by: .seconds(120))
       await house.registry.runHousekeeping(clock: OnePassClock())
-      let rest = try await house.store.journal(of: ward, after: .zero, through: SequenceNumber(5))
+      let rest = try await house.sqlite.journal(of: ward, after: .zero, through: SequenceNumber(5))
       #expect(rest == nil)
 
       let client = house.client(ward)

@@ -33,7 +33,7 @@ struct RegistryTests {
       #expect(house.registry.warmCount == 1 && house.store.calls(at: .snapshot) == 0)
 
       await house.passivate()
-      let stored = try await house.store.load(ward)
+      let stored = try await house.sqlite.load(ward)
       #expect(stored?.snapshot?.sequence == SequenceNumber(1))
       let loads = house.store.calls(at: .load)
       #expect(await house.registry.read(ward) == .state(Array("1 total=1 trace=1 members= online=".utf8)))
@@ -375,7 +375,7 @@ struct TimerTests {
       try await house.restart()
       let slot = Slot(of: ward)
       let epoch = try #require(house.ownership.epoch(of: slot))
-      #expect(try await house.store.setTimer(nil, of: ward, slot: slot, epoch: epoch))
+      #expect(try await house.sqlite.setTimer(nil, of: ward, slot: slot, epoch: epoch))
       await finishTurn(of: house.connect(ward))
       try await house.expectTimer(of: ward, at: house.time.now().advanced(by: .seconds(1)))
     }
@@ -386,7 +386,7 @@ struct TimerTests {
     try await withHouse { house in
       let ann = await house.connect(ward)
       #expect(await ann.ask(.setIdle(1000), "idle") == "ack idle 1")
-      let armed = try await house.store.load(ward)?.timer
+      let armed = try await house.sqlite.load(ward)?.timer
       house.time.advance(by: .milliseconds(900))
       #expect(await ann.ask(.add(1), "one") == "ack one 2")
       try await house.expectTimer(of: ward, at: armed)
@@ -474,12 +474,12 @@ struct SnapshotTests {
       store.open(.snapshot)
       await house.drain()
       await house.until { store.calls(at: .snapshot) == 1 }
-      var saved = try await store.load(ward)?.snapshot?.sequence
-      while saved == nil { saved = try await store.load(ward)?.snapshot?.sequence }
+      var saved = try await house.sqlite.load(ward)?.snapshot?.sequence
+      while saved == nil { saved = try await house.sqlite.load(ward)?.snapshot?.sequence }
       #expect(saved == SequenceNumber(5))
 
       // As after a crash: a snapshot at 5, and later events in the journal.
-      let stored = try await store.load(ward)
+      let stored = try await house.sqlite.load(ward)
       #expect(stored?.journal.map(\.last) == [SequenceNumber(6), SequenceNumber(7)])
       try await house.start()
       let trace = (1...7).reduce(Int64(0)) { $0 * 31 + Int64($1) & 0xFFFF_FFFF }

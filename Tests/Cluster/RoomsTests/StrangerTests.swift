@@ -64,7 +64,7 @@ struct StrangerTests {
       #expect(await second.ask(.add(1), "one") == "retry one rate_limited")
       #expect(await first.ask(.add(1), "two") == "ack two 2")
       try await house.expectJournal(of: room("first"), count: 2)
-      #expect(try await house.store.load(room("second")) == nil)
+      #expect(try await house.sqlite.load(room("second")) == nil)
 
       // A client with another address or with a token can create the room. Then everybody can use it.
       let other = await house.connect(room("second"))

@@ -15,7 +15,9 @@ final class House: Sendable {
   let time = TestTime()
   let lanes: [QueueLane]
   let store: FaultyStore
-  let crashes: any CrashStore
+  /// The store without faults, gates and counts.
+  let sqlite: SQLiteStore
+  var crashes: any CrashStore { sqlite }
   let listener: Listener
   let settings: RoomSettings
   /// The log of all runs of the node.
@@ -38,8 +40,8 @@ final class House: Sendable {
     let bell = bell
     lanes = (0..<2).map { QueueLane($0, bell: bell) }
     listener = Listener(bell: bell)
-    let opened = try await SQLiteStore.open(SQLiteConfiguration(path: file.path, history: "history"))
-    (store, crashes) = (FaultyStore(opened, bell: bell), opened)
+    sqlite = try await SQLiteStore.open(SQLiteConfiguration(path: file.path, history: "history"))
+    store = FaultyStore(sqlite, bell: bell)
     try await start()
   }
 
@@ -126,7 +128,7 @@ final class House: Sendable {
   // MARK: The journal
 
   func journal(_ room: RoomID) async throws -> [Recorded<Counter.Event>] {
-    let rows = try await store.journal(of: room, after: .zero, through: SequenceNumber(.max)) ?? []
+    let rows = try await sqlite.journal(of: room, after: .zero, through: SequenceNumber(.max)) ?? []
     return try rows.flatMap { row -> [Recorded<Counter.Event>] in try JournalText.read(row.text, from: row.first) }
   }
 
@@ -140,14 +142,14 @@ extension House {
   func expectTimer(
     of room: RoomID, at due: Timestamp?, sourceLocation: SourceLocation = #_sourceLocation
   ) async throws {
-    let timer = try await store.load(room)?.timer
+    let timer = try await sqlite.load(room)?.timer
     #expect(timer == due, sourceLocation: sourceLocation)
   }
 
   func expectSnapshot(
     of room: RoomID, at sequence: Int64, sourceLocation: SourceLocation = #_sourceLocation
   ) async throws {
-    let snapshot = try await store.load(room)?.snapshot
+    let snapshot = try await sqlite.load(room)?.snapshot
     #expect(snapshot?.sequence.number == sequence, sourceLocation: sourceLocation)
   }
 }
