@@ -183,12 +183,11 @@ struct DrillCommand: AsyncParsableCommand {
   var urls: [String] { url.isEmpty ? [Self.defaultURL] : url }
 
   private func gateways() throws -> [LoadTarget] {
-    let (tokens, key) = (try tokens.maker, try key.text)
-    return try urls.map {
-      guard var target = LoadTarget(url: $0) else { throw ValidationError("'\($0)' is not of the form ws://HOST:PORT") }
+    let tokens = try tokens.maker
+    return try key.targets(at: urls).map {
+      var target = $0
       target.authorityPath = authority
       target.tokens = tokens
-      target.recordsKey = key
       return load.target(at: target)
     }
   }

@@ -116,16 +116,13 @@ struct RunLoadCommand: AsyncParsableCommand {
   }
 
   private func targets() throws -> [LoadTarget] {
-    let (tokens, key) = (try tokens.maker, try key.text)
-    return try url.map { url in
-      guard var target = LoadTarget(url: url) else {
-        throw ValidationError("'\(url)' is not of the form ws://HOST:PORT or wss://HOST:PORT")
-      }
+    let tokens = try tokens.maker
+    return try key.targets(at: url).map {
+      var target = $0
       target.processIDs = pid
       target.sourceAddresses = sources
       target.authorityPath = authority
       target.tokens = tokens
-      target.recordsKey = key
       return target
     }
   }
@@ -238,6 +235,18 @@ struct RecordsKey: ParsableArguments {
       } catch {
         throw ValidationError("\(apiKeyFile) cannot be read: \(error.localizedDescription)")
       }
+    }
+  }
+
+  /// The servers at these URLs, each with the key.
+  func targets(at urls: [String]) throws -> [LoadTarget] {
+    let key = try text
+    return try urls.map { url in
+      guard var target = LoadTarget(url: url) else {
+        throw ValidationError("'\(url)' is not of the form ws://HOST:PORT or wss://HOST:PORT")
+      }
+      target.recordsKey = key
+      return target
     }
   }
 }

@@ -14,12 +14,7 @@ struct ProbeCommand: AsyncParsableCommand {
   @OptionGroup var key: RecordsKey
 
   func run() async throws {
-    let gateways = try urls.map { url in
-      guard var target = LoadTarget(url: url) else { throw ValidationError("'\(url)' is no URL of a gateway") }
-      target.recordsKey = try key.text
-      return target
-    }
-    let probe = GuestProbe(of: try await ClusterStatusClient(gateways), tenant: "probe")
+    let probe = GuestProbe(of: try await ClusterStatusClient(key.targets(at: urls)), tenant: "probe")
     let signals = await UnixSignalsSequence(trapping: .sigterm)
     let measuring = Task { try await probe.measure(seconds: seconds) }
     Task { for await _ in signals { measuring.cancel() } }

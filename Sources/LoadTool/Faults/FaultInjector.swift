@@ -117,7 +117,7 @@ package actor FaultInjector {
   /// A freeze and a cut are proven just before their end.
   private func performWithProof(_ action: ProcessAction, _ member: ClusterStatus.Member) async throws {
     switch action {
-    case .thaw: record(try await proofs.checkFrozen(member))
+    case .thaw: record(try await proofs.checkFrozen(member, as: "is still stopped"))
     case .mend: record(try await proofs.checkCut(member))
     case .kill, .stop:
       let pid = try await adapter.query(.pid, member)

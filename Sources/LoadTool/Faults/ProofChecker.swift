@@ -79,11 +79,11 @@ actor ProofChecker {
       "process \(pid), \(member.name), is gone", if: !FileManager.default.fileExists(atPath: "/proc/\(pid)/cwd"))
   }
 
-  func checkFrozen(_ member: ClusterStatus.Member) async throws -> FaultReport.Event {
+  func checkFrozen(_ member: ClusterStatus.Member, as state: String = "is stopped") async throws -> FaultReport.Event {
     let pid = try await adapter.query(.pid, member)
     return try await retrying(forSeconds: 5) {
       let status = try String(contentsOfFile: "/proc/\(pid)/status", encoding: .utf8)
-      return try .proof("process \(pid), \(member.name), is stopped", if: status.contains("State:\tT"))
+      return try .proof("process \(pid), \(member.name), \(state)", if: status.contains("State:\tT"))
     }
   }
 

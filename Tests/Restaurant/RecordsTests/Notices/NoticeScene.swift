@@ -4,7 +4,6 @@ import Ordering
 import Outgoing
 import RecordsTesting
 import RoomCore
-import Rooms
 import Store
 import StoreTesting
 import Synchronization

@@ -3,7 +3,6 @@ import Logging
 import Ordering
 import RecordsTesting
 import RoomCore
-import Rooms
 import Store
 import StoreTesting
 import TestSupport

@@ -5,7 +5,6 @@ import Logging
 import Ordering
 import RecordsTesting
 import RoomCore
-import Rooms
 import Store
 import StoreTesting
 import Synchronization

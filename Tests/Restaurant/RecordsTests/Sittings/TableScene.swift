@@ -3,7 +3,6 @@ import Ordering
 import Outgoing
 import RecordsTesting
 import RoomCore
-import Rooms
 import Store
 import StoreTesting
 import Synchronization
