@@ -74,7 +74,7 @@ public struct JSONObject<Source> {
 
   /// Whether the object has this field, even if it is `null`. Must be called before reading the value.
   public mutating func has(_ name: StaticString) throws(JSONError) -> Bool {
-    if let nextKey, name ~= nextKey { return true }
+    if isNext(name) { return true }
     if passed.contains(where: { name ~= $0.key }) { return true }
     while let key = nextKey {
       if name ~= key { return true }
@@ -82,6 +82,9 @@ public struct JSONObject<Source> {
     }
     return false
   }
+
+  /// Whether this field can be read without skipping another.
+  public func isNext(_ name: StaticString) -> Bool { nextKey.map { name ~= $0 } ?? false }
 
   /// The names of all fields.
   public func names() throws(JSONError) -> [String] {
@@ -107,7 +110,7 @@ public struct JSONObject<Source> {
 
   /// Skips an unneeded field if it is the next one. Otherwise it is skipped later, which takes longer.
   public mutating func ignore(_ name: StaticString) throws(JSONError) {
-    guard let nextKey, name ~= nextKey else { return }
+    guard isNext(name) else { return }
     try reader.skip()
     try advance()
   }

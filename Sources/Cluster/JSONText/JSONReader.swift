@@ -308,33 +308,27 @@ public struct JSONReader {
     var index = start
     var hasEscapes = false
     var union: UInt64 = 0
-    while true {
-      while index + 8 <= text.count {
-        let word = text.loadUnaligned(fromByteOffset: index, as: UInt64.self)
-        guard Word.isPlain(word) else { break }
-        union |= word
-        index += 8
+    while index < text.count {
+      if index + 8 <= text.count {
+        let word = UInt64(littleEndian: text.loadUnaligned(fromByteOffset: index, as: UInt64.self))
+        let special = Word.specialBytes(word)
+        // Only the bytes before the first special one.
+        union |= word & (special &- 1) & ~special
+        index += special.trailingZeroBitCount / 8
+        if special == 0 { continue }
       }
-      // The word contains such a character, or fewer than eight bytes are left.
-      let end = min(index + 8, text.count)
-      if index >= end { break }
-      while index < end {
-        let byte = text[index]
-        if byte == UInt8(ascii: "\"") {
-          position = index + 1
-          let content = UnsafeRawBufferPointer(rebasing: text[start..<index])
-          let isASCII = union & Word.highBits == 0
-          return Content(text: content, hasEscapes: hasEscapes, isASCII: isASCII, offset: start - 1)
-        }
-        if byte == UInt8(ascii: "\\") {
-          hasEscapes = true
-          index += 2
-          continue
-        }
-        if byte < 0x20 {
-          position = index
-          throw failure("a control character in a string")
-        }
+      switch text[index] {
+      case UInt8(ascii: "\""):
+        position = index + 1
+        let content = UnsafeRawBufferPointer(rebasing: text[start..<index])
+        return Content(text: content, hasEscapes: hasEscapes, isASCII: union & Word.highBits == 0, offset: start - 1)
+      case UInt8(ascii: "\\"):
+        hasEscapes = true
+        index += 2
+      case ..<0x20:
+        position = index
+        throw failure("a control character in a string")
+      case let byte:
         union |= UInt64(byte)
         index += 1
       }

@@ -3,20 +3,42 @@
 /// It adds commas itself. The caller must match brackets and give each key one value. It is not copyable because it
 /// owns its memory; an array would check for unique ownership at each byte.
 public struct JSONWriter: ~Copyable {
-  private var start: UnsafeMutablePointer<UInt8>
-  private var capacity: Int
-  private var count = 0
-  private var needsComma = false
+  @usableFromInline var start: UnsafeMutableRawPointer
+  @usableFromInline var capacity: Int
+  @usableFromInline var count = 0
+  @usableFromInline var needsComma = false
+  @usableFromInline var ownsMemory = true
 
   public init(reservingCapacity capacity: Int = 512) {
     self.capacity = max(capacity, 64)
-    start = .allocate(capacity: self.capacity)
+    start = .allocate(byteCount: self.capacity, alignment: 1)
   }
 
-  deinit { start.deallocate() }
+  /// Uses this memory until it is full.
+  @usableFromInline
+  init(borrowing memory: UnsafeMutableBufferPointer<UInt8>) {
+    guard let base = memory.baseAddress else { preconditionFailure("an array has an address") }
+    start = UnsafeMutableRawPointer(base)
+    capacity = memory.count
+    ownsMemory = false
+  }
+
+  deinit { if ownsMemory { start.deallocate() } }
 
   /// The text so far.
-  public var bytes: [UInt8] { Array(UnsafeBufferPointer(start: start, count: count)) }
+  public var bytes: [UInt8] { Array(UnsafeRawBufferPointer(start: start, count: count)) }
+
+  /// What `write` writes. If that fits into `capacity`, it takes one allocation and no copy.
+  @inlinable @inline(__always)
+  public static func bytes(reservingCapacity capacity: Int, _ write: (inout JSONWriter) -> Void) -> [UInt8] {
+    var grown: [UInt8]?
+    let bytes = [UInt8](unsafeUninitializedCapacity: capacity) { memory, count in
+      var writer = JSONWriter(borrowing: memory)
+      write(&writer)
+      if writer.ownsMemory { grown = writer.bytes } else { count = writer.count }
+    }
+    return grown ?? bytes
+  }
 
   public mutating func beginObject() { open(UInt8(ascii: "{")) }
   public mutating func endObject() { close(UInt8(ascii: "}")) }
@@ -24,22 +46,21 @@ public struct JSONWriter: ~Copyable {
   public mutating func endArray() { close(UInt8(ascii: "]")) }
 
   /// A key of ASCII characters that need no escapes.
+  @inlinable @inline(__always)
   public mutating func key(_ key: StaticString) {
-    reserve(key.utf8CodeUnitCount + 4)
-    separate()
-    put(UInt8(ascii: "\""))
-    put(key)
-    put(UInt8(ascii: "\""))
-    put(UInt8(ascii: ":"))
-    needsComma = false
+    var cursor = beginToken(maxBytes: key.utf8CodeUnitCount &+ 3)
+    cursor.put("\"")
+    cursor.put(key)
+    cursor.put("\":")
+    endToken(at: cursor, needsComma: false)
   }
 
   /// A key that is data, such as a participant's id.
   public mutating func key(dynamic key: String) {
     string(key)
-    reserve(1)
-    put(UInt8(ascii: ":"))
-    needsComma = false
+    var cursor = reserve(1)
+    cursor.put(":")
+    endToken(at: cursor, needsComma: false)
   }
 
   public mutating func string(_ value: String) {
@@ -49,53 +70,72 @@ public struct JSONWriter: ~Copyable {
     value.withUTF8 { string(utf8: $0) }
   }
 
-  private mutating func string(utf8 text: UnsafeBufferPointer<UInt8>) {
-    reserve(text.count + 3)
-    separate()
-    put(UInt8(ascii: "\""))
-    if Self.isPlain(text) { put(text) } else { putEscaped(text) }
-    reserve(1)
-    put(UInt8(ascii: "\""))
+  /// - Parameter prefix: must need no escapes.
+  public mutating func string(_ value: String, prefix: StaticString) {
+    var value = value
+    value.withUTF8 { string(utf8: $0, prefix: prefix) }
+  }
+
+  @inline(__always)
+  private mutating func string(utf8 text: UnsafeBufferPointer<UInt8>, prefix: StaticString = "") {
+    var cursor = beginToken(maxBytes: prefix.utf8CodeUnitCount + text.count + 2)
+    cursor.put("\"")
+    cursor.put(prefix)
+    if !cursor.put(ifPlain: UnsafeRawBufferPointer(text)) { cursor = escape(text, at: cursor) }
+    cursor.put("\"")
+    endToken(at: cursor)
+  }
+
+  /// - Returns: a cursor with space for one more byte.
+  @inline(never)
+  private mutating func escape(_ text: UnsafeBufferPointer<UInt8>, at cursor: WriteCursor) -> WriteCursor {
+    var cursor = cursor
+    for byte in text {
+      endToken(at: cursor)
+      cursor = reserve(7)
+      cursor.put(escaping: byte)
+    }
+    return cursor
   }
 
   /// A string that needs no escapes, such as an enumeration's value.
   public mutating func word(_ value: StaticString) {
-    reserve(value.utf8CodeUnitCount + 3)
-    separate()
-    put(UInt8(ascii: "\""))
-    put(value)
-    put(UInt8(ascii: "\""))
+    var cursor = beginToken(maxBytes: value.utf8CodeUnitCount + 2)
+    cursor.put("\"")
+    cursor.put(value)
+    cursor.put("\"")
+    endToken(at: cursor)
   }
 
   public mutating func integer(_ value: Int64) {
-    reserve(22)
-    separate()
-    if value < 0 { put(UInt8(ascii: "-")) }
-    putDigits(of: value.magnitude)
+    var cursor = beginToken(maxBytes: 21)
+    if value < 0 { cursor.put("-") }
+    cursor.put(digitsOf: value.magnitude)
+    endToken(at: cursor)
   }
 
   public mutating func integer(_ value: Int) { integer(Int64(value)) }
 
   /// A string of lower-case hexadecimal digits, without leading zeros.
   public mutating func hexadecimal(_ value: UInt64) {
-    reserve(19)
-    separate()
-    put(UInt8(ascii: "\""))
+    var cursor = beginToken(maxBytes: 18)
+    cursor.put("\"")
     let digits = max(1, (67 - value.leadingZeroBitCount) / 4)
-    for place in (0..<digits).reversed() { put(Self.hexDigit(UInt8(value >> (place * 4) & 15))) }
-    put(UInt8(ascii: "\""))
+    for place in (0..<digits).reversed() { cursor.put(hexDigit: UInt8(value &>> UInt64(place * 4) & 15)) }
+    cursor.put("\"")
+    endToken(at: cursor)
   }
 
   public mutating func bool(_ value: Bool) {
-    reserve(6)
-    separate()
-    put(value ? "true" : "false")
+    var cursor = beginToken(maxBytes: 5)
+    if value { cursor.put("true") } else { cursor.put("false") }
+    endToken(at: cursor)
   }
 
   public mutating func null() {
-    reserve(5)
-    separate()
-    put("null")
+    var cursor = beginToken(maxBytes: 4)
+    cursor.put("null")
+    endToken(at: cursor)
   }
 
   /// `units / 10^digits` without trailing zeros: 29950 with 2 digits is `299.5`.
@@ -103,53 +143,59 @@ public struct JSONWriter: ~Copyable {
   /// - Parameter digits: 0 to 18.
   public mutating func decimal(units: Int64, digits: Int) {
     precondition((0...18).contains(digits), "\(digits) decimal digits")
-    reserve(42)
-    separate()
-    if units < 0 { put(UInt8(ascii: "-")) }
+    var cursor = beginToken(maxBytes: 41)
+    if units < 0 { cursor.put("-") }
     var divisor: UInt64 = 1
     for _ in 0..<digits { divisor *= 10 }
     var (whole, fraction) = units.magnitude.quotientAndRemainder(dividingBy: divisor)
-    putDigits(of: whole)
-    guard fraction > 0 else { return }
-    put(UInt8(ascii: "."))
+    cursor.put(digitsOf: whole)
+    if fraction > 0 { cursor.put(".") }
     while fraction > 0 {
       divisor /= 10
       (whole, fraction) = fraction.quotientAndRemainder(dividingBy: divisor)
-      put(UInt8(ascii: "0") + UInt8(whole))
+      cursor.put(byte: UInt8(ascii: "0") + UInt8(whole))
     }
+    endToken(at: cursor)
   }
 
   /// A value that already is JSON text.
   public mutating func verbatim(_ text: some Collection<UInt8>) {
-    reserve(text.count + 1)
-    separate()
-    for byte in text { put(byte) }
+    var cursor = beginToken(maxBytes: text.count)
+    UnsafeMutableRawBufferPointer(start: cursor.position, count: text.count).copyBytes(from: text)
+    cursor.position += text.count
+    endToken(at: cursor)
   }
 
   // MARK: - Fields
 
+  @inlinable @inline(__always)
   public mutating func field(_ key: StaticString, _ value: String) {
     self.key(key)
     string(value)
   }
 
   /// Writes nothing if the value is nil.
+  @inlinable @inline(__always)
   public mutating func field(_ key: StaticString, _ value: String?) {
     if let value { field(key, value) }
   }
 
+  @inlinable @inline(__always)
   public mutating func field(_ key: StaticString, word value: StaticString) {
     self.key(key)
     word(value)
   }
 
+  @inlinable @inline(__always)
   public mutating func field(_ key: StaticString, _ value: Int64) {
     self.key(key)
     integer(value)
   }
 
+  @inlinable @inline(__always)
   public mutating func field(_ key: StaticString, _ value: Int) { field(key, Int64(value)) }
 
+  @inlinable @inline(__always)
   public mutating func field(_ key: StaticString, _ value: Bool) {
     self.key(key)
     bool(value)
@@ -157,90 +203,50 @@ public struct JSONWriter: ~Copyable {
 
   // MARK: - Memory
 
-  /// Reserves `additional` bytes, which `put` then uses without checking.
-  @inline(__always)
-  private mutating func reserve(_ additional: Int) {
-    if capacity - count < additional { grow(by: additional) }
+  @inlinable @inline(__always)
+  mutating func reserve(_ additional: Int) -> WriteCursor {
+    if capacity &- count < additional { grow(by: additional) }
+    return WriteCursor(start + count)
   }
 
-  @inline(never)
-  private mutating func grow(by additional: Int) {
-    let grown = max(capacity * 2, count + additional)
-    let target = UnsafeMutablePointer<UInt8>.allocate(capacity: grown)
-    target.update(from: start, count: count)
-    start.deallocate()
-    start = target
-    capacity = grown
+  @usableFromInline @inline(never)
+  mutating func grow(by additional: Int) {
+    capacity = max(capacity * 2, count + additional)
+    let target = UnsafeMutableRawPointer.allocate(byteCount: capacity, alignment: 1)
+    target.copyMemory(from: start, byteCount: count)
+    if ownsMemory { start.deallocate() }
+    (start, ownsMemory) = (target, true)
   }
 
-  @inline(__always)
-  private mutating func put(_ byte: UInt8) {
-    start[count] = byte
-    count += 1
+  /// Writes a comma if one is needed.
+  @inlinable @inline(__always)
+  mutating func beginToken(maxBytes: Int) -> WriteCursor {
+    var cursor = reserve(maxBytes + 1)
+    if needsComma { cursor.put(",") }
+    return cursor
   }
 
-  @inline(__always)
-  private mutating func put(_ text: UnsafeBufferPointer<UInt8>) {
-    guard let source = text.baseAddress else { return }
-    copy(source, text.count)
-  }
-
-  @inline(__always)
-  private mutating func put(_ text: StaticString) {
-    copy(text.utf8Start, text.utf8CodeUnitCount)
-  }
-
-  /// Most texts are short, and calling `memmove` takes longer than copying them. So whole words are copied, and the
-  /// last one may overlap the one before.
-  @inline(__always)
-  private mutating func copy(_ source: UnsafePointer<UInt8>, _ length: Int) {
-    let target = UnsafeMutableRawPointer(start + count)
-    let source = UnsafeRawPointer(source)
-    count += length
-    switch length {
-    case 8...32:
-      var index = 0
-      while index + 8 < length {
-        target.storeBytes(
-          of: source.loadUnaligned(fromByteOffset: index, as: UInt64.self), toByteOffset: index, as: UInt64.self)
-        index += 8
-      }
-      let last = length - 8
-      target.storeBytes(
-        of: source.loadUnaligned(fromByteOffset: last, as: UInt64.self), toByteOffset: last, as: UInt64.self)
-    case 4..<8:
-      let last = length - 4
-      target.storeBytes(of: source.loadUnaligned(as: UInt32.self), as: UInt32.self)
-      target.storeBytes(
-        of: source.loadUnaligned(fromByteOffset: last, as: UInt32.self), toByteOffset: last, as: UInt32.self)
-    case 0..<4:
-      for index in 0..<length {
-        target.storeBytes(of: source.load(fromByteOffset: index, as: UInt8.self), toByteOffset: index, as: UInt8.self)
-      }
-    default: target.copyMemory(from: source, byteCount: length)
-    }
-  }
-
-  @inline(__always)
-  private mutating func separate() {
-    if needsComma { put(UInt8(ascii: ",")) }
-    needsComma = true
+  @inlinable @inline(__always)
+  mutating func endToken(at cursor: WriteCursor, needsComma: Bool = true) {
+    count = cursor.position - start
+    self.needsComma = needsComma
   }
 
   private mutating func open(_ bracket: UInt8) {
-    reserve(2)
-    separate()
-    put(bracket)
-    needsComma = false
+    var cursor = beginToken(maxBytes: 1)
+    cursor.put(byte: bracket)
+    endToken(at: cursor, needsComma: false)
   }
 
   private mutating func close(_ bracket: UInt8) {
-    reserve(1)
-    put(bracket)
-    needsComma = true
+    var cursor = reserve(1)
+    cursor.put(byte: bracket)
+    endToken(at: cursor)
   }
 
-  /// The text of an object whose fields `fields` writes.
+  // MARK: - Objects and arrays
+
+  /// The text of an object whose fields `fields` writes, without spare capacity.
   @inlinable
   public static func object(_ fields: (inout JSONWriter) -> Void) -> [UInt8] {
     var writer = JSONWriter()
@@ -286,81 +292,5 @@ public struct JSONWriter: ~Copyable {
       fields(&writer, element)
       writer.endObject()
     }
-  }
-
-  // MARK: - Strings and digits
-
-  private static func needsEscape(_ byte: UInt8) -> Bool {
-    byte < 0x20 || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\")
-  }
-
-  /// Whether a text needs no escapes. Checks eight bytes at a time.
-  private static func isPlain(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
-    let raw = UnsafeRawBufferPointer(text)
-    var index = 0
-    while index + 8 <= raw.count {
-      guard Word.isPlain(raw.loadUnaligned(fromByteOffset: index, as: UInt64.self)) else { return false }
-      index += 8
-    }
-    while index < raw.count {
-      if needsEscape(raw[index]) { return false }
-      index += 1
-    }
-    return true
-  }
-
-  @inline(never)
-  private mutating func putEscaped(_ text: UnsafeBufferPointer<UInt8>) {
-    for byte in text {
-      reserve(6)
-      guard Self.needsEscape(byte) else {
-        put(byte)
-        continue
-      }
-      put(UInt8(ascii: "\\"))
-      switch byte {
-      case UInt8(ascii: "\""), UInt8(ascii: "\\"): put(byte)
-      case UInt8(ascii: "\n"): put(UInt8(ascii: "n"))
-      case UInt8(ascii: "\r"): put(UInt8(ascii: "r"))
-      case UInt8(ascii: "\t"): put(UInt8(ascii: "t"))
-      default:
-        put("u00")
-        put(Self.hexDigit(byte >> 4))
-        put(Self.hexDigit(byte & 15))
-      }
-    }
-  }
-
-  private static func hexDigit(_ value: UInt8) -> UInt8 {
-    value < 10 ? UInt8(ascii: "0") + value : UInt8(ascii: "a") + value - 10
-  }
-
-  /// Two digits at a time, from the last to the first, at the end of the reserved space, because their number is only
-  /// known afterwards.
-  private mutating func putDigits(of value: UInt64) {
-    let pairs: StaticString = """
-      00010203040506070809101112131415161718192021222324252627282930313233343536373839404142434445464748495051525354\
-      555657585960616263646566676869707172737475767778798081828384858687888990919293949596979899
-      """
-    if value < 10 {
-      put(UInt8(ascii: "0") + UInt8(truncatingIfNeeded: value))
-      return
-    }
-    let end = count + 20
-    var index = end
-    var rest = value
-    while rest >= 10 {
-      let pair = Int(truncatingIfNeeded: rest % 100) * 2
-      rest /= 100
-      index -= 2
-      start[index] = pairs.utf8Start[pair]
-      start[index + 1] = pairs.utf8Start[pair + 1]
-    }
-    if rest > 0 {
-      index -= 1
-      start[index] = UInt8(ascii: "0") + UInt8(truncatingIfNeeded: rest)
-    }
-    (start + count).update(from: start + index, count: end - index)
-    count += end - index
   }
 }

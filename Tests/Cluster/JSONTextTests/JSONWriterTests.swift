@@ -64,7 +64,7 @@ import Testing
 
   /// Each byte that needs an escape, at each position of a string, alone and within eight-byte words.
   @Test func escapes() throws {
-    for length in [1, 7, 8, 9, 20] {
+    for length in [1, 3, 4, 7, 8, 9, 16, 17, 20] {
       for place in 0..<length {
         for scalar in [UInt8](0..<0x80) {
           var bytes = [UInt8](repeating: UInt8(ascii: "x"), count: length)
@@ -77,6 +77,20 @@ import Testing
       }
     }
     #expect(text { $0.string("\"\\/\n\r\t\u{8}\u{1}é") } == #""\"\\/\n\r\t\u0008\u0001é""#)
+  }
+
+  @Test func writesIntoAnArrayOfAnyCapacity() {
+    for capacity in 0...120 {
+      let bytes = JSONWriter.bytes(reservingCapacity: capacity) { writer in
+        writer.beginArray()
+        writer.string("a\u{1}\"", prefix: "**")
+        writer.string("")
+        writer.integer(Int64.min)
+        writer.verbatim("{}".utf8)
+        writer.endArray()
+      }
+      #expect(String(decoding: bytes, as: UTF8.self) == #"["**a\u0001\"","",-9223372036854775808,{}]"#)
+    }
   }
 
   @Test func foundationReadsWhatWasWritten() throws {
