@@ -121,11 +121,11 @@ public struct BinaryReader: Sendable {
   }
 
   public mutating func text(maxBytes: Int = .max) throws(BinaryError) -> String {
-    // `String(validating:)` is generic at run time, and several times slower. Decoding changes all that is invalid.
+    // `String(validating:)` is generic at run time, and several times slower.
     let bytes = try content(maxBytes: maxBytes)
-    var text = String(decoding: bytes, as: UTF8.self)
-    guard text.withUTF8({ $0.elementsEqual(bytes) }) else { throw BinaryError("a text is not UTF-8") }
-    return text
+    do { return String(copying: try UTF8Span(validating: bytes.span)) } catch {
+      throw BinaryError("a text is not UTF-8")
+    }
   }
 
   public var isAtEnd: Bool { rest.isEmpty }

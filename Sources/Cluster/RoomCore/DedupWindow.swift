@@ -53,20 +53,19 @@ public struct DedupWindow: Sendable, Equatable {
 
   /// - Parameter after: nil if the operation is sent for the first time.
   public func check(_ cause: Cause, after: SequenceNumber?) -> Verdict {
-    if let index = index(of: cause.operation, tag: Self.tag(of: cause.operation)) {
+    if let index = index(of: cause.operation) {
       return entries[index].cause.fingerprint == cause.fingerprint ? .applied(at: entries[index].sequence) : .conflict
     }
     return after.map { $0 < floor } ?? false ? .expired : .new
   }
 
-  /// Records that an operation caused the event at `sequence`. Call it for each event of the operation.
+  /// Records that an operation caused the event at `sequence`. Call it for each event, in order.
   public mutating func record(_ cause: Cause, at sequence: SequenceNumber) {
-    let tag = Self.tag(of: cause.operation)
-    if let index = index(of: cause.operation, tag: tag) {
-      entries[index].sequence = sequence
+    if count > 0, entries[entries.count - 1].cause.operation == cause.operation {
+      entries[entries.count - 1].sequence = sequence
     } else {
       entries.append(Entry(cause: cause, sequence: sequence))
-      tags.append(tag)
+      tags.append(Self.tag(of: cause.operation))
     }
   }
 
@@ -77,7 +76,8 @@ public struct DedupWindow: Sendable, Equatable {
 
   private static func tag(of operation: OperationID) -> UInt16 { UInt16(truncatingIfNeeded: operation.hashValue) }
 
-  private func index(of operation: OperationID, tag: UInt16) -> Int? {
+  private func index(of operation: OperationID) -> Int? {
+    let tag = Self.tag(of: operation)
     // Mostly no tag matches. A loop without an early exit finds that out with vector instructions.
     let matches = tags.withUnsafeBufferPointer { $0[firstLive...].reduce(0 as UInt16) { $0 | ($1 == tag ? 1 : 0) } }
     guard matches != 0 else { return nil }

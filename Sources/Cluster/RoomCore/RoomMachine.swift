@@ -89,8 +89,8 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
   }
 
   private func records(of events: [Logic.Event], because cause: Cause?, at moment: Moment) -> [Recorded<Logic.Event>] {
-    events.enumerated().map { index, event in
-      Recorded(sequence: moment.sequence.advanced(by: index), at: moment.now, cause: cause, event: event)
+    events.indices.map { index in
+      Recorded(sequence: moment.sequence.advanced(by: index), at: moment.now, cause: cause, event: events[index])
     }
   }
 
@@ -186,22 +186,22 @@ extension RoomMachine {
 /// The commit has their positions.
 public enum JournalText {
   public static func write<Event: Storable>(_ records: [Recorded<Event>]) -> [UInt8] {
-    var writer = JSONWriter(reservingCapacity: 1024)
-    writer.beginArray()
-    for record in records {
-      writer.beginObject()
-      writer.field("at", record.at.millis)
-      if let cause = record.cause {
-        writer.field("participant", cause.operation.participant.value)
-        writer.field("operation", cause.operation.value)
-        writer.key("fingerprint")
-        writer.hexadecimal(cause.fingerprint)
+    JSONWriter.bytes(reservingCapacity: 768 + 192 * records.count) { writer in
+      writer.beginArray()
+      records.span.borrowEach { record in
+        writer.beginObject()
+        writer.field("at", record.at.millis)
+        if let cause = record.cause {
+          writer.field("participant", cause.operation.participant.value)
+          writer.field("operation", cause.operation.value)
+          writer.key("fingerprint")
+          writer.hexadecimal(cause.fingerprint)
+        }
+        writer.field("event", record.event)
+        writer.endObject()
       }
-      writer.field("event", record.event)
-      writer.endObject()
+      writer.endArray()
     }
-    writer.endArray()
-    return writer.bytes
   }
 
   public static func read<Event: Storable>(

@@ -32,13 +32,13 @@ public enum ServerMessage {
   public static func message(
     _ type: StaticString, reserving bytes: Int, at now: Timestamp, fields: (inout JSONWriter) -> Void
   ) -> [UInt8] {
-    var writer = JSONWriter(reservingCapacity: bytes)
-    writer.beginObject()
-    writer.field("type", word: type)
-    fields(&writer)
-    writer.field("timestamp", now.millis)
-    writer.endObject()
-    return writer.bytes
+    JSONWriter.bytes(reservingCapacity: bytes) { writer in
+      writer.beginObject()
+      writer.field("type", word: type)
+      fields(&writer)
+      writer.field("timestamp", now.millis)
+      writer.endObject()
+    }
   }
 }
 

@@ -9,6 +9,8 @@ struct HostWatch {
   private(set) var host: ParticipantID?
   /// Nil while the host is connected, or if there is none.
   private(set) var awaySince: Timestamp?
+  /// Whether the host was connected at the last look, and still is. Also true if there is none.
+  private(set) var isConnected = false
   /// False while the host may be a program that acts in somebody's name.
   private(set) var isPerson = false
   /// No operation up to this position shows that the host is a person.
@@ -19,12 +21,17 @@ struct HostWatch {
   /// Follows a change of the host or of who is connected. A new host's absence counts from now.
   mutating func look(at host: ParticipantID?, among online: Set<ParticipantID>, now: Timestamp) {
     if host != self.host { (isPerson, checkedUpTo) = (false, .zero) }
-    if host.map(online.contains) ?? true {
+    isConnected = host.map(online.contains) ?? true
+    if isConnected {
       (awaySince, isPerson) = (nil, true)
     } else if host != self.host || awaySince == nil {
       awaySince = now
     }
     self.host = host
+  }
+
+  mutating func noteDisconnection(of participant: ParticipantID) {
+    if participant == host { isConnected = false }
   }
 
   /// - Parameter showsPerson: whether the host's operations after a position show that they are a person.
@@ -59,8 +66,13 @@ final class UnloadedHosts: Sendable {
 
 extension Room {
   /// Must be called after each change of the state or the sessions.
-  @discardableResult
+  @discardableResult @inline(__always)
   func watchHost(of machine: Machine, at now: Timestamp) -> HostAbsence? {
+    if sessions.hostWatch.isConnected, sessions.hostWatch.host == Logic.host(of: machine.state) { return nil }
+    return updateHostAbsence(of: machine, at: now)
+  }
+
+  private func updateHostAbsence(of machine: Machine, at now: Timestamp) -> HostAbsence? {
     let online = sessions.online
     sessions.hostWatch.look(at: Logic.host(of: machine.state), among: online, now: now)
     sessions.hostWatch.check(upTo: machine.head) { machine.isHostAPerson(after: $0) }

@@ -13,6 +13,7 @@ extension Room {
       steps.begin(.presence, in: id)
       updateParticipants(of: &machine, in: &turn)
     }
+    turn.reserveCapacity(forRequests: letters.count)
     var next = letters.startIndex
     while next < letters.endIndex, !turn.isLast, turn.saidBytes < environment.settings.turnBytes {
       let mail = letters[next].mail
@@ -56,7 +57,7 @@ extension Room {
   ///   first.
   private func hasContext(for mail: Mail, on machine: Machine, in turn: inout Turn<Logic>) -> Bool {
     let tenant = Logic.tenant(of: machine.state) ?? tenant(begunBy: mail, on: machine, in: turn)
-    turn.context = environment.contexts.known(tenant)
+    turn.useContext(of: tenant, from: environment.contexts)
     if turn.context != nil || tenant == turn.tenant { return true }
     nextTenant = tenant
     return false
@@ -104,7 +105,7 @@ extension Room {
       guard sessions[session]?.participant == participant, Logic.includes(participant, in: machine.state) else {
         return
       }
-      turn.sayToEveryone(.transient(text), among: sessions)
+      turn.sayToEveryone(.transient(text), among: sessions.subscribers)
     case .resync(let session):
       guard let entry = sessions[session] else { return }
       turn.say(sync(for: session, in: entry.dialect, of: machine, in: &turn), to: subscriber)
@@ -190,11 +191,11 @@ extension Room {
     defer { sessions.hasUnannouncedSessions = false }
     guard sessions.hasUnannouncedSessions, hasListeners else { return }
     if let text = environment.encoder.presence(ofAll: sessions.online, now: turn.now) {
-      return turn.sayToEveryone(.transient(text), among: sessions)
+      return turn.sayToEveryone(.transient(text), among: sessions.subscribers)
     }
     for participant in Logic.participants(in: machine.state) {
       let text = presence(of: participant, isOnline: sessions.online.contains(participant), on: machine, at: turn.now)
-      turn.sayToEveryone(.transient(text), among: sessions)
+      turn.sayToEveryone(.transient(text), among: sessions.subscribers)
     }
   }
 
@@ -203,7 +204,7 @@ extension Room {
 
   private func tellSettings(in turn: inout Turn<Logic>) {
     guard sessions.hasSessions(in: .delta), let text = environment.encoder.settingsChange(now: turn.now) else { return }
-    turn.sayToEveryone(.transient(text), among: sessions)
+    turn.sayToEveryone(.transient(text), among: sessions.subscribers)
   }
 
   private struct Sender {
@@ -337,20 +338,30 @@ extension Room {
       machine.apply(record)
       turn.records.append(record)
       if Logic.isReported(record.event, in: machine.state) { turn.report(record, machine.state) }
-      announce(at: record.sequence, in: &turn) { encoder, dialect in
-        if isSummedUp, dialect == .full { return nil }
-        return encoder.announcement(of: record, state: machine.state, online: sessions.online, in: dialect)
-      }
+      announce(record, after: machine.state, isSummedUp: isSummedUp, in: &turn)
     }
-    if isSummedUp {
-      announce(at: machine.head, in: &turn) { [now = turn.now] encoder, dialect in
-        guard dialect == .full else { return nil }
-        return encoder.sync(
-          state: machine.state, head: machine.head, online: sessions.online, in: .full, now: now, hostAbsence: nil)
-      }
-    }
+    if isSummedUp { announceSummary(of: machine, in: &turn) }
     guard records.contains(where: { Logic.revokesTokens($0.event) }) else { return }
     for session in sessions.numbers { closeIfRevoked(session, on: machine, in: &turn) }
+  }
+
+  /// Not part of `apply`, where a closure that captures the machine would copy its state.
+  @inline(never)
+  private func announce(
+    _ record: Recorded<Logic.Event>, after state: Logic.State, isSummedUp: Bool, in turn: inout Turn<Logic>
+  ) {
+    announce(at: record.sequence, in: &turn) { encoder, dialect in
+      if isSummedUp, dialect == .full { return nil }
+      return encoder.announcement(of: record, state: state, online: sessions.online, in: dialect)
+    }
+  }
+
+  private func announceSummary(of machine: Machine, in turn: inout Turn<Logic>) {
+    announce(at: machine.head, in: &turn) { [now = turn.now] encoder, dialect in
+      guard dialect == .full else { return nil }
+      return encoder.sync(
+        state: machine.state, head: machine.head, online: sessions.online, in: .full, now: now, hostAbsence: nil)
+    }
   }
 
   @inline(__always)
@@ -359,7 +370,7 @@ extension Room {
     if Encoder.hasViews { return announceViews(at: sequence, in: &turn, encode: encode) }
     let full = sessions.hasSessions(in: .full) ? encode(environment.encoder, .full) : nil
     let delta = sessions.hasSessions(in: .delta) ? encode(environment.encoder, .delta) : nil
-    turn.announce(sequence, full: full, delta: delta, among: sessions)
+    turn.announce(sequence, full: full, delta: delta, among: sessions.subscribers)
   }
 
   func announce(_ change: PresenceChange?, of machine: Machine, in turn: inout Turn<Logic>) {
@@ -367,7 +378,7 @@ extension Room {
     turn.stateChanged()
     guard hasListeners, Logic.includes(change.participant, in: machine.state) else { return }
     let text = presence(of: change.participant, isOnline: change.isOnline, on: machine, at: turn.now)
-    turn.sayToEveryone(.transient(text), among: sessions)
+    turn.sayToEveryone(.transient(text), among: sessions.subscribers)
   }
 
   /// If the client has set an id it gets an acknowledgement. Otherwise it sees the result in the broadcast, or gets the

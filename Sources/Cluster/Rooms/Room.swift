@@ -33,7 +33,7 @@ public actor Room<Encoder: RoomEncoder> {
   let steps: StepTracker<Logic>
 
   var sessions = SessionTable()
-  /// The current turn. Not a local variable, for the reason given at `takeTurn`.
+  /// The current turn, which is empty while the room waits. Not a local variable, for the reason given at `takeTurn`.
   private var turn: Turn<Logic>
   private var machine: Machine
   private var undo: Undo?
@@ -103,7 +103,7 @@ public actor Room<Encoder: RoomEncoder> {
   ///
   /// - Returns: whether the room continues.
   private func takeTurn() async -> Bool {
-    if needsSettings { await environment.contexts.fetch(tenantAtHand) }
+    if !lookUpSettings() { await environment.contexts.fetch(tenantAtHand) }
     guard beginTurn() else {
       end(.moved, refusal: .storeUnavailable)
       return false
@@ -128,7 +128,7 @@ public actor Room<Encoder: RoomEncoder> {
     }
     prepareForRest()
     if wantsToLeave, await retire() { return false }
-    freeOutput()
+    resetTurn()
     return true
   }
 
@@ -152,15 +152,19 @@ public actor Room<Encoder: RoomEncoder> {
   }
 
   @inline(never)
-  private func freeOutput() { turn = Turn(now: turn.now) }
+  private func resetTurn() { turn = Turn(now: turn.now) }
 
   // MARK: - Deciding
 
   /// The tenant whose settings the next turn needs.
   private var tenantAtHand: TenantID? { Logic.tenant(of: machine.state) ?? nextTenant }
 
-  private var needsSettings: Bool {
-    @inline(never) get { environment.contexts.known(tenantAtHand) == nil }
+  /// - Returns: false if the tenant's settings must be loaded first.
+  @inline(never)
+  private func lookUpSettings() -> Bool {
+    turn.tenant = tenantAtHand
+    turn.useContext(of: turn.tenant, from: environment.contexts)
+    return turn.context != nil
   }
 
   /// - Returns: false if the room must not continue.
@@ -174,7 +178,7 @@ public actor Room<Encoder: RoomEncoder> {
     // An operator may have released it.
     if machine.quarantinedCommand != nil { machine.quarantinedCommand = environment.quarantine.command(in: id) }
     let (machineBefore, sessionsBefore) = (machine.checkpoint, sessions)
-    turn = Turn(now: max(environment.time.now(), machine.clock), tenant: tenantAtHand)
+    turn.now = max(environment.time.now(), machine.clock)
     let undecided = decide(letters, on: &machine, in: &turn)
     mailbox.putBack(undecided)
     letters.removeLast(undecided.count)

@@ -15,8 +15,10 @@ struct SessionTable {
   private(set) var entries: [SessionNumber: Entry] = [:]
   private var sessionsOf: [ParticipantID: Int] = [:]
   private(set) var online: Set<ParticipantID> = []
-  /// The number of sessions per subscriber. Most rooms have one subscriber.
-  private var subscriberCounts: [(subscriber: any RoomSubscriber, sessions: Int)] = []
+  /// Most rooms have one.
+  private(set) var subscribers: [any RoomSubscriber] = []
+  /// The number of sessions of each subscriber.
+  private var sessionCounts: [Int] = []
   /// The number of sessions in dialect `delta`.
   private var deltaCount = 0
   var hostWatch = HostWatch()
@@ -28,7 +30,6 @@ struct SessionTable {
   var accessCheckedAt = SequenceNumber.zero
 
   var isEmpty: Bool { entries.isEmpty }
-  var subscribers: some Sequence<any RoomSubscriber> { subscriberCounts.lazy.map(\.subscriber) }
 
   /// In the order of their opening. If the sorting were inlined, its caller would not be specialized for orders.
   var numbers: [SessionNumber] {
@@ -46,10 +47,11 @@ struct SessionTable {
       subscriber: subscriber, dialect: opening.dialect, address: opening.address, admittedAt: opening.admittedAt,
       participant: nil)
     if opening.dialect == .delta { deltaCount += 1 }
-    if let index = subscriberCounts.firstIndex(where: { $0.subscriber === subscriber }) {
-      subscriberCounts[index].sessions += 1
+    if let index = subscribers.firstIndex(where: { $0 === subscriber }) {
+      sessionCounts[index] += 1
     } else {
-      subscriberCounts.append((subscriber, 1))
+      subscribers.append(subscriber)
+      sessionCounts.append(1)
     }
     if let participant = opening.participant {
       change = bind(opening.session, to: participant) ?? change
@@ -71,9 +73,12 @@ struct SessionTable {
   mutating func close(_ session: SessionNumber) -> PresenceChange? {
     guard let entry = entries.removeValue(forKey: session) else { return nil }
     if entry.dialect == .delta { deltaCount -= 1 }
-    if let index = subscriberCounts.firstIndex(where: { $0.subscriber === entry.subscriber }) {
-      subscriberCounts[index].sessions -= 1
-      if subscriberCounts[index].sessions == 0 { subscriberCounts.remove(at: index) }
+    if let index = subscribers.firstIndex(where: { $0 === entry.subscriber }) {
+      sessionCounts[index] -= 1
+      if sessionCounts[index] == 0 {
+        subscribers.remove(at: index)
+        sessionCounts.remove(at: index)
+      }
     }
     return entry.participant.flatMap { release($0) }
   }
@@ -86,6 +91,7 @@ struct SessionTable {
     }
     sessionsOf[participant] = nil
     online.remove(participant)
+    hostWatch.noteDisconnection(of: participant)
     isPresenceChanged = true
     return PresenceChange(participant: participant, isOnline: false)
   }

@@ -2,16 +2,13 @@ import RoomCore
 
 /// One turn of a room: the events to commit, and the output to send after the commit.
 struct Turn<Logic: RoomLogic> {
-  enum Target {
-    case everyone
-    case one(any RoomSubscriber)
-  }
-
-  let now: Timestamp
+  var now: Timestamp
   /// The tenant whose settings were loaded before the turn.
-  let tenant: TenantID?
+  var tenant: TenantID?
   /// The tenant's settings for the current operation.
-  var context: Logic.Context?
+  private(set) var context: Logic.Context?
+  /// Whose settings those are.
+  private var contextTenant: TenantID?
   /// Set if this turn repeats a failed one without changing anything. The timer is left for the next search. Operations
   /// that were applied earlier are acknowledged as usual.
   let lost: Lost?
@@ -34,8 +31,10 @@ struct Turn<Logic: RoomLogic> {
   /// The size of broadcasts and states so far.
   private(set) var saidBytes = 0
   /// The encoded state per dialect, until it changes.
-  private var syncs: [Dialect: [UInt8]?] = [:]
-  private var outputs: [(target: Target, item: RoomOutput.Item)] = []
+  private var syncs: (full: [UInt8]?, delta: [UInt8]?)
+  private var outputs: [RoomOutput.Item] = []
+  /// Which of them are for one subscriber only, in order.
+  private var targets: [(index: Int, subscriber: any RoomSubscriber)] = []
   /// Sent after everything else, because one between two broadcasts would keep them from being sent as one buffer.
   private var acknowledgements: [(subscriber: any RoomSubscriber, item: RoomOutput.Item)] = []
   /// The number of answered operations per session, for subscribers that keep operations.
@@ -65,6 +64,16 @@ struct Turn<Logic: RoomLogic> {
     return Turn(now: now, tenant: tenant, lost: Lost(notice: notice, operations: operations))
   }
 
+  /// Looks the settings up only once, because all event loops share their lock.
+  mutating func useContext(of tenant: TenantID?, from contexts: TenantContexts<Logic.Context>) {
+    if context == nil || contextTenant != tenant { (context, contextTenant) = (contexts.known(tenant), tenant) }
+  }
+
+  mutating func reserveCapacity(forRequests count: Int) {
+    records.reserveCapacity(count)
+    outputs.reserveCapacity(count)
+  }
+
   var saysAnything: Bool { !subscribers.isEmpty || !readings.isEmpty || !replies.isEmpty }
 
   mutating func report(_ record: Recorded<Logic.Event>, _ state: Logic.State) {
@@ -89,13 +98,13 @@ struct Turn<Logic: RoomLogic> {
 
   /// Drops the encoded states after a change.
   mutating func stateChanged() {
-    syncs.removeAll(keepingCapacity: true)
+    syncs = (nil, nil)
   }
 
   /// The encoded state, created once until the state changes.
   mutating func sync(in dialect: Dialect, make: () -> [UInt8]?) -> [UInt8]? {
-    let text = syncs[dialect] ?? make()
-    syncs[dialect] = .some(text)
+    let text = (dialect == .full ? syncs.full : syncs.delta) ?? make()
+    if dialect == .full { syncs.full = text } else { syncs.delta = text }
     saidBytes += text?.count ?? 0
     return text
   }
@@ -108,13 +117,14 @@ struct Turn<Logic: RoomLogic> {
 
   /// Sends the acknowledgements so far before whatever follows.
   mutating func flushAcknowledgements() {
-    outputs += acknowledgements.map { (.one($0.subscriber), $0.item) }
+    for (subscriber, item) in acknowledgements { say(item, to: subscriber) }
     acknowledgements.removeAll()
   }
 
   mutating func say(_ item: RoomOutput.Item, to subscriber: any RoomSubscriber) {
     remember(subscriber)
-    outputs.append((.one(subscriber), item))
+    targets.append((outputs.count, subscriber))
+    outputs.append(item)
   }
 
   mutating func acknowledge(_ item: RoomOutput.Item, to subscriber: any RoomSubscriber) {
@@ -133,16 +143,20 @@ struct Turn<Logic: RoomLogic> {
   }
 
   mutating func announce(
-    _ sequence: SequenceNumber, full: [UInt8]?, delta: [UInt8]?, among table: SessionTable
+    _ sequence: SequenceNumber, full: [UInt8]?, delta: [UInt8]?, among all: [any RoomSubscriber]
   ) {
     if full == nil && delta == nil { return }
     saidBytes += (full?.count ?? 0) + (delta?.count ?? 0)
-    sayToEveryone(.broadcast(at: sequence, full: full, delta: delta), among: table)
+    sayToEveryone(.broadcast(at: sequence, full: full, delta: delta), among: all)
   }
 
-  mutating func sayToEveryone(_ item: RoomOutput.Item, among table: SessionTable) {
-    for subscriber in table.subscribers { remember(subscriber) }
-    outputs.append((.everyone, item))
+  mutating func sayToEveryone(_ item: RoomOutput.Item, among all: [any RoomSubscriber]) {
+    if subscribers.isEmpty {
+      subscribers = all
+    } else {
+      for subscriber in all { remember(subscriber) }
+    }
+    outputs.append(item)
   }
 
   private mutating func remember(_ subscriber: any RoomSubscriber) {
@@ -151,12 +165,12 @@ struct Turn<Logic: RoomLogic> {
 
   /// The items for one subscriber, in order.
   func items(for subscriber: any RoomSubscriber) -> [RoomOutput.Item] {
-    var items: [RoomOutput.Item] = []
-    items.reserveCapacity(outputs.count + acknowledgements.count)
-    for output in outputs {
-      switch output.target {
-      case .everyone: items.append(output.item)
-      case .one(let target): if target === subscriber { items.append(output.item) }
+    var items = outputs
+    if subscribers.count > 1, !targets.isEmpty {
+      var foreign = targets.filter { $0.subscriber !== subscriber }[...]
+      items = []
+      for index in outputs.indices {
+        if foreign.first?.index == index { foreign.removeFirst() } else { items.append(outputs[index]) }
       }
     }
     for acknowledgement in acknowledgements where acknowledgement.subscriber === subscriber {

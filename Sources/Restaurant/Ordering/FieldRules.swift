@@ -36,10 +36,9 @@ package struct TextRule: Sendable {
   }
 
   private func isAllowed(_ scalar: Unicode.Scalar) -> Bool {
-    // The remaining control characters are from U+0080 to U+009F.
-    guard scalar.value < 0xA0 else { return true }
     if allowsLineBreaks, scalar == "\n" || scalar == "\r" || scalar == "\t" { return true }
-    return scalar.properties.generalCategory != .control
+    // These are all of the category Cc, which Unicode never changes.
+    return scalar.value >= 0x20 && !(0x7F...0x9F).contains(scalar.value)
   }
 
   /// Whether the text changes how the text after it is displayed (UAX #9), because it has an override, or an embedding

@@ -2,7 +2,9 @@ public import JSONText
 public import RoomCore
 
 /// A request to change an order. The values are parsed, but not checked against the rules yet.
-public enum OrderCommand: Sendable, Equatable {
+///
+/// Indirect, so that its way from a session to the rules copies a pointer.
+public indirect enum OrderCommand: Sendable, Equatable {
   case join(Join)
   case leave(removeItems: Bool)
   case addItem(NewItem)

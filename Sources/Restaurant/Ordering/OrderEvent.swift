@@ -1,20 +1,20 @@
 public import RoomCore
 
 /// Something that happened to an order. It contains everything needed to apply it and to tell clients, whatever the
-/// tenant's settings are by then. The journal stores who did it.
+/// tenant's settings are by then. The journal stores who did it. Large cases are indirect, so that copies are cheap.
 public enum OrderEvent: Sendable, Equatable {
-  case created(Creation)
-  case participantJoined(Participant)
+  indirect case created(Creation)
+  indirect case participantJoined(Participant)
   /// - Parameter revokesTokens: false for removals in journals of releases up to 0.2.
   case participantLeft(ParticipantID, name: String, reason: Departure, revokesTokens: Bool = false)
   case ownershipTransferred(to: ParticipantID)
-  case itemAdded(OrderItem, index: Int)
+  indirect case itemAdded(OrderItem, index: Int)
   case itemRemoved(id: String)
   /// The deadline has removed an item that cannot be ordered any more.
   case itemLeftOut(id: String)
   case quantityUpdated(id: String, quantity: Int)
   /// The item after the change.
-  case itemUpdated(OrderItem)
+  indirect case itemUpdated(OrderItem)
   case splitUpdated(Split, payers: [ParticipantID: ParticipantID] = [:])
   case readyChanged(ParticipantID, isReady: Bool)
   case dietaryNoteSet(ParticipantID, String?)
@@ -24,9 +24,9 @@ public enum OrderEvent: Sendable, Equatable {
   case expired(Expiry)
   case finalized([Share], KitchenOrders)
   case deadlineSet(Timestamp?)
-  case limitsSet(OrderLimits, EditingRule)
-  case chargesSet(Charges)
-  case fulfilmentSet(Fulfilment)
+  indirect case limitsSet(OrderLimits, EditingRule)
+  indirect case chargesSet(Charges)
+  indirect case fulfilmentSet(Fulfilment)
   /// An `undo`. The event that restores the item comes right before.
   case undone(ParticipantID)
   /// An accepted command that changed nothing.

@@ -28,70 +28,70 @@ extension ServerMessage {
       writer.state(of: order, in: room.room, online: online)
       writer.endObject()
     }
-    var writer = JSONWriter(reservingCapacity: 4096)
-    writer.beginObject()
-    switch record.event {
-    case .participantJoined(let participant):
-      writer.field("type", word: "participant_joined")
-      writer.field("participantId", participant.id.value)
-      writer.field("participantName", participant.name)
-      writer.key("data")
+    return JSONWriter.bytes(reservingCapacity: order.messageCapacity) { writer in
       writer.beginObject()
-      writer.stateFields(of: order, in: room.room, online: online)
-      writer.phone(of: participant)
-      writer.role(of: participant.id, in: order)
-      writer.endObject()
-    case .participantLeft(let participant, let name, _, _):
-      writer.field("type", word: "participant_left")
-      writer.field("participantId", participant.value)
-      writer.field("participantName", name)
-      writer.key("data")
-      writer.state(of: order, in: room.room, online: online)
-    case .itemAdded(let item, _):
-      change("item_added", &writer) { writer in
-        writer.key("item")
-        writer.item(item, order.currency)
+      switch record.event {
+      case .participantJoined(let participant):
+        writer.field("type", word: "participant_joined")
+        writer.field("participantId", participant.id.value)
+        writer.field("participantName", participant.name)
+        writer.key("data")
+        writer.beginObject()
+        writer.stateFields(of: order, in: room.room, online: online)
+        writer.phone(of: participant)
+        writer.role(of: participant.id, in: order)
+        writer.endObject()
+      case .participantLeft(let participant, let name, _, _):
+        writer.field("type", word: "participant_left")
+        writer.field("participantId", participant.value)
+        writer.field("participantName", name)
+        writer.key("data")
+        writer.state(of: order, in: room.room, online: online)
+      case .itemAdded(let item, _):
+        change("item_added", &writer) { writer in
+          writer.key("item")
+          writer.item(item, order.currency)
+        }
+      case .itemRemoved(let id), .itemLeftOut(let id):
+        change("item_removed", &writer) { $0.field("itemId", id) }
+      case .quantityUpdated(let id, let quantity):
+        change("quantity_updated", &writer) { writer in
+          writer.field("itemId", id)
+          writer.field("quantity", quantity)
+        }
+      case .splitUpdated(let split, _):
+        change("split_updated", &writer) { $0.field("splitType", word: split.word) }
+      case .finalized:
+        writer.field("type", word: "order_finalized")
+        writer.actor(of: record, in: order)
+        writer.key("data")
+        writer.state(of: order, in: room.room, online: online)
+      default:
+        writer.field("type", word: "sync")
+        writer.field("event", word: record.event.word)
+        writer.key("data")
+        writer.state(of: order, in: room.room, online: online)
+        writer.position(of: record, history: history)
+        return
       }
-    case .itemRemoved(let id), .itemLeftOut(let id):
-      change("item_removed", &writer) { $0.field("itemId", id) }
-    case .quantityUpdated(let id, let quantity):
-      change("quantity_updated", &writer) { writer in
-        writer.field("itemId", id)
-        writer.field("quantity", quantity)
-      }
-    case .splitUpdated(let split, _):
-      change("split_updated", &writer) { $0.field("splitType", word: split.word) }
-    case .finalized:
-      writer.field("type", word: "order_finalized")
-      writer.actor(of: record, in: order)
-      writer.key("data")
-      writer.state(of: order, in: room.room, online: online)
-    default:
-      writer.field("type", word: "sync")
-      writer.field("event", word: record.event.word)
-      writer.key("data")
-      writer.state(of: order, in: room.room, online: online)
-      writer.position(of: record, history: history)
-      return writer.bytes
+      writer.position(of: record)
     }
-    writer.position(of: record)
-    return writer.bytes
   }
 
   /// A change in dialect `delta`, without the order.
   ///
   /// Created from the journal's record alone, so a repetition has the same bytes as the original message.
   public static func delta(_ record: Recorded<OrderEvent>, currency: Currency) -> [UInt8] {
-    var writer = JSONWriter(reservingCapacity: 512)
-    writer.beginObject()
-    writer.field("type", word: record.event.word)
-    writer.field("participantId", record.participant?.value)
-    writer.key("data")
-    writer.beginObject()
-    writer.changeFields(of: record.event, currency)
-    writer.endObject()
-    writer.position(of: record)
-    return writer.bytes
+    JSONWriter.bytes(reservingCapacity: 512) { writer in
+      writer.beginObject()
+      writer.field("type", word: record.event.word)
+      writer.field("participantId", record.participant?.value)
+      writer.key("data")
+      writer.beginObject()
+      writer.changeFields(of: record.event, currency)
+      writer.endObject()
+      writer.position(of: record)
+    }
   }
 }
 
@@ -100,7 +100,7 @@ extension JSONWriter {
   fileprivate mutating func actor(of record: Recorded<OrderEvent>, in order: CollaborativeOrder) {
     guard let participant = record.participant else { return }
     field("participantId", participant.value)
-    field("participantName", order.participants.first { $0.id == participant }?.name)
+    field("participantName", order.participant(participant)?.name)
   }
 
   /// The last fields of a change.

@@ -98,8 +98,10 @@ public struct ClientMessage: Sendable, Equatable {
     let participantName: String? = try envelope.optional("participantName")
     // Unused, and usually at this place.
     do throws(JSONError) { try envelope.ignore("timestamp") } catch { throw WireError(error) }
-    let name: OperationName? = try envelope.optional("opId")
+    // A search for `opId` would parse `data` twice.
+    var name: OperationName? = envelope.isNext("data") ? nil : try envelope.optional("opId")
     let said = try envelope.value("data") { reader throws(WireError) in try type.body(from: &reader) }
+    if name == nil { name = try envelope.optional("opId") }
     let after: Int64? = try envelope.optional("after")
     var body = if let said { said } else { try type.bodyWithoutData() }
     // Existing participants may return with their id alone. The order refuses a new one without a name.

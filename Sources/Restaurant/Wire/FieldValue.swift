@@ -159,15 +159,19 @@ extension JSONReader {
     try strictly { reader throws(JSONError) in try reader.peek() }
   }
 
-  /// A field of an invalid object, if it can still be read.
+  /// A field of an invalid object, if it can still be read. Nothing after it is read.
   package func fieldIfReadable<Value: FieldValue>(_ name: StaticString) -> Value? {
-    var (reader, found) = (self, Value?.none)
-    do throws(WireError) {
-      try reader.inputObject { object throws(WireError) in found = try object.optional(name) }
+    var reader = self
+    do {
+      try reader.beginObject()
+      while let key = try reader.nextKey() {
+        if name ~= key { return try reader.null() ? nil : Value.read(reader.kind(), from: &reader) }
+        try reader.skip()
+      }
     } catch {
       // The object's own error is reported.
     }
-    return found
+    return nil
   }
 
   /// Reads the elements of an array; nil if one is invalid.

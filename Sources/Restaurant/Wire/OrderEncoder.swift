@@ -26,7 +26,7 @@ public struct OrderEncoder: RoomEncoder {
   ) -> [UInt8]? {
     // The first clients cannot handle a `sync` without an order.
     if state.order == nil, dialect == .full { return nil }
-    return ServerMessage.message("sync", reserving: 4096, at: now) { writer in
+    return ServerMessage.message("sync", reserving: state.order?.messageCapacity ?? 256, at: now) { writer in
       writer.key("data")
       if let order = state.order {
         writer.state(of: order, in: state.room, online: online)

@@ -2,6 +2,11 @@ public import JSONText
 public import Ordering
 package import RoomCore
 
+extension CollaborativeOrder {
+  /// Enough for most messages that contain the order.
+  var messageCapacity: Int { 1024 + 160 * participants.count + 256 * items.count }
+}
+
 /// Orders in messages. Amounts are in major units.
 extension JSONWriter {
   mutating func state(of order: CollaborativeOrder, in room: RoomID, online: Set<ParticipantID>) {
@@ -21,8 +26,7 @@ extension JSONWriter {
     field("currency", currency.code)
     key("participants")
     beginArray()
-    for index in order.participants.indices {
-      let participant = order.participants[index]
+    order.participants.span.borrowEach { participant in
       beginObject()
       field("id", participant.id.value)
       field("name", participant.name)
@@ -37,7 +41,7 @@ extension JSONWriter {
     if !order.dietaryNotes.isEmpty { field("dietaryNotes", order.dietaryNotes) }
     key("items")
     beginArray()
-    for index in order.items.indices { item(order.items[index], currency) }
+    order.items.span.borrowEach { item($0, currency) }
     endArray()
     if !order.leftOut.isEmpty { array("leftOut", order.leftOut) { $0.item($1, currency) } }
     if !order.charges.areNone { charges(order.charges, currency, withZeros: false) }
@@ -67,6 +71,7 @@ extension JSONWriter {
     endObject()
   }
 
+  @inline(__always)
   public mutating func money(_ key: StaticString, _ amount: Money, _ currency: Currency) {
     self.key(key)
     decimal(units: amount.minorUnits, digits: currency.minorDigits)
@@ -74,7 +79,9 @@ extension JSONWriter {
 
   /// Others only see a phone number's last two digits.
   mutating func phone(of participant: Participant) {
-    if let ending = participant.phoneEnding { field("phone", "********" + ending) }
+    guard let ending = participant.phoneEnding else { return }
+    key("phone")
+    string(ending, prefix: "********")
   }
 
   mutating func role(of participant: ParticipantID, in order: CollaborativeOrder) {

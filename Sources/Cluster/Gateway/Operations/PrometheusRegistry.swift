@@ -99,7 +99,13 @@ package final class PrometheusRegistry: MetricsFactory {
 
   /// Letters, digits, `_` and `:` only.
   private static func name(_ label: String) -> String {
-    String(label.map { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_" || $0 == ":") ? $0 : "_" })
+    let bytes = label.utf8.map { byte in
+      switch Unicode.Scalar(byte) {
+      case "a"..."z", "A"..."Z", "0"..."9", ":": byte
+      default: UInt8(ascii: "_")
+      }
+    }
+    return String(decoding: bytes, as: UTF8.self)
   }
 
   private static func render(_ dimensions: [(String, String)]) -> String {

@@ -64,26 +64,31 @@ struct FramedChanges: Sendable {
   /// Removes the broadcasts at the front of `items`; nil if there are none.
   fileprivate init?(takenFrom items: inout ArraySlice<RoomOutput.Item>, allocator: ByteBufferAllocator) {
     var last: SequenceNumber?
-    var fullTexts: [[UInt8]] = []
-    var deltaTexts: [[UInt8]] = []
+    let all = items
+    var (fullBytes, deltaBytes) = (0, 0)
     while case .broadcast(let sequence, let full, let delta)? = items.first {
       last = sequence
-      if let full { fullTexts.append(full) }
-      if let delta { deltaTexts.append(delta) }
+      if let full { fullBytes += Frames.maxHeaderBytes + full.count }
+      if let delta { deltaBytes += Frames.maxHeaderBytes + delta.count }
       items.removeFirst()
     }
     guard let last else { return nil }
     self.last = last
-    full = Run(fullTexts, allocator: allocator)
-    delta = Run(deltaTexts, allocator: allocator)
+    full = Run(all[..<items.startIndex], in: .full, capacity: fullBytes, allocator: allocator)
+    delta = Run(all[..<items.startIndex], in: .delta, capacity: deltaBytes, allocator: allocator)
   }
 }
 
 extension FramedChanges.Run {
-  fileprivate init?(_ texts: [[UInt8]], allocator: ByteBufferAllocator) {
-    guard !texts.isEmpty else { return nil }
-    bytes = allocator.buffer(capacity: texts.reduce(0) { $0 + Frames.maxHeaderBytes + $1.count })
-    for text in texts { Frames.write(.text, text, to: &bytes) }
-    count = texts.count
+  fileprivate init?(
+    _ broadcasts: ArraySlice<RoomOutput.Item>, in dialect: Dialect, capacity: Int, allocator: ByteBufferAllocator
+  ) {
+    guard capacity > 0 else { return nil }
+    self.init(bytes: allocator.buffer(capacity: capacity), count: 0)
+    for case .broadcast(_, let full, let delta) in broadcasts {
+      guard let text = dialect == .full ? full : delta else { continue }
+      Frames.write(.text, text, to: &bytes)
+      count += 1
+    }
   }
 }

@@ -20,16 +20,11 @@ package enum Frames {
 
   static func write(_ opcode: Opcode, _ payload: some Collection<UInt8>, to buffer: inout ByteBuffer) {
     let fin: UInt8 = 0x80
-    buffer.writeInteger(fin | opcode.rawValue)
-    let length = payload.count
+    let (first, length) = (fin | opcode.rawValue, payload.count)
     switch length {
-    case ..<126: buffer.writeInteger(UInt8(length))
-    case ...0xFFFF:
-      buffer.writeInteger(126 as UInt8)
-      buffer.writeInteger(UInt16(length))
-    default:
-      buffer.writeInteger(127 as UInt8)
-      buffer.writeInteger(UInt64(length))
+    case ..<126: buffer.writeMultipleIntegers(first, UInt8(length))
+    case ...0xFFFF: buffer.writeMultipleIntegers(first, 126 as UInt8, UInt16(length))
+    default: buffer.writeMultipleIntegers(first, 127 as UInt8, UInt64(length))
     }
     buffer.writeBytes(payload)
   }

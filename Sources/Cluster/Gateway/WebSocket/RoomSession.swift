@@ -238,9 +238,7 @@ package final class RoomSession: WebSocketApplication {
   ///   output of another owner than the session's is too late or too early.
   func deliver(_ items: [FramedItem], by owner: Int?) {
     guard let connection, owner == nil || owner == self.owner else { return }
-    connection.withOneFlush {
-      for item in items { deliver(item) }
-    }
+    connection.withOneFlush { items.span.borrowEach { deliver($0) } }
     if reportsDeliveries { delegate.delivered(in: self) }
   }
 

@@ -15,7 +15,7 @@ internal import Synchronization
 /// again before the results are delivered, so that rooms which reload read what the file contains.
 final class SQLiteWriter: Sendable {
   private enum Work: GroupWork {
-    case commit(RoomCommit, CommitCompletion)
+    indirect case commit(RoomCommit, CommitCompletion)
     case write(any SQLiteWrite)
 
     var bytes: Int {

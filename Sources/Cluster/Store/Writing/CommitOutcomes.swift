@@ -6,20 +6,13 @@ typealias CommitCompletion = @Sendable (CommitOutcome) -> Void
 /// The results of one transaction's commits, delivered with one call per lane.
 struct CommitOutcomes {
   private var lanes: [(lane: any CompletionLane, told: [(CommitCompletion, CommitOutcome)])] = []
-  private var places: [ObjectIdentifier: Int] = [:]
   /// Counters for these results.
   private(set) var counted = StoreStatistics()
 
   mutating func add(_ outcome: CommitOutcome, of commit: RoomCommit, _ completion: @escaping CommitCompletion) {
     counted.count(outcome, bytes: commit.text.count)
-    let place: Int
-    if let known = places[ObjectIdentifier(commit.lane)] {
-      place = known
-    } else {
-      place = lanes.count
-      places[ObjectIdentifier(commit.lane)] = place
-      lanes.append((commit.lane, []))
-    }
+    let place = lanes.firstIndex { $0.lane === commit.lane } ?? lanes.count
+    if place == lanes.count { lanes.append((commit.lane, [])) }
     lanes[place].told.append((completion, outcome))
   }
 

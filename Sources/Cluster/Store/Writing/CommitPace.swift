@@ -8,6 +8,7 @@ internal import RoomCore
 struct CommitPace {
   /// From the beginning of one transaction to that of the next.
   static let interval = Duration.milliseconds(1)
+  private static let maxGap = interval * 3 / 2
 
   private var lastBegan: ContinuousClock.Instant?
   private var lastSlots: [Slot] = []
@@ -19,7 +20,7 @@ struct CommitPace {
   /// - Returns: when the next transaction should begin; nil: at once.
   mutating func next(afterTransactionOf slots: [Slot], began: ContinuousClock.Instant) -> ContinuousClock.Instant? {
     guard let first = slots.first else { return nil }
-    let isSoon = lastBegan.map { began - $0 < Self.interval * 3 / 2 } ?? false
+    let isSoon = lastBegan.map { began - $0 < Self.maxGap } ?? false
     score = isSoon && !lastSlots.contains(first) ? min(score + 1, 16) : max(score - 4, 0)
     (lastBegan, lastSlots) = (began, slots)
     return score >= 8 ? began + Self.interval : nil

@@ -205,5 +205,6 @@ extension OrderItem {
 }
 
 extension CollaborativeOrder {
-  func item(_ id: String) -> OrderItem? { items.first { $0.id == id } }
+  /// Not `first(where:)`, which copies each element that it passes.
+  func item(_ id: String) -> OrderItem? { items.firstIndex { $0.id == id }.map { items[$0] } }
 }

@@ -19,7 +19,8 @@ public enum OrderLogic: RoomLogic {
     at moment: Moment
   ) throws(OrderRejection) -> [OrderEvent] {
     let events = try decideAlone(command, by: participant, state: state, context: context, at: moment)
-    guard let order = state.order, order.charges.calculatesTax else { return events }
+    // In this order, most commands need no copy of the order.
+    guard state.order?.charges.calculatesTax == true, let order = state.order else { return events }
     return order.withTax(after: events, at: moment.now)
   }
 
@@ -71,7 +72,7 @@ public enum OrderLogic: RoomLogic {
     }
   }
 
-  public static func changesNothing(_ event: OrderEvent) -> Bool { event == .unchanged }
+  public static func changesNothing(_ event: OrderEvent) -> Bool { if case .unchanged = event { true } else { false } }
 
   public static func includes(_ participant: ParticipantID, in state: OrderRoom) -> Bool {
     state.order?.participants.contains { $0.id == participant } ?? false
@@ -182,7 +183,10 @@ struct Decision {
 }
 
 extension CollaborativeOrder {
-  func participant(_ id: ParticipantID) -> Participant? { participants.first { $0.id == id } }
+  /// Not `first(where:)`, which copies each element that it passes.
+  package func participant(_ id: ParticipantID) -> Participant? {
+    participants.firstIndex { $0.id == id }.map { participants[$0] }
+  }
 
   func requireRunning(at now: Timestamp) throws(OrderRejection) {
     switch status {

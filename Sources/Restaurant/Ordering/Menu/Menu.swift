@@ -1,7 +1,9 @@
 public import RoomCore
 
 /// A tenant's dishes and prices.
-public struct Menu: Equatable, Sendable {
+///
+/// A class, so that a decision copies only a reference.
+public final class Menu: Equatable, Sendable {
   public static let maxDishes = 2000
   public static let maxOptions = 50
   package static let maxSizes = 20
@@ -38,6 +40,13 @@ public struct Menu: Equatable, Sendable {
       for (place, dish) in dishes.enumerated() where places[name(dish.name)] == nil { places[name(dish.name)] = place }
     }
     self.places = places
+  }
+
+  public static func == (left: Menu, right: Menu) -> Bool {
+    (left.tenant, left.currency, left.updatedAt, left.version) == (
+      right.tenant, right.currency, right.updatedAt, right.version
+    )
+      && (left.dishes, left.charges, left.includedTaxes) == (right.dishes, right.charges, right.includedTaxes)
   }
 
   /// The dish of this name, however it is typed.

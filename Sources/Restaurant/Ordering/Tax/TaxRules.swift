@@ -80,5 +80,5 @@ package protocol TaxableLine {
 extension OrderItem: TaxableLine {}
 
 extension Array where Element: TaxableLine {
-  package var subtotal: Money { reduce(.zero) { $0 + $1.total } }
+  package var subtotal: Money { indices.reduce(.zero) { $0 + self[$1].total } }
 }

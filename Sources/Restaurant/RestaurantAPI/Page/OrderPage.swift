@@ -169,7 +169,7 @@ package struct OrderPage: Sendable {
 }
 
 extension Menu {
-  fileprivate init(sample text: [UInt8]) throws(OrderPage.Unusable) {
+  fileprivate convenience init(sample text: [UInt8]) throws(OrderPage.Unusable) {
     do {
       let rupees = Currency(code: "INR", minorDigits: 2)
       let read = try MenuRequest(text, present: nil, new: rupees)

@@ -107,7 +107,7 @@ extension Menu: StoredRecord {
     }
   }
 
-  package init(_ row: Row<Column>) throws {
+  package convenience init(_ row: Row<Column>) throws {
     try self.init(
       tenant: row[.tenant], currency: row[.currency], dishes: row[.dishes], charges: row[.charges] ?? Charges(),
       includedTaxes: row[.includedTaxes], updatedAt: row[.updatedAt], version: row[.version])
