@@ -1,5 +1,6 @@
 internal import Link
 package import NIOCore
+import NIOPosix
 import Rooms
 
 /// An event loop as the executor of rooms: their jobs run on its thread, between its reads and writes.
@@ -10,7 +11,12 @@ package final class EventLoopLane: RoomLane {
 
   package func checkIsolated() { loop.preconditionInEventLoop() }
 
-  package func post(_ work: @escaping @Sendable () -> Void) { loop.execute(work) }
+  /// Another event loop first reads the rest of its ready sockets. So what they have for a room shares a turn, as it does on the
+  /// room's own loop.
+  package func post(_ work: @escaping @Sendable () -> Void) {
+    guard !loop.inEventLoop, let other = MultiThreadedEventLoopGroup.currentEventLoop else { return loop.execute(work) }
+    other.execute { [loop] in loop.execute(work) }
+  }
 }
 
 extension EventLoopLane: LinkScheduler {

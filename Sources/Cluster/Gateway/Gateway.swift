@@ -18,7 +18,6 @@ package struct Gateway: Sendable {
   private let settings: GatewaySettings
   private let logger: Logger
   private let group: any EventLoopGroup
-  private let connections: Connections
   let routes: Routes
 
   /// - Parameters:
@@ -39,11 +38,9 @@ package struct Gateway: Sendable {
     for loop in group.makeIterator() {
       loops.append(try await loop.submit { LoopHandle(onLoop: loop, settings: settings) }.get())
     }
-    let counters = GatewayMetrics()
     hub = SessionHub(
       loops: loops, link: link, settings: settings, time: time, numbers: numbers,
-      operationSeed: operationSeed, metrics: counters, logger: logger, application: application)
-    connections = Connections(settings: settings, addresses: hub.addresses, metrics: counters, logger: logger)
+      operationSeed: operationSeed, metrics: GatewayMetrics(), logger: logger, application: application)
     routes = Routes(hub: hub, metrics: metrics, hindrance: hindrance, cluster: cluster, store: store)
     self.settings = settings
     self.logger = logger
@@ -56,16 +53,17 @@ package struct Gateway: Sendable {
   ///
   /// - Parameter onListening: called with the port when connections are accepted.
   package func run(onListening: @escaping @Sendable (Int) async -> Void) async throws {
-    let connections = connections
+    let connections = hub.connections
     let channel = GatewayChannel(
       http: HTTPService(routes.router().buildResponder(), application: hub.application, time: hub.time, logger: logger),
-      hub: hub, connections: connections, logger: logger)
+      hub: hub, logger: logger)
     let bootstrap = ServerBootstrap(group: group)
       .serverChannelOption(.backlog, value: 4096)
+      // Connections accepted in one tick. With NIO's four, a wave of reconnects waits long at a busy loop.
+      .serverChannelOption(.maxMessagesPerRead, value: 32)
       .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
       // Connections inherit it.
       .serverChannelOption(.tcpOption(.tcp_nodelay), value: 1)
-      .childChannelOption(.allowRemoteHalfClosure, value: true)
       .childChannelInitializer { channel.setup($0) }
     let listener: any Channel
     do {

@@ -127,7 +127,10 @@ public struct Slot: Hashable, Sendable, Comparable, CustomStringConvertible {
     self.number = Int(hasher.finish() % UInt64(Self.count))
   }
 
-  public static var all: [Slot] { (0..<count).map(Slot.init) }
+  /// The index of the event loop that runs the slot's rooms and their sockets.
+  public func lane(among count: Int) -> Int { number % count }
+
+  public static let all = (0..<count).map { Slot($0) }
 
   public static func < (left: Slot, right: Slot) -> Bool { left.number < right.number }
   public var description: String { "\(number)" }

@@ -10,7 +10,7 @@ import Synchronization
 public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   public typealias Logic = Encoder.Logic
 
-  fileprivate struct Warm {
+  private struct Warm {
     let room: Room<Encoder>
     let task: Task<Void, Never>
   }
@@ -19,7 +19,6 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
     fileprivate var encoder: Encoder { didSet { environment = nil } }
     /// Made for the first room.
     fileprivate var environment: RoomEnvironment<Encoder>?
-    fileprivate var warm = RoomTable<Warm>()
     /// Replaced rooms that are still saving their snapshots.
     fileprivate var leaving: [ObjectIdentifier: Task<Void, Never>] = [:]
     /// Rooms that are being deleted from the store.
@@ -34,6 +33,8 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   }
 
   let state: Mutex<State>
+  /// Changed only under the lock of `state`. A request for a loaded room does not need that lock.
+  private let warm = RoomTable<Warm>()
   let store: any RoomStore
   let settings: RoomSettings
   let time: any TimeSource
@@ -98,7 +99,7 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   public func canOpen(_ id: RoomID) -> Bool {
     guard memory.isExhausted else { return true }
     relieveMemory()
-    return state.withLock { $0.warm[id] != nil }
+    return warm[id] != nil
   }
 
   /// Whether this node owns the room's slot.
@@ -108,7 +109,7 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   public func runningStep(onLane index: Int) -> RunningStep? { lanes[index].steps.running }
 
   func lane(of id: RoomID) -> (lane: any RoomLane, steps: StepTracker<Logic>) {
-    lanes[Slot(of: id).number % lanes.count]
+    lanes[Slot(of: id).lane(among: lanes.count)]
   }
 
   /// Reads the room's state once.
@@ -144,20 +145,20 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
     await withUnsafeContinuation { continuation in ask(question, of: id) { continuation.resume(returning: $0) } }
   }
 
-  public var warmCount: Int { state.withLock { $0.warm.count } }
+  public var warmCount: Int { warm.count }
 
   /// The number of rooms with clients.
   public var busyCount: Int { busyRooms.count }
 
   private var busyRooms: [Room<Encoder>] { warmRooms.filter { $0.idleWeight.load(ordering: .relaxed) == 0 } }
 
-  var warmRooms: [Room<Encoder>] { state.withLock { state in state.warm.values.map { $0.room } } }
+  var warmRooms: [Room<Encoder>] { warm.values().map { $0.room } }
 
   /// Runs `body`, which deletes the room, unless it is in memory. If the room is requested meanwhile, it is loaded
   /// afterwards.
   func deleteWhileCold(_ id: RoomID, _ body: @escaping @Sendable () async -> Void) async {
     let task = state.withLock { state -> Task<Void, Never>? in
-      guard !state.isStopping, state.warm[id] == nil, state.deletions[id] == nil else { return nil }
+      guard !state.isStopping, warm[id] == nil, state.deletions[id] == nil else { return nil }
       let task = Task {
         await body()
         self.state.withLock { $0.deletions[id] = nil }
@@ -197,8 +198,7 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   }
 
   private func offerIfWarm(_ mail: Mailbox<Logic>.Mail, to id: RoomID) -> Offer {
-    let room = state.withLock { $0.warm[id]?.room }
-    return room?.mailbox.offer(mail, now: time.now()) == .full ? .full : .taken
+    warm[id]?.room.mailbox.offer(mail, now: time.now()) == .full ? .full : .taken
   }
 
   /// The loaded room, or a new one.
@@ -210,10 +210,11 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   private func room(
     _ id: RoomID, replacing closed: Room<Encoder>?, for mail: Mailbox<Logic>.Mail
   ) throws(RoomEnding) -> Room<Encoder> {
-    try state.withLock { state throws(RoomEnding) in
-      if let warm = state.warm[id] {
-        if warm.room !== closed { return warm.room }
-        state.leaving[ObjectIdentifier(warm.room)] = warm.task
+    if let room = warm[id]?.room, room !== closed { return room }
+    return try state.withLock { state throws(RoomEnding) in
+      if let known = warm[id] {
+        if known.room !== closed { return known.room }
+        state.leaving[ObjectIdentifier(known.room)] = known.task
       }
       let slot = Slot(of: id)
       guard !state.isStopping, let epoch = ownership.epoch(of: slot) else { throw .moved }
@@ -225,8 +226,8 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
         await deletion?.value
         await room.run(slotsClaimedAt: claimedAt)
       }
-      state.warm[id] = Warm(room: room, task: task)
-      warmMeter.set(state.warm.count)
+      warm[id] = Warm(room: room, task: task)
+      warmMeter.set(warm.count)
       return room
     }
   }
@@ -252,7 +253,7 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   public func beginAnew(with encoder: Encoder) {
     let outdated = state.withLock { state in
       state.encoder = encoder
-      return state.warm.values.map(\.room)
+      return warmRooms
     }
     for room in outdated { _ = room.mailbox.offer(.depose, now: time.now()) }
   }
@@ -274,7 +275,7 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
     quarantine.invalidate()
     state.withLock { $0.claimedAt = time.now() }
     ownership.gain(claimed)
-    let rooms = state.withLock { $0.warm.values(in: claimed.keys).map(\.room) }
+    let rooms = rooms(in: claimed.keys)
     let outdated = rooms.filter { room in claimed[room.slot].map { $0 > room.epoch } ?? false }
     for room in outdated { _ = room.mailbox.offer(.depose, now: time.now()) }
   }
@@ -282,8 +283,12 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   /// Another node owns the slot, so its rooms must not serve any more.
   public func depose(_ slot: Slot, _ epoch: Epoch) {
     ownership.lose(slot, at: epoch)
-    let rooms = state.withLock { $0.warm[slot].map(\.room) }
-    for room in rooms where room.epoch <= epoch { _ = room.mailbox.offer(.depose, now: time.now()) }
+    for room in rooms(in: [slot]) where room.epoch <= epoch { _ = room.mailbox.offer(.depose, now: time.now()) }
+  }
+
+  /// Under the lock, so that a room is included that is being created at an old epoch.
+  private func rooms(in slots: some Sequence<Slot>) -> [Room<Encoder>] {
+    state.withLock { _ in warm.values(in: slots).map { $0.room } }
   }
 
   /// Hands slots off: their rooms finish accepted requests, save a snapshot if much would be replayed, and end. Nothing
@@ -293,7 +298,7 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
     for slot in slots { given[slot] = ownership.epoch(of: slot) }
     for (slot, epoch) in given { ownership.lose(slot, at: epoch) }
     let (rooms, leaving) = state.withLock { state in
-      (state.warm.values(in: given.keys), Array(state.leaving.values))
+      (warm.values(in: given.keys), Array(state.leaving.values))
     }
     await finish(rooms, leaving, isMove: true)
     return HandedOff(epochs: given, roomCount: rooms.count)
@@ -309,8 +314,8 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   private func forget(_ room: Room<Encoder>) {
     state.withLock { state in
       state.leaving[ObjectIdentifier(room)] = nil
-      if state.warm[room.id]?.room === room { state.warm[room.id] = nil }
-      warmMeter.set(state.warm.count)
+      if warm[room.id]?.room === room { warm[room.id] = nil }
+      warmMeter.set(warm.count)
     }
   }
 
@@ -318,7 +323,7 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
   public func stop() async {
     let (rooms, leaving) = state.withLock { state in
       state.isStopping = true
-      return (Array(state.warm.values), Array(state.leaving.values))
+      return (warm.values(), Array(state.leaving.values))
     }
     await finish(rooms, leaving, isMove: false)
   }

@@ -7,7 +7,8 @@ struct RoomTableTests {
   @Test("has the same content as a dictionary, and finds entries by slot")
   func model() {
     var generator = SplitMix64(seed: 7)
-    var (table, model) = (RoomTable<Int>(), [RoomID: Int]())
+    let table = RoomTable<Int>()
+    var model: [RoomID: Int] = [:]
     let rooms = (0..<300).compactMap { RoomID("room-\($0)") }
     for step in 0..<5000 {
       let room = rooms[Int.random(in: rooms.indices, using: &generator)]
@@ -17,9 +18,9 @@ struct RoomTableTests {
       #expect(table.count == model.count)
     }
     for room in rooms { #expect(table[room] == model[room]) }
-    #expect(table.values.sorted() == model.values.sorted())
+    #expect(table.values().sorted() == model.values.sorted())
     for slot in Slot.all {
-      #expect(table[slot].sorted() == model.filter { Slot(of: $0.key) == slot }.values.sorted())
+      #expect(table.values(in: [slot]).sorted() == model.filter { Slot(of: $0.key) == slot }.values.sorted())
     }
     let some = Slot.all.prefix(512)
     #expect(

@@ -27,6 +27,18 @@ struct LoopExecutorTests {
     }
   }
 
+  @Test func workForAnotherLoopWaitsForTheEndOfTheTick() async throws {
+    let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
+    let (source, target) = (group.next(), group.next())
+    let (order, record) = AsyncStream<String>.makeStream()
+    source.execute {
+      EventLoopLane(target).post { record.yield("posted") }
+      target.execute { record.yield("end of the tick") }
+    }
+    #expect(await order.prefix(2).reduce([String]()) { $0 + [$1] } == ["end of the tick", "posted"])
+    try await group.shutdownGracefully()
+  }
+
   @Test(
     arguments: [
       ("/v1/guests", 50, true), ("/v1/rooms/a/notices?x=/", 500, true), ("/v1/tenants/t/orders/1/status", 20, true),

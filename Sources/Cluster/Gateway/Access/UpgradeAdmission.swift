@@ -14,12 +14,17 @@ enum UpgradeTarget: Sendable {
   case echo
 }
 
+struct AdmittedUpgrade: Sendable {
+  let target: UpgradeTarget
+  /// Its place among its address's connections, if it comes through a trusted proxy.
+  let place: AddressConnections.Place?
+}
+
 enum UpgradeDecision: Sendable {
-  /// With its place among its address's connections, if it comes through a trusted proxy.
-  case admit(UpgradeTarget, AddressConnections.Place?)
+  case admit(AdmittedUpgrade)
   case refuse(UpgradeRefusal)
   /// It depends on a token or on the room, whose check needs a task.
-  case check(UpgradeAdmission.DeferredCheck)
+  indirect case check(UpgradeAdmission.DeferredCheck)
 }
 
 struct UpgradeRefusal: Error, Sendable {
@@ -80,7 +85,7 @@ struct UpgradeAdmission: Sendable {
       } catch {
         return .refuse(UpgradeRefusal(error))
       }
-    case .echo: return .admit(.echo, place)
+    case .echo: return .admit(AdmittedUpgrade(target: .echo, place: place))
     case .misnamed: return .refuse(UpgradeRefusal(.misnamedRoom))
     }
     let protocols = head.headers[canonicalForm: "sec-websocket-protocol"].map(String.init)
@@ -150,7 +155,7 @@ struct UpgradeAdmission: Sendable {
   private func admit(
     _ entry: RoomEntry, _ socket: AdmittedSocket?, at place: AddressConnections.Place?
   ) -> UpgradeDecision {
-    if let socket { return .admit(.socket(socket, entry.identity), place) }
+    if let socket { return .admit(AdmittedUpgrade(target: .socket(socket, entry.identity), place: place)) }
     if !hub.link.canOpen(entry.room) {
       return .refuse(UpgradeRefusal(Problem(status: 503, RefusalNotice.crowded), retryAfterSeconds: 5))
     }
@@ -158,7 +163,7 @@ struct UpgradeAdmission: Sendable {
       hub.metrics.refusedTenantConnections.increment()
       return .refuse(UpgradeRefusal(Problem(status: 429, RefusalNotice.tenantFull), retryAfterSeconds: 5))
     }
-    return .admit(.room(entry), place)
+    return .admit(AdmittedUpgrade(target: .room(entry), place: place))
   }
 
   /// Checks the client's handshake (RFC 6455 section 4.2.1).

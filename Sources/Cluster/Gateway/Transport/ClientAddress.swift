@@ -10,6 +10,9 @@ struct ClientAddress: Sendable, Equatable {
   /// `ffff:ffff:ffff:ffff:ffff:ffff:255.255.255.255`
   private static let maxBytes = 45
 
+  /// Formatting a number takes longer than all else that an address needs.
+  private static let decimals = (0...255).map { String($0) }
+
   private init(bits: UInt128) { self.bits = bits }
 
   /// Reads `192.0.2.7` or `2001:db8::7`. Nil for anything else, also with a zone or with zeros before a decimal number.
@@ -36,8 +39,9 @@ struct ClientAddress: Sendable, Equatable {
   /// The key for limits by address: the IPv4 address, or the first 64 bits of the IPv6 address, which one household
   /// shares.
   var rateLimitKey: String {
-    isV4
-      ? [24, 16, 8, 0].map { String(UInt8(truncatingIfNeeded: bits >> $0)) }.joined(separator: ".")
-      : [112, 96, 80, 64].map { String(UInt16(truncatingIfNeeded: bits >> $0), radix: 16) }.joined(separator: ":")
+    guard isV4 else {
+      return [112, 96, 80, 64].map { String(UInt16(truncatingIfNeeded: bits >> $0), radix: 16) }.joined(separator: ":")
+    }
+    return [24, 16, 8, 0].map { Self.decimals[Int(UInt8(truncatingIfNeeded: bits >> $0))] }.joined(separator: ".")
   }
 }

@@ -9,8 +9,15 @@ import Synchronization
 final class Connections: Sendable {
   struct Exceeded: Error {}
 
+  private struct Entry {
+    let channel: any Channel
+    var place: AddressConnections.Place?
+    /// Its socket outlives the channel.
+    var isMoving = false
+  }
+
   private struct State {
-    var open: [ObjectIdentifier: any Channel] = [:]
+    var open: [ObjectIdentifier: Entry] = [:]
     /// Refused connections that still get an answer, oldest first.
     var told: [any Channel] = []
     var isEnding = false
@@ -40,7 +47,7 @@ final class Connections: Sendable {
     let refusal: Refusals.Reason? = state.withLock { state in
       if state.isEnding { return .stopping }
       if state.open.count >= settings.maxConnections { return .gateway }
-      state.open[id] = channel
+      state.open[id] = Entry(channel: channel)
       return nil
     }
     if let refusal {
@@ -48,19 +55,31 @@ final class Connections: Sendable {
       if refusal == .gateway { logFull() }
       return refusal
     }
+    metrics.connections.increment()
     let client = ClientAddress(of: channel.remoteAddress).flatMap { settings.trustedProxies.contains($0) ? nil : $0 }
     do throws(Problem) {
-      try addresses.enter(client)?.keep(whileOpen: channel)
+      if let place = try addresses.enter(client) { state.withLock { $0.open[id]?.place = place } }
     } catch {
-      release(id)
+      release(channel)
       return .address
     }
-    metrics.connections.increment()
-    channel.closeFuture.whenComplete { _ in
-      self.metrics.connections.decrement()
-      self.release(id)
-    }
+    channel.closeFuture.whenComplete { _ in self.release(channel) }
     return nil
+  }
+
+  /// The connection keeps counting when this channel closes. `endMove` must follow.
+  func beginMove(from channel: any Channel) { state.withLock { $0.open[ObjectIdentifier(channel)]?.isMoving = true } }
+
+  /// - Parameter new: the connection's channel from now on, with its handlers; nil if the move has failed.
+  func endMove(from old: any Channel, to new: (any Channel)?) {
+    let channel = new ?? old
+    let isEnding = state.withLock { state in
+      let place = state.open.removeValue(forKey: ObjectIdentifier(old))?.place
+      state.open[ObjectIdentifier(channel)] = Entry(channel: channel, place: place)
+      return state.isEnding
+    }
+    channel.closeFuture.whenComplete { _ in self.release(channel) }
+    if isEnding { channel.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent()) }
   }
 
   private func logFull() {
@@ -79,9 +98,12 @@ final class Connections: Sendable {
     channel.closeFuture.whenComplete { _ in self.state.withLock { $0.told.removeAll { $0 === channel } } }
   }
 
-  private func release(_ id: ObjectIdentifier) {
+  private func release(_ channel: any Channel) {
+    let id = ObjectIdentifier(channel)
     let isLast = state.withLock { state in
+      guard state.open[id]?.isMoving == false else { return false }
       state.open[id] = nil
+      metrics.connections.decrement()
       return state.isEnding && state.open.isEmpty
     }
     if isLast { closed.open() }
@@ -93,7 +115,7 @@ final class Connections: Sendable {
   func quiesce() {
     let open = state.withLock { state in
       state.isEnding = true
-      return Array(state.open.values)
+      return state.open.values.map(\.channel)
     }
     for channel in open { channel.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent()) }
   }

@@ -99,9 +99,7 @@ final class FirstRequest: ChannelDuplexHandler, RemovableChannelHandler, Watched
     _ decision: UpgradeDecision, on head: HTTPRequestHead, rest: ByteBuffer, context: ChannelHandlerContext
   ) {
     switch decision {
-    case .admit(let target, let place):
-      place?.keep(whileOpen: context.channel)
-      upgrade(head, to: target, rest: rest, context: context)
+    case .admit(let admitted): upgrade(head, admitted, rest: rest, context: context)
     case .refuse(let refusal): makeWay(context) { $0.refuse(refusal) }
     case .check(let token):
       isDeciding = true
@@ -122,11 +120,12 @@ final class FirstRequest: ChannelDuplexHandler, RemovableChannelHandler, Watched
   }
 
   private func upgrade(
-    _ head: HTTPRequestHead, to target: UpgradeTarget, rest: ByteBuffer, context: ChannelHandlerContext
+    _ head: HTTPRequestHead, _ admitted: AdmittedUpgrade, rest: ByteBuffer, context: ChannelHandlerContext
   ) {
-    let response = WebSocketHandshake.response(to: head, allocator: context.channel.allocator)
-    let webSocket = admission.hub.webSocket(
-      to: target, greeting: .init(response: response, isFirst: true), on: context.eventLoop)
+    if let move = SocketMove.begin(context.channel, request: head, admitted, hub: admission.hub) {
+      return move.finish(unread: rest)
+    }
+    let webSocket = admission.hub.webSocket(for: head, admitted, on: context.channel, isFirst: true)
     phase = .webSocket(webSocket)
     // Otherwise the context and this handler would keep each other in memory.
     self.context = nil

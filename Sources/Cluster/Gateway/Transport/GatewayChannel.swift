@@ -15,20 +15,12 @@ import NIOTLS
 struct GatewayChannel {
   let http: HTTPService
   let hub: SessionHub
-  let connections: Connections
   let logger: Logger
 
   func setup(_ channel: any Channel) -> EventLoopFuture<Void> {
     channel.eventLoop.makeCompletedFuture {
-      if let refusal = connections.admit(channel) { return try turnAway(channel, because: refusal) }
-      let water = hub.settings.outboxBytes
-      try channel.syncOptions?.setOption(.writeBufferWaterMark, value: .init(low: water / 4, high: water))
-      // Reading little at a time keeps one connection from delaying the others of its loop, and keeps its read buffer
-      // small.
-      try channel.syncOptions?.setOption(.maxMessagesPerRead, value: 1)
-      try channel.syncOptions?.setOption(
-        .recvAllocator,
-        value: AdaptiveRecvByteBufferAllocator(minimum: 256, initial: Self.bytesReadFirst, maximum: Self.bytesPerTurn))
+      if let refusal = hub.connections.admit(channel) { return try turnAway(channel, because: refusal) }
+      try Self.setOptions(of: channel, outboxBytes: hub.settings.outboxBytes)
       let connection = NewConnection(
         channel: channel, firstRequestBy: .now() + TimeAmount(hub.settings.firstRequestWithin))
       if let certificate = hub.settings.certificate {
@@ -39,13 +31,26 @@ struct GatewayChannel {
     }
   }
 
+  static func setOptions(of channel: any Channel, outboxBytes: Int) throws {
+    let options = channel.syncOptions
+    try options?.setOption(.allowRemoteHalfClosure, value: true)
+    try options?.setOption(.writeBufferWaterMark, value: .init(low: outboxBytes / 4, high: outboxBytes))
+    // Reading little at a time keeps one connection from delaying the others of its loop, and keeps its read buffer
+    // small.
+    try options?.setOption(.maxMessagesPerRead, value: 1)
+    try options?.setOption(
+      .recvAllocator,
+      value: AdaptiveRecvByteBufferAllocator(minimum: 256, initial: bytesReadFirst, maximum: bytesPerTurn))
+  }
+
   /// Sends the reason for a refusal, if that is cheap.
   private func turnAway(_ channel: any Channel, because refusal: Refusals.Reason) throws {
     // A TLS handshake costs too much for that, except for health checks of a full gateway.
     guard hub.settings.certificate == nil || refusal == .gateway, let problem = refusal.problem else {
       throw Connections.Exceeded()
     }
-    connections.tell(channel)
+    hub.connections.tell(channel)
+    try channel.syncOptions?.setOption(.allowRemoteHalfClosure, value: true)
     let pipeline = channel.pipeline.syncOperations
     if let certificate = hub.settings.certificate {
       try pipeline.addHandler(NIOSSLServerHandler(context: certificate.value.contextForHTTP1))

@@ -51,7 +51,9 @@ enum RequestRules {
   static func stopsParser(_ head: HTTPRequestHead) -> Bool {
     head.method != .CONNECT && head.headers["Upgrade"].contains { !$0.isEmpty }
       && head.headers["Connection"].contains { value in
-        value.utf8.split(separator: UInt8(ascii: ",")).contains { word in
+        // The usual spelling needs no parsing.
+        if value == "Upgrade" { return true }
+        return value.utf8.split(separator: UInt8(ascii: ",")).contains { word in
           var word = word.drop { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
           while word.last == UInt8(ascii: " ") { word.removeLast() }
           return Substring(word).lowercased() == "upgrade"

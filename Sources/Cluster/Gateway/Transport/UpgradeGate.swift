@@ -212,9 +212,7 @@ final class UpgradeGate: ChannelDuplexHandler, RemovableChannelHandler, Watched 
   private func conclude(_ decision: UpgradeDecision, context: ChannelHandlerContext) {
     guard case .deciding(let head) = phase else { return }
     switch decision {
-    case .admit(let target, let place):
-      place?.keep(whileOpen: context.channel)
-      upgrade(head, to: target, context: context)
+    case .admit(let admitted): upgrade(head, admitted, context: context)
     case .refuse(let refusal):
       // A connection whose first request is an upgrade is a WebSocket client's. Behind other requests it may be a
       // proxy's.
@@ -228,24 +226,32 @@ final class UpgradeGate: ChannelDuplexHandler, RemovableChannelHandler, Watched 
     }
   }
 
-  private func upgrade(_ head: HTTPRequestHead, to target: UpgradeTarget, context: ChannelHandlerContext) {
-    let (channel, pipeline) = (context.channel, context.pipeline.syncOperations)
+  private func upgrade(_ head: HTTPRequestHead, _ admitted: AdmittedUpgrade, context: ChannelHandlerContext) {
+    let (channel, hub) = (context.channel, admission.hub)
     let isLate = requests != nil
     leave()
-    let response = WebSocketHandshake.response(to: head, allocator: channel.allocator)
-    let webSocket = admission.hub.webSocket(
-      to: target, greeting: .init(response: response, isFirst: false), on: channel.eventLoop)
+    let isFlushed = (try? channel.syncOptions?.getOption(.bufferedWritableBytes)) == 0
+    if isFlushed, let move = SocketMove.begin(channel, request: head, admitted, hub: hub) {
+      let unread = UnreadBytes()
+      replaceHTTP(with: unread, context).assumeIsolated().whenComplete { _ in move.finish(unread: unread.bytes) }
+    } else {
+      _ = replaceHTTP(with: hub.webSocket(for: head, admitted, on: channel, isFirst: false), context)
+      // HTTP may have held back a read.
+      if isLate { channel.read() }
+    }
+  }
+
+  /// - Returns: completed when the parser has passed on the bytes that arrived after the request.
+  private func replaceHTTP(with next: any ChannelHandler, _ context: ChannelHandlerContext) -> EventLoopFuture<Void> {
+    let pipeline = context.pipeline.syncOperations
     for handler in closers + [encoder, deadline] { pipeline.removeHandler(handler, promise: nil) }
     do {
-      // Bytes that arrived after the request are passed on when the parser is removed.
-      try pipeline.addHandler(webSocket, position: .after(decoder))
+      try pipeline.addHandler(next, position: .after(decoder))
     } catch {
-      return context.close(promise: nil)
+      return context.close()
     }
-    pipeline.removeHandler(decoder, promise: nil)
-    pipeline.removeHandler(self, promise: nil)
-    // HTTP may have held back a read.
-    if isLate { channel.read() }
+    defer { pipeline.removeHandler(self, promise: nil) }
+    return pipeline.removeHandler(decoder)
   }
 
   /// - Parameter isLast: whether the connection closes after the refusal.
@@ -322,7 +328,9 @@ final class UpgradeGate: ChannelDuplexHandler, RemovableChannelHandler, Watched 
 extension HTTPRequestHead {
   /// Whether the request asks to become a WebSocket.
   var isWebSocketUpgrade: Bool {
-    headers[canonicalForm: "upgrade"].contains { $0.lowercased() == "websocket" }
+    // The usual spelling needs no parsing.
+    headers.first(name: "upgrade") == "websocket"
+      || headers[canonicalForm: "upgrade"].contains { $0.lowercased() == "websocket" }
   }
 
   /// The request without its upgrade. An HTTP/1.0 connection closes after the response, and so does one with CONNECT,

@@ -16,12 +16,21 @@ struct DirectSocket {
 
   /// - Returns: nil if the channel has no open socket.
   init?(of channel: any Channel) {
-    let handle = try? channel.pipeline.syncOperations.withUnsafeTransportIfAvailable { (handle: NIOBSDSocket.Handle) in
-      handle
+    // The pipeline's `withUnsafeTransportIfAvailable` does the same, but its cast demangles a type's name at each call.
+    func handle(of core: some NIOTransportAccessibleChannelCore) -> NIOBSDSocket.Handle? {
+      try? core.withUnsafeTransport { $0 as? NIOBSDSocket.Handle }
     }
-    guard let handle else { return nil }
+    guard let core = channel._channelCore as? any NIOTransportAccessibleChannelCore, let found = handle(of: core) else {
+      return nil
+    }
     self.channel = channel
-    self.handle = handle
+    self.handle = found
+  }
+
+  /// Another descriptor of the socket, which the caller must close; nil if none is free.
+  func duplicate() -> NIOBSDSocket.Handle? {
+    let copy = fcntl(handle, F_DUPFD_CLOEXEC, 0)
+    return copy < 0 ? nil : copy
   }
 
   /// Removes from `bytes` what the socket accepted. Errors are left for the channel to find.

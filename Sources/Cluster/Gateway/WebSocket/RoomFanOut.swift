@@ -29,7 +29,7 @@ package struct LoopHandle: Sendable {
 
 /// The gateway's subscriber in one room: receives the room's output once and passes it to the sessions on each loop.
 final class RoomFanOut: RoomSubscriber {
-  private let room: RoomID
+  let room: RoomID
   private let loops: [LoopHandle]
   /// The number of the room's sessions on each loop; loops without any are not woken.
   private let counts: Mutex<[Int]>
@@ -44,9 +44,17 @@ final class RoomFanOut: RoomSubscriber {
     let allocator = ByteBufferAllocator()
     let items = FramedItem.framing(output.items, allocator: allocator)
     let counts = counts.withLock { $0 }
+    let (owner, room) = (output.owner, room)
+    var own: LoopContext?
     for (index, handle) in loops.enumerated() where counts[index] > 0 {
-      handle.run { context in context.deliver(items, by: output.owner, to: self.room) }
+      if handle.loop.inEventLoop {
+        own = handle.onLoop
+      } else {
+        handle.loop.execute { handle.onLoop.deliver(items, by: owner, to: room) }
+      }
     }
+    // Last, so that the other loops write at the same time.
+    own?.deliver(items, by: owner, to: room)
   }
 
   var sessionCount: Int { counts.withLock { $0.reduce(0, +) } }

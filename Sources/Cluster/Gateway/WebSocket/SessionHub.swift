@@ -16,6 +16,7 @@ package final class SessionHub: Sendable {
   /// Nil: no limits for tenants.
   package let tenants: TenantLimits?
   let addresses: AddressConnections
+  let connections: Connections
   /// Unique to this gateway and this start.
   package let operationSeed: String
   package let revocations = Revocations()
@@ -23,7 +24,7 @@ package final class SessionHub: Sendable {
   let refusals = Revocations()
   package let application: any GatewayApplication
   let logger: Logger
-  private let fanOuts = Mutex<[RoomID: RoomFanOut]>([:])
+  private let fanOuts = RoomTable<RoomFanOut>()
   private let stopping = Atomic<Bool>(false)
 
   init(
@@ -42,6 +43,7 @@ package final class SessionHub: Sendable {
     self.metrics = metrics
     tenants = TenantLimits(settings: settings)
     addresses = AddressConnections(limit: settings.connectionsPerAddress, metrics: metrics, logger: logger)
+    connections = Connections(settings: settings, addresses: addresses, metrics: metrics, logger: logger)
   }
 
   /// The id of an operation whose client has set none. Swift stores a string this short without allocating. It
@@ -51,7 +53,12 @@ package final class SessionHub: Sendable {
     hasher.combine(bytesOf: operationSeed)
     hasher.combine(Int64(truncatingIfNeeded: session.number))
     hasher.combine(Int64(count))
-    return String(hasher.finish(), radix: 36)
+    // 64 bits are 13 digits in base 32. `String(_:radix:)` is generic at run time, and takes several times as long.
+    let (hash, digits) = (hasher.finish(), "0123456789abcdefghijklmnopqrstuv" as StaticString)
+    return String(unsafeUninitializedCapacity: 13) { name in
+      for place in 0..<13 { name[place] = digits.utf8Start[Int(hash >> (5 * place) & 31)] }
+      return 13
+    }
   }
 
   func loopIndex(of loop: any EventLoop) -> Int {
@@ -62,22 +69,24 @@ package final class SessionHub: Sendable {
   }
 
   func enter(_ room: RoomID, loopAt index: Int) -> RoomFanOut {
-    fanOuts.withLock { fanOuts in
-      let fanOut = fanOuts[room] ?? RoomFanOut(room: room, loops: loops)
-      fanOuts[room] = fanOut
+    fanOuts.update(room) { entry in
+      let fanOut = entry ?? RoomFanOut(room: room, loops: loops)
+      entry = fanOut
       fanOut.enter(loopAt: index)
       return fanOut
     }
   }
 
   func leave(_ room: RoomID, _ fanOut: RoomFanOut, loopAt index: Int) {
-    fanOuts.withLock { fanOuts in
-      if fanOut.leave(loopAt: index), fanOuts[room] === fanOut { fanOuts[room] = nil }
+    fanOuts.update(room) { entry in
+      if fanOut.leave(loopAt: index), entry === fanOut { entry = nil }
     }
   }
 
   /// The number of WebSockets in rooms.
-  var sessionCount: Int { fanOuts.withLock { $0.values.reduce(0) { $0 + $1.sessionCount } } }
+  var sessionCount: Int { fanOuts.values().reduce(0) { $0 + $1.sessionCount } }
+
+  func sessionCount(in room: RoomID) -> Int { fanOuts[room]?.sessionCount ?? 0 }
 
   var isStopping: Bool { stopping.load(ordering: .relaxed) }
 

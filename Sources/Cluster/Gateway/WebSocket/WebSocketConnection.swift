@@ -213,9 +213,10 @@ final class WebSocketConnection: ChannelDuplexHandler, ClientSocket, Watched {
     if let greeting = greeting.take() {
       if greeting.isFirst, isPlain { directSocket = DirectSocket(of: context.channel) }
       unsent = greeting.response
-      flushLater()
     }
     application.opened(self)
+    // After the turn of a loaded room on this loop, so that its state shares the response's system call.
+    flushLater()
   }
 
   func channelRead(context: ChannelHandlerContext, data: NIOAny) {

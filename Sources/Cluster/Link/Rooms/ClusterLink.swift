@@ -55,7 +55,7 @@ package final class ClusterLink: RoomLink {
   let scheduler: any LinkScheduler
   private let settings: LinkSettings
   private let metrics = LinkMetrics()
-  private let routes = Mutex(RoomTable<Route>())
+  private let routes = RoomTable<Route>()
 
   package init(
     routing: any RoomRouting, scheduler: any LinkScheduler, settings: LinkSettings = LinkSettings()
@@ -92,19 +92,18 @@ package final class ClusterLink: RoomLink {
       return .taken
     case .close(let session): return close(session, in: room)?.send(request) ?? .taken
     case .operation(_, let session, _), .relay(_, _, let session), .resync(let session):
-      let route = routes.withLock { $0[room] }
-      let owner = route?.state.withLock { $0.sessions[session] == true ? $0.owner : nil }
+      let owner = routes[room]?.state.withLock { $0.sessions[session] == true ? $0.owner : nil }
       return owner?.send(request) ?? .taken
     }
   }
 
   /// - Returns: the owner at which the session was open.
   private func close(_ session: SessionNumber, in room: RoomID) -> OwnerConnection? {
-    routes.withLock { routes in
-      guard let route = routes[room] else { return nil }
+    routes.update(room) { entry in
+      guard let route = entry else { return nil }
       return route.state.withLock { state in
         let wasOpen = state.sessions.removeValue(forKey: session) ?? false
-        if state.sessions.isEmpty { routes[room] = nil }
+        if state.sessions.isEmpty { entry = nil }
         return wasOpen ? state.owner : nil
       }
     }
@@ -112,13 +111,13 @@ package final class ClusterLink: RoomLink {
 
   /// The room's route, with the session added.
   private func route(to room: RoomID, for subscriber: any RoomSubscriber, opening session: SessionNumber) -> Route {
-    routes.withLock { routes in
+    routes.update(room) { entry in
       let route: Route
-      if let known = routes[room], known.subscriber === subscriber {
+      if let known = entry, known.subscriber === subscriber {
         route = known
       } else {
         route = Route(room: room, subscriber: subscriber)
-        routes[room] = route
+        entry = route
       }
       route.state.withLock { $0.sessions[session] = $0.sessions[session] ?? false }
       return route
@@ -170,9 +169,7 @@ package final class ClusterLink: RoomLink {
 
   /// A node cannot be reached any more.
   package func lost(_ node: any RoomNode) {
-    let owners = routes.withLock { routes in
-      routes.values.compactMap { route in route.state.withLock { $0.owner } }.filter { $0.node === node }
-    }
+    let owners = routes.values().compactMap { route in route.state.withLock { $0.owner } }.filter { $0.node === node }
     for owner in owners { lose(owner) }
   }
 
@@ -180,8 +177,7 @@ package final class ClusterLink: RoomLink {
   /// switch to the present owner. The old owner would report the move itself, but it may be cut off or wait for an
   /// unreachable store.
   package func ownersChanged(in slots: some Sequence<Slot> = Slot.all) {
-    let concerned = routes.withLock { $0.values(in: slots) }
-    for route in concerned {
+    for route in routes.values(in: slots) {
       let (isLooking, owner) = route.state.withLock { ($0.isLooking, $0.owner) }
       if isLooking {
         scheduler.run(after: .zero) { self.findOwner(route, isExtra: true) }
@@ -204,7 +200,7 @@ package final class ClusterLink: RoomLink {
 
   /// - Parameter isExtra: whether another lookup is scheduled anyway.
   private func findOwner(_ route: Route, isExtra: Bool = false) {
-    guard routes.withLock({ $0[route.room] === route }) else { return }
+    guard routes[route.room] === route else { return }
     let node = routing.node(for: route.room)
     if node == nil, isExtra { return }
     let attempts = route.state.withLock { state -> Int? in
@@ -293,7 +289,7 @@ package final class ClusterLink: RoomLink {
   package func canOpen(_ room: RoomID) -> Bool { routing.node(for: room)?.canOpen(room) ?? true }
 
   /// The number of rooms with sessions of this gateway.
-  package var routeCount: Int { routes.withLock { $0.count } }
+  package var routeCount: Int { routes.count }
 }
 
 /// A route's connection to one of the room's owners.
