@@ -353,7 +353,7 @@ let restaurantTests: [Target] = [
     name: "RecordsTests",
     dependencies: records + [
       "RecordsTesting", "Link", "Rooms", "Wire", "Ordering", "Store", "StoreTesting", "RoomCore",
-      "JSONText", "Spreadsheets", "Outgoing", "TestSupport", "BillingTests", logging, crypto,
+      "JSONText", "Spreadsheets", "Outgoing", "TestSupport", "BillingTests", "LinkTests", logging, crypto,
       .product(name: "NIOCore", package: "swift-nio"),
       .product(name: "NIOHTTP1", package: "swift-nio"),
       .product(name: "NIOPosix", package: "swift-nio"),

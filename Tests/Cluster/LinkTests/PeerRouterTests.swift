@@ -1,27 +1,20 @@
-import Link
 import Logging
 import Membership
 import RoomCore
 import Synchronization
 import Testing
 
+@testable import Link
+
 @Suite("Frames from other processes")
 struct PeerRouterTests {
-  private final class Line: PeerLine {
-    let peer: PeerHello
-    let direction = PeerConnection.Direction.incoming
-    let isOverloaded = false
-
-    init(_ peer: PeerHello) { self.peer = peer }
-    func send(_ frame: PeerFrame) -> PeerConnection.Sending { .queued }
-    func cut(_ reason: PeerDisconnection) {}
-  }
-
   private struct StoppedScheduler: LinkScheduler {
     func run(after delay: Duration, _ body: @escaping @Sendable () -> Void) {}
   }
 
-  @Test("events in news are dropped if their node has not shown that it uses this store", arguments: [true, false])
+  @Test(
+    "events from an unverified node are dropped, and subscriptions last as long as their connection",
+    arguments: [true, false])
   func untrustedEvents(isUnverifiedNode: Bool) {
     let own = Member(node: NodeID("g/1"), name: "g", address: PeerAddress(host: "g", port: 1), kind: .gateway)
     let table = RoutingTable(me: own.node, local: nil) { .zero }
@@ -34,8 +27,14 @@ struct PeerRouterTests {
     exchange.listen(to: .events) { news in received.withLock { $0.append(news.events) } }
     var news = TenantNews(tenant: TenantID("t"), topics: .events)
     news.events = [1]
-    let peer = PeerHello(cluster: "c", node: NodeID("p/1"), name: "p", kind: isUnverifiedNode ? .node : .gateway)
-    PeerRouter(for: agent, news: exchange).received(.news(news), on: Line(peer))
+    let line = RecordingLine(to: isUnverifiedNode ? .node : .gateway)
+    let router = PeerRouter(for: agent, news: exchange)
+    router.received(.news(news), on: line)
     #expect(received.withLock { $0 } == [isUnverifiedNode ? [] : [1]])
+    #expect(line.takeFrames() == [.subscription(news.tenant, isWanted: false)])
+    router.received(.subscription(news.tenant, isWanted: false), on: line)
+    #expect(exchange.subscriptions.recipients(of: news.tenant, among: [line]).isEmpty)
+    router.disconnected(line, .closedByPeer)
+    #expect(exchange.subscriptions.recipients(of: news.tenant, among: [line]).count == 1)
   }
 }

@@ -12,7 +12,7 @@ struct RandomFrames {
   var generator: SplitMix64
 
   /// The number of kinds that `frame` makes.
-  static let kinds = 25
+  static let kinds = 26
 
   mutating func frame() -> PeerFrame { frame(of: generator.below(Self.kinds)) }
 
@@ -52,6 +52,7 @@ struct RandomFrames {
     case 22: .heartbeatRequest(at: MonotonicTime(nanoseconds: position().number))
     case 23: .heartbeatResponse(heartbeatResponse())
     case 24: .settings([SharedSetting(generator.text(), key: nil, accepting: [text(), text()])])
+    case 25: .subscription(TenantID(generator.text()), isWanted: generator.once(in: 2))
     default: .output(room: room(), RoomOutput(epoch: Epoch(position().number), items: []))
     }
   }

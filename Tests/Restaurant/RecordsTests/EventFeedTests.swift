@@ -8,6 +8,8 @@ import Testing
 @testable import BackOffice
 @testable import Billing
 @testable import Customers
+@testable import Link
+@testable import LinkTests
 @testable import Orders
 @testable import RecordCore
 @testable import RecordTypes
@@ -51,6 +53,17 @@ struct EventFeedTests {
 
   private static func event(_ key: String, at millis: Int64 = 5, of tenant: TenantID = "t") -> RecordEvent {
     RecordEvent(.menuUpdated, tenant: tenant, key: key, at: Timestamp(millis: millis), data: Array("{}".utf8))
+  }
+
+  @Test("peers are asked for a tenant's events while it has a stream")
+  func subscription() async throws {
+    try await withFeed(.sqlite) { directory, feed in
+      let (line, news) = (RecordingLine(), TenantNews(tenant: "t", topics: .events))
+      directory.news.subscriptions.received(news, on: line)
+      try await feed.following("t", after: nil) { _ in directory.news.subscriptions.received(news, on: line) }
+      directory.news.subscriptions.received(news, on: line)
+      #expect(line.takeFrames() == [false, true, false].map { PeerFrame.subscription("t", isWanted: $0) })
+    }
   }
 
   @Test("ids of events keep their form, and grow with time")

@@ -19,6 +19,7 @@ package final class PeerRouter: PeerDelegate {
 
   package func disconnected(_ connection: any PeerLine, _ reason: PeerDisconnection) {
     if connection.direction == .incoming { server?.disconnected(connection) }
+    news.subscriptions.disconnected(connection)
     agent.disconnected(connection)
   }
 
@@ -47,7 +48,9 @@ package final class PeerRouter: PeerDelegate {
     case .settings(let settings): agent.received(settings, on: connection)
     case .news(var told):
       if !told.events.isEmpty, !agent.trusts(connection) { told.events = [] }
+      news.subscriptions.received(told, on: connection)
       news.receive(told)
+    case .subscription(let tenant, let isWanted): news.subscriptions.set(tenant, isWanted: isWanted, by: connection)
     case .output, .full, .reply, .reading, .notOwner: receivedAnswer(frame, on: connection)
     case .hello, .authenticate, .refused, .ping, .pong, .goodbye: break
     }

@@ -59,7 +59,7 @@ struct PeerTrust: Sendable {
     if peer.kind == .node { return verifier.isVerified(peer.node) && !diverged.contains(peer.node) }
     let isNode = swim.ownRecord.member.isNode
     // Two gateways would be a bridge between two stores.
-    if !isNode, isSplit || !verifier.foreignPeers.isEmpty { return false }
+    if !isNode, isSplit || verifier.hasForeignPeers { return false }
     return line.direction == .incoming || swim.knows(peer.node) || (isNode ? peer.verifiesStore : isJoiningBlindly)
   }
 

@@ -38,6 +38,7 @@ extension PeerFrame {
       for _ in 0..<(try reader.int(in: 0...TenantNews.maxLanes)) { news.lanes.append(try reader.name()) }
       news.events = Array(try reader.content(maxBytes: TenantNews.maxEventBytes))
       return .news(news)
+    case .subscription: return try .subscription(TenantID(reader.name()), isWanted: reader.flag())
     case .heartbeatRequest: return .heartbeatRequest(at: MonotonicTime(nanoseconds: try reader.signed()))
     case .heartbeatResponse: return .heartbeatResponse(try HeartbeatResponse(from: &reader))
     case .settings:

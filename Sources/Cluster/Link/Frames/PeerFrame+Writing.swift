@@ -17,6 +17,7 @@ enum PeerFrameType: UInt8, CaseIterable {
   case heartbeatRequest = 11
   case heartbeatResponse = 12
   case settings = 13
+  case subscription = 14
 
   case open = 16
   case operation = 17
@@ -71,7 +72,9 @@ extension PeerFrame {
   /// - Throws: if it exceeds one of `PeerLimits`; no peer would accept it.
   package func encoded() throws(PeerFrameError) -> [UInt8] {
     var bounds = PeerBounds()
-    var writer = BinaryWriter(reservingBytes: 128)
+    let textBytes =
+      if case .output(_, let output) = self { output.items.reduce(0) { $0 + $1.textBytes + 16 } } else { 0 }
+    var writer = BinaryWriter(reservingBytes: 192 + textBytes)
     // Replaced by the length below.
     for _ in 0..<4 { writer.write(byte: 0) }
     write(to: &writer, &bounds)
@@ -128,6 +131,10 @@ extension PeerFrame {
       for lane in news.lanes { writer.write(name: lane, &bounds) }
       bounds.check(news.events.count, atMost: TenantNews.maxEventBytes, "news of events")
       writer.write(bytes: news.events)
+    case .subscription(let tenant, let isWanted):
+      writer.write(type: .subscription)
+      writer.write(name: tenant.value, &bounds)
+      writer.write(isWanted)
     case .heartbeatRequest(let time):
       writer.write(type: .heartbeatRequest)
       writer.write(signed: time.nanoseconds)

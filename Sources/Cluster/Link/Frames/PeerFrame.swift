@@ -28,6 +28,8 @@ package enum PeerFrame: Sendable, Equatable {
   case drain(Bool)
   /// The store has something new for a tenant.
   case news(TenantNews)
+  /// Stops or resumes a tenant's events on this connection.
+  case subscription(TenantID, isWanted: Bool)
   /// Asks a node to write its heartbeat and to read all. The response repeats the time.
   case heartbeatRequest(at: MonotonicTime)
   case heartbeatResponse(HeartbeatResponse)

@@ -11,6 +11,7 @@ package final class NewsExchange: Sendable {
     var peers: NewsPeers?
   }
 
+  package let subscriptions = EventSubscriptions()
   private let ownsAlone: @Sendable (Slot) -> Bool
   private let state = Mutex(State())
 
@@ -40,7 +41,7 @@ package final class NewsExchange: Sendable {
   package func tell(_ news: TenantNews) {
     let peers = state.withLock { $0.peers }
     var own = news
-    if news.topics.contains(.events) { peers?.sendToClients(news.events, of: news.tenant) }
+    if news.topics.contains(.events) { peers?.send(news.events, of: news.tenant, to: subscriptions) }
     var work = news
     work.topics.remove(.events)
     work.events = []
@@ -60,7 +61,8 @@ package final class NewsExchange: Sendable {
 
   /// What a process tells its peers, because released ones ignore news.
   package static func features(takesClients: Bool) -> [String] {
-    [NewsPeers.worksOnNews, NewsPeers.hasDetails] + (takesClients ? [NewsPeers.wantsEvents] : [])
+    [NewsPeers.worksOnNews, NewsPeers.hasDetails, EventSubscriptions.feature]
+      + (takesClients ? [NewsPeers.wantsEvents] : [])
   }
 }
 
@@ -80,9 +82,10 @@ private struct NewsPeers {
       || network.connections.contains { !$0.peer.features.contains(Self.hasDetails) }
   }
 
-  func sendToClients(_ events: [UInt8], of tenant: TenantID) {
+  func send(_ events: [UInt8], of tenant: TenantID, to subscriptions: EventSubscriptions) {
     var news = TenantNews(tenant: tenant, topics: .events)
-    for line in network.connections where line.direction != .incoming && line.peer.features.contains(Self.wantsEvents) {
+    let lines = network.connections.filter { $0.direction != .incoming && $0.peer.features.contains(Self.wantsEvents) }
+    for line in subscriptions.recipients(of: tenant, among: lines) {
       // A process on a copy of the store must not show them.
       news.events = line.peer.features.contains(Self.hasDetails) && agent.trusts(line) ? events : []
       if !line.isOverloaded { line.send(.news(news)) }

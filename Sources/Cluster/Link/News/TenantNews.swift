@@ -7,7 +7,7 @@ package struct TenantNews: Sendable, Equatable {
 
     package init(rawValue: UInt8) { self.rawValue = rawValue }
 
-    /// For all processes with clients. The others are for the node that owns the tenant's slot.
+    /// For the processes that subscribe to the tenant. The others are for the node that owns the tenant's slot.
     package static let events = Topics(rawValue: 1)
     package static let reports = Topics(rawValue: 2)
     package static let deliveries = Topics(rawValue: 4)

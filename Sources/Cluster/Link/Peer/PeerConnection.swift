@@ -39,7 +39,7 @@ package final class PeerConnection: Sendable {
     /// Bytes in `frames` and in writes that the channel has not finished.
     var waitingBytes = 0
     var isDrainScheduled = false
-    /// Whether a frame other than a ping or pong was sent since the last `takeHasSent`.
+    /// Whether a frame that calls for a ping was sent since the last `takeHasSent`.
     var hasSent = false
     /// Why the connection ended.
     var ending: PeerDisconnection?
@@ -91,7 +91,9 @@ package final class PeerConnection: Sendable {
       outbox.frames.append(bytes)
       outbox.waitingBytes += bytes.count
       switch frame {
-      case .ping, .pong: break
+      case .ping, .pong, .subscription: break
+      // Each would cause a ping and a pong, and their receivers poll the store every second anyway.
+      case .news(let news) where news.topics == .events: break
       default: outbox.hasSent = true
       }
       defer { outbox.isDrainScheduled = true }
@@ -153,7 +155,7 @@ package final class PeerConnection: Sendable {
     }
   }
 
-  /// Whether anything but pings and pongs was sent since the last call.
+  /// Whether a frame that calls for a ping was sent since the last call.
   func takeHasSent() -> Bool {
     outbox.withLock { outbox in
       defer { outbox.hasSent = false }

@@ -273,12 +273,12 @@ public struct Swim: Sendable {
     if !memberNews.isEmpty || !ownershipNews.isEmpty { wake = min(wake, nextGossipAt) }
     for probe in probes { wake = min(wake, probe.isIndirect ? probe.endsAt : probe.indirectAt) }
     for relay in relays where !relay.isNacked { wake = min(wake, relay.nackAt) }
-    for peer in peers where peer.suspicion != nil { wake = min(wake, deadline(of: peer)) }
+    peers.span.borrowEach { if $0.suspicion != nil { wake = min(wake, deadline(of: $0)) } }
     return urgent.isEmpty ? wake : min(wake, lastEventAt)
   }
 
   /// The number of live members, this one included.
-  var liveCount: Int { 1 + peers.count { $0.isLive } }
+  var liveCount: Int { 1 + peers.indices.count { peers[$0].isLive } }
 
   func index(of node: NodeID) -> Int? {
     let position = peers.partitioningIndex { $0.record.node >= node }

@@ -53,6 +53,8 @@ extension GuestProgress {
   package func applying(_ events: [RecordEvent]) throws -> GuestProgress? {
     // A round that is not placed yet changes without events.
     guard sitting?.next == nil else { return nil }
+    // Before any is decoded in vain.
+    if events.contains(where: \.attachment.isEmpty) { return nil }
     var progress = self
     for event in events {
       switch try ProgressUpdate(event) {

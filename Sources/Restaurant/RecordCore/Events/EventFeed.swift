@@ -72,6 +72,8 @@ package final class EventFeed: Sendable {
     _ beginning: Beginning, _ body: (EventStream) async throws -> Result
   ) async rethrows -> Result {
     let tenant = beginning.tenant
+    directory.news.subscriptions.subscribe(to: tenant)
+    defer { directory.news.subscriptions.unsubscribe(from: tenant) }
     let tail = state.withLock { state in
       let ending: EventTail.Ending? = state.history != beginning.history ? .gap : state.isOver ? .stop : nil
       guard ending == nil else { return EventTail(of: tenant, at: beginning.last, ending: ending) }

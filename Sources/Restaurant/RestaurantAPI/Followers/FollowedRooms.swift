@@ -58,6 +58,9 @@ struct FollowedRooms<Follower> {
   /// - Parameter mostAtOnce: how many rooms are read at a time.
   init(mostAtOnce: Int) { self.mostAtOnce = mostAtOnce }
 
+  /// Whether `takeNewTenants` or `takeReading` may return anything.
+  var hasWork: Bool { !newTenants.isEmpty || !queue.isEmpty }
+
   // MARK: Sessions
 
   mutating func add(_ follower: Follower, _ session: SessionNumber, to room: RoomID) {

@@ -75,8 +75,12 @@ final class Followers: Sendable {
           group.addTask { await self.follow(tenant, clock: clock) }
         }
         while let reading = state.withLock({ $0.takeReading() }) {
-          let executor = reading.followers.count > Self.maxFollowersOnLoop ? globalConcurrentExecutor : nil
-          group.addTask(executorPreference: executor) { await self.attempt(reading, clock: clock) }
+          // A preference of nil would also mean the thread pool.
+          if reading.followers.count > Self.maxFollowersOnLoop {
+            group.addTask(executorPreference: globalConcurrentExecutor) { await self.attempt(reading, clock: clock) }
+          } else {
+            group.addTask { await self.attempt(reading, clock: clock) }
+          }
         }
       }
       group.cancelAll()
@@ -87,8 +91,11 @@ final class Followers: Sendable {
   func finish() { ring.finish() }
 
   private func change(_ body: (inout State) -> Void) {
-    state.withLock { body(&$0) }
-    ring.yield()
+    let hasWork = state.withLock { state in
+      body(&state)
+      return state.hasWork
+    }
+    if hasWork { ring.yield() }
   }
 
   /// Follows a tenant's events for as long as it has followers.
