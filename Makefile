@@ -120,11 +120,12 @@ try-package: setup-container ## as root: install, use, upgrade and remove the pa
 ## Measure (see benchmarks/README.md)
 bench: setup-bench build ## rooms, against the baseline; SCENARIOS=all
 	benchmarks/run $(or $(SCENARIOS),group-orders) --compare
-bench-peers: setup-peers build ## rooms, beside Node servers
-	benchmarks/run group-orders group-orders-ids steady-orders steady-orders-ids idle --only stonepot,node,node-sqlite-group $(PEERS)
+bench-peers: setup-peers build ## rooms, beside servers on Bun and Node
+	PATH="$$PATH":'$(TOOLS)/bun/bin' benchmarks/run group-orders group-orders-ids steady-orders steady-orders-ids idle reconnect-storm \
+	  --only stonepot,bun-sqlite,node,node-sqlite-group $(PEERS)
 bench-allocations: setup-bench build ## allocations for an operation
 	benchmarks/allocations
-bench-scale: setup-scale build ## how cost grows
+bench-scale: setup-scale setup-plot build ## how cost grows
 	benchmarks/scale $(CURVES)
 bench-orders: setup-scale setup-tools build ## whole orders on a cluster
 	$(PYTHON) benchmarks/orders $(PARTS)

@@ -8,10 +8,11 @@ import shlex
 import statistics
 import tempfile
 import typing
+from concurrent.futures import ThreadPoolExecutor
 
 from blackbox.proc import postgres_seconds
 
-from . import clusters, cold, servers
+from . import capacity, clusters, cold, servers
 
 STEADY_OPERATIONS = 2000
 FEW_ROOMS = 200
@@ -21,6 +22,8 @@ MAX_GROWTH = 0.2
 # Operations per CPU-second of a cluster relative to a single server, and the additional cost of each further node.
 LEAST_OF_ALONE = 0.6
 MAX_PER_NODE = 0.15
+# Operations per CPU-second of one server with two event loops, relative to two servers with one each.
+MIN_LOOP_EFFICIENCY = 0.95
 # Descriptors that a process needs in addition to its connections.
 OTHER_FILES = 200
 # A source address has 28 000 ports, and other programs may use some of them.
@@ -209,17 +212,41 @@ class Connections(Curve):
 
 
 class Loops(Curve):
-    about = "200 rooms of five participants in a closed loop, on an increasing number of event loops"
+    about = ("200 rooms of five participants in a closed loop from two drivers, on an increasing number of event loops. Two servers"
+             " with half of the rooms each are the control: they share the processors, but nothing else")
     columns = [
-        Column("loops", "event loops", is_given=True), Column("operationsPerCPUSecond", "ops/CPU-s"), *RATES]
+        Column("servers", "servers", is_given=True), Column("loops", "event loops of each", is_given=True),
+        Column("operationsPerCPUSecond", "ops/CPU-s"), *RATES]
 
     def points(self, is_quick):
-        return [{"loops": count} for count in ((1, 2) if is_quick else (1, 2, 4))]
+        return [{"servers": 1, "loops": count} for count in ((1, 2) if is_quick else (1, 2, 4))] + [{"servers": 2, "loops": 1}]
 
     def measure(self, bench, point):
-        report = bench.drive_alone(
-            ["closed-loop", *bench.settings(rooms=FEW_ROOMS, participantsPerRoom=PEOPLE)], f" --loops {point['loops']}")
-        return report, {**rates(report), "operationsPerCPUSecond": report["server"]["operationsPerCPUSecond"]}
+        command = f"{servers.SERVERS['stonepot']} --loops {point['loops']}"
+        with contextlib.ExitStack() as stack, ThreadPoolExecutor() as pool:
+            folders = [stack.enter_context(bench.run_folder()) for _ in range(2)]
+            running = [stack.enter_context(servers.running("stonepot", command, folder, "/readyz"))
+                       for folder in folders[:point["servers"]]]
+
+            def drive(half):
+                server, port, _ = running[half % len(running)]
+                arguments = bench.settings(rooms=FEW_ROOMS // 2, participantsPerRoom=PEOPLE, roomPrefix=f"half{half}")
+                return servers.drive(server, port, folders[half], bench.load, ["closed-loop", *arguments], bench.seconds)
+
+            reports = list(pool.map(drive, range(2)))
+        rate = sum(report["operationsPerSecond"] for report in reports)
+        # Each driver reports all processor time of its server.
+        busy = point["servers"] * statistics.mean(report["server"]["cpuSeconds"] / report["seconds"] for report in reports)
+        worst = max(reports, key=lambda report: (report["errors"]["count"], rates(report)["ownP99Micros"]))
+        return worst, {
+            **rates(worst), "operationsPerSecond": rate, "operationsPerCPUSecond": rate / busy,
+            "microsPerOperation": micros(rate / busy)}
+
+    def judge(self, points):
+        of = {(point["servers"], point["loops"]): point["operationsPerCPUSecond"] for point in points}
+        part = of[1, 2] / of[2, 1]
+        yield (f"target  one server with two loops: {part:.2f} of the operations per CPU-second of two servers,"
+               f" at least {MIN_LOOP_EFFICIENCY}: {'met' if part >= MIN_LOOP_EFFICIENCY else 'MISSED'}")
 
 
 class Nodes(Curve):
@@ -257,8 +284,28 @@ class Nodes(Curve):
                        f" {'met' if more <= MAX_PER_NODE else 'MISSED'}")
 
 
+class Capacity(Curve):
+    about = (f"as many nodes as gateways, with {capacity.ORDERS_PER_SECOND} whole orders a second and {capacity.RESTAURANTS} restaurants"
+             " for each. An order's guests are at different gateways. The cost at rest is subtracted, and the first gateway creates"
+             " all restaurants. The processes share caches, so each is slower than on a machine of its own")
+    columns = [Column("processes", "nodes, and gateways", is_given=True), *(
+        Column(kind + key, f"{name} {kind}, ms/order") for kind in capacity.KINDS for key, name in (("Mean", "mean"), ("Max", "busiest")))]
+
+    def points(self, is_quick):
+        return [{"processes": count} for count in ((1, 2) if is_quick else (1, 2, 4, 8))]
+
+    def measure(self, bench, point):
+        store = bench.postgres.new_database() if bench.postgres else None
+        with bench.run_folder() as folder, contextlib.chdir(servers.ROOT):
+            return capacity.measure(point["processes"], store, pathlib.Path(folder), shlex.split(bench.load), 5 * bench.seconds)
+
+    def judge(self, points):
+        return capacity.judge(points)
+
+
 CURVES = {
-    "rooms": Rooms(), "participants": Participants(), "connections": Connections(), "loops": Loops(), "nodes": Nodes()}
+    "rooms": Rooms(), "participants": Participants(), "connections": Connections(), "loops": Loops(), "nodes": Nodes(),
+    "capacity": Capacity()}
 
 
 def medians(point, runs):

@@ -7,9 +7,11 @@ import os
 import pathlib
 import re
 import secrets
+import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
+from blackbox.client import Json
 from blackbox.credentials import token_mode
 from blackbox.postgres import Postgres
 
@@ -117,3 +119,16 @@ def cluster(
         variables=variables(scratch, **settings),
         first_port=first_port + 1,
     )
+
+
+def drive_orders(load: list[str], target: clusters.Cluster, parameters: Mapping[str, object], *flags: str) -> Json:
+    """Runs `stonepot load orders` once. Returns its report."""
+    command = [*load, "orders", *flags, "--api-key-file", str(target.scratch / "secrets/admin")]
+    command += [f"--url=http://{servers.HOST}:{port}" for port in target.ports]
+    usual = {"desksPerRestaurant": 1, "tableShare": 0, "patienceSeconds": 90}
+    command += [f"--set={name}={json.dumps(value)}" for name, value in {**usual, **parameters}.items()]
+    report: Json
+    report, driver = servers.run_driver(command, target.scratch)
+    if driver.returncode:
+        print(driver.stdout, file=sys.stderr)
+    return report

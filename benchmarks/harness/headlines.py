@@ -2,6 +2,8 @@
 
 from typing import Any, NamedTuple
 
+PEER_LABELS = {"bun-sqlite": "Bun", "node-sqlite-group": "Node"}
+
 
 class Headline(NamedTuple):
     measure: str
@@ -28,7 +30,12 @@ def select(baselines: dict[str, Any]) -> list[Headline]:
 
     def scenario(measure: str, name: str, figure: str) -> Headline:
         medians = baselines[name]["medians"]
-        result = f"{medians['stonepot'][figure]:,.0f}; Node with SQLite: {medians['node-sqlite-group'][figure]:,.0f}"
+        peers = (
+            f"{label} with SQLite: {medians[peer][figure]:,.0f}"
+            for peer, label in PEER_LABELS.items()
+            if peer in medians
+        )
+        result = "; ".join([f"{medians['stonepot'][figure]:,.0f}", *peers])
         return Headline(measure, result, name, processors(baselines[name]))
 
     def drill(measure: str, name: str) -> Headline:
@@ -41,12 +48,15 @@ def select(baselines: dict[str, Any]) -> list[Headline]:
 
     page, highest = baselines["page"], "highest rate of orders of four a second"
     return [
-        scenario("durable operations a second, 1000 clients, one server", "group-orders", "ops/s"),
+        scenario("durable operations per CPU-second, 1000 clients, one server", "group-orders", "ops/CPU-s"),
         order("whole orders a second, one server with SQLite", f"{highest}: one server with SQLite"),
         order("whole orders a second, five processes and PostgreSQL", f"{highest}: cluster"),
         drill("longest stall when a node is killed", "kill"),
         drill("longest stall when the database's machine dies, with Patroni", "patroni"),
         scenario("p99 of an operation in µs, at 2000 a second", "steady-orders", "own p99 µs"),
+        scenario("operations per CPU-second, at 2000 a second", "steady-orders", "ops/CPU-s"),
+        scenario("joins per CPU-second, in new rooms of five", "idle", "joins/CPU-s"),
+        scenario("reconnects per CPU-second", "reconnect-storm", "ops/CPU-s"),
         scenario("bytes of memory for an idle connection", "idle", "bytes/connection"),
         order("processor time for a whole order", "processor time for an order of four, at 15 a second"),
         order("disk space for a whole order, on its first day", "space for an order of four, on its first day"),

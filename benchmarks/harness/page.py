@@ -1,8 +1,9 @@
 """Calculates the cost of larger deployments from the curves, and writes it to baselines/scaling.md."""
 
-from . import curves, generated, servers
+from . import capacity, curves, generated, servers
 
 PAGE = servers.ROOT / "benchmarks" / "baselines" / "scaling.md"
+PLOT = PAGE.with_name("capacity.png")
 # The other half is reserved for peaks, reconnecting clients, and the failure of a node.
 UTILIZATION = 0.5
 SECONDS_BETWEEN_OPERATIONS = 10
@@ -117,6 +118,7 @@ def section(result):
         lines += [f"**{name.capitalize()}**: {curve.about}.", "", *markdown(curves.rows(curve, found["points"]), given), ""]
         lines += ["- " + sentence.removeprefix("target  ") + "." for sentence in curve.judge(found["points"])]
         lines += [""] if lines[-1] else []
+    lines += [f"![The capacity of nodes and of gateways by their number, beside linear growth]({PLOT.name})", ""]
     cost = costs(result)
     lines += ["**Costs**, calculated from these results:", "", *markdown(cost_rows(cost), 2), ""]
     lines += [f"**Deployments**, by the formula, with one operation per participant every {SECONDS_BETWEEN_OPERATIONS} s:", "",
@@ -125,4 +127,5 @@ def section(result):
 
 
 def write(result):
+    capacity.plot(result["curves"]["capacity"]["points"], result["machine"]["cores"], PLOT)
     generated.replace_section(PAGE, "benchmarks/scale --write-page", section(result))

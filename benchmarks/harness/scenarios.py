@@ -108,9 +108,10 @@ def counts(unit: str, find: typing.Callable[[dict], dict | None]) -> list[Figure
 # Without the others' latencies: in a room of five they equal the sender's.
 COUNTED = [OPS, OPS_PER_CPU, *counts("op", lambda r: r["server"].get("perOperation")), *OWN_LATENCIES, RSS, DRIVER_COST,
            DRIVER_BUSY]
-FULL_LOAD = [Target("ops/CPU-s", 3.0, ratio_to="node")]
+FULL_LOAD = [Target("ops/CPU-s", 3.0, ratio_to="node"), Target("ops/CPU-s", 0.8, ratio_to="bun-sqlite")]
 STEADY_LOAD = [
-    Target("ops/CPU-s", 1.3, ratio_to="node-sqlite-group"), Target("disk bytes/op", 9000),
+    Target("ops/CPU-s", 1.3, ratio_to="node-sqlite-group"), Target("ops/CPU-s", 1.1, ratio_to="bun-sqlite"),
+    Target("disk bytes/op", 9000),
     Target("write calls/op", 2.5), Target("sleeps/op", 3.3), Target("own p50 µs", 2000), Target("own p99 µs", 15_000),
 ]
 
@@ -147,10 +148,10 @@ ALL = [
                    "{:.1f}"),
         ],
         [Target("bytes/connection", 6 * 1024), Target("joins/CPU-s", 2, ratio_to="node"),
-         Target("disk bytes/join", 5000)]),
+         Target("joins/CPU-s", 0.5, ratio_to="bun-sqlite"), Target("disk bytes/join", 5000)]),
     Scenario("lunch-rush", [*RATE, *times_of("order", "order"), RSS, DRIVER_BUSY], only=("stonepot",)),
     Scenario("reconnect-storm", [*RATE, *times_of("comeBack", "back"), RSS, DRIVER_BUSY], [Target("back max ms", 3000)],
-             only=("stonepot",)),
+             only=("stonepot", "bun-sqlite")),
     Scenario(
         "cold",
         [

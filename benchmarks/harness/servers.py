@@ -32,9 +32,10 @@ SERVERS = {
     "node-sqlite": "node benchmarks/peers/node-sqlite/server.js --port {port} --file {tmp}/rooms.sqlite --commit message",
     "node-sqlite-group":
         "node benchmarks/peers/node-sqlite/server.js --port {port} --file {tmp}/rooms.sqlite --commit group",
+    "bun-sqlite": "bun benchmarks/peers/bun-sqlite/server.js {port} {tmp}/rooms.sqlite",
 }
 # Servers for comparison. They have no targets.
-PEERS = ("node", "node-sqlite", "node-sqlite-group")
+PEERS = ("node", "node-sqlite", "node-sqlite-group", "bun-sqlite")
 
 
 def exit_with(main, *start_errors):
@@ -93,6 +94,7 @@ def describe_machine(report):
         **report["machine"],
         "swift": first_line(["swift", "--version"]),
         "node": first_line(["node", "--version"]),
+        "bun": first_line(["bun", "--version"]),
         "commit": commit(),
     }
 
