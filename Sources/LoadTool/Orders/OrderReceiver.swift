@@ -38,6 +38,9 @@ final class OrderReceiver {
   func listen(host: String, port: Int, url: String) -> EventLoopFuture<Void> {
     let bound = NIOLoopBound(self, eventLoop: board.eventLoop)
     return ServerBootstrap(group: board.eventLoop)
+      // Each webhook has its own connection. With NIO's defaults a busy driver drops some, and blames the server.
+      .serverChannelOption(.backlog, value: 4096)
+      .serverChannelOption(.maxMessagesPerRead, value: 32)
       .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
       .childChannelInitializer { channel in
         channel.eventLoop.makeCompletedFuture {
