@@ -87,7 +87,7 @@ def plot(points: list[Point], processors: int, picture: Path) -> None:
         set xlabel "N, the number of nodes and of gateways"
         set ylabel "capacity; one process = 1"
         set yrange [0:]
-        set key left
+        set key right bottom
         set grid
         $points << END\n{rows}END
         plot $points using 1:1:xtic(1) with lines dashtype 2 linecolor "gray40" title "linear", \\
