@@ -74,9 +74,9 @@ class Bench:
             self.files[rooms] = file, file.stat().st_size
         return self.files[rooms]
 
-    def drive_alone(self, arguments, flags="", file=None):
+    def drive_alone(self, arguments, file=None):
         """Runs the load once against a new single server. Returns the driver's report."""
-        command = servers.SERVERS["stonepot"] + flags
+        command = servers.SERVERS["stonepot"]
         if file:
             command = command.replace("{tmp}/rooms.sqlite", shlex.quote(str(file)))
         with self.run_folder() as folder, servers.running("stonepot", command, folder, "/readyz") as (server, port, _):

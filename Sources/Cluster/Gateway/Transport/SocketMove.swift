@@ -54,7 +54,7 @@ struct SocketMove: Sendable {
           hub.logger.debug("connection closed while it moved to its room's loop", metadata: ["error": "\(error)"])
           new?.close(promise: nil)
         }
-        hub.leave(fanOut.room, fanOut, loopAt: loopIndex)
+        hub.leave(fanOut, loopAt: loopIndex)
         hub.connections.endMove(from: old, to: new)
       }
     }

@@ -139,7 +139,7 @@ package final class RoomSession: WebSocketApplication {
     delegate.closed(in: self)
     send(.close(number))
     for entry in unsettled.removeAll() { entry.span?.end(failing: "closed") }
-    if let fanOut { hub.leave(room, fanOut, loopAt: loopIndex) }
+    if let fanOut { hub.leave(fanOut, loopAt: loopIndex) }
     fanOut = nil
     if let usage { hub.tenants?.leave(usage) }
     usage = nil

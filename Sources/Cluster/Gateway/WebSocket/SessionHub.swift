@@ -77,8 +77,8 @@ package final class SessionHub: Sendable {
     }
   }
 
-  func leave(_ room: RoomID, _ fanOut: RoomFanOut, loopAt index: Int) {
-    fanOuts.update(room) { entry in
+  func leave(_ fanOut: RoomFanOut, loopAt index: Int) {
+    fanOuts.update(fanOut.room) { entry in
       if fanOut.leave(loopAt: index), entry === fanOut { entry = nil }
     }
   }
