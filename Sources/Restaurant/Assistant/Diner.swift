@@ -136,5 +136,5 @@ extension ToolCall {
 
 extension CollaborativeOrder {
   /// Nil for somebody who does not take part.
-  func name(of participant: ParticipantID) -> String? { participants.first { $0.id == participant }?.name }
+  func name(of id: ParticipantID) -> String? { participant(id)?.name }
 }

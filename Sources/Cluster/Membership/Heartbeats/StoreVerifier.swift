@@ -42,6 +42,7 @@ public struct StoreVerifier: Sendable {
   func isForeign(_ node: NodeID) -> Bool { evidence[node]?.isForeign ?? false }
 
   public var foreignPeers: [NodeID] { peers.keys.filter(isForeign).sorted() }
+  /// The first condition spares a healthy cluster the allocations of `foreignPeers`.
   public var hasForeignPeers: Bool { evidence.values.contains { $0.isForeign } && !foreignPeers.isEmpty }
 
   /// Whether this store is a copy of the one that most peers use: it knows them, but has never got a write from them.

@@ -92,7 +92,7 @@ extension PlacedOrder {
     ) -> PlacedOrder {
       PlacedOrder(
         id: "\(order.id)-\(index)", tenant: order.tenant, orderer: person(payer),
-        customerName: state.participants.first { $0.id == payer }?.name, session: order.room.name,
+        customerName: state.participant(payer)?.name, session: order.room.name,
         collaborativeOrder: order.id, kind: order.kind, currency: state.currency, items: items.map { Item($0) },
         charges: charges, total: total, status: .pending, timeline: [Moment(status: .pending, at: at)], createdAt: at,
         updatedAt: at, version: 1)

@@ -141,11 +141,11 @@ extension JSONWriter {
 extension BillView {
   func name(of person: ParticipantID) -> String? {
     for round in rounds.reversed() {
-      if let guest = round.state.participants.first(where: { $0.id == person }) { return guest.name }
+      if let guest = round.state.participant(person) { return guest.name }
     }
     let name =
       order.state?.shares?.first { $0.participant == person }?.name
-      ?? order.state?.participants.first { $0.id == person }?.name
+      ?? order.state?.participant(person)?.name
     if name == nil, person == .table { return table == nil ? "Whole group" : ParticipantID.tableName }
     return name ?? (rounds.isEmpty ? nil : Redaction.guest)
   }

@@ -31,9 +31,8 @@ enum ProgressUpdate {
     self = .bill(bill)
   }
 
-  /// - Returns: nil if the event has no attachment.
+  /// - Parameter event: one with an attachment.
   init?(_ event: RecordEvent) throws {
-    guard !event.attachment.isEmpty else { return nil }
     var reader = BinaryReader(event.attachment)
     if event.type == .billUpdated {
       guard var bill = try reader.records(OrderBill.self).first else { return nil }

@@ -58,7 +58,7 @@ extension JSONWriter {
     object("nextRound") { writer in
       writer.field("round", found.shown.sitting.roundNumber(of: room))
       writer.field("sessionId", room.name)
-      writer.field("hostName", order.participants.first { $0.id == order.owner }?.name)
+      writer.field("hostName", order.participant(order.owner)?.name)
       writer.field("dishes", order.items.reduce(0) { $0 + $1.quantity })
     }
   }
