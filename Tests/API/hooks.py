@@ -82,7 +82,9 @@ def before_call(context, case, kwargs):
         # If the customer was erased meanwhile, this creates a new one, who needs a name.
         case.body["name"] = "Guest"
     key = (case.headers or {}).get("Idempotency-Key")
-    if isinstance(key, str) and KEY.fullmatch(key):
+    # After any change of headers, schemathesis would send the Authorization that it meant to leave out.
+    is_about_authorization = case.meta and case.meta.phase.data.parameter == "Authorization"
+    if isinstance(key, str) and KEY.fullmatch(key) and not is_about_authorization:
         # Equal requests get the same key and others another. After an erasure all requests get new keys.
         text = json.dumps([len(ERASURES), case.method, case.path, case.path_parameters, case.body], default=repr)
         case.headers["Idempotency-Key"] = hashlib.sha256(text.encode()).hexdigest()

@@ -2,8 +2,8 @@ parameters:
   browser:
     name: browser
     in: path
-    description: A subscription's `id`.
-    schema: {type: string, minLength: 1, maxLength: 200}
+    description: A subscription's `id`. Any other text deletes nothing.
+    schema: string
   participantQuery:
     name: participantId
     in: query

@@ -73,7 +73,7 @@ operations:
       properties:
         phone?: {type: Phone | null, description: Also invites this customer. An unknown number becomes an unverified customer.}
         name?: {type: string | null, description: The name of such a new customer.}
-        memberId?: {type: string | null, description: 'Somebody who is invited, or has lost their phone.'}
+        memberId?: {type: string | null, description: 'Somebody who is invited, or has lost their phone. Not together with `phone`.'}
     responses:
       201:
         description: The link.
@@ -238,8 +238,8 @@ parameters:
     name: Stonepot-Customer-Link
     in: header
     description: "The part of a customer's link after `#`. One that is not valid is ignored."
-    schema: {type: string, pattern: '^[!-~]*$'}
-  memberId: {name: memberId, in: path, description: A member's `id`., schema: Id}
+    schema: string
+  memberId: {name: memberId, in: path, description: A member's `id`. Any other text removes nobody., schema: string}
 
 responses:
   VisitorCircle: {description: The circle., body: VisitorCircle}

@@ -2715,7 +2715,7 @@ export type TenantRoutes = {
     request: {
       path: {
         "circle": Id;
-        "memberId": Id;
+        "memberId": string;
       };
     };
     response: Circle;
@@ -4375,7 +4375,7 @@ export type RestaurantRoutes = {
     request: {
       path: {
         "circle": Id;
-        "memberId": Id;
+        "memberId": string;
       };
     };
     response: undefined;
@@ -4391,7 +4391,7 @@ export type RestaurantRoutes = {
         "phone"?: Phone;
         /** The name of such a new customer. */
         "name"?: string;
-        /** Somebody who is invited, or has lost their phone. */
+        /** Somebody who is invited, or has lost their phone. Not together with `phone`. */
         "memberId"?: string;
       };
     };
