@@ -21,9 +21,12 @@ final class VirtualCluster: @unchecked Sendable {
   /// The store as it was before the first fault.
   private var backup: ModelStore?
   private var hasStray = false
+  /// The load balancer sends it no clients.
+  private var drainedGateway: VirtualProcess?
   /// Whether faults repeat, and the store is also silent or full.
   private var hasOutages: Bool { seed.isMultiple(of: 2) }
   private var hasLastingFault: Bool { seed.isMultiple(of: 4) }
+  private var hasIdleIsland: Bool { seed % 4 == 1 }
   /// Whether a client sends a dish that traps its node, again and again.
   var hasPoison: Bool { seed % 5 == 1 }
   /// The epoch of the poisoned room's slot when its second crash was saved. No later owner may crash.
@@ -97,13 +100,14 @@ final class VirtualCluster: @unchecked Sendable {
     if hasPoison { clients[0].poisonsFrom = Int64(4 + workload.below(13)) * Self.second }
     for client in clients { scheduler.after(scheduler.random(0...2 * Self.second)) { client.start() } }
     read()
-    let chaos = 2 * Self.second...16 * Self.second
-    scheduler.after(chaos.lowerBound) {
+    if hasIdleIsland { runIdleIsland() }
+    let end = scheduler.now + 16 * Self.second
+    scheduler.after(2 * Self.second) {
       self.backup = self.store.copy()
-      self.disturb(until: chaos.upperBound)
+      self.disturb(until: end)
     }
     let isWrong = { self.violation != nil }
-    scheduler.run(until: chaos.upperBound, orUntil: isWrong)
+    scheduler.run(until: end, orUntil: isWrong)
     heal()
     let deadline = scheduler.now + 30 * Self.second
     scheduler.run(until: scheduler.now + 2 * Self.second, orUntil: isWrong)
@@ -239,7 +243,8 @@ final class VirtualCluster: @unchecked Sendable {
   }
 
   func gateway(_ number: UInt64) -> VirtualProcess? {
-    gateways.isEmpty ? nil : gateways[Int(number % UInt64(gateways.count))]
+    let available = gateways.filter { $0 !== drainedGateway }
+    return available.isEmpty ? nil : available[Int(number % UInt64(available.count))]
   }
 
   // MARK: - Faults
@@ -333,14 +338,7 @@ final class VirtualCluster: @unchecked Sendable {
       block(ways, for: time)
     case .island:
       guard let node, gateways.count == 2 else { return }
-      let side = [node.life.name, chance.pick(gateways).life.name]
-      let others = (Self.nodeNames + Self.gatewayNames).filter { !side.contains($0) }
-      cutOffStore(node.life.name, for: time)
-      block(Self.ways(between: side, and: others), for: time)
-      // Clients that change from one side to the other must not get an older state.
-      for number in 1...10 {
-        scheduler.after(Int64(number) * 300_000_000) { self.chance.pick(self.clients).breakConnection() }
-      }
+      cutOff(node, with: chance.pick(gateways), for: time)
     case .cutOffStore, .cutOffBoth:
       guard let node else { return }
       let name = node.life.name
@@ -405,6 +403,32 @@ final class VirtualCluster: @unchecked Sendable {
     }
   }
 
+  /// A stale read needs a deposed owner that makes no commits, and a takeover that no other fault delays.
+  private func runIdleIsland() {
+    scheduler.run(until: 3 * Self.second) { self.violation != nil }
+    counts.faults += 1
+    let gateway = chance.pick(gateways)
+    drainedGateway = gateway
+    for client in clients where client.socket?.gateway === gateway { client.breakConnection() }
+    scheduler.after(Self.second / 10) { [self] in cutOff(chance.pick(nodes), with: gateway, for: 5 * Self.second) }
+    scheduler.run(until: 8 * Self.second) { self.violation != nil }
+    drainedGateway = nil
+  }
+
+  private func cutOff(_ node: VirtualProcess, with gateway: VirtualProcess, for time: Int64) {
+    let side = [node.life.name, gateway.life.name]
+    let others = (Self.nodeNames + Self.gatewayNames).filter { !side.contains($0) }
+    cutOffStore(node.life.name, for: time)
+    block(Self.ways(between: side, and: others), for: time)
+    // Neither clients that change from one side to the other nor reads may get an older state.
+    for number in 1...10 {
+      scheduler.after(Int64(number) * 300_000_000) { self.chance.pick(self.clients).breakConnection() }
+      scheduler.after(Int64(number) * time / 10) { [self] in
+        for room in roomNames { read(room, through: gateway) }
+      }
+    }
+  }
+
   /// Both directions between each pair of processes from the two groups.
   private static func ways(between side: [String], and others: [String]) -> [VirtualNetwork.Way] {
     side.flatMap { one in others.flatMap { [.init(from: one, to: $0), .init(from: $0, to: one)] } }
@@ -452,13 +476,15 @@ final class VirtualCluster: @unchecked Sendable {
 
   private func read() {
     scheduler.after(Int64(100_000_000 + workload.below(200_000_000))) { [self] in
-      if let gateway = gateway(workload.next()), !gateway.life.hasEnded {
-        let room = workload.pick(roomNames)
-        let latest = told[room]?.last { $0.at <= scheduler.now - Self.staleness }?.position ?? 0
-        gateway.read(room) { self.judge($0, of: room, atLeast: latest) }
-      }
+      if let gateway = gateway(workload.next()) { read(workload.pick(roomNames), through: gateway) }
       if !isFinishing { read() }
     }
+  }
+
+  private func read(_ room: RoomID, through gateway: VirtualProcess) {
+    guard !gateway.life.hasEnded else { return }
+    let latest = told[room]?.last { $0.at <= scheduler.now - Self.staleness }?.position ?? 0
+    gateway.read(room) { self.judge($0, of: room, atLeast: latest) }
   }
 
   private func judge(_ reading: RoomReading, of room: RoomID, atLeast latest: Int) {
