@@ -96,6 +96,7 @@ release-check: ## all that CI leaves out; resumes where it stopped, or runs PART
 test-api: setup-api server ## the HTTP API against /openapi.json
 	Tests/API/run $(PARTS)
 test-library: setup-test build ## the example of StonepotRooms, built outside of the checkout
+	.ci/build release test-rooms
 	Tests/OwnRooms/outside
 conformance: setup-conformance build ## the protocols, with third-party clients
 	PATH='$(TOOLS)/kubernetes/bin:$(TOOLS)/k6/bin':"$$PATH" Tests/Conformance/run $(PARTS)
