@@ -4,7 +4,9 @@ import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Session } from "../../Sources/Page/client/session.js";
 
-export const [VOTE, TEST_ROOMS, STONEPOT] = ["VOTE", "TEST_ROOMS", "STONEPOT"].map((name) => Deno.env.get(name));
+export const [VOTE, TEST_ROOMS, STONEPOT] = ["VOTE", "TEST_ROOMS", "STONEPOT"].map((name) =>
+  Deno.env.get(name) || assert.fail(`${name} is not set: it must be the path of a program`)
+);
 export const NODES = [1, 2, 3];
 // Below the range that the system assigns.
 const PORT = Number(Deno.env.get("PORT") ?? 13500);
