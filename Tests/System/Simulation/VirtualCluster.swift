@@ -97,20 +97,19 @@ final class VirtualCluster: @unchecked Sendable {
         clients.append(VirtualClient("client-\(number)-\(part)", kind, in: room, seed: workload.next(), self))
       }
     }
-    if hasPoison { clients[0].poisonsFrom = Int64(4 + workload.below(13)) * Self.second }
     for client in clients { scheduler.after(scheduler.random(0...2 * Self.second)) { client.start() } }
     read()
     if hasIdleIsland { runIdleIsland() }
+    if hasPoison { clients[0].poisonsFrom = scheduler.now + Int64(4 + workload.below(13)) * Self.second }
     let end = scheduler.now + 16 * Self.second
     scheduler.after(2 * Self.second) {
       self.backup = self.store.copy()
       self.disturb(until: end)
     }
-    let isWrong = { self.violation != nil }
-    scheduler.run(until: end, orUntil: isWrong)
+    run(until: end)
     heal()
     let deadline = scheduler.now + 30 * Self.second
-    scheduler.run(until: scheduler.now + 2 * Self.second, orUntil: isWrong)
+    run(until: scheduler.now + 2 * Self.second)
     isFinishing = true
     wait(until: deadline) { stillWaiting }
     if violation == nil { judge() }
@@ -126,11 +125,14 @@ final class VirtualCluster: @unchecked Sendable {
     fingerprint.combine(scheduler.now)
   }
 
+  /// Stops early when a guarantee is broken.
+  private func run(until end: Int64) { scheduler.run(until: end) { self.violation != nil } }
+
   /// Runs until `problem` is nil.
   private func wait(until deadline: Int64, for problem: () -> String?) {
     while violation == nil, let problem = problem() {
       guard scheduler.now < deadline else { return violate(.liveness, problem) }
-      scheduler.run(until: scheduler.now + Self.second / 4) { self.violation != nil }
+      run(until: scheduler.now + Self.second / 4)
     }
   }
 
@@ -405,13 +407,13 @@ final class VirtualCluster: @unchecked Sendable {
 
   /// A stale read needs a deposed owner that makes no commits, and a takeover that no other fault delays.
   private func runIdleIsland() {
-    scheduler.run(until: 3 * Self.second) { self.violation != nil }
+    run(until: 3 * Self.second)
     counts.faults += 1
     let gateway = chance.pick(gateways)
     drainedGateway = gateway
     for client in clients where client.socket?.gateway === gateway { client.breakConnection() }
     scheduler.after(Self.second / 10) { [self] in cutOff(chance.pick(nodes), with: gateway, for: 5 * Self.second) }
-    scheduler.run(until: 8 * Self.second) { self.violation != nil }
+    run(until: 8 * Self.second)
     drainedGateway = nil
   }
 
