@@ -78,7 +78,7 @@ final class Scheduler: @unchecked Sendable {
   // MARK: - Running
 
   /// Runs until the given time or until `isOver` is true.
-  func run(until end: Int64, orUntil isOver: () -> Bool = { false }) {
+  func run(until end: Int64, orUntil isOver: () -> Bool) {
     Self.current = self
     while let next = entries.min, next.time <= end, !isOver() {
       _ = entries.popMin()

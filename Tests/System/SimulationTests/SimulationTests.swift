@@ -16,7 +16,6 @@ struct SimulationTests {
 
   @Test("a seed gives the same run in every process")
   func replay() async throws {
-    // In this seed a process crashes while one of its promises is pending.
     let arguments = ["--seeds", "1", "--first", "819"]
     let first = try await simulate(arguments).output
     #expect(first.contains("0 break safety, 0 liveness"))
