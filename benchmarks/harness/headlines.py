@@ -17,8 +17,14 @@ def processors(result: dict[str, Any]) -> str:
 
 
 def caption(headlines: list[Headline]) -> str:
-    machines = " or ".join(sorted({one.processors for one in headlines}))
-    return f"Servers, database and load generator share **{machines}**.\n"
+    """Names the first figure's machine, and the sections that were measured on another."""
+    first = headlines[0].processors
+    others: dict[str, set[str]] = {}
+    for one in headlines:
+        if one.processors != first:
+            others.setdefault(one.processors, set()).add(one.section.replace("-", " "))
+    exceptions = "".join(f"; for {' and '.join(sorted(sections))}, {machine}" for machine, sections in others.items())
+    return f"Servers, database and load generator share **{first}**{exceptions}.\n"
 
 
 def select(baselines: dict[str, Any]) -> list[Headline]:
@@ -51,7 +57,7 @@ def select(baselines: dict[str, Any]) -> list[Headline]:
         scenario("durable operations per CPU-second, 1000 clients, one server", "group-orders", "ops/CPU-s"),
         order("whole orders a second, one server with SQLite", f"{highest}: one server with SQLite"),
         order("whole orders a second, five processes and PostgreSQL", f"{highest}: cluster"),
-        drill("longest stall when a node is killed", "kill"),
+        drill("longest stall when a drill kills a node", "kill"),
         drill("longest stall when the database's machine dies, with Patroni", "patroni"),
         scenario("p99 of an operation in µs, at 2000 a second", "steady-orders", "own p99 µs"),
         scenario("operations per CPU-second, at 2000 a second", "steady-orders", "ops/CPU-s"),
