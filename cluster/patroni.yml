@@ -20,8 +20,11 @@ scope: stonepot
 bootstrap:
   # Read at the first start only. Later, change these with `patronictl edit-config`.
   dcs:
-    # Each commit waits for a standby, and only that standby may be promoted.
+    # Each commit waits for the synchronous standbys, and only they may be promoted.
     synchronous_mode: true
+    # Both, while both run, so that the one that is further ahead is promoted. An asynchronous standby can be ahead of the
+    # new primary, and all commits would then wait for its pg_rewind.
+    synchronous_node_count: 2
     # Without a standby, commits wait. Otherwise the primary would go on alone, and could lose them.
     synchronous_mode_strict: true
     # Seconds until a silent primary is replaced. At least loop_wait + 2 * retry_timeout.
