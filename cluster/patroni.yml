@@ -22,8 +22,8 @@ bootstrap:
   dcs:
     # Each commit waits for the synchronous standbys, and only they may be promoted.
     synchronous_mode: true
-    # Both, while both run, so that the one that is further ahead is promoted. An asynchronous standby can be ahead of the
-    # new primary, and all commits would then wait for its pg_rewind.
+    # With 2, commits wait for the slower standby, and the one that is further ahead is promoted. With 1, the asynchronous
+    # standby can be ahead of the new primary, and all commits then wait for its pg_rewind.
     synchronous_node_count: 2
     # Without a standby, commits wait. Otherwise the primary would go on alone, and could lose them.
     synchronous_mode_strict: true
