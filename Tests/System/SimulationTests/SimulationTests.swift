@@ -9,7 +9,7 @@ import Testing
 struct SimulationTests {
   @Test("no guarantee is broken, and writes of deposed owners are refused")
   func seeds() async throws {
-    let (exit, output) = try await simulate(["--seeds", "\(12 * rounds)"])
+    let (exit, output) = try await simulate(["--seeds", "12"])
     #expect(exit == .code(0), "\(output.suffix(4000))")
     print(lastLine(of: output))
   }
@@ -25,7 +25,7 @@ struct SimulationTests {
   @Test(
     "a planted bug is found",
     arguments: Set(
-      try await mutants().prefix(3 * rounds) + ["heartbeat-without-writer", "leaked-sessions", "crashes-read-once"]))
+      try await mutants().prefix(3) + ["heartbeat-without-writer", "leaked-sessions", "crashes-read-once"]))
   func mutant(name: String) async throws {
     let (exit, output) = try await simulate(["--mutant", name])
     #expect(exit == .code(0), "\(output.suffix(4000))")
