@@ -57,7 +57,11 @@ package final class FileLock: Sendable {
       guard wait.nap(after: tries) else { return nil }
       tries += 1
     }
-    defer { _ = setRecordLock(F_UNLCK) }
+    let acquired = ContinuousClock.now
+    defer {
+      _ = setRecordLock(F_UNLCK)
+      BusyWait.yield(afterHolding: .now - acquired)
+    }
     return try body()
   }
 

@@ -155,9 +155,14 @@ final class SQLiteWriter: Sendable {
 
     func run() {
       var pace = CommitPace()
-      while let work = writer.queue.next() {
+      while var work = writer.queue.next() {
         let began = clock.now
-        if !withWriteAccess({ perform(work, began: began) }) { fail(work, without: [:], after: lockTimeout) }
+        let hasRun = withWriteAccess {
+          // Entries that arrived during the wait for the lock need not wait for another turn.
+          if writer.settings.mode == .shared { writer.queue.refill(&work) }
+          perform(work, began: began)
+        }
+        if !hasRun { fail(work, without: [:], after: lockTimeout) }
         guard let next = pace.next(afterTransactionOf: work.compactMap(\.slot), began: began) else { continue }
         let micros = (next - clock.now).clampedNanoseconds / 1000
         if micros > 0 { usleep(UInt32(micros)) }

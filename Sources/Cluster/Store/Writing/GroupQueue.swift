@@ -112,6 +112,17 @@ final class GroupQueue<Work: GroupWork>: Sendable {
     return next()
   }
 
+  /// Adds newly queued entries to `work`, a result of `next`, up to the bounds of one transaction.
+  func refill(_ work: inout [Work]) {
+    state.withLock { state in
+      guard state.gathered > 0 else { return }
+      state.waiting.insert(contentsOf: work, at: 0)
+      state.gathered += work.count
+      state.bytes += work.reduce(0) { $0 + $1.bytes }
+      work = take(from: &state)
+    }
+  }
+
   /// Whether there is an entry, or none will come. Otherwise the thread will be woken.
   private func hasWork() -> Bool {
     state.withLock { state in
