@@ -244,7 +244,7 @@ struct SQLiteFaultTests {
         await until { writer.store.statistics.queueDepth == index + 1 }
       }
       // Waits until the lane has submitted these commits. Otherwise some would go into the transaction after the next.
-      await withUnsafeContinuation { continuation in writer.lane.post { continuation.resume() } }
+      await writer.lane.drain()
       gate.open()
       #expect(await blocker.value == .committed)
       return await group.reduce(into: Array(repeating: .stale, count: rooms.count)) { $0[$1.0] = $1.1 }

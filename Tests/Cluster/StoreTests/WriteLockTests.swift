@@ -24,6 +24,7 @@ struct WriteLockTests {
               if turns.last?.writer != writer { turns.append((writer, 0)) }
               turns[turns.count - 1].transactions += 1
             }
+            // Simulates a slow transaction.
             usleep(10_000)
           }
         }
@@ -57,7 +58,7 @@ struct WriteLockTests {
       await until { store.statistics.queueDepth == number - 1 }
     }
     // The lane releases its commits at the end of its tick.
-    await withUnsafeContinuation { continuation in writer.lane.post { continuation.resume() } }
+    await writer.lane.drain()
     gate.open()
     try await write
     await store.close()

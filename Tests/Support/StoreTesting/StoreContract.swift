@@ -296,7 +296,7 @@ package enum StoreContract {
     }
     // A late or repeated outcome would also come through the lanes, before this.
     for commit in commits.suffix(1) {
-      await withUnsafeContinuation { continuation in commit.lane.post { continuation.resume() } }
+      await commit.lane.drain()
     }
     #expect(tally.isEachOnce, "an outcome was delivered twice, or not through its lane")
     return tally.outcomes
@@ -426,7 +426,7 @@ package enum StoreContract {
       _ = await submitAll(commits, to: store)
       let transactions = store.statistics.transactions - before
       // The last post is counted when its work is done.
-      for lane in lanes { await withUnsafeContinuation { continuation in lane.post { continuation.resume() } } }
+      for lane in lanes { await lane.drain() }
       let posts = (lanes[0].tellingPosts, lanes[1].tellingPosts)
       #expect(posts.0 <= transactions && posts.1 <= transactions)
       #expect(posts.0 + posts.1 >= transactions)

@@ -1,5 +1,5 @@
 internal import Dispatch
-internal import Store
+package import Store
 internal import Synchronization
 
 /// Runs posted work on a serial queue, and counts the posts.
@@ -34,5 +34,12 @@ package final class TestLane: CompletionLane {
         self.tellingCount.add(1, ordering: .sequentiallyConsistent)
       }
     }
+  }
+}
+
+extension CompletionLane {
+  /// Waits until the work that was posted so far has run.
+  package func drain() async {
+    await withUnsafeContinuation { continuation in post { continuation.resume() } }
   }
 }
